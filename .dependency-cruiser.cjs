@@ -47,9 +47,9 @@ const rooms = {
     protocol,
     '^src/session/(page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
     kernelTypes,
-    '^src/drill/((assumptions|campaign|drill|outcome|subject|trial)\\.ts$|report/|texts/)',
+    '^src/drill/((assumptions|campaign|drill|outcome|subject|trial)\\.ts$|report/)',
   ],
-  server: [[...engine, 'scene', 'session', 'attach', 'drill'], '^src/ui/i18n/en/problems\\.json$'],
+  server: [[...engine, 'scene', 'session', 'attach', 'drill'], '^src/ui/i18n/formats\\.ts$'],
   chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'drill', 'server', 'ui']],
 };
 

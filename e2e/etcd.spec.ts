@@ -1,6 +1,6 @@
 // The hard half of the control plane by hand: leaders, majorities, partitions, messages, keys,
 // certificates, and a cluster brought back from a snapshot.
-import { skew } from '#actions/kinds/skew.ts';
+import { labels } from '#actions/kinds/skew.ts';
 import { expect, onlyOn, test, type Terrarium } from './page.ts';
 
 const masters = ['m1-k8s', 'm2-k8s', 'm3-k8s'];
@@ -136,7 +136,10 @@ test.describe('etcd by hand', () => {
     await terrarium.machine('m-k8s').click({ button: 'right', position: { x: 10, y: 6 } });
     await tab.getByRole('menuitem', { name: terrarium.t('etcd:clock.menu'), exact: true }).click();
     await tab
-      .getByRole('menuitem', { name: skew.texts['clock.year'][terrarium.language], exact: true })
+      .getByRole('menuitem', {
+        name: String(labels.year().text?.[terrarium.language]),
+        exact: true,
+      })
       .click();
     await terrarium.on('m-k8s');
     await terrarium.type('kubectl get nodes');

@@ -26,7 +26,10 @@ jobs:
         with: { node-version: 20, registry-url: 'https://registry.npmjs.org' }
       - name: The tag names the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - run: npm ci && npm pack && tar -czf page.tar.gz -C dist .
+      - run: npm ci
+      - name: Every text has its Korean
+        run: npm run texts -- --complete
+      - run: npm pack && tar -czf page.tar.gz -C dist .
       - run: npm publish ./kube-terrarium-*.tgz
         env:
           NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}

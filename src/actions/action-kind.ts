@@ -2,23 +2,13 @@
 import type * as v from 'valibot';
 import type { World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
-
-/**
- * An i18next template in both languages: `{{machine}}` is a parameter, `{{machine, 을}}` adds the
- * Korean particle that fits.
- */
-export interface Text {
-  readonly en: string;
-  readonly ko: string;
-}
+import type { Sentence } from './text.ts';
 
 /** The mark that an action leaves on the timeline. */
-export interface Mark<Key = string> {
+export interface Mark {
   /** `bad` breaks something, `good` repairs something, `info` is no fault. */
   readonly level: 'bad' | 'good' | 'info';
-  /** Selects one of the kind's `texts`. */
-  readonly key: Key;
-  readonly params: Readonly<Record<string, string | number>>;
+  readonly sentence: Sentence;
 }
 
 /** The machine whose menu is open. */
@@ -29,11 +19,10 @@ export interface MenuTarget {
   readonly etcd: { readonly process: string; readonly isRunning: boolean } | undefined;
 }
 
-export interface MenuEntry<Action, Key = string> {
+export interface MenuEntry<Action> {
   /** Default: the top level of a node's menu. Only registries show the entries of `registry`. */
   readonly submenu?: 'disk' | 'clock' | 'registry';
-  /** Selects one of the kind's `texts`. */
-  readonly label: Key;
+  readonly label: Sentence;
   readonly isRepair?: boolean;
   /** A command that does the same in the terminal, if there is one. The terminal shows it. */
   readonly shellLine?: string;
@@ -45,13 +34,12 @@ export type ActionOf<Kind extends { readonly schema: v.GenericSchema }> = v.Infe
 >;
 
 /** `Other` is the action of another kind that `undo` or `menu` returns. */
-export interface ActionKind<Schema extends v.GenericSchema, Texts, Other = never> {
+export interface ActionKind<Schema extends v.GenericSchema, Other = never> {
   /**
    * The action as plain data; its field `do` names the kind. Links and saved runs hold this form,
    * so it must stay compatible.
    */
   readonly schema: Schema;
-  readonly texts: Texts;
   /**
    * Says why the action is impossible now. If the action has a field `machine`, that machine is
    * known to exist.
@@ -61,6 +49,6 @@ export interface ActionKind<Schema extends v.GenericSchema, Texts, Other = never
   /** The action that ends this fault. */
   undo?(action: v.InferOutput<Schema>): v.InferOutput<Schema> | Other;
   /** Called before `apply`. The timeline shows the mark only if `apply` traces an event. */
-  describe(action: v.InferOutput<Schema>, world: World): Mark<keyof Texts>;
-  menu?(target: MenuTarget): readonly MenuEntry<v.InferOutput<Schema> | Other, keyof Texts>[];
+  describe(action: v.InferOutput<Schema>, world: World): Mark;
+  menu?(target: MenuTarget): readonly MenuEntry<v.InferOutput<Schema> | Other>[];
 }

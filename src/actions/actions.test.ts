@@ -1,4 +1,4 @@
-// Every kind of action is listed, has its texts, and does what its menu entries offer.
+// Every kind of action is listed, and does what its menu entries offer.
 import { readdirSync } from 'node:fs';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,6 @@ import type { Program } from '#kernel/host.ts';
 import type { World } from '#kernel/world.ts';
 import {
   actionSchemas,
-  actionTexts,
   applyAction,
   describeAction,
   menuEntries,
@@ -45,14 +44,10 @@ function start(): World {
   return world;
 }
 
-const parametersOf = (text = '') =>
-  [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
-
 function perform(world: World, action: Action): void {
   v.parse(v.variant('do', actionSchemas), action);
   expect(validateAction(world, action)).toBeUndefined();
-  const { key, params } = describeAction(world, action);
-  expect(Object.keys(params)).toEqual(expect.arrayContaining(parametersOf(actionTexts('en')[key])));
+  expect(describeAction(world, action).sentence.key).toMatch(/^input\./);
   applyAction(world, action);
 }
 
@@ -62,14 +57,8 @@ it('kinds.ts lists every file of kinds/', () => {
   );
 });
 
-it('texts have unique keys and the same parameters in both languages', () => {
-  const texts = Object.values(kinds).flatMap((kind) => Object.entries(kind.texts));
-  expect(Object.keys(actionTexts('en'))).toHaveLength(texts.length);
-  for (const [key, { en, ko }] of texts) expect(parametersOf(ko), key).toEqual(parametersOf(en));
-});
-
 it.each(menuEntries({ machine, on: true, etcd: { process: 'etcd', isRunning: true } }))(
-  'the menu entry $label is accepted',
+  'the menu entry $label.key is accepted',
   ({ actions }) => {
     const world = start();
     for (const action of actions) perform(world, action);

@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import type { World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
-import type { ActionKind, Mark, MenuEntry, MenuTarget, Text } from './action-kind.ts';
+import type { ActionKind, Mark, MenuEntry, MenuTarget } from './action-kind.ts';
 import { requireMachine } from './checks.ts';
 import * as kinds from './kinds.ts';
 
@@ -12,7 +12,7 @@ import * as kinds from './kinds.ts';
  */
 export type Action = Readonly<v.InferOutput<(typeof kinds)[keyof typeof kinds]['schema']>>;
 
-type AnyKind = ActionKind<v.GenericSchema<unknown, Action>, Readonly<Record<string, Text>>>;
+type AnyKind = ActionKind<v.GenericSchema<unknown, Action>>;
 
 export const actionSchemas = Object.values(kinds).map((kind) => kind.schema);
 
@@ -59,10 +59,4 @@ export function describeAction(world: World, action: Action): Mark {
 
 export function menuEntries(target: MenuTarget): readonly MenuEntry<Action>[] {
   return [...kindsByName.values()].flatMap((kind) => kind.menu?.(target) ?? []);
-}
-
-/** The texts of all kinds, by key. */
-export function actionTexts(language: keyof Text): Record<string, string> {
-  const texts = [...kindsByName.values()].flatMap((kind) => Object.entries(kind.texts));
-  return Object.fromEntries(texts.map(([key, text]) => [key, text[language]]));
 }

@@ -68,3 +68,11 @@ export function defineTexts<const T extends Readonly<Record<string, Text>>>(
   ]);
   return Object.fromEntries(makers);
 }
+
+/**
+ * Adds values that the text does not show, for code that reads the sentence: the timeline pairs a
+ * fault with its repair by `name`, for example.
+ */
+export function withDetails(sentence: Sentence, details: Sentence['params']): Sentence {
+  return { ...sentence, params: { ...details, ...sentence.params } };
+}

@@ -8,8 +8,14 @@ import { createdMs, hasEnded, isAlive, isReady, type Workload } from '#scene/app
 import { autoscalersOf, wantedOf } from '#scene/apps/cards.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
+import {
+  makeCause,
+  type Cause,
+  type CauseName,
+  type CauseParams,
+  type VariantOf,
+} from './causes.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Cause, CauseName } from './outcome.ts';
 import { findService } from './set-up.ts';
 import type { Clue, LostRequest, PodLife } from './witness.ts';
 
@@ -21,12 +27,6 @@ const dnsMs = 35_000;
 const noticedMs = 90_000;
 /** A killed container may wait this long for its restart. */
 const backoffMs = 330_000;
-
-/**
- * No manifest can save a request that was sent to a pod just after it died, or that the cluster's
- * own network lost.
- */
-const unavoidable: readonly CauseName[] = ['dead-node', 'crashed', 'cluster-network'];
 
 /** A pod whose image is on its node starts within this time. */
 const podStartMs = 3000;
@@ -88,21 +88,21 @@ export class Blame {
     if (cause !== undefined) return cause;
     const dead = cluster.struck.filter((node) => !cluster.isOn(node));
     if (dead.length > 0 && cluster.nowMs - this.startMs < noticedMs)
-      return this.cause('cluster-network', undefined, { node: dead.join(', ') });
-    return this.cause('unexplained', undefined, { service: name, error: clue?.reason ?? error });
+      return this.cause('cluster-network', 'usual', undefined, { node: dead.join(', ') });
+    return this.cause('unexplained', 'usual', undefined, {
+      service: name,
+      error: clue?.reason ?? error,
+    });
   }
 
-  private cause(
-    name: CauseName,
+  private cause<Name extends CauseName, Variant extends VariantOf<Name>>(
+    name: Name,
+    variant: Variant,
     workload: Workload | undefined,
-    params: Cause['params'] = {},
+    params: CauseParams<Name, Variant>,
   ): Cause {
-    return {
-      name,
-      workload: workload?.ref ?? '',
-      params: { workload: workload === undefined ? '' : this.cluster.nameOf(workload), ...params },
-      isAvoidable: !unavoidable.includes(name),
-    };
+    const blamed = workload && { ref: workload.ref, name: this.cluster.nameOf(workload) };
+    return makeCause(name, variant, blamed, params);
   }
 
   private recentOutage({ ref }: Workload, withinMs: number): Cause | undefined {
@@ -154,28 +154,29 @@ export class Blame {
   /** The request went to this pod, while others could have answered it. */
   private explainPod(workload: Workload, life: PodLife, isHeadless: boolean): Cause {
     const { cluster } = this;
-    if (!cluster.isOn(life.node)) return this.cause('dead-node', workload, { node: life.node });
+    if (!cluster.isOn(life.node))
+      return this.cause('dead-node', 'usual', workload, { node: life.node });
     const pod = cluster.workload(workload.ref)?.pods.find(({ uid }) => uid === life.uid);
     if (pod === undefined || !isAlive(pod)) {
-      if (isHeadless) return this.cause('stale-address', workload);
+      if (isHeadless) return this.cause('stale-address', 'usual', workload, {});
       const hasHook = workload.spec.containers.some(
         ({ lifecycle }) => lifecycle?.preStop !== undefined,
       );
-      return this.cause('stops-early', workload, { context: hasHook ? 'hook' : '' });
+      return this.cause('stops-early', hasHook ? 'hook' : 'usual', workload, {});
     }
     const killed = this.explainKill(workload, [life]);
     if (killed !== undefined) return killed;
     const isBack = life.startedMs > life.exitedMs && isReady(pod);
     return life.exitedMs === 0 || isBack
       ? this.explainSilence(workload)
-      : this.cause('crashed', workload);
+      : this.cause('crashed', 'usual', workload, {});
   }
 
   private explainSilence(workload: Workload): Cause {
     const hasProbe = workload.spec.containers.some(
       ({ readinessProbe }) => readinessProbe !== undefined,
     );
-    return this.cause('not-listening', workload, { context: hasProbe ? 'probe' : '' });
+    return this.cause('not-listening', hasProbe ? 'probe' : 'usual', workload, {});
   }
 
   private explainKill(workload: Workload, lives: readonly PodLife[]): Cause | undefined {
@@ -184,15 +185,16 @@ export class Blame {
         (life) => life.killed !== undefined && this.cluster.nowMs - life.killed.atMs < backoffMs,
       ) ?? {};
     if (killed === undefined) return undefined;
-    if (killed.by === 'memory') return this.cause('out-of-memory', workload);
-    return this.cause('probe-kills', workload, {
-      probe: killed.by,
-      ...this.findFailingCallee(workload),
-    });
+    if (killed.by === 'memory') return this.cause('out-of-memory', 'usual', workload, {});
+    const probe = killed.by;
+    const callee = this.findFailingCallee(workload);
+    return callee === undefined
+      ? this.cause('probe-kills', 'usual', workload, { probe })
+      : this.cause('probe-kills', 'callee', workload, { probe, callee });
   }
 
   /** A probe that fails just when a callee is in trouble depends on that callee. */
-  private findFailingCallee(workload: Workload): Cause['params'] {
+  private findFailingCallee(workload: Workload): string | undefined {
     const { app, calls } = this.cluster;
     const services = (calls.get(workload.ref) ?? []).map(
       (ref) => app.catalog.find(ref) as Entry<Service> | undefined,
@@ -202,7 +204,7 @@ export class Blame {
         this.outages.has(each.ref) &&
         services.some((service) => service?.namespace === each.namespace && selects(service, each)),
     );
-    return callee === undefined ? {} : { context: 'callee', callee: this.cluster.nameOf(callee) };
+    return callee && this.cluster.nameOf(callee);
   }
 
   private explainOverload(workload: Workload): Cause | undefined {
@@ -215,11 +217,11 @@ export class Blame {
     const isBlind = workload.spec.containers.some(
       ({ resources }) => (resources?.requests?.['cpu'] ?? resources?.limits?.['cpu']) === undefined,
     );
-    let context = 'late';
-    if (autoscaler === undefined) context = '';
-    else if (isBlind) context = 'blind';
-    else if (wantedOf(now) === autoscaler.object.spec?.maxReplicas) context = 'most';
-    return this.cause('overloaded', workload, { limit, context });
+    let variant: VariantOf<'overloaded'> = 'late';
+    if (autoscaler === undefined) variant = 'usual';
+    else if (isBlind) variant = 'blind';
+    else if (wantedOf(now) === autoscaler.object.spec?.maxReplicas) variant = 'most';
+    return this.cause('overloaded', variant, workload, { limit });
   }
 
   private explainOutage(now: Workload): Cause {
@@ -233,31 +235,30 @@ export class Blame {
       const isAlways = now.spec.containers.some(
         ({ imagePullPolicy }) => imagePullPolicy === 'Always',
       );
-      return this.cause('cannot-pull', now, { context: isAlways ? 'always' : '' });
+      return this.cause('cannot-pull', isAlways ? 'always' : 'usual', now, {});
     }
     const nodes = [
       ...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? '')),
     ];
     if (nodes.every((node) => cluster.struck.includes(node))) return this.explainPlace(was, nodes);
     const callee = this.findFailingCallee(now);
-    if (callee['callee'] !== undefined)
-      return this.cause('probe-hides', now, { callee: callee['callee'] });
-    return this.cause(wantedOf(was) === 1 ? 'one-pod' : 'no-pod', now);
+    if (callee !== undefined) return this.cause('probe-hides', 'usual', now, { callee });
+    return this.cause(wantedOf(was) === 1 ? 'one-pod' : 'no-pod', 'usual', now, {});
   }
 
   /** Its own update has left it without a pod that serves. */
   private explainUpdate(workload: Workload, pods: readonly Entry<Pod>[]): Cause {
     const { strategy } = (workload.object as Deployment).spec ?? {};
-    if (strategy?.type === 'Recreate') return this.cause('recreate', workload);
+    if (strategy?.type === 'Recreate') return this.cause('recreate', 'usual', workload, {});
     const count = wantedOf(workload);
     if (workload.kind !== 'Deployment' && count === 1)
-      return this.cause('one-pod', workload, { context: 'update' });
+      return this.cause('one-pod', 'update', workload, {});
     const allowed = strategy?.rollingUpdate?.maxUnavailable ?? 0;
     const unavailable =
       typeof allowed === 'number' ? allowed : Math.floor((Number.parseInt(allowed) * count) / 100);
-    if (unavailable >= count) return this.cause('all-at-once', workload, { allowed });
+    if (unavailable >= count) return this.cause('all-at-once', 'usual', workload, { allowed });
     return pods.some(waitsForImage)
-      ? this.cause('no-pod', workload)
+      ? this.cause('no-pod', 'usual', workload, {})
       : this.explainSilence(workload);
   }
 
@@ -280,14 +281,15 @@ export class Blame {
     const node = nodes.join(', ');
     const [pod] = was.pods.filter(isAlive);
     const first = { pod: pod?.name ?? '', node: pod?.object.spec.nodeName ?? '' };
-    if (was.kind === 'Pod') return this.cause('bare-pod', was, { node });
-    if (pod !== undefined && this.hasLocalVolume(pod)) return this.cause('local-disk', was, first);
+    if (was.kind === 'Pod') return this.cause('bare-pod', 'usual', was, { node });
+    if (pod !== undefined && this.hasLocalVolume(pod))
+      return this.cause('local-disk', 'usual', was, first);
     if ((was.spec.nodeName ?? was.spec.nodeSelector?.['kubernetes.io/hostname']) !== undefined)
-      return this.cause('pinned', was, { node });
+      return this.cause('pinned', 'usual', was, { node });
     if (was.kind === 'StatefulSet' && !cluster.isOn(nodes[0]))
-      return this.cause('not-replaced', was, first);
-    if (wantedOf(was) === 1) return this.cause('one-pod', was, { node, context: 'node' });
-    return this.cause('one-place', was, { node, pods: wantedOf(was) });
+      return this.cause('not-replaced', 'usual', was, first);
+    if (wantedOf(was) === 1) return this.cause('one-pod', 'node', was, { node });
+    return this.cause('one-place', 'usual', was, { node, pods: wantedOf(was) });
   }
 
   private hasLocalVolume({ namespace, object }: Entry<Pod>): boolean {

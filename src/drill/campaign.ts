@@ -3,16 +3,9 @@
 // load the simulation.
 import type { Sentence } from '#scene/sentences.ts';
 import type { Assumptions } from './assumptions.ts';
+import type { Cause } from './causes.ts';
 import type { DrillName } from './drill.ts';
-import {
-  avoidableOf,
-  causesOf,
-  isStuck,
-  judge,
-  lostOf,
-  type Cause,
-  type Outcome,
-} from './outcome.ts';
+import { avoidableOf, causesOf, isStuck, judge, lostOf, type Outcome } from './outcome.ts';
 import { applyEdits } from './repair.ts';
 import { propose, type Proposal } from './repairs.ts';
 import type { Subject } from './subject.ts';
@@ -154,8 +147,7 @@ async function findOffer(
   // The repaired pods may be placed elsewhere, and a drill that misses them proves nothing.
   const aim = causesOf(failed)[0]?.workload;
   // A workload without visitors has lost no request, and may be meant to run only once.
-  const isVisited = ({ params }: Cause): boolean =>
-    !survey.unvisited.includes(String(params['workload']));
+  const isVisited = ({ workloadName }: Cause): boolean => !survey.unvisited.includes(workloadName);
   for (let round = 0; round < mostRounds && judge(last.outcome, maxLost) === 'fails'; round++) {
     const causes = causesOf(last.outcome).filter(
       (cause) => cause.isAvoidable && (isStuck(last.outcome) || isVisited(cause)),

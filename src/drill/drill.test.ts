@@ -1,6 +1,7 @@
 // One awkward application goes through one drill: what is visited, what is blamed, what the reports
 // hold, and what Watch replays.
 import { beforeAll, expect, it } from 'vitest';
+import { withDetails } from '#actions/text.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import { sanitize } from '#attach/sanitize.ts';
@@ -13,19 +14,16 @@ import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { usualAssumptions } from './assumptions.ts';
 import { holds, type Report } from './campaign.ts';
-import { drillNames } from './drill.ts';
-import { causeNames, lostOf, type Outcome } from './outcome.ts';
-import { repairs } from './repairs.ts';
+import { lostOf, type Outcome } from './outcome.ts';
+import { replicas } from './repairs/replicas.ts';
 import { printHtml, printJunit } from './report/markup.ts';
 import { wordCoverage, wordProof } from './report/rows.ts';
 import { placeOf } from './report/watch.ts';
 import { wordReport } from './report/worded.ts';
-import { printFile } from './set-up.ts';
+import { printFile, troubleTexts } from './set-up.ts';
 import { withValue } from './subject.ts';
 import { drillHere } from './testing/drill-here.ts';
 import { database, object, server } from './testing/pairs.ts';
-import en from './texts/en.json';
-import ko from './texts/ko.json';
 
 const password = 'hunter2-hunter2';
 const secret = {
@@ -107,7 +105,7 @@ it('says whom a repair has not helped, if its rerun was only lucky', () => {
   const lucky = { ...outcome, findings: [] };
   const proofFor = (workload: string) =>
     wordProof(
-      { steps: [{ key: 'repair.replicas', params: { workload } }], edits: [], outcome: lucky },
+      { steps: [withDetails(replicas.title(), { workload })], edits: [], outcome: lucky },
       outcome,
       0,
     )
@@ -135,10 +133,7 @@ it('replays with the same losses, and tells the story of the fault', () => {
 
 it('keeps Secrets and markup out of every report and link', () => {
   const troubles = [
-    {
-      key: 'trouble.requests',
-      params: { service: '<script>', error: `http://me:${password}@db.data` },
-    },
+    troubleTexts.requests({ service: '<script>', error: `http://me:${password}@db.data` }),
   ];
   const page = 'http://localhost/';
   const worded = wordReport(
@@ -170,18 +165,4 @@ it("drills a real cluster's copy: volumes follow their pods, and named calls win
   );
   expect(recoveryMs).toBeDefined();
   expect(wordCoverage(drilled).map(say).join(' ')).toMatch(/volumes.*ConfigMaps/);
-});
-
-it('has every text in both languages, with the same values', () => {
-  const needed = [
-    ...drillNames.map((name) => `drill.${name}`),
-    ...causeNames.flatMap((name) => [`cause.${name}`, `advice.${name}`]),
-    ...repairs.map(({ name }) => `repair.${name}`),
-  ];
-  expect(Object.keys(en)).toEqual(expect.arrayContaining(needed));
-  const valuesOf = (texts: Readonly<Record<string, string>>) =>
-    Object.entries(texts).map(([key, words]) =>
-      [key, ...new Set(words.match(/(?<={{)\w+/g)?.sort())].join(),
-    );
-  expect(valuesOf(ko)).toEqual(valuesOf(en));
 });

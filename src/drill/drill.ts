@@ -1,8 +1,8 @@
 // The shape of a drill. To add one, write a file in `drills/`, list it in `drills.ts`, and give it
-// its texts in `texts/`.
+// a title in `report/rows.ts`.
 import type { Sentence } from '#scene/sentences.ts';
 import type { Assumptions } from './assumptions.ts';
-import type { Cause } from './outcome.ts';
+import type { Cause } from './causes.ts';
 import type { Stage } from './stage.ts';
 
 export const drillNames = [

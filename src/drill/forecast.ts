@@ -1,4 +1,5 @@
 // What happens if an edited file is applied. It is run like a drill, for the editor.
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isAlive } from '#scene/apps/application.ts';
 import { assume } from './assumptions.ts';
@@ -7,6 +8,44 @@ import { findStuck } from './drills/rollout.ts';
 import { printFile, type Setup } from './set-up.ts';
 import type { Stage } from './stage.ts';
 import { isWorkload, refOfObject } from './subject.ts';
+
+const texts = defineTexts('forecast', {
+  same: { en: 'If you apply this, no pod changes.', ko: '적용해도 파드는 바뀌지 않아요.' },
+  grows: {
+    en: {
+      one: 'If you apply this, a new pod is ready in {{seconds}} s.',
+      other: 'If you apply this, {{count}} new pods are ready in {{seconds}} s.',
+    },
+    ko: {
+      one: '적용하면 {{seconds}}초 뒤에 새 파드가 준비돼요.',
+      other: '적용하면 {{seconds}}초 뒤에 새 파드 {{count}}개가 준비돼요.',
+    },
+  },
+  shrinks: {
+    en: {
+      one: 'If you apply this, one pod goes.',
+      other: 'If you apply this, {{count}} pods go.',
+    },
+    ko: {
+      one: '적용하면 파드 하나가 없어져요.',
+      other: '적용하면 파드 {{count}}개가 없어져요.',
+    },
+  },
+  replaces: {
+    en: {
+      one: 'If you apply this, one new pod replaces {{gone}} in {{seconds}} s.',
+      other: 'If you apply this, {{count}} new pods replace {{gone}} in {{seconds}} s.',
+    },
+    ko: {
+      one: '적용하면 {{seconds}}초 동안 파드 {{gone}}개가 새 파드 하나로 바뀌어요.',
+      other: '적용하면 {{seconds}}초 동안 파드 {{gone}}개가 새 파드 {{count}}개로 바뀌어요.',
+    },
+  },
+  refused: {
+    en: 'If you apply this, the API server refuses: {{message}}',
+    ko: '적용하면 API 서버가 거부해요: {{message}}',
+  },
+});
 
 export function applyEdit(
   stage: Stage,
@@ -26,22 +65,19 @@ export function applyEdit(
   );
   const tookMs = stage.settle();
   if (line.exitCode() !== 0)
-    return {
-      remark: {
-        key: 'forecast.refused',
-        params: { message: line.errors().trim().split('\n').at(-1) ?? '' },
-      },
-    };
+    return { remark: texts.refused({ message: line.errors().trim().split('\n').at(-1) ?? '' }) };
   const after = listPods();
   const added = after.filter((uid) => !before.includes(uid)).length;
   const gone = before.filter((uid) => !after.includes(uid)).length;
-  const [ifNoneGoes, ifSomeGo] = added === 0 ? ['same', 'shrinks'] : ['grows', 'replaces'];
-  const key = `forecast.${gone === 0 ? ifNoneGoes : ifSomeGo}`;
   return {
-    remark: {
-      key,
-      params: { count: added === 0 ? gone : added, gone, seconds: secondsOf(tookMs) },
-    },
+    remark: describeChange(added, gone, secondsOf(tookMs)),
     obstacle: tookMs === undefined ? findStuck(stage) : undefined,
   };
+}
+
+function describeChange(added: number, gone: number, seconds: number): Sentence {
+  if (added === 0) return gone === 0 ? texts.same() : texts.shrinks({ count: gone });
+  return gone === 0
+    ? texts.grows({ count: added, seconds })
+    : texts.replaces({ count: added, gone, seconds });
 }

@@ -1,7 +1,8 @@
 // Counts the lost requests and the outages of one drill by their causes.
 import { Blame } from './blame.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Cause, Finding, Outcome } from './outcome.ts';
+import type { Cause } from './causes.ts';
+import type { Finding, Outcome } from './outcome.ts';
 import type { LostRequest } from './witness.ts';
 
 /** A cause that lost a request this shortly before the end of a run is taken to last. */
@@ -82,7 +83,7 @@ export class Losses {
   }
 
   private tallyOf(cause: Cause): Tally {
-    const key = `${cause.name} ${cause.workload} ${cause.params['context']}`;
+    const key = `${cause.name} ${cause.workload} ${cause.variant}`;
     const tally = this.tallies.get(key) ?? {
       cause,
       lost: 0,

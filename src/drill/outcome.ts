@@ -1,48 +1,7 @@
-// What one run of a drill has shown, and how that is judged. Plain data in no language; `texts/`
-// has the words.
+// What one run of a drill has shown, and how that is judged.
 import type { Run } from '#actions/run.ts';
-import type { Ref } from '#scene/apps/catalog.ts';
 import type { Sentence } from '#scene/sentences.ts';
-
-/** Each has the texts `cause.<name>` and `advice.<name>`. */
-export const causeNames = [
-  'all-at-once',
-  'bare-pod',
-  'budget-blocks',
-  'cannot-pull',
-  'cluster-network',
-  'crashed',
-  'dead-node',
-  'local-disk',
-  'no-pod',
-  'not-listening',
-  'not-replaced',
-  'one-place',
-  'one-pod',
-  'out-of-memory',
-  'overloaded',
-  'pinned',
-  'probe-hides',
-  'probe-kills',
-  'recreate',
-  'stale-address',
-  'stops-early',
-  'stuck',
-  'unexplained',
-] as const;
-export type CauseName = (typeof causeNames)[number];
-
-export interface Cause {
-  readonly name: CauseName;
-  /** Empty if no workload is to blame. */
-  readonly workload: Ref;
-  /** `context` picks a variant of the text. */
-  readonly params: Sentence['params'];
-  /** False if every application loses such requests. */
-  readonly isAvoidable: boolean;
-  /** Where the list of problems knows the cause, its words are used. */
-  readonly problem?: Sentence | undefined;
-}
+import type { Cause } from './causes.ts';
 
 export interface Finding extends Cause {
   readonly lost: number;
@@ -96,11 +55,8 @@ export function judge(outcome: Outcome, maxLost: number): Verdict {
 export const causesOf = ({ obstacle, findings }: Outcome): readonly Cause[] =>
   obstacle === undefined ? findings : [obstacle, ...findings];
 
-export const wordCause = ({ name, params, problem }: Cause): Sentence =>
-  problem ?? { key: `cause.${name}`, params };
-
 /** The one sentence of a result. */
 export function wordOutcome(outcome: Outcome): Sentence {
   const [cause] = causesOf(outcome);
-  return cause === undefined ? outcome.remark : wordCause(cause);
+  return cause === undefined ? outcome.remark : cause.sentence;
 }

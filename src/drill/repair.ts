@@ -1,12 +1,13 @@
-// The shape of a repair, and what the repairs share. To add one, write a file in `repairs/`, list
-// it in `repairs.ts`, and give it a text.
+// The shape of a repair, and what the repairs share. To add one, write a file in `repairs/` and
+// list it in `repairs.ts`.
+import type { Sentence } from '#actions/text.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Ref } from '#scene/apps/catalog.ts';
 import { referencesOf, valueAt, type Field } from '#scene/apps/relations.ts';
+import type { Cause } from './causes.ts';
 import type { DrillName } from './drill.ts';
-import type { Cause } from './outcome.ts';
 import { refOfObject, withValue } from './subject.ts';
 
 /** Sets a field of an object, or adds an object beside another. */
@@ -27,8 +28,7 @@ export interface Patient {
 }
 
 export interface Repair {
-  /** Its text is `repair.<name>`. */
-  readonly name: string;
+  readonly title: () => Sentence;
   /** None if it does not fit this cause. */
   propose(cause: Cause, patient: Patient, drill: DrillName): readonly Edit[];
 }

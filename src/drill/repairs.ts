@@ -1,10 +1,11 @@
 // Every repair, and what they propose together for the causes of one outcome.
+import { withDetails } from '#actions/text.ts';
 import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { templateFields, valueAt } from '#scene/apps/relations.ts';
 import type { Sentence } from '#scene/sentences.ts';
+import type { Cause } from './causes.ts';
 import type { DrillName } from './drill.ts';
-import type { Cause } from './outcome.ts';
 import { applyEdits, type Edit, type Patient, type Repair } from './repair.ts';
 import { budget, looserBudget } from './repairs/budget.ts';
 import { capacity } from './repairs/capacity.ts';
@@ -69,10 +70,7 @@ export function propose(
       const patient = findPatient(applyEdits(given, edits), cause.workload);
       const more = patient === undefined ? [] : repair.propose(cause, patient, drill);
       if (more.length > 0)
-        steps.push({
-          key: `repair.${repair.name}`,
-          params: { workload: cause.params['workload'] ?? '' },
-        });
+        steps.push(withDetails(repair.title(), { workload: cause.workloadName }));
       edits.push(...more);
     }
   return { steps, edits };

@@ -1,5 +1,6 @@
 // Brings the application up on a new stage, and gives it visitors. What does not work even then is
 // reported, and left out of the drills.
+import { defineTexts } from '#actions/text.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { Service } from '#api/generated/core-v1.ts';
@@ -11,12 +12,23 @@ import { autoscalersOf, wantedOf } from '#scene/apps/cards.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import { referencesOf, valueAt } from '#scene/apps/relations.ts';
 import type { Sentence } from '#scene/sentences.ts';
-import { sentenceOf } from '#scene/story/verdict.ts';
 import type { OpenWorld } from '#session/open-world.ts';
 import { openingMs } from '#session/opening.ts';
 import { assume, type Assumptions } from './assumptions.ts';
 import { Stage, type Line, type Visitors } from './stage.ts';
 import { isWorkload, refOfObject, type Subject } from './subject.ts';
+
+/** What does not work before any drill, where no problem rule explains it. */
+export const troubleTexts = defineTexts('trouble', {
+  notReady: {
+    en: '{{workload}} does not get all its pods ready.',
+    ko: '{{workload}} 파드가 모두 준비되지는 않아요.',
+  },
+  requests: {
+    en: 'Requests to {{service}} fail: {{error}}',
+    ko: '{{service, 으로}} 가는 요청이 실패해요: {{error}}',
+  },
+});
 
 export interface Setup {
   readonly subject: Subject;
@@ -143,8 +155,8 @@ function findLongestPauseMs({ spec, object, template }: Workload): number {
 function explainUnwell(stage: Stage, workload: Workload): Sentence {
   const [problem] = stage.problemsOf([workload.ref]);
   return problem === undefined
-    ? { key: 'trouble.not-ready', params: { workload: stage.nameOf(workload) } }
-    : sentenceOf(problem);
+    ? troubleTexts.notReady({ workload: stage.nameOf(workload) })
+    : problem.sentence;
 }
 
 const tcpPortsOf = ({ object }: Entry<Service>) =>
@@ -283,9 +295,7 @@ function explainRefusal(stage: Stage, { name, service }: Visitors, error: string
         reached.add(each?.ref ?? ref);
   }
   const problem = stage.problemsOf([...reached]).find(({ level }) => level === 'broken');
-  return problem === undefined
-    ? { key: 'trouble.requests', params: { service: name, error } }
-    : sentenceOf(problem);
+  return problem === undefined ? troubleTexts.requests({ service: name, error }) : problem.sentence;
 }
 
 /** The Service that a program in `namespace` means by `db`, `db.shop` or `db-0.db.shop.svc`. */

@@ -1,4 +1,6 @@
 // Describes one trace event as a sentence and a stage of the flow; undefined for minor events.
+import { trafficTexts } from '#actions/kinds/traffic.ts';
+import { defineTexts, withDetails } from '#actions/text.ts';
 import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
 import type { ClientEvent } from '#client/events.ts';
 import type { CalicoEvent } from '#programs/addons/calico/events.ts';
@@ -23,7 +25,7 @@ import type { WorkloadEvent } from '#programs/workloads/events.ts';
 import type { CorednsEvent } from '#programs/addons/coredns/events.ts';
 import type { HelmEvent } from '#programs/tools/helm/events.ts';
 import type { IngressEvent } from '#programs/addons/ingress-nginx/events.ts';
-import { sentence, type Sentence, type SentenceKey } from './sentences.ts';
+import type { Sentence } from './sentences.ts';
 
 export type TracedEvent =
   | KernelEvent
@@ -83,6 +85,386 @@ export interface EventDescription {
  * The common kinds. A resource's name is the plural of its kind; describe-event.test.ts checks that
  * against the API.
  */
+const shellTexts = defineTexts('shell', {
+  line: { en: 'You ran on {{machine}}: {{line}}', ko: '{{machine}}에서 실행했어요: {{line}}' },
+});
+
+const kubectlTexts = defineTexts('kubectl', {
+  request: {
+    en: 'kubectl sends {{verb}} {{path}}.',
+    ko: 'kubectl이 {{verb}} {{path}} 요청을 보내요.',
+  },
+});
+
+const gatewayTexts = defineTexts('gateway', {
+  request: {
+    en: 'A client outside the cluster sends {{verb}} {{path}}.',
+    ko: '클러스터 바깥의 클라이언트가 {{verb}} {{path}} 요청을 보내요.',
+  },
+  command: {
+    en: '{{command}}, outside the cluster, sends {{verb}} {{path}}.',
+    ko: '클러스터 바깥에서 {{command, 이}} {{verb}} {{path}} 요청을 보내요.',
+  },
+});
+
+const lbTexts = defineTexts('lb', {
+  forwarded: {
+    en: 'The load balancer passes the connection on to {{backend}}.',
+    ko: '로드 밸런서가 연결을 {{backend, 으로}} 넘겨요.',
+  },
+});
+
+const apiserverTexts = defineTexts('apiserver', {
+  received: {
+    en: 'The API server on {{server}} receives {{method}} {{path}}.',
+    ko: '{{server}}의 API 서버가 {{method}} {{path}} 요청을 받아요.',
+  },
+  authenticated: {
+    en: 'Who are you? Your {{method}} says {{user}}.',
+    ko: '누구세요? {{method}} 방식으로 확인한 사용자는 {{user, 이에요}}.',
+  },
+  authorized: {
+    en: '{{user}} may {{verb}} {{resource}}.',
+    ko: '{{user}}에게 {{resource}} {{verb}} 권한이 있어요.',
+  },
+  'authorized-by': {
+    en: '{{user}} may {{verb}} {{resource}}: {{rule}} allows it.',
+    ko: '{{user}}에게 {{resource}} {{verb}} 권한이 있어요({{rule}}).',
+  },
+  forbidden: {
+    en: '{{user}} may not {{verb}} {{resource}}: forbidden.',
+    ko: '{{user}}에게는 {{resource}} {{verb}} 권한이 없어요.',
+  },
+  queued: {
+    en: 'All {{seats}} seats of priority level {{level}} were taken.',
+    ko: '우선순위 단계 {{level}}의 자리 {{seats}}개가 모두 차 있었어요.',
+  },
+  mutated: {
+    en: 'Admission plugin {{plugin}} fills in fields: {{detail}}',
+    ko: '어드미션 플러그인 {{plugin, 이}} 필드를 채워요: {{detail}}',
+  },
+  policy: { en: 'Policy {{policy}} allows the request.', ko: '{{policy}} 정책이 요청을 허용해요.' },
+  'policy-failed': {
+    en: 'Policy {{policy}} refuses the request: {{failure}}',
+    ko: '{{policy}} 정책이 요청을 거부해요: {{failure}}',
+  },
+  webhook: {
+    en: 'Webhook {{webhook}} answers: {{answer}}',
+    ko: '{{webhook}} 웹훅이 답해요: {{answer}}',
+  },
+  validated: {
+    en: 'The API server checks every field of the {{kind}}.',
+    ko: 'API 서버가 {{kind, kind}}의 모든 필드를 검사해요.',
+  },
+  refused: {
+    en: 'The API server refuses the request with {{code}}: {{message}}',
+    ko: 'API 서버가 요청을 거부해요({{code}}): {{message}}',
+  },
+  responded: { en: 'The API server answers {{code}}.', ko: 'API 서버가 {{code}} 코드로 응답해요.' },
+});
+
+const etcdTexts = defineTexts('etcd', {
+  proposed: {
+    en: 'etcd on {{member}} sends the write of {{key}} to the other members.',
+    ko: '{{member}}의 etcd가 {{key}} 쓰기를 다른 멤버에게 보내요.',
+  },
+  appended: {
+    en: 'etcd on {{member}} writes the entry from {{from}} to disk.',
+    ko: '{{member}}의 etcd가 {{from}}에서 받은 항목을 디스크에 써요.',
+  },
+  'appended-self': {
+    en: 'etcd on {{member}} writes the entry to its own disk.',
+    ko: '{{member}}의 etcd가 항목을 자기 디스크에 써요.',
+  },
+  committed: {
+    en: 'A majority has stored entry {{index}}: it is committed.',
+    ko: '과반수가 {{index}}번 항목을 저장해서 커밋됐어요.',
+  },
+});
+
+const storeTexts = defineTexts('store', {
+  create: {
+    en: 'etcd stores {{kind}} {{name}} as revision {{revision}}.',
+    ko: 'etcd가 {{name}} {{kind, kind}}의 정보를 저장해요(리비전 {{revision}}).',
+  },
+  update: {
+    en: 'etcd stores the change of {{kind}} {{name}} as revision {{revision}}.',
+    ko: 'etcd가 {{name}} {{kind, kind}}의 변경을 저장해요(리비전 {{revision}}).',
+  },
+  delete: {
+    en: 'etcd deletes {{kind}} {{name}} in revision {{revision}}.',
+    ko: 'etcd에서 {{name}} {{kind, kind}}의 정보가 삭제돼요(리비전 {{revision}}).',
+  },
+});
+
+const watchTexts = defineTexts('watch', {
+  sent: {
+    en: 'The API server sends the change of {{kind}} {{name}} to its watchers: {{watchers}}.',
+    ko: 'API 서버가 워치 중인 클라이언트 {{watchers}}곳에 {{name}} {{kind, kind}}의 변경을 알려요.',
+  },
+});
+
+const controllerTexts = defineTexts('controller', {
+  reconcile: {
+    en: 'The {{controller}} controller compares the wanted and the current state of {{key}}.',
+    ko: '{{controller}} 컨트롤러가 {{key}}의 의도한 상태와 현재 상태를 비교해요.',
+  },
+});
+
+const decidedTexts = defineTexts('decided', {
+  'new-set': {
+    en: 'The {{controller}} controller creates ReplicaSet {{name}} for the new pod template of {{key}}.',
+    ko: '{{controller}} 컨트롤러가 {{key}}의 새 파드 템플릿으로 {{name}} 레플리카셋을 만들어요.',
+  },
+  'scale-set': {
+    en: 'The {{controller}} controller scales ReplicaSet {{name}} from {{from}} to {{to}} pods.',
+    ko: '{{controller}} 컨트롤러가 {{name}} 레플리카셋의 파드를 {{from}}개에서 {{to}}개로 바꿔요.',
+  },
+  'too-few': {
+    en: 'Pods wanted for {{key}}: {{wanted}}. Missing: {{count}}. The {{controller}} controller creates them.',
+    ko: '{{key}}에 필요한 파드는 {{wanted}}개인데 {{count}}개가 모자라요. 그래서 새로 만들어요.',
+  },
+  'too-many': {
+    en: 'Pods wanted for {{key}}: {{wanted}}. Too many: {{count}}. The {{controller}} controller deletes them.',
+    ko: '{{key}}에 필요한 파드는 {{wanted}}개인데 {{count}}개가 남아요. 그래서 삭제해요.',
+  },
+  nodes: {
+    en: 'Nodes without a pod of {{key}}: {{creating}}. Pods to delete: {{removing}}.',
+    ko: '{{key}} 파드가 없는 노드는 {{creating}}개, 삭제할 파드는 {{removing}}개예요.',
+  },
+  create: {
+    en: 'The {{controller}} controller creates {{kind}} {{name}} for {{key}}.',
+    ko: '{{controller}} 컨트롤러가 {{key}}에 속한 {{name}} {{kind, kind}}의 생성을 요청해요.',
+  },
+  'delete-ended': {
+    en: 'The {{controller}} controller deletes pod {{name}}: it has ended.',
+    ko: '{{controller}} 컨트롤러가 이미 끝난 {{name}} 파드를 삭제해요.',
+  },
+  'delete-surplus': {
+    en: 'The {{controller}} controller deletes pod {{name}}: {{key}} needs fewer.',
+    ko: '{{controller}} 컨트롤러가 {{name}} 파드를 삭제해요. {{key}}에 필요한 수보다 많아요.',
+  },
+  'delete-old': {
+    en: 'The {{controller}} controller deletes pod {{name}}: its revision is old.',
+    ko: '{{controller}} 컨트롤러가 이전 리비전의 {{name}} 파드를 삭제해요.',
+  },
+  'no-owner': {
+    en: 'The {{controller}} controller deletes {{kind}} {{key}}: its owner is gone.',
+    ko: '{{controller}} 컨트롤러가 소유자가 없어진 {{key}} {{kind, kind}}의 삭제를 요청해요.',
+  },
+  message: {
+    en: 'The {{controller}} controller handles {{key}}: {{message}}',
+    ko: '{{controller}} 컨트롤러가 {{key, 을}} 처리해요: {{message}}',
+  },
+});
+
+/** What a component does to an object, for flows and for "why". */
+export const writeTexts = defineTexts('write', {
+  create: {
+    en: '{{who}} creates {{kind}} {{name}}.',
+    ko: '{{who, 이}} {{name}} {{kind, kind}}의 생성을 요청해요.',
+  },
+  update: {
+    en: '{{who}} updates {{kind}} {{name}}.',
+    ko: '{{who, 이}} {{name}} {{kind, kind}}의 변경을 요청해요.',
+  },
+  delete: {
+    en: '{{who}} deletes {{kind}} {{name}}.',
+    ko: '{{who, 이}} {{name}} {{kind, kind}}의 삭제를 요청해요.',
+  },
+});
+
+const schedulerTexts = defineTexts('scheduler', {
+  decided: {
+    en: 'The scheduler picks {{node}} for pod {{pod}}, out of {{candidates}} nodes that fit.',
+    ko: '스케줄러가 {{pod}} 파드를 실행할 곳으로 {{node}} 노드를 골라요(후보 {{candidates}}개).',
+  },
+  only: {
+    en: 'The scheduler picks {{node}} for pod {{pod}}: no other node fits.',
+    ko: '스케줄러가 {{pod}} 파드를 실행할 곳으로 {{node}} 노드를 골라요. 다른 노드는 맞지 않아요.',
+  },
+  unschedulable: {
+    en: 'No node fits pod {{pod}}: {{message}}',
+    ko: '{{pod}} 파드를 실행할 노드가 없어요: {{message}}',
+  },
+  bound: {
+    en: 'The scheduler assigns pod {{pod}} to {{node}}.',
+    ko: '스케줄러가 {{pod}} 파드를 {{node}} 노드에 배정해요.',
+  },
+  preempting: {
+    en: 'The scheduler makes room for pod {{pod}} on {{node}}. Pods evicted: {{victims}}.',
+    ko: '스케줄러가 {{pod}} 파드를 위해 {{node}} 노드에서 파드 {{victims}}개를 축출해요.',
+  },
+});
+
+const kubeProxyTexts = defineTexts('kube-proxy', {
+  rules: {
+    en: 'kube-proxy on {{node}} rewrites its {{mode}} rules. Service ports changed: {{services}}.',
+    ko: '{{node}}의 kube-proxy가 {{mode}} 규칙을 새로 써요. 바뀐 서비스 포트는 {{services}}개예요.',
+  },
+});
+
+const kubeletTexts = defineTexts('kubelet', {
+  'pod-seen': {
+    en: 'The kubelet on {{node}} sees that pod {{pod}} is assigned to it.',
+    ko: '{{node}}의 kubelet이 자기에게 배정된 {{pod}} 파드를 발견해요.',
+  },
+  rejected: {
+    en: 'The kubelet refuses pod {{pod}}: {{reason}}',
+    ko: 'kubelet이 {{pod}} 파드를 거부해요: {{reason}}',
+  },
+  'volumes-mounted': {
+    en: {
+      one: 'The kubelet mounts {{count}} volume for pod {{pod}}.',
+      other: 'The kubelet mounts {{count}} volumes for pod {{pod}}.',
+    },
+    ko: 'kubelet이 {{pod}} 파드에 볼륨 {{count}}개를 마운트해요.',
+  },
+  'mount-failed': {
+    en: 'The kubelet cannot mount a volume of pod {{pod}}: {{message}}',
+    ko: 'kubelet이 {{pod}} 파드의 볼륨을 마운트하지 못했어요: {{message}}',
+  },
+  deleting: {
+    en: 'The kubelet on {{node}} sees that pod {{pod}} is being deleted.',
+    ko: '{{node}}의 kubelet이 {{pod}} 파드가 삭제되는 것을 발견해요.',
+  },
+  'pod-removed': {
+    en: 'Pod {{pod}} is completely gone from {{node}}.',
+    ko: '{{node}}에서 {{pod}} 파드가 완전히 삭제됐어요.',
+  },
+  killing: {
+    en: 'The kubelet stops container {{container}} of pod {{pod}}.',
+    ko: 'kubelet이 {{pod}} 파드의 {{container}} 컨테이너를 멈춰요.',
+  },
+  'container-started': {
+    en: 'Container {{container}} of pod {{pod}} runs.',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 실행돼요.',
+  },
+  'container-restarted': {
+    en: 'Container {{container}} of pod {{pod}} starts again (restart {{restart}}).',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 다시 시작돼요(재시작 {{restart}}번째).',
+  },
+  'container-failed': {
+    en: 'Container {{container}} of pod {{pod}} cannot start: {{reason}}',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 시작되지 못했어요: {{reason}}',
+  },
+  'container-died': {
+    en: 'Container {{container}} of pod {{pod}} ended with exit code {{code}}.',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 끝났어요(종료 코드 {{code}}).',
+  },
+  backoff: {
+    en: 'The kubelet waits {{seconds}} s before it starts {{container}} of pod {{pod}} again.',
+    ko: 'kubelet이 {{pod}} 파드의 {{container}} 컨테이너를 다시 시작하기 전에 {{seconds}}초 기다려요.',
+  },
+  'probe-passed': {
+    en: 'Container {{container}} of pod {{pod}} passes its {{probe}} probe.',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 {{probe}} 프로브를 통과했어요.',
+  },
+  'probe-failed': {
+    en: 'Container {{container}} of pod {{pod}} fails its {{probe}} probe.',
+    ko: '{{pod}} 파드의 {{container}} 컨테이너가 {{probe}} 프로브에 실패했어요.',
+  },
+  status: {
+    en: 'The kubelet reports that pod {{pod}} is {{phase}}.',
+    ko: 'kubelet이 {{pod}} 파드의 상태를 {{phase, 으로}} 보고해요.',
+  },
+  'status-ready': {
+    en: 'The kubelet reports that pod {{pod}} is ready.',
+    ko: 'kubelet이 {{pod}} 파드가 준비됐다고 보고해요.',
+  },
+  'node-ready': {
+    en: 'The kubelet reports that {{node}} is Ready.',
+    ko: 'kubelet이 {{node}} 노드가 Ready라고 보고해요.',
+  },
+  'node-not-ready': {
+    en: 'The kubelet reports that {{node}} is not Ready: {{reason}}',
+    ko: 'kubelet이 {{node}} 노드가 Ready가 아니라고 보고해요: {{reason}}',
+  },
+  pulling: {
+    en: '{{runtime}} pulls {{image}} for pod {{pod}}.',
+    ko: '{{pod}} 파드에 필요한 {{image}} 이미지를 받아요.',
+  },
+});
+
+const containerdTexts = defineTexts('containerd', {
+  sandbox: {
+    en: '{{runtime}} on {{node}} creates a sandbox with its own network for pod {{pod}}.',
+    ko: '{{node}}의 {{runtime, 이}} {{pod}} 파드의 샌드박스와 전용 네트워크를 만들어요.',
+  },
+  'sandbox-failed': {
+    en: '{{runtime}} cannot create the sandbox of pod {{pod}}: {{message}}',
+    ko: '{{pod}} 파드의 샌드박스를 만들지 못했어요: {{message}}',
+  },
+  'pull-started': {
+    en: '{{runtime}} starts to pull {{image}} from {{registry}}.',
+    ko: '{{runtime, 이}} {{registry}}에서 {{image}} 이미지를 받기 시작해요.',
+  },
+  pulled: {
+    en: '{{runtime}} has pulled {{image}}: {{megabytes}} MB in {{seconds}} s.',
+    ko: '{{runtime, 이}} {{image}} 이미지를 받았어요. {{megabytes}}MB에 {{seconds}}초 걸렸어요.',
+  },
+  'pull-failed': {
+    en: '{{runtime}} cannot pull {{image}}: {{message}}',
+    ko: '{{image}} 이미지를 받지 못했어요: {{message}}',
+  },
+  'container-started': {
+    en: '{{runtime}} on {{node}} starts container {{container}}.',
+    ko: '{{node}}의 {{runtime, 이}} {{container}} 컨테이너를 시작해요.',
+  },
+});
+
+const calicoTexts = defineTexts('calico', {
+  address: {
+    en: 'The CNI plugin gives pod {{pod}} the address {{address}}.',
+    ko: 'CNI 플러그인이 {{pod}} 파드에 주소를 줘요({{address}}).',
+  },
+});
+
+const machineTexts = defineTexts('machine', {
+  on: { en: '{{machine}} is on.', ko: '{{machine}}의 전원이 켜졌어요.' },
+  off: { en: '{{machine}} has no power.', ko: '{{machine}}의 전원이 꺼졌어요.' },
+});
+
+const processTexts = defineTexts('process', {
+  exited: {
+    en: '{{process}} on {{machine}} ended with exit code {{code}}.',
+    ko: '{{machine}}의 {{process, 이}} 끝났어요(종료 코드 {{code}}).',
+  },
+  killed: {
+    en: '{{process}} on {{machine}} was killed.',
+    ko: '{{machine}}의 {{process, 이}} 강제 종료됐어요.',
+  },
+  frozen: {
+    en: '{{process}} on {{machine}} is frozen.',
+    ko: '{{machine}}의 {{process, 이}} 멈췄어요.',
+  },
+  thawed: {
+    en: '{{process}} on {{machine}} runs again.',
+    ko: '{{machine}}의 {{process, 이}} 다시 움직여요.',
+  },
+});
+
+const faultTexts = defineTexts('fault', {
+  added: { en: 'The network has a fault.', ko: '네트워크에 장애가 생겼어요.' },
+  removed: { en: 'A network fault is repaired.', ko: '네트워크 장애가 복구됐어요.' },
+});
+
+/** These events are also moments of the timeline. */
+export const sharedMomentTexts = defineTexts('moment', {
+  'lease-acquired': {
+    en: '{{holder}} leads now ({{lease}}).',
+    ko: '{{holder, 이}} 리더가 됐어요({{lease}}).',
+  },
+  'lease-lost': {
+    en: '{{holder}} no longer leads ({{lease}}).',
+    ko: '{{holder, 은}} 이제 리더가 아니에요({{lease}}).',
+  },
+  'node-silent': {
+    en: '{{node}} has stopped sending heartbeats.',
+    ko: '{{node}}에서 하트비트가 끊겼어요.',
+  },
+});
+
 const kinds = `Pod Node Service Endpoints EndpointSlice Deployment ReplicaSet StatefulSet DaemonSet Job CronJob Namespace ConfigMap
   Secret ServiceAccount Lease Event PersistentVolumeClaim PersistentVolume StorageClass Ingress IngressClass NetworkPolicy
   IPAddress ServiceCIDR Role RoleBinding ClusterRole ClusterRoleBinding PodDisruptionBudget HorizontalPodAutoscaler
@@ -142,12 +524,32 @@ function tenths(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-function decisionSentence(
-  controller: string,
-  key: string,
-  { says, ...facts }: Decision,
-): EventDescription['sentence'] {
-  return { key: `decided.${says}` satisfies SentenceKey, params: { controller, key, ...facts } };
+function decisionSentence(controller: string, key: string, decision: Decision): Sentence {
+  const facts = { controller, key, ...decision };
+  switch (facts.says) {
+    case 'new-set':
+      return decidedTexts['new-set'](facts);
+    case 'scale-set':
+      return decidedTexts['scale-set'](facts);
+    case 'too-few':
+      return decidedTexts['too-few'](facts);
+    case 'too-many':
+      return decidedTexts['too-many'](facts);
+    case 'nodes':
+      return decidedTexts.nodes(facts);
+    case 'create':
+      return decidedTexts.create(facts);
+    case 'delete-ended':
+      return decidedTexts['delete-ended'](facts);
+    case 'delete-surplus':
+      return decidedTexts['delete-surplus'](facts);
+    case 'delete-old':
+      return decidedTexts['delete-old'](facts);
+    case 'no-owner':
+      return decidedTexts['no-owner'](facts);
+    case 'message':
+      return decidedTexts.message(facts);
+  }
 }
 
 export function describeEvent(event: TraceEvent): EventDescription | undefined {
@@ -155,11 +557,11 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
   const { machine } = event;
   switch (data.type) {
     case 'shell.line':
-      return { stage: 'client', sentence: sentence('shell.line', { line: data.line, machine }) };
+      return { stage: 'client', sentence: shellTexts.line({ line: data.line, machine }) };
     case 'gateway.request':
       return {
         stage: 'client',
-        sentence: sentence(data.command === undefined ? 'gateway.request' : 'gateway.command', {
+        sentence: (data.command === undefined ? gatewayTexts.request : gatewayTexts.command)({
           command: data.command ?? '',
           verb: data.method,
           path: data.path,
@@ -168,20 +570,17 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
     case 'kubectl.request':
       return {
         stage: 'client',
-        sentence: sentence('kubectl.request', {
-          verb: data.verb,
-          path: data.path.replace(/\?.*$/, ''),
-        }),
+        sentence: kubectlTexts.request({ verb: data.verb, path: data.path.replace(/\?.*$/, '') }),
       };
     case 'lb.forwarded':
       return {
         stage: 'load-balancer',
-        sentence: sentence('lb.forwarded', { backend: data.backend }),
+        sentence: lbTexts.forwarded({ backend: data.backend }),
       };
     case 'apiserver.received':
       return {
         stage: 'authenticate',
-        sentence: sentence('apiserver.received', {
+        sentence: apiserverTexts.received({
           method: data.method,
           path: data.path.replace(/\?.*$/, ''),
           server: machine,
@@ -190,12 +589,12 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
     case 'apiserver.authenticated':
       return {
         stage: 'authenticate',
-        sentence: sentence('apiserver.authenticated', { user: data.user, method: data.method }),
+        sentence: apiserverTexts.authenticated({ user: data.user, method: data.method }),
       };
     case 'apiserver.queued':
       return {
         stage: 'authorize',
-        sentence: sentence('apiserver.queued', { level: data.priorityLevel, seats: data.seats }),
+        sentence: apiserverTexts.queued({ level: data.priorityLevel, seats: data.seats }),
       };
     case 'apiserver.authorized': {
       const asked = { user: data.user, verb: data.verb, resource: data.resource };
@@ -203,21 +602,17 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
       if (rule !== undefined)
         return {
           stage: 'authorize',
-          sentence: sentence('apiserver.authorized-by', { ...asked, rule }),
+          sentence: apiserverTexts['authorized-by']({ ...asked, rule }),
         };
       return {
         stage: 'authorize',
-        sentence: sentence(data.allowed ? 'apiserver.authorized' : 'apiserver.forbidden', asked),
+        sentence: (data.allowed ? apiserverTexts.authorized : apiserverTexts.forbidden)(asked),
       };
     }
     case 'apiserver.mutated':
       return {
         stage: 'mutate',
-        sentence: sentence('apiserver.mutated', {
-          plugin: data.plugin,
-          changes: data.changes.length,
-          detail: shortList(data.changes),
-        }),
+        sentence: apiserverTexts.mutated({ plugin: data.plugin, detail: shortList(data.changes) }),
       };
     case 'apiserver.policy': {
       const failure = data.failures[0];
@@ -225,67 +620,63 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
         stage: 'validate',
         sentence:
           failure === undefined
-            ? sentence('apiserver.policy', { policy: data.policy })
-            : sentence('apiserver.policy-failed', { policy: data.policy, failure }),
+            ? apiserverTexts.policy({ policy: data.policy })
+            : apiserverTexts['policy-failed']({ policy: data.policy, failure }),
       };
     }
     case 'apiserver.webhook':
       return {
         stage: data.mutating ? 'mutate' : 'validate',
-        sentence: sentence('apiserver.webhook', { webhook: data.webhook, answer: data.answer }),
+        sentence: apiserverTexts.webhook({ webhook: data.webhook, answer: data.answer }),
       };
     case 'apiserver.validated':
-      return { stage: 'validate', sentence: sentence('apiserver.validated', { kind: data.kind }) };
+      return { stage: 'validate', sentence: apiserverTexts.validated({ kind: data.kind }) };
     case 'apiserver.refused':
       return {
         stage:
           data.stage === 'authenticate' || data.stage === 'authorize' || data.stage === 'mutate'
             ? data.stage
             : 'validate',
-        sentence: sentence('apiserver.refused', {
-          stage: data.stage,
-          code: data.code,
-          message: data.message,
-        }),
+        sentence: apiserverTexts.refused({ code: data.code, message: data.message }),
       };
     case 'apiserver.stored': {
       const { kind, name } = objectOfKey(data.key);
       return {
         stage: 'commit',
-        sentence: sentence(`store.${data.change}`, { kind, name, revision: data.revision }),
+        sentence: storeTexts[data.change]({ kind, name, revision: data.revision }),
       };
     }
     case 'apiserver.responded':
-      return { stage: 'respond', sentence: sentence('apiserver.responded', { code: data.code }) };
+      return { stage: 'respond', sentence: apiserverTexts.responded({ code: data.code }) };
     case 'apiserver.watch-sent': {
       const { kind, name } = objectOfKey(data.key);
       return {
         stage: 'watch',
-        sentence: sentence('watch.sent', { kind, name, watchers: data.watchers }),
+        sentence: watchTexts.sent({ kind, name, watchers: data.watchers }),
       };
     }
     case 'etcd.proposed':
       return {
         stage: 'propose',
-        sentence: sentence('etcd.proposed', { member: data.member, key: data.key ?? data.request }),
+        sentence: etcdTexts.proposed({ member: data.member, key: data.key ?? data.request }),
       };
     case 'etcd.appended':
       return {
         stage: 'replicate',
         sentence:
           data.from === data.member
-            ? sentence('etcd.appended-self', { member: data.member })
-            : sentence('etcd.appended', { member: data.member, from: data.from }),
+            ? etcdTexts['appended-self']({ member: data.member })
+            : etcdTexts.appended({ member: data.member, from: data.from }),
       };
     case 'etcd.committed':
       return {
         stage: 'commit',
-        sentence: sentence('etcd.committed', { member: data.member, index: data.index }),
+        sentence: etcdTexts.committed({ index: data.index }),
       };
     case 'controller.reconcile':
       return {
         stage: 'controller',
-        sentence: sentence('controller.reconcile', { controller: data.controller, key: data.key }),
+        sentence: controllerTexts.reconcile({ controller: data.controller, key: data.key }),
       };
     case 'controller.decided':
       return {
@@ -296,26 +687,26 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
       if (data.node === '')
         return {
           stage: 'schedule',
-          sentence: sentence('scheduler.unschedulable', { pod: data.pod, message: data.message }),
+          sentence: schedulerTexts.unschedulable({ pod: data.pod, message: data.message }),
         };
       const candidates = data.feasibleCount;
       return {
         stage: 'schedule',
         sentence:
           candidates < 2
-            ? sentence('scheduler.only', { pod: data.pod, node: data.node })
-            : sentence('scheduler.decided', { pod: data.pod, node: data.node, candidates }),
+            ? schedulerTexts.only({ pod: data.pod, node: data.node })
+            : schedulerTexts.decided({ pod: data.pod, node: data.node, candidates }),
       };
     }
     case 'scheduler.bound':
       return {
         stage: 'bind',
-        sentence: sentence('scheduler.bound', { pod: data.pod, node: data.node }),
+        sentence: schedulerTexts.bound({ pod: data.pod, node: data.node }),
       };
     case 'scheduler.preempting':
       return {
         stage: 'schedule',
-        sentence: sentence('scheduler.preempting', {
+        sentence: schedulerTexts.preempting({
           pod: data.pod,
           node: data.node,
           victims: data.victims.length,
@@ -324,7 +715,7 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
     case 'kube-proxy.rules':
       return {
         stage: 'proxy',
-        sentence: sentence('kube-proxy.rules', {
+        sentence: kubeProxyTexts.rules({
           node: data.node,
           mode: data.mode,
           services: data.changes.length,
@@ -334,38 +725,35 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
       return data.change === 'assigned'
         ? {
             stage: 'cni',
-            sentence: sentence('calico.address', { pod: data.pod, address: data.address }),
+            sentence: calicoTexts.address({ pod: data.pod, address: data.address }),
           }
         : undefined;
     case 'containerd.sandbox':
       return data.change === 'created'
         ? {
             stage: 'sandbox',
-            sentence: sentence('containerd.sandbox', { pod: data.pod, node: machine }),
+            sentence: containerdTexts.sandbox({ pod: data.pod, node: machine }),
           }
         : undefined;
     case 'containerd.sandbox-failed':
       return {
         stage: 'sandbox',
-        sentence: sentence('containerd.sandbox-failed', { pod: data.pod, message: data.message }),
+        sentence: containerdTexts['sandbox-failed']({ pod: data.pod, message: data.message }),
       };
     case 'containerd.container-started':
       return {
         stage: 'start',
-        sentence: sentence('containerd.container-started', { container: data.name, node: machine }),
+        sentence: containerdTexts['container-started']({ container: data.name, node: machine }),
       };
     case 'containerd.pull-started':
       return {
         stage: 'pull',
-        sentence: sentence('containerd.pull-started', {
-          image: data.image,
-          registry: data.registry,
-        }),
+        sentence: containerdTexts['pull-started']({ image: data.image, registry: data.registry }),
       };
     case 'containerd.pulled':
       return {
         stage: 'pull',
-        sentence: sentence('containerd.pulled', {
+        sentence: containerdTexts.pulled({
           image: data.image,
           megabytes: tenths(data.sizeBytes / 1e6),
           seconds: tenths(data.tookMs / 1000),
@@ -374,53 +762,56 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
     case 'containerd.pull-failed':
       return {
         stage: 'pull',
-        sentence: sentence('containerd.pull-failed', { image: data.image, message: data.message }),
+        sentence: containerdTexts['pull-failed']({ image: data.image, message: data.message }),
       };
     case 'machine.on':
-      return { stage: 'client', sentence: sentence('machine.on', { machine: data.name }) };
+      return { stage: 'client', sentence: machineTexts.on({ machine: data.name }) };
     case 'machine.off':
-      return { stage: 'client', sentence: sentence('machine.off', { machine: data.name }) };
+      return { stage: 'client', sentence: machineTexts.off({ machine: data.name }) };
     case 'process.exited':
       return {
         stage: 'client',
         sentence:
           data.signal === 'SIGKILL'
-            ? sentence('process.killed', { process: data.name, machine })
-            : sentence('process.exited', { process: data.name, machine, code: data.code }),
+            ? processTexts.killed({ process: data.name, machine })
+            : processTexts.exited({ process: data.name, machine, code: data.code }),
       };
     case 'process.frozen':
       return {
         stage: 'client',
-        sentence: sentence('process.frozen', { process: data.name, machine }),
+        sentence: processTexts.frozen({ process: data.name, machine }),
       };
     case 'process.thawed':
       return {
         stage: 'client',
-        sentence: sentence('process.thawed', { process: data.name, machine }),
+        sentence: processTexts.thawed({ process: data.name, machine }),
       };
     case 'fault.added':
-      return { stage: 'client', sentence: sentence('fault.added', { name: data.fault }) };
+      return { stage: 'client', sentence: faultTexts.added() };
     case 'fault.removed':
-      return { stage: 'client', sentence: sentence('fault.removed', { name: data.fault }) };
+      return { stage: 'client', sentence: faultTexts.removed() };
     case 'lease.acquired':
       return {
         stage: 'controller',
-        sentence: sentence('moment.lease-acquired', { lease: data.lease, holder: data.identity }),
+        sentence: sharedMomentTexts['lease-acquired']({ lease: data.lease, holder: data.identity }),
       };
     case 'lease.lost':
       return {
         stage: 'controller',
-        sentence: sentence('moment.lease-lost', { lease: data.lease, holder: data.identity }),
+        sentence: sharedMomentTexts['lease-lost']({ lease: data.lease, holder: data.identity }),
       };
     case 'controller.node-silent':
-      return { stage: 'controller', sentence: sentence('moment.node-silent', { node: data.node }) };
+      return {
+        stage: 'controller',
+        sentence: sharedMomentTexts['node-silent']({ node: data.node }),
+      };
     case 'traffic.started':
       return {
         stage: 'client',
-        sentence: {
-          key: 'input.traffic',
-          params: { name: data.name, target: data.target, rate: data.ratePerSecond },
-        },
+        sentence: withDetails(
+          trafficTexts.traffic({ target: data.target, rate: data.ratePerSecond }),
+          { name: data.name },
+        ),
       };
     default:
       return data.type.startsWith('kubelet.')
@@ -439,25 +830,25 @@ function describeKubeletEvent(
       if (data.change === 'add')
         return {
           stage: 'kubelet',
-          sentence: sentence('kubelet.pod-seen', { pod: data.pod, node: machine }),
+          sentence: kubeletTexts['pod-seen']({ pod: data.pod, node: machine }),
         };
       return data.change === 'delete'
         ? {
             stage: 'kubelet',
-            sentence: sentence('kubelet.deleting', { pod: data.pod, node: machine }),
+            sentence: kubeletTexts.deleting({ pod: data.pod, node: machine }),
           }
         : undefined;
     case 'kubelet.rejected':
       return {
         stage: 'kubelet',
-        sentence: sentence('kubelet.rejected', { pod: data.pod, reason: data.reason }),
+        sentence: kubeletTexts.rejected({ pod: data.pod, reason: data.reason }),
       };
     case 'kubelet.volumes-mounted':
       return data.volumes.length === 0
         ? undefined
         : {
             stage: 'kubelet',
-            sentence: sentence('kubelet.volumes-mounted', {
+            sentence: kubeletTexts['volumes-mounted']({
               pod: data.pod,
               count: data.volumes.length,
             }),
@@ -465,29 +856,29 @@ function describeKubeletEvent(
     case 'kubelet.mount-failed':
       return {
         stage: 'kubelet',
-        sentence: sentence('kubelet.mount-failed', { pod: data.pod, message: data.message }),
+        sentence: kubeletTexts['mount-failed']({ pod: data.pod, message: data.message }),
       };
     case 'kubelet.pulling':
       return {
         stage: 'pull',
-        sentence: sentence('kubelet.pulling', { pod: data.pod, image: data.image }),
+        sentence: kubeletTexts.pulling({ pod: data.pod, image: data.image }),
       };
     case 'kubelet.container-started':
       return {
         stage: 'start',
         sentence:
           data.restart > 0
-            ? sentence('kubelet.container-restarted', {
+            ? kubeletTexts['container-restarted']({
                 container: data.container,
                 pod: data.pod,
                 restart: data.restart,
               })
-            : sentence('kubelet.container-started', { container: data.container, pod: data.pod }),
+            : kubeletTexts['container-started']({ container: data.container, pod: data.pod }),
       };
     case 'kubelet.container-failed':
       return {
         stage: 'start',
-        sentence: sentence('kubelet.container-failed', {
+        sentence: kubeletTexts['container-failed']({
           container: data.container,
           pod: data.pod,
           reason: data.reason,
@@ -496,7 +887,7 @@ function describeKubeletEvent(
     case 'kubelet.container-died':
       return {
         stage: 'status',
-        sentence: sentence('kubelet.container-died', {
+        sentence: kubeletTexts['container-died']({
           container: data.container,
           pod: data.pod,
           code: data.exitCode,
@@ -505,12 +896,12 @@ function describeKubeletEvent(
     case 'kubelet.container-killing':
       return {
         stage: 'kubelet',
-        sentence: sentence('kubelet.killing', { container: data.container, pod: data.pod }),
+        sentence: kubeletTexts.killing({ container: data.container, pod: data.pod }),
       };
     case 'kubelet.backoff':
       return {
         stage: 'start',
-        sentence: sentence('kubelet.backoff', {
+        sentence: kubeletTexts.backoff({
           container: data.container,
           pod: data.pod,
           seconds: Math.round(data.delayMs / 1000),
@@ -520,7 +911,7 @@ function describeKubeletEvent(
       if (!data.changed) return undefined;
       return {
         stage: 'probe',
-        sentence: sentence(data.success ? 'kubelet.probe-passed' : 'kubelet.probe-failed', {
+        sentence: (data.success ? kubeletTexts['probe-passed'] : kubeletTexts['probe-failed'])({
           probe: data.probe,
           container: data.container,
           pod: data.pod,
@@ -529,7 +920,7 @@ function describeKubeletEvent(
     case 'kubelet.status':
       return {
         stage: 'status',
-        sentence: sentence(data.ready ? 'kubelet.status-ready' : 'kubelet.status', {
+        sentence: (data.ready ? kubeletTexts['status-ready'] : kubeletTexts.status)({
           pod: data.pod,
           phase: data.phase,
         }),
@@ -537,14 +928,14 @@ function describeKubeletEvent(
     case 'kubelet.pod-removed':
       return {
         stage: 'done',
-        sentence: sentence('kubelet.pod-removed', { pod: data.pod, node: machine }),
+        sentence: kubeletTexts['pod-removed']({ pod: data.pod, node: machine }),
       };
     case 'kubelet.node-status':
       return {
         stage: 'status',
         sentence: data.ready
-          ? sentence('kubelet.node-ready', { node: data.node })
-          : sentence('kubelet.node-not-ready', { node: data.node, reason: data.reason }),
+          ? kubeletTexts['node-ready']({ node: data.node })
+          : kubeletTexts['node-not-ready']({ node: data.node, reason: data.reason }),
       };
     default:
       return undefined;

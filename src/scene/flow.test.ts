@@ -56,5 +56,5 @@ it('does not end while the pods cannot start', () => {
 it('shows a read if the command writes nothing, and ends with the exit code of a failure', () => {
   const hops = flowOf('kubectl get pod missing');
   expect(hops.map(({ process }) => process).join()).toContain('kube-apiserver');
-  expect(hops.at(-1)?.sentence).toEqual({ key: 'done.failed', params: { code: 1 } });
+  expect(hops.at(-1)?.sentence).toMatchObject({ key: 'done.failed', params: { code: 1 } });
 });

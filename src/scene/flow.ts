@@ -1,6 +1,7 @@
 // The flow of one input, hop by hop in causal order. The user's request is shown stage by stage.
 // Its consequences are shown in detail for the first pod (or the request's object) and summarized
 // for the others.
+import { defineTexts } from '#actions/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -17,9 +18,45 @@ import {
 } from './flow/requests.ts';
 import { parseKey } from './folds/stored-object.ts';
 import type { ObjectChange } from './folds/etcd.ts';
-import { sentence, type Sentence } from './sentences.ts';
-import { objectOfKey, displayNameOf, type TracedEvent } from './describe-event.ts';
+import type { Sentence } from './sentences.ts';
+import { objectOfKey, displayNameOf, type TracedEvent, writeTexts } from './describe-event.ts';
 import type { TraceStore } from './trace-store.ts';
+
+const endpointsTexts = defineTexts('endpoints', {
+  updated: {
+    en: 'EndpointSlice {{name}} has changed.',
+    ko: '{{name}} 엔드포인트슬라이스가 바뀌었어요.',
+  },
+});
+
+const flowTexts = defineTexts('flow', {
+  'more-pods': {
+    en: {
+      one: 'The same for {{count}} more pod.',
+      other: 'The same for {{count}} more pods.',
+    },
+    ko: '파드 {{count}}개도 마찬가지예요.',
+  },
+});
+
+const doneTexts = defineTexts('done', {
+  workload: {
+    en: '{{kind}} {{name}} is ready: {{ready}}/{{ready}} pods.',
+    ko: '다 됐어요. {{name}} {{kind, kind}}의 파드 {{ready}}개가 준비됐어요.',
+  },
+  pod: {
+    en: 'Pod {{pod}} is ready on {{node}}.',
+    ko: '다 됐어요. {{pod}} 파드가 {{node}} 노드에서 준비됐어요.',
+  },
+  deleted: {
+    en: '{{kind}} {{name}} is gone.',
+    ko: '다 됐어요. {{name}} {{kind, kind}}의 삭제가 끝났어요.',
+  },
+  failed: {
+    en: 'The command failed with exit code {{code}}.',
+    ko: '명령이 실패했어요(종료 코드 {{code}}).',
+  },
+});
 
 type EventOf<Type> = Extract<TracedEvent, { readonly type: Type }>;
 
@@ -148,19 +185,19 @@ export class Flow {
   changed(event: TraceEvent, { key, parts, after }: ObjectChange): void {
     if (this.done || this.leadKey === '') return;
     if (this.isDeleting && key === this.leadKey && after === null)
-      this.finish(event, sentence('done.deleted', objectOfKey(key)));
+      this.finish(event, doneTexts.deleted(objectOfKey(key)));
     if (this.isDeleting || after === null) return;
     if (key === this.leadKey && workloads.has(parts.resource) && this.list.marks.has('responded')) {
       const { kind, name } = objectOfKey(key);
       const ready = countCompletedPods(parts.resource, after);
-      if (ready !== undefined) this.finish(event, sentence('done.workload', { kind, name, ready }));
+      if (ready !== undefined) this.finish(event, doneTexts.workload({ kind, name, ready }));
     }
     const isFollowedPod =
       parts.resource === 'pods' && `${parts.namespace}/${parts.name}` === this.pod.name;
     if (!isFollowedPod || workloads.has(objectOfKey(this.leadKey).resource)) return;
     const { spec, status } = after as Pod;
     if (isConditionTrue(status?.conditions, 'Ready'))
-      this.finish(event, sentence('done.pod', { pod: this.pod.name, node: spec?.nodeName ?? '' }));
+      this.finish(event, doneTexts.pod({ pod: this.pod.name, node: spec?.nodeName ?? '' }));
   }
 
   private onReceived(
@@ -258,11 +295,11 @@ export class Flow {
       const isRelevant =
         change !== 'delete' && (this.pod.name === '' || this.pod.isReady || this.isDeleting);
       if (isRelevant && this.list.isFirst(`endpoints ${name}`))
-        this.list.addAs(event, 'endpoints', sentence('endpoints.updated', { name }));
+        this.list.addAs(event, 'endpoints', endpointsTexts.updated({ name }));
       return;
     }
     if (!this.isWorthAHop(key, change, writer)) return;
-    this.list.addAs(event, 'controller', sentence(`write.${change}`, { who: writer, kind, name }));
+    this.list.addAs(event, 'controller', writeTexts[change]({ who: writer, kind, name }));
     if (change !== 'create') return;
     this.list.marks.add(`stored ${key}`);
     if (resource === 'pods') {
@@ -328,14 +365,13 @@ export class Flow {
   private onCommandDone(event: TraceEvent, exitCode: number): void {
     for (const held of this.read?.events ?? []) this.list.add(held);
     this.read = undefined;
-    if (exitCode !== 0 && !this.done)
-      this.finish(event, sentence('done.failed', { code: exitCode }));
+    if (exitCode !== 0 && !this.done) this.finish(event, doneTexts.failed({ code: exitCode }));
   }
 
   private finish(event: TraceEvent, text: Sentence): void {
     this.finishedMs = event.atMs;
     const count = this.pod.omittedPods;
-    if (count > 0) this.list.addAs(event, 'status', sentence('flow.more-pods', { count }));
+    if (count > 0) this.list.addAs(event, 'status', flowTexts['more-pods']({ count }));
     this.list.addAs(event, 'done', text);
   }
 }

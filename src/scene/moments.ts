@@ -1,4 +1,5 @@
 // Finds the moments for the timeline, each with the input or fault that caused it.
+import { defineTexts, withDetails } from '#actions/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
@@ -8,9 +9,65 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { pressureOf } from './folds/objects.ts';
 import type { ObjectChange } from './folds/etcd.ts';
 import type {} from './folds/stored-object.ts';
-import { sentence, type Sentence } from './sentences.ts';
-import { describeEvent, type TracedEvent } from './describe-event.ts';
+import type { Sentence } from './sentences.ts';
+import { describeEvent, type TracedEvent, sharedMomentTexts } from './describe-event.ts';
 import type { TraceStore } from './trace-store.ts';
+
+const momentTexts = defineTexts('moment', {
+  'etcd-leader': {
+    en: 'etcd on {{member}} leads (term {{term}}).',
+    ko: '{{member}}의 etcd가 리더가 됐어요(임기 {{term}}).',
+  },
+  'quorum-lost': {
+    en: 'etcd has no leader and refuses writes.',
+    ko: 'etcd에 리더가 없어서 쓰기가 거부돼요.',
+  },
+  'quorum-regained': {
+    en: 'etcd has a leader again: {{member}}. Writes work.',
+    ko: 'etcd에 다시 리더가 생겼어요({{member}}). 이제 쓸 수 있어요.',
+  },
+  'api-unavailable': { en: 'No API server answers.', ko: '응답하는 API 서버가 없어요.' },
+  'api-available': {
+    en: 'The API server on {{machine}} answers.',
+    ko: '{{machine}}의 API 서버가 응답해요.',
+  },
+  dropped: {
+    en: '{{node}} dropped a packet from {{source}} to {{target}}. NetworkPolicy {{policies}} does not allow it.',
+    ko: '{{node}}에서 패킷({{source}} → {{target}})을 버렸어요. {{policies}} 네트워크 정책이 허용하지 않아요.',
+  },
+  'node-not-ready': { en: '{{node}} is NotReady.', ko: '{{node, 이}} NotReady 상태가 됐어요.' },
+  'node-ready': { en: '{{node}} is Ready.', ko: '{{node, 이}} Ready 상태가 됐어요.' },
+  'pod-failing': {
+    en: 'Pod {{pod}} fails: {{status}}',
+    ko: '{{pod}} 파드가 실패하고 있어요: {{status}}',
+  },
+  'pod-recovered': { en: 'Pod {{pod}} is ready now.', ko: '{{pod}} 파드가 이제 준비됐어요.' },
+  'pods-evicted': { en: 'The pods of {{node}} are evicted.', ko: '{{node}}의 파드가 축출돼요.' },
+  'workload-ready': {
+    en: '{{kind}} {{name}} is ready: {{ready}}/{{ready}} pods.',
+    ko: '{{name}} {{kind, kind}}의 파드 {{ready}}개가 모두 준비됐어요.',
+  },
+  'traffic-failing': {
+    en: 'Requests to {{target}} fail.',
+    ko: '{{target, 으로}} 보낸 요청이 실패하고 있어요.',
+  },
+  'traffic-recovered': {
+    en: 'Requests to {{target}} succeed again, after {{seconds}} s.',
+    ko: '{{target, 으로}} 보낸 요청이 {{seconds}}초 만에 다시 성공해요.',
+  },
+  'node-pressure': {
+    en: '{{node}} reports {{pressure}}. Its kubelet evicts pods to make room.',
+    ko: '{{node, 이}} {{pressure}} 상태를 보고해요. kubelet이 여유를 만들려고 파드를 축출해요.',
+  },
+  'node-relieved': {
+    en: '{{node}} no longer reports {{pressure}}.',
+    ko: '{{node}}의 {{pressure}} 상태가 풀렸어요.',
+  },
+  'scale-up': {
+    en: 'The cluster autoscaler grows the node group from {{from}} to {{to}} nodes.',
+    ko: '클러스터 오토스케일러가 노드를 {{from}}개에서 {{to}}개로 늘려요.',
+  },
+});
 
 /** A mark on the timeline. `because`: the fault or input that it follows from, or 0. */
 export interface Moment {
@@ -129,9 +186,7 @@ export class Moments {
             event,
             'leadership',
             'info',
-            sentence('moment.etcd-leader', {
-              member: data.member,
-              term: data.term,
+            withDetails(momentTexts['etcd-leader']({ member: data.member, term: data.term }), {
               gapMs: this.leaderless === undefined ? 0 : event.atMs - this.leaderless.sinceMs,
             }),
           );
@@ -147,7 +202,7 @@ export class Moments {
             event,
             'leadership',
             before === undefined ? 'info' : 'good',
-            sentence('moment.lease-acquired', { lease: data.lease, holder: event.machine }),
+            sharedMomentTexts['lease-acquired']({ lease: data.lease, holder: event.machine }),
           );
         break;
       }
@@ -156,7 +211,7 @@ export class Moments {
           event,
           'leadership',
           'bad',
-          sentence('moment.lease-lost', { lease: data.lease, holder: event.machine }),
+          sharedMomentTexts['lease-lost']({ lease: data.lease, holder: event.machine }),
         );
         break;
       case 'apiserver.ready':
@@ -174,15 +229,10 @@ export class Moments {
         this.gone(event, (each) => each.startsWith(`${event.machine}/`));
         break;
       case 'controller.node-silent':
-        this.add(event, 'node', 'bad', sentence('moment.node-silent', { node: data.node }));
+        this.add(event, 'node', 'bad', sharedMomentTexts['node-silent']({ node: data.node }));
         break;
       case 'autoscaler.scale-up':
-        this.add(
-          event,
-          'node',
-          'info',
-          sentence('moment.scale-up', { from: data.from, to: data.to }),
-        );
+        this.add(event, 'node', 'info', momentTexts['scale-up']({ from: data.from, to: data.to }));
         break;
       case 'net.dropped': {
         const policies = data.policies.join(', ');
@@ -193,7 +243,7 @@ export class Moments {
           event,
           'pod',
           'bad',
-          sentence('moment.dropped', {
+          momentTexts.dropped({
             node: event.machine,
             source: data.source,
             target: data.target,
@@ -218,7 +268,7 @@ export class Moments {
         event,
         'quorum',
         'bad',
-        sentence('moment.quorum-lost', {
+        withDetails(momentTexts['quorum-lost'](), {
           members: this.members.size,
           sinceMs: this.leaderless.sinceMs,
         }),
@@ -239,7 +289,7 @@ export class Moments {
     if (leads) {
       this.everLed = true;
       if (this.leaderless?.told === true)
-        this.add(event, 'quorum', 'good', sentence('moment.quorum-regained', { member: name }));
+        this.add(event, 'quorum', 'good', momentTexts['quorum-regained']({ member: name }));
       this.leaderless = undefined;
     } else if (this.everLed) this.leaderless ??= { sinceMs: event.atMs, told: false };
   }
@@ -258,9 +308,9 @@ export class Moments {
         event,
         'api',
         this.apiFailed ? 'good' : 'info',
-        sentence('moment.api-available', { machine: event.machine }),
+        momentTexts['api-available']({ machine: event.machine }),
       );
-    else this.add(event, 'api', 'bad', sentence('moment.api-unavailable', {}));
+    else this.add(event, 'api', 'bad', momentTexts['api-unavailable']());
     this.apiFailed = !up;
   }
 
@@ -298,7 +348,7 @@ export class Moments {
           event,
           'traffic',
           'bad',
-          sentence('moment.traffic-failing', { name: data.name, target: data.target }),
+          withDetails(momentTexts['traffic-failing']({ target: data.target }), { name: data.name }),
         );
       }
     } else if (state.failing && data.ok > 0 && ++state.goodSeconds >= 3) {
@@ -307,11 +357,13 @@ export class Moments {
         event,
         'traffic',
         'good',
-        sentence('moment.traffic-recovered', {
-          name: data.name,
-          target: data.target,
-          seconds: Math.round((event.atMs - state.sinceMs) / 1000),
-        }),
+        withDetails(
+          momentTexts['traffic-recovered']({
+            target: data.target,
+            seconds: Math.round((event.atMs - state.sinceMs) / 1000),
+          }),
+          { name: data.name },
+        ),
       );
     }
   }
@@ -347,7 +399,7 @@ export class Moments {
             event,
             'pod',
             'good',
-            sentence('moment.workload-ready', { kind: after.kind ?? '', name, ready: now }),
+            momentTexts['workload-ready']({ kind: after.kind ?? '', name, ready: now }),
           );
         this.ready.set(name, now);
         break;
@@ -368,19 +420,19 @@ export class Moments {
         event,
         'node',
         before === undefined ? 'info' : 'good',
-        sentence('moment.node-ready', { node: name }),
+        momentTexts['node-ready']({ node: name }),
       );
     else if (before === 'True')
-      this.add(event, 'node', 'bad', sentence('moment.node-not-ready', { node: name }));
+      this.add(event, 'node', 'bad', momentTexts['node-not-ready']({ node: name }));
   }
 
   private pressure(event: TraceEvent, node: string, after: Node, before: Node): void {
     const [now, was] = [pressureOf(after), pressureOf(before)];
     if (now === was) return;
     if (now !== undefined)
-      this.add(event, 'node', 'bad', sentence('moment.node-pressure', { node, pressure: now }));
+      this.add(event, 'node', 'bad', momentTexts['node-pressure']({ node, pressure: now }));
     else if (was !== undefined)
-      this.add(event, 'node', 'good', sentence('moment.node-relieved', { node, pressure: was }));
+      this.add(event, 'node', 'good', momentTexts['node-relieved']({ node, pressure: was }));
   }
 
   private podChanged(event: TraceEvent, name: string, pod: Pod | null, before: Pod | null): void {
@@ -398,7 +450,7 @@ export class Moments {
       );
       const node = pod.spec?.nodeName ?? '';
       if (taint !== undefined && this.once(`evicted ${node}`, event.atMs))
-        this.add(event, 'pod', 'bad', sentence('moment.pods-evicted', { node }));
+        this.add(event, 'pod', 'bad', momentTexts['pods-evicted']({ node }));
     }
     const status = podStatusText(pod);
     const failing =
@@ -413,14 +465,14 @@ export class Moments {
     const isNews = (): boolean =>
       status !== 'Evicted' || this.once(`refused ${pod.spec?.nodeName ?? ''}`, event.atMs);
     if (failing && !state.failing && event.atMs - state.toldMs > samePodMs && isNews()) {
-      this.add(event, 'pod', 'bad', sentence('moment.pod-failing', { pod: name, status }));
+      this.add(event, 'pod', 'bad', momentTexts['pod-failing']({ pod: name, status }));
       state.toldMs = event.atMs;
     }
     const ready = isReady(pod);
     if (failing) state.failing = true;
     else if (state.failing && ready) {
       state.failing = false;
-      this.add(event, 'pod', 'good', sentence('moment.pod-recovered', { pod: name }));
+      this.add(event, 'pod', 'good', momentTexts['pod-recovered']({ pod: name }));
     }
     state.status = status;
     this.pods.set(name, state);

@@ -3,8 +3,14 @@
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TraceStore } from './trace-store.ts';
-import { describeEvent, displayNameOf, objectOfKey, type TracedEvent } from './describe-event.ts';
-import { sentence, type Sentence } from './sentences.ts';
+import {
+  describeEvent,
+  displayNameOf,
+  objectOfKey,
+  type TracedEvent,
+  writeTexts,
+} from './describe-event.ts';
+import type { Sentence } from './sentences.ts';
 
 export interface WhyStep {
   readonly event: EventId;
@@ -113,7 +119,7 @@ function describeWrite(
   const { kind, name, resource } = objectOfKey(key);
   if (resource === 'events' || resource === 'leases') return undefined;
   const who = displayNameOf(user);
-  return who === '' ? undefined : sentence(`write.${change}`, { who, kind, name });
+  return who === '' ? undefined : writeTexts[change]({ who, kind, name });
 }
 
 /** A write is told as the action of the `user` who requested it. */

@@ -115,7 +115,7 @@ export class LiveRun extends RecordedRun {
     }
     const root = this.rootSince(before);
     if (root !== undefined && mark !== undefined) {
-      const { level, ...sentence } = mark;
+      const { level, sentence } = mark;
       scene.moments.input(root, level === 'info' ? 'input' : 'fault', level, sentence);
       const [repair] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
       if (repair !== undefined) scene.stories.offerRepair(root.id, repair);

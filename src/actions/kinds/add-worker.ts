@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('add-worker'),
@@ -11,17 +12,19 @@ const schema = v.strictObject({
   memoryBytes: v.exactOptional(field.worker.memoryBytes),
 });
 
-const texts = {
-  'input.add-worker': {
+const texts = defineTexts('input', {
+  'add-worker': {
     en: 'You added the worker {{machine}}.',
     ko: '워커 {{machine, 을}} 추가했어요.',
   },
-  'machine.add-worker': { en: 'Add a worker', ko: '워커 추가하기' },
-};
+});
 
-export const addWorker: ActionKind<typeof schema, typeof texts> = {
+const labels = defineTexts('machine', {
+  'add-worker': { en: 'Add a worker', ko: '워커 추가하기' },
+});
+
+export const addWorker: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate(world, { name }) {
     if (world.spareName === undefined) return { key: 'no-spare', params: {} };
     const twin = world.machines.find((each) => each.name === name);
@@ -30,8 +33,7 @@ export const addWorker: ActionKind<typeof schema, typeof texts> = {
   apply: (world, { do: _, ...wanted }) => world.addSpare(wanted).powerOn(),
   describe: ({ name }, world) => ({
     level: 'info',
-    key: 'input.add-worker',
-    params: { machine: name ?? world.spareName ?? '' },
+    sentence: texts['add-worker']({ machine: name ?? world.spareName ?? '' }),
   }),
-  menu: () => [{ label: 'machine.add-worker', isRepair: true, actions: [{ do: 'add-worker' }] }],
+  menu: () => [{ label: labels['add-worker'](), isRepair: true, actions: [{ do: 'add-worker' }] }],
 };

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('big-file'),
@@ -11,24 +12,26 @@ const schema = v.strictObject({
   exists: v.boolean(),
 });
 
-const texts = {
-  'input.big-file': {
+const texts = defineTexts('input', {
+  'big-file': {
     en: 'A 50 GB file nearly fills the disk of {{machine}}.',
     ko: '50GB 파일이 {{machine}}의 디스크를 거의 채웠어요.',
   },
-  'input.no-big-file': {
+  'no-big-file': {
     en: 'You deleted the big file on {{machine}}.',
     ko: '{{machine}}의 큰 파일을 지웠어요.',
   },
-  'disk.big-file': { en: 'Nearly fill it with a big file', ko: '큰 파일로 거의 채우기' },
-  'disk.no-big-file': { en: 'Delete the big file', ko: '큰 파일 지우기' },
-};
+});
+
+const labels = defineTexts('disk', {
+  'big-file': { en: 'Nearly fill it with a big file', ko: '큰 파일로 거의 채우기' },
+  'no-big-file': { en: 'Delete the big file', ko: '큰 파일 지우기' },
+});
 
 const lineFor = (exists: boolean): string => (exists ? 'fallocate -l 50G /big' : 'rm -f /big');
 
-export const bigFile: ActionKind<typeof schema, typeof texts> = {
+export const bigFile: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine }) => requirePower(world, machine),
   apply(world, { machine, exists }) {
     world.spawn(machine, { program: 'sh', args: ['-c', lineFor(exists)], privileged: true });
@@ -36,13 +39,12 @@ export const bigFile: ActionKind<typeof schema, typeof texts> = {
   undo: (action) => ({ ...action, exists: false }),
   describe: ({ machine, exists }) => ({
     level: exists ? 'bad' : 'good',
-    key: exists ? 'input.big-file' : 'input.no-big-file',
-    params: { machine },
+    sentence: (exists ? texts['big-file'] : texts['no-big-file'])({ machine }),
   }),
   menu: ({ machine, on }) =>
     (on ? [true, false] : []).map((exists) => ({
       submenu: 'disk',
-      label: exists ? 'disk.big-file' : 'disk.no-big-file',
+      label: exists ? labels['big-file']() : labels['no-big-file'](),
       isRepair: !exists,
       shellLine: `ssh ${machine} ${lineFor(exists)}`,
       actions: [{ do: 'big-file', machine, exists }],

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('exit'),
@@ -12,21 +13,19 @@ const schema = v.strictObject({
   code: field.exitCode,
 });
 
-const texts = {
-  'input.exit': {
+const texts = defineTexts('input', {
+  exit: {
     en: 'You made {{process}} on {{machine}} exit with {{code}}.',
     ko: '{{machine}}의 {{process, 을}} 종료시켰어요(종료 코드 {{code}}).',
   },
-};
+});
 
-export const exit: ActionKind<typeof schema, typeof texts> = {
+export const exit: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process, code }) => world.machine(machine).exit(process, code),
   describe: ({ machine, process, code }) => ({
     level: code === 0 ? 'info' : 'bad',
-    key: 'input.exit',
-    params: { machine, process, code },
+    sentence: texts.exit({ machine, process, code }),
   }),
 };

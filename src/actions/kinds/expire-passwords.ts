@@ -4,20 +4,23 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('expire-passwords'), machine: field.name });
 
-const texts = {
-  'input.expire-passwords': {
+const texts = defineTexts('input', {
+  'expire-passwords': {
     en: 'The passwords at {{machine}} have expired. docker login sets a new one.',
     ko: '{{machine}}의 비밀번호가 만료됐어요. docker login으로 새 비밀번호를 정할 수 있어요.',
   },
-  'registry.expire': { en: 'Expire all passwords', ko: '비밀번호 모두 만료시키기' },
-};
+});
 
-export const expirePasswords: ActionKind<typeof schema, typeof texts> = {
+const labels = defineTexts('registry', {
+  expire: { en: 'Expire all passwords', ko: '비밀번호 모두 만료시키기' },
+});
+
+export const expirePasswords: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine }) => requirePower(world, machine),
   apply(world, { machine }) {
     // programs/outside/registry/accounts.ts reads these folders.
@@ -27,11 +30,11 @@ export const expirePasswords: ActionKind<typeof schema, typeof texts> = {
       privileged: true,
     });
   },
-  describe: ({ machine }) => ({ level: 'bad', key: 'input.expire-passwords', params: { machine } }),
+  describe: ({ machine }) => ({ level: 'bad', sentence: texts['expire-passwords']({ machine }) }),
   menu: ({ machine }) => [
     {
       submenu: 'registry',
-      label: 'registry.expire',
+      label: labels.expire(),
       actions: [{ do: 'expire-passwords', machine }],
     },
   ],

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { etcdDataFolder } from '../etcd-member.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('fill-disk'),
@@ -12,35 +13,41 @@ const schema = v.strictObject({
   full: v.boolean(),
 });
 
-const texts = {
-  'input.fill-disk': {
+const texts = defineTexts('input', {
+  'fill-disk': {
     en: 'The disk of {{machine}} is full: {{folder}}',
     ko: '{{machine}}의 디스크가 가득 찼어요: {{folder}}',
   },
-  'input.free-disk': {
+  'free-disk': {
     en: 'The disk of {{machine}} has free space again: {{folder}}',
     ko: '{{machine}}의 디스크에 다시 여유가 생겼어요: {{folder}}',
   },
-  'disk.fill': { en: "Fill etcd's disk", ko: 'etcd 디스크 가득 채우기' },
-  'disk.empty': { en: 'Free up disk space', ko: '디스크 여유 공간 확보하기' },
-};
+});
 
-export const fillDisk: ActionKind<typeof schema, typeof texts> = {
+const labels = defineTexts('disk', {
+  fill: { en: "Fill etcd's disk", ko: 'etcd 디스크 가득 채우기' },
+  empty: { en: 'Free up disk space', ko: '디스크 여유 공간 확보하기' },
+});
+
+export const fillDisk: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply: (world, { machine, folder = '/', full }) => world.machine(machine).fillDisk(folder, full),
   undo: (action) => ({ ...action, full: false }),
   describe: ({ machine, folder = '/', full }) => ({
     level: full ? 'bad' : 'good',
-    key: full ? 'input.fill-disk' : 'input.free-disk',
-    params: { machine, folder },
+    sentence: (full ? texts['fill-disk'] : texts['free-disk'])({ machine, folder }),
   }),
   menu({ machine, etcd }) {
     if (etcd === undefined) return [];
     const fill = { do: 'fill-disk', machine, folder: etcdDataFolder, full: true } as const;
     return [
-      { submenu: 'disk', label: 'disk.fill', actions: [fill] },
-      { submenu: 'disk', label: 'disk.empty', isRepair: true, actions: [{ ...fill, full: false }] },
+      { submenu: 'disk', label: labels.fill(), actions: [fill] },
+      {
+        submenu: 'disk',
+        label: labels.empty(),
+        isRepair: true,
+        actions: [{ ...fill, full: false }],
+      },
     ];
   },
 };

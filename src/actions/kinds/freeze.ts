@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind, ActionOf } from '../action-kind.ts';
 import { processState, requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 import type { thaw } from './thaw.ts';
 
 const schema = v.strictObject({
@@ -11,16 +12,15 @@ const schema = v.strictObject({
   process: field.name,
 });
 
-const texts = {
-  'input.freeze': {
+const texts = defineTexts('input', {
+  freeze: {
     en: 'You froze {{process}} on {{machine}}.',
     ko: '{{machine}}의 {{process, 을}} 일시 정지했어요.',
   },
-};
+});
 
-export const freeze: ActionKind<typeof schema, typeof texts, ActionOf<typeof thaw>> = {
+export const freeze: ActionKind<typeof schema, ActionOf<typeof thaw>> = {
   schema,
-  texts,
   validate(world, { machine, process }) {
     if (processState(world, machine, process) === 'frozen')
       return { key: 'frozen-already', params: { process } };
@@ -30,7 +30,6 @@ export const freeze: ActionKind<typeof schema, typeof texts, ActionOf<typeof tha
   undo: (action) => ({ ...action, do: 'thaw' }),
   describe: ({ machine, process }) => ({
     level: 'bad',
-    key: 'input.freeze',
-    params: { machine, process },
+    sentence: texts.freeze({ machine, process }),
   }),
 };

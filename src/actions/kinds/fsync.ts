@@ -2,33 +2,35 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('fsync'), machine: field.name, ms: field.ms });
 
-const texts = {
-  'disk.slow': { en: 'Slow it down (a sync takes 500 ms)', ko: '느리게 (동기화에 500ms)' },
-  'disk.fast': { en: 'Back to normal speed', ko: '원래 속도로' },
-  'input.slow-disk': {
+const texts = defineTexts('input', {
+  'slow-disk': {
     en: 'A disk sync on {{machine}} takes {{ms}} ms now.',
     ko: '이제 {{machine}}의 디스크 동기화에 {{ms}}ms가 걸려요.',
   },
-};
+});
+
+const labels = defineTexts('disk', {
+  slow: { en: 'Slow it down (a sync takes 500 ms)', ko: '느리게 (동기화에 500ms)' },
+  fast: { en: 'Back to normal speed', ko: '원래 속도로' },
+});
 
 const normalMs = 1;
 const choices = [
-  { label: 'disk.slow', ms: 500 },
-  { label: 'disk.fast', ms: normalMs },
+  { label: labels.slow(), ms: 500 },
+  { label: labels.fast(), ms: normalMs },
 ] as const;
 
-export const fsync: ActionKind<typeof schema, typeof texts> = {
+export const fsync: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply: (world, { machine, ms }) => world.machine(machine).setFsync(ms),
   undo: (action) => ({ ...action, ms: normalMs }),
   describe: ({ machine, ms }) => ({
     level: ms > 10 ? 'bad' : 'good',
-    key: 'input.slow-disk',
-    params: { machine, ms },
+    sentence: texts['slow-disk']({ machine, ms }),
   }),
   menu: ({ machine }) =>
     choices.map(({ label, ms }) => ({

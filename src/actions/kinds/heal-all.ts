@@ -1,18 +1,18 @@
 // Removes all network faults.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('heal-all') });
 
-const texts = {
-  'input.heal-all': { en: 'You repaired all connections.', ko: '모든 연결을 복구했어요.' },
-};
+const texts = defineTexts('input', {
+  'heal-all': { en: 'You repaired all connections.', ko: '모든 연결을 복구했어요.' },
+});
 
-export const healAll: ActionKind<typeof schema, typeof texts> = {
+export const healAll: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply(world) {
     for (const name of [...world.faults.keys()]) world.removeFault(name);
   },
-  describe: () => ({ level: 'good', key: 'input.heal-all', params: {} }),
+  describe: () => ({ level: 'good', sentence: texts['heal-all']() }),
 };

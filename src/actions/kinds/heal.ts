@@ -2,18 +2,18 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts, withDetails } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('heal'), name: field.name });
 
-const texts = {
-  'input.heal': { en: 'You repaired the network.', ko: '네트워크 연결을 복구했어요.' },
-};
+const texts = defineTexts('input', {
+  heal: { en: 'You repaired the network.', ko: '네트워크 연결을 복구했어요.' },
+});
 
-export const heal: ActionKind<typeof schema, typeof texts> = {
+export const heal: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { name }) =>
     world.faults.has(name) ? undefined : { key: 'no-fault', params: { name } },
   apply: (world, { name }) => world.removeFault(name),
-  describe: ({ name }) => ({ level: 'good', key: 'input.heal', params: { name } }),
+  describe: ({ name }) => ({ level: 'good', sentence: withDetails(texts.heal(), { name }) }),
 };

@@ -3,24 +3,23 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('kill'), machine: field.name, process: field.name });
 
-const texts = {
-  'input.kill': {
+const texts = defineTexts('input', {
+  kill: {
     en: 'You killed {{process}} on {{machine}}.',
     ko: '{{machine}}의 {{process, 을}} 강제 종료했어요.',
   },
-};
+});
 
-export const kill: ActionKind<typeof schema, typeof texts> = {
+export const kill: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process }) => world.machine(machine).kill(process),
   describe: ({ machine, process }) => ({
     level: 'bad',
-    key: 'input.kill',
-    params: { machine, process },
+    sentence: texts.kill({ machine, process }),
   }),
 };

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 /** The event of the message's departure. */
 const id = v.pipe(v.number(), v.integer(), v.minValue(1));
@@ -10,22 +11,21 @@ const schema = v.variant('action', [
   v.strictObject({ do: v.literal('message'), id, action: v.literal('delay'), delayMs: field.ms }),
 ]);
 
-const texts = {
-  'input.drop-message': {
+const texts = defineTexts('input', {
+  'drop-message': {
     en: 'You dropped a message from {{from}} to {{to}}: {{note}}',
     ko: '{{from}}에서 {{to, 으로}} 가던 메시지를 버렸어요: {{note}}',
   },
-  'input.delay-message': {
+  'delay-message': {
     en: 'You delayed a message from {{from}} to {{to}} by {{ms}} ms: {{note}}',
     ko: '{{from}}에서 {{to, 으로}} 가는 메시지를 {{ms}}ms 늦췄어요: {{note}}',
   },
-};
+});
 
 const maxDelayMs = 600_000;
 
-export const message: ActionKind<typeof schema, typeof texts> = {
+export const message: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate(world, fault) {
     if (fault.action === 'delay' && (fault.delayMs <= 0 || fault.delayMs > maxDelayMs))
       return { key: 'delay-range', params: { most: maxDelayMs } };
@@ -41,7 +41,7 @@ export const message: ActionKind<typeof schema, typeof texts> = {
     const target = world.inFlight().find((each) => each.id === fault.id);
     if (target === undefined) throw new Error(`message ${fault.id} is not in flight`);
     const params = { note: target.note, from: target.from.machine, to: target.to.machine };
-    if (fault.action === 'drop') return { level: 'bad', key: 'input.drop-message', params };
-    return { level: 'bad', key: 'input.delay-message', params: { ...params, ms: fault.delayMs } };
+    if (fault.action === 'drop') return { level: 'bad', sentence: texts['drop-message'](params) };
+    return { level: 'bad', sentence: texts['delay-message']({ ...params, ms: fault.delayMs }) };
   },
 };

@@ -3,22 +3,22 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('missing-image'), image: field.name });
 
-const texts = {
-  'input.missing-image': {
+const texts = defineTexts('input', {
+  'missing-image': {
     en: 'No registry has the image {{image}}.',
     ko: '{{image}} 이미지는 어느 레지스트리에도 없어요.',
   },
-};
+});
 
 /** programs/outside/registry reads this file. */
 const path = '/etc/registry/missing';
 
-export const missingImage: ActionKind<typeof schema, typeof texts> = {
+export const missingImage: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply(world, { image }) {
     for (const machine of world.machines.filter((each) =>
       each.units().some(({ name }) => name === 'registry'),
@@ -27,5 +27,5 @@ export const missingImage: ActionKind<typeof schema, typeof texts> = {
       machine.writeFile(path, `${typeof before === 'string' ? before : ''}${image}\n`);
     }
   },
-  describe: ({ image }) => ({ level: 'info', key: 'input.missing-image', params: { image } }),
+  describe: ({ image }) => ({ level: 'info', sentence: texts['missing-image']({ image }) }),
 };

@@ -1,8 +1,9 @@
 // Adds a named rule that cuts, delays or loses packets between machines.
 import * as v from 'valibot';
 import type { FaultRule } from '#kernel/world.ts';
-import type { ActionKind, Mark, ActionOf } from '../action-kind.ts';
+import type { ActionKind, ActionOf } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts, withDetails, type Sentence } from '../text.ts';
 import type { heal } from './heal.ts';
 
 const machines = v.pipe(v.array(field.name), v.maxLength(1000));
@@ -35,55 +36,48 @@ const schema = v.strictObject({
   rule: ruleSchema as v.GenericSchema<unknown, FaultRule>,
 });
 
-const texts = {
-  'input.slow': {
+const texts = defineTexts('input', {
+  slow: {
     en: 'You slowed the connection between {{from}} and {{to}} by {{ms}} ms.',
     ko: '{{from, 과}} {{to}} 사이를 {{ms}}ms 느리게 했어요.',
   },
-  'input.lossy': {
+  lossy: {
     en: '{{percent}}% of the messages between {{from}} and {{to}} are lost now.',
     ko: '{{from, 과}} {{to}} 사이에서 메시지의 {{percent}}%가 유실돼요.',
   },
-  'input.cut-off': {
+  'cut-off': {
     en: 'You cut {{from}} off from the network.',
     ko: '{{from, 을}} 네트워크에서 고립시켰어요.',
   },
-  'input.cut-one-way': {
+  'cut-one-way': {
     en: 'You cut the way from {{from}} to {{to}}.',
     ko: '{{from}}에서 {{to, 으로}} 가는 길을 끊었어요.',
   },
-  'input.cut': {
+  cut: {
     en: 'You cut the connection between {{from}} and {{to}}.',
     ko: '{{from, 과}} {{to}} 사이의 연결을 끊었어요.',
   },
-};
+});
 
 /** Describes a rule, for the timeline and for lists of active faults. */
-export function faultSentence(
-  name: string,
-  rule: FaultRule,
-): Omit<Mark<keyof typeof texts>, 'level'> {
-  const from = rule.from.join(', ');
-  const to = rule.to.join(', ');
-  if (rule.kind === 'slow')
-    return { key: 'input.slow', params: { name, from, to, ms: rule.delayMs ?? 0 } };
-  if (rule.kind === 'lossy')
-    return {
-      key: 'input.lossy',
-      params: { name, from, to, percent: Math.round((rule.probability ?? 0) * 100) },
-    };
-  if (rule.to.includes('*')) return { key: 'input.cut-off', params: { name, from } };
-  return {
-    key: rule.oneWay === true ? 'input.cut-one-way' : 'input.cut',
-    params: { name, from, to },
-  };
+export function faultSentence(name: string, rule: FaultRule): Sentence {
+  return withDetails(describeRule(rule), { name });
 }
 
-export const networkFault: ActionKind<typeof schema, typeof texts, ActionOf<typeof heal>> = {
+function describeRule(rule: FaultRule): Sentence {
+  const from = rule.from.join(', ');
+  const to = rule.to.join(', ');
+  if (rule.kind === 'slow') return texts.slow({ from, to, ms: rule.delayMs ?? 0 });
+  if (rule.kind === 'lossy')
+    return texts.lossy({ from, to, percent: Math.round((rule.probability ?? 0) * 100) });
+  if (rule.to.includes('*')) return texts['cut-off']({ from });
+  return rule.oneWay === true ? texts['cut-one-way']({ from, to }) : texts.cut({ from, to });
+}
+
+export const networkFault: ActionKind<typeof schema, ActionOf<typeof heal>> = {
   schema,
-  texts,
   validate: (_world, { name }) => (name === '' ? { key: 'unnamed-fault', params: {} } : undefined),
   apply: (world, { name, rule }) => world.addFault(name, rule),
   undo: ({ name }) => ({ do: 'heal', name }),
-  describe: ({ name, rule }) => ({ level: 'bad', ...faultSentence(name, rule) }),
+  describe: ({ name, rule }) => ({ level: 'bad', sentence: faultSentence(name, rule) }),
 };

@@ -3,17 +3,17 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('power'), machine: field.name, on: v.boolean() });
 
-const texts = {
-  'input.power-on': { en: 'You powered on {{machine}}.', ko: '{{machine}}의 전원을 켰어요.' },
-  'input.power-off': { en: 'You powered off {{machine}}.', ko: '{{machine}}의 전원을 껐어요.' },
-};
+const texts = defineTexts('input', {
+  'power-on': { en: 'You powered on {{machine}}.', ko: '{{machine}}의 전원을 켰어요.' },
+  'power-off': { en: 'You powered off {{machine}}.', ko: '{{machine}}의 전원을 껐어요.' },
+});
 
-export const power: ActionKind<typeof schema, typeof texts> = {
+export const power: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate(world, { machine, on }) {
     if (world.machine(machine).on !== on) return undefined;
     return { key: on ? 'on-already' : 'off-already', params: { machine } };
@@ -23,7 +23,6 @@ export const power: ActionKind<typeof schema, typeof texts> = {
   undo: (action) => ({ ...action, on: true }),
   describe: ({ machine, on }) => ({
     level: on ? 'good' : 'bad',
-    key: on ? 'input.power-on' : 'input.power-off',
-    params: { machine },
+    sentence: (on ? texts['power-on'] : texts['power-off'])({ machine }),
   }),
 };

@@ -4,28 +4,31 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('reboot'), machine: field.name });
 
-const texts = {
-  'input.reboot': { en: 'You rebooted {{machine}}.', ko: '{{machine, 을}} 재부팅했어요.' },
-  'machine.reboot': { en: 'Force a reboot', ko: '강제로 재부팅하기' },
-};
+const texts = defineTexts('input', {
+  reboot: { en: 'You rebooted {{machine}}.', ko: '{{machine, 을}} 재부팅했어요.' },
+});
 
-export const reboot: ActionKind<typeof schema, typeof texts> = {
+const labels = defineTexts('machine', {
+  reboot: { en: 'Force a reboot', ko: '강제로 재부팅하기' },
+});
+
+export const reboot: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine }) => requirePower(world, machine),
   apply(world, { machine }) {
     world.machine(machine).powerOff();
     world.machine(machine).powerOn();
   },
-  describe: ({ machine }) => ({ level: 'bad', key: 'input.reboot', params: { machine } }),
+  describe: ({ machine }) => ({ level: 'bad', sentence: texts.reboot({ machine }) }),
   menu({ machine, on }) {
     if (!on) return [];
     return [
       {
-        label: 'machine.reboot',
+        label: labels.reboot(),
         shellLine: `ssh ${machine} 'echo b > /proc/sysrq-trigger'`,
         actions: [{ do: 'reboot', machine }],
       },

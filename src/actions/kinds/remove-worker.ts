@@ -2,21 +2,21 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('remove-worker'), machine: field.name });
 
-const texts = {
-  'input.remove-worker': {
+const texts = defineTexts('input', {
+  'remove-worker': {
     en: 'You removed the worker {{machine}}.',
     ko: '워커 {{machine, 을}} 없앴어요.',
   },
-};
+});
 
-export const removeWorker: ActionKind<typeof schema, typeof texts> = {
+export const removeWorker: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine }) =>
     world.isRemovable(machine) ? undefined : { key: 'not-removable', params: { machine } },
   apply: (world, { machine }) => world.removeMachine(machine),
-  describe: ({ machine }) => ({ level: 'info', key: 'input.remove-worker', params: { machine } }),
+  describe: ({ machine }) => ({ level: 'info', sentence: texts['remove-worker']({ machine }) }),
 };

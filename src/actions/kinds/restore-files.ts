@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const count = v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0)));
 const attributes = v.strictObject({
@@ -26,16 +27,15 @@ const schema = v.strictObject({
   files: v.array(file),
 });
 
-const texts = {
-  'input.restore-files': {
+const texts = defineTexts('input', {
+  'restore-files': {
     en: 'The copied files are put on {{machine}}.',
     ko: '복사해 둔 파일을 {{machine}}에 넣었어요.',
   },
-};
+});
 
-export const restoreFiles: ActionKind<typeof schema, typeof texts> = {
+export const restoreFiles: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply: (world, { machine, files }) => world.machine(machine).restoreFiles(files),
-  describe: ({ machine }) => ({ level: 'info', key: 'input.restore-files', params: { machine } }),
+  describe: ({ machine }) => ({ level: 'info', sentence: texts['restore-files']({ machine }) }),
 };

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind, ActionOf } from '../action-kind.ts';
 import { etcdDataFolder, restartEtcd } from '../etcd-member.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 import type { kill } from './kill.ts';
 
 const schema = v.strictObject({
@@ -14,17 +15,19 @@ const schema = v.strictObject({
   record: v.optional(v.pipe(v.number(), v.safeInteger())),
 });
 
-const texts = {
-  'input.rot-file': {
+const texts = defineTexts('input', {
+  'rot-file': {
     en: 'One bit of {{path}} on {{machine}} flipped.',
     ko: '{{machine}}에서 {{path}} 파일의 비트 하나가 뒤집혔어요.',
   },
-  'disk.rot': { en: "Flip a bit in etcd's log", ko: 'etcd 로그의 비트 뒤집기' },
-};
+});
 
-export const rotFile: ActionKind<typeof schema, typeof texts, ActionOf<typeof kill>> = {
+const labels = defineTexts('disk', {
+  rot: { en: "Flip a bit in etcd's log", ko: 'etcd 로그의 비트 뒤집기' },
+});
+
+export const rotFile: ActionKind<typeof schema, ActionOf<typeof kill>> = {
   schema,
-  texts,
   validate(world, { machine, path }) {
     const disk = world.machine(machine);
     const exists = disk.readFile(path) !== undefined || disk.listFiles(path).length > 0;
@@ -37,8 +40,7 @@ export const rotFile: ActionKind<typeof schema, typeof texts, ActionOf<typeof ki
   },
   describe: ({ machine, path }) => ({
     level: 'bad',
-    key: 'input.rot-file',
-    params: { machine, path },
+    sentence: texts['rot-file']({ machine, path }),
   }),
   menu(target) {
     const { machine, etcd } = target;
@@ -47,7 +49,7 @@ export const rotFile: ActionKind<typeof schema, typeof texts, ActionOf<typeof ki
     return [
       {
         submenu: 'disk',
-        label: 'disk.rot',
+        label: labels.rot(),
         actions: [{ do: 'rot-file', machine, path, record: 1 }, ...restartEtcd(target)],
       },
     ];

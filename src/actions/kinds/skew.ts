@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('skew'),
@@ -9,44 +10,45 @@ const schema = v.strictObject({
   ms: v.pipe(v.number(), v.finite()),
 });
 
-const texts = {
-  'clock.minute': { en: 'Set it a minute ahead', ko: '1분 앞으로' },
-  'clock.year': { en: 'Set it a year ahead', ko: '1년 앞으로' },
-  'clock.right': { en: 'Set it right', ko: '다시 맞추기' },
-  'input.clock-right': {
+const texts = defineTexts('input', {
+  'clock-right': {
     en: 'You set the clock of {{machine}} right.',
     ko: '{{machine}}의 시계를 바로 맞췄어요.',
   },
-  'input.skew': {
+  skew: {
     en: 'You set the clock of {{machine}} wrong by {{days}} days.',
     ko: '{{machine}}의 시계를 {{days}}일 어긋나게 했어요.',
   },
-  'input.skew-seconds': {
+  'skew-seconds': {
     en: 'You set the clock of {{machine}} wrong by {{seconds}} seconds.',
     ko: '{{machine}}의 시계를 {{seconds}}초 어긋나게 했어요.',
   },
-};
+});
+
+export const labels = defineTexts('clock', {
+  minute: { en: 'Set it a minute ahead', ko: '1분 앞으로' },
+  year: { en: 'Set it a year ahead', ko: '1년 앞으로' },
+  right: { en: 'Set it right', ko: '다시 맞추기' },
+});
 
 const dayMs = 86_400_000;
 const choices = [
-  { label: 'clock.minute', ms: 60_000 },
-  { label: 'clock.year', ms: 366 * dayMs },
-  { label: 'clock.right', ms: 0 },
+  { label: labels.minute(), ms: 60_000 },
+  { label: labels.year(), ms: 366 * dayMs },
+  { label: labels.right(), ms: 0 },
 ] as const;
 
-export const skew: ActionKind<typeof schema, typeof texts> = {
+export const skew: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply: (world, { machine, ms }) => world.machine(machine).setSkew(ms),
   undo: (action) => ({ ...action, ms: 0 }),
   describe({ machine, ms }) {
-    if (ms === 0) return { level: 'good', key: 'input.clock-right', params: { machine } };
+    if (ms === 0) return { level: 'good', sentence: texts['clock-right']({ machine }) };
     const days = Math.round(ms / dayMs);
-    if (days !== 0) return { level: 'bad', key: 'input.skew', params: { machine, days } };
+    if (days !== 0) return { level: 'bad', sentence: texts.skew({ machine, days }) };
     return {
       level: 'bad',
-      key: 'input.skew-seconds',
-      params: { machine, seconds: Math.round(ms / 100) / 10 },
+      sentence: texts['skew-seconds']({ machine, seconds: Math.round(ms / 100) / 10 }),
     };
   },
   menu: ({ machine }) =>

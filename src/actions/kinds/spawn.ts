@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('spawn'),
@@ -11,21 +12,20 @@ const schema = v.strictObject({
   args: v.pipe(v.array(field.text), v.maxLength(1000), v.readonly()),
 });
 
-const texts = {
-  'input.spawn': {
+const texts = defineTexts('input', {
+  spawn: {
     en: 'You started {{program}} on {{machine}}.',
     ko: '{{machine}}에서 {{program, 을}} 실행했어요.',
   },
-};
+});
 
 /**
  * The programs of simulated seeds, and the shell in which a lesson's setup runs without a terminal.
  */
 const allowedPrograms = new Set(['bash', 'checker-client', 'kubectl', 'member-replacer']);
 
-export const spawn: ActionKind<typeof schema, typeof texts> = {
+export const spawn: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate: (world, { machine, program }) =>
     allowedPrograms.has(program)
       ? requirePower(world, machine)
@@ -35,7 +35,6 @@ export const spawn: ActionKind<typeof schema, typeof texts> = {
   },
   describe: ({ machine, program }) => ({
     level: 'info',
-    key: 'input.spawn',
-    params: { machine, program },
+    sentence: texts.spawn({ machine, program }),
   }),
 };

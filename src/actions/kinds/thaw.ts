@@ -3,19 +3,19 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { processState, requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 
 const schema = v.strictObject({ do: v.literal('thaw'), machine: field.name, process: field.name });
 
-const texts = {
-  'input.thaw': {
+const texts = defineTexts('input', {
+  thaw: {
     en: 'You unfroze {{process}} on {{machine}}.',
     ko: '{{machine}}의 {{process, 을}} 재개했어요.',
   },
-};
+});
 
-export const thaw: ActionKind<typeof schema, typeof texts> = {
+export const thaw: ActionKind<typeof schema> = {
   schema,
-  texts,
   validate(world, { machine, process }) {
     if (processState(world, machine, process) === 'frozen') return undefined;
     return requireProcess(world, machine, process) ?? { key: 'not-frozen', params: { process } };
@@ -23,7 +23,6 @@ export const thaw: ActionKind<typeof schema, typeof texts> = {
   apply: (world, { machine, process }) => world.machine(machine).thaw(process),
   describe: ({ machine, process }) => ({
     level: 'good',
-    key: 'input.thaw',
-    params: { machine, process },
+    sentence: texts.thaw({ machine, process }),
   }),
 };

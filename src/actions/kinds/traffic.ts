@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
+import { defineTexts, withDetails } from '../text.ts';
 
 const schema = v.strictObject({
   do: v.literal('traffic'),
@@ -14,17 +15,17 @@ const schema = v.strictObject({
   protocol: v.exactOptional(v.literal('tcp')),
 });
 
-const texts = {
-  'input.stop-traffic': { en: 'You stopped the traffic.', ko: '트래픽을 멈췄어요.' },
-  'input.traffic': {
+/** The scene also says these, for visitors that no action has started. */
+export const trafficTexts = defineTexts('input', {
+  'stop-traffic': { en: 'You stopped the traffic.', ko: '트래픽을 멈췄어요.' },
+  traffic: {
     en: 'You started traffic: {{rate}} requests a second to {{target}}.',
     ko: '트래픽을 시작했어요. {{target, 으로}} 초당 {{rate}}개를 보내요.',
   },
-};
+});
 
-export const traffic: ActionKind<typeof schema, typeof texts> = {
+export const traffic: ActionKind<typeof schema> = {
   schema,
-  texts,
   apply(world, { name, target, ratePerSecond, protocol }) {
     const machine =
       world.machines.find((each) => each.name === 'traffic') ?? world.machine('laptop');
@@ -37,7 +38,11 @@ export const traffic: ActionKind<typeof schema, typeof texts> = {
       world.spawn(machine.name, { program: 'traffic', name: process, args, privileged: true });
   },
   describe({ name, target, ratePerSecond }) {
-    if (ratePerSecond === 0) return { level: 'info', key: 'input.stop-traffic', params: { name } };
-    return { level: 'info', key: 'input.traffic', params: { name, target, rate: ratePerSecond } };
+    if (ratePerSecond === 0)
+      return { level: 'info', sentence: withDetails(trafficTexts['stop-traffic'](), { name }) };
+    return {
+      level: 'info',
+      sentence: withDetails(trafficTexts.traffic({ target, rate: ratePerSecond }), { name }),
+    };
   },
 };

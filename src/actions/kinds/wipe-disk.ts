@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { ActionKind, ActionOf } from '../action-kind.ts';
 import { etcdDataFolder, restartEtcd } from '../etcd-member.ts';
 import * as field from '../fields.ts';
+import { defineTexts } from '../text.ts';
 import type { kill } from './kill.ts';
 
 const schema = v.strictObject({
@@ -11,22 +12,23 @@ const schema = v.strictObject({
   folder: v.optional(field.name),
 });
 
-const texts = {
-  'input.wipe-disk': {
+const texts = defineTexts('input', {
+  'wipe-disk': {
     en: 'You deleted {{folder}} on {{machine}}.',
     ko: '{{machine}}의 {{folder}} 폴더를 지웠어요.',
   },
-  'disk.loseEtcd': { en: "Delete etcd's data", ko: 'etcd 데이터 지우기' },
-};
+});
 
-export const wipeDisk: ActionKind<typeof schema, typeof texts, ActionOf<typeof kill>> = {
+const labels = defineTexts('disk', {
+  loseEtcd: { en: "Delete etcd's data", ko: 'etcd 데이터 지우기' },
+});
+
+export const wipeDisk: ActionKind<typeof schema, ActionOf<typeof kill>> = {
   schema,
-  texts,
   apply: (world, { machine, folder }) => world.machine(machine).wipeDisk(folder),
   describe: ({ machine, folder = '/' }) => ({
     level: 'bad',
-    key: 'input.wipe-disk',
-    params: { machine, folder },
+    sentence: texts['wipe-disk']({ machine, folder }),
   }),
   menu(target) {
     const { machine, etcd } = target;
@@ -34,7 +36,7 @@ export const wipeDisk: ActionKind<typeof schema, typeof texts, ActionOf<typeof k
     return [
       {
         submenu: 'disk',
-        label: 'disk.loseEtcd',
+        label: labels.loseEtcd(),
         shellLine: `ssh ${machine} rm -rf ${etcdDataFolder}`,
         actions: [{ do: 'wipe-disk', machine, folder: etcdDataFolder }, ...restartEtcd(target)],
       },

@@ -1,6 +1,14 @@
 // No API server answers for a minute. The masters keep their power, because a small cluster also
 // runs its DNS there.
+import { defineTexts } from '#actions/text.ts';
 import { wholeCluster, type Drill } from '../drill.ts';
+
+const remarks = defineTexts('remark', {
+  controlPlane: {
+    en: 'Running pods and their requests did not need the API server.',
+    ko: '실행 중인 파드와 요청에는 API 서버가 필요 없었어요.',
+  },
+});
 
 const process = 'kube-apiserver';
 
@@ -14,6 +22,6 @@ export const controlPlane: Drill = {
     for (const machine of masters) stage.do({ do: 'thaw', machine, process });
     stage.wait(20_000);
     stage.settle();
-    return { remark: { key: 'remark.control-plane', params: {} } };
+    return { remark: remarks.controlPlane() };
   },
 };

@@ -1,6 +1,14 @@
 // The program in one pod of a workload is killed.
+import { defineTexts } from '#actions/text.ts';
 import type { Workload } from '#scene/apps/application.ts';
 import { secondsOf, type Drill } from '../drill.ts';
+
+const remarks = defineTexts('remark', {
+  crash: {
+    en: 'The pod was back after {{seconds}} s.',
+    ko: '파드가 {{seconds}}초 만에 돌아왔어요.',
+  },
+});
 
 export const crash: Drill = {
   dependsOnLuck: true,
@@ -21,7 +29,7 @@ export const crash: Drill = {
     stage.do({ do: 'kill', machine: node, process: process?.name ?? '' });
     stage.wait(1000);
     return {
-      remark: { key: 'remark.crash', params: { seconds: secondsOf(1000 + (stage.settle() ?? 0)) } },
+      remark: remarks.crash({ seconds: secondsOf(1000 + (stage.settle() ?? 0)) }),
     };
   },
 };

@@ -1,10 +1,18 @@
 // A workload is updated to an image that does not exist, and nobody rolls it back.
+import { defineTexts } from '#actions/text.ts';
 import { isAlive, type Workload } from '#scene/apps/application.ts';
 import { wantedOf } from '#scene/apps/cards.ts';
 import { kubectl } from '#scene/apps/problem.ts';
 import { waitsForImage } from '../blame.ts';
 import type { Drill } from '../drill.ts';
 import { rollout } from './rollout.ts';
+
+const remarks = defineTexts('remark', {
+  image: {
+    en: 'The rollout stopped, and {{serving}} of {{wanted}} old pods went on.',
+    ko: '롤아웃이 멈췄고 예전 파드 {{wanted}}개 중 {{serving}}개가 계속 돌았어요.',
+  },
+});
 
 export const image: Drill = {
   dependsOnLuck: false,
@@ -19,10 +27,10 @@ export const image: Drill = {
     stage.untilOrStuck(() => current().pods.some(waitsForImage) && current().pods.every(isAlive));
     stage.wait(8000);
     return {
-      remark: {
-        key: 'remark.image',
-        params: { serving: stage.serving(current()).length, wanted: wantedOf(current()) },
-      },
+      remark: remarks.image({
+        serving: stage.serving(current()).length,
+        wanted: wantedOf(current()),
+      }),
     };
   },
 };

@@ -1,6 +1,18 @@
 // The visitors grow to five times their number, in steps that an autoscaler can follow.
+import { defineTexts } from '#actions/text.ts';
 import { wantedOf } from '#scene/apps/cards.ts';
 import { wholeCluster, type Drill } from '../drill.ts';
+
+const remarks = defineTexts('remark', {
+  load: {
+    en: 'No pod reached its limits. A request was assumed to take {{cpuMs}} ms of CPU.',
+    ko: '한도에 닿은 파드가 없었어요. 요청 하나에 CPU {{cpuMs}}ms가 든다고 가정했어요.',
+  },
+  grew: {
+    en: '{{workload}} grew to {{pods}} pods.',
+    ko: '{{workload}} 파드가 {{pods}}개로 늘었어요.',
+  },
+});
 
 const stepMs = 30_000;
 
@@ -17,13 +29,9 @@ export const load: Drill = {
     const grown = stage.workloads.find(
       (workload) => wantedOf(workload) > (before.get(workload.ref) ?? 0),
     );
-    if (grown === undefined)
-      return { remark: { key: 'remark.load', params: { cpuMs: cpuPerRequestMs } } };
+    if (grown === undefined) return { remark: remarks.load({ cpuMs: cpuPerRequestMs }) };
     return {
-      remark: {
-        key: 'remark.grew',
-        params: { workload: stage.nameOf(grown), pods: wantedOf(grown) },
-      },
+      remark: remarks.grew({ workload: stage.nameOf(grown), pods: wantedOf(grown) }),
     };
   },
 };

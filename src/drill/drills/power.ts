@@ -1,8 +1,13 @@
 // A node loses power, and does not come back.
+import { defineTexts } from '#actions/text.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { Drill, Ending } from '../drill.ts';
 import { longestWaitMs, type Stage } from '../stage.ts';
-import { drain } from './drain.ts';
+import { drain, remarks as drainRemarks } from './drain.ts';
+
+const remarks = defineTexts('remark', {
+  power: { en: 'The pods on the other nodes went on.', ko: '다른 노드의 파드가 계속 돌았어요.' },
+});
 
 /** The controller manager takes a disk from a dead node only after this long. */
 const detachMs = 6 * 60_000;
@@ -35,7 +40,7 @@ export function switchOff(stage: Stage, machines: readonly string[], place: stri
     Math.min(longestWaitMs, evictionMs + (hasCloudDisks ? detachMs : 0) + stage.patienceMs),
   );
   return {
-    remark: { key: pods.length === 0 ? 'remark.empty' : 'remark.power', params: { node: place } },
+    remark: pods.length === 0 ? drainRemarks.empty({ node: place }) : remarks.power(),
   };
 }
 

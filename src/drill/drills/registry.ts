@@ -1,7 +1,19 @@
 // No registry answers for a minute, while the node with the most pods is drained.
+import { defineTexts } from '#actions/text.ts';
 import { waitsForImage } from '../blame.ts';
 import { wholeCluster, type Drill } from '../drill.ts';
 import { drainLine } from './drain.ts';
+
+const remarks = defineTexts('remark', {
+  registry: {
+    en: 'No pod from {{node}} had to wait for an image.',
+    ko: '{{node}}에서 옮긴 파드 중에 이미지를 기다린 것은 없었어요.',
+  },
+  waits: {
+    en: 'A pod of {{workload}} waited for its image, and the others went on.',
+    ko: '{{workload}} 파드 하나가 이미지를 기다리는 동안 나머지가 계속 돌았어요.',
+  },
+});
 
 const outageMs = 60_000;
 
@@ -27,7 +39,7 @@ export const registry: Drill = {
     for (const machine of registries) stage.do({ do: 'power', machine, on: true });
     stage.settle();
     if (waiting !== undefined)
-      return { remark: { key: 'remark.waits', params: { workload: stage.nameOf(waiting) } } };
-    return { remark: { key: 'remark.registry', params: { node } } };
+      return { remark: remarks.waits({ workload: stage.nameOf(waiting) }) };
+    return { remark: remarks.registry({ node }) };
   },
 };

@@ -1,12 +1,25 @@
 // A rolling update of one workload.
+import { defineTexts } from '#actions/text.ts';
 import type { Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Workload } from '#scene/apps/application.ts';
 import { wantedOf } from '#scene/apps/cards.ts';
 import { kubectl } from '#scene/apps/problem.ts';
-import { sentenceOf } from '#scene/story/verdict.ts';
+import { makeCause, type Cause } from '../causes.ts';
 import { secondsOf, type Drill } from '../drill.ts';
-import type { Cause } from '../outcome.ts';
 import type { Stage } from '../stage.ts';
+
+const remarks = defineTexts('remark', {
+  rollout: {
+    en: {
+      one: 'A new pod replaced the old one in {{seconds}} s.',
+      other: '{{count}} new pods replaced the old ones in {{seconds}} s.',
+    },
+    ko: {
+      one: '{{seconds}}초 만에 새 파드로 바뀌었어요.',
+      other: '{{seconds}}초 만에 새 파드 {{count}}개로 바뀌었어요.',
+    },
+  },
+});
 
 /** Whether a new template replaces all its pods without anybody's help. */
 function updatesItself({ kind, object }: Workload): boolean {
@@ -22,15 +35,11 @@ function updatesItself({ kind, object }: Workload): boolean {
 export function findStuck(stage: Stage): Cause | undefined {
   const workload = stage.workloads.find((each) => !stage.isWhole(each));
   if (workload === undefined) return undefined;
-  const params = { workload: stage.nameOf(workload) };
+  const blamed = { ref: workload.ref, name: stage.nameOf(workload) };
+  const cause = makeCause('stuck', 'usual', blamed, {});
+  // A problem rule knows more than that the rollout is stuck.
   const [problem] = stage.problemsOf([workload.ref]);
-  return {
-    name: 'stuck',
-    workload: workload.ref,
-    params,
-    isAvoidable: true,
-    problem: problem && sentenceOf(problem),
-  };
+  return { ...cause, sentence: problem?.sentence ?? cause.sentence };
 }
 
 export const rollout: Drill = {
@@ -44,10 +53,7 @@ export const rollout: Drill = {
     stage.run(kubectl(`rollout restart ${workload.kind.toLowerCase()}/${workload.name}`, workload));
     const tookMs = stage.settle();
     return {
-      remark: {
-        key: 'remark.rollout',
-        params: { count: wantedOf(workload), seconds: secondsOf(tookMs) },
-      },
+      remark: remarks.rollout({ count: wantedOf(workload), seconds: secondsOf(tookMs) }),
       obstacle: tookMs === undefined ? findStuck(stage) : undefined,
     };
   },

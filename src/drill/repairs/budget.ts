@@ -1,4 +1,5 @@
 // A disruption budget that lets a drain take one pod at a time.
+import { defineText } from '#actions/text.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { valueAt } from '#scene/apps/relations.ts';
@@ -13,7 +14,7 @@ const budgetOf = ({ neighbours, labels }: Patient) =>
   );
 
 export const budget: Repair = {
-  name: 'budget',
+  title: defineText('repair.budget', { en: 'Add a budget', ko: '버짓 넣기' }),
   propose({ name }, patient, drill) {
     const { ref, object } = patient;
     const hasSeveral = name === 'one-place' || (name === 'one-pod' && mayRunTwice(patient));
@@ -33,12 +34,12 @@ export const budget: Repair = {
 };
 
 export const looserBudget: Repair = {
-  name: 'looser-budget',
-  propose({ name, params }, patient) {
+  title: defineText('repair.looser-budget', { en: 'Loosen the budget', ko: '버짓 완화하기' }),
+  propose({ name, variant, sentence }, patient) {
     const found = budgetOf(patient);
-    if (name !== 'budget-blocks' || params['context'] !== '' || found === undefined) return [];
+    if (name !== 'budget-blocks' || variant !== 'usual' || found === undefined) return [];
     const { minAvailable } = (found as PodDisruptionBudget).spec ?? {};
-    const pods = Math.max(2, Number(params['pods']), replicasOf(patient));
+    const pods = Math.max(2, Number(sentence.params['pods']), replicasOf(patient));
     const [field, value] =
       minAvailable === undefined ? ['maxUnavailable', 1] : ['minAvailable', pods - 1];
     return valueAt(found, ['spec', field]) === value

@@ -1,12 +1,13 @@
 // Twice as many pods for a workload that is overloaded.
+import { defineText } from '#actions/text.ts';
 import { valueAt } from '#scene/apps/relations.ts';
 import { autoscalerOf, mayRunTwice, replicasOf, type Repair } from '../repair.ts';
 import { refOfObject } from '../subject.ts';
 
 export const capacity: Repair = {
-  name: 'capacity',
-  propose({ name, params: { context } }, patient) {
-    if (name !== 'overloaded' || context === 'blind' || !mayRunTwice(patient)) return [];
+  title: defineText('repair.capacity', { en: 'Run more pods', ko: '파드 늘리기' }),
+  propose({ name, variant }, patient) {
+    if (name !== 'overloaded' || variant === 'blind' || !mayRunTwice(patient)) return [];
     const autoscaler = autoscalerOf(patient);
     if (autoscaler === undefined)
       return [{ object: patient.ref, field: ['spec', 'replicas'], value: 2 * replicasOf(patient) }];
@@ -14,7 +15,7 @@ export const capacity: Repair = {
       Number(valueAt(autoscaler, ['spec', field]) ?? 1),
     );
     const [field, value] =
-      context === 'most' ? ['maxReplicas', 2 * most] : ['minReplicas', Math.min(most, 2 * least)];
+      variant === 'most' ? ['maxReplicas', 2 * most] : ['minReplicas', Math.min(most, 2 * least)];
     return [{ object: refOfObject(autoscaler), field: ['spec', field], value }];
   },
 };

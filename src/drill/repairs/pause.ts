@@ -1,10 +1,11 @@
 // A pause before SIGTERM, in which every node learns that the pod is leaving.
+import { defineText } from '#actions/text.ts';
 import type { Edit, Repair } from '../repair.ts';
 
 const seconds = 5;
 
 export const pause: Repair = {
-  name: 'pause',
+  title: defineText('repair.pause', { en: 'Pause before stopping', ko: '멈추기 전에 기다리기' }),
   propose({ name }, { ref, spec, specField }) {
     if (name !== 'stops-early') return [];
     const hasPorts = spec.containers.some(({ ports }) => ports !== undefined);

@@ -1,8 +1,12 @@
 // Lets a node start an image that it already has without asking the registry.
+import { defineText } from '#actions/text.ts';
 import type { Repair } from '../repair.ts';
 
 export const pullPolicy: Repair = {
-  name: 'pull-policy',
+  title: defineText('repair.pull-policy', {
+    en: 'Use the image on the node',
+    ko: '노드에 있는 이미지 쓰기',
+  }),
   propose({ name }, { ref, spec, specField }) {
     if (name !== 'cannot-pull') return [];
     return spec.containers.flatMap(({ image = '', imagePullPolicy }, index) =>

@@ -1,10 +1,11 @@
 // A readiness probe on the port that the Service sends to.
+import { defineText } from '#actions/text.ts';
 import type { Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { Repair } from '../repair.ts';
 
 export const readiness: Repair = {
-  name: 'readiness',
+  title: defineText('repair.readiness', { en: 'Add a readiness probe', ko: '준비성 프로브 넣기' }),
   propose({ name }, { ref, labels, spec, specField, neighbours }) {
     const services = neighbours.flatMap((each) =>
       each.kind === 'Service' ? [each as Service] : [],

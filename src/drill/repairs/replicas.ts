@@ -1,10 +1,11 @@
 // A second pod for a workload that has one.
+import { defineText } from '#actions/text.ts';
 import { valueAt } from '#scene/apps/relations.ts';
 import { autoscalerOf, mayRunTwice, replicasOf, type Repair } from '../repair.ts';
 import { refOfObject } from '../subject.ts';
 
 export const replicas: Repair = {
-  name: 'replicas',
+  title: defineText('repair.replicas', { en: 'Run two pods', ko: '파드 두 개 띄우기' }),
   propose({ name }, patient) {
     if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(patient))
       return [];

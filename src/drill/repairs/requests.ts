@@ -1,11 +1,12 @@
 // A CPU request for each container that has none. An autoscaler cannot compute a pod's utilization
 // without them.
+import { defineText } from '#actions/text.ts';
 import type { Repair } from '../repair.ts';
 
 export const requests: Repair = {
-  name: 'requests',
-  propose({ name, params }, { ref, spec, specField }) {
-    if (name !== 'overloaded' || params['context'] !== 'blind') return [];
+  title: defineText('repair.requests', { en: 'Request CPU', ko: 'CPU 요청량 넣기' }),
+  propose({ name, variant }, { ref, spec, specField }) {
+    if (name !== 'overloaded' || variant !== 'blind') return [];
     return spec.containers.flatMap(({ resources }, index) =>
       (resources?.requests?.['cpu'] ?? resources?.limits?.['cpu']) === undefined
         ? [

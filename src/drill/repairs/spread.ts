@@ -1,9 +1,10 @@
 // A rule that keeps a workload's pods on different nodes, or in different zones.
+import { defineText } from '#actions/text.ts';
 import { valueAt } from '#scene/apps/relations.ts';
 import type { Repair } from '../repair.ts';
 
 export const spread: Repair = {
-  name: 'spread',
+  title: defineText('repair.spread', { en: 'Spread the pods', ko: '파드 분산하기' }),
   propose({ name }, { ref, object, spec, specField }, drill) {
     const topologyKey = drill === 'zone' ? 'topology.kubernetes.io/zone' : 'kubernetes.io/hostname';
     const others = (spec.topologySpreadConstraints ?? []).filter(

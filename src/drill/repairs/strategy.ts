@@ -1,8 +1,9 @@
 // An update that replaces one pod at a time.
+import { defineText } from '#actions/text.ts';
 import { mayRunTwice, replicasOf, type Repair } from '../repair.ts';
 
 export const strategy: Repair = {
-  name: 'strategy',
+  title: defineText('repair.strategy', { en: 'Change the strategy', ko: '업데이트 전략 바꾸기' }),
   propose({ name }, patient, drill) {
     const roll = (maxSurge: number, maxUnavailable: number) => [
       {

@@ -1,6 +1,7 @@
 // Prints a report as JUnit XML, or as one HTML file that needs nothing else. Every text is escaped:
 // names come from a person's files.
-import { sentence, type Say } from './rows.ts';
+import type { Say } from './rows.ts';
+import { assumedTexts, reportTexts } from './texts.ts';
 import type { WordedReport, WordedRow } from './worded.ts';
 
 const escape = (text: string): string =>
@@ -75,10 +76,10 @@ function printRow(
       `<rect x="${from.toFixed(1)}%" width="${Math.max(1, width).toFixed(1)}%" height="100%"/>`,
   );
   const offer = repair === undefined ? '' : paragraphs([repair.proof]) + printDiff(repair.diff);
-  const summary = repair?.steps.join('; ') ?? say(sentence('page.details'));
+  const summary = repair?.steps.join('; ') ?? say(reportTexts.details());
   return `<article class="${verdict}"><div class="row"><div><b>${escape(title)}</b><small>${escape(cause)}</small></div>
 <svg aria-hidden="true">${bars.join('')}</svg><span class="badge">${escape(badge)}</span>
-${link === undefined ? '' : `<a href="${escape(link)}">${escape(say(sentence('report.watch')))}</a>`}</div>
+${link === undefined ? '' : `<a href="${escape(link)}">${escape(say(reportTexts.watch()))}</a>`}</div>
 ${facts.length === 0 && offer === '' ? '' : `<details><summary>${escape(summary)}</summary>${paragraphs(facts)}${offer}</details>`}</article>\n`;
 }
 
@@ -96,8 +97,8 @@ export function printHtml(
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <title>${escape(title)}</title><style>${style}</style>
 <header><h1>${escape(title)}</h1><p><b>${escape(summary)}</b></p>${paragraphs([about])}
-<h2>${escape(say(sentence('assumed.title')))}</h2><dl>${assumed.join('')}</dl>
-${paragraphs([...notes, say(sentence('report.links', { page }))], 'note')}</header>
+<h2>${escape(say(assumedTexts.title()))}</h2><dl>${assumed.join('')}</dl>
+${paragraphs([...notes, say(reportTexts.links({ page }))], 'note')}</header>
 <main>${results.map((row) => printRow(row, say)).join('')}</main></html>
 `;
 }

@@ -1,18 +1,90 @@
 // A report as sentences in no language. The page, the table, JUnit and HTML all say these.
+import { defineTexts } from '#actions/text.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import { isOfRealCluster } from '../assumptions.ts';
 import type { Offer, Report, Result } from '../campaign.ts';
+import { adviceFor } from '../causes.ts';
 import { secondsOf } from '../drill.ts';
 import {
   avoidableOf,
   causesOf,
   judge,
   lostOf,
-  wordCause,
   wordOutcome,
   type Outcome,
   type Verdict,
 } from '../outcome.ts';
+import { assumedTexts, reportTexts } from './texts.ts';
+
+const titles = defineTexts('drill', {
+  baseline: { en: 'Before any drill', ko: '훈련을 시작하기 전' },
+  rollout: { en: 'A rolling update of {{name}}', ko: '{{name}} 롤링 업데이트' },
+  image: { en: 'A broken image of {{name}}', ko: '{{name}}의 이미지가 잘못됨' },
+  crash: { en: 'A pod of {{name}} crashes', ko: '{{name}} 파드 하나가 죽음' },
+  drain: { en: '{{name}} is drained', ko: '{{name}} 드레인' },
+  power: { en: '{{name}} loses power', ko: '{{name}} 전원이 꺼짐' },
+  zone: { en: 'The zone {{name}} is lost', ko: '{{name}} 영역 전체가 꺼짐' },
+  load: { en: 'Five times the visitors', ko: '방문자가 다섯 배로 늘어남' },
+  'control-plane': { en: 'The control plane is down', ko: '컨트롤 플레인이 멈춤' },
+  registry: {
+    en: 'The registry is down while pods move',
+    ko: '파드를 옮기는 중에 레지스트리가 멈춤',
+  },
+});
+
+const badgeTexts = defineTexts('badge', {
+  none: { en: 'none lost', ko: '유실 없음' },
+  unvisited: { en: 'no requests', ko: '요청 없음' },
+  down: { en: 'down {{seconds}} s', ko: '{{seconds}}초 중단' },
+  lost: { en: '{{lost}} lost', ko: '{{lost}}건 유실' },
+  never: { en: 'no recovery', ko: '복구 안 됨' },
+  stuck: { en: 'never ends', ko: '끝나지 않음' },
+  unwell: { en: 'does not work', ko: '동작하지 않음' },
+});
+
+const factTexts = defineTexts('fact', {
+  lost: {
+    en: '{{lost}} of {{sent}} requests were lost, from {{from}} s to {{to}} s after the fault.',
+    ko: '장애 {{from}}초 뒤부터 {{to}}초 뒤까지 요청 {{sent}}건 중 {{lost}}건이 유실됐어요.',
+  },
+  unavoidable: {
+    en: 'Any application would lose {{lost}} of them, so these do not count.',
+    ko: '그중 {{lost}}건은 어떤 애플리케이션이든 잃는 요청이라 세지 않아요.',
+  },
+  recovered: { en: 'It recovered after {{seconds}} s.', ko: '{{seconds}}초 만에 복구됐어요.' },
+  never: {
+    en: 'It had not recovered when the run ended after {{seconds}} s.',
+    ko: '{{seconds}}초 뒤 실행이 끝날 때까지 복구되지 않았어요.',
+  },
+  seeds: {
+    en: 'It failed on {{failed}} of {{seeds}} seeds. This is seed {{seed}}.',
+    ko: '시드 {{seeds}}개 중 {{failed}}개에서 실패했어요. 보이는 것은 시드 {{seed}}번이에요.',
+  },
+  offer: {
+    en: 'Run again with this change, the drill holds. Lost requests that do not count: {{lost}}.',
+    ko: '이렇게 고쳐 다시 돌려 보니 훈련을 통과해요. 세지 않는 유실은 {{lost}}건이에요.',
+  },
+  offerNone: {
+    en: 'Run again with this change, the drill lost no request.',
+    ko: '이렇게 고쳐 다시 돌려 보니 유실된 요청이 없었어요.',
+  },
+  offerPartly: {
+    en: 'Run again with this change, the lost requests fell from {{before}} to {{lost}}. It still fails:',
+    ko: '이렇게 고쳐 다시 돌려 보니 유실이 {{before}}건에서 {{lost}}건으로 줄었어요. 그래도 아직 실패해요:',
+  },
+  spared: {
+    en: 'The change does nothing for {{workloads}}, whose pods ran on another node that time.',
+    ko: '이 변경은 {{workloads}}에는 도움이 되지 않아요. 그 파드는 다시 돌렸을 때 다른 노드에 있었을 뿐이에요.',
+  },
+  twice: {
+    en: 'The drill cannot know whether your program may run twice. A controller without leader election may not.',
+    ko: '프로그램을 두 개 띄워도 되는지는 훈련으로 알 수 없어요. 리더 선출이 없는 컨트롤러라면 안 돼요.',
+  },
+  leftOut: {
+    en: 'What does not work is left out of the drills. It may need something that this cluster lacks, such as more nodes or their labels.',
+    ko: '동작하지 않는 부분은 훈련에서 뺐어요. 노드 수나 노드 레이블처럼 이 클러스터에 없는 것이 필요할 수도 있어요.',
+  },
+});
 
 export type Say = (sentence: Sentence) => string;
 
@@ -31,13 +103,8 @@ export interface Row {
   readonly result?: Result & { readonly shown: Outcome };
 }
 
-export const sentence = (key: string, params: Sentence['params'] = {}): Sentence => ({
-  key,
-  params,
-});
-
 export const titleOf = ({ drill, target }: Result): Sentence =>
-  sentence(`drill.${drill}`, { name: target.name });
+  titles[drill]({ name: target.name });
 
 const mostCauses = 5;
 
@@ -47,17 +114,19 @@ export function rowOf(result: Result, { plan }: Report): Row | undefined {
   if (shown === undefined) return undefined;
   const [cause, ...others] = causesOf(shown);
   const failed = outcomes.filter((outcome) => judge(outcome, plan.maxLost) === 'fails').length;
-  const facts = [...countLosses(shown), ...others.slice(0, mostCauses - 1).map(wordCause)];
+  const facts = [
+    ...countLosses(shown),
+    ...others.slice(0, mostCauses - 1).map((each) => each.sentence),
+  ];
   if (failed > 0 && outcomes.length > 1)
-    facts.push(sentence('fact.seeds', { failed, seeds: outcomes.length, seed: shown.seed }));
+    facts.push(factTexts.seeds({ failed, seeds: outcomes.length, seed: shown.seed }));
   return {
     title: titleOf(result),
     verdict: judge(shown, plan.maxLost),
     badge: badgeOf(shown, outcomes),
     sentence: wordOutcome(shown),
     facts,
-    advice:
-      cause !== undefined && offer === undefined ? sentence(`advice.${cause.name}`) : undefined,
+    advice: cause !== undefined && offer === undefined ? adviceFor(cause) : undefined,
     losses: plotLosses(shown.seconds),
     result: { ...result, shown },
   };
@@ -66,12 +135,12 @@ export function rowOf(result: Result, { plan }: Report): Row | undefined {
 /** The row for what does not work before any drill, if anything. */
 export function baselineOf({ survey: { troubles } }: Report): Row | undefined {
   const [first, ...others] = troubles;
-  const facts = [...others, sentence('trouble.left-out')];
+  const facts = [...others, factTexts.leftOut()];
   return (
     first && {
-      title: sentence('drill.baseline'),
+      title: titles.baseline(),
       verdict: 'fails',
-      badge: sentence('badge.unwell'),
+      badge: badgeTexts.unwell(),
       sentence: first,
       facts,
       losses: [],
@@ -88,13 +157,12 @@ export const rowsOf = (report: Report): readonly Row[] =>
     .sort((a, b) => verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict));
 
 function badgeOf(shown: Outcome, outcomes: readonly Outcome[]): Sentence {
-  if (shown.obstacle !== undefined) return sentence('badge.stuck');
-  if (shown.recoveryMs === undefined) return sentence('badge.never');
+  if (shown.obstacle !== undefined) return badgeTexts.stuck();
+  if (shown.recoveryMs === undefined) return badgeTexts.never();
   const [least, most] = [Math.min(...outcomes.map(lostOf)), Math.max(...outcomes.map(lostOf))];
-  if (most > 0) return sentence('badge.lost', { lost: least === most ? most : `${least}–${most}` });
-  if (shown.findings.length > 0)
-    return sentence('badge.down', { seconds: secondsOf(shown.recoveryMs) });
-  return sentence(shown.sent === 0 ? 'badge.unvisited' : 'badge.none');
+  if (most > 0) return badgeTexts.lost({ lost: least === most ? most : `${least}–${most}` });
+  if (shown.findings.length > 0) return badgeTexts.down({ seconds: secondsOf(shown.recoveryMs) });
+  return shown.sent === 0 ? badgeTexts.unvisited() : badgeTexts.none();
 }
 
 function countLosses(outcome: Outcome): readonly Sentence[] {
@@ -103,12 +171,12 @@ function countLosses(outcome: Outcome): readonly Sentence[] {
   const unavoidable = lost - avoidableOf(outcome);
   const [from, to] = [seconds.findIndex(Boolean), seconds.findLastIndex(Boolean) + 1];
   return [
-    lost > 0 && sentence('fact.lost', { lost, sent, from, to }),
-    unavoidable > 0 && sentence('fact.unavoidable', { lost: unavoidable }),
-    recoveryMs === undefined && sentence('fact.never', { seconds: seconds.length }),
+    lost > 0 && factTexts.lost({ lost, sent, from, to }),
+    unavoidable > 0 && factTexts.unavoidable({ lost: unavoidable }),
+    recoveryMs === undefined && factTexts.never({ seconds: seconds.length }),
     recoveryMs !== undefined &&
       findings.length > 0 &&
-      sentence('fact.recovered', { seconds: secondsOf(recoveryMs) }),
+      factTexts.recovered({ seconds: secondsOf(recoveryMs) }),
   ].filter((fact) => fact !== false);
 }
 
@@ -126,10 +194,9 @@ function plotLosses(seconds: readonly number[]): Row['losses'] {
 
 /** `Add a readiness probe: web, api`, for each repair. */
 export function wordSteps({ steps }: Offer, say: Say): readonly string[] {
-  const keys = [...new Set(steps.map(({ key }) => key))];
   const workloadsOf = (key: string) =>
     steps.filter((step) => step.key === key).map(({ params }) => params['workload']);
-  return keys.map((key) => `${say(sentence(key))}: ${workloadsOf(key).join(', ')}`);
+  return [...new Set(steps.map((step) => `${say(step)}: ${workloadsOf(step.key).join(', ')}`))];
 }
 
 /** What the run with the repair has shown, and what it cannot show. */
@@ -137,20 +204,13 @@ export function wordProof(offer: Offer, before: Outcome, maxLost: number): reado
   const { outcome } = offer;
   const spared = findSpared(offer, before);
   const caveats = [
-    spared.length > 0 && sentence('fact.spared', { workloads: spared.join(', ') }),
-    offer.steps.some(({ key }) => key === 'repair.replicas') && sentence('fact.twice'),
+    spared.length > 0 && factTexts.spared({ workloads: spared.join(', ') }),
+    offer.steps.some(({ key }) => key === 'repair.replicas') && factTexts.twice(),
   ].filter((each) => each !== false);
   const params = { lost: lostOf(outcome), before: lostOf(before) };
   if (judge(outcome, maxLost) === 'fails')
-    return [
-      sentence('fact.offer', { ...params, context: 'partly' }),
-      wordOutcome(outcome),
-      ...caveats,
-    ];
-  return [
-    sentence('fact.offer', { ...params, context: params.lost === 0 ? 'none' : '' }),
-    ...caveats,
-  ];
+    return [factTexts.offerPartly(params), wordOutcome(outcome), ...caveats];
+  return [params.lost === 0 ? factTexts.offerNone() : factTexts.offer(params), ...caveats];
 }
 
 /**
@@ -158,12 +218,16 @@ export function wordProof(offer: Offer, before: Outcome, maxLost: number): reado
  * nothing repairs them.
  */
 function findSpared({ steps, outcome }: Offer, before: Outcome): readonly string[] {
-  const nameOf = ({ params }: Pick<Sentence, 'params'>) => String(params['workload']);
-  const struck = before.findings.filter(
-    ({ isAvoidable, lost, params }) => isAvoidable && lost > 0 && params['node'] !== undefined,
-  );
-  const told = [...steps, ...outcome.findings].map(nameOf);
-  return [...new Set(struck.map(nameOf))].filter((name) => !told.includes(name));
+  const lostWithNode = before.findings
+    .filter(
+      ({ isAvoidable, lost, sentence }) => isAvoidable && lost > 0 && 'node' in sentence.params,
+    )
+    .map(({ workloadName }) => workloadName);
+  const mentioned = [
+    ...steps.map(({ params }) => params['workload']),
+    ...outcome.findings.map(({ workloadName }) => workloadName),
+  ];
+  return [...new Set(lostWithNode)].filter((name) => !mentioned.includes(name));
 }
 
 export function sumUp(report: Report): Sentence {
@@ -171,16 +235,9 @@ export function sumUp(report: Report): Sentence {
     (result) => rowOf(result, report)?.verdict === 'fails',
   ).length;
   const drills = report.results.filter(({ shown }) => shown !== undefined).length;
-  const contexts = {
-    unwell: report.survey.troubles.length > 0,
-    empty: drills === 0,
-    none: failed === 0,
-  };
-  return sentence('report.sum', {
-    failed,
-    drills,
-    context: Object.entries(contexts).find(([, isIt]) => isIt)?.[0] ?? '',
-  });
+  if (report.survey.troubles.length > 0) return reportTexts.sumUnwell({ failed, drills });
+  if (drills === 0) return reportTexts.sumEmpty();
+  return failed === 0 ? reportTexts.sumNone({ drills }) : reportTexts.sum({ failed, drills });
 }
 
 /** Where the visitors go, and what else the results rest on. */
@@ -190,34 +247,37 @@ export function wordCoverage({
 }: Report): readonly Sentence[] {
   const isOfReal = plan.subject.objects.some(isOfRealCluster);
   return [
-    visited.length > 0 && sentence('assumed.visited', { services: visited.join(', ') }),
-    unvisited.length > 0 && sentence('assumed.unvisited', { workloads: unvisited.join(', ') }),
-    isOfReal && sentence('assumed.volumes'),
-    isOfReal && sentence('assumed.unseen-calls'),
-    sentence('assumed.own'),
-    !isOfReal && sentence('assumed.simulated'),
+    visited.length > 0 && assumedTexts.visited({ services: visited.join(', ') }),
+    unvisited.length > 0 && assumedTexts.unvisited({ workloads: unvisited.join(', ') }),
+    isOfReal && assumedTexts.volumes(),
+    isOfReal && assumedTexts.unseenCalls(),
+    assumedTexts.own(),
+    !isOfReal && assumedTexts.simulated(),
   ].filter((each) => each !== false);
 }
+
+/** What a failed call is assumed to do to its request. */
+export const wordFailedCall = (effect: 'fail' | 'ignore'): Sentence =>
+  effect === 'fail' ? assumedTexts.failedFail() : assumedTexts.failedIgnore();
 
 /** Each assumption and its value. */
 export function listAssumptions(
   { plan: { assumptions }, survey }: Report,
   say: Say,
 ): readonly (readonly [string, string])[] {
-  const seconds = (ms: number) => say(sentence('assumed.seconds', { value: ms / 1000 }));
+  const seconds = (ms: number) => say(assumedTexts.seconds({ value: ms / 1000 }));
   const callers = survey.calls.filter(({ callees }) => callees.length > 0);
   return [
-    [say(sentence('assumed.listens')), seconds(assumptions.listensAfterMs)],
-    [say(sentence('assumed.stops')), seconds(assumptions.stopsAfterMs)],
+    [say(assumedTexts.listens()), seconds(assumptions.listensAfterMs)],
+    [say(assumedTexts.stops()), seconds(assumptions.stopsAfterMs)],
     [
-      say(sentence('assumed.cpu')),
-      say(sentence('assumed.milliseconds', { value: assumptions.cpuPerRequestMs })),
+      say(assumedTexts.cpu()),
+      say(assumedTexts.milliseconds({ value: assumptions.cpuPerRequestMs })),
     ],
-    [say(sentence('assumed.failed')), say(sentence(`assumed.failed.${assumptions.onFailedCall}`))],
-    [say(sentence('assumed.rate')), String(assumptions.ratePerSecond)],
+    [say(assumedTexts.failed()), say(wordFailedCall(assumptions.onFailedCall))],
+    [say(assumedTexts.rate()), String(assumptions.ratePerSecond)],
     ...callers.map(
-      ({ caller, callees }) =>
-        [say(sentence('assumed.caller', { caller })), callees.join(', ')] as const,
+      ({ caller, callees }) => [say(assumedTexts.caller({ caller })), callees.join(', ')] as const,
     ),
   ];
 }

@@ -40,11 +40,12 @@ export function hideInText(text: string, objects: readonly ApiObject[]): string 
     .reduce((rest, value) => rest.replaceAll(value, '***'), text);
 }
 
-export function hideInSentence({ key, params }: Sentence, objects: readonly ApiObject[]): Sentence {
+export function hideInSentence(sentence: Sentence, objects: readonly ApiObject[]): Sentence {
+  const { params } = sentence;
   const hidden = quotingParams.flatMap((name) =>
     name in params ? [[name, hideInText(String(params[name]), objects)] as const] : [],
   );
-  return { key, params: { ...params, ...Object.fromEntries(hidden) } };
+  return { ...sentence, params: { ...params, ...Object.fromEntries(hidden) } };
 }
 
 /**

@@ -3,13 +3,12 @@
 import { encodeLink } from '#session/encode-link.ts';
 import { release } from '#session/release.ts';
 import { holds, type Report } from '../campaign.ts';
-import { avoidableOf, causesOf, judge, lostOf, wordCause, type Outcome } from '../outcome.ts';
+import { avoidableOf, causesOf, judge, lostOf, type Outcome } from '../outcome.ts';
 import { writeEdits, type Source } from './diff.ts';
 import {
   listAssumptions,
   nameApplication,
   rowsOf,
-  sentence,
   sumUp,
   wordCoverage,
   wordProof,
@@ -18,6 +17,7 @@ import {
   type Say,
 } from './rows.ts';
 import { hideInRun, hideInSentence } from './secrets.ts';
+import { reportTexts } from './texts.ts';
 import { placeOf } from './watch.ts';
 
 export interface Wording {
@@ -55,7 +55,7 @@ export function wordReport(report: Report, { sources, page, notes, ...wording }:
       causes: causesOf(shown).map((cause) => ({
         name: cause.name,
         workload: cause.workload,
-        text: say(wordCause(cause)),
+        text: say(cause.sentence),
       })),
       lostEachSecond: shown.seconds,
       runs: outcomes.map(countRun),
@@ -63,7 +63,7 @@ export function wordReport(report: Report, { sources, page, notes, ...wording }:
         steps: wordSteps(offer, say),
         proof: [
           ...proof,
-          ...(changes.some(({ isPrinted }) => isPrinted) ? [sentence('fact.rendered')] : []),
+          ...(changes.some(({ isPrinted }) => isPrinted) ? [reportTexts.rendered()] : []),
         ]
           .map(say)
           .join(' '),
@@ -77,11 +77,11 @@ export function wordReport(report: Report, { sources, page, notes, ...wording }:
   return {
     release,
     title: say(
-      sentence('report.title', {
-        name: nameApplication(workloads) ?? say(sentence('report.yours')),
+      reportTexts.title({
+        name: nameApplication(workloads) ?? say(reportTexts.yours()),
       }),
     ),
-    about: say(sentence('report.about', { workers: survey.workers })),
+    about: say(reportTexts.about({ workers: survey.workers })),
     holds: holds(report),
     summary: say(sumUp(report)),
     preset: settings.preset,

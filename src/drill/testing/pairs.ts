@@ -2,8 +2,8 @@
 // warns of, and its twin does not.
 import type { PresetName } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
+import type { CauseName } from '../causes.ts';
 import type { DrillName } from '../drill.ts';
-import type { CauseName } from '../outcome.ts';
 
 export interface Pair {
   readonly name: string;

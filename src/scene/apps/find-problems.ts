@@ -1,5 +1,4 @@
-// Runs every rule. To add one, write a file in `rules/`, list it here, and give it its texts in
-// `ui/i18n/<language>/problems.json`.
+// Runs every rule. To add one, write a file in `rules/` and list it here.
 import type { Application } from './application.ts';
 import type { Ref } from './catalog.ts';
 import { describe, type Problem, type Rule } from './problem.ts';
@@ -90,10 +89,14 @@ const levels = ['broken', 'warning', 'note'];
 const settlingMs = 2000;
 
 /** The worst first. Objects younger than `youngMs` are spared. */
-export function findProblems(app: Application, youngMs = settlingMs): readonly Problem[] {
+export function findProblems(
+  app: Application,
+  youngMs = settlingMs,
+  applied = rules,
+): readonly Problem[] {
   const problems: Problem[] = [];
   const explained = new Set<Ref>();
-  for (const rule of rules) {
+  for (const rule of applied) {
     const findings = [...rule.find(app)].filter(
       ({ about }) => rule.isSymptom !== true || !explained.has(about.ref),
     );
@@ -102,7 +105,8 @@ export function findProblems(app: Application, youngMs = settlingMs): readonly P
       field,
       against,
       level = rule.level,
-      params,
+      title,
+      sentence,
       affects = [],
       commands = [describe(about)],
       install,
@@ -119,7 +123,8 @@ export function findProblems(app: Application, youngMs = settlingMs): readonly P
         rule: rule.name,
         level,
         object: about.ref,
-        params: { kind: about.kind, name: about.name, ...params },
+        title,
+        sentence,
         places: [
           { object: about.ref, field: field ?? [] },
           ...(against === undefined ? [] : [against]),

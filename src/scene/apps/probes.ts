@@ -14,9 +14,12 @@ export function describeProbe({ httpGet, tcpSocket, grpc, exec }: Probe): string
 }
 
 /**
- * The parameter `context` is `status` for an HTTP error, `closed` if other ports are open, and
- * `silent` if none is.
+ * status: an HTTP error. closed: the probe's port is closed, and others are open. silent: no port is
+ * open. usual: anything else.
  */
+type FailureReason = 'status' | 'closed' | 'silent' | 'usual';
+
+/** The latest failure of a container's probe, with the values that its sentences show. */
 export function findProbeFailure(
   app: Application,
   pod: Entry<Pod>,
@@ -33,11 +36,13 @@ export function findProbeFailure(
   const refused = /:(\d+): connect: connection refused/.exec(answer)?.[1];
   const open = openPorts(app, pod) ?? [];
   const isElsewhere = open.length > 0 && !open.includes(Number(refused));
-  const context = (status && 'status') ?? (refused && (isElsewhere ? 'closed' : 'silent')) ?? '';
+  let reason: FailureReason = 'usual';
+  if (status !== undefined) reason = 'status';
+  else if (refused !== undefined) reason = isElsewhere ? 'closed' : 'silent';
   return {
     atMs: warning.atMs,
+    reason,
     params: {
-      context,
       container: container.name,
       probe: describeProbe(probe),
       answer: status ?? answer,

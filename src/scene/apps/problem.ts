@@ -1,4 +1,5 @@
 // The shape of a problem and of a rule that finds one, and what the rules share.
+import type { Sentence } from '#actions/text.ts';
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import type { Labels } from '#api/meta/labels.ts';
@@ -18,10 +19,7 @@ export interface Place {
 }
 
 export interface Problem {
-  /**
-   * The rule's name. Its texts are `problem.<rule>` and `problem.<rule>.title` in
-   * `ui/i18n/<language>/problems.json`; the parameter `context` picks a variant.
-   */
+  /** The name of the rule that found it. */
   readonly rule: string;
   /**
    * broken: the application does not work. warning: a part of it does not. note: it may be meant,
@@ -29,7 +27,9 @@ export interface Problem {
    */
   readonly level: 'broken' | 'warning' | 'note';
   readonly object: Ref;
-  readonly params: Readonly<Record<string, string | number>>;
+  readonly title: Sentence;
+  /** What is wrong, in the reader's own values. Backticks mark those values. */
+  readonly sentence: Sentence;
   /** The field to change comes first. A second place is the one that it disagrees with. */
   readonly places: readonly Place[];
   /** Other objects that suffer from it. They get no problem of their own for that. */
@@ -40,13 +40,11 @@ export interface Problem {
   readonly install?: AddOn | undefined;
 }
 
-/**
- * A rule's finding about one object. `kind` and `name` are added to the parameters, and `describe`
- * to the commands if there are none.
- */
-export interface Finding extends Partial<
-  Pick<Problem, 'level' | 'params' | 'affects' | 'commands' | 'install'>
-> {
+/** A rule's finding about one object. Without `commands`, the reader is shown `kubectl describe`. */
+export interface Finding
+  extends
+    Pick<Problem, 'title' | 'sentence'>,
+    Partial<Pick<Problem, 'level' | 'affects' | 'commands' | 'install'>> {
   readonly about: Pick<Entry, 'ref' | 'kind' | 'namespace' | 'name'>;
   readonly field?: Field | undefined;
   readonly against?: Place | undefined;

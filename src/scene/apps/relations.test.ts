@@ -6,8 +6,8 @@ const bench = new Workbench();
 const missing = () =>
   bench
     .apps()
-    .problems.flatMap(({ rule, params }) =>
-      rule === 'missing-reference' ? [params['target']] : [],
+    .problems.flatMap(({ rule, sentence }) =>
+      rule === 'missing-reference' ? [sentence.params['target']] : [],
     );
 const chips = () =>
   bench

@@ -2,12 +2,13 @@
 // values, and healthy applications are left in peace.
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { textsOf } from '../story/testing/words.ts';
-import { rules } from './find-problems.ts';
+import { defineTexts } from '#actions/text.ts';
+import { findProblems, rules } from './find-problems.ts';
+import type { Rule } from './problem.ts';
 import { laterTroubles } from './testing/later-troubles.ts';
 import { mistakes } from './testing/mistakes.ts';
 import { recordedApplication } from './testing/recorded.ts';
-import { describeRules } from './testing/rule-tests.ts';
+import { describeRules, expectWorded, wordsOf } from './testing/rule-tests.ts';
 
 describeRules(recordedApplication);
 
@@ -17,14 +18,32 @@ it('leaves no rule untried', () => {
   expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual([]);
 });
 
-it('has a title and a sentence in both languages for every rule, and the lesson that it names', () => {
-  const lessons = readdirSync('lessons');
-  for (const { name, lesson } of rules) {
-    for (const language of ['en', 'ko']) {
-      const keys = Object.keys(textsOf(language, 'problems')).map((key) => key.replace(/_.*/, ''));
-      expect(keys).toEqual(expect.arrayContaining([`problem.${name}`, `problem.${name}.title`]));
-    }
-    if (lesson !== undefined)
-      expect(lessons.map((folder) => folder.replace(/^\d+-/, ''))).toContain(lesson);
-  }
+it('names only lessons that exist', () => {
+  const lessons = readdirSync('lessons').map((folder) => folder.replace(/^\d+-/, ''));
+  expect(lessons).toEqual(expect.arrayContaining(rules.flatMap(({ lesson }) => lesson ?? [])));
+});
+
+it('takes a rule that has only English, and checks its parameters', () => {
+  const texts = defineTexts('problem.one-replica', {
+    title: { en: 'Only one pod' },
+    usual: { en: '`{{name}}` has one pod.' },
+  });
+  // @ts-expect-error A misspelt parameter does not compile.
+  texts.usual({ nmae: 'db' });
+  const rule: Rule = {
+    name: 'one-replica',
+    level: 'note',
+    find: (app) =>
+      app
+        .workloadsIn('voting-app')
+        .filter(({ name }) => name === 'db')
+        .map((about) => ({
+          about,
+          title: texts.title(),
+          sentence: texts.usual({ name: about.name }),
+        })),
+  };
+  const problems = findProblems(recordedApplication('healthy'), 0, [rule]);
+  problems.forEach(expectWorded);
+  expect(problems.map((problem) => wordsOf(problem, 'ko'))).toEqual(['`db` has one pod.']);
 });

@@ -1,9 +1,16 @@
 // The one pod that a flow follows through scheduler, kubelet and runtime. Each other pod gets one
 // hop when it is bound.
+import { defineTexts } from '#actions/text.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TracedEvent } from '../describe-event.ts';
-import { sentence } from '../sentences.ts';
 import { hopOf, type HopList } from './hop-list.ts';
+
+const flowTexts = defineTexts('flow', {
+  'other-pod': {
+    en: 'The same for pod {{pod}}: it goes to {{node}}.',
+    ko: '{{pod}} 파드도 마찬가지로 {{node}} 노드로 가요.',
+  },
+});
 
 const maxOtherPods = 6;
 
@@ -103,6 +110,6 @@ export class FollowedPod {
     if (!this.hops.isFirst(`other ${pod}`)) return;
     this.otherPods++;
     if (this.otherPods <= maxOtherPods)
-      this.hops.addAs(event, 'bind', sentence('flow.other-pod', { pod, node }));
+      this.hops.addAs(event, 'bind', flowTexts['other-pod']({ pod, node }));
   }
 }

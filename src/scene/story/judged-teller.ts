@@ -5,7 +5,7 @@ import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
 import type { Problem } from '../apps/problem.ts';
 import { objectThing, podThing, type Row, type Story, type StoryStep } from './story.ts';
 import { Teller, type Conclusion } from './teller.ts';
-import { dwellOf, problemsOf, rowOf, sentenceOf, thingsOf, type Judged } from './verdict.ts';
+import { dwellOf, problemsOf, rowOf, thingsOf, type Judged } from './verdict.ts';
 import type { Subject } from '../closeups/subject.ts';
 import { subjectOf } from '../closeups/subject-of.ts';
 
@@ -109,16 +109,8 @@ export abstract class JudgedTeller extends Teller {
     const end = (key: string, hasFailed: boolean, count: number) =>
       super.conclude({ key, params: { count, total: rows.length }, next: undefined, hasFailed });
     if (proposal?.hasFailed === true && rows.length === 1) return super.conclude(proposal);
-    for (const problem of problems.slice(0, maxProblemSteps)) {
-      const { key, params } = sentenceOf(problem);
-      this.tell(
-        event,
-        'result',
-        key,
-        params,
-        thingsOf(judged, [problem.object, ...problem.affects]),
-      );
-    }
+    for (const { sentence, object, affects } of problems.slice(0, maxProblemSteps))
+      this.tellSentence(event, 'result', sentence, thingsOf(judged, [object, ...affects]));
     const [waiting] = troubled;
     if (problems.length > 0) return end(endingOf(problems, rows), true, problems.length);
     if (waiting !== undefined) {
@@ -147,8 +139,6 @@ function endingOf(problems: readonly Problem[], rows: readonly Row[]): string {
   // A Service may come before its pods.
   const isEarly =
     rows.length === 1 &&
-    problems.every(
-      ({ rule, params }) => rule === 'selector-finds-nothing' && params['context'] === '',
-    );
+    problems.every(({ sentence }) => sentence.key === 'problem.selector-finds-nothing.usual');
   return isEarly ? 'idle' : 'problems';
 }

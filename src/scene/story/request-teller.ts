@@ -23,7 +23,7 @@ import {
   type StoryStep,
 } from './story.ts';
 import { letter, Teller, text, type Params, type StoryContext } from './teller.ts';
-import { problemsOf, sentenceOf, type Judged } from './verdict.ts';
+import { problemsOf, type Judged } from './verdict.ts';
 import type { Subject } from '../closeups/subject.ts';
 
 const maxCallSteps = 6;
@@ -302,10 +302,10 @@ export class RequestTeller extends Teller {
       ({ level }) => level === 'broken',
     );
     if (problem !== undefined)
-      this.tellNow(
+      this.tellSentence(
         event,
-        sentenceOf(problem).key,
-        problem.params,
+        this.currentBeat,
+        problem.sentence,
         thingsOf(this.judged, [problem.object]),
       );
     this.fail(status === 0 ? 'request-unanswered' : 'request-error', { status });

@@ -126,13 +126,23 @@ export abstract class Teller {
     lit: readonly Thing[],
     letters: readonly Letter[] = [],
   ): boolean {
+    return this.tellSentence(event, beat, text(key, params), lit, letters);
+  }
+
+  /** As `tell`, for a sentence that brings its own text. */
+  tellSentence(
+    event: TraceEvent,
+    beat: string,
+    sentence: Sentence,
+    lit: readonly Thing[],
+    letters: readonly Letter[] = [],
+  ): boolean {
     const last = this.steps.at(-1);
     if (
       this.over ||
       (last !== undefined && this.beats.indexOf(beat) < this.beats.indexOf(last.beat))
     )
       return false;
-    const sentence = text(key, params);
     const step = { event: event.id, atMs: event.atMs, beat, sentence, lit, letters };
     this.steps.push({ ...step, closeUp: this.closeUpFor(step) });
     this.context.trace.keep(event);
@@ -148,14 +158,11 @@ export abstract class Teller {
     lit: readonly Thing[],
     letters: readonly Letter[] = [],
   ): boolean {
-    return this.tell(
-      event,
-      this.steps.at(-1)?.beat ?? this.beats[0] ?? '',
-      key,
-      params,
-      lit,
-      letters,
-    );
+    return this.tell(event, this.currentBeat, key, params, lit, letters);
+  }
+
+  protected get currentBeat(): string {
+    return this.steps.at(-1)?.beat ?? this.beats[0] ?? '';
   }
 
   /** As `finish`, for a story whose last beat did not succeed. */

@@ -4,18 +4,12 @@ import { containersOf, type Application } from '../apps/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import type { Problem } from '../apps/problem.ts';
-import type { Sentence } from '../sentences.ts';
 import { objectThing, podThing, type Row, type Thing } from './story.ts';
 
 export interface Judged {
   readonly app: Application;
   readonly problems: readonly Problem[];
 }
-
-export const sentenceOf = ({ rule, params }: Problem): Sentence => ({
-  key: `problem.${rule}`,
-  params,
-});
 
 export const isAbout = ({ places, affects, level }: Problem, ref: Ref): boolean =>
   level !== 'note' && (affects.includes(ref) || places[0]?.object === ref);
@@ -36,7 +30,7 @@ export function rowOf({ app, problems }: Judged, object: Ref, isChanged: boolean
   const service = kind === 'Service' ? app.catalog.get(kind, namespace, name) : undefined;
   const { health, ready, wanted } =
     workload === undefined ? { health: undefined, ready: 0, wanted: 0 } : healthOf(app, workload);
-  const why = problem && sentenceOf(problem);
+  const why = problem?.sentence;
   if (problem?.rule === 'refused') return { object, state: 'refused', why };
   if (problem?.level === 'broken') return { object, state: 'stuck', why };
   if (health === 'running') return { object, state: 'running' };

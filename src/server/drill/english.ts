@@ -1,17 +1,9 @@
-// Words the sentences of drills and problems in English, from the texts that the page uses.
-import { createInstance } from 'i18next';
+// Words the sentences of drills and problems in English, as the page does.
 import type { Say } from '#drill/report/rows.ts';
-import drills from '#drill/texts/en.json';
-import problems from '#ui/i18n/en/problems.json';
+import { formatText } from '#ui/i18n/formats.ts';
 
-const texts = createInstance({
-  lng: 'en',
-  resources: { en: { translation: { ...problems, ...drills } } },
-  keySeparator: false,
-  interpolation: { escapeValue: false },
-  initAsync: false,
-});
-void texts.init();
-
-export const sayInEnglish: Say = ({ key, params }) =>
-  texts.t(key, { ...params }).replaceAll('`', '');
+/** Throws for a sentence without a text of its own, which no report holds. */
+export const sayInEnglish: Say = ({ key, params, text }) => {
+  if (text === undefined) throw new Error(`the sentence ${key} has no text`);
+  return formatText(text, params, 'en').replaceAll('`', '');
+};

@@ -1,7 +1,6 @@
 // Korean and English are equals. Both are in the first chunk, so the first paint waits for no
 // further request.
 import i18next from 'i18next';
-import { actionTexts } from '#actions/actions.ts';
 import { setUpTexts, type Language, type RuntimeOf } from './set-up.ts';
 
 /** Each file `<language>/<namespace>.json` is one namespace. */
@@ -12,10 +11,9 @@ const files = import.meta.glob<Record<string, unknown>>('./*/*.json', {
 
 function textsOf(language: Language) {
   const own = Object.entries(files).filter(([path]) => path.startsWith(`./${language}/`));
-  const namespaces = Object.fromEntries(
+  return Object.fromEntries(
     own.map(([path, texts]) => [path.replace(/^.*\/|\.json$/g, ''), texts]),
   );
-  return { ...namespaces, hops: { ...namespaces['hops'], ...actionTexts(language) } };
 }
 
 /** Sets up every text of the page, in both languages. It needs no page. */

@@ -1,5 +1,5 @@
-// Keys are checked against the English texts. `hops` and `story` are looked up by keys that the
-// session sends, so they stay open.
+// Keys are checked against the English texts. `story` is looked up by keys that the session sends,
+// so it stays open.
 import type about from './en/about.json';
 import type apps from './en/apps.json';
 import type providers from './en/providers.json';

@@ -13,10 +13,13 @@ export function say(sentence: Sentence): string {
   }
   const t = i18next.t.bind(i18next) as unknown as Lookup;
   // Keys have dots of their own (`apiserver.stored`).
-  for (const ns of ['hops', 'story', 'problems', 'drills']) {
-    const text = t(sentence.key, { ...sentence.params, ns, keySeparator: false, defaultValue: '' });
-    if (text !== '') return text;
-  }
+  const text = t(sentence.key, {
+    ...sentence.params,
+    ns: 'story',
+    keySeparator: false,
+    defaultValue: '',
+  });
+  if (text !== '') return text;
   const params = Object.values(sentence.params).join(' ');
   return params === '' ? sentence.key : `${sentence.key}: ${params}`;
 }

@@ -22,7 +22,7 @@ export function ProblemNote({
   const page = usePage();
   const { t } = useTranslation('apps');
   const say = useSay();
-  const { rule, level, object, params, commands, lesson, install, places } = problem;
+  const { rule, level, object, title, sentence, commands, lesson, install, places } = problem;
   const [place = { object, field: [] }] = places;
   const goToLine = async () => {
     // An object that no file describes is shown as the API server holds it.
@@ -43,8 +43,8 @@ export function ProblemNote({
       onPointerLeave={() => page.apps.pointAt(undefined)}
     >
       <summary>
-        <b>{say({ key: `problem.${rule}.title`, params })}</b>
-        <Marked text={say({ key: `problem.${rule}`, params })} />
+        <b>{say(title)}</b>
+        <Marked text={say(sentence)} />
       </summary>
       {commands.length > 0 && <small>{t('problem.commands')}</small>}
       {commands.map((line) => (

@@ -136,7 +136,7 @@ function faultItems(
     entries
       .filter((entry) => entry.submenu === submenu)
       .map((entry) => ({
-        label: say({ key: entry.label, params: {} }),
+        label: say(entry.label),
         isDanger: entry.isRepair !== true,
         run: () => page.errors.catch(act.runMenuEntry(page, entry)),
       }));

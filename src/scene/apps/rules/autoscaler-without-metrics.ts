@@ -1,5 +1,14 @@
 // An autoscaler needs figures of CPU or memory, and nothing serves them.
+import { defineTexts } from '#actions/text.ts';
 import { describe, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.autoscaler-without-metrics', {
+  title: { en: 'The autoscaler has no metrics', ko: '오토스케일러가 읽을 메트릭이 없어요' },
+  usual: {
+    en: '`{{name}}` scales by CPU or memory, but this cluster has no metrics-server. It will not react to load.',
+    ko: '`{{name}}` 오토스케일러는 CPU나 메모리를 보는데, 이 클러스터에 metrics-server가 없어요. 부하에 반응하지 않아요.',
+  },
+});
 
 export const autoscalerWithoutMetrics: Rule = {
   name: 'autoscaler-without-metrics',
@@ -15,6 +24,8 @@ export const autoscalerWithoutMetrics: Rule = {
       if (autoscaler.object.spec?.metrics?.some(({ type }) => type.endsWith('Resource')))
         yield {
           about: autoscaler,
+          title: texts.title(),
+          sentence: texts.usual({ name: autoscaler.name }),
           level: 'warning',
           install: 'metrics',
           commands: [describe(autoscaler), 'kubectl top nodes'],

@@ -1,5 +1,18 @@
 // A NetworkPolicy drops a call that a workload's settings name, or the visitors' requests.
+import { defineTexts } from '#actions/text.ts';
 import type { Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.call-dropped', {
+  title: { en: 'A policy drops the requests', ko: '정책이 요청을 버려요' },
+  usual: {
+    en: '`{{caller}}` calls `{{callee}}` on port `{{port}}`. The policy `{{name}}` applies to this call, and no policy allows it.',
+    ko: '`{{caller}}`에서 `{{callee}}`의 `{{port}}` 포트를 호출해요. 이 호출에는 `{{name}}` 정책이 적용되는데, 허용하는 정책이 없어요.',
+  },
+  visitors: {
+    en: 'The visitors call `{{callee}}` on port `{{port}}`. The policy `{{name}}` selects its pods, and no policy lets them in.',
+    ko: '방문자가 `{{callee}}`의 `{{port}}` 포트를 호출해요. 그 파드에는 `{{name}}` 정책이 적용되는데, 들여보내는 정책이 없어요.',
+  },
+});
 
 export const callDropped: Rule = {
   name: 'call-dropped',
@@ -27,16 +40,16 @@ export const callDropped: Rule = {
       )
         continue;
       told.add(`${caller?.ref} ${callee.ref}`);
+      const call = { name: policy.name, callee: callee.name, port: target.split(':')[1] ?? '' };
       yield {
         about: policy,
         field: ['spec', direction],
         affects: [(caller ?? callee).ref],
-        params: {
-          context: caller === undefined ? 'visitors' : '',
-          caller: caller?.name ?? '',
-          callee: callee.name,
-          port: target.split(':')[1] ?? '',
-        },
+        title: texts.title(),
+        sentence:
+          caller === undefined
+            ? texts.visitors(call)
+            : texts.usual({ ...call, caller: caller.name }),
       };
     }
   },

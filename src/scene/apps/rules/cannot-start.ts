@@ -1,6 +1,15 @@
 // The kubelet or the runtime cannot create or start a container.
+import { defineTexts } from '#actions/text.ts';
 import type { ContainerStatus } from '#api/generated/core-v1.ts';
 import { containersWhere, describe, recentEnd, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.cannot-start', {
+  title: { en: 'The container cannot start', ko: '컨테이너를 시작할 수 없어요' },
+  usual: {
+    en: 'The container `{{container}}` of `{{name}}` does not start: `{{message}}`',
+    ko: '`{{name}}`의 `{{container}}` 컨테이너가 시작되지 않아요: `{{message}}`',
+  },
+});
 
 export const cannotStart: Rule = {
   name: 'cannot-start',
@@ -26,8 +35,9 @@ export const cannotStart: Rule = {
         'name';
       yield {
         about: workload,
+        title: texts.title(),
+        sentence: texts.usual({ name: workload.name, container: container.name, message }),
         field: [...field, part],
-        params: { container: container.name, message },
         commands: [describe(pod)],
       };
     }

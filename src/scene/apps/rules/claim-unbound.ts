@@ -1,7 +1,24 @@
 // A claim finds no volume, although there are volumes or classes.
+import { defineTexts } from '#actions/text.ts';
 import { defaultClassFor } from '#api/core/volume-match.ts';
 import { waitingClaims } from '../claims.ts';
 import { describe, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.claim-unbound', {
+  title: { en: 'The claim gets no volume', ko: '클레임이 볼륨을 받지 못해요' },
+  usual: {
+    en: 'The claim `{{name}}` asks for `{{size}}`, `{{modes}}` and the class `{{className}}`. No free volume fits.',
+    ko: '`{{name}}` 클레임의 조건은 `{{size}}`, `{{modes}}`, `{{className}}` 클래스예요. 여기에 맞는 남는 볼륨이 없어요.',
+  },
+  class: {
+    en: 'The claim `{{name}}` asks for the class `{{className}}`. This cluster has `{{classes}}`.',
+    ko: '`{{name}}` 클레임은 `{{className}}` 클래스를 요청해요. 이 클러스터의 클래스: `{{classes}}`.',
+  },
+  failed: {
+    en: 'The provisioner cannot make a volume for `{{name}}`: `{{message}}`',
+    ko: '프로비저너가 `{{name}}` 클레임의 볼륨을 만들지 못해요: `{{message}}`',
+  },
+});
 
 export const claimUnbound: Rule = {
   name: 'claim-unbound',
@@ -22,25 +39,28 @@ export const claimUnbound: Rule = {
       const failure = catalog
         .warningsOf(claim)
         .find(({ reason }) => reason === 'ProvisioningFailed')?.message;
+      const { name } = claim;
       const base = {
         about: claim,
+        title: texts.title(),
         affects: users,
         field: ['spec', 'storageClassName'],
         commands: [describe(claim), 'kubectl get storageclass,pv'],
       };
       if (className !== '' && !classes.includes(className) && classes.length > 0)
-        yield { ...base, params: { context: 'class', className, classes: classes.join(', ') } };
+        yield { ...base, sentence: texts.class({ name, className, classes: classes.join(', ') }) };
       else if (classes.includes(className) && failure !== undefined)
-        yield { ...base, params: { context: 'failed', message: failure } };
+        yield { ...base, sentence: texts.failed({ name, message: failure }) };
       else if (!classes.includes(className))
         yield {
           ...base,
           field: ['spec'],
-          params: {
+          sentence: texts.usual({
+            name,
             size: resources?.requests?.['storage'] ?? '',
             modes: accessModes.join(', '),
             className: className || '""',
-          },
+          }),
         };
     }
   },

@@ -1,5 +1,14 @@
 // A kubelet has recently evicted pods of a workload.
+import { defineTexts } from '#actions/text.ts';
 import { describe, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.evicted', {
+  title: { en: 'Pods were evicted', ko: '파드가 축출됐어요' },
+  usual: {
+    en: 'The kubelet on `{{node}}` evicted pods of `{{name}}`: `{{message}}`',
+    ko: '`{{node}}`의 kubelet이 `{{name}}`의 파드를 축출했어요: `{{message}}`',
+  },
+});
 
 export const evicted: Rule = {
   name: 'evicted',
@@ -15,7 +24,12 @@ export const evicted: Rule = {
       const message = pod.object.status?.message?.split('. ')[0]?.replace(/\.?\s*$/, '') ?? '';
       yield {
         about: workload,
-        params: { count: evicted.length, node: pod.object.spec?.nodeName ?? '', message },
+        title: texts.title(),
+        sentence: texts.usual({
+          name: workload.name,
+          node: pod.object.spec?.nodeName ?? '',
+          message,
+        }),
         commands: [describe(pod)],
       };
     }

@@ -1,6 +1,39 @@
 // A node cannot get a container's image.
+import { defineTexts } from '#actions/text.ts';
 import { findMissingImage } from '#wire/missing-images.ts';
 import { containersWhere, describe, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.image-not-pulled', {
+  title: { en: 'The image cannot be pulled', ko: '이미지를 받을 수 없어요' },
+  usual: {
+    en: '`{{name}}` needs the image `{{image}}`. Its registry does not answer.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 응답하지 않아요.',
+  },
+  meant: {
+    en: '`{{name}}` needs the image `{{image}}`. There is no such image. Did you mean `{{meant}}`?',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 그런 이미지는 없어요. 비슷한 이름: `{{meant}}`.',
+  },
+  missing: {
+    en: '`{{name}}` needs the image `{{image}}`. The registry has no such image.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리에 그런 이미지가 없어요.',
+  },
+  denied: {
+    en: '`{{name}}` needs the image `{{image}}`. The registry denies access: it is private, or it does not exist.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 접근을 거부해요. 비공개이거나 없는 이미지예요.',
+  },
+  limit: {
+    en: '`{{name}}` needs the image `{{image}}`. The registry limits how often this address may pull.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 이미지 풀 횟수를 제한하고 있어요.',
+  },
+  invalid: {
+    en: '`{{name}}` needs the image `{{image}}`. That is not a valid image name.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 올바른 이미지 이름이 아니에요.',
+  },
+  never: {
+    en: '`{{name}}` needs the image `{{image}}`. The node lacks it, and `imagePullPolicy: Never` forbids pulling.',
+    ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 노드에 없는데 `imagePullPolicy: Never`라서 받지 않아요.',
+  },
+});
 
 /** Any other message means that the registry did not answer. */
 const causes = [
@@ -25,13 +58,14 @@ export const imageNotPulled: Rule = {
         .find(({ message }) => message.startsWith(`Failed to pull image "${image}"`));
       const message = `${status.state?.waiting?.reason} ${failure?.message ?? status.state?.waiting?.message}`;
       const meant = findMissingImage(image)?.meant;
-      const cause = causes.find(([, pattern]) => pattern.test(message))?.[0] ?? '';
-      const context =
-        meant !== undefined && (cause === 'missing' || cause === 'denied') ? 'meant' : cause;
+      const cause = causes.find(([, pattern]) => pattern.test(message))?.[0] ?? 'usual';
+      const isMisspelt = meant !== undefined && (cause === 'missing' || cause === 'denied');
+      const { name } = workload;
       yield {
         about: workload,
         field: [...field, 'image'],
-        params: { context, image, meant: meant ?? '' },
+        title: texts.title(),
+        sentence: isMisspelt ? texts.meant({ name, image, meant }) : texts[cause]({ name, image }),
         commands: [describe(pod)],
       };
     }

@@ -1,6 +1,15 @@
 // A Job has given up. Of a CronJob only the latest Job counts.
+import { defineTexts } from '#actions/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { describe, kubectl, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.job-failed', {
+  title: { en: 'The Job failed', ko: '잡이 실패했어요' },
+  usual: {
+    en: 'The Job `{{job}}` has given up: `{{message}}`',
+    ko: '`{{job}}` 잡이 포기했어요: `{{message}}`',
+  },
+});
 
 export const jobFailed: Rule = {
   name: 'job-failed',
@@ -18,7 +27,8 @@ export const jobFailed: Rule = {
       if (job === undefined || failure?.status !== 'True') continue;
       yield {
         about: workload,
-        params: { job: job.name, message: failure.message ?? '' },
+        title: texts.title(),
+        sentence: texts.usual({ job: job.name, message: failure.message ?? '' }),
         commands: [kubectl(`logs job/${job.name}`, job), describe(job)],
       };
     }

@@ -1,6 +1,19 @@
 // A container asks a ConfigMap or Secret for a key that it lacks.
+import { defineTexts } from '#actions/text.ts';
 import { describe, type Rule } from '../problem.ts';
 import { referencesOf, valueAt } from '../relations.ts';
+
+const texts = defineTexts('problem.missing-key', {
+  title: { en: 'The key {{key}} is missing', ko: '{{key}} 키가 없어요' },
+  usual: {
+    en: '`{{name}}` asks the {{targetKind}} `{{target}}` for the key `{{key}}`. It has only `{{keys}}`.',
+    ko: '`{{name}}`에 필요한 `{{key}}` 키가 `{{target}}` {{targetKind, kind}}에 없어요. 있는 키: `{{keys}}`.',
+  },
+  empty: {
+    en: '`{{name}}` asks the {{targetKind}} `{{target}}` for the key `{{key}}`. It has no keys.',
+    ko: '`{{name}}`에 필요한 `{{key}}` 키가 `{{target}}` {{targetKind, kind}}에 없어요. 키가 하나도 없어요.',
+  },
+});
 
 export const missingKey: Rule = {
   name: 'missing-key',
@@ -23,17 +36,14 @@ export const missingKey: Rule = {
           (each) => each.key !== undefined && !keys.includes(each.key),
         )?.key;
         if (key === undefined) continue;
+        const asked = { name: workload.name, key, targetKind: source.kind, target: source.name };
+        const shown = keys.slice(0, 8).join(', ') + (keys.length > 8 ? ', …' : '');
         yield {
           about: workload,
           field: [...field.slice(0, -1), beside.key === undefined ? 'items' : 'key'],
           against: { object: source.ref, field: ['data'] },
-          params: {
-            context: keys.length === 0 ? 'empty' : '',
-            key,
-            targetKind: source.kind,
-            target: source.name,
-            keys: keys.slice(0, 8).join(', ') + (keys.length > 8 ? ', …' : ''),
-          },
+          title: texts.title({ key }),
+          sentence: keys.length === 0 ? texts.empty(asked) : texts.usual({ ...asked, keys: shown }),
           commands: [describe(source)],
         };
       }

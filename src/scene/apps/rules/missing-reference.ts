@@ -1,10 +1,30 @@
 // A field names an object that does not exist. Every row of `relations.ts` is checked.
+import { defineTexts } from '#actions/text.ts';
 import { findMeant } from '#api/meta/distance.ts';
 import { isSystemNamespace } from '../application.ts';
 import { isGiven } from '../cards.ts';
 import { parseRef } from '../catalog.ts';
 import { kubectl, type Rule } from '../problem.ts';
 import { namingKinds, referencesOf } from '../relations.ts';
+
+const texts = defineTexts('problem.missing-reference', {
+  title: {
+    en: '{{targetKind}} {{target}} is missing',
+    ko: '{{target}} {{targetKind, kind, 이}} 없어요',
+  },
+  usual: {
+    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`, which does not exist.',
+    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 이}} 없어요.',
+  },
+  meant: {
+    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`, which does not exist. Did you mean `{{meant}}`?',
+    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 이}} 없어요. 비슷한 이름: `{{meant}}`.',
+  },
+  elsewhere: {
+    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`. That is in the namespace `{{elsewhere}}`, and must be in the same one.',
+    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 은}} `{{elsewhere}}` 네임스페이스에 있어요. 같은 네임스페이스에 있어야 해요.',
+  },
+});
 
 /** Pods run and are served without these. */
 const isHarmless = (path: string): boolean =>
@@ -51,18 +71,16 @@ export const missingReference: Rule = {
           catalog.list(kind, namespace).map((each) => each.name),
         );
         const elsewhere = catalog.list(kind).find((each) => each.name === name)?.namespace;
-        const context = (meant && 'meant') ?? (elsewhere && 'elsewhere') ?? '';
+        const named = { kind: entry.kind, name: entry.name, targetKind: kind, target: name };
+        let sentence = texts.usual(named);
+        if (meant !== undefined) sentence = texts.meant({ ...named, meant });
+        else if (elsewhere !== undefined) sentence = texts.elsewhere({ ...named, elsewhere });
         yield {
           about: entry,
           field,
           level: isHarmless(field.join('.')) ? 'note' : 'broken',
-          params: {
-            context,
-            targetKind: kind,
-            target: name,
-            meant: meant ?? '',
-            elsewhere: elsewhere ?? '',
-          },
+          title: texts.title(named),
+          sentence,
           commands: [kubectl(`get ${kind.toLowerCase()}`, { namespace })],
         };
       }

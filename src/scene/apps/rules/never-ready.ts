@@ -1,6 +1,27 @@
 // A container runs, but its readiness probe keeps failing.
+import { defineTexts } from '#actions/text.ts';
 import { findProbeFailure } from '../probes.ts';
 import { containersWhere, describe, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.never-ready', {
+  title: { en: 'The readiness probe fails', ko: '준비성 프로브가 실패해요' },
+  usual: {
+    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. It fails: `{{answer}}`. So the pod gets no traffic.',
+    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 실패 이유: `{{answer}}`. 그래서 파드가 트래픽을 받지 못해요.',
+  },
+  status: {
+    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. The answer is `{{answer}}`. So the pod gets no traffic.',
+    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 응답 코드: `{{answer}}`. 그래서 파드가 트래픽을 받지 못해요.',
+  },
+  closed: {
+    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. That port is closed: the program listens on `{{open}}`. So the pod gets no traffic.',
+    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 그 포트는 닫혀 있고, 프로그램은 `{{open}}` 포트에서 기다려요. 그래서 파드가 트래픽을 받지 못해요.',
+  },
+  silent: {
+    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. The port was not open. So the pod gets no traffic.',
+    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 포트가 열려 있지 않았어요. 그래서 파드가 트래픽을 받지 못해요.',
+  },
+});
 
 export const neverReady: Rule = {
   name: 'never-ready',
@@ -17,12 +38,13 @@ export const neverReady: Rule = {
       // A port that is still closed may open: programs take time to start.
       const patienceMs =
         1000 * (initialDelaySeconds + periodSeconds) +
-        (failure?.params.context === 'silent' ? 45_000 : 5000);
+        (failure?.reason === 'silent' ? 45_000 : 5000);
       if (failure !== undefined && app.since(status.state?.running?.startedAt) > patienceMs)
         yield {
           about: workload,
           field: [...field, 'readinessProbe'],
-          params: failure.params,
+          title: texts.title(),
+          sentence: texts[failure.reason](failure.params),
           commands: [describe(pod)],
         };
     }

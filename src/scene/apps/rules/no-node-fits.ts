@@ -1,5 +1,14 @@
 // The scheduler finds no node for a pod, for a reason that has no rule of its own.
+import { defineTexts } from '#actions/text.ts';
 import { describe, unschedulable, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.no-node-fits', {
+  title: { en: 'The scheduler finds no node', ko: '스케줄러가 노드를 찾지 못해요' },
+  usual: {
+    en: 'A pod of `{{name}}` waits for a node. The scheduler says: `{{message}}`',
+    ko: '`{{name}}`의 파드가 노드를 기다려요. 스케줄러의 답: `{{message}}`',
+  },
+});
 
 export const noNodeFits: Rule = {
   name: 'no-node-fits',
@@ -15,8 +24,9 @@ export const noNodeFits: Rule = {
       )
         yield {
           about: workload,
+          title: texts.title(),
+          sentence: texts.usual({ name: workload.name, message }),
           field: [...workload.template, 'spec'],
-          params: { message },
           commands: [describe(pod)],
         };
   },

@@ -1,6 +1,15 @@
 // A pod's nodeSelector names a label that no node has.
+import { defineTexts } from '#actions/text.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { describe, formatLabels, unschedulable, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.no-node-has-label', {
+  title: { en: 'No node has the label', ko: '그 레이블이 붙은 노드가 없어요' },
+  usual: {
+    en: 'The pods of `{{name}}` need a node labelled `{{selector}}`. There is none.',
+    ko: '`{{name}}`의 파드에는 `{{selector}}` 레이블이 붙은 노드가 필요해요. 그런 노드가 없어요.',
+  },
+});
 
 export const noNodeHasLabel: Rule = {
   name: 'no-node-has-label',
@@ -14,8 +23,9 @@ export const noNodeHasLabel: Rule = {
       if (nodes.some((labels) => matchesMap(selector, labels))) continue;
       yield {
         about: workload,
+        title: texts.title(),
+        sentence: texts.usual({ name: workload.name, selector: formatLabels(selector) }),
         field: [...workload.template, 'spec', 'nodeSelector'],
-        params: { selector: formatLabels(selector) },
         commands: [describe(pod), 'kubectl get nodes --show-labels'],
       };
     }

@@ -1,6 +1,15 @@
 // The kubelet cannot mount a pod's volumes or make its network.
+import { defineTexts } from '#actions/text.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { describe, livePods, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.not-set-up', {
+  title: { en: 'The pod cannot be set up', ko: '파드를 준비할 수 없어요' },
+  usual: {
+    en: 'A pod of `{{name}}` does not start. The kubelet says: `{{message}}`',
+    ko: '`{{name}}`의 파드가 시작되지 않아요. kubelet의 보고: `{{message}}`',
+  },
+});
 
 export const notSetUp: Rule = {
   name: 'not-set-up',
@@ -27,8 +36,9 @@ export const notSetUp: Rule = {
       const field = [...workload.template, 'spec', 'volumes'];
       yield {
         about: workload,
+        title: texts.title(),
+        sentence: texts.usual({ name: workload.name, message: warning.message }),
         field: warning.reason.endsWith('SandBox') ? undefined : field,
-        params: { message: warning.message },
         commands: [describe(pod)],
       };
     }

@@ -1,6 +1,40 @@
 // Linux kills a container that needs more memory than its limit allows.
+import { defineTexts } from '#actions/text.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { containersWhere, describe, recentEnd, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.out-of-memory', {
+  title: { en: 'The memory limit is too low', ko: '메모리 상한이 너무 낮아요' },
+  unlimitedTitle: { en: 'The memory ran out', ko: '메모리가 바닥났어요' },
+  usual: {
+    en: {
+      one: 'The container `{{container}}` needs more memory than its limit of `{{limit}}`. Linux has killed it.',
+      other:
+        'The container `{{container}}` needs more memory than its limit of `{{limit}}`. Linux has killed it, and it has ended {{count}} times.',
+    },
+    ko: {
+      one: '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 리눅스가 강제 종료했어요.',
+      other:
+        '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 리눅스가 강제 종료했고, 지금까지 {{count}}번 끝났어요.',
+    },
+  },
+  unlimited: {
+    en: 'The container `{{container}}` has no limit of its own, and the memory of its pod or node ran out. Linux has killed it.',
+    ko: '`{{container}}` 컨테이너에는 자체 상한이 없고, 파드나 노드의 메모리가 바닥났어요. 리눅스가 강제 종료했어요.',
+  },
+  used: {
+    en: {
+      one: 'The container `{{container}}` wanted `{{used}}` of memory, and its limit is `{{limit}}`. Linux has killed it.',
+      other:
+        'The container `{{container}}` wanted `{{used}}` of memory, and its limit is `{{limit}}`. Linux has killed it, and it has ended {{count}} times.',
+    },
+    ko: {
+      one: '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 리눅스가 강제 종료했어요.',
+      other:
+        '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 리눅스가 강제 종료했고, 지금까지 {{count}}번 끝났어요.',
+    },
+  },
+});
 
 export const outOfMemory: Rule = {
   name: 'out-of-memory',
@@ -14,18 +48,13 @@ export const outOfMemory: Rule = {
       const limit = container.resources?.limits?.['memory'];
       const count = status.restartCount + Number(status.state?.running === undefined);
       const bytes = app.observed.killedAtBytes(pod.uid, container.name) ?? 0;
-      const context =
-        (limit === undefined && 'unlimited') || (bytes > wholeValue(limit) ? 'used' : '');
+      const params = { container: container.name, count, used: `${Math.ceil(bytes / 2 ** 20)}Mi` };
+      const limited = bytes > wholeValue(limit) ? texts.used : texts.usual;
       yield {
         about: workload,
         field: [...field, 'resources', 'limits', 'memory'],
-        params: {
-          context,
-          container: container.name,
-          limit: limit ?? '',
-          used: `${Math.ceil(bytes / 2 ** 20)}Mi`,
-          count,
-        },
+        title: limit === undefined ? texts.unlimitedTitle() : texts.title(),
+        sentence: limit === undefined ? texts.unlimited(params) : limited({ ...params, limit }),
         commands: [describe(pod)],
       };
     }

@@ -1,6 +1,15 @@
 // The API server refuses the pods that a controller creates: by Pod Security, a LimitRange or a
 // webhook.
+import { defineTexts } from '#actions/text.ts';
 import { creationFailure, kubectl, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.pods-refused', {
+  title: { en: 'The API server refuses the pods', ko: 'API 서버가 파드를 거부해요' },
+  usual: {
+    en: '`{{name}}` is stored, but its pods are refused: `{{message}}`',
+    ko: '`{{name}}` {{kind, kind, 은}} 저장됐지만 파드가 거부돼요: `{{message}}`',
+  },
+});
 
 export const podsRefused: Rule = {
   name: 'pods-refused',
@@ -14,8 +23,9 @@ export const podsRefused: Rule = {
       if (message !== undefined)
         yield {
           about: workload,
+          title: texts.title(),
+          sentence: texts.usual({ kind: workload.kind, name: workload.name, message }),
           field: [...workload.template, 'spec'],
-          params: { message },
           commands,
         };
     }

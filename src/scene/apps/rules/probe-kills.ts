@@ -1,6 +1,28 @@
 // The kubelet restarts a container because its liveness or startup probe fails.
+import { defineTexts } from '#actions/text.ts';
 import { findProbeFailure } from '../probes.ts';
 import { containersWhere, describe, recentEnd, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.probe-kills', {
+  title: { en: 'A probe restarts the container', ko: '프로브 때문에 컨테이너가 재시작돼요' },
+  closedTitle: { en: 'A probe kills a healthy program', ko: '프로브가 정상인 프로그램을 종료해요' },
+  usual: {
+    en: 'The {{kindOfProbe}} probe of `{{container}}` tries `{{probe}}`. It fails: `{{answer}}`. So the kubelet kills the running program.',
+    ko: '`{{container}}`의 {{kindOfProbe}} 프로브는 `{{probe}}` 검사를 해요. 실패 이유: `{{answer}}`. 그래서 kubelet이 실행 중인 프로그램을 종료해요.',
+  },
+  status: {
+    en: 'The {{kindOfProbe}} probe of `{{container}}` tries `{{probe}}`. The answer is `{{answer}}`. So the kubelet kills the running program.',
+    ko: '`{{container}}`의 {{kindOfProbe}} 프로브는 `{{probe}}` 검사를 해요. 응답 코드: `{{answer}}`. 그래서 kubelet이 실행 중인 프로그램을 종료해요.',
+  },
+  closed: {
+    en: 'The {{kindOfProbe}} probe of `{{container}}` tries `{{probe}}`. That port is closed: the program listens on `{{open}}`. So the kubelet kills the running program.',
+    ko: '`{{container}}`의 {{kindOfProbe}} 프로브는 `{{probe}}` 검사를 해요. 그 포트는 닫혀 있고, 프로그램은 `{{open}}` 포트에서 기다려요. 그래서 kubelet이 실행 중인 프로그램을 종료해요.',
+  },
+  silent: {
+    en: 'The {{kindOfProbe}} probe of `{{container}}` tries `{{probe}}`. The port was not open. So the kubelet kills the running program.',
+    ko: '`{{container}}`의 {{kindOfProbe}} 프로브는 `{{probe}}` 검사를 해요. 포트가 열려 있지 않았어요. 그래서 kubelet이 실행 중인 프로그램을 종료해요.',
+  },
+});
 
 export const probeKills: Rule = {
   name: 'probe-kills',
@@ -31,7 +53,8 @@ export const probeKills: Rule = {
         yield {
           about: workload,
           field: [...field, `${kind}Probe`],
-          params: { ...failure.params, kindOfProbe: kind },
+          title: failure.reason === 'closed' ? texts.closedTitle() : texts.title(),
+          sentence: texts[failure.reason]({ ...failure.params, kindOfProbe: kind }),
           commands: [describe(pod)],
         };
         break;

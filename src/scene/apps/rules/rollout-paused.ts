@@ -1,5 +1,14 @@
 // A Deployment is paused, and has not rolled out its present template.
+import { defineTexts } from '#actions/text.ts';
 import type { Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.rollout-paused', {
+  title: { en: 'The rollout is paused', ko: '롤아웃이 멈춰 있어요' },
+  usual: {
+    en: '`{{name}}` is paused. Its pods follow the new template only after `kubectl rollout resume`.',
+    ko: '`{{name}}` 디플로이먼트가 일시 중지 상태예요. `kubectl rollout resume`을 실행해야 새 템플릿이 적용돼요.',
+  },
+});
 
 export const rolloutPaused: Rule = {
   name: 'rollout-paused',
@@ -9,7 +18,12 @@ export const rolloutPaused: Rule = {
     for (const deployment of app.catalog.list('Deployment')) {
       const { spec, status } = deployment.object;
       if (spec?.paused === true && (status?.updatedReplicas ?? 0) < (spec.replicas ?? 1))
-        yield { about: deployment, field: ['spec', 'paused'] };
+        yield {
+          about: deployment,
+          title: texts.title(),
+          sentence: texts.usual({ name: deployment.name }),
+          field: ['spec', 'paused'],
+        };
     }
   },
 };

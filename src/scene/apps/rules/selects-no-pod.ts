@@ -1,6 +1,15 @@
 // A NetworkPolicy or a disruption budget selects no workload, and so protects nothing.
+import { defineTexts } from '#actions/text.ts';
 import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { describe, kubectl, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.selects-no-pod', {
+  title: { en: '{{name}} selects no pod', ko: '{{name, 이}} 선택하는 파드가 없어요' },
+  usual: {
+    en: '{{kind}} `{{name}}` looks for `{{selector}}`. No pod in its namespace has these labels.',
+    ko: '`{{name}}` {{kind, kind, 은}} `{{selector}}` 레이블을 찾아요. 같은 네임스페이스에 그런 파드가 없어요.',
+  },
+});
 
 export const selectsNoPod: Rule = {
   name: 'selects-no-pod',
@@ -24,8 +33,13 @@ export const selectsNoPod: Rule = {
         continue;
       yield {
         about,
+        title: texts.title({ name: about.name }),
+        sentence: texts.usual({
+          kind: about.kind,
+          name: about.name,
+          selector: formatLabelSelector(selector),
+        }),
         field: ['spec', key],
-        params: { selector: formatLabelSelector(selector) },
         commands: [describe(about), kubectl('get pods --show-labels', about)],
       };
     }

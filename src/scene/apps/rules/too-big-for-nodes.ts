@@ -1,8 +1,21 @@
 // A pod requests more CPU or memory than any node has free.
+import { defineTexts } from '#actions/text.ts';
 import { tolerates } from '#api/core/tolerations.ts';
 import { requestsOf, resourcesOf } from '../../folds/pods.ts';
 import { containersOf, hasEnded } from '../application.ts';
 import { describe, unschedulable, type Rule } from '../problem.ts';
+
+const texts = defineTexts('problem.too-big-for-nodes', {
+  title: { en: 'The pod fits on no node', ko: '파드가 들어갈 노드가 없어요' },
+  cpu: {
+    en: 'A pod of `{{name}}` requests `{{asked}}` CPU. No node has more than `{{free}}` free.',
+    ko: '`{{name}}`의 파드는 CPU `{{asked}}`개를 요청해요. 가장 여유 있는 노드에도 `{{free}}`개만 남았어요.',
+  },
+  memory: {
+    en: 'A pod of `{{name}}` requests `{{asked}}` of memory. No node has more than `{{free}}` free.',
+    ko: '`{{name}}`의 파드는 메모리 `{{asked}}`를 요청해요. 가장 여유 있는 노드에도 `{{free}}`만 남았어요.',
+  },
+});
 
 const resources = [
   ['cpu', 'cpuMilli', (milli: number) => String(milli / 1000)],
@@ -46,7 +59,12 @@ export const tooBigForNodes: Rule = {
             at.container.resources?.requests?.[resource] === undefined ? 'limits' : 'requests',
             resource,
           ],
-          params: { context: resource, asked: format(asked), free: format(most) },
+          title: texts.title(),
+          sentence: texts[resource]({
+            name: workload.name,
+            asked: format(asked),
+            free: format(most),
+          }),
           commands: [describe(pod), 'kubectl describe nodes'],
         };
       }

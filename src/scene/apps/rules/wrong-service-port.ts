@@ -1,7 +1,16 @@
 // An Ingress, a route or a workload's settings name a port that the Service does not have.
+import { defineTexts } from '#actions/text.ts';
 import { parseRef } from '../catalog.ts';
 import { describe, type Rule } from '../problem.ts';
 import { referencesOf } from '../relations.ts';
+
+const texts = defineTexts('problem.wrong-service-port', {
+  title: { en: '{{service}} has no port {{port}}', ko: '{{service}}에 {{port}} 포트가 없어요' },
+  usual: {
+    en: '{{kind}} `{{name}}` names port `{{port}}` of the Service `{{service}}`. That Service offers `{{ports}}`.',
+    ko: '`{{name}}` {{kind, kind, 은}} `{{service}}` 서비스의 `{{port}}` 포트를 가리켜요. 이 서비스의 포트: `{{ports}}`.',
+  },
+});
 
 export const wrongServicePort: Rule = {
   name: 'wrong-service-port',
@@ -37,9 +46,16 @@ export const wrongServicePort: Rule = {
       if (ports.some((each) => each.port === port || each.name === port)) continue;
       yield {
         about,
+        title: texts.title({ port, service: service.name }),
+        sentence: texts.usual({
+          kind: about.kind,
+          name: about.name,
+          port,
+          service: service.name,
+          ports: ports.map((each) => each.port).join(', '),
+        }),
         field,
         against: { object: service.ref, field: ['spec', 'ports'] },
-        params: { port, service: service.name, ports: ports.map((each) => each.port).join(', ') },
         commands: [describe(service)],
       };
     }

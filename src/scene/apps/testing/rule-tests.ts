@@ -2,7 +2,6 @@
 // problems.test.ts on live clusters.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { say } from '../../story/testing/words.ts';
-import { sentenceOf } from '../../story/verdict.ts';
 import type { Application } from '../application.ts';
 import { parseRef } from '../catalog.ts';
 import { deriveGraph } from '../derive-graph.ts';
@@ -13,7 +12,15 @@ import { mistakes, namespaceOf } from './mistakes.ts';
 import type { SituationName } from './recorded.ts';
 
 export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string =>
-  say(language, sentenceOf(problem));
+  say(language, problem.sentence);
+
+/** Expects that every placeholder is filled in, and that the Korean is Korean if there is any. */
+export function expectWorded({ title, sentence }: Problem): void {
+  for (const each of [title, sentence]) {
+    expect(`${say('en', each)} ${say('ko', each)}`).not.toMatch(/\{\{|undefined|NaN/);
+    if (each.text?.ko !== undefined) expect(say('ko', each)).toMatch(/[가-힣]/);
+  }
+}
 
 export function describeRules(load: (name: SituationName) => Application): void {
   let app: Application;
@@ -39,7 +46,7 @@ export function describeRules(load: (name: SituationName) => Application): void 
       const problem = found.find(({ rule }) => rule === mistake.rule) as Problem;
       for (const value of mistake.shows)
         expect(wordsOf(problem)).toContain(value.replaceAll('NAME', 'web'));
-      expect(wordsOf(problem, 'ko')).toMatch(/^[^!{]*[가-힣]/);
+      expectWorded(problem);
     });
 
     it('blames nothing outside the namespaces of the mistakes', () => {
@@ -55,6 +62,7 @@ export function describeRules(load: (name: SituationName) => Application): void 
     it.each(laterTroubles)('$rule shows $shows', ({ rule, shows }) => {
       const found = problems.filter((problem) => problem.rule === rule);
       expect(found.map((problem) => wordsOf(problem)).join()).toContain(shows);
+      found.forEach(expectWorded);
     });
 
     it('ends the dropped call at the fence of its callee', () => {

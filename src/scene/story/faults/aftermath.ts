@@ -45,7 +45,7 @@ export class Aftermath extends Teller {
     this.isRepair = level === 'good';
     this.process = String(sentence.params['process'] ?? '');
     this.subject = this.thingsOf(root, sentence);
-    this.tell(root, 'action', sentence.key, sentence.params, this.subject);
+    this.tellSentence(root, 'action', sentence, this.subject);
     const [program = ''] = this.process.split('/');
     if (!this.isRepair && explained.includes(program))
       this.tell(
@@ -112,7 +112,7 @@ export class Aftermath extends Teller {
     )
       return;
     if (level === 'bad') this.once('harm');
-    const { key, params } = sentence;
+    const { params } = sentence;
     const { pod, lease } = params;
     const lit =
       lane === 'quorum'
@@ -129,11 +129,12 @@ export class Aftermath extends Teller {
         lit,
       );
     else
-      this.tell(
+      this.tellSentence(
         event,
         'effects',
-        key,
-        pod === undefined ? params : { ...params, pod: shortPod(String(pod)) },
+        pod === undefined
+          ? sentence
+          : { ...sentence, params: { ...params, pod: shortPod(String(pod)) } },
         lit,
       );
   }

@@ -3,7 +3,6 @@ import { createInstance } from 'i18next';
 import { readFileSync } from 'node:fs';
 import type { Sentence } from '../../sentences.ts';
 import { addFormats, formatText } from '#ui/i18n/formats.ts';
-import { actionTexts } from '#actions/actions.ts';
 
 export const textsOf = (language: string, file = 'story'): Readonly<Record<string, string>> =>
   JSON.parse(readFileSync(`src/ui/i18n/${language}/${file}.json`, 'utf8')) as Readonly<
@@ -12,24 +11,7 @@ export const textsOf = (language: string, file = 'story'): Readonly<Record<strin
 
 const page = createInstance();
 await page.init({
-  resources: {
-    en: {
-      story: {
-        ...textsOf('en'),
-        ...textsOf('en', 'hops'),
-        ...textsOf('en', 'problems'),
-        ...actionTexts('en'),
-      },
-    },
-    ko: {
-      story: {
-        ...textsOf('ko'),
-        ...textsOf('ko', 'hops'),
-        ...textsOf('ko', 'problems'),
-        ...actionTexts('ko'),
-      },
-    },
-  },
+  resources: { en: { story: textsOf('en') }, ko: { story: textsOf('ko') } },
   lng: 'en',
   defaultNS: 'story',
   fallbackLng: false,

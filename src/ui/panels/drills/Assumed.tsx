@@ -3,7 +3,8 @@
 import { standInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Assumptions } from '#drill/assumptions.ts';
 import type { Report } from '#drill/campaign.ts';
-import { sentence, wordCoverage } from '#drill/report/rows.ts';
+import { wordCoverage, wordFailedCall } from '#drill/report/rows.ts';
+import { assumedTexts } from '#drill/report/texts.ts';
 import { Choice, Field } from '../../design/Field.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { DrillsStore } from './drills-store.ts';
@@ -21,14 +22,14 @@ export function Assumed({
   const drills = page.part(DrillsStore);
   const say = useSay();
   const seconds = (values: readonly number[]) =>
-    values.map((value) => [value * 1000, say(sentence('assumed.seconds', { value }))] as const);
+    values.map((value) => [value * 1000, say(assumedTexts.seconds({ value }))] as const);
   const choice = <Name extends keyof Omit<Assumptions, 'calls'>>(
     name: Name,
-    label: string,
+    label: 'listens' | 'stops' | 'cpu' | 'failed' | 'rate',
     options: readonly (readonly [Assumptions[Name], string])[],
   ) => (
     <Choice
-      label={say(sentence(`assumed.${label}`))}
+      label={say(assumedTexts[label]())}
       value={assumptions[name]}
       options={options}
       onChange={(value) => drills.changeAssumptions({ [name]: value })}
@@ -37,30 +38,24 @@ export function Assumed({
   const setCalls = (caller: string, input: HTMLInputElement) => {
     const callees = input.value.trim() || 'none';
     const isValid = standInAnnotations.calls.read(callees) !== undefined;
-    input.setCustomValidity(isValid ? '' : say(sentence('assumed.example')));
+    input.setCustomValidity(isValid ? '' : say(assumedTexts.example()));
     input.reportValidity();
     if (isValid) drills.changeAssumptions({ calls: { ...assumptions.calls, [caller]: callees } });
   };
   return (
     <div className={css.assumed}>
-      <h3>{say(sentence('assumed.title'))}</h3>
+      <h3>{say(assumedTexts.title())}</h3>
       {choice('listensAfterMs', 'listens', seconds([0, 1, 5, 15, 30, 60, 120]))}
       {choice('stopsAfterMs', 'stops', seconds([0, 1, 5, 15]))}
       {choice(
         'cpuPerRequestMs',
         'cpu',
-        [0, 1, 5, 20, 100].map((value) => [
-          value,
-          say(sentence('assumed.milliseconds', { value })),
-        ]),
+        [0, 1, 5, 20, 100].map((value) => [value, say(assumedTexts.milliseconds({ value }))]),
       )}
       {choice(
         'onFailedCall',
         'failed',
-        (['fail', 'ignore'] as const).map((value) => [
-          value,
-          say(sentence(`assumed.failed.${value}`)),
-        ]),
+        (['fail', 'ignore'] as const).map((value) => [value, say(wordFailedCall(value))]),
       )}
       {choice(
         'ratePerSecond',
@@ -69,9 +64,9 @@ export function Assumed({
       )}
       {report !== undefined && (
         <details>
-          <summary>{say(sentence('assumed.calls'))}</summary>
+          <summary>{say(assumedTexts.calls())}</summary>
           {report.survey.calls.map(({ caller, callees }) => (
-            <Field key={caller} label={say(sentence('assumed.caller', { caller }))}>
+            <Field key={caller} label={say(assumedTexts.caller({ caller }))}>
               <input
                 defaultValue={assumptions.calls[caller] ?? callees.join(', ')}
                 placeholder="none"

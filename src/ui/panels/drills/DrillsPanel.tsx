@@ -6,7 +6,8 @@ import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import type { Report } from '#drill/campaign.ts';
 import { printHtml } from '#drill/report/markup.ts';
-import { nameApplication, rowsOf, sentence, sumUp, titleOf, type Say } from '#drill/report/rows.ts';
+import { nameApplication, rowsOf, sumUp, titleOf, type Say } from '#drill/report/rows.ts';
+import { reportTexts } from '#drill/report/texts.ts';
 import { wordReport } from '#drill/report/worded.ts';
 import { sameData } from '#scene/diff.ts';
 import type { Sentence } from '#scene/sentences.ts';
@@ -20,18 +21,19 @@ import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
 import { useStoreState } from '../../store/store.ts';
 import css from './drills.module.css';
+import { pageTexts } from './texts.ts';
 
 function describeState({ phase, report, error, assumptions }: DrillsState): Sentence {
-  if (phase === 'failed') return sentence('page.failed', { message: error });
-  if (phase === 'nothing' || phase === 'cancelled') return sentence(`page.${phase}`);
-  if (report === undefined) return sentence('page.preparing');
+  if (phase === 'failed') return pageTexts.failed({ message: error });
+  if (phase === 'nothing' || phase === 'cancelled') return pageTexts[phase]();
+  if (report === undefined) return pageTexts.preparing();
   const { plan, survey, results } = report;
-  if (survey.refusal !== undefined) return sentence('page.refused', { message: survey.refusal });
+  if (survey.refusal !== undefined) return pageTexts.refused({ message: survey.refusal });
   if (phase === 'done')
-    return sameData(plan.assumptions, assumptions) ? sumUp(report) : sentence('page.changed');
+    return sameData(plan.assumptions, assumptions) ? sumUp(report) : pageTexts.changed();
   const [drills, run] = [results.length, results.filter(({ shown }) => shown !== undefined).length];
-  if (run < drills) return sentence('page.progress', { done: run, drills });
-  return sentence('page.more', { done: results.filter(({ isDone }) => isDone).length, drills });
+  if (run < drills) return pageTexts.progress({ done: run, drills });
+  return pageTexts.more({ done: results.filter(({ isDone }) => isDone).length, drills });
 }
 
 function saveReport(page: Page, report: Report, { sources }: DrillsState, sayMarked: Say): void {
@@ -51,7 +53,7 @@ export function DrillsPanel() {
   const state = useStoreState(drills, (all) => all);
   const { phase, report, subject, sources } = state;
   useEffect(() => page.errors.catch(drills.drillIfChanged()), [page, drills]);
-  const name = nameApplication(subject?.workloads ?? []) ?? say(sentence('report.yours'));
+  const name = nameApplication(subject?.workloads ?? []) ?? say(reportTexts.yours());
   const rows = report === undefined ? [] : rowsOf(report);
   const waiting =
     phase === 'running' ? (report?.results.filter(({ shown }) => shown === undefined) ?? []) : [];
@@ -65,12 +67,12 @@ export function DrillsPanel() {
       >
         <section className={css.card}>
           <div className={css.head}>
-            <Dialog.Title>{say(sentence('report.title', { name }))}</Dialog.Title>
-            <IconButton label={say(sentence('page.close'))} onClick={() => page.view.closeDialog()}>
+            <Dialog.Title>{say(reportTexts.title({ name }))}</Dialog.Title>
+            <IconButton label={say(pageTexts.close())} onClick={() => page.view.closeDialog()}>
               <X size={16} />
             </IconButton>
           </div>
-          <p>{say(sentence('page.about'))}</p>
+          <p>{say(pageTexts.about())}</p>
           <p role="status" className={css.state}>
             {say(describeState(state))}
           </p>
@@ -83,20 +85,20 @@ export function DrillsPanel() {
                   : () => page.errors.catch(drills.drillAgain())
               }
             >
-              {say(sentence(phase === 'running' ? 'page.cancel' : 'page.run'))}
+              {say(phase === 'running' ? pageTexts.cancel() : pageTexts.run())}
             </Button>
             <Button
               disabled={rows.length === 0}
               onClick={() => report && saveReport(page, report, state, say)}
             >
-              {say(sentence('page.save'))}
+              {say(pageTexts.save())}
             </Button>
           </div>
           <Assumed assumptions={state.assumptions} report={report} />
-          <h3>{say(sentence('page.ci'))}</h3>
+          <h3>{say(pageTexts.ci())}</h3>
           <code>terrarium drill manifests/</code>
         </section>
-        <ul className={css.rows} aria-label={say(sentence('page.results'))}>
+        <ul className={css.rows} aria-label={say(pageTexts.results())}>
           {report !== undefined &&
             rows.map((row) => (
               <ResultRow

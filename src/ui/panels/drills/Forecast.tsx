@@ -2,8 +2,8 @@
 // in the subtitle's place.
 import { useEffect, useState } from 'react';
 import type { ApiObject } from '#api/meta/object.ts';
-import { causesOf, lostOf, wordCause, type Outcome } from '#drill/outcome.ts';
-import { sentence } from '#drill/report/rows.ts';
+import { causesOf, lostOf, type Outcome } from '#drill/outcome.ts';
+import { reportTexts } from '#drill/report/texts.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -13,6 +13,7 @@ import { readSubject, startLane, watch } from './copies.ts';
 import { DrillsStore } from './drills-store.ts';
 import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
+import { forecastTexts } from './texts.ts';
 
 /** The reader may still be typing. */
 const pauseMs = 1000;
@@ -41,11 +42,12 @@ function wordTrial(page: Page, outcome: Outcome): readonly Sentence[] {
   const [cause] = causesOf(outcome);
   const lost = lostOf(outcome);
   const { listensAfterMs, stopsAfterMs } = drills.state.assumptions;
-  const context = sent === 0 ? 'unvisited' : 'none';
+  const withoutLosses =
+    sent === 0 ? forecastTexts.triedUnvisited() : forecastTexts.triedNone({ sent });
   return [
-    sentence('forecast.tried', { lost, sent, context: lost > 0 ? '' : context }),
-    cause && wordCause(cause),
-    sentence('forecast.assumed', { listens: listensAfterMs / 1000, stops: stopsAfterMs / 1000 }),
+    lost > 0 ? forecastTexts.tried({ lost, sent }) : withoutLosses,
+    cause?.sentence,
+    forecastTexts.assumed({ listens: listensAfterMs / 1000, stops: stopsAfterMs / 1000 }),
   ].filter((each) => each !== undefined);
 }
 
@@ -74,7 +76,7 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
   if (tried?.edit !== edit)
     return (
       <section className={story.film} data-quiet>
-        <p className={story.say}>{say(sentence('forecast.trying'))}</p>
+        <p className={story.say}>{say(forecastTexts.trying())}</p>
       </section>
     );
   const { outcome } = tried;
@@ -86,7 +88,7 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
           {say(
             outcome.obstacle === undefined
               ? outcome.remark
-              : sentence('forecast.stuck', outcome.obstacle.params),
+              : forecastTexts.stuck({ workload: outcome.obstacle.workloadName }),
           )}
         </p>
         <small>
@@ -95,10 +97,10 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
       </div>
       <div className={story.keys}>
         <button type="button" className={story.key} onClick={() => watch(page, outcome)}>
-          {say(sentence(lostOf(outcome) > 0 ? 'forecast.why' : 'report.watch'))}
+          {say(lostOf(outcome) > 0 ? forecastTexts.why() : reportTexts.watch())}
         </button>
         <button type="button" className={story.next} onClick={edit.apply}>
-          {say(sentence('forecast.apply'))}
+          {say(forecastTexts.apply())}
         </button>
       </div>
     </section>

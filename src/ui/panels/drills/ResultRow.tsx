@@ -1,10 +1,12 @@
 // One drill's result: its cause, when requests were lost, and below it the numbers and the repair
 // as a diff.
 import { useMemo, useState } from 'react';
+import type { Sentence } from '#actions/text.ts';
 import type { Offer, Plan } from '#drill/campaign.ts';
 import type { Outcome } from '#drill/outcome.ts';
 import { writeEdits, type Change, type Source } from '#drill/report/diff.ts';
-import { sentence, wordProof, wordSteps, type Row } from '#drill/report/rows.ts';
+import { wordProof, wordSteps, type Row } from '#drill/report/rows.ts';
+import { reportTexts } from '#drill/report/texts.ts';
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -14,16 +16,18 @@ import { isWatching, watch } from './copies.ts';
 import { usePage } from '../../store/use-page.ts';
 import type { Page } from '../../store/page.ts';
 import css from './drills.module.css';
+import { pageTexts } from './texts.ts';
 
 interface Props {
   readonly plan: Plan;
   readonly sources: readonly Source[];
 }
 
-function labelOf({ result, verdict }: Row): string {
-  const [only, ...others] = new Set(result?.offer?.steps.map(({ key }) => key));
-  if (only !== undefined) return others.length === 0 ? only : 'page.repair';
-  return verdict === 'fails' && result?.isDone === true ? 'page.hard' : 'page.details';
+function labelOf({ result, verdict }: Row): Sentence {
+  const [first, ...others] = result?.offer?.steps ?? [];
+  if (first !== undefined)
+    return others.every(({ key }) => key === first.key) ? first : pageTexts.repair();
+  return verdict === 'fails' && result?.isDone === true ? pageTexts.hard() : reportTexts.details();
 }
 
 export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
@@ -48,11 +52,11 @@ export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
       <div className={css.keys}>
         {(facts.length > 0 || verdict === 'fails') && (
           <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {say(sentence(labelOf(row)))}
+            {say(labelOf(row))}
           </Button>
         )}
         {result !== undefined && (
-          <Button onClick={() => watch(page, result.shown)}>{say(sentence('report.watch'))}</Button>
+          <Button onClick={() => watch(page, result.shown)}>{say(reportTexts.watch())}</Button>
         )}
       </div>
       {isOpen && (
@@ -99,7 +103,7 @@ function Repair({
       </p>
       {changes.map((change) => (
         <div key={change.name}>
-          {change.isPrinted && <p>{say(sentence('fact.rendered'))}</p>}
+          {change.isPrinted && <p>{say(reportTexts.rendered())}</p>}
           <pre tabIndex={0}>
             {change.patch
               .trimEnd()
@@ -116,7 +120,7 @@ function Repair({
             disabled={isWatching(page)}
             onClick={() => openInFiles(page, change)}
           >
-            {say(sentence('page.take', { name: change.name }))}
+            {say(pageTexts.take({ name: change.name }))}
           </Button>
         </div>
       ))}

@@ -1,13 +1,10 @@
 // What drills and forecasts share: the reader's cluster as a subject, workers that run copies of
 // it, and watching such a run.
-import i18next from 'i18next';
 import type { Run } from '#actions/run.ts';
 import type { Lane } from '#drill/campaign.ts';
 import type { Outcome } from '#drill/outcome.ts';
 import { placeOf } from '#drill/report/watch.ts';
 import { findRouted, isWorkload, refOfObject, type Subject } from '#drill/subject.ts';
-import en from '#drill/texts/en.json';
-import ko from '#drill/texts/ko.json';
 import type { FromWorker, ToWorker } from '#worker/worker.main.ts';
 import { isSystemNamespace } from '#scene/apps/application.ts';
 import { refOf, type Ref } from '#scene/apps/catalog.ts';
@@ -18,9 +15,7 @@ import { startRun } from '../../store/boot.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { newWorker } from '../../store/worker-port.ts';
 import type { Page } from '../../store/page.ts';
-
-// The first paint does not wait for these texts.
-i18next.addResourceBundle('en', 'drills', en).addResourceBundle('ko', 'drills', ko);
+import { pageTexts } from './texts.ts';
 
 /** Undefined if the cluster has no copy, and in a lesson, where the learner makes the diagnosis. */
 export async function readSubject(page: Page): Promise<Subject | undefined> {
@@ -93,5 +88,5 @@ export function watch(page: Page, outcome: Outcome): void {
   startRun(page, run, { untilMs: momentMs, playing: false, landmark }, 'practice');
   page.apps.showPicture('apps');
   showPanel(page, 'story');
-  page.notices.showNews(say({ key: 'page.watching', params: {} }));
+  page.notices.showNews(say(pageTexts.watching()));
 }

@@ -105,14 +105,14 @@ export function useMarks(file: OpenFile): Marks {
   const placed = useMemo(() => {
     const notes: Note[] = [];
     const related: number[] = [];
-    for (const { rule, params, level, places } of problems.filter(
+    for (const { sentence, level, places } of problems.filter(
       (problem) => problem.level !== 'note',
     )) {
       const [line, ...others] = places.flatMap(({ object, field }) => {
         const written = findObject(objects, object);
         return written === undefined ? [] : lineOf(written, field);
       });
-      const message = say({ key: `problem.${rule}`, params }).replaceAll('`', '');
+      const message = say(sentence).replaceAll('`', '');
       if (line !== undefined)
         notes.push({ line, message, severity: level === 'broken' ? 'error' : 'warning' });
       related.push(...others);

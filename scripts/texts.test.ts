@@ -1,0 +1,57 @@
+// What holds for every typed text. The compiler has already checked their parameters.
+import { expect, it } from 'vitest';
+import type { Template } from '#actions/text.ts';
+import { formatText } from '#ui/i18n/formats.ts';
+import { findTexts, textsIn, withoutKorean } from './find-texts.ts';
+
+const texts = findTexts();
+const formsOf = (template: Template | undefined): string[] =>
+  typeof template === 'string' ? [template] : Object.values(template ?? {});
+const valuesIn = (template: Template | undefined): string[] =>
+  [
+    ...new Set(
+      formsOf(template)
+        .join()
+        .match(/(?<={{)\w+/g),
+    ),
+  ].sort();
+
+it(`finds ${texts.length} texts, ${withoutKorean(texts).length} of them without Korean`, () => {
+  expect(texts.map(({ key }) => key)).toEqual(
+    expect.arrayContaining(['input.reboot', 'problem.refused.title', 'repair.pause']),
+  );
+});
+
+it('counts a text that has only English', () => {
+  const source = `defineTexts('a', { old: { en: 'Yes', ko: '네' }, new: { en: 'No' } })`;
+  expect(withoutKorean(textsIn('a.ts', source))).toEqual([
+    { key: 'a.new', en: 'No', file: 'a.ts' },
+  ]);
+});
+
+it('gives each text a key of its own', () => {
+  const keys = texts.map(({ key }) => key);
+  expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
+});
+
+it('names only formats that exist', () => {
+  for (const { key, en, ko } of texts)
+    for (const form of [...formsOf(en), ...formsOf(ko)])
+      expect(() => formatText({ en: form }, {}, 'en'), key).not.toThrow();
+});
+
+it('shows the same values in both languages, in actions and drills', () => {
+  for (const { key, file, en, ko } of texts)
+    if (ko !== undefined && /^src\/(actions|drill|ui\/panels\/drills)\//.test(file))
+      expect(valuesIn(ko), key).toEqual(valuesIn(en));
+});
+
+it('ends the Korean of hops and moments as a sentence, with a noun before each particle', () => {
+  const hops = texts.filter(({ file }) => /^src\/scene\/(describe-event|moments|flow)/.test(file));
+  expect(hops).not.toEqual([]);
+  for (const { key, ko } of hops)
+    for (const form of formsOf(ko)) {
+      expect(form, key).toMatch(/요(\.|\?|:|\(| |$)|요$|[.:] \{\{\w+\}\}$/);
+      expect(form, key).not.toMatch(/\}\}(이|가|은|는|을|를|와|과|로|으로)( |$)/);
+    }
+});
