@@ -186,9 +186,7 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'start',
-    what:
-      'from opening the built page in Chromium to its first picture, a running cluster, an answered command; ' +
-      '`Slow`: at 1.6 Mbit/s; `Weak`: the processor slowed four times',
+    what: 'from opening the built page in Chromium to its first picture, a running cluster, an answered command; `Slow`: at 1.6 Mbit/s; `Weak`: the processor slowed four times',
     figures: ['firstPicture', 'runningCluster', 'firstCommandAnswered'].flatMap((each) => [
       `${each}Ms`,
       `${each}SlowMs`,

@@ -61,8 +61,7 @@ export const logsCommand: Command = {
     const pods = yield* choosePods(k, flags.args[0], selector);
     if (flags.bool('all-containers') && flags.string('container') !== '')
       throw new CommandError(
-        '--all-containers=true should not be specified with container name ' +
-          flags.string('container'),
+        `--all-containers=true should not be specified with container name ${flags.string('container')}`,
       );
     if (flags.changed('since') && flags.string('since-time') !== '')
       throw new CommandError('at most one of `sinceTime` or `sinceSeconds` may be specified');

@@ -103,9 +103,7 @@ export const runCommand: Command = {
       throw usageError('kubectl run', '--port must be set when exposing a service');
     if (attach && dryRunOf(k) !== 'none')
       throw new CommandError(
-        '--dry-run=' +
-          dryRunOf(k) +
-          " can't be used with attached containers options (--attach, --stdin, or --tty)",
+        `--dry-run=${dryRunOf(k)} can't be used with attached containers options (--attach, --stdin, or --tty)`,
       );
     const policy = flags.string('image-pull-policy');
     if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
