@@ -3,6 +3,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { contentPolicy } from './scripts/content-policy.ts';
+import { collectBundledFiles, writeLicenses } from './scripts/licenses-plugin.ts';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
 
@@ -25,9 +26,18 @@ const compileHint: Plugin = {
 
 export default defineConfig({
   base: './',
-  plugins: [react(), compileHint, contentPolicy(), standaloneScripts(), offlinePlugin()],
+  plugins: [
+    react(),
+    compileHint,
+    contentPolicy(),
+    standaloneScripts(),
+    collectBundledFiles(),
+    writeLicenses(),
+    offlinePlugin(),
+  ],
   worker: {
     format: 'es',
+    plugins: () => [collectBundledFiles()],
     rolldownOptions: {
       checks: { pluginTimings: false },
       output: {

@@ -4,13 +4,20 @@ import { spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import ts from 'typescript';
+import { printLicenses } from './licenses.mjs';
 
 const outdir = 'build/node';
 const library = 'src/server/library/index.ts';
-const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'error' };
+const common = {
+  bundle: true,
+  platform: 'node',
+  target: 'node20',
+  logLevel: 'error',
+  metafile: true,
+};
 
 rmSync(outdir, { recursive: true, force: true });
-await build({
+const modules = await build({
   ...common,
   entryPoints: {
     index: library,
@@ -25,7 +32,7 @@ await build({
   },
 });
 // Jest loads CommonJS, and Node 20 has no code cache for modules.
-await build({
+const commonJs = await build({
   ...common,
   entryPoints: { index: library, cluster: 'src/server/cli/serve.ts' },
   outdir,
@@ -35,6 +42,8 @@ await build({
   define: { 'import.meta.url': '__url' },
   banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
 });
+const bundledFiles = [modules, commonJs].flatMap(({ metafile }) => Object.keys(metafile.inputs));
+writeFileSync(`${outdir}/licenses.txt`, printLicenses(bundledFiles));
 const { outputText } = ts.transpileDeclaration(readFileSync(library, 'utf8'), {});
 for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${name}`, outputText);
 

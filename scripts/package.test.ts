@@ -52,6 +52,29 @@ it('passes publint, and tells its version', async () => {
   expect(tarball).toBe(`kube-terrarium-${exec(bin, '--version').trim()}.tgz`);
 });
 
+it.each([
+  {
+    folder: 'dist',
+    // From the page, its worker, its lazy parts, its fonts, serve.mjs and the service worker.
+    bundled: 'react-dom re2js monaco-editor pretendard sirv workbox-precaching',
+  },
+  { folder: 'build/node', bundled: 'ws re2js valibot @noble/hashes @kubernetes/client-node' },
+])('carries the licence texts of what $folder bundles', ({ folder, bundled }) => {
+  const text = readFileSync(
+    join(cwd, 'node_modules/kube-terrarium', folder, 'licenses.txt'),
+    'utf8',
+  );
+  const [own, ...sections] = text.split(/^==== /m);
+  expect(own).toContain(readFileSync('LICENSE', 'utf8').trim());
+  const names = sections.map((section) => section.split(' ')[0]);
+  expect(names).toEqual(expect.arrayContaining(bundled.split(' ')));
+  expect(names).not.toContain('vitest');
+  const withoutTerms = sections.filter(
+    (section) => !/permission|redistribut|apache license/i.test(section),
+  );
+  expect(withoutTerms).toEqual([]);
+});
+
 it('has no dead link in its documents', () => {
   const root = join(cwd, 'node_modules/kube-terrarium/docs');
   const documents = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) =>

@@ -1,0 +1,40 @@
+// Vite plugins that write `licenses.txt` beside the page, for everything that ships in its folder.
+import type { Plugin } from 'vite';
+import { printLicenses } from './licenses.mjs';
+
+/**
+ * Vite adds its own helpers to the page, and vite-plugin-pwa builds the service worker from these
+ * parts of Workbox after the bundle is written.
+ */
+const addedByTools = [
+  'vite',
+  'workbox-core',
+  'workbox-precaching',
+  'workbox-routing',
+  'workbox-strategies',
+];
+
+/** The sources of all bundles of one build: the page, its workers and the standalone scripts. */
+export const bundledFiles = new Set(addedByTools.map((name) => `node_modules/${name}`));
+
+/** Notes the modules, styles and fonts of a bundle. A worker's build needs an instance of its own. */
+export const collectBundledFiles = (): Plugin => ({
+  name: 'collect-bundled-files',
+  generateBundle(_options, bundle) {
+    for (const output of Object.values(bundle))
+      for (const file of output.type === 'chunk' ? output.moduleIds : output.originalFileNames)
+        bundledFiles.add(file);
+  },
+});
+
+/** Must come after every plugin that adds to `bundledFiles`. */
+export const writeLicenses = (): Plugin => ({
+  name: 'write-licenses',
+  apply: 'build',
+  transformIndexHtml: () => [
+    { tag: 'link', attrs: { rel: 'license', href: './licenses.txt' }, injectTo: 'head' },
+  ],
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: printLicenses(bundledFiles) });
+  },
+});
