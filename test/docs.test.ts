@@ -1,4 +1,4 @@
-// The documents lead only to files that exist, and each decision has a number of its own.
+// The documents lead only to files that exist, and the index of the decisions is true.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -20,7 +20,39 @@ it('every relative link leads to a file', () => {
   expect(broken).toEqual([]);
 });
 
-it('no two decisions share a number', () => {
-  const numbers = readdirSync('docs/decisions').map((name) => name.slice(0, 4));
+const decisions = readdirSync('docs/decisions')
+  .filter((file) => file !== 'README.md')
+  .map((file) => {
+    const text = readFileSync(`docs/decisions/${file}`, 'utf8');
+    const [, heading, title] = /^# (\d+)\. (.*)/.exec(text) ?? [];
+    const [, overtaken = '', by] =
+      /^\*(Overtaken (?:in part )?by decision (\d+))/m.exec(text) ?? [];
+    return { file, text, number: Number.parseInt(file), heading, title, overtaken, by };
+  });
+const numbers = decisions.map(({ number }) => number);
+
+it('each decision has a number of its own, in its name and in its heading', () => {
   expect(numbers.filter((number, at) => numbers.indexOf(number) !== at)).toEqual([]);
+  expect(decisions.map(({ heading }) => Number(heading))).toEqual(numbers);
+});
+
+it('an overtaken decision names the one that has overtaken it', () => {
+  for (const { file, number, text, by } of decisions) {
+    if (by !== undefined) expect(numbers, file).toContain(Number(by));
+    for (const [, old] of text.matchAll(/\b(?:replaces|overtakes) decision (\d+)/gi))
+      expect(decisions.find((each) => each.number === Number(old))?.by, file).toBe(String(number));
+  }
+});
+
+it('the index lists every decision (`npm run decisions` renews it)', async () => {
+  const rows = decisions.map(
+    ({ file, number, title, overtaken }) => `| ${number} | [${title}](${file}) | ${overtaken} |\n`,
+  );
+  await expect(`# Decisions
+
+Each page says what was decided, and why. One that no longer holds begins with "*Overtaken by decision N*", or "in part". \`npm run decisions\` writes this index.
+
+| | decision | |
+|---|---|---|
+${rows.join('')}`).toMatchFileSnapshot('../docs/decisions/README.md');
 });

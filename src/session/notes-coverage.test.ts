@@ -1,5 +1,5 @@
-// Follows every row of docs/notes-coverage.md, step by step. The rows of one cluster build on each
-// other.
+// Follows every row of testdata/notes-coverage.md, step by step. The rows of one cluster build on
+// each other.
 import { existsSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { applyAction } from '#actions/actions.ts';
@@ -8,7 +8,7 @@ import { openCluster } from './open-cluster.ts';
 import { protocolVersion, type Run } from '#actions/run.ts';
 
 const root = new URL('../../', import.meta.url);
-const page = readFileSync(new URL('docs/notes-coverage.md', root), 'utf8');
+const page = readFileSync(new URL('src/session/testdata/notes-coverage.md', root), 'utf8');
 const mission = new URL('../shared/design/mission.md', root);
 const rowsOf = (text: string): string[][] =>
   (text.match(/(?<=^\| )00\d \|.*/gm) ?? []).map((row) => row.split(' | '));
