@@ -221,17 +221,12 @@ test('a line that wants all memory ends in an error, and a worker that falls sil
   await expect(terrarium.terminal).toContainText('no space left on device');
 });
 
-test('the old slot is carried over, and no second tab or hostile input loses work or hangs the page @long', async ({
-  terrarium,
-}) => {
+test('no second tab or hostile input loses work or hangs the page @long', async ({ terrarium }) => {
   const { page } = terrarium;
-  await test.step('the old slot, beside progress that holds null', async () => {
+  await test.step('saved work, beside progress that holds null', async () => {
+    await terrarium.open('?preset=single');
+    await make(terrarium, 'old');
     await terrarium.open('favicon.svg');
-    const link = encodeLink({ run: runWith(line('kubectl create ns old')), momentMs: 40_000 });
-    await page.evaluate(
-      (slot) => localStorage.setItem('terrarium.place', slot),
-      JSON.stringify({ link }),
-    );
     await page.evaluate(() =>
       localStorage.setItem('terrarium.lessons', '{"current":"declare","left":null}'),
     );

@@ -33,7 +33,6 @@ const moment = v.pipe(v.number(), v.finite(), v.minValue(0));
 const headSchema = v.object({
   terrarium: v.literal('state'),
   run: v.unknown(),
-  momentMs: moment,
   identity: v.object({
     authority: certified,
     client: certified,
@@ -95,7 +94,8 @@ function parseHead(path: string, text: string | undefined) {
     );
   const { run, inputs = [], problem } = readRun(state.output.run);
   if (run === undefined) throw new Error(`${path} is no saved run: ${problem ?? ''}`);
-  return { run, inputs, momentMs: state.output.momentMs, identity: state.output.identity };
+  if (inputs.length > 0) throw new Error(`${path} is no saved run: its first line holds inputs`);
+  return { run, identity: state.output.identity };
 }
 
 /**
@@ -109,16 +109,13 @@ export function readHead(path: string): SavedHead | undefined {
   return { run, identity };
 }
 
-/** Yields the saved lines in order. Files in the old format have all inputs in their first line. */
+/** Yields the saved lines after the head, in order. */
 export function* readLines(path: string): Generator<SavedLine> {
   let number = 0;
   for (const text of linesOf(path)) {
     number++;
-    if (number === 1) {
-      const { inputs, momentMs } = parseHead(path, text);
-      for (const [at, value] of inputs.entries()) yield readLine(value, `input ${at + 1}`);
-      yield { momentMs };
-    } else if (text !== '') yield readLine(parseLine(text), `line ${number}`);
+    if (number === 1) parseHead(path, text);
+    else if (text !== '') yield readLine(parseLine(text), `line ${number}`);
   }
 }
 
@@ -188,7 +185,7 @@ export class StateWriter {
     }
   }
 
-  /** A killed process may leave half a line, and files in the old format end without a newline. */
+  /** A killed process may leave half a line. */
   private endsWithNewline(file: number): boolean {
     if (this.size === 0) return true;
     const last = Buffer.alloc(1);
@@ -201,7 +198,6 @@ export function headLine({ run, identity: { authority, client, token } }: SavedH
   return JSON.stringify({
     terrarium: 'state',
     run: { ...run, inputs: [] },
-    momentMs: 0,
     identity: { authority, client, token },
   });
 }

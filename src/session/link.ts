@@ -28,7 +28,7 @@ export interface LinkedRun {
   readonly language?: 'en' | 'ko';
   /** The picture. Without it, the machines. */
   readonly view?: 'apps';
-  /** The release that made the link. The first links named none. */
+  /** The release that made the link. A link that was written by hand may name none. */
   readonly release?: string | undefined;
   /** The story that is open, and a digest of what the link showed. */
   readonly landmark?: Landmark;
@@ -124,10 +124,6 @@ const linkSchema = v.strictObject({
   view: v.optional(v.literal('apps')),
   release: v.optional(v.pipe(v.string(), v.regex(releasePattern))),
   landmark: v.optional(landmarkSchema),
-  /**
-   * The first links named their story by an event number, which means nothing in a later release.
-   */
-  story: v.optional(v.unknown()),
 });
 
 /**

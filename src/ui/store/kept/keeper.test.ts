@@ -2,7 +2,6 @@ import { Browser, linesOf, settle, type Tab } from './testing/browser.ts';
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { Run } from '#actions/run.ts';
-import { encodeLink } from '#session/encode-link.ts';
 import { newRun } from '#session/opening.ts';
 import { savedCluster, type SavedCluster } from './saved-cluster.ts';
 import { database } from './database.ts';
@@ -69,20 +68,6 @@ describe('the keeper', () => {
     asking.keeper.retry({ run: newRun('default'), atMs: 0 });
     asking.play(newRun('default'));
     expect((await browser.reload(asking)).opened?.isSuspect).toBe(false);
-  });
-
-  test('carries over the one slot of earlier versions, and sets a damaged one aside', async () => {
-    const browser = new Browser();
-    const linkTo = (line: string) => encodeLink({ run: withLines(newRun('default'), line) });
-    browser.device.write(
-      'terrarium.place',
-      JSON.stringify({ link: linkTo('practice'), ownLink: linkTo('own') }),
-    );
-    expect((await browser.visit()).lines).toEqual(['own']);
-    browser.device.write('terrarium.place', '{"link":"AAAA"}');
-    await browser.visit();
-    expect(await shelved()).toEqual(['own', 'practice']);
-    expect(browser.device.read('terrarium.place.damaged')).toBe('{"link":"AAAA"}');
   });
 
   test('reads a run of any age, and leaves a record that it cannot read as it is', async () => {

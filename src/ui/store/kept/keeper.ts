@@ -59,7 +59,6 @@ export interface Dependencies {
 
 const noteKey = 'terrarium.tab';
 const lastKey = 'terrarium.last';
-const oldSlotKey = 'terrarium.place';
 /**
  * Set while a visible tab plays the cluster. A tab that closes or reloads removes it; one that dies
  * cannot.
@@ -115,7 +114,7 @@ export class Keeper extends Store<KeptState> {
   /** False on a first visit, which then waits for no database. */
   get hasSavedWork(): boolean {
     const { device, tab } = this.dependencies;
-    return (tab.read(noteKey) ?? device.read(lastKey) ?? device.read(oldSlotKey)) !== undefined;
+    return (tab.read(noteKey) ?? device.read(lastKey)) !== undefined;
   }
   /** The last tab that played a lesson or a disaster died. */
   get isPracticeSuspect(): boolean {
@@ -131,7 +130,6 @@ export class Keeper extends Store<KeptState> {
   async findLastCluster(isReload: boolean): Promise<LastCluster | undefined> {
     if (!this.hasSavedWork) return undefined;
     const { device, tab } = this.dependencies;
-    await this.migrateOldSlot();
     await this.writer.unstash();
     const stored = (await loadSchemas()).readNote(tab.readJson(noteKey));
     // A reader who returns from a link to the plain address wants their own cluster.
@@ -434,16 +432,6 @@ export class Keeper extends Store<KeptState> {
     if (this.dependencies.device.read(lastKey) === id)
       this.dependencies.device.write(lastKey, undefined);
     this.saveTabNote();
-  }
-
-  /** Gives each cluster in the one slot of earlier versions its own record. */
-  private async migrateOldSlot(): Promise<void> {
-    const { device } = this.dependencies;
-    if (device.read(oldSlotKey) === undefined) return;
-    const places = (await loadSchemas()).readOldSlot(device.readJson(oldSlotKey));
-    if (places === undefined) device.setAside(oldSlotKey);
-    for (const place of places ?? []) device.write(lastKey, await this.add(savedCluster(place)));
-    if (this.state.unsaved.size === 0) device.write(oldSlotKey, undefined);
   }
 }
 

@@ -5,10 +5,10 @@ import * as v from 'valibot';
 import type { Run } from '#actions/run.ts';
 import type { Apps } from '#scene/apps/apps.ts';
 import type { SceneRecord } from '#scene/records.ts';
-import { decodeLink, landmarkSchema, readWholeRun } from '#session/link.ts';
+import { landmarkSchema, readWholeRun } from '#session/link.ts';
 import { loadCopy } from '#session/load-copy.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
-import type { RunPosition, SavedCluster, Snapshot, TabNote } from './saved-cluster.ts';
+import type { SavedCluster, Snapshot, TabNote } from './saved-cluster.ts';
 
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0));
 const texts = v.record(v.string(), v.string());
@@ -79,23 +79,3 @@ export const readFile = reader(
 );
 /** Undefined if the value is not a tab's note. */
 export const readNote = reader<TabNote>(noteSchema);
-
-const link = v.optional(v.string());
-const oldSlotSchema = v.object({ link: v.string(), ownLink: link, previousLink: link });
-
-/**
- * The clusters in the one slot that earlier versions wrote, the most important last. Undefined if
- * any of them is damaged.
- */
-export function readOldSlot(value: unknown): readonly RunPosition[] | undefined {
-  if (!v.is(oldSlotSchema, value)) return undefined;
-  const links = [value.previousLink, value.link, value.ownLink].filter(
-    (each) => each !== undefined,
-  );
-  const places = links
-    .flatMap((each) => decodeLink(each).value ?? [])
-    .map(({ run, momentMs = 0 }) => ({ run, atMs: momentMs }));
-  return places.length === links.length
-    ? places.filter(({ run }) => run.inputs.length > 0)
-    : undefined;
-}
