@@ -10,8 +10,9 @@ import { copiedImagePrefix } from '#api/meta/well-known.ts';
 import { templateFields, valueAt } from '#scene/apps/relations.ts';
 import { isWorkload, refOfObject, withValue, type Subject } from './subject.ts';
 
+/** The assumed behaviour of the programs that stand-ins replace. Times are virtual milliseconds. */
 export interface Assumptions {
-  /** At each entrance. */
+  /** The visitors' requests a second, at each Service that they visit. */
   readonly ratePerSecond: number;
   readonly listensAfterMs: number;
   /** A program goes on serving this long after SIGTERM. */
@@ -25,6 +26,7 @@ export interface Assumptions {
   readonly calls: Readonly<Record<string, string>>;
 }
 
+/** The assumptions that hold unless the person changes them. */
 export const usualAssumptions: Assumptions = {
   ratePerSecond: 10,
   listensAfterMs: 5000,
@@ -122,8 +124,8 @@ function withoutClaims(object: ApiObject): ApiObject {
 }
 
 /**
- * Visitors go straight to a Service. They stand for the ingress controller or the caller that a
- * policy lets in.
+ * Opens a NetworkPolicy for the visitors. They go straight to a Service, in place of the ingress
+ * controller or another caller that the policy allows.
  */
 function admitVisitors(object: ApiObject): ApiObject {
   const { policyTypes = ['Ingress'], ingress } = (object as NetworkPolicy).spec ?? {};

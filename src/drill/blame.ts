@@ -17,7 +17,7 @@ import {
 } from './causes.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { findService } from './set-up.ts';
-import type { Clue, LostRequest, PodLife } from './witness.ts';
+import type { FailedCall, LostRequest, PodHistory } from './trace-reader.ts';
 
 /** A request fails at most this long after its cause. */
 const requestMs = 4000;
@@ -63,35 +63,35 @@ export class Blame {
     );
   }
 
-  explain({ name, error, clue }: LostRequest): Cause {
+  explain({ name, error, failedCall }: LostRequest): Cause {
     const { cluster } = this;
     this.findOutages();
-    const owner = clue?.pod && this.before.get(this.owners.get(clue.pod.uid) ?? '');
-    if (clue?.pod !== undefined && owner !== undefined) {
+    const owner = failedCall?.pod && this.before.get(this.owners.get(failedCall.pod.uid) ?? '');
+    if (failedCall?.pod !== undefined && owner !== undefined) {
       const isHeadless = cluster.app.catalog
         .list('Service')
-        .every(({ object }) => !clue.address?.startsWith(`${object.spec?.clusterIP}:`));
+        .every(({ object }) => !failedCall.address?.startsWith(`${object.spec?.clusterIP}:`));
       return (
         this.recentOutage(owner, isHeadless ? dnsMs : 1500) ??
-        this.explainPod(owner, clue.pod, isHeadless)
+        this.explainPod(owner, failedCall.pod, isHeadless)
       );
     }
-    const suspects = this.findSuspects(clue, name);
+    const suspects = this.findSuspects(failedCall, name);
     const first = <T>(find: (workload: Workload) => T | undefined) =>
       suspects.map(find).find((found) => found !== undefined);
-    const turnedAway = /status 503/.test(clue?.reason ?? error) ? suspects[0] : undefined;
+    const turnedAway = /status 503/.test(failedCall?.reason ?? error) ? suspects[0] : undefined;
     const cause =
       (turnedAway && this.explainOverload(turnedAway)) ??
       first((workload) => this.recentOutage(workload, requestMs)) ??
       first((workload) => this.explainTroubledPod(workload)) ??
       first((workload) => this.recentOutage(workload, dnsMs));
     if (cause !== undefined) return cause;
-    const dead = cluster.struck.filter((node) => !cluster.isOn(node));
+    const dead = cluster.failedNodes.filter((node) => !cluster.isOn(node));
     if (dead.length > 0 && cluster.nowMs - this.startMs < noticedMs)
       return this.cause('cluster-network', 'usual', undefined, { node: dead.join(', ') });
     return this.cause('unexplained', 'usual', undefined, {
       service: name,
-      error: clue?.reason ?? error,
+      error: failedCall?.reason ?? error,
     });
   }
 
@@ -112,18 +112,21 @@ export class Blame {
       : undefined;
   }
 
-  private livesOf({ ref }: Workload): readonly PodLife[] {
-    return [...this.cluster.witness.lives.values()].filter(
+  private historiesOf({ ref }: Workload): readonly PodHistory[] {
+    return [...this.cluster.trace.podHistories.values()].filter(
       ({ uid }) => this.owners.get(uid) === ref,
     );
   }
 
   /** The workloads behind the Service that failed, then those that they call. */
-  private findSuspects(clue: Clue | undefined, visitors: string): readonly Workload[] {
+  private findSuspects(failedCall: FailedCall | undefined, visitors: string): readonly Workload[] {
     const { app, calls } = this.cluster;
-    const dialed = clue?.address === undefined ? undefined : app.serviceAt(clue.address);
+    const dialed =
+      failedCall?.address === undefined ? undefined : app.serviceAt(failedCall.address);
     const called =
-      clue?.host === undefined ? undefined : findService(app, clue.host, clue.namespace ?? '');
+      failedCall?.host === undefined
+        ? undefined
+        : findService(app, failedCall.host, failedCall.namespace ?? '');
     const services = new Set([dialed ?? called ?? findService(app, visitors, '')]);
     const suspects = new Set<Workload>();
     for (const service of services)
@@ -143,7 +146,7 @@ export class Blame {
   private explainTroubledPod(workload: Workload): Cause | undefined {
     const { cluster } = this;
     const pods = cluster.workload(workload.ref)?.pods ?? [];
-    const troubled = this.livesOf(workload).find(({ uid, node, exitedMs }) =>
+    const troubled = this.historiesOf(workload).find(({ uid, node, exitedMs }) =>
       cluster.isOn(node)
         ? cluster.nowMs - exitedMs <= requestMs
         : pods.some((pod) => pod.uid === uid && isReady(pod)),
@@ -152,11 +155,11 @@ export class Blame {
   }
 
   /** The request went to this pod, while others could have answered it. */
-  private explainPod(workload: Workload, life: PodLife, isHeadless: boolean): Cause {
+  private explainPod(workload: Workload, history: PodHistory, isHeadless: boolean): Cause {
     const { cluster } = this;
-    if (!cluster.isOn(life.node))
-      return this.cause('dead-node', 'usual', workload, { node: life.node });
-    const pod = cluster.workload(workload.ref)?.pods.find(({ uid }) => uid === life.uid);
+    if (!cluster.isOn(history.node))
+      return this.cause('dead-node', 'usual', workload, { node: history.node });
+    const pod = cluster.workload(workload.ref)?.pods.find(({ uid }) => uid === history.uid);
     if (pod === undefined || !isAlive(pod)) {
       if (isHeadless) return this.cause('stale-address', 'usual', workload, {});
       const hasHook = workload.spec.containers.some(
@@ -164,25 +167,26 @@ export class Blame {
       );
       return this.cause('stops-early', hasHook ? 'hook' : 'usual', workload, {});
     }
-    const killed = this.explainKill(workload, [life]);
+    const killed = this.explainKill(workload, [history]);
     if (killed !== undefined) return killed;
-    const isBack = life.startedMs > life.exitedMs && isReady(pod);
-    return life.exitedMs === 0 || isBack
-      ? this.explainSilence(workload)
+    const isBack = history.startedMs > history.exitedMs && isReady(pod);
+    return history.exitedMs === 0 || isBack
+      ? this.explainNotListening(workload)
       : this.cause('crashed', 'usual', workload, {});
   }
 
-  private explainSilence(workload: Workload): Cause {
+  private explainNotListening(workload: Workload): Cause {
     const hasProbe = workload.spec.containers.some(
       ({ readinessProbe }) => readinessProbe !== undefined,
     );
     return this.cause('not-listening', hasProbe ? 'probe' : 'usual', workload, {});
   }
 
-  private explainKill(workload: Workload, lives: readonly PodLife[]): Cause | undefined {
+  private explainKill(workload: Workload, podHistories: readonly PodHistory[]): Cause | undefined {
     const { killed } =
-      lives.find(
-        (life) => life.killed !== undefined && this.cluster.nowMs - life.killed.atMs < backoffMs,
+      podHistories.find(
+        (history) =>
+          history.killed !== undefined && this.cluster.nowMs - history.killed.atMs < backoffMs,
       ) ?? {};
     if (killed === undefined) return undefined;
     if (killed.by === 'memory') return this.cause('out-of-memory', 'usual', workload, {});
@@ -228,7 +232,7 @@ export class Blame {
     const { cluster } = this;
     const was = this.before.get(now.ref) ?? now;
     const pods = now.pods.filter((pod) => !hasEnded(pod));
-    const killed = this.explainKill(now, this.livesOf(now));
+    const killed = this.explainKill(now, this.historiesOf(now));
     if (killed !== undefined) return killed;
     if (!sameData(templateOf(was), templateOf(now))) return this.explainUpdate(now, pods);
     if (pods.some((pod) => waitsForImage(pod) || this.hangsInPull(pod))) {
@@ -240,7 +244,8 @@ export class Blame {
     const nodes = [
       ...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? '')),
     ];
-    if (nodes.every((node) => cluster.struck.includes(node))) return this.explainPlace(was, nodes);
+    if (nodes.every((node) => cluster.failedNodes.includes(node)))
+      return this.explainPlacement(was, nodes);
     const callee = this.findFailingCallee(now);
     if (callee !== undefined) return this.cause('probe-hides', 'usual', now, { callee });
     return this.cause(wantedOf(was) === 1 ? 'one-pod' : 'no-pod', 'usual', now, {});
@@ -259,7 +264,7 @@ export class Blame {
     if (unavailable >= count) return this.cause('all-at-once', 'usual', workload, { allowed });
     return pods.some(waitsForImage)
       ? this.cause('no-pod', 'usual', workload, {})
-      : this.explainSilence(workload);
+      : this.explainNotListening(workload);
   }
 
   /**
@@ -271,12 +276,14 @@ export class Blame {
     const isRegistryDown = cluster.machinesOf('registry').some((machine) => !cluster.isOn(machine));
     const ageMs = cluster.epochMs + cluster.nowMs - createdMs(pod);
     return (
-      isRegistryDown && cluster.witness.lives.get(pod.uid)?.startedMs === 0 && ageMs > podStartMs
+      isRegistryDown &&
+      cluster.trace.podHistories.get(pod.uid)?.startedMs === 0 &&
+      ageMs > podStartMs
     );
   }
 
-  /** All its pods were on nodes that the drill has struck. */
-  private explainPlace(was: Workload, nodes: readonly string[]): Cause {
+  /** All its pods were on nodes that the drill has drained or switched off. */
+  private explainPlacement(was: Workload, nodes: readonly string[]): Cause {
     const { cluster } = this;
     const node = nodes.join(', ');
     const [pod] = was.pods.filter(isAlive);

@@ -11,9 +11,10 @@ import { propose, type Proposal } from './repairs.ts';
 import type { Subject } from './subject.ts';
 import type { Case, Job, Survey, Trial } from './trial.ts';
 
-/** A worker. It gets one job at a time. */
+/** Runs one job in a worker. The campaign gives each lane one job at a time. */
 export type Lane = (job: Job) => Promise<Trial>;
 
+/** Says which application to drill, and how thoroughly. */
 export interface Plan {
   readonly subject: Subject;
   readonly assumptions: Assumptions;
@@ -30,6 +31,7 @@ export interface Offer extends Proposal {
   readonly outcome: Outcome;
 }
 
+/** The state of one drill with one target. */
 export interface Result extends Case {
   /** One for each seed so far. */
   readonly outcomes: readonly Outcome[];
@@ -39,6 +41,7 @@ export interface Result extends Case {
   readonly isDone: boolean;
 }
 
+/** The state of all drills. It is plain data, and a new object after each change. */
 export interface Report {
   readonly plan: Plan;
   readonly survey: Survey;
@@ -50,7 +53,7 @@ const mostRounds = 6;
 /** A smaller gain may be luck. */
 const leastGain = 10;
 
-/** Hands jobs to free lanes, those with the lowest rank first. */
+/** Hands jobs to free workers, those with the lowest rank first. */
 class Queue {
   private readonly free: Lane[];
   private readonly waiting: { readonly rank: number; readonly start: (lane: Lane) => void }[] = [];

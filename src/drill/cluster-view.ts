@@ -1,25 +1,25 @@
-// What is known of a drilled cluster, without the means to change it. A `Stage` knows it of a
-// running cluster, a test of a recording.
+// A read-only view of a drilled cluster. `DrillCluster` implements it for a running cluster, and
+// the tests for a recording.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isAlive, isReady, type Application, type Workload } from '#scene/apps/application.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import type { MachineRecord } from '#scene/records.ts';
-import { Witness } from './witness.ts';
+import { TraceReader } from './trace-reader.ts';
 
 export abstract class ClusterView {
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number;
-  readonly witness: Witness;
+  readonly trace: TraceReader;
   /** The workloads that are drilled. */
   drilled: readonly Ref[] = [];
   /** The Services that each workload calls for a visitor. */
   calls: ReadonlyMap<Ref, readonly Ref[]> = new Map();
   /** The nodes that the drill has drained or switched off. */
-  struck: readonly string[] = [];
+  failedNodes: readonly string[] = [];
 
   constructor(epochMs: number) {
     this.epochMs = epochMs;
-    this.witness = new Witness(epochMs);
+    this.trace = new TraceReader(epochMs);
   }
 
   /** The virtual time. */
@@ -29,7 +29,7 @@ export abstract class ClusterView {
   abstract isOn(node: string | undefined): boolean;
 
   get app(): Application {
-    return this.witness.applicationAt(this.nowMs);
+    return this.trace.applicationAt(this.nowMs);
   }
   get workloads(): readonly Workload[] {
     return this.app.workloads.filter(({ ref }) => this.drilled.includes(ref));
@@ -51,8 +51,8 @@ export abstract class ClusterView {
   }
 
   /**
-   * The pods that Kubernetes calls ready, and that really run. Where a workload's pods listen at
-   * all, these do.
+   * The pods that are ready and whose node has power. If visitors reach the workload, a pod must
+   * also listen on a port.
    */
   serving({ ref, spec, pods }: Workload): readonly Entry<Pod>[] {
     const mustListen = this.calls.has(ref) && spec.hostNetwork !== true;
@@ -60,7 +60,7 @@ export abstract class ClusterView {
       (pod) =>
         isReady(pod) &&
         this.isOn(pod.object.spec.nodeName) &&
-        (!mustListen || this.witness.lives.get(pod.uid)?.listeners.size !== 0),
+        (!mustListen || this.trace.podHistories.get(pod.uid)?.listeners.size !== 0),
     );
   }
 }

@@ -3,7 +3,7 @@
 import type { Sentence } from '#scene/sentences.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Cause } from './causes.ts';
-import type { Stage } from './stage.ts';
+import type { DrillCluster } from './drill-cluster.ts';
 
 export const drillNames = [
   'rollout',
@@ -18,13 +18,13 @@ export const drillNames = [
 ] as const;
 export type DrillName = (typeof drillNames)[number];
 
-/** What a drill strikes. `id` is the ref of a workload, the name of a node or zone, or empty. */
-export interface Target {
+/** The target of a drill. `id` is the ref of a workload, the name of a node or zone, or empty. */
+export interface DrillTarget {
   readonly id: string;
   readonly name: string;
 }
 
-export interface Ending {
+export interface DrillEnd {
   readonly remark: Sentence;
   readonly obstacle?: Cause | undefined;
 }
@@ -36,16 +36,16 @@ export interface Drill {
    */
   readonly dependsOnLuck: boolean;
   /** Its targets are nodes. */
-  readonly strikesNodes?: true;
-  targets(stage: Stage): readonly Target[];
+  readonly targetsNodes?: true;
+  targets(cluster: DrillCluster): readonly DrillTarget[];
   /**
-   * Strikes, and lets time pass until the outcome is known. Watch tells the story of its first
-   * line, or else of its first command.
+   * Causes the fault, and lets time pass until the outcome is known. The replay tells the story of
+   * the drill's first shell line, or else of its first command.
    */
-  perform(stage: Stage, target: string, assumptions: Assumptions): Ending;
+  perform(cluster: DrillCluster, target: string, assumptions: Assumptions): DrillEnd;
 }
 
-export const wholeCluster: readonly Target[] = [{ id: '', name: '' }];
+export const wholeCluster: readonly DrillTarget[] = [{ id: '', name: '' }];
 
 export const secondsOf = (durationMs: number | undefined): number =>
   Math.max(1, Math.round((durationMs ?? 0) / 1000));

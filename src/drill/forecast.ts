@@ -3,10 +3,10 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isAlive } from '#scene/apps/application.ts';
 import { assume } from './assumptions.ts';
-import { secondsOf, type Ending } from './drill.ts';
+import { secondsOf, type DrillEnd } from './drill.ts';
 import { findStuck } from './drills/rollout.ts';
 import { printFile, type Setup } from './set-up.ts';
-import type { Stage } from './stage.ts';
+import type { DrillCluster } from './drill-cluster.ts';
 import { isWorkload, refOfObject } from './subject.ts';
 
 const texts = defineTexts('forecast', {
@@ -48,22 +48,22 @@ const texts = defineTexts('forecast', {
 });
 
 export function applyEdit(
-  stage: Stage,
+  cluster: DrillCluster,
   objects: readonly ApiObject[],
   { subject, assumptions }: Setup,
-): Ending {
+): DrillEnd {
   const workloads = objects.filter(isWorkload).map(refOfObject);
-  stage.drilled = [
-    ...new Set([...stage.drilled, ...workloads.filter((ref) => !/^(Cron)?Job\//.test(ref))]),
+  cluster.drilled = [
+    ...new Set([...cluster.drilled, ...workloads.filter((ref) => !/^(Cron)?Job\//.test(ref))]),
   ];
   const listPods = () =>
-    stage.workloads.flatMap(({ pods }) => pods.filter(isAlive).map(({ uid }) => uid));
+    cluster.workloads.flatMap(({ pods }) => pods.filter(isAlive).map(({ uid }) => uid));
   const before = listPods();
-  const line = stage.run(
+  const line = cluster.run(
     'kubectl apply -f edit.yaml',
     printFile('edit.yaml', assume({ ...subject, objects, workloads }, assumptions)),
   );
-  const tookMs = stage.settle();
+  const tookMs = cluster.settle();
   if (line.exitCode() !== 0)
     return { remark: texts.refused({ message: line.errors().trim().split('\n').at(-1) ?? '' }) };
   const after = listPods();
@@ -71,7 +71,7 @@ export function applyEdit(
   const gone = before.filter((uid) => !after.includes(uid)).length;
   return {
     remark: describeChange(added, gone, secondsOf(tookMs)),
-    obstacle: tookMs === undefined ? findStuck(stage) : undefined,
+    obstacle: tookMs === undefined ? findStuck(cluster) : undefined,
   };
 }
 

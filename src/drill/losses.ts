@@ -3,7 +3,7 @@ import { Blame } from './blame.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Cause } from './causes.ts';
 import type { Finding, Outcome } from './outcome.ts';
-import type { LostRequest } from './witness.ts';
+import type { LostRequest } from './trace-reader.ts';
 
 /** A cause that lost a request this shortly before the end of a run is taken to last. */
 const lastingMs = 2000;

@@ -3,6 +3,7 @@ import type { Run } from '#actions/run.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import type { Cause } from './causes.ts';
 
+/** A cause, with the harm that it did in one run. `lost` counts requests. */
 export interface Finding extends Cause {
   readonly lost: number;
   /** For how long it has left its workload without a pod that serves. */
@@ -11,6 +12,7 @@ export interface Finding extends Cause {
   readonly lasts: boolean;
 }
 
+/** The result of one run of a drill. `sent` counts the visitors' requests from the fault on. */
 export interface Outcome {
   readonly seed: number;
   /** The whole run, to watch it. `fault` is the index of the input whose story is told. */
@@ -19,7 +21,7 @@ export interface Outcome {
   readonly sent: number;
   /** The requests lost in each second from the fault on. */
   readonly seconds: readonly number[];
-  /** The weightiest first. */
+  /** The most serious first. */
   readonly findings: readonly Finding[];
   /** Why the rollout or the drain itself never ends. */
   readonly obstacle?: Cause | undefined;
@@ -36,22 +38,26 @@ export interface Outcome {
  * warns: it lost only what no manifest can save or what the budget allows, or a workload without
  * visitors was down for a while.
  */
-export type Verdict = 'holds' | 'warns' | 'fails';
+export type DrillVerdict = 'holds' | 'warns' | 'fails';
 
 const sum = (findings: readonly Finding[]): number =>
   findings.reduce((all, { lost }) => all + lost, 0);
+/** The number of requests that the run lost. */
 export const lostOf = ({ findings }: Outcome): number => sum(findings);
+/** The number of lost requests that a better manifest could have saved. */
 export const avoidableOf = ({ findings }: Outcome): number =>
   sum(findings.filter(({ isAvoidable }) => isAvoidable));
+/** Whether the drill's own action never ended, or the application never recovered. */
 export const isStuck = ({ obstacle, recoveryMs }: Outcome): boolean =>
   obstacle !== undefined || recoveryMs === undefined;
 
 /** `maxLost` is the budget of avoidable losses. */
-export function judge(outcome: Outcome, maxLost: number): Verdict {
+export function judge(outcome: Outcome, maxLost: number): DrillVerdict {
   if (isStuck(outcome) || avoidableOf(outcome) > maxLost) return 'fails';
   return outcome.findings.length === 0 ? 'holds' : 'warns';
 }
 
+/** The causes of an outcome, the most serious first. */
 export const causesOf = ({ obstacle, findings }: Outcome): readonly Cause[] =>
   obstacle === undefined ? findings : [obstacle, ...findings];
 

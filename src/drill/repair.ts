@@ -16,7 +16,7 @@ export type Edit =
   | { readonly object: Ref; readonly add: ApiObject };
 
 /** The workload that a cause blames, as the person wrote it. */
-export interface Patient {
+export interface RepairTarget {
   readonly ref: Ref;
   readonly object: ApiObject;
   readonly labels: Labels;
@@ -29,8 +29,8 @@ export interface Patient {
 
 export interface Repair {
   readonly title: () => Sentence;
-  /** None if it does not fit this cause. */
-  propose(cause: Cause, patient: Patient, drill: DrillName): readonly Edit[];
+  /** The edits that may remove the cause. Empty if this repair does not fit. */
+  propose(cause: Cause, target: RepairTarget, drill: DrillName): readonly Edit[];
 }
 
 export function applyEdits(
@@ -48,10 +48,10 @@ export function applyEdits(
   );
 }
 
-export const replicasOf = ({ object }: Patient): number =>
+export const replicasOf = ({ object }: RepairTarget): number =>
   Number(valueAt(object, ['spec', 'replicas']) ?? 1);
 
-export const autoscalerOf = ({ ref, neighbours }: Patient): ApiObject | undefined =>
+export const autoscalerOf = ({ ref, neighbours }: RepairTarget): ApiObject | undefined =>
   neighbours.find(
     (each) => each.kind === 'HorizontalPodAutoscaler' && referencesOf(each)[0]?.target === ref,
   );
@@ -60,10 +60,10 @@ const storeName =
   /(^|[^a-z])(db|database|(postgres|mysql|maria|mongo|redis|valkey|memcache|rabbit|kafka|zookeeper|elastic|cassandra|etcd|nats|minio)\w*)([^a-z]|$)/;
 
 /**
- * Two stand-ins for a database would pass every drill, while two real ones would each have half of
- * the data.
+ * Whether a second pod is a safe repair. It is not for a database: two stand-ins would pass every
+ * drill, while two real ones would each hold half of the data.
  */
-export function mayRunTwice({ object, spec }: Patient): boolean {
+export function mayRunTwice({ object, spec }: RepairTarget): boolean {
   const names = [
     object.metadata.name,
     ...spec.containers.map(({ image = '' }) => image.replace(/^.*\//, '')),

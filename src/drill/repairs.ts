@@ -6,7 +6,7 @@ import { templateFields, valueAt } from '#scene/apps/relations.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import type { Cause } from './causes.ts';
 import type { DrillName } from './drill.ts';
-import { applyEdits, type Edit, type Patient, type Repair } from './repair.ts';
+import { applyEdits, type Edit, type RepairTarget, type Repair } from './repair.ts';
 import { budget, looserBudget } from './repairs/budget.ts';
 import { capacity } from './repairs/capacity.ts';
 import { pause } from './repairs/pause.ts';
@@ -37,7 +37,7 @@ export interface Proposal {
   readonly edits: readonly Edit[];
 }
 
-function findPatient(objects: readonly ApiObject[], ref: string): Patient | undefined {
+function findTarget(objects: readonly ApiObject[], ref: string): RepairTarget | undefined {
   const object = objects.find((each) => refOfObject(each) === ref);
   if (object === undefined) return undefined;
   const template = templateFields[object.kind] ?? [];
@@ -67,8 +67,8 @@ export function propose(
   const edits: Edit[] = [];
   for (const cause of causes)
     for (const repair of repairs) {
-      const patient = findPatient(applyEdits(given, edits), cause.workload);
-      const more = patient === undefined ? [] : repair.propose(cause, patient, drill);
+      const target = findTarget(applyEdits(given, edits), cause.workload);
+      const more = target === undefined ? [] : repair.propose(cause, target, drill);
       if (more.length > 0)
         steps.push(withDetails(repair.title(), { workload: cause.workloadName }));
       edits.push(...more);

@@ -1,5 +1,5 @@
-// Brings the application up on a new stage, and gives it visitors. What does not work even then is
-// reported, and left out of the drills.
+// Starts the application on a new cluster, and sends visitors to it. A part that does not work even
+// then is reported, and left out of the drills.
 import { defineTexts } from '#actions/text.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
@@ -15,7 +15,7 @@ import type { Sentence } from '#scene/sentences.ts';
 import type { OpenWorld } from '#session/open-world.ts';
 import { openingMs } from '#session/opening.ts';
 import { assume, type Assumptions } from './assumptions.ts';
-import { Stage, type Line, type Visitors } from './stage.ts';
+import { DrillCluster, type ShellLine, type Visitors } from './drill-cluster.ts';
 import { isWorkload, refOfObject, type Subject } from './subject.ts';
 
 /** What does not work before any drill, where no problem rule explains it. */
@@ -30,86 +30,97 @@ export const troubleTexts = defineTexts('trouble', {
   },
 });
 
+/** Everything that decides the cluster before a drill. Equal setups give equal clusters. */
 export interface Setup {
   readonly subject: Subject;
   readonly assumptions: Assumptions;
   readonly seed: number;
 }
 
-export interface Prepared {
-  readonly stage: Stage;
+export interface PreparedCluster {
+  readonly cluster: DrillCluster;
   /** kubectl's errors, if the API server has refused objects. */
   readonly refusal: string | undefined;
   /** What does not work before any drill. */
   readonly troubles: readonly Sentence[];
 }
 
-/** Time for an image, a volume or a neighbour, beyond what the pods' own settings ask for. */
+/**
+ * Extra time for pulling an image, getting a volume or waiting for another workload, beyond what
+ * the pods' own settings need.
+ */
 const slackMs = 45_000;
-/** Visitors knock for this long before they are judged. */
-const knockMs = 2500;
+/** Visitors send requests for this long before their answers are checked. */
+const firstRequestsMs = 2500;
 
-export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): Prepared {
-  const stage = new Stage(open, { ...subject.settings, seed });
-  stage.recorded.advance(openingMs('default'));
+/**
+ * Boots a cluster, applies the application and starts its visitors. Objects that are refused or do
+ * not work are reported in the result, not thrown.
+ */
+export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): PreparedCluster {
+  const cluster = new DrillCluster(open, { ...subject.settings, seed });
+  cluster.recorded.advance(openingMs('default'));
   // Without its driver, a new EKS cluster gives no claim a disk.
   if (subject.settings.preset === 'eks')
-    stage.run('aws eks create-addon --addon-name aws-ebs-csi-driver');
+    cluster.run('aws eks create-addon --addon-name aws-ebs-csi-driver');
   for (const [machine, files] of Object.entries(subject.volumes ?? {}))
-    stage.do({ do: 'restore-files', machine, files: [...files] });
+    cluster.do({ do: 'restore-files', machine, files: [...files] });
   const objects = assume(subject, assumptions);
   const definitions = objects.filter(({ kind }) => kind === 'CustomResourceDefinition');
-  const applyAll = (): Line => {
+  const applyAll = (): ShellLine => {
     const file = printFile(
       'application.yaml',
       objects.filter((object) => !definitions.includes(object)),
     );
     // kubectl's own manager would rewrite the annotation that tells a later `kubectl apply` what to
     // remove.
-    return stage.run(
+    return cluster.run(
       `kubectl apply ${subject.isCopy ? '--server-side --force-conflicts --field-manager=copy ' : ''}-f ${file.name}`,
       file,
     );
   };
   if (definitions.length > 0)
-    stage.run(
+    cluster.run(
       'kubectl apply --server-side -f crds.yaml && kubectl wait --for=condition=Established -f crds.yaml',
       printFile('crds.yaml', definitions),
     );
   let applied = applyAll();
-  stage.drilled = objects.filter(isWorkload).map(refOfObject);
-  stage.patienceMs = slackMs + Math.max(0, ...stage.workloads.map(findLongestPauseMs));
+  cluster.drilled = objects.filter(isWorkload).map(refOfObject);
+  cluster.stuckAfterMs = slackMs + Math.max(0, ...cluster.workloads.map(findLongestPauseMs));
   // An object may have been refused only because its webhook did not run yet.
   if (applied.exitCode() !== 0 && applied.errors().includes('webhook')) {
-    stage.settle();
+    cluster.settle();
     applied = applyAll();
   }
-  stage.untilOrStuck(() =>
-    stage.workloads.every(
-      (workload) => stage.isWhole(workload) && !awaitsAutoscaler(stage.app, workload),
+  cluster.untilOrStuck(() =>
+    cluster.workloads.every(
+      (workload) => cluster.isComplete(workload) && !awaitsAutoscaler(cluster.app, workload),
     ),
   );
   const refusal = applied.exitCode() === 0 ? undefined : applied.errors();
 
-  stage.drilled = subject.workloads;
-  const lasting = stage.workloads.filter(isLasting);
-  const unwell = lasting.filter((workload) => !stage.isWhole(workload));
-  stage.drilled = lasting.filter((workload) => !unwell.includes(workload)).map(({ ref }) => ref);
+  cluster.drilled = subject.workloads;
+  const lasting = cluster.workloads.filter(isLasting);
+  const unhealthy = lasting.filter((workload) => !cluster.isComplete(workload));
+  cluster.drilled = lasting
+    .filter((workload) => !unhealthy.includes(workload))
+    .map(({ ref }) => ref);
   // A pod without a readiness probe is ready before it listens.
-  const mayListen = ({ uid }: Entry) => stage.witness.lives.get(uid)?.listeners.size !== 0;
+  const mayListen = ({ uid }: Entry) => cluster.trace.podHistories.get(uid)?.listeners.size !== 0;
   const served = () =>
-    findServices(stage, subject).flatMap((service) => stage.app.selectedBy(service));
-  stage.until(
+    findServices(cluster, subject).flatMap((service) => cluster.app.selectedBy(service));
+  cluster.until(
     () => served().every(({ spec, pods }) => spec.hostNetwork === true || pods.every(mayListen)),
-    stage.patienceMs,
+    cluster.stuckAfterMs,
   );
   const troubles = [
-    ...unwell.map((workload) => explainUnwell(stage, workload)),
-    ...invite(stage, subject, assumptions.ratePerSecond),
+    ...unhealthy.map((workload) => explainUnhealthy(cluster, workload)),
+    ...startVisitors(cluster, subject, assumptions.ratePerSecond),
   ];
-  return { stage, refusal, troubles };
+  return { cluster, refusal, troubles };
 }
 
+/** A YAML file with one document for each object. */
 export const printFile = (name: string, objects: readonly ApiObject[]) => ({
   name,
   text: objects.map((object) => printYaml(object)).join('---\n'),
@@ -152,10 +163,10 @@ function findLongestPauseMs({ spec, object, template }: Workload): number {
   );
 }
 
-function explainUnwell(stage: Stage, workload: Workload): Sentence {
-  const [problem] = stage.problemsOf([workload.ref]);
+function explainUnhealthy(cluster: DrillCluster, workload: Workload): Sentence {
+  const [problem] = cluster.problemsOf([workload.ref]);
   return problem === undefined
-    ? troubleTexts.notReady({ workload: stage.nameOf(workload) })
+    ? troubleTexts.notReady({ workload: cluster.nameOf(workload) })
     : problem.sentence;
 }
 
@@ -168,10 +179,10 @@ const isEntrance = ({ ref, object }: Entry<Service>, { entrances }: Subject): bo
   object.spec?.type === 'NodePort';
 
 /**
- * The Services that can be visited. An entrance that selects no workload at all is among them, so
- * that it is found out.
+ * The Services that can get visitors. This includes an entrance that selects no workload, so that
+ * its mistake is reported.
  */
-function findServices({ app, drilled }: Stage, subject: Subject): readonly Entry<Service>[] {
+function findServices({ app, drilled }: DrillCluster, subject: Subject): readonly Entry<Service>[] {
   const own = new Set(subject.objects.map(refOfObject));
   return app.catalog.list('Service').filter((service) => {
     if (
@@ -192,25 +203,29 @@ function findServices({ app, drilled }: Stage, subject: Subject): readonly Entry
  * own, callers before their callees: otherwise a call that only the program's code knows of would
  * make a drill pass.
  */
-function invite(stage: Stage, subject: Subject, ratePerSecond: number): readonly Sentence[] {
+function startVisitors(
+  cluster: DrillCluster,
+  subject: Subject,
+  ratePerSecond: number,
+): readonly Sentence[] {
   const troubles: Sentence[] = [];
   const errors = new Map<string, string>();
-  stage.witness.onLost = ({ name, error }) => errors.set(name, error);
+  cluster.trace.onLost = ({ name, error }) => errors.set(name, error);
   const knock = (all: readonly Visitors[]): void => {
-    for (const visitors of all) stage.send(visitors, ratePerSecond);
+    for (const visitors of all) cluster.send(visitors, ratePerSecond);
     errors.clear();
-    if (all.length > 0) stage.wait(knockMs);
+    if (all.length > 0) cluster.wait(firstRequestsMs);
   };
   // kube-proxy may take a second to learn of the last pod.
-  stage.wait(1500);
-  let waiting = findServices(stage, subject);
+  cluster.wait(1500);
+  let waiting = findServices(cluster, subject);
   for (
-    let next = chooseNext(stage, subject, waiting);
+    let next = chooseNext(cluster, subject, waiting);
     next.length > 0;
-    next = chooseNext(stage, subject, waiting)
+    next = chooseNext(cluster, subject, waiting)
   ) {
-    for (const { calls } of stage.witness.lives.values()) calls.clear();
-    const first = next.map((service) => visitorsOf(stage, service));
+    for (const { calls } of cluster.trace.podHistories.values()) calls.clear();
+    const first = next.map((service) => visitorsOf(cluster, service));
     knock(first);
     // A server that speaks no HTTP hangs up.
     const all = first.map((each): Visitors =>
@@ -219,24 +234,28 @@ function invite(stage: Stage, subject: Subject, ratePerSecond: number): readonly
     if (all.some(({ protocol }) => protocol !== undefined)) knock(all);
     for (const visitors of all) {
       const error = errors.get(visitors.name);
-      if (error === undefined) stage.visitors = [...stage.visitors, visitors];
+      if (error === undefined) cluster.visitors = [...cluster.visitors, visitors];
       else {
-        stage.send(visitors, 0);
-        troubles.push(explainRefusal(stage, visitors, error));
+        cluster.send(visitors, 0);
+        troubles.push(explainRefusal(cluster, visitors, error));
       }
     }
-    stage.calls = followCalls(stage, (ratePerSecond * knockMs) / 1000 / 2);
+    cluster.calls = followCalls(cluster, (ratePerSecond * firstRequestsMs) / 1000 / 2);
     waiting = waiting.filter(
       (each) =>
-        !next.includes(each) && stage.app.selectedBy(each).some(({ ref }) => !stage.calls.has(ref)),
+        !next.includes(each) &&
+        cluster.app.selectedBy(each).some(({ ref }) => !cluster.calls.has(ref)),
     );
   }
   return troubles;
 }
 
-/** The entrances; else one Service for each workload that no other waiting one names; else any. */
+/**
+ * Chooses the next Services to visit: the entrances first, then those of workloads that no
+ * unvisited workload calls, then any.
+ */
 function chooseNext(
-  { app }: Stage,
+  { app }: DrillCluster,
   subject: Subject,
   waiting: readonly Entry<Service>[],
 ): readonly Entry<Service>[] {
@@ -257,10 +276,10 @@ function chooseNext(
 
 const isHeadless = ({ object }: Entry<Service>): boolean => object.spec?.clusterIP === 'None';
 
-function visitorsOf(stage: Stage, service: Entry<Service>): Visitors {
+function visitorsOf(cluster: DrillCluster, service: Entry<Service>): Visitors {
   const { namespace, name, object } = service;
   const ports = tcpPortsOf(service);
-  const routed = stage.app.catalog
+  const routed = cluster.app.catalog
     .list('Ingress', namespace)
     .flatMap((ingress) => referencesOf(ingress.object));
   const wanted = routed.find(({ target }) => target === service.ref)?.beside.port;
@@ -278,14 +297,18 @@ function visitorsOf(stage: Stage, service: Entry<Service>): Visitors {
       metadata,
       spec: { selector: object.spec?.selector, ports: [port] },
     };
-    stage.run('kubectl apply -f visitors.yaml && sleep 2', printFile('visitors.yaml', [twin]));
-    address = stage.app.catalog.get('Service', namespace, metadata.name)?.object.spec?.clusterIP;
+    cluster.run('kubectl apply -f visitors.yaml && sleep 2', printFile('visitors.yaml', [twin]));
+    address = cluster.app.catalog.get('Service', namespace, metadata.name)?.object.spec?.clusterIP;
   }
   return { name: `${name}.${namespace}`, service: service.ref, target: `${address}:${port?.port}` };
 }
 
-function explainRefusal(stage: Stage, { name, service }: Visitors, error: string): Sentence {
-  const { app } = stage;
+function explainRefusal(
+  cluster: DrillCluster,
+  { name, service }: Visitors,
+  error: string,
+): Sentence {
+  const { app } = cluster;
   const reached = new Set([service]);
   for (const ref of reached) {
     const entry = app.catalog.find(ref);
@@ -294,7 +317,7 @@ function explainRefusal(stage: Stage, { name, service }: Visitors, error: string
       for (const each of [workload, ...app.callsOf(workload).map((call) => call.service)])
         reached.add(each?.ref ?? ref);
   }
-  const problem = stage.problemsOf([...reached]).find(({ level }) => level === 'broken');
+  const problem = cluster.problemsOf([...reached]).find(({ level }) => level === 'broken');
   return problem === undefined ? troubleTexts.requests({ service: name, error }) : problem.sentence;
 }
 
@@ -317,7 +340,7 @@ export function findService(
  * Rarer calls are not for a visitor.
  */
 function followCalls(
-  { app, witness, visitors }: Stage,
+  { app, trace, visitors }: DrillCluster,
   least: number,
 ): ReadonlyMap<Ref, readonly Ref[]> {
   const calls = new Map<Ref, readonly Ref[]>();
@@ -328,7 +351,7 @@ function followCalls(
     for (const { ref, namespace, pods } of app.selectedBy(service)) {
       const counts = new Map<string, number>();
       for (const { uid } of pods)
-        for (const [host, count] of witness.lives.get(uid)?.calls ?? [])
+        for (const [host, count] of trace.podHistories.get(uid)?.calls ?? [])
           counts.set(host, (counts.get(host) ?? 0) + count);
       const callees = [...counts].flatMap(([host, count]) =>
         count < least ? [] : (findService(app, host, namespace) ?? []),

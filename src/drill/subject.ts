@@ -6,6 +6,7 @@ import type { SavedFile } from '#kernel/world.ts';
 import { refOf, type Ref } from '#scene/apps/catalog.ts';
 import { referencesOf, templateFields, type Field } from '#scene/apps/relations.ts';
 
+/** An application to drill, with the settings of the cluster that it runs on. */
 export interface Subject {
   /** Its inputs are ignored. */
   readonly settings: Run;
@@ -21,9 +22,11 @@ export interface Subject {
   readonly volumes?: Readonly<Record<string, readonly SavedFile[]>>;
 }
 
+/** `Kind/namespace/name` of an object. */
 export const refOfObject = ({ kind, metadata }: ApiObject): Ref =>
   refOf(kind, metadata.namespace ?? '', metadata.name);
 
+/** Whether the object is a pod, or of a built-in kind that makes pods. */
 export const isWorkload = ({ kind, apiVersion }: ApiObject): boolean =>
   Object.hasOwn(templateFields, kind) && !apiVersion.includes('.');
 

@@ -4,22 +4,22 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
 import type { OpenWorld } from '#session/open-world.ts';
-import { drillNames, type DrillName, type Ending, type Target } from './drill.ts';
+import { drillNames, type DrillName, type DrillEnd, type DrillTarget } from './drill.ts';
 import { drills } from './drills.ts';
 import { applyEdit } from './forecast.ts';
 import { Losses } from './losses.ts';
 import type { Outcome } from './outcome.ts';
-import { setUp, type Prepared, type Setup } from './set-up.ts';
-import type { Stage } from './stage.ts';
+import { setUp, type PreparedCluster, type Setup } from './set-up.ts';
+import type { DrillCluster } from './drill-cluster.ts';
 
 /** One drill with one target. */
 export interface Case {
   readonly drill: DrillName;
-  readonly target: Target;
+  readonly target: DrillTarget;
 }
 
 /** What the application looks like before any drill. */
-export interface Survey extends Pick<Prepared, 'refusal' | 'troubles'> {
+export interface Survey extends Pick<PreparedCluster, 'refusal' | 'troubles'> {
   readonly cases: readonly (Case & { readonly dependsOnLuck: boolean })[];
   /** The Services that get visitors, as `name.namespace`. */
   readonly visited: readonly string[];
@@ -30,9 +30,13 @@ export interface Survey extends Pick<Prepared, 'refusal' | 'troubles'> {
   readonly workers: number;
 }
 
+/** One piece of work for a worker, as plain data. */
 export type Job =
   | { readonly job: 'survey'; readonly setup: Setup }
-  /** If the target is a node without a pod of `aim`, a node with one is struck instead. */
+  /**
+   * If the target is a node without a pod of the workload `aim`, a node with such a pod is taken
+   * instead.
+   */
   | {
       readonly job: 'drill';
       readonly setup: Setup;
@@ -41,16 +45,18 @@ export type Job =
     }
   | { readonly job: 'forecast'; readonly setup: Setup; readonly edit: readonly ApiObject[] };
 
+/** The result of a job, as plain data. */
 export interface Trial {
   readonly survey: Survey;
   /** Absent for a survey, and if the drill's target did not come up. */
   readonly outcome?: Outcome | undefined;
 }
 
+/** Runs jobs one at a time, each on a new cluster from `open`. */
 export class Trials {
   private readonly open: OpenWorld;
   /** A survey leaves its cluster untouched, so the next drill can have it. */
-  private spare: { readonly setup: Setup; readonly prepared: Prepared } | undefined;
+  private spare: { readonly setup: Setup; readonly prepared: PreparedCluster } | undefined;
 
   constructor(open: OpenWorld) {
     this.open = open;
@@ -63,67 +69,69 @@ export class Trials {
         ? this.spare.prepared
         : setUp(this.open, setup);
     this.spare = job.job === 'survey' ? { setup, prepared } : undefined;
-    const { stage } = prepared;
+    const { cluster } = prepared;
     const survey = describe(prepared);
     if (job.job === 'survey') return { survey };
     if (job.job === 'forecast')
-      return { survey, outcome: observe(stage, () => applyEdit(stage, job.edit, setup)) };
+      return { survey, outcome: observe(cluster, () => applyEdit(cluster, job.edit, setup)) };
     const drill = drills[job.case.drill];
     const target =
-      drill.strikesNodes === true ? aimAt(stage, job.case.target.id, job.aim) : job.case.target.id;
-    if (drill.strikesNodes !== true && !drill.targets(stage).some(({ id }) => id === target))
+      drill.targetsNodes === true
+        ? aimAt(cluster, job.case.target.id, job.aim)
+        : job.case.target.id;
+    if (drill.targetsNodes !== true && !drill.targets(cluster).some(({ id }) => id === target))
       return { survey };
     return {
       survey,
-      outcome: observe(stage, () => drill.perform(stage, target, setup.assumptions)),
+      outcome: observe(cluster, () => drill.perform(cluster, target, setup.assumptions)),
     };
   }
 }
 
-function aimAt(stage: Stage, node: string, aim: Ref | undefined): string {
+function aimAt(cluster: DrillCluster, node: string, aim: Ref | undefined): string {
   const nodes =
-    stage.workload(aim ?? '')?.pods.flatMap(({ object }) => object.spec.nodeName ?? []) ?? [];
+    cluster.workload(aim ?? '')?.pods.flatMap(({ object }) => object.spec.nodeName ?? []) ?? [];
   return nodes.includes(node) ? node : (nodes[0] ?? node);
 }
 
-function describe({ stage, refusal, troubles }: Prepared): Survey {
+function describe({ cluster, refusal, troubles }: PreparedCluster): Survey {
   const casesOf = (drill: DrillName) =>
     drills[drill]
-      .targets(stage)
+      .targets(cluster)
       .map((target) => ({ drill, target, dependsOnLuck: drills[drill].dependsOnLuck }));
   const hostOf = (service: Ref, from: string): string => {
     const { namespace, name } = parseRef(service);
     return namespace === from ? name : `${name}.${namespace}`;
   };
-  const reached = stage.workloads.filter(({ ref }) => stage.calls.has(ref));
-  const unvisited = stage.workloads.filter(({ ref }) => !stage.calls.has(ref));
+  const reached = cluster.workloads.filter(({ ref }) => cluster.calls.has(ref));
+  const unvisited = cluster.workloads.filter(({ ref }) => !cluster.calls.has(ref));
   return {
     refusal,
     troubles,
-    cases: stage.drilled.length === 0 ? [] : drillNames.flatMap(casesOf),
-    visited: stage.visitors.map(({ name }) => name),
+    cases: cluster.drilled.length === 0 ? [] : drillNames.flatMap(casesOf),
+    visited: cluster.visitors.map(({ name }) => name),
     calls: reached.map((workload) => ({
-      caller: stage.nameOf(workload),
-      callees: (stage.calls.get(workload.ref) ?? []).map((service) =>
+      caller: cluster.nameOf(workload),
+      callees: (cluster.calls.get(workload.ref) ?? []).map((service) =>
         hostOf(service, workload.namespace),
       ),
     })),
-    unvisited: unvisited.map((workload) => stage.nameOf(workload)),
-    workers: stage.workers.length,
+    unvisited: unvisited.map((workload) => cluster.nameOf(workload)),
+    workers: cluster.workers.length,
   };
 }
 
 /** Runs a drill's script, and counts what is lost meanwhile. */
-export function observe(stage: Stage, perform: () => Ending): Outcome {
-  const { recorded, witness } = stage;
+export function observe(cluster: DrillCluster, perform: () => DrillEnd): Outcome {
+  const { recorded, trace } = cluster;
   const inputsBefore = recorded.run.inputs.length;
-  const sentBefore = witness.sent;
-  const losses = new Losses(stage);
-  witness.onLost = (request) => {
-    stage.lastLostMs = stage.nowMs;
+  const sentBefore = trace.sent;
+  const losses = new Losses(cluster);
+  trace.onLost = (request) => {
+    cluster.lastLostMs = cluster.nowMs;
     losses.countRequest(request);
   };
-  stage.onTick = () => losses.countOutages();
+  cluster.onTick = () => losses.countOutages();
   const ending = perform();
 
   const ownInputs = recorded.run.inputs.slice(inputsBefore);
@@ -134,6 +142,6 @@ export function observe(stage: Stage, perform: () => Ending): Outcome {
     seed: recorded.run.seed,
     run: recorded.run,
     fault: inputsBefore + Math.max(0, firstLine),
-    sent: Math.max(losses.count, witness.sent - sentBefore),
+    sent: Math.max(losses.count, trace.sent - sentBefore),
   };
 }

@@ -15,13 +15,13 @@ const process = 'kube-apiserver';
 export const controlPlane: Drill = {
   dependsOnLuck: false,
   targets: () => wholeCluster,
-  perform(stage) {
-    const masters = stage.machinesOf('master');
-    for (const machine of masters) stage.do({ do: 'freeze', machine, process });
-    stage.wait(60_000);
-    for (const machine of masters) stage.do({ do: 'thaw', machine, process });
-    stage.wait(20_000);
-    stage.settle();
+  perform(cluster) {
+    const masters = cluster.machinesOf('master');
+    for (const machine of masters) cluster.do({ do: 'freeze', machine, process });
+    cluster.wait(60_000);
+    for (const machine of masters) cluster.do({ do: 'thaw', machine, process });
+    cluster.wait(20_000);
+    cluster.settle();
     return { remark: remarks.controlPlane() };
   },
 };

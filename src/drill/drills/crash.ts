@@ -12,24 +12,24 @@ const remarks = defineTexts('remark', {
 
 export const crash: Drill = {
   dependsOnLuck: true,
-  targets: (stage) =>
-    stage.workloads
-      .filter((workload) => stage.serving(workload).length > 0)
-      .map((workload) => ({ id: workload.ref, name: stage.nameOf(workload) })),
-  perform(stage, target) {
-    const workload = stage.workload(target) as Workload;
-    const [pod] = stage.serving(workload);
+  targets: (cluster) =>
+    cluster.workloads
+      .filter((workload) => cluster.serving(workload).length > 0)
+      .map((workload) => ({ id: workload.ref, name: cluster.nameOf(workload) })),
+  perform(cluster, target) {
+    const workload = cluster.workload(target) as Workload;
+    const [pod] = cluster.serving(workload);
     const { containers } = workload.spec;
     const container = containers.find(({ ports = [] }) => ports.length > 0) ?? containers[0];
-    const { node = '', pids } = stage.witness.lives.get(pod?.uid ?? '') ?? {};
-    const process = stage.recorded.world
+    const { node = '', pids } = cluster.trace.podHistories.get(pod?.uid ?? '') ?? {};
+    const process = cluster.recorded.world
       .machine(node)
       .processes()
       .find(({ pid }) => pid === pids?.get(container?.name ?? ''));
-    stage.do({ do: 'kill', machine: node, process: process?.name ?? '' });
-    stage.wait(1000);
+    cluster.do({ do: 'kill', machine: node, process: process?.name ?? '' });
+    cluster.wait(1000);
     return {
-      remark: remarks.crash({ seconds: secondsOf(1000 + (stage.settle() ?? 0)) }),
+      remark: remarks.crash({ seconds: secondsOf(1000 + (cluster.settle() ?? 0)) }),
     };
   },
 };

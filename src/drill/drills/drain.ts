@@ -3,7 +3,7 @@ import { defineTexts } from '#actions/text.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { makeCause, type Cause } from '../causes.ts';
 import { secondsOf, type Drill } from '../drill.ts';
-import type { Stage } from '../stage.ts';
+import type { DrillCluster } from '../drill-cluster.ts';
 import { findStuck } from './rollout.ts';
 
 /** What happened, for a run without findings. The drill `power` says `empty` too. */
@@ -25,17 +25,17 @@ export const remarks = defineTexts('remark', {
   empty: { en: 'No pod had to leave {{node}}.', ko: '{{node}}에서 옮길 파드가 없었어요.' },
 });
 
-/** In a larger cluster, only the nodes with pods of the application are struck. */
+/** In a larger cluster, only the nodes with pods of the application are drained. */
 const fewNodes = 5;
 
 export const drainLine = (node: string): string =>
   `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force`;
 
 /** The budget that keeps a pod on the node. */
-function findBudget(stage: Stage, node: string): Cause | undefined {
-  for (const pod of stage.podsOn([node])) {
-    const workload = stage.app.workloadOf(pod);
-    const budgets = stage.app.catalog
+function findBudget(cluster: DrillCluster, node: string): Cause | undefined {
+  for (const pod of cluster.podsOn([node])) {
+    const workload = cluster.app.workloadOf(pod);
+    const budgets = cluster.app.catalog
       .list('PodDisruptionBudget', pod.namespace)
       .filter(({ object }) =>
         matchesLabelSelector(object.spec?.selector, pod.object.metadata.labels),
@@ -43,7 +43,7 @@ function findBudget(stage: Stage, node: string): Cause | undefined {
     if (budgets[0] === undefined || workload === undefined || workload.kind === 'DaemonSet')
       continue;
     const { expectedPods: count = 0, desiredHealthy: desired = 0 } = budgets[0].object.status ?? {};
-    const blamed = { ref: workload.ref, name: stage.nameOf(workload) };
+    const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
     const budget = budgets.map(({ name }) => name).join(', ');
     if (budgets.length > 1) return makeCause('budget-blocks', 'several', blamed, { budget });
     if (desired < count) return makeCause('budget-blocks', 'waits', blamed, { budget });
@@ -54,28 +54,28 @@ function findBudget(stage: Stage, node: string): Cause | undefined {
 
 export const drain: Drill = {
   dependsOnLuck: true,
-  strikesNodes: true,
-  targets: (stage) =>
-    stage.workers
+  targetsNodes: true,
+  targets: (cluster) =>
+    cluster.workers
       .filter(
         ({ name }) =>
-          stage.workers.length > 1 &&
-          (stage.workers.length <= fewNodes || stage.podsOn([name]).length > 0),
+          cluster.workers.length > 1 &&
+          (cluster.workers.length <= fewNodes || cluster.podsOn([name]).length > 0),
       )
       .map(({ name }) => ({ id: name, name })),
-  perform(stage, node) {
-    const startMs = stage.nowMs;
-    const count = stage
+  perform(cluster, node) {
+    const startMs = cluster.nowMs;
+    const count = cluster
       .podsOn([node])
-      .filter((pod) => stage.app.workloadOf(pod)?.kind !== 'DaemonSet').length;
-    stage.struck = [node];
-    const line = stage.type(drainLine(node));
-    stage.untilOrStuck(() => line.exitCode() !== undefined);
-    const drainedMs = stage.nowMs - startMs;
-    const obstacle = line.exitCode() === 0 ? undefined : findBudget(stage, node);
-    const tookMs = obstacle === undefined ? stage.settle() : 0;
+      .filter((pod) => cluster.app.workloadOf(pod)?.kind !== 'DaemonSet').length;
+    cluster.failedNodes = [node];
+    const line = cluster.type(drainLine(node));
+    cluster.untilOrStuck(() => line.exitCode() !== undefined);
+    const drainedMs = cluster.nowMs - startMs;
+    const obstacle = line.exitCode() === 0 ? undefined : findBudget(cluster, node);
+    const tookMs = obstacle === undefined ? cluster.settle() : 0;
     if (tookMs === undefined)
-      return { remark: remarks.short({ workload: findStuck(stage)?.workloadName ?? '' }) };
+      return { remark: remarks.short({ workload: findStuck(cluster)?.workloadName ?? '' }) };
     const seconds = secondsOf(drainedMs + tookMs);
     return {
       remark: count === 0 ? remarks.empty({ node }) : remarks.drain({ count, seconds }),

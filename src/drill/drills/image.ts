@@ -17,18 +17,20 @@ const remarks = defineTexts('remark', {
 export const image: Drill = {
   dependsOnLuck: false,
   targets: rollout.targets,
-  perform(stage, target) {
-    const current = () => stage.workload(target) as Workload;
+  perform(cluster, target) {
+    const current = () => cluster.workload(target) as Workload;
     const { kind, name, spec } = current();
     const [{ name: container = '', image: working = '' } = {}] = spec.containers;
     const broken = `${working.replace(/(:[^/:]+)?(@.*)?$/, '')}:broken`;
-    stage.do({ do: 'missing-image', image: broken });
-    stage.run(kubectl(`set image ${kind.toLowerCase()}/${name} ${container}=${broken}`, current()));
-    stage.untilOrStuck(() => current().pods.some(waitsForImage) && current().pods.every(isAlive));
-    stage.wait(8000);
+    cluster.do({ do: 'missing-image', image: broken });
+    cluster.run(
+      kubectl(`set image ${kind.toLowerCase()}/${name} ${container}=${broken}`, current()),
+    );
+    cluster.untilOrStuck(() => current().pods.some(waitsForImage) && current().pods.every(isAlive));
+    cluster.wait(8000);
     return {
       remark: remarks.image({
-        serving: stage.serving(current()).length,
+        serving: cluster.serving(current()).length,
         wanted: wantedOf(current()),
       }),
     };

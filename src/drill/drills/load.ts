@@ -19,19 +19,19 @@ const stepMs = 30_000;
 export const load: Drill = {
   dependsOnLuck: false,
   targets: ({ visitors }) => (visitors.length === 0 ? [] : wholeCluster),
-  perform(stage, _target, { ratePerSecond, cpuPerRequestMs }) {
-    const before = new Map(stage.workloads.map((workload) => [workload.ref, wantedOf(workload)]));
+  perform(cluster, _target, { ratePerSecond, cpuPerRequestMs }) {
+    const before = new Map(cluster.workloads.map((workload) => [workload.ref, wantedOf(workload)]));
     for (const times of [2, 3, 4, 5]) {
-      for (const visitors of stage.visitors) stage.send(visitors, ratePerSecond * times);
-      stage.wait(stepMs);
+      for (const visitors of cluster.visitors) cluster.send(visitors, ratePerSecond * times);
+      cluster.wait(stepMs);
     }
-    stage.untilOrStuck(() => stage.isCalm);
-    const grown = stage.workloads.find(
+    cluster.untilOrStuck(() => cluster.hasStoppedLosing);
+    const grown = cluster.workloads.find(
       (workload) => wantedOf(workload) > (before.get(workload.ref) ?? 0),
     );
     if (grown === undefined) return { remark: remarks.load({ cpuMs: cpuPerRequestMs }) };
     return {
-      remark: remarks.grew({ workload: stage.nameOf(grown), pods: wantedOf(grown) }),
+      remark: remarks.grew({ workload: cluster.nameOf(grown), pods: wantedOf(grown) }),
     };
   },
 };

@@ -1,8 +1,8 @@
 // A node loses power, and does not come back.
 import { defineTexts } from '#actions/text.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
-import type { Drill, Ending } from '../drill.ts';
-import { longestWaitMs, type Stage } from '../stage.ts';
+import type { Drill, DrillEnd } from '../drill.ts';
+import { longestWaitMs, type DrillCluster } from '../drill-cluster.ts';
 import { drain, remarks as drainRemarks } from './drain.ts';
 
 const remarks = defineTexts('remark', {
@@ -16,28 +16,32 @@ const detachMs = 6 * 60_000;
  * Switches machines off. Waits until Kubernetes has noticed, and then until every workload serves
  * again or no longer can.
  */
-export function switchOff(stage: Stage, machines: readonly string[], place: string): Ending {
-  const pods = stage.podsOn(machines);
-  stage.struck = machines;
-  for (const machine of machines) stage.do({ do: 'power', machine, on: false });
+export function switchOff(
+  cluster: DrillCluster,
+  machines: readonly string[],
+  place: string,
+): DrillEnd {
+  const pods = cluster.podsOn(machines);
+  cluster.failedNodes = machines;
+  for (const machine of machines) cluster.do({ do: 'power', machine, on: false });
   const isReady = (node: string) =>
-    isConditionTrue(stage.app.catalog.get('Node', '', node)?.object.status?.conditions, 'Ready');
-  stage.until(() => !machines.some(isReady), 180_000);
-  stage.wait(5000);
+    isConditionTrue(cluster.app.catalog.get('Node', '', node)?.object.status?.conditions, 'Ready');
+  cluster.until(() => !machines.some(isReady), 180_000);
+  cluster.wait(5000);
   const tolerations = pods
     .flatMap(({ object }) => object.spec.tolerations ?? [])
     .filter(({ key }) => key?.endsWith('/unreachable'));
   const evictionMs =
     1000 * Math.max(0, ...tolerations.map(({ tolerationSeconds = 0 }) => tolerationSeconds));
-  const hasCloudDisks = stage.app.catalog
+  const hasCloudDisks = cluster.app.catalog
     .list('PersistentVolume')
     .some(({ object }) => object.spec?.csi !== undefined);
-  stage.until(
+  cluster.until(
     () =>
-      stage.isCalm &&
-      stage.drilled.length ===
-        stage.workloads.filter((workload) => stage.serving(workload).length > 0).length,
-    Math.min(longestWaitMs, evictionMs + (hasCloudDisks ? detachMs : 0) + stage.patienceMs),
+      cluster.hasStoppedLosing &&
+      cluster.drilled.length ===
+        cluster.workloads.filter((workload) => cluster.serving(workload).length > 0).length,
+    Math.min(longestWaitMs, evictionMs + (hasCloudDisks ? detachMs : 0) + cluster.stuckAfterMs),
   );
   return {
     remark: pods.length === 0 ? drainRemarks.empty({ node: place }) : remarks.power(),
@@ -46,7 +50,7 @@ export function switchOff(stage: Stage, machines: readonly string[], place: stri
 
 export const power: Drill = {
   dependsOnLuck: true,
-  strikesNodes: true,
+  targetsNodes: true,
   targets: drain.targets,
-  perform: (stage, node) => switchOff(stage, [node], node),
+  perform: (cluster, node) => switchOff(cluster, [node], node),
 };

@@ -20,26 +20,26 @@ const outageMs = 60_000;
 export const registry: Drill = {
   dependsOnLuck: true,
   targets: ({ workers }) => (workers.length > 1 ? wholeCluster : []),
-  perform(stage) {
-    const [node = ''] = stage.workers
+  perform(cluster) {
+    const [node = ''] = cluster.workers
       .map(({ name }) => name)
-      .sort((a, b) => stage.podsOn([b]).length - stage.podsOn([a]).length);
-    const registries = stage.machinesOf('registry');
-    for (const machine of registries) stage.do({ do: 'power', machine, on: false });
-    stage.struck = [node];
+      .sort((a, b) => cluster.podsOn([b]).length - cluster.podsOn([a]).length);
+    const registries = cluster.machinesOf('registry');
+    for (const machine of registries) cluster.do({ do: 'power', machine, on: false });
+    cluster.failedNodes = [node];
     // A budget may hold the drain back. The drill `drain` reports that.
-    const line = stage.type(`${drainLine(node)} --timeout=${outageMs / 1000}s`);
-    stage.until(
+    const line = cluster.type(`${drainLine(node)} --timeout=${outageMs / 1000}s`);
+    cluster.until(
       () =>
         line.exitCode() !== undefined &&
-        stage.workloads.every((workload) => stage.isWhole(workload)),
+        cluster.workloads.every((workload) => cluster.isComplete(workload)),
       outageMs,
     );
-    const waiting = stage.workloads.find(({ pods }) => pods.some(waitsForImage));
-    for (const machine of registries) stage.do({ do: 'power', machine, on: true });
-    stage.settle();
+    const waiting = cluster.workloads.find(({ pods }) => pods.some(waitsForImage));
+    for (const machine of registries) cluster.do({ do: 'power', machine, on: true });
+    cluster.settle();
     if (waiting !== undefined)
-      return { remark: remarks.waits({ workload: stage.nameOf(waiting) }) };
+      return { remark: remarks.waits({ workload: cluster.nameOf(waiting) }) };
     return { remark: remarks.registry({ node }) };
   },
 };

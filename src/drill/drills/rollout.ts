@@ -6,7 +6,7 @@ import { wantedOf } from '#scene/apps/cards.ts';
 import { kubectl } from '#scene/apps/problem.ts';
 import { makeCause, type Cause } from '../causes.ts';
 import { secondsOf, type Drill } from '../drill.ts';
-import type { Stage } from '../stage.ts';
+import type { DrillCluster } from '../drill-cluster.ts';
 
 const remarks = defineTexts('remark', {
   rollout: {
@@ -32,29 +32,31 @@ function updatesItself({ kind, object }: Workload): boolean {
 }
 
 /** The first workload that has not got all its pods, and why. */
-export function findStuck(stage: Stage): Cause | undefined {
-  const workload = stage.workloads.find((each) => !stage.isWhole(each));
+export function findStuck(cluster: DrillCluster): Cause | undefined {
+  const workload = cluster.workloads.find((each) => !cluster.isComplete(each));
   if (workload === undefined) return undefined;
-  const blamed = { ref: workload.ref, name: stage.nameOf(workload) };
+  const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
   const cause = makeCause('stuck', 'usual', blamed, {});
   // A problem rule knows more than that the rollout is stuck.
-  const [problem] = stage.problemsOf([workload.ref]);
+  const [problem] = cluster.problemsOf([workload.ref]);
   return { ...cause, sentence: problem?.sentence ?? cause.sentence };
 }
 
 export const rollout: Drill = {
   dependsOnLuck: true,
-  targets: (stage) =>
-    stage.workloads
+  targets: (cluster) =>
+    cluster.workloads
       .filter(updatesItself)
-      .map((workload) => ({ id: workload.ref, name: stage.nameOf(workload) })),
-  perform(stage, target) {
-    const workload = stage.workload(target) as Workload;
-    stage.run(kubectl(`rollout restart ${workload.kind.toLowerCase()}/${workload.name}`, workload));
-    const tookMs = stage.settle();
+      .map((workload) => ({ id: workload.ref, name: cluster.nameOf(workload) })),
+  perform(cluster, target) {
+    const workload = cluster.workload(target) as Workload;
+    cluster.run(
+      kubectl(`rollout restart ${workload.kind.toLowerCase()}/${workload.name}`, workload),
+    );
+    const tookMs = cluster.settle();
     return {
       remark: remarks.rollout({ count: wantedOf(workload), seconds: secondsOf(tookMs) }),
-      obstacle: tookMs === undefined ? findStuck(stage) : undefined,
+      obstacle: tookMs === undefined ? findStuck(cluster) : undefined,
     };
   },
 };

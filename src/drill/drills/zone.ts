@@ -8,12 +8,12 @@ const zoneOf = ({ object }: Entry): string | undefined =>
 
 export const zone: Drill = {
   dependsOnLuck: true,
-  targets(stage) {
-    const zones = [...new Set(stage.workers.flatMap((node) => zoneOf(node) ?? []))].sort();
+  targets(cluster) {
+    const zones = [...new Set(cluster.workers.flatMap((node) => zoneOf(node) ?? []))].sort();
     return zones.length < 2 ? [] : zones.map((name) => ({ id: name, name }));
   },
-  perform(stage, name) {
-    const nodes = stage.workers.filter((node) => zoneOf(node) === name).map((node) => node.name);
-    return switchOff(stage, nodes, name);
+  perform(cluster, name) {
+    const nodes = cluster.workers.filter((node) => zoneOf(node) === name).map((node) => node.name);
+    return switchOff(cluster, nodes, name);
   },
 };

@@ -3,10 +3,10 @@ import { defineText } from '#actions/text.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { valueAt } from '#scene/apps/relations.ts';
-import { mayRunTwice, replicasOf, type Patient, type Repair } from '../repair.ts';
+import { mayRunTwice, replicasOf, type RepairTarget, type Repair } from '../repair.ts';
 import { refOfObject } from '../subject.ts';
 
-const budgetOf = ({ neighbours, labels }: Patient) =>
+const budgetOf = ({ neighbours, labels }: RepairTarget) =>
   neighbours.find(
     (each) =>
       each.kind === 'PodDisruptionBudget' &&
@@ -15,10 +15,10 @@ const budgetOf = ({ neighbours, labels }: Patient) =>
 
 export const budget: Repair = {
   title: defineText('repair.budget', { en: 'Add a budget', ko: '버짓 넣기' }),
-  propose({ name }, patient, drill) {
-    const { ref, object } = patient;
-    const hasSeveral = name === 'one-place' || (name === 'one-pod' && mayRunTwice(patient));
-    if (drill !== 'drain' || !hasSeveral || budgetOf(patient) !== undefined) return [];
+  propose({ name }, target, drill) {
+    const { ref, object } = target;
+    const hasSeveral = name === 'one-place' || (name === 'one-pod' && mayRunTwice(target));
+    if (drill !== 'drain' || !hasSeveral || budgetOf(target) !== undefined) return [];
     const metadata = {
       name: object.metadata.name,
       namespace: object.metadata.namespace ?? 'default',
@@ -35,11 +35,11 @@ export const budget: Repair = {
 
 export const looserBudget: Repair = {
   title: defineText('repair.looser-budget', { en: 'Loosen the budget', ko: '버짓 완화하기' }),
-  propose({ name, variant, sentence }, patient) {
-    const found = budgetOf(patient);
+  propose({ name, variant, sentence }, target) {
+    const found = budgetOf(target);
     if (name !== 'budget-blocks' || variant !== 'usual' || found === undefined) return [];
     const { minAvailable } = (found as PodDisruptionBudget).spec ?? {};
-    const pods = Math.max(2, Number(sentence.params['pods']), replicasOf(patient));
+    const pods = Math.max(2, Number(sentence.params['pods']), replicasOf(target));
     const [field, value] =
       minAvailable === undefined ? ['maxUnavailable', 1] : ['minAvailable', pods - 1];
     return valueAt(found, ['spec', field]) === value

@@ -6,11 +6,11 @@ import { refOfObject } from '../subject.ts';
 
 export const capacity: Repair = {
   title: defineText('repair.capacity', { en: 'Run more pods', ko: '파드 늘리기' }),
-  propose({ name, variant }, patient) {
-    if (name !== 'overloaded' || variant === 'blind' || !mayRunTwice(patient)) return [];
-    const autoscaler = autoscalerOf(patient);
+  propose({ name, variant }, target) {
+    if (name !== 'overloaded' || variant === 'blind' || !mayRunTwice(target)) return [];
+    const autoscaler = autoscalerOf(target);
     if (autoscaler === undefined)
-      return [{ object: patient.ref, field: ['spec', 'replicas'], value: 2 * replicasOf(patient) }];
+      return [{ object: target.ref, field: ['spec', 'replicas'], value: 2 * replicasOf(target) }];
     const [least = 1, most = 1] = ['minReplicas', 'maxReplicas'].map((field) =>
       Number(valueAt(autoscaler, ['spec', field]) ?? 1),
     );

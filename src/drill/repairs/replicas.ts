@@ -6,14 +6,14 @@ import { refOfObject } from '../subject.ts';
 
 export const replicas: Repair = {
   title: defineText('repair.replicas', { en: 'Run two pods', ko: '파드 두 개 띄우기' }),
-  propose({ name }, patient) {
-    if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(patient))
+  propose({ name }, target) {
+    if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(target))
       return [];
-    const autoscaler = autoscalerOf(patient);
+    const autoscaler = autoscalerOf(target);
     if (autoscaler === undefined)
-      return replicasOf(patient) > 1
+      return replicasOf(target) > 1
         ? []
-        : [{ object: patient.ref, field: ['spec', 'replicas'], value: 2 }];
+        : [{ object: target.ref, field: ['spec', 'replicas'], value: 2 }];
     const low = ['minReplicas', 'maxReplicas'].filter(
       (field) => Number(valueAt(autoscaler, ['spec', field]) ?? 1) < 2,
     );

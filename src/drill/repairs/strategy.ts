@@ -4,17 +4,17 @@ import { mayRunTwice, replicasOf, type Repair } from '../repair.ts';
 
 export const strategy: Repair = {
   title: defineText('repair.strategy', { en: 'Change the strategy', ko: '업데이트 전략 바꾸기' }),
-  propose({ name }, patient, drill) {
+  propose({ name }, target, drill) {
     const roll = (maxSurge: number, maxUnavailable: number) => [
       {
-        object: patient.ref,
+        object: target.ref,
         field: ['spec', 'strategy'],
         value: { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } },
       },
     ];
-    if (!mayRunTwice(patient)) return [];
+    if (!mayRunTwice(target)) return [];
     if (name === 'recreate' || name === 'all-at-once') return roll(1, 0);
     // Where there is no room for one more pod, an old one must go first.
-    return name === 'stuck' && drill === 'rollout' && replicasOf(patient) > 1 ? roll(0, 1) : [];
+    return name === 'stuck' && drill === 'rollout' && replicasOf(target) > 1 ? roll(0, 1) : [];
   },
 };

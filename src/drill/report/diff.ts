@@ -10,11 +10,13 @@ import { sameData } from '#scene/diff.ts';
 import type { Edit } from '../repair.ts';
 import { refOfObject, withValue } from '../subject.ts';
 
+/** One of the person's files. */
 export interface Source {
   readonly name: string;
   readonly text: string;
 }
 
+/** A file after a repair. */
 export interface Change extends Source {
   /** A unified diff that leads to `text`. */
   readonly patch: string;
@@ -22,7 +24,10 @@ export interface Change extends Source {
   readonly isPrinted: boolean;
 }
 
-/** `objects` are printed where `sources` do not hold them. */
+/**
+ * Writes the edits into the files that hold their objects. An object that no file holds is printed
+ * from `objects`.
+ */
 export function writeEdits(
   edits: readonly Edit[],
   sources: readonly Source[],
@@ -61,7 +66,7 @@ export function writeEdits(
   });
 }
 
-/** It shows as many lines around a change as it can without a line of a Secret. */
+/** A unified diff with as much context as is possible without showing a line of a Secret. */
 function formatDiff({ name, text }: Source, after: string): string {
   const secrets = objectsIn(text).filter(({ kind }) => kind === 'Secret');
   const spans = secrets.map(

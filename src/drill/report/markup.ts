@@ -7,6 +7,7 @@ import type { WordedReport, WordedRow } from './worded.ts';
 const escape = (text: string): string =>
   text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]/gu, '');
 
+/** The report as JUnit XML, with one test case for each row. */
 export function printJunit({ results, assumptions }: WordedReport): string {
   const failures = results.filter(({ verdict }) => verdict === 'fails').length;
   const cases = results.map(
@@ -83,6 +84,7 @@ ${link === undefined ? '' : `<a href="${escape(link)}">${escape(say(reportTexts.
 ${facts.length === 0 && offer === '' ? '' : `<details><summary>${escape(summary)}</summary>${paragraphs(facts)}${offer}</details>`}</article>\n`;
 }
 
+/** The report as one HTML file. `page` is the address of the page that its links open. */
 export function printHtml(
   report: WordedReport,
   say: Say,

@@ -12,7 +12,7 @@ import {
   lostOf,
   wordOutcome,
   type Outcome,
-  type Verdict,
+  type DrillVerdict,
 } from '../outcome.ts';
 import { assumedTexts, reportTexts } from './texts.ts';
 
@@ -39,7 +39,7 @@ const badgeTexts = defineTexts('badge', {
   lost: { en: '{{lost}} lost', ko: '{{lost}}건 유실' },
   never: { en: 'no recovery', ko: '복구 안 됨' },
   stuck: { en: 'never ends', ko: '끝나지 않음' },
-  unwell: { en: 'does not work', ko: '동작하지 않음' },
+  unhealthy: { en: 'does not work', ko: '동작하지 않음' },
 });
 
 const factTexts = defineTexts('fact', {
@@ -86,11 +86,13 @@ const factTexts = defineTexts('fact', {
   },
 });
 
+/** Turns a sentence into words of one language. */
 export type Say = (sentence: Sentence) => string;
 
+/** One line of a report, in no language. */
 export interface Row {
   readonly title: Sentence;
-  readonly verdict: Verdict;
+  readonly verdict: DrillVerdict;
   readonly badge: Sentence;
   /** The cause, or what happened. */
   readonly sentence: Sentence;
@@ -103,6 +105,7 @@ export interface Row {
   readonly result?: Result & { readonly shown: Outcome };
 }
 
+/** The title of a drill, with its target. */
 export const titleOf = ({ drill, target }: Result): Sentence =>
   titles[drill]({ name: target.name });
 
@@ -140,7 +143,7 @@ export function baselineOf({ survey: { troubles } }: Report): Row | undefined {
     first && {
       title: titles.baseline(),
       verdict: 'fails',
-      badge: badgeTexts.unwell(),
+      badge: badgeTexts.unhealthy(),
       sentence: first,
       facts,
       losses: [],
@@ -148,7 +151,7 @@ export function baselineOf({ survey: { troubles } }: Report): Row | undefined {
   );
 }
 
-const verdicts: readonly Verdict[] = ['fails', 'warns', 'holds'];
+const verdicts: readonly DrillVerdict[] = ['fails', 'warns', 'holds'];
 
 /** The worst first. */
 export const rowsOf = (report: Report): readonly Row[] =>
@@ -230,6 +233,7 @@ function findSpared({ steps, outcome }: Offer, before: Outcome): readonly string
   return [...new Set(lostWithNode)].filter((name) => !mentioned.includes(name));
 }
 
+/** The report's summary in one sentence. */
 export function sumUp(report: Report): Sentence {
   const failed = report.results.filter(
     (result) => rowOf(result, report)?.verdict === 'fails',

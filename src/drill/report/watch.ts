@@ -3,6 +3,10 @@
 import type { LinkedRun } from '#session/link.ts';
 import type { Outcome } from '../outcome.ts';
 
+/**
+ * The run of an outcome, with the moment of its fault in virtual milliseconds and that fault's
+ * story.
+ */
 export function placeOf({ run, fault }: Outcome): LinkedRun & { readonly momentMs: number } {
   return {
     run,

@@ -32,6 +32,7 @@ export interface Wording {
 export type WordedReport = ReturnType<typeof wordReport>;
 export type WordedRow = WordedReport['results'][number];
 
+/** Puts a report into words, with the values of Secrets hidden and a link to each run. */
 export function wordReport(report: Report, { sources, page, notes, ...wording }: Wording) {
   const { plan, survey } = report;
   const { objects, settings, workloads } = plan.subject;

@@ -7,7 +7,7 @@ import { usualAssumptions } from '../assumptions.ts';
 import { drills } from '../drills.ts';
 import { judge } from '../outcome.ts';
 import { setUp } from '../set-up.ts';
-import type { Stage } from '../stage.ts';
+import type { DrillCluster } from '../drill-cluster.ts';
 import { observe } from '../trial.ts';
 import { subjectOf } from './drill-here.ts';
 import type { Pair } from './pairs.ts';
@@ -30,7 +30,7 @@ export function recordDrill({ name, careless, drill, preset }: Pair): RecordedDr
   const setup = { subject, assumptions: usualAssumptions, seed: subject.settings.seed };
   for (let index = 0; ; index++) {
     const events: RecordedEvent[] = [];
-    let stage: Stage | undefined;
+    let cluster: DrillCluster | undefined;
     const open: OpenWorld = (run) => {
       const opened = openCluster(run);
       // A failure is traced back along its causes, so a kept event names its nearest kept cause.
@@ -41,9 +41,9 @@ export function recordDrill({ name, careless, drill, preset }: Pair): RecordedDr
         nearestKept.set(event.id, data === undefined ? cause : event.id);
         if (data === undefined) return;
         const off = opened.world.machines.filter(({ on }) => !on).map((machine) => machine.name);
-        events.push({ ...event, data, cause, off, struck: stage?.struck ?? [] });
+        events.push({ ...event, data, cause, off, failedNodes: cluster?.failedNodes ?? [] });
       };
-      // A world has one listener, and the stage needs it.
+      // A world has one listener, and the drill needs it.
       const listen = opened.world.onTrace.bind(opened.world);
       opened.world.onTrace = (listener) =>
         listen((event) => {
@@ -52,7 +52,7 @@ export function recordDrill({ name, careless, drill, preset }: Pair): RecordedDr
         });
       return opened;
     };
-    const ready = (stage = setUp(open, setup).stage);
+    const ready = (cluster = setUp(open, setup).cluster);
     const target = drills[drill].targets(ready)[index];
     if (target === undefined) throw new Error(`"${name}" does not fail its drill`);
     const before = events.splice(0);

@@ -5,13 +5,13 @@ import type { MachineRecord } from '#scene/records.ts';
 import { ClusterView } from '../cluster-view.ts';
 import { Losses } from '../losses.ts';
 import type { Finding } from '../outcome.ts';
-import { tickMs } from '../stage.ts';
+import { tickMs } from '../drill-cluster.ts';
 import { pairs, type Pair } from './pairs.ts';
 
 export interface RecordedEvent extends TraceEvent {
-  /** The machines without power, and the nodes that the drill has struck, at this event. */
+  /** The machines without power, and the nodes that the drill has drained or switched off. */
   readonly off: readonly string[];
-  readonly struck: readonly string[];
+  readonly failedNodes: readonly string[];
 }
 
 export interface RecordedDrill {
@@ -51,8 +51,8 @@ class ReplayedCluster extends ClusterView {
     return this.machines.some(({ name }) => name === node && !this.off.includes(name));
   }
   see(event: RecordedEvent): void {
-    ({ atMs: this.nowMs, off: this.off, struck: this.struck } = event);
-    this.witness.see(event);
+    ({ atMs: this.nowMs, off: this.off, failedNodes: this.failedNodes } = event);
+    this.trace.see(event);
   }
 }
 
@@ -62,13 +62,13 @@ export function replayDrill(recording: RecordedDrill): readonly Finding[] {
   for (const event of recording.before) cluster.see(event);
   cluster.nowMs = recording.startMs;
   const losses = new Losses(cluster);
-  cluster.witness.onLost = (request) => losses.countRequest(request);
+  cluster.trace.onLost = (request) => losses.countRequest(request);
   const waiting = [...recording.during];
   for (let nowMs = recording.startMs + tickMs; nowMs <= recording.endMs; nowMs += tickMs) {
     while (waiting[0] !== undefined && waiting[0].atMs <= nowMs)
       cluster.see(waiting.shift() as RecordedEvent);
     cluster.nowMs = nowMs;
-    cluster.witness.forgetClues(nowMs);
+    cluster.trace.forgetFailedCalls(nowMs);
     losses.countOutages();
   }
   return losses.summarize().findings;

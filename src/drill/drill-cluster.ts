@@ -1,5 +1,5 @@
-// One copy of the cluster, and the verbs in which a drill is written. Everything that is done here
-// is recorded, so the page can replay it.
+// The cluster on which one drill runs, and the operations that a drill can perform on it. Each is
+// recorded, so the page can replay the drill.
 import type { Command, HomeFile } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { Node } from '#api/generated/core-v1.ts';
@@ -23,7 +23,7 @@ export interface Visitors {
 }
 
 /** A line in the laptop's shell. */
-export interface Line {
+export interface ShellLine {
   /** Undefined while it runs. */
   exitCode(): number | undefined;
   errors(): string;
@@ -31,28 +31,28 @@ export interface Line {
 
 export const tickMs = 500;
 /** Requests have recovered when none was lost for this long. */
-const calmMs = 5000;
+const recoveredAfterMs = 5000;
 export const longestWaitMs = 20 * 60_000;
 
-export class Stage extends ClusterView {
+export class DrillCluster extends ClusterView {
   readonly recorded: RecordedRun;
   visitors: readonly Visitors[] = [];
-  /** When no pod has changed for this long, none will. */
-  patienceMs = 0;
+  /** The drill stops waiting when no pod has changed for this long. */
+  stuckAfterMs = 0;
   lastLostMs = -Infinity;
   onTick: () => void = () => undefined;
 
   constructor(open: OpenWorld, settings: Run) {
     super(settings.epochMs);
     this.recorded = new RecordedRun(open, { ...settings, inputs: [] });
-    this.recorded.world.onTrace((event) => this.witness.see(event));
+    this.recorded.world.onTrace((event) => this.trace.see(event));
   }
 
   get nowMs(): number {
     return this.recorded.nowMs;
   }
-  get isCalm(): boolean {
-    return this.nowMs - this.lastLostMs >= calmMs;
+  get hasStoppedLosing(): boolean {
+    return this.nowMs - this.lastLostMs >= recoveredAfterMs;
   }
   /** The nodes that are no masters. */
   get workers(): readonly Entry<Node>[] {
@@ -69,8 +69,8 @@ export class Stage extends ClusterView {
   isOn(node: string | undefined): boolean {
     return this.recorded.world.machines.some(({ name, on }) => name === node && on);
   }
-  /** Whether it has all its pods, in the present version, and no others. */
-  isWhole(workload: Workload): boolean {
+  /** Whether the workload has all its pods, in the current version, and no others. */
+  isComplete(workload: Workload): boolean {
     const { health } = healthOf(this.app, workload);
     if (/Job$/.test(workload.kind)) return health !== 'running';
     const present = workload.pods.filter((pod) => !hasEnded(pod));
@@ -79,9 +79,9 @@ export class Stage extends ClusterView {
       this.serving(workload).length === present.length
     );
   }
-  /** What keeps these objects from working, in the words of the page's list of problems. */
+  /** The problems that keep these objects from working, as the page lists them. */
   problemsOf(refs: readonly Ref[]): readonly Problem[] {
-    return findProblems(this.witness.examine(this.nowMs)).filter(
+    return findProblems(this.trace.examine(this.nowMs)).filter(
       ({ level, object, affects }) =>
         level !== 'note' && [object, ...affects].some((ref) => refs.includes(ref)),
     );
@@ -91,14 +91,14 @@ export class Stage extends ClusterView {
     this.recorded.perform(command);
   }
   /** Types a line, and does not wait for it. The line before it must have ended. */
-  type(line: string, file?: HomeFile): Line {
+  type(line: string, file?: HomeFile): ShellLine {
     const { terminals } = this.recorded;
-    const index = this.witness.exitCodes.length;
+    const index = this.trace.exitCodes.length;
     terminals.take();
     this.do({ do: 'run', machine: 'laptop', line, ...(file === undefined ? {} : { file }) });
     let printed = '';
     return {
-      exitCode: () => this.witness.exitCodes[index],
+      exitCode: () => this.trace.exitCodes[index],
       errors: () =>
         (printed += terminals
           .take()
@@ -106,7 +106,7 @@ export class Stage extends ClusterView {
     };
   }
   /** Runs a line to its end. */
-  run(line: string, file?: HomeFile): Line {
+  run(line: string, file?: HomeFile): ShellLine {
     const typed = this.type(line, file);
     this.until(() => typed.exitCode() !== undefined, longestWaitMs);
     return typed;
@@ -125,43 +125,43 @@ export class Stage extends ClusterView {
   wait(durationMs: number): void {
     this.until(() => false, durationMs);
   }
-  /** Lets time pass until `isTime` holds. False if it did not within `limitMs`. */
-  until(isTime: () => boolean, limitMs: number): boolean {
+  /** Lets time pass until `condition` holds. False if it did not within `limitMs`. */
+  until(condition: () => boolean, limitMs: number): boolean {
     for (const endMs = this.nowMs + limitMs; this.nowMs < endMs;) {
       this.recorded.advance(this.nowMs + tickMs);
-      this.witness.forgetClues(this.nowMs);
+      this.trace.forgetFailedCalls(this.nowMs);
       this.onTick();
-      if (isTime()) return true;
+      if (condition()) return true;
     }
     return false;
   }
   /**
-   * Lets time pass until `isTime` holds. False if the drilled pods have stopped changing before.
+   * Lets time pass until `condition` holds. Returns false if the drilled pods stop changing first.
    */
-  untilOrStuck(isTime: () => boolean): boolean {
+  untilOrStuck(condition: () => boolean): boolean {
     let last = { pods: '', atMs: this.nowMs };
     const isStuck = (): boolean => {
       const pods = this.workloads
         .flatMap((each) => each.pods.map((pod) => `${pod.uid} ${isAlive(pod)} ${isReady(pod)}`))
         .join();
       if (pods !== last.pods) last = { pods, atMs: this.nowMs };
-      return this.nowMs - last.atMs > this.patienceMs;
+      return this.nowMs - last.atMs > this.stuckAfterMs;
     };
-    this.until(() => isTime() || isStuck(), longestWaitMs);
-    return isTime();
+    this.until(() => condition() || isStuck(), longestWaitMs);
+    return condition();
   }
   /**
-   * Waits until every workload is whole again and requests are answered, or nothing changes any
-   * more. Returns how long the first took.
+   * Waits until every workload is complete again and requests are answered. Returns the
+   * milliseconds until the workloads were complete, or undefined if they got stuck before.
    */
   settle(): number | undefined {
     const startMs = this.nowMs;
-    if (!this.untilOrStuck(() => this.workloads.every((workload) => this.isWhole(workload))))
+    if (!this.untilOrStuck(() => this.workloads.every((workload) => this.isComplete(workload))))
       return undefined;
     const tookMs = this.nowMs - startMs;
     // A request that has just begun may still fail.
     this.wait(1500);
-    this.until(() => this.isCalm, this.patienceMs);
+    this.until(() => this.hasStoppedLosing, this.stuckAfterMs);
     return tookMs;
   }
 }

@@ -1,6 +1,6 @@
-// Reads a drill's trace: the stored objects, the life of each pod, who calls whom, and for each
-// lost request the call that failed first. It keeps no scene, which would double the time of a
-// drill.
+// Reads a drill's trace: the stored objects, the history of each pod, the calls between pods, and
+// for each lost request the call that failed first. It keeps no scene, which would double the time
+// of a drill.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { Application } from '#scene/apps/application.ts';
@@ -9,7 +9,7 @@ import { nothingObserved, Observations } from '#scene/apps/observations.ts';
 import type { TracedEvent } from '#scene/describe-event.ts';
 import { KeyStore } from '#scene/key-store.ts';
 
-export interface PodLife {
+export interface PodHistory {
   readonly uid: string;
   readonly namespace: string;
   readonly node: string;
@@ -25,12 +25,12 @@ export interface PodLife {
   killed?: { readonly by: 'liveness' | 'startup' | 'memory'; readonly atMs: number };
 }
 
-/** The innermost failure on a request's way. */
-export interface Clue {
+/** The first call that failed on a request's way. */
+export interface FailedCall {
   readonly atMs: number;
   /** Of a connection that failed: the address that was dialed, and the pod that it led to. */
   readonly address?: string;
-  readonly pod?: PodLife | undefined;
+  readonly pod?: PodHistory | undefined;
   /**
    * Of a call that failed otherwise: the host as its caller names it, and the caller's namespace.
    */
@@ -40,20 +40,20 @@ export interface Clue {
 }
 
 export interface LostRequest {
-  /** The name of its visitors. */
+  /** The name of the visitors that sent it. */
   readonly name: string;
   readonly error: string;
-  readonly clue: Clue | undefined;
+  readonly failedCall: FailedCall | undefined;
 }
 
 /** No request takes longer. */
-const clueLifeMs = 4000;
+const longestRequestMs = 4000;
 /** These change all the time, and say nothing about an application. */
 const unread = /^\/registry\/(master)?leases\//;
 
-export class Witness {
+export class TraceReader {
   /** By the uid of the pod. */
-  readonly lives = new Map<string, PodLife>();
+  readonly podHistories = new Map<string, PodHistory>();
   /** Requests that visitors have sent. */
   sent = 0;
   /** The exit code of each line that the laptop's shell has finished. */
@@ -62,13 +62,13 @@ export class Witness {
   private readonly epochMs: number;
   private readonly keys = new KeyStore();
   private readonly observations = new Observations();
-  private readonly byAddress = new Map<string, PodLife>();
-  private readonly byProcess = new Map<string, PodLife>();
+  private readonly byAddress = new Map<string, PodHistory>();
+  private readonly byProcess = new Map<string, PodHistory>();
   /**
-   * An event inherits the clue of its cause, so a visitor's failure finds the failure that led to
-   * it.
+   * An event inherits the failed call of its cause, so a lost request leads to the call that failed
+   * first.
    */
-  private readonly clues = new Map<EventId, Clue>();
+  private readonly failedCalls = new Map<EventId, FailedCall>();
   private latest: Application | undefined;
 
   constructor(epochMs: number) {
@@ -93,15 +93,16 @@ export class Witness {
     );
   }
 
-  forgetClues(nowMs: number): void {
-    for (const [id, { atMs }] of this.clues) if (atMs < nowMs - clueLifeMs) this.clues.delete(id);
+  forgetFailedCalls(nowMs: number): void {
+    for (const [id, { atMs }] of this.failedCalls)
+      if (atMs < nowMs - longestRequestMs) this.failedCalls.delete(id);
   }
 
   see(event: TraceEvent): void {
     const { id, atMs, machine, process } = event;
     const data = event.data as TracedEvent;
-    const clue = this.clues.size === 0 ? undefined : this.clues.get(event.cause);
-    if (clue !== undefined) this.clues.set(id, clue);
+    const failedCall = this.failedCalls.size === 0 ? undefined : this.failedCalls.get(event.cause);
+    if (failedCall !== undefined) this.failedCalls.set(id, failedCall);
     switch (data.type) {
       case 'etcd.revision':
         // An etcd in a pod is a workload's own.
@@ -116,7 +117,7 @@ export class Witness {
         const backend =
           data.path.flatMap(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1] ?? []).at(-1) ??
           data.remote;
-        this.clues.set(id, {
+        this.failedCalls.set(id, {
           atMs,
           address: data.remote,
           pod: this.byAddress.get(backend.replace(/:\d+$/, '')),
@@ -127,8 +128,8 @@ export class Witness {
       case 'workload.called': {
         const caller = this.byProcess.get(`${machine}/${process}`);
         caller?.calls.set(data.host, (caller.calls.get(data.host) ?? 0) + 1);
-        if (data.reason !== undefined && clue === undefined)
-          this.clues.set(id, {
+        if (data.reason !== undefined && failedCall === undefined)
+          this.failedCalls.set(id, {
             atMs,
             host: data.host,
             namespace: caller?.namespace,
@@ -137,7 +138,7 @@ export class Witness {
         return;
       }
       case 'traffic.failed':
-        return this.onLost({ name: data.name, error: data.error, clue });
+        return this.onLost({ name: data.name, error: data.error, failedCall });
       case 'traffic.second':
         this.sent += data.ok + data.failed;
         return;
@@ -157,7 +158,7 @@ export class Witness {
     switch (data.type) {
       case 'kubelet.sandbox-created': {
         const namespace = data.pod.split('/')[0] ?? '';
-        const life: PodLife = {
+        const history: PodHistory = {
           uid: data.uid,
           namespace,
           node: machine,
@@ -167,22 +168,22 @@ export class Witness {
           startedMs: 0,
           exitedMs: 0,
         };
-        this.lives.set(data.uid, life);
-        this.byAddress.set(data.ip, life);
+        this.podHistories.set(data.uid, history);
+        this.byAddress.set(data.ip, history);
         return;
       }
       case 'net.listening': {
         this.observations.see(event);
-        const life = this.byAddress.get(data.ip);
-        life?.listeners.add(process);
-        if (life !== undefined) this.byProcess.set(`${machine}/${process}`, life);
+        const history = this.byAddress.get(data.ip);
+        history?.listeners.add(process);
+        if (history !== undefined) this.byProcess.set(`${machine}/${process}`, history);
         return;
       }
       case 'process.exited':
         this.byProcess.get(`${machine}/${data.name}`)?.listeners.delete(data.name);
         return;
       case 'containerd.container-started':
-        this.lives.get(data.podUid)?.pids.set(data.name, data.pid);
+        this.podHistories.get(data.podUid)?.pids.set(data.name, data.pid);
         return this.update(data.podUid, { startedMs: atMs });
       case 'containerd.exited':
         return this.update(data.podUid, {
@@ -200,7 +201,7 @@ export class Witness {
     }
   }
 
-  private update(uid: string, change: Partial<PodLife>): void {
-    Object.assign(this.lives.get(uid) ?? {}, change);
+  private update(uid: string, change: Partial<PodHistory>): void {
+    Object.assign(this.podHistories.get(uid) ?? {}, change);
   }
 }
