@@ -9,7 +9,7 @@ import type { Records } from './measure.ts';
 const applyMs = 15_000;
 /** The setup ends with this much time, in which it removes what the learner must not see. */
 export const removalMs = 100;
-/** On the laptop. Holds the output of the setup's commands, for the lesson's author. */
+/** A file on the laptop with the output of the setup's commands, for the lesson's author. */
 export const setupLog = '/tmp/setup.log';
 
 /**
@@ -32,11 +32,13 @@ const applyLine = (file: string) =>
 export interface TimedRun {
   readonly run: Run;
   readonly atMs: number;
-  /** What a link showed at that moment. */
+  /** For a run from a link: the story and the digest that its author saw. */
   readonly landmark?: Landmark;
 }
 
-/** The learner does not get such a file: it would give away the cause or the solution. */
+/**
+ * Whether a file is hidden from the learner, because it would give away the cause or the solution.
+ */
 export const isHidden = (file: string): boolean => file.startsWith('_');
 
 /**

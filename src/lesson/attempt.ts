@@ -1,5 +1,5 @@
-// One go at a lesson, as plain data: what its card shows, and what must be kept to go on with it
-// another day.
+// One attempt at a lesson, as plain data: the state that its card shows, and the data that is saved
+// to continue it another day.
 import type { Run } from '#actions/run.ts';
 import type { TimedRun } from './actions.ts';
 import type { Guess, Place, StepMemory, StepState } from './judge.ts';
@@ -7,6 +7,7 @@ import type { Obstacle } from './obstacles.ts';
 import type { Milestone } from './on-call.ts';
 import type { Verdict } from './trial.ts';
 
+/** The facts about one attempt that outlast its steps. */
 export interface Attempt {
   /** Set for today's incident. */
   readonly day?: number;
@@ -17,13 +18,13 @@ export interface Attempt {
   readonly wasHelped?: boolean;
   /** The learner turned the picture on during an outage. */
   readonly sawPicture?: boolean;
-  /** Of a solved outage. */
+  /** Set once an incident's outage is solved. */
   readonly milestones?: readonly Milestone[];
-  /** Of a task that is over. */
+  /** Set once a task is finished. */
   readonly verdict?: Verdict;
-  /** It came from a replay link. */
+  /** The attempt came from somebody's replay link. */
   readonly isShared?: boolean;
-  /** Its place in the exam. */
+  /** The index of this task in an exam. */
   readonly question?: number;
 }
 
@@ -58,6 +59,7 @@ export function runOf({ run, atMs = 0, work }: SavedStep): TimedRun | undefined 
   );
 }
 
+/** Everything that the lesson's card shows. `LessonMachine` reports each change of it. */
 export interface AttemptState {
   readonly attempt: Attempt;
   /** preparing: the cluster is replayed to the start of the lesson or of the step. */
@@ -70,7 +72,7 @@ export interface AttemptState {
   readonly hintsShown: number;
   /** Nothing will happen for a while unless time passes quickly. */
   readonly canSkip: boolean;
-  /** Since the learner's last change, more time has passed than the solution needs. */
+  /** The learner has waited longer since their last change than the solution needs. */
   readonly isOverdue: boolean;
   readonly isSkipping: boolean;
   readonly isShowing: boolean;
@@ -90,7 +92,7 @@ export interface AttemptState {
 }
 
 /** The state between two steps. */
-export const atRest = {
+export const betweenSteps = {
   step: undefined,
   stepIndex: 0,
   guess: undefined,

@@ -5,7 +5,9 @@ import type { Curriculum, Domain, TaskHead } from './lesson.ts';
 import type { Verdict } from './trial.ts';
 import { createDice, maxSeed } from './variants.ts';
 
+/** The number of tasks and the real minutes of each size of exam. */
 export const examSizes = { full: { tasks: 16, minutes: 120 }, short: { tasks: 4, minutes: 30 } };
+/** The share of the tasks that must be solved to pass. */
 export const passPercent = 66;
 
 /** The same plan gives the same exam, as long as the tasks are the same. */
@@ -15,21 +17,23 @@ export interface ExamPlan {
   readonly seed: number;
 }
 
+/** One task of an exam, with the seed of its variant and the learner's saved work. */
 export interface Question {
   readonly id: string;
   readonly seed: number;
   readonly domain: string;
   readonly isFlagged?: boolean;
   readonly saved?: SavedStep;
-  /** Comes after the exam's end. It is empty for a task that was never touched. */
+  /** Set after the exam has ended. It is empty for a task that was never touched. */
   readonly verdict?: Verdict;
 }
 
+/** An exam that has begun, as plain data. */
 export interface Exam extends ExamPlan {
-  /** Real time since 1970. Handing in moves it to that moment. */
+  /** The end in real milliseconds since 1970. Handing in early sets it to that moment. */
   readonly endsAtMs: number;
   readonly questions: readonly Question[];
-  /** The question that is open. */
+  /** The index of the open question. */
   readonly at: number;
 }
 
@@ -37,6 +41,7 @@ export interface Exam extends ExamPlan {
 export const examName = ({ curriculum, size }: Omit<ExamPlan, 'seed'>): string =>
   `${curriculum}-${size}`;
 
+/** Every exam that can be taken: each curriculum in each size. */
 export function allExams(curricula: readonly Curriculum[]): readonly Omit<ExamPlan, 'seed'>[] {
   return curricula.flatMap(({ id }) =>
     (['short', 'full'] as const).map((size) => ({ curriculum: id, size })),
@@ -70,6 +75,7 @@ export function drawQuestions(
   return questions;
 }
 
+/** Whether there is a verdict, and it has met all its goals. */
 export function isSolved(verdict: Verdict | undefined): boolean {
   const goals = Object.values(verdict ?? {});
   return goals.length > 0 && goals.every(({ met }) => met);

@@ -5,7 +5,7 @@ import { nowYou } from './staging.ts';
 
 const topSpeed = 512;
 
-/** A step that is solved without help earns the mark "done alone". */
+/** Whether the learner is meant to solve this step alone. Doing so earns the mark "done alone". */
 export function isOwnStep({ task, incident, steps }: Lesson, step: LessonStep): boolean {
   return task !== undefined || step.id === nowYou || (incident !== undefined && step === steps[0]);
 }
@@ -23,8 +23,8 @@ export function mayNeedHint({ checks, trial }: StepState): boolean {
 }
 
 /**
- * After so much real time and so many actions. Where the learner works alone, hints come only when
- * asked for.
+ * The number of hints to show after `passedMs` of real time and so many actions. Where the learner
+ * works alone, hints come only on request.
  */
 export function countDueHints(
   lesson: Lesson,

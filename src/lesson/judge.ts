@@ -19,6 +19,7 @@ export interface LessonView {
   readonly inspected?: string;
 }
 
+/** The state of one goal. `now` is the value that was measured for it. */
 export interface CheckState {
   readonly id: string;
   /**
@@ -30,18 +31,19 @@ export interface CheckState {
   readonly secondsLeft: number;
 }
 
+/** The state of a step after a frame. */
 export interface StepState {
   readonly step: LessonStep;
   readonly checks: readonly CheckState[];
   readonly answered: readonly string[] | undefined;
   readonly done: boolean;
   /**
-   * none: the step has no tried goals. early: its other goals are not met. wanted: the judge has
-   * not tried the present run. due: nor need it wait for the learner to ask, because they have just
-   * met the other goals.
+   * The state of the goals that are tried on a copy. none: the step has no such goals. early: its
+   * other goals are not met yet. wanted: the learner may ask for a check. due: the other goals were
+   * just met, so check automatically. made: the current run was checked.
    */
   readonly trial: 'none' | 'early' | 'wanted' | 'due' | 'made';
-  /** The last one. It speaks of the present run only if `trial` is made. */
+  /** The latest verdict. It is about the current run only if `trial` is `made`. */
   readonly verdict: Verdict | undefined;
 }
 
@@ -79,8 +81,8 @@ export interface StepMemory {
   readonly tracked: readonly (readonly [id: string, Tracked])[];
 }
 
-/** One learner's way through one lesson. */
-export class LessonRun {
+/** Evaluates the goals of one lesson, step by step, and keeps the learner's answers. */
+export class LessonJudge {
   readonly lesson: Lesson;
   private index: number;
   private startedMs = 0;
@@ -88,7 +90,7 @@ export class LessonRun {
   private printedBefore = 0;
   private isStarted = false;
   private verdict: Verdict | undefined;
-  /** How many inputs the run had of which `verdict` speaks. */
+  /** The number of inputs that the run had when `verdict` was made. */
   private triedInputs: number | undefined;
   private readonly tracked = new Map<string, Tracked>();
   private readonly answers: Map<string, readonly string[]>;
@@ -178,12 +180,12 @@ export class LessonRun {
       isAnswered &&
       (trial === 'none' || trial === 'made') &&
       checks.every((each) => each.state === 'green');
-    // What the learner does after a success does not take it back.
+    // Later actions of the learner do not undo a success.
     if (done) this.triedInputs = Infinity;
     return { step, checks, answered, done, trial, verdict: this.verdict };
   }
 
-  /** Takes the judge's verdict on the run as it was with so many inputs. */
+  /** Stores the verdict of a trial. `inputs` is the number of inputs that the tried run had. */
   accept(verdict: Verdict, inputs: number): void {
     this.verdict = verdict;
     this.triedInputs = inputs;
@@ -218,8 +220,8 @@ export class LessonRun {
   }
 
   /**
-   * Ignores what the terminals show now, and what the judge has tried: an undo has made another
-   * run, and prints its history again.
+   * Forgets the verdict and the terminals' output so far. Call it after an Undo, whose replay
+   * prints the old output again.
    */
   forgetRun(view: LessonView): void {
     this.verdict = undefined;

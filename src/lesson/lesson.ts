@@ -5,6 +5,7 @@ import type { Problem } from './problem.ts';
 /** The files of one lesson's folder by name: lesson.yaml, en.md, ko.md, manifests. */
 export type LessonFiles = Readonly<Record<string, string>>;
 
+/** A lesson, an incident or a task. docs/writing-lessons.md describes its files. */
 export interface Lesson {
   readonly id: string;
   readonly minutes: number;
@@ -85,6 +86,7 @@ export interface LessonSetup {
   readonly until: CheckBody | undefined;
 }
 
+/** One step of a lesson: its question, goals, hints and solutions. */
 export interface LessonStep {
   readonly id: string;
   /** The step leaves the cluster behind and starts a new, empty one. */
@@ -124,7 +126,10 @@ export interface Ask {
 
 export interface Hint {
   readonly id: string;
-  /** Real seconds after the step began; undefined when it comes after `tries`. */
+  /**
+   * Real milliseconds after the step began. Undefined if the hint comes after `tries` actions
+   * instead.
+   */
   readonly afterMs: number | undefined;
   readonly tries: number | undefined;
 }
@@ -145,14 +150,15 @@ export type Action =
   /** Sets the machine's clock `ms` ahead; behind if negative. */
   | { readonly do: 'skew'; readonly machine: string; readonly ms: number }
   /**
-   * The seed chooses one. Lists of the same length choose the same place, so a solution can match
-   * its setup's fault.
+   * The seed chooses one. Lists of the same length get the same index, so a solution can match its
+   * setup's fault.
    */
   | { readonly do: 'one-of'; readonly actions: readonly Action[] }
   | { readonly do: 'missing-image'; readonly image: string }
   | { readonly do: 'heal-all' }
   | { readonly do: 'wait'; readonly ms: number };
 
+/** One goal of a step, with its conditions of time in virtual milliseconds. */
 export interface LessonCheck {
   readonly id: string;
   readonly body: CheckBody;
@@ -237,7 +243,9 @@ export type CheckBody =
    * the etcd tool count too.
    */
   | { readonly word: 'printed' | 'shown'; readonly texts: readonly string[] }
-  /** Something worth a mark on the timeline happened since the step began. */
+  /**
+   * A moment with this key and these parameters has appeared on the timeline since the step began.
+   */
   | {
       readonly word: 'moment';
       readonly key: string;
@@ -312,6 +320,7 @@ export type CheckBody =
       readonly agreed: boolean;
     };
 
+/** The texts of a lesson in one language. */
 export interface LessonProse {
   readonly language: string;
   readonly title: string;
@@ -331,6 +340,7 @@ export interface StepProse {
   readonly texts: Readonly<Record<string, readonly Inline[]>>;
 }
 
+/** A block of prose. It never holds HTML. */
 export type Block =
   | { readonly kind: 'paragraph'; readonly inlines: readonly Inline[] }
   | { readonly kind: 'list'; readonly items: readonly (readonly Inline[])[] }
@@ -350,6 +360,7 @@ export type Inline =
  */
 export const gap = /\.{3}(?!\.)/;
 
+/** The result of a parser. `problems` says what is wrong with the input. */
 export interface Parsed<T> {
   readonly value: T | undefined;
   readonly problems: readonly Problem[];
@@ -376,6 +387,7 @@ export interface Term {
 export const stepPictures = ['machines', 'apps', 'inside', 'sequence'] as const;
 export type StepPicture = (typeof stepPictures)[number];
 
+/** The picture, highlights and manifest that a step shows beside its text. */
 export interface Staging {
   /** Undefined keeps the picture of the step before. */
   readonly picture: StepPicture | undefined;

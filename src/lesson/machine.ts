@@ -1,12 +1,13 @@
-// Takes one learner through one lesson: starts its cluster, judges each step, helps, and says what
-// to save. It knows no page and no clock. Its owner reports what happens, and does what it asks
-// through `Surroundings`. No action on the cluster ends a lesson.
+// Takes one learner through one lesson: starts its cluster, judges each step, gives help, and
+// decides when to save. It uses neither the page nor a clock. The page reports events by calling
+// its methods, and carries out its requests through `Dependencies`. No action on the cluster ends a
+// lesson.
 import type { Command } from '#actions/command.ts';
 import type { PresetName, RecordedInput, Run } from '#actions/run.ts';
 import type { Control, Trial, TrialOutcome } from '#session/protocol.ts';
 import { commandOf, setupRun, withSetupAt, type TimedRun } from './actions.ts';
 import {
-  atRest,
+  betweenSteps,
   runOf,
   type Attempt,
   type AttemptState,
@@ -14,14 +15,15 @@ import {
   type StepWork,
 } from './attempt.ts';
 import { countDueHints, isOwnStep, longestWaitMs, mayNeedHint, speedOfWait } from './help.ts';
-import { LessonRun, type LessonView, type Place, type StepState } from './judge.ts';
+import { LessonJudge, type LessonView, type Place, type StepState } from './judge.ts';
 import type { Action, Lesson, LessonStep } from './lesson.ts';
 import { measure } from './measure.ts';
 import { findDeadEnds, findObstacles, unwantedObstacles, type Obstacle } from './obstacles.ts';
 import { actionsBetween, mayChange, OutageLog } from './on-call.ts';
 import { trialOf, verdictOf } from './trial.ts';
 
-export interface Surroundings {
+/** The services that a `LessonMachine` needs from the page, or from a test. */
+export interface Dependencies {
   readonly view: LessonView;
   /** A run without inputs, and the moment at which its cluster is up. */
   emptyRun(preset: PresetName, seed: number): TimedRun;
@@ -34,7 +36,7 @@ export interface Surroundings {
   realMs(): number;
   /** Whether a terminal is running a command. */
   isBusy(): boolean;
-  /** Whether the learner would rather not watch a wait. */
+  /** Whether waits should pass at full speed, instead of starting slowly enough to watch. */
   isImpatient(): boolean;
   onChange(change: Partial<AttemptState>): void;
   onStep(step: LessonStep): void;
@@ -44,19 +46,21 @@ export interface Surroundings {
 
 /** A wait of this length is worth skipping. */
 const longWaitMs = 15_000;
-/** One skip in an incident, where waiting loses requests. */
+/**
+ * How much time one skip passes in an incident. It is short, because waiting loses requests there.
+ */
 const incidentSkipMs = 30_000;
 /**
- * The page sees fewer frames than the gate, so a solution gets this much more virtual time before
- * it counts as failed.
+ * The page evaluates goals less often than `npm run lessons` does, so a solution gets this much
+ * more virtual time before it counts as failed.
  */
 const graceMs = 20_000;
 const prepareSpeed = 30;
 const firstPlace: Place = { step: 0, answers: {} };
 
-/** What belongs to the present step, and is dropped with it. */
-interface Present {
-  readonly judge: LessonRun;
+/** The state of the current step. It is dropped when the step ends. */
+interface CurrentStep {
+  readonly judge: LessonJudge;
   readonly step: LessonStep;
   /** The step's beginning, to come back to. */
   readonly start: TimedRun;
@@ -65,7 +69,7 @@ interface Present {
   readonly outage: OutageLog;
   /** Tells whether anything has changed since the last save. */
   savedSummary: string;
-  /** The wait that passes quickly now. */
+  /** The fast-forward that is running, if any. */
   wait:
     | {
         readonly fromMs: number;
@@ -76,16 +80,17 @@ interface Present {
     | undefined;
 }
 
+/** The state machine of one attempt at a lesson. Begin with `open`, `resume` or `review`. */
 export class LessonMachine {
   readonly lesson: Lesson;
-  private readonly around: Surroundings;
+  private readonly dependencies: Dependencies;
   private readonly view: LessonView;
-  private shown: AttemptState;
-  private present: Present | undefined;
-  /** The run that is on its way. */
-  private awaited: { readonly run: Run; readonly then: () => void } | undefined;
-  /** Waits for `setup.until`. */
-  private prepared: LessonRun | undefined;
+  private attemptState: AttemptState;
+  private current: CurrentStep | undefined;
+  /** The run that was requested and is not shown yet. */
+  private requested: { readonly run: Run; readonly then: () => void } | undefined;
+  /** The judge of the first step, until the condition `setup.until` holds. */
+  private firstJudge: LessonJudge | undefined;
   /** The shown run, with every input so far. */
   private run: Run | undefined;
   /** Counts restarts, so that the verdict on a run that was undone is dropped. */
@@ -93,33 +98,35 @@ export class LessonMachine {
   /** Going back to the start of this step would not help, or has not helped. */
   private needsRebuild = false;
 
-  constructor(lesson: Lesson, attempt: Attempt, around: Surroundings) {
+  constructor(lesson: Lesson, attempt: Attempt, dependencies: Dependencies) {
     this.lesson = lesson;
-    this.around = around;
-    this.view = around.view;
-    this.shown = {
-      ...atRest,
+    this.dependencies = dependencies;
+    this.view = dependencies.view;
+    this.attemptState = {
+      ...betweenSteps,
       attempt,
       phase: 'preparing',
       stepStartedMs: 0,
       rebuildsTo: undefined,
     };
-    around.onChange(this.shown);
+    dependencies.onChange(this.attemptState);
   }
 
   get state(): AttemptState {
-    return this.shown;
+    return this.attemptState;
   }
 
   // ------------------------------------------------------------ into a lesson, and out of it
 
-  /** The solutions of the steps before `place` really run, and quickly. */
+  /**
+   * Starts the lesson. To start at a later step, it quickly runs the solutions of the earlier ones.
+   */
   open(place = firstPlace): void {
     this.needsRebuild = false;
-    this.change({ rebuildsTo: place.step > 0 ? place.step : undefined });
+    this.updateState({ rebuildsTo: place.step > 0 ? place.step : undefined });
     this.load(this.setupAt(0), 0, () => {
-      this.prepared = new LessonRun(this.lesson, { ...place, step: 0 });
-      this.around.control({ control: 'speed', speed: prepareSpeed });
+      this.firstJudge = new LessonJudge(this.lesson, { ...place, step: 0 });
+      this.dependencies.control({ control: 'speed', speed: prepareSpeed });
       this.look();
     });
   }
@@ -132,18 +139,18 @@ export class LessonMachine {
     const { place, run, atMs = 0, work } = saved;
     const step = this.lesson.steps.findIndex(({ id }) => id === saved.stepId);
     const left = runOf(saved);
-    this.change({ attempt: saved.attempt });
+    this.updateState({ attempt: saved.attempt });
     if (step !== place.step || run === undefined || left === undefined)
       return this.open({ ...place, step: Math.max(0, step) });
     this.load(left, step, () =>
-      this.beginStep(new LessonRun(this.lesson, place), work && { start: { run, atMs }, work }),
+      this.beginStep(new LessonJudge(this.lesson, place), work && { start: { run, atMs }, work }),
     );
   }
 
   /** Shows the lesson's end on a run that is over; without one, on the untouched setup. */
   review(timed = this.setupAt(0)): void {
     const stepStartedMs = this.setupAt(0).atMs;
-    this.load(timed, 0, () => this.change({ phase: 'finished', stepStartedMs }));
+    this.load(timed, 0, () => this.updateState({ phase: 'finished', stepStartedMs }));
   }
 
   /**
@@ -151,64 +158,64 @@ export class LessonMachine {
    * solutions leave it.
    */
   restartStep(): void {
-    if (this.present === undefined) return;
-    const { judge, start } = this.present;
-    if (this.shown.isStuck || this.needsRebuild) return this.open(judge.place);
+    if (this.current === undefined) return;
+    const { judge, start } = this.current;
+    if (this.attemptState.isStuck || this.needsRebuild) return this.open(judge.place);
     this.needsRebuild = true;
     this.goTo(judge.place, start);
   }
 
   /** Saves the present moment. The machine does nothing after this. */
   stop(): void {
-    if (this.present !== undefined && this.shown.hasActed && !this.shown.isElsewhere)
-      this.save(this.present);
-    this.rest();
+    if (this.current !== undefined && this.attemptState.hasActed && !this.attemptState.isElsewhere)
+      this.save(this.current);
+    this.leaveStep();
   }
 
-  private rest(): void {
-    if (this.present?.wait !== undefined) this.around.control({ control: 'speed', speed: 1 });
-    this.present = undefined;
-    this.awaited = undefined;
-    this.prepared = undefined;
+  private leaveStep(): void {
+    if (this.current?.wait !== undefined) this.dependencies.control({ control: 'speed', speed: 1 });
+    this.current = undefined;
+    this.requested = undefined;
+    this.firstJudge = undefined;
   }
 
   private setupAt(stepIndex: number): TimedRun {
     const lesson = withSetupAt(this.lesson, stepIndex);
-    const { run, atMs } = this.around.emptyRun(
+    const { run, atMs } = this.dependencies.emptyRun(
       lesson.setup.cluster,
-      this.shown.attempt.seed ?? lesson.setup.seed,
+      this.attemptState.attempt.seed ?? lesson.setup.seed,
     );
     return setupRun(lesson, run, atMs);
   }
 
   private load(timed: TimedRun, stepIndex: number, then: () => void): void {
-    this.rest();
-    this.change({ phase: 'preparing', ...atRest, stepIndex });
-    this.awaited = { run: timed.run, then };
-    this.around.start(timed);
+    this.leaveStep();
+    this.updateState({ phase: 'preparing', ...betweenSteps, stepIndex });
+    this.requested = { run: timed.run, then };
+    this.dependencies.start(timed);
   }
 
   private goTo(place: Place, start: TimedRun): void {
-    this.load(start, place.step, () => this.beginStep(new LessonRun(this.lesson, place)));
+    this.load(start, place.step, () => this.beginStep(new LessonJudge(this.lesson, place)));
   }
 
   // ------------------------------------------------------------ what happens to the cluster
 
   /**
-   * Another run is shown: the awaited one, or one after an Undo or the learner's change of cluster.
+   * Call when another run is shown: the requested one, or one after an Undo or a change of cluster.
    */
   restarted(run: Run): void {
-    const { awaited, present } = this;
+    const { requested, current } = this;
     this.run = run;
     this.restarts++;
-    if (awaited !== undefined && isSameCluster(run, awaited.run)) {
-      this.awaited = undefined;
-      awaited.then();
-    } else if (present !== undefined) {
-      present.judge.forgetRun(this.view);
-      this.change({
-        isElsewhere: !beginsWith(run, present.start.run),
-        stepStartedMs: Math.min(this.view.nowMs, present.judge.stepStartedMs),
+    if (requested !== undefined && isSameCluster(run, requested.run)) {
+      this.requested = undefined;
+      requested.then();
+    } else if (current !== undefined) {
+      current.judge.forgetRun(this.view);
+      this.updateState({
+        isElsewhere: !beginsWith(run, current.start.run),
+        stepStartedMs: Math.min(this.view.nowMs, current.judge.stepStartedMs),
       });
     }
   }
@@ -220,91 +227,105 @@ export class LessonMachine {
 
   /** Call after every frame. */
   look(): void {
-    const { prepared, present, shown: before } = this;
+    const { firstJudge, current, attemptState: before } = this;
     const { until } = this.lesson.setup;
-    if (prepared !== undefined && (until === undefined || measure(until, this.view).met))
-      return this.beginStep(prepared);
+    if (firstJudge !== undefined && (until === undefined || measure(until, this.view).met))
+      return this.beginStep(firstJudge);
     // The learner may look at the time before the step.
-    if (present === undefined || before.isElsewhere || this.view.nowMs < before.stepStartedMs)
+    if (current === undefined || before.isElsewhere || this.view.nowMs < before.stepStartedMs)
       return;
-    const state = present.judge.look(this.view);
+    const state = current.judge.look(this.view);
     if (state === undefined) return;
     const { clues } = this.lesson.incident ?? {};
     if (clues !== undefined && before.stepIndex === 0)
-      present.outage.look(this.view, present.judge.hasShown(clues, this.view, this.view.inspected));
+      current.outage.look(this.view, current.judge.hasShown(clues, this.view, this.view.inspected));
     if (!isSameStep(state, before.step))
-      this.change({ step: state, guess: present.judge.guess(state.done) });
-    if (state.done && before.step?.done !== true) this.succeed(present, before.step === undefined);
-    this.survey(present, state);
+      this.updateState({ step: state, guess: current.judge.guess(state.done) });
+    if (state.done && before.step?.done !== true) this.succeed(current, before.step === undefined);
+    this.updateObstacles(current, state);
     const summary = JSON.stringify([
       this.run?.inputs.length,
       state.answered,
       state.checks.map((each) => each.state),
-      this.shown.attempt,
+      this.attemptState.attempt,
     ]);
-    if (summary !== present.savedSummary) this.save(present);
-    present.savedSummary = summary;
-    this.hurryOn(present, state);
-    if (this.present === present && this.shown.step?.trial === 'due' && !this.shown.isShowing)
+    if (summary !== current.savedSummary) this.save(current);
+    current.savedSummary = summary;
+    this.updateFastForward(current, state);
+    if (
+      this.current === current &&
+      this.attemptState.step?.trial === 'due' &&
+      !this.attemptState.isShowing
+    )
       this.check();
   }
 
-  private succeed({ step, judge, outage }: Present, isResumed: boolean): void {
-    if (step.pause) this.around.control({ control: 'pause' });
+  private succeed({ step, judge, outage }: CurrentStep, isResumed: boolean): void {
+    if (step.pause) this.dependencies.control({ control: 'pause' });
     // In slow motion the run is a little ahead of the moment that is shown.
     if (step.pause && step.speed !== undefined)
-      this.around.control({ control: 'seek', toMs: this.view.nowMs });
-    const isOutage = this.lesson.incident !== undefined && this.shown.stepIndex === 0;
+      this.dependencies.control({ control: 'seek', toMs: this.view.nowMs });
+    const isOutage = this.lesson.incident !== undefined && this.attemptState.stepIndex === 0;
     // After a reload the outage may have been solved already.
-    if (isOutage && (!isResumed || this.shown.attempt.milestones === undefined))
-      this.note({
+    if (isOutage && (!isResumed || this.attemptState.attempt.milestones === undefined))
+      this.updateAttempt({
         milestones: outage.milestones(this.view, judge.stepStartedMs, judge.metSinceMs),
       });
   }
 
-  /** Finds what is in the learner's way, and whether they only have to wait. */
-  private survey({ step, start, obstaclesAtStart }: Present, state: StepState): void {
-    const { lesson, view, shown } = this;
-    const staged = withSetupAt(lesson, shown.stepIndex);
+  /** Updates the obstacles in the learner's way, and whether only waiting is left. */
+  private updateObstacles({ step, start, obstaclesAtStart }: CurrentStep, state: StepState): void {
+    const { lesson, view, attemptState } = this;
+    const staged = withSetupAt(lesson, attemptState.stepIndex);
     // In an incident or a task any means is allowed.
-    const isFree = (lesson.incident ?? lesson.task) !== undefined;
-    const inTheWay = isFree
+    const allowsAnything = (lesson.incident ?? lesson.task) !== undefined;
+    const inTheWay = allowsAnything
       ? []
-      : unwantedObstacles(staged, shown.stepIndex, obstaclesAtStart, findObstacles(staged, view));
+      : unwantedObstacles(
+          staged,
+          attemptState.stepIndex,
+          obstaclesAtStart,
+          findObstacles(staged, view),
+        );
     const obstacles =
       state.done || lesson.task !== undefined ? [] : [...inTheWay, ...findDeadEnds(state, view)];
-    if (JSON.stringify(obstacles) !== JSON.stringify(shown.obstacles)) this.change({ obstacles });
+    if (JSON.stringify(obstacles) !== JSON.stringify(attemptState.obstacles))
+      this.updateState({ obstacles });
     const hasActed = view.inputs > start.run.inputs.length;
-    const changedMs = actionsBetween(view.moments, shown.stepStartedMs, Infinity).findLast(
+    const changedMs = actionsBetween(view.moments, attemptState.stepStartedMs, Infinity).findLast(
       mayChange,
     )?.atMs;
-    const hasChanged = hasActed && (this.around.isBusy() || changedMs !== undefined);
+    const hasChanged = hasActed && (this.dependencies.isBusy() || changedMs !== undefined);
     const isWaiting = hasChanged || step.solution.every((action) => action.do === 'wait');
     const canSkip =
       !isOver(state) && obstacles.length === 0 && isWaiting && longestWaitMs(step) >= longWaitMs;
     const isOverdue =
       canSkip &&
-      !isFree &&
-      !this.around.isBusy() &&
+      !allowsAnything &&
+      !this.dependencies.isBusy() &&
       view.nowMs - (changedMs ?? Infinity) > longestWaitMs(step);
-    if (canSkip !== shown.canSkip || hasActed !== shown.hasActed || isOverdue !== shown.isOverdue)
-      this.change({ canSkip, hasActed, isOverdue });
+    if (
+      canSkip !== attemptState.canSkip ||
+      hasActed !== attemptState.hasActed ||
+      isOverdue !== attemptState.isOverdue
+    )
+      this.updateState({ canSkip, hasActed, isOverdue });
   }
 
-  private save({ judge, step, start, obstaclesAtStart }: Present): void {
-    if (this.shown.rebuildsTo !== undefined) return;
+  private save({ judge, step, start, obstaclesAtStart }: CurrentStep): void {
+    if (this.attemptState.rebuildsTo !== undefined) return;
     const inputs = this.run?.inputs.slice(start.run.inputs.length) ?? [];
     const work = { inputs, atMs: this.endMs, memory: judge.memory, obstaclesAtStart };
-    this.around.onSave({
+    this.dependencies.onSave({
       ...start,
       place: judge.place,
       stepId: step.id,
-      attempt: this.shown.attempt,
+      attempt: this.attemptState.attempt,
       work,
     });
   }
 
-  /** The picture may lag behind the last input. */
+  /** The latest virtual time of the run. The picture may lag behind the last input. */
   private get endMs(): number {
     return Math.max(this.view.nowMs, this.run?.inputs.at(-1)?.atMs ?? 0);
   }
@@ -312,27 +333,33 @@ export class LessonMachine {
   // ------------------------------------------------------------ from step to step
 
   private beginStep(
-    judge: LessonRun,
+    judge: LessonJudge,
     resumed?: { readonly start: TimedRun; readonly work: StepWork },
   ): void {
     const { step, place } = judge;
     if (step === undefined || this.run === undefined) return;
-    this.rest();
+    this.leaveStep();
     const staged = withSetupAt(this.lesson, place.step);
     const obstaclesAtStart = resumed?.work.obstaclesAtStart ?? findObstacles(staged, this.view);
     this.needsRebuild ||=
       unwantedObstacles(staged, place.step, obstaclesAtStart, obstaclesAtStart).length > 0;
     if (resumed !== undefined) judge.resume(resumed.work.memory, this.view);
     const rebuildsTo =
-      place.step < (this.shown.rebuildsTo ?? 0) ? this.shown.rebuildsTo : undefined;
+      place.step < (this.attemptState.rebuildsTo ?? 0) ? this.attemptState.rebuildsTo : undefined;
     const stepStartedMs = resumed?.work.memory.startedMs ?? this.view.nowMs;
-    this.change({ ...atRest, phase: 'running', stepIndex: place.step, stepStartedMs, rebuildsTo });
-    this.around.onStep(step);
-    this.around.control({ control: 'speed', speed: step.speed ?? 1 });
-    this.around.control({ control: 'play' });
+    this.updateState({
+      ...betweenSteps,
+      phase: 'running',
+      stepIndex: place.step,
+      stepStartedMs,
+      rebuildsTo,
+    });
+    this.dependencies.onStep(step);
+    this.dependencies.control({ control: 'speed', speed: step.speed ?? 1 });
+    this.dependencies.control({ control: 'play' });
     const start = resumed?.start ?? { run: this.run, atMs: this.endMs };
-    const beganRealMs = this.around.realMs();
-    this.present = {
+    const beganRealMs = this.dependencies.realMs();
+    this.current = {
       judge,
       step,
       start,
@@ -349,89 +376,93 @@ export class LessonMachine {
   }
 
   answer(values: readonly string[]): void {
-    this.present?.judge.answer(values);
+    this.current?.judge.answer(values);
     this.look();
   }
 
   nextStep(): void {
-    if (this.present === undefined) return;
-    const { judge } = this.present;
+    if (this.current === undefined) return;
+    const { judge } = this.current;
     judge.advance(this.view);
     this.needsRebuild = false;
     if (judge.step?.cluster !== undefined)
       return this.goTo(judge.place, this.setupAt(judge.place.step));
     if (judge.step !== undefined) return this.beginStep(judge);
-    this.rest();
-    this.around.control({ control: 'play' });
-    this.change({ phase: 'finished', ...atRest });
-    this.around.onFinish(this.shown.attempt);
+    this.leaveStep();
+    this.dependencies.control({ control: 'play' });
+    this.updateState({ phase: 'finished', ...betweenSteps });
+    this.dependencies.onFinish(this.attemptState.attempt);
   }
 
-  /** Has the judge try the goals on a copy of the run. A task that passes is finished. */
+  /** Tries the goals on a copy of the run. A task that passes is finished. */
   check(then?: () => void): void {
-    const { present, run, restarts } = this;
+    const { current, run, restarts } = this;
     if (
-      present === undefined ||
+      current === undefined ||
       run === undefined ||
-      this.shown.isChecking ||
-      this.shown.isElsewhere
+      this.attemptState.isChecking ||
+      this.attemptState.isElsewhere
     )
       return then?.();
-    this.change({ isChecking: true });
-    this.around.trial(trialOf(present.step, run, present.start.atMs, this.endMs), (outcome) => {
-      if (this.present !== present) return;
-      // Without an outcome the goals stay untried, and the judge does not try again by itself.
-      const verdict = outcome === undefined ? {} : verdictOf(this.lesson, present.step, outcome);
-      if (restarts === this.restarts) present.judge.accept(verdict, run.inputs.length);
-      this.change({ isChecking: false });
-      this.look();
-      if (this.lesson.task === undefined || this.shown.step?.done !== true) return then?.();
-      this.note({ verdict });
-      this.nextStep();
-    });
+    this.updateState({ isChecking: true });
+    this.dependencies.trial(
+      trialOf(current.step, run, current.start.atMs, this.endMs),
+      (outcome) => {
+        if (this.current !== current) return;
+        // Without an outcome the goals stay untried, and the judge does not try again by itself.
+        const verdict = outcome === undefined ? {} : verdictOf(this.lesson, current.step, outcome);
+        if (restarts === this.restarts) current.judge.accept(verdict, run.inputs.length);
+        this.updateState({ isChecking: false });
+        this.look();
+        if (this.lesson.task === undefined || this.attemptState.step?.done !== true)
+          return then?.();
+        this.updateAttempt({ verdict });
+        this.nextStep();
+      },
+    );
   }
 
   // ------------------------------------------------------------ help
 
   /** Call about once a second. */
   showDueHints(): void {
-    const { present, shown } = this;
+    const { current, attemptState } = this;
     if (
-      present === undefined ||
-      shown.isShowing ||
-      shown.step === undefined ||
-      !mayNeedHint(shown.step)
+      current === undefined ||
+      attemptState.isShowing ||
+      attemptState.step === undefined ||
+      !mayNeedHint(attemptState.step)
     )
       return;
-    const actions = this.view.inputs - present.start.run.inputs.length;
+    const actions = this.view.inputs - current.start.run.inputs.length;
     if (
       countDueHints(
         this.lesson,
-        present.step,
-        this.around.realMs() - present.beganRealMs,
+        current.step,
+        this.dependencies.realMs() - current.beganRealMs,
         actions,
-      ) > shown.hintsShown
+      ) > attemptState.hintsShown
     )
       this.showHint();
   }
 
   showHint(): void {
-    this.change({ hintsShown: this.shown.hintsShown + 1 });
+    this.updateState({ hintsShown: this.attemptState.hintsShown + 1 });
     this.noteHelp();
   }
 
   showPicture(): void {
-    this.note({ sawPicture: true });
+    this.updateAttempt({ sawPicture: true });
     this.look();
   }
 
   /** Lets time pass quickly until the goals are met, at most as long as the solution would wait. */
   skipWait(): void {
-    const { present } = this;
-    if (present === undefined || present.wait !== undefined) return;
-    this.change({ isSkipping: true });
-    const ms = this.lesson.incident === undefined ? longestWaitMs(present.step) : incidentSkipMs;
-    this.hurry(present, this.view.nowMs, ms, () => this.change({ isSkipping: false }));
+    const { current } = this;
+    if (current === undefined || current.wait !== undefined) return;
+    this.updateState({ isSkipping: true });
+    const ms = this.lesson.incident === undefined ? longestWaitMs(current.step) : incidentSkipMs;
+    this.fastForward(current, this.view.nowMs, ms, () => this.updateState({ isSkipping: false }));
   }
 
   /**
@@ -439,76 +470,85 @@ export class LessonMachine {
    * else the learner takes over.
    */
   showMe(): void {
-    const { present } = this;
-    if (present === undefined || this.shown.isShowing) return;
-    present.wait = undefined;
-    this.change({ isShowing: true, isSkipping: false });
-    this.note({ wasShown: true });
+    const { current } = this;
+    if (current === undefined || this.attemptState.isShowing) return;
+    current.wait = undefined;
+    this.updateState({ isShowing: true, isSkipping: false });
+    this.updateAttempt({ wasShown: true });
     this.noteHelp();
-    const grace: Action = { do: 'wait', ms: graceMs * Math.min(1, present.step.speed ?? 1) };
+    const grace: Action = { do: 'wait', ms: graceMs * Math.min(1, current.step.speed ?? 1) };
     const end = (): void => {
-      const isStuck = this.shown.step?.done === false && !this.shown.isChecking;
-      this.change({ isShowing: false, isStuck, ...(isStuck ? { rebuildsTo: undefined } : {}) });
-      if (isStuck) this.save(present);
-      else if (this.shown.rebuildsTo !== undefined) this.nextStep();
+      const isStuck = this.attemptState.step?.done === false && !this.attemptState.isChecking;
+      this.updateState({
+        isShowing: false,
+        isStuck,
+        ...(isStuck ? { rebuildsTo: undefined } : {}),
+      });
+      if (isStuck) this.save(current);
+      else if (this.attemptState.rebuildsTo !== undefined) this.nextStep();
     };
-    const goOn = ([action, ...rest]: readonly Action[], actedMs = 0): void => {
-      if (this.present !== present) return;
-      if (this.shown.step?.done === true) return end();
+    const performNext = ([action, ...rest]: readonly Action[], actedMs = 0): void => {
+      if (this.current !== current) return;
+      if (this.attemptState.step?.done === true) return end();
       if (action === undefined)
-        return this.shown.step !== undefined && isOver(this.shown.step) ? this.check(end) : end();
+        return this.attemptState.step !== undefined && isOver(this.attemptState.step)
+          ? this.check(end)
+          : end();
       if (action.do === 'wait')
-        this.hurry(present, Math.max(actedMs, this.view.nowMs), action.ms, () =>
-          goOn(rest, actedMs),
+        this.fastForward(current, Math.max(actedMs, this.view.nowMs), action.ms, () =>
+          performNext(rest, actedMs),
         );
-      else this.perform(action, (atMs) => goOn(rest, atMs));
+      else this.perform(action, (atMs) => performNext(rest, atMs));
     };
-    goOn([...present.step.solution, grace]);
+    performNext([...current.step.solution, grace]);
   }
 
   /**
-   * The session refuses what the learner has done already, such as powering off a machine twice.
+   * Sends an action's command. `then` gets no time if the session refuses it, for example because
+   * the learner has powered that machine off already.
    */
   perform(action: Action, then: (atMs?: number) => void = () => {}): void {
     const command = commandOf(action, this.lesson, this.view, this.run?.seed ?? 0);
     if (command === undefined) then();
-    else this.around.command(command, then);
+    else this.dependencies.command(command, then);
   }
 
-  private hurry(present: Present, fromMs: number, ms: number, then: () => void): void {
-    present.wait = { fromMs, untilMs: fromMs + ms, then, speed: 0 };
-    this.around.control({ control: 'play' });
-    if (this.shown.step !== undefined) this.hurryOn(present, this.shown.step);
+  private fastForward(current: CurrentStep, fromMs: number, ms: number, then: () => void): void {
+    current.wait = { fromMs, untilMs: fromMs + ms, then, speed: 0 };
+    this.dependencies.control({ control: 'play' });
+    if (this.attemptState.step !== undefined)
+      this.updateFastForward(current, this.attemptState.step);
   }
 
-  private hurryOn(present: Present, { done, trial }: StepState): void {
-    const { wait, step } = present;
+  private updateFastForward(current: CurrentStep, { done, trial }: StepState): void {
+    const { wait, step } = current;
     if (wait === undefined) return;
     const isEnded = done || trial === 'due' || this.view.nowMs >= wait.untilMs;
-    const isWatched = !this.around.isImpatient() && this.shown.rebuildsTo === undefined;
+    const isWatched =
+      !this.dependencies.isImpatient() && this.attemptState.rebuildsTo === undefined;
     const speed = isEnded
       ? (step.speed ?? 1)
       : speedOfWait(step, this.view.nowMs - wait.fromMs, isWatched);
-    if (speed !== wait.speed) this.around.control({ control: 'speed', speed });
+    if (speed !== wait.speed) this.dependencies.control({ control: 'speed', speed });
     wait.speed = speed;
     if (!isEnded) return;
-    present.wait = undefined;
+    current.wait = undefined;
     wait.then();
   }
 
   private noteHelp(): void {
-    if (this.present === undefined || !isOwnStep(this.lesson, this.present.step)) return;
-    this.note({ wasHelped: true });
+    if (this.current === undefined || !isOwnStep(this.lesson, this.current.step)) return;
+    this.updateAttempt({ wasHelped: true });
     this.look();
   }
 
-  private note(change: Attempt): void {
-    this.change({ attempt: { ...this.shown.attempt, ...change } });
+  private updateAttempt(change: Attempt): void {
+    this.updateState({ attempt: { ...this.attemptState.attempt, ...change } });
   }
 
-  private change(change: Partial<AttemptState>): void {
-    this.shown = { ...this.shown, ...change };
-    this.around.onChange(change);
+  private updateState(change: Partial<AttemptState>): void {
+    this.attemptState = { ...this.attemptState, ...change };
+    this.dependencies.onChange(change);
   }
 }
 

@@ -4,16 +4,18 @@ import type { Attempt } from './attempt.ts';
 import { isOwnStep } from './help.ts';
 import type { Lesson } from './lesson.ts';
 
+/** A learner's progress, by the ids of lessons. */
 export interface Marks {
   readonly done: readonly string[];
   readonly alone: readonly string[];
-  /** The day on which each comes back. */
+  /** By the id of a lesson: the day on which to repeat it. */
   readonly due: Readonly<Record<string, number>>;
 }
 
+/** How an attempt ended: unsolved, solved with help, finished, or solved alone. */
 export type Result = 'missed' | 'helped' | 'done' | 'alone';
 
-/** A lesson without a step of one's own is merely done. */
+/** The result of a finished attempt. A lesson without a step to solve alone is merely done. */
 export function resultOf(lesson: Lesson, { wasHelped }: Attempt): Result {
   if (!lesson.steps.some((step) => isOwnStep(lesson, step))) return 'done';
   return wasHelped === true ? 'helped' : 'alone';
@@ -22,8 +24,8 @@ export function resultOf(lesson: Lesson, { wasHelped }: Attempt): Result {
 const daysUntilSecondTime = 7;
 
 /**
- * A miss or help brings it back tomorrow. The first time alone brings it back once more, after a
- * week. No mark is ever taken back.
+ * Records a result. After a miss or help the lesson is due again tomorrow, and after the first
+ * success alone in a week. No mark is ever taken back.
  */
 export function mark(marks: Marks, id: string, result: Result, today: number): Marks {
   const add = (ids: readonly string[], isEarned: boolean) =>
@@ -38,7 +40,7 @@ export function mark(marks: Marks, id: string, result: Result, today: number): M
   };
 }
 
-/** What has waited longest comes first. */
+/** The ids of the lessons to repeat today, the longest overdue first. */
 export function findDue({ due }: Marks, today: number): readonly string[] {
   const waiting = Object.entries(due).filter(([, day]) => day <= today);
   return waiting.toSorted(([, a], [, b]) => a - b).map(([id]) => id);

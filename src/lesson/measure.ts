@@ -26,16 +26,19 @@ export type Present =
   /** An object that had to be kept. `field` is '' if it is gone. */
   | { readonly kind: 'changed'; readonly value: string; readonly field: string };
 
+/** Whether a goal is met now, and the value that was found. */
 export interface Measured {
   readonly met: boolean;
   /** undefined when there is nothing to say yet. */
   readonly now: Present | undefined;
 }
 
+/** Access to the scene's current records. */
 export interface Records {
   records(): Iterable<SceneRecord>;
 }
 
+/** Measures a goal that depends only on the cluster's current state. */
 export function measure(body: CheckBody, view: Records): Measured {
   switch (body.word) {
     case 'ready': {
@@ -141,7 +144,7 @@ function countPods(body: CheckBody & { readonly word: 'pods' }, view: Records): 
   );
 }
 
-/** A pod that waits for the scheduler has none. */
+/** A pod that waits for the scheduler has no node. */
 function nodeNameOf(name: string): string {
   return name === 'none' ? '' : name;
 }
@@ -202,6 +205,7 @@ function isStarting(pod: PodRecord): boolean {
   return pod.mark === 'creating' || pod.mark === 'running';
 }
 
+/** The pods of a namespace that have all these labels. */
 export function pods(
   view: Records,
   namespace: string,

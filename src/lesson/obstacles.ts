@@ -4,12 +4,14 @@ import type { StepState } from './judge.ts';
 import type { Action, Lesson } from './lesson.ts';
 import type { Records } from './measure.ts';
 
+/** Something in the cluster that keeps the learner from a goal. */
 export interface Obstacle {
   readonly key: 'machine-off' | 'frozen' | 'cut' | 'cordoned' | 'missing' | 'missed' | 'no-traffic';
   /** Machine, process or object, as it is called in the cluster. */
   readonly name: string;
 }
 
+/** All current obstacles, including those that the lesson has caused on purpose. */
 export function findObstacles(lesson: Lesson, view: Records): readonly Obstacle[] {
   const found = [...view.records()].flatMap(obstacleOf);
   const deployments = new Set<string>();

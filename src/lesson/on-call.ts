@@ -36,6 +36,7 @@ export function computeStreak(solvedDays: readonly number[], today: number): num
   return streak;
 }
 
+/** The milestones of an outage, in their order. */
 export const milestoneKinds = ['paged', 'noticed', 'understood', 'mended', 'recovered'] as const;
 
 /** A point in the learner's handling of an outage. Decision 0251 defines the kinds. */
@@ -53,12 +54,13 @@ const readingCommand = new RegExp(
   `^\\s*(ssh \\S+ )?(${readingKubectl}|helm (history|list|status|get)|ls|cat|grep|head|tail|curl|sleep|watch|clear)\\b[^>]*$`,
 );
 
-/** Whether a shell line is known to only look. */
+/** Whether a shell line is known to change nothing. */
 export function isReading(line: string): boolean {
   const pieces = line.replace(/'[^']*'/g, '').split(/[;&|]+/);
   return pieces.every((piece) => readingCommand.test(piece));
 }
 
+/** Whether the learner's action at this moment may have changed the cluster. */
 export function mayChange({ sentence }: LessonView['moments'][number]): boolean {
   return !isReading(String(sentence.params['line'] ?? ''));
 }
@@ -84,7 +86,7 @@ export class OutageLog {
   private clueMs = Infinity;
 
   look(view: LessonView, showsClue: boolean): void {
-    // After an undo the discarded future has cost nothing.
+    // After an Undo, the requests that were lost in the undone time do not count.
     while ((this.seconds.at(-1)?.atMs ?? 0) > view.nowMs) this.seconds.pop();
     const knownMs = this.seconds.at(-1)?.atMs ?? 0;
     for (const record of view.records())

@@ -12,6 +12,7 @@ const maxBytes = 256 * 1024;
 
 export const filesSchema = v.record(v.string(), v.string());
 
+/** A lesson's files as text for a link. */
 export function packLesson(files: LessonFiles): string {
   const bytes = deflateSync(strToU8(JSON.stringify(files)), { level: 9 });
   return encodeBase64Bytes(Array.from(bytes))

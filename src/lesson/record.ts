@@ -139,8 +139,8 @@ export function draftLesson(
 }
 
 /**
- * The whole recording is one step. If its last line only looks, the judge tries that line.
- * Deployments that lasted with pods must be kept.
+ * Drafts a task whose one step is the whole recording. If the last line changes nothing, it becomes
+ * the goal to try. Deployments that kept their pods throughout must be kept.
  */
 export function draftTask(
   run: Run,

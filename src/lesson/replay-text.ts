@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { milestoneKinds, type Milestone } from './on-call.ts';
 
+/** The content of a link to a solved incident. */
 export interface SolvedIncident {
   readonly id: string;
   readonly wasShown: boolean;
@@ -18,6 +19,7 @@ const milestonesSchema = v.pipe(
   v.maxLength(milestoneKinds.length),
 );
 
+/** The text that follows `#replay=` in the link. */
 export function writeReplay({ id, wasShown, packed, milestones }: SolvedIncident): string {
   return [
     id,

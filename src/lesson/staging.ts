@@ -94,6 +94,7 @@ function findOnMachine(subject: string, record: SceneRecord): Thing | undefined 
   return isNamed ? partThing(record.machine, program) : undefined;
 }
 
+/** One line of a manifest, as a step shows it. */
 export interface ExcerptLine {
   /** Counted from 1. */
   readonly number: number;

@@ -58,7 +58,10 @@ blocked() {
 set -e
 `;
 
-/** All goals of a task are tried, so that its verdict depends on the run alone. */
+/**
+ * Whether a goal is tried on a copy of the cluster. All goals of a task are, so that its verdict
+ * depends only on the run.
+ */
 export function isTried({ task }: Pick<Lesson, 'task'>, { body }: LessonCheck): boolean {
   return task !== undefined || body.word === 'try' || body.word === 'kept' || body.word === 'lost';
 }
@@ -77,6 +80,7 @@ export function trialOf({ checks }: LessonStep, run: Run, sinceMs: number, until
   };
 }
 
+/** Reads from a trial's outcome whether each tried goal of the step is met. */
 export function verdictOf(lesson: Lesson, { checks }: LessonStep, outcome: TrialOutcome): Verdict {
   const tries = checks.filter(({ body }) => body.word === 'try');
   const judge = (check: LessonCheck): Measured => {
@@ -95,8 +99,8 @@ export function verdictOf(lesson: Lesson, { checks }: LessonStep, outcome: Trial
 const shown = { lines: 3, characters: 200 };
 
 /**
- * What kubectl exec adds to a command's words, and a warning about a field that the learner was
- * free to set.
+ * Whether a line is only noise: kubectl exec's own remarks, or a warning about a field that the
+ * learner was free to set.
  */
 const isAside = (line: string): boolean =>
   /^command terminated with exit code \d+$/.test(line) ||
@@ -158,8 +162,8 @@ function judgeKept(
       (path) => !sameData(valueAt(old, path.split('.')), valueAt(now, path.split('.'))),
     );
     if (field !== undefined) return changed(object, field);
-    // An application without pods is as good as gone: a stand-in could serve beside its untouched
-    // description.
+    // A workload that was scaled to zero counts as changed. Otherwise the learner could leave its
+    // spec alone and serve from another one.
     if (isScaledToZero(now) && !isScaledToZero(old)) return changed(object, 'spec.replicas');
   }
   return { met: true, now: undefined };

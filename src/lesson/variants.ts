@@ -20,8 +20,8 @@ export function createDice(seed: number): (bound: number) => number {
 const maxLength = 1_000_000;
 
 /**
- * The first entry of `vary` takes turns, so that a few seeds in a row show all of its values. The
- * others are drawn.
+ * Writes a variant's values into the files. The first entry of `vary` cycles with the seed, so that
+ * a few seeds in a row show all of its values. The others are drawn at random.
  */
 export function applyVariant(files: LessonFiles, vary: Reader, seed: number): LessonFiles {
   const roll = createDice(seed);

@@ -1,7 +1,7 @@
 // Plays a lesson as a quick learner would, and says where they got stuck or where a goal was met
 // that should not have been.
 import { withActions, withSetupAt } from '../actions.ts';
-import { LessonRun, type StepState } from '../judge.ts';
+import { LessonJudge, type StepState } from '../judge.ts';
 import type { Action, Lesson, LessonStep, StepProse } from '../lesson.ts';
 import { findObstacles, unwantedObstacles } from '../obstacles.ts';
 import { isTried, trialOf, verdictOf, type Verdict } from '../trial.ts';
@@ -47,7 +47,7 @@ export function play(
   const tooEasy: string[] = [];
   const stuck = (stuckAt: string): Played => ({ isFinished: false, stuckAt, tooEasy, page });
   if (!page.prepare(lesson, seed)) return stuck('setup');
-  let run = new LessonRun(lesson);
+  let run = new LessonJudge(lesson);
   let state: StepState | undefined;
   const look = (): void => {
     state = run.look(page);
@@ -77,7 +77,7 @@ export function play(
     const present = withSetupAt(lesson, index);
     if (step.cluster !== undefined) {
       page.prepare(present, seed);
-      run = new LessonRun(lesson, run.place);
+      run = new LessonJudge(lesson, run.place);
     }
     const obstacles = findObstacles(present, page);
     const [blamed] =

@@ -1,7 +1,7 @@
 // The state of the lesson card, and the saved progress. The machine of `lesson/machine.ts` decides
 // most of the state.
 import { t } from 'i18next';
-import { atRest, type Attempt, type AttemptState, type SavedStep } from '#lesson/attempt.ts';
+import { betweenSteps, type Attempt, type AttemptState, type SavedStep } from '#lesson/attempt.ts';
 import type { Exam, Question } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { mark, resultOf } from '#lesson/marks.ts';
@@ -33,7 +33,7 @@ export interface LessonState extends Omit<AttemptState, 'phase'> {
 }
 
 const noLesson = {
-  ...atRest,
+  ...betweenSteps,
   lesson: undefined,
   phase: 'list',
   attempt: {},

@@ -4,7 +4,7 @@ import { isHidden } from '#lesson/actions.ts';
 import { runOf, type Attempt, type SavedStep } from '#lesson/attempt.ts';
 import type { Place } from '#lesson/judge.ts';
 import type { Action, Lesson, LessonStep } from '#lesson/lesson.ts';
-import { LessonMachine, type Surroundings } from '#lesson/machine.ts';
+import { LessonMachine, type Dependencies } from '#lesson/machine.ts';
 import { provenSeeds } from '#lesson/on-call.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import { isWide } from '../../design/wide.ts';
@@ -147,7 +147,7 @@ function enter(page: Page, lesson: Lesson, attempt: Attempt, isForeign = false):
   page.story.offerStory(undefined);
   if (page.story.state.told !== undefined) leaveStory(page);
   page.lesson.showLesson(lesson, isForeign);
-  const machine = new LessonMachine(lesson, attempt, surround(page, lesson, isForeign));
+  const machine = new LessonMachine(lesson, attempt, dependenciesFor(page, lesson, isForeign));
   open.machine = machine;
   open.stops = follow(page, machine);
   // The files of the lesson before would look like this one's.
@@ -161,7 +161,7 @@ function enter(page: Page, lesson: Lesson, attempt: Attempt, isForeign = false):
 
 // ------------------------------------------------------------ between the machine and the page
 
-function surround(page: Page, lesson: Lesson, isForeign: boolean): Surroundings {
+function dependenciesFor(page: Page, lesson: Lesson, isForeign: boolean): Dependencies {
   return {
     view: lessonView(page),
     emptyRun: (preset, seed) => ({ run: newRun(preset, seed), atMs: openingMs(preset) }),
