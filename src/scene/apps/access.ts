@@ -3,6 +3,7 @@ import type { PolicyRule, RoleBinding } from '#api/generated/rbac-v1.ts';
 import type { Catalog, Entry } from './catalog.ts';
 import { referencesOf, valueAt } from './relations.ts';
 
+/** The rules of one role, and the binding that grants them. */
 export interface Grant {
   /** `Kind name`. The binding is empty for a role that nothing binds. */
   readonly binding: string;
@@ -42,8 +43,8 @@ function grantOf(
 }
 
 /**
- * The bindings that name `entry`, or that it is. What every account gets through its groups is left
- * out.
+ * The grants of a service account, a binding or a role. Those that every account gets through its
+ * groups are left out.
  */
 export function grantsOf(catalog: Catalog, entry: Entry): readonly Grant[] {
   const grants = [...catalog.list('RoleBinding'), ...catalog.list('ClusterRoleBinding')].flatMap(

@@ -9,12 +9,16 @@ const runs = ({ workloads }: Application, image: RegExp): boolean =>
 const isOn = ({ catalog }: Application, provider: RegExp): boolean =>
   catalog.list('Node').some(({ object }) => provider.test(object.spec?.providerID ?? ''));
 
-/** Of a real cluster we may not see the network plugin, and assume that it does. */
+/**
+ * Whether the network plugin enforces NetworkPolicies. In a real cluster we may not see the plugin,
+ * and then assume that it does.
+ */
 export const enforcesPolicies = (app: Application): boolean =>
   !app.catalog.knows('APIService') || runs(app, /calico|cilium/);
 
+/** Whether a cloud or MetalLB gives external addresses to Services of type LoadBalancer. */
 export const givesAddresses = (app: Application): boolean =>
   !app.catalog.knows('APIService') || isOn(app, /./) || runs(app, /metallb/);
 
-/** Google's controller runs outside the cluster. */
+/** Whether an ingress controller runs outside the cluster, as Google's does. */
 export const servesIngresses = (app: Application): boolean => isOn(app, /^gce:/);

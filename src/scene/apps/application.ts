@@ -13,6 +13,7 @@ import { append, type Catalog, type Entry } from './catalog.ts';
 import type { Observed } from './observations.ts';
 import { templateFields, valueAt, type Field } from './relations.ts';
 
+/** A Deployment or another owner of pods, or a pod without such an owner. */
 export interface Workload extends Entry {
   /** The labels and the spec of its pod template, and where the template is. */
   readonly labels: Labels;
@@ -42,13 +43,15 @@ export const isSystemNamespace = (name: string): boolean =>
 /** Whether the pod is ready and not being deleted, and so gets new requests. */
 export const isReady = ({ object }: Entry<Pod>): boolean =>
   podState.isReady(object) && !podState.isTerminating(object);
+/** Whether the pod has succeeded or failed. */
 export const hasEnded = ({ object }: Entry<Pod>): boolean => podState.isTerminal(object);
 /** Whether the pod has neither ended nor is being deleted. */
 export const isAlive = ({ object }: Entry<Pod>): boolean => podState.isActive(object);
+/** The creation time in milliseconds since 1970, or 0 if the object has none. */
 export const createdMs = ({ object }: Entry): number =>
   parseTime(object.metadata.creationTimestamp) ?? 0;
 
-/** Init containers first. */
+/** All containers of a workload with their fields, init containers first. */
 export function containersOf({
   spec,
   template,
@@ -61,7 +64,7 @@ export function containersOf({
   );
 }
 
-/** Whether it passes requests on as Ingresses or routes say. */
+/** Whether the workload is an ingress or gateway controller, judged by its image. */
 export const isRouter = ({ spec }: Workload): boolean =>
   spec.containers.some(({ image = '' }) =>
     /ingress|traefik|envoy|contour|kong|gateway-fabric/.test(image),
@@ -73,6 +76,10 @@ const isOwnedByWorkload = ({ metadata }: ApiObject): boolean =>
     ({ kind }) => Object.hasOwn(templateFields, kind) && kind !== 'Pod',
   ) === true;
 
+/**
+ * The workloads of a cluster at one moment, indexed for the picture and the rules. It never
+ * changes.
+ */
 export class Application {
   readonly catalog: Catalog;
   readonly observed: Observed;

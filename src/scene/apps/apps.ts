@@ -10,6 +10,7 @@ import type { AppGraph } from './graph.ts';
 import { planGraph } from './plan.ts';
 import type { Problem } from './problem.ts';
 
+/** The options of a request for the application's picture. */
 export interface AppsQuestion {
   /**
    * The objects of an edit that is not applied yet. One without a namespace is taken to be in
@@ -18,10 +19,15 @@ export interface AppsQuestion {
   readonly plan?: readonly ApiObject[] | undefined;
 }
 
+/** The picture of all applications at one moment, with their problems. It is plain data. */
 export interface Apps extends AppGraph {
   readonly problems: readonly Problem[];
 }
 
+/**
+ * Derives the picture and the problems. If the planned edit cannot be drawn, the picture shows the
+ * cluster as it is.
+ */
 export function answerApps(app: Application, { plan = [] }: AppsQuestion): Apps {
   return { ...(tryPlan(app, plan) ?? deriveGraph(app)), problems: findProblems(app) };
 }
@@ -46,6 +52,7 @@ function tryPlan(app: Application, plan: readonly ApiObject[]): AppGraph | undef
   }
 }
 
+/** The permissions of a service account, a binding or a role. Empty if no such object is stored. */
 export function answerAccess({ catalog }: Application, of: Ref): readonly Grant[] {
   const entry = catalog.find(of);
   return entry === undefined ? [] : grantsOf(catalog, entry);

@@ -39,6 +39,10 @@ const markOf = memoizeByIdentity((pod: Pod): PodMark => {
   return { ref: refOf('Pod', namespace, name), id, name, node, mark, status, restarts };
 });
 
+/**
+ * The first container's image without its registry, and the number of further containers:
+ * `nginx:1.27 +1`.
+ */
 export function imagesOf(spec: PodSpec | undefined): string {
   const [first = '', ...others] = (spec?.containers ?? []).map(({ image = '' }) =>
     image.replace(/@.*/, '').replace(/^.*\//, ''),
@@ -46,6 +50,7 @@ export function imagesOf(spec: PodSpec | undefined): string {
   return others.length === 0 ? first : `${first} +${others.length}`;
 }
 
+/** The number of pods that a workload should have. For a Job, the number of completions. */
 export function wantedOf({ kind, object }: Workload): number {
   if (kind === 'DaemonSet') return (object as DaemonSet).status?.desiredNumberScheduled ?? 0;
   if (kind === 'Job') return (object as Job).spec?.completions ?? 1;
@@ -88,7 +93,7 @@ function setsOf(workload: Workload, versions: readonly Version[]): readonly PodS
     { Deployment: 'ReplicaSet', StatefulSet: 'revision', DaemonSet: 'revision' }[workload.kind] ??
     'none';
   return shown.map(({ owner, isCurrent, pods }) => {
-    // Where there are too many, those in trouble are listed.
+    // If there are too many pods to list, those in trouble come first.
     const listed =
       pods.length <= maxListedPods
         ? pods
@@ -123,6 +128,7 @@ function isHeldBack({ object }: Workload, pod: Entry<Pod>): boolean {
   );
 }
 
+/** A workload's health, with the numbers of its ready and its wanted pods. */
 export function healthOf(
   app: Application,
   workload: Workload,
@@ -162,6 +168,7 @@ export function healthOf(
   return { health: wanted === 0 ? 'stopped' : 'ready', ready, wanted };
 }
 
+/** The HorizontalPodAutoscalers that scale a workload. */
 export const autoscalersOf = ({ catalog }: Application, workload: Workload) =>
   catalog
     .list('HorizontalPodAutoscaler', workload.namespace)
@@ -217,8 +224,8 @@ function mountPathOf(workload: Workload, { field }: Reference): string {
 }
 
 const chipKinds = new Set(['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount']);
-/** Kubernetes puts these into every namespace. */
-export const isGiven = (ref: Ref): boolean =>
+/** Whether Kubernetes itself puts this object into every namespace. */
+export const isBuiltIn = (ref: Ref): boolean =>
   /^(ConfigMap\/[^/]+\/kube-root-ca\.crt|ServiceAccount\/[^/]+\/default)$/.test(ref);
 
 function chipsOf(app: Application, workload: Workload): readonly Chip[] {
@@ -231,7 +238,7 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
     const isMissing = entry === undefined && catalog.knows(kind);
     if (
       !chipKinds.has(kind) ||
-      isGiven(ref) ||
+      isBuiltIn(ref) ||
       chips.get(ref)?.detail ||
       (isMissing && beside.optional === true)
     )
@@ -264,6 +271,7 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
   ];
 }
 
+/** The NetworkPolicies that select a workload's pods. */
 export const policiesOf = (
   { catalog }: Application,
   { namespace, labels }: Workload,
@@ -311,12 +319,17 @@ function fenceOf(app: Application, workload: Workload): Fence | undefined {
   return { policies: policies.map(drawn), from: allowed('Ingress'), to: allowed('Egress') };
 }
 
+/**
+ * The minutes until a CronJob's next run, rounded up. Undefined if its schedule is invalid or never
+ * due.
+ */
 export function minutesToNextRun({ nowMs }: Application, { spec }: CronJob): number | undefined {
   const schedule = parseSchedule(spec?.schedule ?? '');
   const nextMs = 'problem' in schedule ? undefined : nextTime(schedule, nowMs, spec?.timeZone);
   return nextMs === undefined ? undefined : Math.ceil((nextMs - nowMs) / 60_000);
 }
 
+/** The data of a workload's card in the picture. */
 export function cardOf(app: Application, workload: Workload): Card {
   const health = healthOf(app, workload);
   const isCronJob = workload.kind === 'CronJob';

@@ -18,6 +18,7 @@ export type Ref = string;
 export const refOf = (kind: string, namespace: string, name: string): Ref =>
   `${kind}/${namespace}/${name}`;
 
+/** Splits `Kind/namespace/name`. A missing part is empty. */
 export function parseRef(ref: Ref): {
   readonly kind: string;
   readonly namespace: string;
@@ -57,6 +58,7 @@ interface Kinds {
 }
 export type ObjectOf<Kind extends string> = Kind extends keyof Kinds ? Kinds[Kind] : ApiObject;
 
+/** A stored object with its identity. */
 export interface Entry<T = ApiObject> {
   readonly ref: Ref;
   /** The id of its record in the scene. */
@@ -70,6 +72,7 @@ export interface Entry<T = ApiObject> {
   readonly isCustom: boolean;
 }
 
+/** An Event of the type Warning. */
 export interface Warning {
   readonly reason: string;
   readonly message: string;
@@ -88,6 +91,7 @@ export function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   else list.push(item);
 }
 
+/** The stored objects of one moment, by kind, namespace and owner. */
 export class Catalog {
   private readonly byRef = new Map<Ref, Entry>();
   private readonly lists = new Map<string, Entry[]>();

@@ -4,7 +4,10 @@ import type { Application } from './application.ts';
 import { usesOf } from './cards.ts';
 import type { Entry, Ref } from './catalog.ts';
 
-/** Of the claims that one workload waits for, only the first is listed. */
+/**
+ * The claims that wait for a volume, each with the workloads that need it. If a workload waits for
+ * several, only the first is listed.
+ */
 export function* waitingClaims(
   app: Application,
 ): Iterable<{ readonly claim: Entry<PersistentVolumeClaim>; readonly users: readonly Ref[] }> {

@@ -6,7 +6,7 @@ import type { Ingress } from '#api/generated/networking-v1.ts';
 import { ascending } from '#api/meta/order.ts';
 import { milliValue } from '#api/meta/quantity.ts';
 import { isRouter, isSystemNamespace, type Application, type Workload } from './application.ts';
-import { cardOf, describeClaim, drawn, isGiven } from './cards.ts';
+import { cardOf, describeClaim, drawn, isBuiltIn } from './cards.ts';
 import { parseRef, refOf, type Entry, type Ref } from './catalog.ts';
 import {
   wireId,
@@ -24,7 +24,7 @@ import type { Rate } from './observations.ts';
 import { referencesOf, valueAt, type Reference } from './relations.ts';
 
 const routeKinds = new Set(['Ingress', 'Gateway', 'HTTPRoute', 'GRPCRoute']);
-/** These lie at the foot of their namespace if no card shows them. */
+/** Objects of these kinds are drawn at the bottom of their namespace if no card shows them. */
 const looseKinds = [
   'ConfigMap',
   'Secret',
@@ -42,6 +42,7 @@ const apiService = refOf('Service', 'default', 'kubernetes');
 
 const mostAllowed = 3;
 
+/** The ref of the node that stands for a group of visitors. */
 export const visitorsRef = (namespace: string, name: string): Ref =>
   refOf('Visitors', namespace, name);
 
@@ -94,7 +95,7 @@ class GraphBuilder {
     this.addRequests();
     for (const service of catalog.list('Service')) this.addAllowed(service);
     for (const { name } of catalog.list('Namespace')) this.in(name);
-    // An add-on that somebody applied is their application, as long as they have no other.
+    // An add-on that the person applied counts as their application while they have no other.
     const isOwn = ({ namespace }: Workload) => !isSystemNamespace(namespace);
     const brought = app.workloads.some(isOwn)
       ? []
@@ -175,8 +176,8 @@ class GraphBuilder {
   }
 
   /**
-   * A program may have its callees' names built in. Then a policy that lets a few workloads in is
-   * all that tells of the call.
+   * Draws the calls that a NetworkPolicy allows. If a program has the names of its callees built
+   * in, the policy is the only sign of such a call.
    */
   private addAllowed(service: Entry<Service>): void {
     const drawing = this.in(service.namespace);
@@ -299,6 +300,7 @@ class GraphBuilder {
   }
 }
 
+/** The nodes, wires and request rates of every namespace. */
 export const deriveGraph = (app: Application): AppGraph => new GraphBuilder(app).build();
 
 const wasApplied = ({ object }: Workload): boolean =>
@@ -377,7 +379,7 @@ function findUnused(
   return looseKinds
     .flatMap((kind) => catalog.list(kind, namespace))
     .filter(
-      ({ ref, name }) => !used.has(ref) && !isGiven(ref) && !name.startsWith('sh.helm.release.'),
+      ({ ref, name }) => !used.has(ref) && !isBuiltIn(ref) && !name.startsWith('sh.helm.release.'),
     )
     .map((entry) => ({
       ...drawn(entry),

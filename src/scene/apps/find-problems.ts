@@ -88,7 +88,10 @@ const levels = ['broken', 'warning', 'note'];
  */
 const settlingMs = 2000;
 
-/** The worst first. Objects younger than `youngMs` are spared. */
+/**
+ * Runs the rules, and returns the worst problems first. An object younger than `youngMs` gets none
+ * yet.
+ */
 export function findProblems(
   app: Application,
   youngMs = settlingMs,

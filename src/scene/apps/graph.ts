@@ -7,6 +7,7 @@ import type { Rate } from './observations.ts';
 /** An edit that is not applied yet would create or change it. */
 export type Planned = 'new' | 'changed';
 
+/** The identity of anything in the picture. */
 export interface Drawn {
   readonly ref: Ref;
   /** The id of its record, for the inspector. Empty if no such object is stored. */
@@ -16,6 +17,7 @@ export interface Drawn {
   readonly planned?: Planned | undefined;
 }
 
+/** One pod on its workload's card. */
 export type PodMark = Pick<PodRecord, 'id' | 'name' | 'node' | 'mark' | 'status' | 'restarts'> & {
   readonly ref: Ref;
 };
@@ -38,6 +40,7 @@ export interface PodSet {
 /** The `detail` of a chip of the kind `Data`. */
 export type DataPlace = 'container' | 'emptyDir' | 'hostPath';
 
+/** A small label for an object that a workload uses, such as a ConfigMap or a claim. */
 export interface Chip extends Drawn {
   /** A mount path, a node, a range: short, and in no language. */
   readonly detail: string;
@@ -50,6 +53,7 @@ export interface Disk extends Drawn {
   readonly size: string;
 }
 
+/** The NetworkPolicies around a workload, drawn as a border of its card. */
 export interface Fence {
   readonly policies: readonly Drawn[];
   /**
@@ -60,6 +64,7 @@ export interface Fence {
   readonly to: readonly string[] | undefined;
 }
 
+/** The state of a workload in one word. */
 export type Health =
   | 'ready'
   | 'starting'
@@ -72,6 +77,7 @@ export type Health =
   | 'scheduled'
   | 'suspended';
 
+/** A workload in the picture. */
 export interface Card extends Drawn {
   readonly shape: 'card';
   readonly health: Health;
@@ -88,6 +94,7 @@ export interface Card extends Drawn {
   readonly fence: Fence | undefined;
 }
 
+/** A node of the picture that is no workload, such as a Service, an Ingress or visitors. */
 export interface Pill extends Drawn {
   readonly shape: 'pill';
   /**
@@ -103,6 +110,7 @@ export interface Pill extends Drawn {
 
 export type AppNode = Card | Pill;
 
+/** A line between two nodes. */
 export interface Wire {
   /** `<from> > <to>` */
   readonly id: string;
@@ -119,6 +127,7 @@ export interface Wire {
 }
 export const wireId = (from: Ref, to: Ref): string => `${from} > ${to}`;
 
+/** One namespace in the picture. */
 export interface Space {
   /** Empty for the custom resources that have no namespace. */
   readonly name: string;
@@ -147,6 +156,7 @@ export interface Dropped {
   readonly policies: readonly string[];
 }
 
+/** The whole picture, without positions. */
 export interface AppGraph {
   readonly spaces: readonly Space[];
   readonly disks: readonly Disk[];

@@ -10,6 +10,7 @@ import {
 import { contains } from './plan.ts';
 import { valueAt, type Field } from './relations.ts';
 
+/** An object of a manifest, with its place in the text. */
 export interface WrittenObject {
   readonly kind: string;
   /** undefined if the file leaves it to kubectl. */
@@ -91,6 +92,7 @@ export function lineOf({ node }: WrittenObject, field: Field): number {
   return at.key.start.line + 1;
 }
 
+/** The object to which a line belongs. Lines count from 1. */
 export const objectAt = (
   objects: readonly WrittenObject[],
   line: number,

@@ -3,6 +3,7 @@ import { findMeant } from '#api/meta/distance.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { Workload } from './application.ts';
 
+/** The workload whose labels come closest to the selector. Undefined if two are equally close. */
 export function findNearMiss(
   selector: Labels,
   workloads: readonly Workload[],

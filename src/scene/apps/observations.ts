@@ -236,7 +236,7 @@ export class Observations {
   refuse(object: Ref, message: string, atMs: number): void {
     this.refusals.add(object, atMs, { message });
   }
-  /** The object was stored, or is being tried again. */
+  /** Forgets the refusal of an object, because it was stored or is being applied again. */
   forgive(object: Ref, atMs: number): void {
     if (this.refusals.latest(object)?.message) this.refusals.add(object, atMs, { message: '' });
   }

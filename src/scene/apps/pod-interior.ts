@@ -19,6 +19,7 @@ export interface Mount extends Drawn {
   readonly isReadOnly: boolean;
 }
 
+/** One container with its state, probes, resources, mounts and recent history. */
 export interface ContainerInterior extends ContainerHistory {
   readonly name: string;
   readonly role: 'init' | 'sidecar' | 'main';
@@ -39,6 +40,7 @@ export interface ContainerInterior extends ContainerHistory {
   readonly mounts: readonly Mount[];
 }
 
+/** One pod with its containers. */
 export interface PodInterior {
   readonly pod: PodRecord;
   readonly workload: Ref;
@@ -74,7 +76,7 @@ function mountsOf(
       const at = volumes.findIndex((volume) => volume.name === name);
       const [source] = under(['spec', 'volumes', at]);
       const kind = Object.keys(volumes[at] ?? {}).find((key) => key !== 'name') ?? '';
-      // Every pod has this one.
+      // The volume of the service account's token is in every pod, and so is not shown.
       if (name.startsWith('kube-api-access-')) return [];
       return {
         ...(source === undefined

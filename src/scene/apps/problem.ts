@@ -13,11 +13,13 @@ import {
 import type { Entry, Ref } from './catalog.ts';
 import type { Field } from './relations.ts';
 
-export interface Place {
+/** A field of an object. */
+export interface FieldLocation {
   readonly object: Ref;
   readonly field: Field;
 }
 
+/** Something that is wrong with an application. It is plain data. */
 export interface Problem {
   /** The name of the rule that found it. */
   readonly rule: string;
@@ -31,10 +33,10 @@ export interface Problem {
   /** What is wrong, in the reader's own values. Backticks mark those values. */
   readonly sentence: Sentence;
   /** The field to change comes first. A second place is the one that it disagrees with. */
-  readonly places: readonly Place[];
+  readonly places: readonly FieldLocation[];
   /** Other objects that suffer from it. They get no problem of their own for that. */
   readonly affects: readonly Ref[];
-  /** Lines that show it on any cluster. */
+  /** Commands that show the problem on any cluster. */
   readonly commands: readonly string[];
   readonly lesson?: string | undefined;
   readonly install?: AddOn | undefined;
@@ -47,15 +49,17 @@ export interface Finding
     Partial<Pick<Problem, 'level' | 'affects' | 'commands' | 'install'>> {
   readonly about: Pick<Entry, 'ref' | 'kind' | 'namespace' | 'name'>;
   readonly field?: Field | undefined;
-  readonly against?: Place | undefined;
+  readonly against?: FieldLocation | undefined;
 }
 
+/** Finds one kind of problem. CONTRIBUTING.md says how to add one. */
 export interface Rule {
   readonly name: string;
   readonly level: Problem['level'];
   readonly lesson?: string;
   /**
-   * It finds an effect. It is silent about an object for which an earlier rule has found a cause.
+   * The rule finds a symptom. It reports nothing for an object whose cause an earlier rule has
+   * found.
    */
   readonly isSymptom?: true;
   find(app: Application): Iterable<Finding>;
@@ -85,12 +89,12 @@ export interface RunningContainer extends ContainerAt {
 }
 
 /**
- * For each container of each workload, the newest of its pods in which `isIt` holds. `container` is
- * as that pod has it.
+ * For each container of each workload, the newest pod in which `matches` holds. `container` is the
+ * spec in that pod, not in the template.
  */
 export function* containersWhere(
   app: Application,
-  isIt: (status: ContainerStatus, pod: Entry<Pod>) => boolean,
+  matches: (status: ContainerStatus, pod: Entry<Pod>) => boolean,
 ): Iterable<RunningContainer> {
   for (const workload of app.workloads) {
     const found = new Set<string>();
@@ -98,7 +102,7 @@ export function* containersWhere(
       const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
         pod.object;
       for (const status of [...initContainerStatuses, ...containerStatuses]) {
-        if (found.has(status.name) || spec === undefined || !isIt(status, pod)) continue;
+        if (found.has(status.name) || spec === undefined || !matches(status, pod)) continue;
         found.add(status.name);
         const at = containersOf({ spec, template: workload.template }).find(
           ({ container }) => container.name === status.name,

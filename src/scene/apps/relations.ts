@@ -74,6 +74,7 @@ export const namingKinds: readonly string[] = [...new Set(relations.map(([kind])
   (kind) => kind !== 'pod' && kind !== 'container' && !Object.hasOwn(templateFields, kind),
 );
 
+/** One field of an object that names another object. */
 export interface Reference {
   readonly field: Field;
   readonly target: Ref;
@@ -87,6 +88,7 @@ export interface Reference {
   };
 }
 
+/** The value at a field, or undefined if any step of the path is missing. */
 export const valueAt = (object: unknown, field: Field): unknown =>
   field.reduce<unknown>(
     (value, step) => (value as Readonly<Record<string, unknown>> | null | undefined)?.[step],
@@ -113,6 +115,7 @@ const patternsOf = (kind: string): readonly (readonly [Field, string])[] =>
     return starts.map((start) => [[...start, ...path.split('.')], target] as const);
   });
 
+/** Every reference that an object holds, by the table of relations. */
 export const referencesOf = memoizeByIdentity((object: ApiObject): readonly Reference[] =>
   patternsOf(object.kind).flatMap(([pattern, target]) =>
     [...expand(object, pattern)].flatMap((field) => {

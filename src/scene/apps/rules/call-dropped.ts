@@ -19,7 +19,7 @@ export const callDropped: Rule = {
   level: 'broken',
   lesson: 'network-policies',
   *find(app) {
-    const told = new Set<string>();
+    const reported = new Set<string>();
     for (const { source, target, from, transport, direction, policies } of app.observed.drops) {
       const [caller, callee] = [source, target].map((address) =>
         app.workloadOf(app.podAt(address)),
@@ -36,10 +36,10 @@ export const callDropped: Rule = {
         callee === undefined ||
         policy === undefined ||
         !isWanted ||
-        told.has(`${caller?.ref} ${callee.ref}`)
+        reported.has(`${caller?.ref} ${callee.ref}`)
       )
         continue;
-      told.add(`${caller?.ref} ${callee.ref}`);
+      reported.add(`${caller?.ref} ${callee.ref}`);
       const call = { name: policy.name, callee: callee.name, port: target.split(':')[1] ?? '' };
       yield {
         about: policy,

@@ -11,6 +11,11 @@ const texts = defineTexts('problem.cannot-start', {
   },
 });
 
+function fieldBlamedBy(message: string): 'command' | 'securityContext' | 'name' {
+  if (message.startsWith('exec: ')) return 'command';
+  return message.includes('root') ? 'securityContext' : 'name';
+}
+
 export const cannotStart: Rule = {
   name: 'cannot-start',
   level: 'broken',
@@ -29,15 +34,11 @@ export const cannotStart: Rule = {
         failureOf(status)
           ?.message?.replace(/^.*(?=exec: )/, '')
           .replace(/ \(pod: .*/, '') ?? '';
-      const part =
-        (message.startsWith('exec: ') && 'command') ||
-        (message.includes('root') && 'securityContext') ||
-        'name';
       yield {
         about: workload,
         title: texts.title(),
         sentence: texts.usual({ name: workload.name, container: container.name, message }),
-        field: [...field, part],
+        field: [...field, fieldBlamedBy(message)],
         commands: [describe(pod)],
       };
     }

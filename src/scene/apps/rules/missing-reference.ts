@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { findMeant } from '#api/meta/distance.ts';
 import { isSystemNamespace } from '../application.ts';
-import { isGiven } from '../cards.ts';
+import { isBuiltIn } from '../cards.ts';
 import { parseRef } from '../catalog.ts';
 import { kubectl, type Rule } from '../problem.ts';
 import { namingKinds, referencesOf } from '../relations.ts';
@@ -38,13 +38,13 @@ export const missingReference: Rule = {
     const { catalog } = app;
     const others = new Set([...namingKinds, 'custom'].flatMap((kind) => catalog.list(kind)));
     for (const entry of [...app.workloads, ...others]) {
-      const told = new Set<string>();
+      const reported = new Set<string>();
       for (const { field, target, beside } of referencesOf(entry.object)) {
         const { kind, namespace, name } = parseRef(target);
         if (
           beside.optional === true ||
-          told.has(target) ||
-          isGiven(target) ||
+          reported.has(target) ||
+          isBuiltIn(target) ||
           !catalog.knows(kind) ||
           catalog.find(target) !== undefined
         )
@@ -65,7 +65,7 @@ export const missingReference: Rule = {
             .some(({ object }) => (object.status?.active ?? 0) > 0 && object !== entry.object)
         )
           continue;
-        told.add(target);
+        reported.add(target);
         const meant = findMeant(
           name,
           catalog.list(kind, namespace).map((each) => each.name),
