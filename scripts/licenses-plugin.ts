@@ -17,7 +17,9 @@ const addedByTools = [
 /** The sources of all bundles of one build: the page, its workers and the standalone scripts. */
 export const bundledFiles = new Set(addedByTools.map((name) => `node_modules/${name}`));
 
-/** Notes the modules, styles and fonts of a bundle. A worker's build needs an instance of its own. */
+/**
+ * Notes the modules, styles and fonts of a bundle. A worker's build needs an instance of its own.
+ */
 export const collectBundledFiles = (): Plugin => ({
   name: 'collect-bundled-files',
   generateBundle(_options, bundle) {

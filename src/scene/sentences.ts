@@ -1,3 +1,4 @@
-// The types with which the scene's records say something, for rooms that may not import their homes.
+// The types with which the scene's records say something, for rooms that may not import their
+// homes.
 export type { Sentence } from '#actions/text.ts';
 export type { EventId } from '#kernel/host.ts';

@@ -1,4 +1,5 @@
-// Data that was recorded from a simulated cluster, so that a test can do without one (decision 720).
+// Data that was recorded from a simulated cluster, so that a test can do without one (decision
+// 720).
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 

@@ -14,8 +14,8 @@ export function describeProbe({ httpGet, tcpSocket, grpc, exec }: Probe): string
 }
 
 /**
- * status: an HTTP error. closed: the probe's port is closed, and others are open. silent: no port is
- * open. usual: anything else.
+ * status: an HTTP error. closed: the probe's port is closed, and others are open. silent: no port
+ * is open. usual: anything else.
  */
 type FailureReason = 'status' | 'closed' | 'silent' | 'usual';
 

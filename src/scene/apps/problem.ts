@@ -42,7 +42,9 @@ export interface Problem {
   readonly install?: AddOn | undefined;
 }
 
-/** A rule's finding about one object. Without `commands`, the reader is shown `kubectl describe`. */
+/**
+ * A rule's finding about one object. Without `commands`, the reader is shown `kubectl describe`.
+ */
 export interface Finding
   extends
     Pick<Problem, 'title' | 'sentence'>,
