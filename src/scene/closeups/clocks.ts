@@ -1,12 +1,12 @@
 // The close-up of a lost node: its heartbeats, the two timers, and what its pods and visitors go
 // through meanwhile.
+import { isActive, isReady as hasReadyCondition } from '#api/core/pod-state.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { podRecord } from '../folds/pods.ts';
 import { shortMachine, shortPod } from '../story/names.ts';
-import { isActive } from './pod-tile.ts';
 import { isReadyEndpoint, isSliceOf } from './service.ts';
 import { ofType, type Snapshot, type Version } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
@@ -153,10 +153,7 @@ export function clocksModel(
   const originMs = lostMs ?? nowMs;
   const fromMs = originMs - shownBeforeMs;
 
-  const isReady = ({ object }: Version<Node>) =>
-    object?.status?.conditions?.some(
-      ({ type, status }) => type === 'Ready' && status === 'True',
-    ) === true;
+  const isReady = ({ object }: Version<Node>) => hasReadyCondition(object);
   const isTainted = ({ object }: Version<Node>) =>
     object?.spec?.taints?.some(({ key, effect }) => key === unreachable && effect === 'NoExecute');
   const since = versions.filter(({ atMs }) => atMs > originMs);

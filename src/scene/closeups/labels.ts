@@ -1,7 +1,8 @@
 // The close-up of labels: the pods of a namespace, and which of them a selector finds.
+import { isActive } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
-import { fold, isActive, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import { fold, podTile, type Folded, type PodTile } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
 

@@ -1,10 +1,11 @@
 // The close-up of a control loop: what is wanted, what is there, the difference, and the owners.
+import { isActive } from '#api/core/pod-state.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { parseRef } from '../apps/catalog.ts';
-import { fold, isActive, isOwnedBy, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import { fold, isOwnedBy, podTile, type Folded, type PodTile } from './pod-tile.ts';
 import { currentSetOf } from './rollout.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';

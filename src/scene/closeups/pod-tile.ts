@@ -41,12 +41,6 @@ export const isOwnedBy = (
   owner: Pick<ApiObject, 'metadata'>,
 ) => object.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
 
-/** Whether a controller counts the pod: it has not ended, and is not being deleted. */
-export const isActive = ({ metadata, status }: Pod): boolean =>
-  metadata.deletionTimestamp === undefined &&
-  status?.phase !== 'Succeeded' &&
-  status?.phase !== 'Failed';
-
 /** Some items of a longer list, and how many were left out. */
 export interface Folded<T> {
   readonly shown: readonly T[];

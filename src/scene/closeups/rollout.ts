@@ -1,11 +1,12 @@
 // The close-up of a rolling update: old and new pods over time, between the two limits.
 import { computeFenceposts, isRollingUpdate } from '#api/apps/rollout-limits.ts';
+import { isActive } from '#api/core/pod-state.ts';
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
 import { parseRef } from '../apps/catalog.ts';
 import { sameData } from '../diff.ts';
 import { podRecord } from '../folds/pods.ts';
-import { isActive, isOwnedBy } from './pod-tile.ts';
+import { isOwnedBy } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
 import { visitorBuckets } from './visitors.ts';
