@@ -20,8 +20,8 @@ const samples = [
   'test/cluster/kubectl-on-laptop.test.ts',
 ];
 const others = findTests().filter((file) => file !== checks && !samples.includes(file));
-const needing = (need: ReturnType<typeof needsOf>) =>
-  others.filter((file) => needsOf(file) === need);
+const needs = others.map(needsOf);
+const needing = (need: ReturnType<typeof needsOf>) => others.filter((_, at) => needs[at] === need);
 
 /**
  * Vitest turns each use of an import into a getter call, which slows the simulation. So Node loads

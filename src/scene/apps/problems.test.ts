@@ -1,9 +1,10 @@
 // Problems in live clusters: the rules find what they find in the recordings, and a story does not
 // end in success while a problem lasts.
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { newRun } from '#session/opening.ts';
 import { publishedManifest, triesPublished } from '#test/testing/applications.ts';
-import { application, mistakes } from './testing/mistakes.ts';
+import type { Story } from '../story/story.ts';
+import { application, mistakes, namespaceOf, type Mistake } from './testing/mistakes.ts';
 import { describeRules, wordsOf } from './testing/rule-tests.ts';
 import { runHealthy, situations } from './testing/situations.ts';
 import { Workbench } from './testing/workbench.ts';
@@ -14,16 +15,35 @@ describeRules((name) => {
 });
 
 describe('a mistake in the second application of a file', () => {
-  it.each(mistakes)('$rule: the story does not end in success', (mistake) => {
+  const stories = new Map<Mistake, Story | undefined>();
+
+  /** The scene follows only a few stories at once, so a cluster gets only a few files. */
+  const filesPerCluster = 4;
+  function tellStories(some: readonly Mistake[]): void {
     const bench = new Workbench();
-    bench.run('kubectl create namespace second');
-    const second = application('web', mistake).replaceAll(
-      /^metadata: \{/gm,
-      'metadata: {namespace: second, ',
-    );
-    const story = bench.story(bench.attemptApply(`${application('fine')}---\n${second}`));
+    bench.run(some.map((each) => `kubectl create namespace ${namespaceOf(each)}`).join(' && '));
+    const roots = some.map((mistake) => {
+      const namespace = namespaceOf(mistake);
+      const second = application('web', mistake).replaceAll(
+        /^metadata: \{/gm,
+        `metadata: {namespace: ${namespace}, `,
+      );
+      const root = bench.attemptApply(`${application(`fine-${namespace}`)}---\n${second}`);
+      return { mistake, root };
+    });
+    for (const { mistake, root } of roots) stories.set(mistake, bench.story(root));
+  }
+
+  beforeAll(() => {
+    for (let at = 0; at < mistakes.length; at += filesPerCluster)
+      tellStories(mistakes.slice(at, at + filesPerCluster));
+  });
+
+  it.each(mistakes)('$rule: the story does not end in success', (mistake) => {
+    const story = stories.get(mistake);
+    const fine = `Deployment/default/fine-${namespaceOf(mistake)}`;
     const rows = story?.rows ?? [];
-    expect(rows.find(({ object }) => object === 'Deployment/default/fine')?.state).toBe('ready');
+    expect(rows.find(({ object }) => object === fine)?.state).toBe('ready');
     expect(story?.hasFailed).toBe(true);
   });
 });
