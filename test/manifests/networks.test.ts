@@ -151,7 +151,7 @@ describePublished('published networks', () => {
     const node = sh(
       world,
       'laptop',
-      'ssh $(kubectl get pods -l app=web -o jsonpath={..nodeName}) "ip route; ip addr"',
+      'ssh $(kubectl get pods -l app=web -o jsonpath={.items[0].spec.nodeName}) "ip route; ip addr"',
     );
     expect(node).toMatch(
       /via 10\.244\.0\.0 dev flannel\.1 onlink[^]* dev cni0 [^]*: flannel\.1: [^]*master cni0/,
