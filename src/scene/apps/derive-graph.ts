@@ -69,6 +69,8 @@ class Drawing {
 class GraphBuilder {
   private readonly app: Application;
   private readonly drawings = new Map<string, Drawing>();
+  /** The ids of the wires that rest on a guess. */
+  private readonly guesses = new Set<string>();
   private readonly rates = new Map<string, Rate>();
   private readonly dropped = new Map<string, Dropped>();
 
@@ -90,8 +92,11 @@ class GraphBuilder {
       this.addRoute(route);
     for (const entry of custom) if (!routeKinds.has(entry.kind)) this.addCustom(entry);
     for (const workload of app.workloads)
-      for (const { service } of isRouter(workload) ? [] : app.callsOf(workload))
-        if (service !== undefined) this.lead(workload, service.ref, 'call');
+      for (const { service, isAddress } of isRouter(workload) ? [] : app.callsOf(workload)) {
+        if (service === undefined) continue;
+        const id = this.lead(workload, service.ref, 'call');
+        if (!isAddress) this.guesses.add(id);
+      }
     this.addRequests();
     for (const service of catalog.list('Service')) this.addAllowed(service);
     for (const { name } of catalog.list('Namespace')) this.in(name);
@@ -293,6 +298,7 @@ class GraphBuilder {
       nodes: all,
       wires: [...wires.values()]
         .filter(({ from, to }) => nodes.has(from) && nodes.has(to))
+        .map((wire) => (this.guesses.has(wire.id) ? { ...wire, isGuess: true } : wire))
         .sort((a, b) => ascending(a.id, b.id)),
       unused: name === '' || isSystemNamespace(name) ? [] : findUnused(this.app, name, all),
       quota: name === '' ? undefined : fullestQuota(this.app, name),

@@ -1,6 +1,6 @@
 // Where data lies: the volumes that are on a node or attached to one, and the folder of a
 // well-known database that has no claim.
-import type { PersistentVolume } from '#api/generated/core-v1.ts';
+import type { Container, PersistentVolume } from '#api/generated/core-v1.ts';
 import type { Workload } from './application.ts';
 import { refOf, type Catalog } from './catalog.ts';
 import type { Chip, Disk } from './graph.ts';
@@ -46,6 +46,29 @@ const dataFolders: Readonly<Record<string, string>> = {
   valkey: '/data',
 };
 
+/** The ports by which an unknown image gives itself away as one of these. */
+const databasePorts: Readonly<Record<number, string>> = {
+  3306: 'mysql',
+  5432: 'postgres',
+  5672: 'rabbitmq',
+  6379: 'redis',
+  9042: 'cassandra',
+  27017: 'mongo',
+};
+
+/** By its image, or else by its port if it also mounts something at that database's folder. */
+function dataFolderOf({
+  image = '',
+  ports = [],
+  volumeMounts = [],
+}: Container): string | undefined {
+  const repository = image.replace(/[:@][^/]*$/, '').replace(/^.*\//, '');
+  if (Object.hasOwn(dataFolders, repository)) return dataFolders[repository];
+  return ports
+    .flatMap(({ containerPort }) => dataFolders[databasePorts[containerPort] ?? ''] ?? [])
+    .find((folder) => volumeMounts.some(({ mountPath }) => mountPath.startsWith(folder)));
+}
+
 /**
  * A chip of the kind `Data` for a database whose files are in its container, an emptyDir or a
  * hostPath. `detail` says which.
@@ -53,10 +76,11 @@ const dataFolders: Readonly<Record<string, string>> = {
 export function dataChipOf({ ref, kind, spec }: Workload): Chip | undefined {
   // These run a database's image for its client.
   if (kind === 'Job' || kind === 'CronJob') return undefined;
-  for (const { image = '', volumeMounts = [] } of spec.containers) {
-    const repository = image.replace(/[:@][^/]*$/, '').replace(/^.*\//, '');
-    if (!Object.hasOwn(dataFolders, repository)) continue;
-    const folder = `${dataFolders[repository]}/`;
+  for (const container of spec.containers) {
+    const { volumeMounts = [] } = container;
+    const dataFolder = dataFolderOf(container);
+    if (dataFolder === undefined) continue;
+    const folder = `${dataFolder}/`;
     const sourceOf = ({ name }: { readonly name: string }) =>
       spec.volumes?.find((volume) => volume.name === name);
     // A setting may move the data into any claim. A StatefulSet's claims are not among its

@@ -122,6 +122,8 @@ export interface Wire {
    */
   readonly kind: 'route' | 'call' | 'allowed' | 'endpoints' | 'owns' | 'broken' | 'near';
   readonly label: string;
+  /** For a call: a setting only holds a word that is also the Service's name. */
+  readonly isGuess?: boolean;
   /** For `endpoints`: the ids of the pods that get traffic. */
   readonly pods: readonly string[];
 }

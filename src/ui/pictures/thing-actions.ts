@@ -12,6 +12,7 @@ import type {
   ProcessRecord,
   WireRecord,
 } from '#scene/records.ts';
+import { callsMenu } from './apps/calls.ts';
 import { isNodeRole } from './machines/layout.ts';
 import { cutSide, partsTheCluster } from './machines/looks.ts';
 import { faultBetween } from './machines/WireLayer.tsx';
@@ -203,6 +204,7 @@ function objectActions(
       page.errors.catch(act.runAndTell(page, `kubectl scale ${target} --replicas=${count}`)),
     );
   const ref = refOf(kind, namespace, name);
+  const calls = callsMenu(page, ref);
   const scales = kind === 'Deployment' || kind === 'StatefulSet';
   return {
     name,
@@ -220,5 +222,6 @@ function objectActions(
         page.errors.catch(act.runAndTell(page, `kubectl delete ${target} --wait=false`)),
       ),
     ],
+    ...(calls === false ? {} : { more: [calls] }),
   };
 }

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Frame, ShownStory } from '#session/protocol.ts';
 import type { Page } from './page.ts';
-import { letterMs } from './presentation.ts';
 import { fakePage } from './testing/fake-page.ts';
 
 const tab = { hidden: false };
@@ -35,9 +34,9 @@ function frame(nowMs: number): Frame {
     moments: [],
   };
 }
-/** The frame of a story's nth step, which happens at n seconds and sends one letter. */
+/** The frame of a story's nth step, which happens at n seconds. */
 function step(n: number): Frame {
-  const steps = Array.from({ length: n }, (_, event) => ({ event, lit: [], letters: [{}] }));
+  const steps = Array.from({ length: n }, (_, event) => ({ event, lit: [], letters: [] }));
   return {
     ...frame(n * 1000),
     story: { story: { steps }, isAtEnd: false } as unknown as ShownStory,
@@ -57,26 +56,11 @@ test('frames wait for the next paint, except in a hidden tab', () => {
   expect(shownAfter(0)).toBe(3);
 });
 
-test("a step's sentence appears at once, and its effect when the letter arrives", () => {
-  page.presentation.receiveFrame(step(1));
-  expect(page.story.state.told?.story.steps).toHaveLength(1);
-  expect([shownAfter(letterMs - 50), shownAfter(100)]).toEqual([0, 1000]);
-});
-
-test('a quick Next shows the effect of the previous step first', () => {
-  page.presentation.receiveFrame(step(1));
+test("a step's sentence and its scene appear together, without waiting for a paint", () => {
   page.presentation.receiveFrame(step(2));
-  expect(shownAfter(20)).toBe(1000);
-});
-
-test.each([
-  ['going back', step(1)],
-  ['leaving the story', { ...frame(1000), story: null }],
-])('%s does not wait for a letter', (_, next) => {
-  page.presentation.receiveFrame(step(2));
-  page.presentation.receiveFrame(next);
-  expect(shownAfter(20)).toBe(1000);
-  expect(page.story.state.letters).toEqual([]);
+  expect([page.story.state.told?.story.steps.length, shownAfter(0)]).toEqual([2, 2000]);
+  page.presentation.receiveFrame({ ...frame(3000), story: null });
+  expect([page.story.state.told, shownAfter(0)]).toEqual([undefined, 3000]);
 });
 
 test('an old frame does not undo a change of speed', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { MachineRecord, PodRecord } from '#scene/records.ts';
+import type { PodRecord } from '#scene/records.ts';
 import { SceneStore } from './scene-store.ts';
 
 function pod(name: string, node: string, more: Partial<PodRecord> = {}): PodRecord {
@@ -49,22 +49,18 @@ describe('scene store', () => {
     expect([podsByNode.get('')?.length, podsByNode.get('n')?.length]).toEqual([0, 1]);
   });
 
-  test("a phone folds a cloud's system pods away while they are ready", () => {
-    const room = new SceneStore(() => true);
+  test("the system's own pods are drawn only while they fail, or when they are asked for", () => {
+    const room = new SceneStore();
     const agent = pod('agent', 'n', { namespace: 'kube-system' });
-    const names = (table: 'podsByNode' | 'foldedByNode') =>
-      room.state[table].get('n')?.map(({ name }) => name);
-    room.restart([
-      { table: 'machine', name: 'master-1', provider: 'Google' } as MachineRecord,
-      agent,
-      pod('web', 'n'),
-    ]);
+    const names = () => room.state.podsByNode.get('n')?.map(({ name }) => name);
+    room.restart([agent, pod('web', 'n')]);
+    expect(names()).toEqual(['web']);
     room.applyFrame([{ ...none, updated: [{ ...agent, mark: 'failing' }] }], 0);
-    expect([names('podsByNode'), names('foldedByNode')]).toEqual([['web', 'agent'], []]);
+    expect(names()).toEqual(['web', 'agent']);
     room.applyFrame([{ ...none, updated: [agent] }], 0);
-    expect([names('podsByNode'), names('foldedByNode')]).toEqual([['web'], ['agent']]);
-    room.restart([agent]);
-    expect(names('podsByNode')).toEqual(['agent']);
+    expect(names()).toEqual(['web']);
+    room.showSystemPods(true);
+    expect(names()).toEqual(['web', 'agent']);
   });
 
   test('lists of machines that did not change stay the same', () => {

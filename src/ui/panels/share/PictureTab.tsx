@@ -1,5 +1,6 @@
 // Saves the shared moment as a PNG or SVG, or its whole story as an animated SVG or GIF.
 import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Fields } from '../../design/Field.tsx';
@@ -8,7 +9,7 @@ import type { Theme } from '../../store/settings.ts';
 import { download } from '../download.ts';
 import { encodePicture, type Format } from './picture/encode.ts';
 import type { Film } from './picture/film.ts';
-import { recordMoment, recordStory } from './picture/record.ts';
+import { lackOf, recordMoment, recordStory } from './picture/record.ts';
 import { Preview } from './Preview.tsx';
 import { usePage } from '../../store/use-page.ts';
 import css from './share.module.css';
@@ -62,6 +63,7 @@ function Recorder({
   const frame = useRef<HTMLIFrameElement>(null);
   const story = useRef<Film>(undefined);
   const isStarted = useStarted(frame);
+  const [growth, setGrowth] = useState({ width: 0, height: 0 });
   const [status, setStatus] = useState({ isBusy: false, text: '' });
 
   const save = async (format: Format): Promise<void> => {
@@ -70,6 +72,11 @@ function Recorder({
     const onStep = (at: number) => report(t('share.recording', { step: at }));
     try {
       report(t('share.encoding'));
+      // More width may change the layout, so the height is asked for after it.
+      for (const side of ['width', 'height'] as const) {
+        const lack = await lackOf(frame.current, side);
+        flushSync(() => setGrowth((before) => ({ ...before, [side]: before[side] + lack })));
+      }
       const film = moves(format)
         ? (story.current ??= await recordStory(frame.current, step ?? 1, onStep))
         : await recordMoment(frame.current);
@@ -85,14 +92,14 @@ function Recorder({
     }
   };
 
-  const height = (width === 700 ? 560 : 700) + (step === undefined ? 0 : 100);
+  const height = step === undefined && width === 700 ? 560 : 700;
   return (
     <>
       <Preview
         frame={frame}
         src={`${page.address.pageUrl}?embed=v1&start=now&controls=caption&theme=${theme}#run=${packed}`}
-        width={width}
-        height={height}
+        width={width + growth.width}
+        height={height + growth.height}
       />
       <div className={css.row}>
         {formats.map((format) => (

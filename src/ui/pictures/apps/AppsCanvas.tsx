@@ -1,30 +1,31 @@
 // The application's picture. React Flow carries frames, cards and pills, and pans; the wires lie
 // above them.
 import '@xyflow/react/dist/base.css';
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import { ReactFlow, ViewportPortal, type Node, type NodeProps, type Viewport } from '@xyflow/react';
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { memo, useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { ReactFlow, ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
-import { parseRef, type Ref } from '#scene/apps/catalog.ts';
+import { shallow } from 'zustand/shallow';
+import { parseRef } from '#scene/apps/catalog.ts';
 import type { Space } from '#scene/apps/graph.ts';
-import { Button, IconButton } from '../../design/Button.tsx';
+import { Button } from '../../design/Button.tsx';
 import { phoneWidth, type Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
 import { ProblemNote } from '../ProblemNote.tsx';
-import { nothingCovered, type StageProps } from '../stage.ts';
+import { nothingCovered, type Edges, type StageProps } from '../stage.ts';
 import { useThingEvents } from '../thing-events.ts';
-import { boundsOf, isInView, restingView, reveal } from './camera.ts';
 import { CardView } from './CardView.tsx';
 import { FrameView } from './FrameView.tsx';
 import { layOutApps, type AppsLayout, type Frame, type PlacedNode } from './layout.ts';
-import { MarksContext, refsOn, useMarksOfPage, type Marks } from './marks.ts';
+import { MarksContext, useMarksOfPage, type Marks } from './marks.ts';
 import { useMeasure } from './measure.ts';
-import { around, orderWorkloads, workloadBehind } from './neighbours.ts';
+import { around, workloadBehind } from './neighbours.ts';
+import { Pager, useFocus } from './Pager.tsx';
 import { ChipView, PillView } from './pieces.tsx';
 import type { Rect } from './place-graph.ts';
 import type { Detail } from './shapes.ts';
+import { useCamera } from './use-camera.ts';
 import { Wires } from './Wires.tsx';
 import { useApps, useStory, usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
@@ -37,9 +38,9 @@ type FrameNode = Node<
 
 const Shape = memo(
   function Shape({ data: { placed, detail } }: NodeProps<ShapeNode>) {
-    const { node, width, badges } = placed;
+    const { node, width, badges, callers } = placed;
     return node.shape === 'card' ? (
-      <CardView card={node} width={width} badges={badges} detail={detail} />
+      <CardView card={node} width={width} badges={badges} callers={callers} detail={detail} />
     ) : (
       <PillView pill={node} />
     );
@@ -48,7 +49,8 @@ const Shape = memo(
     a.detail === b.detail &&
     a.placed.node === b.placed.node &&
     a.placed.width === b.placed.width &&
-    a.placed.badges[0] === b.placed.badges[0],
+    a.placed.callers === b.placed.callers &&
+    shallow(a.placed.badges, b.placed.badges),
 );
 const nodeTypes = {
   shape: Shape,
@@ -59,10 +61,32 @@ const noteWidth = 372;
 /** The picture's buttons have a strip of their own at its foot, wherever there is spare room. */
 const toolsHeight = 44;
 
-const refsOf = ({ node, badges }: Pick<PlacedNode, 'node' | 'badges'>): readonly Ref[] => [
-  ...(node.shape === 'card' ? refsOn(node) : [node.ref]),
-  ...badges.map(({ ref }) => ref),
-];
+const pagerHeight = 40;
+/** React Flow only carries and pans. The keyboard and the selection are the page's. */
+const passive = {
+  nodesFocusable: false,
+  nodesDraggable: false,
+  nodesConnectable: false,
+  elementsSelectable: false,
+  disableKeyboardA11y: true,
+  selectionKeyCode: null,
+  deleteKeyCode: null,
+  panActivationKeyCode: null,
+  zoomOnScroll: false,
+  zoomOnDoubleClick: false,
+};
+
+/** The part of the canvas that no panel covers. Cards may reach `below` further down. */
+function freeRoom(size: Size, clear: Edges): Rect & { readonly below: number } {
+  const [x, y] = [Math.max(6, clear.left), Math.max(6, clear.top)];
+  return {
+    x,
+    y,
+    width: Math.max(200, size.width - x - Math.max(6, clear.right)),
+    height: Math.max(160, size.height - y - Math.max(6, clear.bottom)),
+    below: Math.max(0, (clear.spare ?? 0) - toolsHeight),
+  };
+}
 
 /**
  * The room of the layout. It follows the window and the set of objects; a panel that opens only
@@ -83,23 +107,28 @@ function useHeldRoom(room: Size, window: Size, spaces: readonly Space[]): Size {
   return held;
 }
 
-/**
- * On a phone: the workload that is shown, and the way to the others. A story or a choice turns to
- * its workload.
- */
-function useFocus(spaces: readonly Space[], { lit, selected, trouble }: Marks) {
-  const order = useMemo(() => orderWorkloads(spaces), [spaces]);
-  const [turned, turnTo] = useState<Ref>();
-  const behindLit = [...(lit ?? [])].reverse().map((ref) => workloadBehind(spaces, ref));
-  const named =
-    behindLit.map((ref) => order.find(({ card }) => refsOn(card).includes(ref))).find(Boolean) ??
-    order.find(({ card }) => card.id === selected);
-  if (named !== undefined && named.card.ref !== turned) turnTo(named.card.ref);
-  const focus =
-    order.find(({ card }) => card.ref === turned) ??
-    order.find(({ card }) => trouble.has(card.ref)) ??
-    order[0];
-  return { order, focus, turnTo };
+/** The namespace that a story's step speaks of alone, if there is one. It opens for the step. */
+function toldSpaceOf(spaces: readonly Space[], { lit = new Set() }: Marks): string | undefined {
+  const [first, ...others] = new Set([...lit].map((ref) => parseRef(ref).namespace));
+  const isOwn = spaces.some(({ name, isSystem }) => name === first && !isSystem);
+  return isOwn && others.length === 0 ? first : undefined;
+}
+
+/** The layout, with the reader's wishes for it. */
+function useAppsLayout(spaces: readonly Space[], room: Size, toldSpace: string | undefined) {
+  const { t } = useTranslation('apps');
+  const measure = useMeasure();
+  const [detail, setDetail] = useState<Detail>();
+  const [opened, setOpened] = useState<Readonly<Record<string, boolean>>>({});
+  const layout = useMemo(() => {
+    const isOpen = toldSpace === undefined ? opened : { ...opened, [toldSpace]: true };
+    return layOutApps({ t, measure }, spaces, { room, detail, isOpen });
+  }, [t, measure, spaces, room, detail, opened, toldSpace]);
+  const nodes = useMemo(
+    () => toNodes(layout, (name, isOpen) => setOpened((before) => ({ ...before, [name]: isOpen }))),
+    [layout],
+  );
+  return { layout, nodes, setDetail };
 }
 
 export function AppsCanvas({
@@ -112,106 +141,45 @@ export function AppsCanvas({
   const { t } = useTranslation('apps');
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
-  const measure = useMeasure();
   const marks = useMarksOfPage();
   const spaces = useApps((state) => state.spaces);
   const isTold = useStory((state) => state.told !== undefined || state.offered !== undefined);
   const [problem] = useShownProblems().filter(({ level }) => level !== 'note');
   const events = useThingEvents(quiet);
-  const [detail, setDetail] = useState<Detail>();
-  const [opened, setOpened] = useState<Readonly<Record<string, boolean>>>({});
-  const [moved, setMoved] = useState<Viewport>();
+  useEffect(() => page.firstPaint.mark(), [page]);
 
-  const [left, top] = [Math.max(6, clear.left), Math.max(6, clear.top)];
-  const spare = clear.spare ?? 0;
-  const spareForCards = Math.max(0, spare - toolsHeight);
-  const isSpareTaken = isTold && spareForCards > 0;
-  const width = Math.max(200, size.width - left - Math.max(6, clear.right));
-  const height = Math.max(160, size.height - top - Math.max(6, clear.bottom));
+  const { x, y, width, height, below } = freeRoom(size, clear);
   const isPhone = width < phoneWidth && size.width < 900;
+  const paging = useFocus(spaces, marks);
+  const focus = isPhone ? paging.focus : undefined;
+  const hasPager = isPhone && paging.order.length > 1;
+  const shown = useMemo(
+    () => (focus ? [around(focus.space, focus.card)] : spaces),
+    [focus, spaces],
+  );
   const held = useHeldRoom(
-    { width: width / scale, height: (height + spareForCards) / scale },
+    { width: width / scale, height: (height + below) / scale },
     size,
     spaces,
   );
-  const { order, focus, turnTo } = useFocus(spaces, marks);
-  // A namespace opens when a story speaks of it alone.
-  const [litSpace, ...otherLit] = new Set(
-    [...(marks.lit ?? [])].map((ref) => parseRef(ref).namespace),
-  );
-  const toldSpace =
-    otherLit.length === 0 && spaces.some(({ name, isSystem }) => name === litSpace && !isSystem)
-      ? litSpace
-      : undefined;
-  const layout = useMemo(() => {
-    const shown = isPhone && focus !== undefined ? [around(focus.space, focus.card)] : spaces;
-    const isOpen = toldSpace === undefined ? opened : { ...opened, [toldSpace]: true };
-    return layOutApps({ t, measure }, shown, { room: held, detail, isOpen });
-  }, [t, measure, spaces, isPhone, focus, held, detail, opened, toldSpace]);
+  const { layout, nodes, setDetail } = useAppsLayout(shown, held, toldSpaceOf(spaces, marks));
 
   const hasNote =
     explains && !isTold && problem !== undefined && layout.width * scale + noteWidth + 24 <= width;
   const room: Rect = {
-    x: left,
-    y: top,
+    x,
+    y,
     width: width - (hasNote ? noteWidth + 16 : 0),
-    height: height + (isSpareTaken ? 0 : spareForCards) - (isPhone && order.length > 1 ? 40 : 0),
+    height: height + (isTold ? 0 : below) - (hasPager ? pagerHeight : 0),
   };
-  const { lit, selected, pointed } = marks;
-  const wanted = layout.nodes.filter(
-    (each) =>
-      each.node.id === selected || refsOf(each).some((ref) => ref === pointed || lit?.has(ref)),
-  );
-  const bounds = boundsOf(wanted);
-  const fits =
-    bounds !== undefined &&
-    bounds.width * scale < room.width &&
-    bounds.height * scale < room.height;
-  const subject = fits ? bounds : wanted.at(-1);
-  // The reader's own view holds until the subject or the picture changes.
-  const occasion = JSON.stringify([subject, layout.width, layout.height]);
-  const [lastOccasion, setLastOccasion] = useState(occasion);
-  const resting = restingView(layout, room, scale);
-  if (occasion !== lastOccasion) {
-    setLastOccasion(occasion);
-    const isRoomy = layout.width * scale <= room.width && layout.height * scale <= room.height;
-    setMoved(
-      moved === undefined || isRoomy
-        ? undefined
-        : reveal(
-            moved,
-            subject ?? { x: layout.width / 2, y: layout.height / 2, width: 0, height: 0 },
-            room,
-          ),
-    );
-  }
-  const view = moved ?? (subject === undefined ? resting : reveal(resting, subject, room));
-  const outside = [
-    ...layout.nodes,
-    ...layout.frames.filter(({ look }) => look === 'folded'),
-  ].filter((each) => !isInView(view, each, room, 0.8));
-
-  const nodes = useMemo(
-    () => toNodes(layout, (name, isOpen) => setOpened((before) => ({ ...before, [name]: isOpen }))),
-    [layout],
-  );
-  const placedAt = (target: EventTarget) =>
-    layout.nodes.find(
-      ({ key }) => key === (target as Element).closest('[data-id]')?.getAttribute('data-id'),
-    );
-  useEffect(() => page.firstPaint.mark(), [page]);
-  const isCalled = ({ space, card }: (typeof order)[number]) =>
-    space.wires.some(
-      ({ from, to }) => to === card.ref && space.wires.some((wire) => wire.to === from),
-    );
-  const hasLooseCards =
-    order.length > 1 &&
-    order.some(
-      (each) => !isCalled(each) && !each.space.wires.some(({ from }) => from === each.card.ref),
-    );
-  const hasAllowed = layout.wires.some(({ wire }) => wire.kind === 'allowed');
-  const legend = (hasAllowed && t('dashesMean')) || (hasLooseCards ? t('linesMean') : '');
-  const at = order.findIndex((each) => each === focus);
+  const { view, moveTo, wanted, outside, show } = useCamera(layout, room, scale, marks);
+  const placedAt = (target: EventTarget) => {
+    const id = (target as Element).closest('[data-id]')?.getAttribute('data-id');
+    return layout.nodes.find(({ key }) => key === id);
+  };
+  // What does not fit would show in the gaps between the panels.
+  const clip = `inset(${y - 6}px 0 ${Math.max(0, clear.bottom - below - 2)}px ${Math.max(0, x - 12)}px)`;
+  const toolsBottom = isTold && below > 0 ? 0 : (clear.spare ?? 0);
   return (
     <MarksContext value={marks}>
       <div
@@ -219,70 +187,47 @@ export function AppsCanvas({
         className={css.canvas}
         role="application"
         aria-label={t('label')}
+        // An export grows by this much, so that it holds the whole graph.
+        data-lacks-width={Math.max(0, Math.ceil(layout.width * scale - room.width))}
+        data-lacks-height={Math.max(0, Math.ceil(layout.height * scale - room.height))}
         {...events}
         onFocus={(event) => {
           events.onFocus(event);
-          const placed = event.target.matches(':focus-visible')
-            ? placedAt(event.target)
-            : undefined;
-          if (placed !== undefined) setMoved(reveal(view, placed, room));
+          const placed = placedAt(event.target);
+          if (placed !== undefined && event.target.matches(':focus-visible')) show(placed);
         }}
         onClick={(event) => {
           const node = placedAt(event.target)?.node;
           if (isPhone && node?.shape === 'pill' && node.role === 'elsewhere')
-            turnTo(workloadBehind(spaces, node.ref));
+            paging.turnTo(workloadBehind(spaces, node.ref));
           else events.onClick(event);
         }}
       >
         <ReactFlow
-          // What does not fit would show in the gaps between the panels.
-          style={
-            {
-              '--clip': `inset(${top - 6}px 0 ${Math.max(0, clear.bottom - spareForCards - 2)}px ${Math.max(0, left - 12)}px)`,
-            } as React.CSSProperties
-          }
+          {...passive}
+          style={{ '--clip': clip } as CSSProperties}
           nodes={nodes}
           edges={noEdges}
           nodeTypes={nodeTypes}
           viewport={view}
           defaultViewport={view}
-          onMove={(event, viewport) => event instanceof Event && setMoved(viewport)}
-          nodesFocusable={false}
-          nodesDraggable={false}
-          nodesConnectable={false}
-          elementsSelectable={false}
-          disableKeyboardA11y
-          selectionKeyCode={null}
-          deleteKeyCode={null}
-          panActivationKeyCode={null}
+          onMove={(event, viewport) => event instanceof Event && moveTo(viewport)}
           minZoom={0.4}
           maxZoom={2}
           panOnScroll={page.can.captureWheel}
-          zoomOnScroll={false}
-          zoomOnDoubleClick={false}
           preventScrolling={page.can.captureWheel}
           attributionPosition="bottom-left"
           proOptions={{ hideAttribution: quiet || isPhone }}
         >
           <ViewportPortal>
             <Wires layout={layout} />
-            {legend !== '' && !isPhone && !isTold && (
-              <small
-                className={css.legend}
-                style={{ left: layout.width / 2, top: layout.height + 10 }}
-              >
-                {legend}
-              </small>
-            )}
+            {!isPhone && !isTold && <Legend layout={layout} />}
             <StepLetter
               beside={wanted.findLast(({ node }) => node.shape === 'card') ?? wanted.at(-1)}
             />
           </ViewportPortal>
         </ReactFlow>
-        <div
-          className={css.over}
-          style={{ left, top, width, height: height + (isSpareTaken ? 0 : spare) }}
-        >
+        <div className={css.over} style={{ left: x, top: y, width, height: height + toolsBottom }}>
           {spaces.every(({ isSystem }) => isSystem) && layout.nodes.length === 0 && <Empty />}
           {hasNote && (
             <div className={css.aside} style={{ width: noteWidth }}>
@@ -291,10 +236,7 @@ export function AppsCanvas({
           )}
           <div className={css.tools}>
             {outside[0] !== undefined && (
-              <Button
-                onClick={() => setMoved(reveal(view, outside[0] as Rect, room))}
-                data-outside={outside.length}
-              >
+              <Button onClick={() => show(outside[0] as Rect)} data-outside={outside.length}>
                 {t('outside', { count: outside.length })}
               </Button>
             )}
@@ -306,28 +248,28 @@ export function AppsCanvas({
                 {t(layout.detail === 'full' ? 'lessDetail' : 'moreDetail')}
               </Button>
             )}
-            {isPhone && order.length > 1 && (
-              <div className={css.pager}>
-                <IconButton
-                  label={t('previous')}
-                  onClick={() => turnTo(order.at(at - 1)?.card.ref)}
-                >
-                  <ChevronLeft size={18} />
-                </IconButton>
-                {order.some(({ space }) => space !== focus?.space) && `${focus?.space.name} · `}
-                {t('count', { ready: at + 1, wanted: order.length })}
-                <IconButton
-                  label={t('following')}
-                  onClick={() => turnTo(order[(at + 1) % order.length]?.card.ref)}
-                >
-                  <ChevronRight size={18} />
-                </IconButton>
-              </div>
-            )}
+            {hasPager && <Pager {...paging} />}
           </div>
         </div>
       </div>
     </MarksContext>
+  );
+}
+
+/** Says what the lines mean where some are guesses, or where a workload has no known call. */
+function Legend({ layout: { nodes, wires, width, height } }: { readonly layout: AppsLayout }) {
+  const { t } = useTranslation('apps');
+  const canEdit = usePage().can.runCommands;
+  const cards = nodes.filter(({ node }) => node.shape === 'card');
+  const calls = wires.filter(({ wire }) => wire.kind === 'call' || wire.kind === 'allowed');
+  const hasGuess = calls.some(({ wire }) => wire.kind === 'allowed' || wire.isGuess === true);
+  const lacksCalls = cards.length > 1 && calls.length < cards.length - 1;
+  if (!hasGuess && !lacksCalls) return null;
+  const known = calls.length === 0 ? 'legend.none' : 'legend.lines';
+  return (
+    <small className={css.legend} style={{ left: width / 2, top: height + 10 }}>
+      {t(hasGuess ? 'legend.guesses' : known)} {canEdit && t('legend.add')}
+    </small>
   );
 }
 

@@ -9,17 +9,16 @@ import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from './measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
+import { compactMarks, fitting, mark, pad, seatPods, tile, type Detail } from './shapes.ts';
 import {
-  compactMarks,
-  iconChips,
-  fitting,
-  mark,
-  pad,
-  seatPods,
-  tile,
-  type Detail,
-} from './shapes.ts';
-import { dataWords, fenceWords, healthWords, setWords, toneOf } from './words.ts';
+  badgeWord,
+  dataWords,
+  fenceWords,
+  healthWords,
+  holdsData,
+  setWords,
+  toneOf,
+} from './words.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
@@ -28,12 +27,13 @@ interface CardProps {
   readonly width: number;
 }
 
-export function CardView({
-  card,
-  width,
-  badges,
-  detail,
-}: CardProps & { readonly badges: readonly Pill[]; readonly detail: Detail }) {
+interface CompactProps extends CardProps {
+  readonly badges: readonly Pill[];
+  readonly callers: number | undefined;
+}
+
+export function CardView({ detail, ...props }: CompactProps & { readonly detail: Detail }) {
+  const { card, width, badges } = props;
   const page = usePage();
   const { lit } = use(MarksContext);
   const { 'data-thing': thing, 'data-light': light, ...marked } = useMarked(card);
@@ -48,17 +48,11 @@ export function CardView({
       data-thing={thing}
       data-light={light === 'dim' && holdsLight ? 'holds' : light}
       data-detail={detail}
+      data-tone={toneOf(card)}
       style={{ '--owner': `var(--${colour})` } as React.CSSProperties}
     >
       {card.fence !== undefined && <FenceView fence={card.fence} width={width} />}
-      {badges.map((service) => (
-        <Badge key={service.ref} service={service} isNamed={service.name !== card.name} />
-      ))}
-      {detail === 'full' ? (
-        <Full card={card} width={width} />
-      ) : (
-        <Compact card={card} width={width} />
-      )}
+      {detail === 'full' ? <Full card={card} width={width} /> : <Compact {...props} />}
     </div>
   );
 }
@@ -192,16 +186,19 @@ function Run({ run }: { readonly run: Card['runs'][number] }) {
   );
 }
 
-/**
- * The words count all pods. The marks show the first few, and those that are not ready before the
- * others.
- */
-function Compact({ card, width }: CardProps) {
+/** The glyph of a workload's role. */
+function roleOf({ kind, chips }: Card): string {
+  if (kind === 'Job' || kind === 'CronJob') return 'task';
+  if (chips.some(holdsData)) return 'Data';
+  return kind === 'DaemonSet' ? 'agent' : 'server';
+}
+
+/** The marks show the first few pods, and those that are not ready before the others. */
+function Compact({ card, width, badges, callers }: CompactProps) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const pods = card.sets.flatMap((set) => set.pods.map((pod) => ({ pod, set })));
   const room = compactMarks(card);
-  const data = dataWords(t, card);
   const shown =
     pods.length <= room
       ? pods
@@ -209,12 +206,16 @@ function Compact({ card, width }: CardProps) {
           .toSorted((a, b) => Number(a.pod.mark === 'ready') - Number(b.pod.mark === 'ready'))
           .slice(0, room);
   const wordRoom = width - 2 * pad - (shown.length + card.runs.length) * (mark.size + mark.gap) - 6;
+  // Where the marks say all about its health, the words are free for something else.
+  const isPlain = card.health === 'ready' && card.planned === undefined && shown === pods;
+  const notes = callers === undefined ? dataWords(t, card) : [t('hub', { count: callers })];
   return (
     <>
       <div className={css.title}>
+        <KindIcon kind={roleOf(card)} size={16} />
         <Name card={card} />
-        {iconChips(card).map((chip) => (
-          <ChipView key={chip.ref} chip={chip} isIcon />
+        {badges.map((service) => (
+          <Badge key={service.ref} service={service} />
         ))}
       </div>
       <div className={css.marks}>
@@ -223,20 +224,16 @@ function Compact({ card, width }: CardProps) {
         ))}
         <Runs card={card} />
         <small data-tone={toneOf(card)}>
-          {fitting(healthWords(t, card), wordRoom, (text) => measure(text, 'tag'))}
+          {fitting(isPlain ? notes : healthWords(t, card), wordRoom, (text) =>
+            measure(text, isPlain ? 'small' : 'tag'),
+          )}
         </small>
       </div>
-      {data.length > 0 && (
-        <small className={css.store} data-store>
-          <KindIcon kind="Data" />
-          {fitting(data, width - 2 * pad - 23, (text) => measure(text, 'small'))}
-        </small>
-      )}
     </>
   );
 }
 
-function Badge({ service, isNamed }: { readonly service: Pill; readonly isNamed: boolean }) {
+function Badge({ service }: { readonly service: Pill }) {
   const label = `${service.name} ${service.detail}`;
   return (
     <button
@@ -248,8 +245,7 @@ function Badge({ service, isNamed }: { readonly service: Pill; readonly isNamed:
       aria-label={label}
       title={`${label}\n${useSpokenLinks(service.ref)}`}
     >
-      <KindIcon kind="Service" />
-      {isNamed && <small>{service.name}</small>}
+      <small>{badgeWord(service)}</small>
     </button>
   );
 }

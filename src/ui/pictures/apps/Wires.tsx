@@ -138,6 +138,7 @@ export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayo
             <g
               key={id}
               data-kind={isDropped ? 'broken' : wire.kind}
+              data-guess={wire.isGuess}
               data-lit={isLit(strand)}
               data-failing={sent > 0 && failed >= sent / 2}
               data-wire={id}

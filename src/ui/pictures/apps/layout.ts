@@ -14,12 +14,12 @@ import {
   type Rect,
 } from './place-graph.ts';
 import {
-  badgeRise,
-  cardSize,
   chipRow,
   chipWidth,
+  compactSize,
   countRows,
   fenceGap,
+  fullSize,
   pillSize,
   type Detail,
   type Type,
@@ -29,8 +29,10 @@ export interface PlacedNode extends Rect {
   /** Unique in the picture: an object of one namespace may also stand as a pill in another. */
   readonly key: string;
   readonly node: AppNode;
-  /** The Services that sit on top of a compact card. */
+  /** The Services that belong to a compact card. */
   readonly badges: readonly Pill[];
+  /** If nearly everybody calls it: their number. Their wires are not drawn. */
+  readonly callers: number | undefined;
 }
 export interface PlacedWire {
   readonly wire: Wire;
@@ -58,6 +60,13 @@ export interface Wish {
   readonly isOpen: Readonly<Record<string, boolean>>;
 }
 
+interface Density {
+  readonly detail: Detail;
+  /** The rows stand as close as their wires allow. */
+  readonly isTight: boolean;
+}
+
+const leastHubCallers = 5;
 const frame = { pad: 16, head: 38, gap: 14, foldedHeight: 32 };
 const graphGap = 26;
 /** In a lower room even a single workload is compact, if it does not fit. */
@@ -111,46 +120,55 @@ function splitGraph(boxes: readonly Box[], links: readonly Link[]): readonly (re
   return [...new Set(groups.values())].sort((a, b) => b.length - a.length);
 }
 
-/**
- * In a compact picture, a plain Service with one workload behind it sits on that card. Returns the
- * card of each such Service.
- */
+/** In a compact picture, a Service with one workload behind it belongs to that workload's card. */
 function findBadges({ nodes, wires }: Space): ReadonlyMap<Ref, Ref> {
-  const badges = new Map<Ref, Ref>();
-  const taken = new Set<Ref>();
-  for (const node of nodes) {
-    const [wire, ...others] =
-      node.shape === 'pill' && node.role === 'service'
-        ? wires.filter(({ from }) => from === node.ref)
-        : [];
-    if (wire?.kind !== 'endpoints' || others.length > 0 || taken.has(wire.to)) continue;
-    badges.set(node.ref, wire.to);
-    taken.add(wire.to);
-  }
-  return badges;
+  const services = nodes.filter(({ kind, shape }) => kind === 'Service' && shape === 'pill');
+  return new Map(
+    services.flatMap(({ ref }) => {
+      const [wire, ...others] = wires.filter(({ from }) => from === ref);
+      return wire?.kind === 'endpoints' && others.length === 0 ? [[ref, wire.to] as const] : [];
+    }),
+  );
 }
 
-function layOutSpace(type: Type, space: Space, detail: Detail, maxWidth: number) {
+/**
+ * What nearly everybody calls, such as a collector of traces, with the number of its callers. Its
+ * wires would hide all others.
+ */
+function findHubs(calls: readonly Link[]): ReadonlyMap<Ref, number> {
+  const callers = new Map<Ref, Set<Ref>>();
+  for (const { from, to } of calls) callers.set(to, (callers.get(to) ?? new Set()).add(from));
+  const least = Math.max(leastHubCallers, new Set(calls.map(({ from }) => from)).size / 2);
+  return new Map([...callers].flatMap(([ref, { size }]) => (size >= least ? [[ref, size]] : [])));
+}
+
+/** The wires between different boxes. One that ends at a card's own Service ends at the card. */
+function linkWires(type: Type, { wires }: Space, cardOf: ReadonlyMap<Ref, Ref>) {
+  return wires.flatMap((wire) => {
+    const [from, to] = [wire.from, wire.to].map((ref) => cardOf.get(ref) ?? ref) as [Ref, Ref];
+    const labelWidth = wire.label === '' ? 0 : type.measure(wire.label, 'tag') + 20;
+    return from === to ? [] : [{ wire, link: { id: wire.id, from, to, labelWidth } }];
+  });
+}
+
+function layOutSpace(type: Type, space: Space, { detail, isTight }: Density, maxWidth: number) {
   const cardOf = detail === 'compact' ? findBadges(space) : new Map<Ref, Ref>();
+  const all = linkWires(type, space, cardOf);
+  const calls = all.filter(({ wire }) => wire.kind === 'call').map(({ link }) => link);
+  const hubs = detail === 'compact' ? findHubs(calls) : new Map<Ref, number>();
+  const wires = all.filter(({ wire, link }) => wire.kind !== 'call' || !hubs.has(link.to));
   const shapes = new Map(
     space.nodes.flatMap((node) => {
       if (cardOf.has(node.ref)) return [];
       const badges = space.nodes.filter((each): each is Pill => cardOf.get(each.ref) === node.ref);
+      const callers = hubs.get(node.ref);
       const isFenced = node.shape === 'card' && node.fence !== undefined;
-      const margin = {
-        side: isFenced ? fenceGap.side : 0,
-        top: Math.max(isFenced ? fenceGap.side : 0, badges.length * badgeRise),
-        foot: isFenced ? fenceGap.foot : 0,
-      };
-      const size =
-        node.shape === 'card'
-          ? cardSize(type, node, detail, maxWidth - 2 * margin.side)
-          : pillSize(type, node);
-      const width = Math.max(
-        size.width,
-        ...badges.map(({ name }) => (name === node.name ? 0 : type.measure(name, 'small') + 56)),
-      );
-      return [[node.ref, { node, badges, margin, width, height: size.height }] as const];
+      const margin = isFenced ? { ...fenceGap, top: fenceGap.side } : { side: 0, top: 0, foot: 0 };
+      let size: Size;
+      if (node.shape === 'pill') size = pillSize(type, node);
+      else if (detail === 'compact') size = compactSize(type, node, badges, callers);
+      else size = fullSize(type, node, maxWidth - 2 * margin.side);
+      return [[node.ref, { node, badges, callers, margin, ...size }] as const];
     }),
   );
   const boxes = [...shapes].map(([id, { width, height, margin }]) => ({
@@ -158,32 +176,11 @@ function layOutSpace(type: Type, space: Space, detail: Detail, maxWidth: number)
     width: width + 2 * margin.side,
     height: height + margin.top + margin.foot,
   }));
-  const wires = space.wires.flatMap((wire) => {
-    const [from, to] = [wire.from, wire.to].map((ref) => cardOf.get(ref) ?? ref) as [Ref, Ref];
-    return from === to
-      ? []
-      : [
-          {
-            wire,
-            link: {
-              id: wire.id,
-              from,
-              to,
-              labelWidth: wire.label === '' ? 0 : type.measure(wire.label, 'tag') + 20,
-            },
-          },
-        ];
-  });
   const links = wires.map(({ link }) => link);
-  const graphs = splitGraph(boxes, links).map((group) =>
-    placeOnce(
-      JSON.stringify([
-        group,
-        links.filter(({ from }) => group.some(({ id }) => id === from)),
-        maxWidth,
-      ]),
-    ),
-  );
+  const graphs = splitGraph(boxes, links).map((group) => {
+    const own = links.filter(({ from }) => group.some(({ id }) => id === from));
+    return placeOnce(JSON.stringify([group, own, maxWidth, isTight]));
+  });
   const packed = pack(graphs, maxWidth, graphGap);
   /** Everything, moved to its place in the picture. */
   const at = (origin: Point) => {
@@ -249,7 +246,7 @@ function layOutAt(
   type: Type,
   spaces: readonly Space[],
   { room, isOpen }: Wish,
-  detail: Detail,
+  density: Density,
 ): AppsLayout {
   let drawn = 0;
   const open = spaces.filter((space) => {
@@ -262,7 +259,7 @@ function layOutAt(
   const framed = open.map((space) => {
     const isBare = open.length === 1 && space.name === 'default' && space.quota === undefined;
     const side = isBare ? 0 : frame.pad;
-    const content = layOutSpace(type, space, detail, room.width - 2 * side);
+    const content = layOutSpace(type, space, density, room.width - 2 * side);
     const chips = space.unused.map((chip) => chipWidth(type, chip));
     const headWidth = isBare
       ? 0
@@ -316,7 +313,7 @@ function layOutAt(
     }),
   );
   return {
-    detail,
+    detail: density.detail,
     width,
     height: lowerY + lower.height,
     frames: [
@@ -343,14 +340,16 @@ function layOutAt(
 }
 
 export function layOutApps(type: Type, spaces: readonly Space[], wish: Wish): AppsLayout {
-  if (wish.detail !== undefined) return layOutAt(type, spaces, wish, wish.detail);
-  const compact = layOutAt(type, spaces, wish, 'compact');
+  const { room } = wish;
+  const layOut = (detail: Detail, isTight = false) =>
+    layOutAt(type, spaces, wish, { detail, isTight });
+  const fits = ({ width, nodes }: AppsLayout) =>
+    width <= room.width && nodes.every(({ y, height }) => y + height <= room.height);
+  if (wish.detail === 'full') return layOut('full');
+  const compact = layOut('compact');
   const cards = compact.nodes.filter(({ node }) => node.shape === 'card').length;
-  if (cards > 12) return compact;
-  const full = layOutAt(type, spaces, wish, 'full');
-  const bottom = Math.max(0, ...full.nodes.map(({ y, height }) => y + height));
-  return (cards <= 1 && wish.room.height >= leastForFull) ||
-    (full.width <= wish.room.width && bottom <= wish.room.height)
-    ? full
-    : compact;
+  if (cards > 1 && !fits(compact)) return layOut('compact', true);
+  if (wish.detail === 'compact' || cards > 12) return compact;
+  const full = layOut('full');
+  return (cards <= 1 && room.height >= leastForFull) || fits(full) ? full : compact;
 }

@@ -51,28 +51,21 @@ export function PillView({ pill }: { readonly pill: Pill }) {
   );
 }
 
-export function ChipView({
-  chip,
-  isIcon = false,
-}: {
-  readonly chip: Chip;
-  readonly isIcon?: boolean;
-}) {
+export function ChipView({ chip }: { readonly chip: Chip }) {
   const { t } = useTranslation('apps');
   const label = `${chip.name} ${chipWord(t, chip)}`;
   return (
     <button
       type="button"
       tabIndex={-1}
-      className={isIcon ? css.icon : css.chip}
+      className={css.chip}
       {...useMarked(chip)}
       data-missing={chip.isMissing}
       aria-label={label}
-      title={isIcon ? label : undefined}
     >
       <KindIcon kind={chip.isMissing ? 'missing' : chip.kind} />
-      {!isIcon && chip.name !== '' && <b>{chip.name}</b>}
-      {!isIcon && <small>{chipWord(t, chip)}</small>}
+      {chip.name !== '' && <b>{chip.name}</b>}
+      <small>{chipWord(t, chip)}</small>
     </button>
   );
 }

@@ -27,10 +27,13 @@ export interface Placed extends Size {
   readonly routes: ReadonlyMap<string, readonly Point[]>;
 }
 
-const boxGap = 22;
+const boxGap = 18;
 const laneWidth = 4;
 const laneGap = 8;
-const rowGap = { least: 28, most: 38, label: 22 };
+const rowGaps = {
+  usual: { least: 28, most: 42, label: 22 },
+  tight: { least: 20, most: 28, label: 22 },
+};
 
 /** Something that takes room in a row: a box, or the lane of a wire. `x` is its middle. */
 interface Seat {
@@ -124,7 +127,9 @@ export function placeGraph(
   given: readonly Box[],
   links: readonly Link[],
   maxWidth: number,
+  isTight: boolean,
 ): Placed {
+  const rowGap = isTight ? rowGaps.tight : rowGaps.usual;
   const labelsInto = (id: string) =>
     links.filter(({ to, labelWidth }) => to === id && labelWidth > 0);
   const widthOf = (labelled: readonly Link[]) =>

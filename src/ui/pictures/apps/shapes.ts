@@ -3,7 +3,7 @@
 import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
 import type { Measure } from './measure.ts';
-import { chipWord, dataWords, pillWords, visitorWord, type Say } from './words.ts';
+import { badgeWord, chipWord, dataWords, pillWords, visitorWord, type Say } from './words.ts';
 
 export type Detail = 'full' | 'compact';
 export interface Type {
@@ -18,8 +18,6 @@ export const chipRow = 33;
 export const pillHeight = 38;
 /** A fence stands this far from its card, and its words take a row below. */
 export const fenceGap = { side: 8, foot: 28 };
-/** The Service on top of a compact card rises this far above it. */
-export const badgeRise = 12;
 const mostTiles = 5;
 const tagWidth = 92;
 
@@ -56,27 +54,27 @@ export function pillSize(type: Type, pill: Pill): Size {
   return { width, height: pillHeight };
 }
 
-/** A compact card has a line of its own for data. */
-export const iconChips = ({ chips }: Card): readonly Chip[] =>
-  chips.filter(({ kind }) => kind !== 'Data');
-
 export const compactMarks = ({ places, kind }: Card): number =>
   kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5));
 
+/** Without its fence. It has two lines: its name and Services, and its pods and a few words. */
+export function compactSize(
+  { t, measure }: Type,
+  card: Card,
+  badges: readonly Pill[],
+  callers: number | undefined,
+): Size {
+  const ports = badges.map((service) => measure(badgeWord(service), 'small') + 18);
+  const top = ports.reduce((sum, width) => sum + width, 26 + measure(card.name, 'title'));
+  const note = callers === undefined ? dataWords(t, card).at(-1) : t('hub', { count: callers });
+  const words = Math.max(64, measure(note ?? '', 'small') + 6);
+  const inner = Math.max(top, compactMarks(card) * (mark.size + mark.gap) + words);
+  return { width: 2 * pad + 3 + inner, height: 58 };
+}
+
 /** Without its fence. `most` limits the width that is only wished for; words always get theirs. */
-export function cardSize(type: Type, card: Card, detail: Detail, most: number): Size {
+export function fullSize(type: Type, card: Card, most: number): Size {
   const { measure } = type;
-  if (detail === 'compact') {
-    const icons = iconChips(card).length;
-    const top = measure(card.name, 'title') + icons * 22 + (icons > 0 ? 6 : 0);
-    const data = dataWords(type.t, card).at(-1);
-    const inner = Math.max(
-      top,
-      compactMarks(card) * (mark.size + mark.gap) + 70,
-      data === undefined ? 0 : measure(data, 'small') + 20,
-    );
-    return { width: 2 * pad + 3 + inner, height: data === undefined ? 68 : 86 };
-  }
   const tiles = Math.max(1, Math.min(mostTiles, card.places));
   const chips = card.chips.map((chip) => chipWidth(type, chip));
   const title = measure(card.name, 'name') + measure(card.kind, 'small') + tagWidth + 16;

@@ -89,7 +89,12 @@ export function chipWord(t: Say, { kind, detail, isMissing }: Chip): string {
     .join(' · ');
 }
 
-const holdsData = ({ kind }: Chip): boolean => kind === 'Data' || kind === 'PersistentVolumeClaim';
+/** A Service on its workload's card: its first port, or else what kind it is. */
+export const badgeWord = ({ detail }: Pill): string =>
+  detail.startsWith('headless') ? 'headless' : (/:\d+/.exec(detail)?.[0] ?? detail);
+
+export const holdsData = ({ kind }: Chip): boolean =>
+  kind === 'Data' || kind === 'PersistentVolumeClaim';
 
 /** Where a compact card's data lies, ever shorter. Empty if it is not known to have any. */
 export function dataWords(t: Say, { chips }: Card): readonly string[] {

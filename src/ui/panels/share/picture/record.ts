@@ -61,6 +61,18 @@ async function settledShapes(preview: HTMLIFrameElement): Promise<readonly strin
   );
 }
 
+/** The pixels that the preview lacks to show a whole application. The machines always fit. */
+export async function lackOf(
+  preview: HTMLIFrameElement,
+  side: 'width' | 'height',
+): Promise<number> {
+  await painted(100);
+  const name = `data-lacks-${side}`;
+  const lack = Number(rootOf(preview).querySelector(`[${name}]`)?.getAttribute(name) ?? 0);
+  // The legend and the margins need some more.
+  return lack === 0 ? 0 : lack + 48;
+}
+
 /** A film of one frame: the preview as it stands. */
 export async function recordMoment(preview: HTMLIFrameElement): Promise<Film> {
   return filmOf(rootOf(preview), [{ shapes: await settledShapes(preview), durationMs: 0 }]);

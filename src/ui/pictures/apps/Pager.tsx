@@ -1,0 +1,44 @@
+// On a phone the picture is one workload. This chooses it, and leads to the others.
+import { useMemo, useState } from 'react';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { Ref } from '#scene/apps/catalog.ts';
+import type { Space } from '#scene/apps/graph.ts';
+import { IconButton } from '../../design/Button.tsx';
+import { refsOn, type Marks } from './marks.ts';
+import { orderWorkloads, workloadBehind } from './neighbours.ts';
+import css from './apps.module.css';
+
+/** A story or a choice turns to its workload. */
+export function useFocus(spaces: readonly Space[], { lit, selected, trouble }: Marks) {
+  const order = useMemo(() => orderWorkloads(spaces), [spaces]);
+  const [turned, turnTo] = useState<Ref>();
+  const behindLit = [...(lit ?? [])].reverse().map((ref) => workloadBehind(spaces, ref));
+  const named =
+    behindLit.map((ref) => order.find(({ card }) => refsOn(card).includes(ref))).find(Boolean) ??
+    order.find(({ card }) => card.id === selected);
+  if (named !== undefined && named.card.ref !== turned) turnTo(named.card.ref);
+  const focus =
+    order.find(({ card }) => card.ref === turned) ??
+    order.find(({ card }) => trouble.has(card.ref)) ??
+    order[0];
+  return { order, focus, turnTo };
+}
+
+export function Pager({ order, focus, turnTo }: ReturnType<typeof useFocus>) {
+  const { t } = useTranslation('apps');
+  const at = order.findIndex((each) => each === focus);
+  const turnBy = (step: number) => turnTo(order.at((at + step) % order.length)?.card.ref);
+  return (
+    <div className={css.pager}>
+      <IconButton label={t('previous')} onClick={() => turnBy(-1)}>
+        <ChevronLeft size={18} />
+      </IconButton>
+      {order.some(({ space }) => space !== focus?.space) && `${focus?.space.name} · `}
+      {t('count', { ready: at + 1, wanted: order.length })}
+      <IconButton label={t('following')} onClick={() => turnBy(1)}>
+        <ChevronRight size={18} />
+      </IconButton>
+    </div>
+  );
+}

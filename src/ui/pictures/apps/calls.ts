@@ -1,0 +1,34 @@
+// The calls of one workload as a menu, in which the reader adds and removes them.
+import { t } from 'i18next';
+import { parseRef, type Ref } from '#scene/apps/catalog.ts';
+import type { MenuItem } from '../../design/Menu.tsx';
+import { runAndTell } from '../../store/actions.ts';
+import type { Page } from '../../store/page.ts';
+import { tellingLine } from '../../store/tell-stand-in.ts';
+
+/**
+ * Each item writes the whole list to the stand-in's annotation `calls`. Returns false for an
+ * object that is no such workload, or that has no Service to call.
+ */
+export function callsMenu(page: Page, workload: Ref): MenuItem | false {
+  const { namespace, ...owner } = parseRef(workload);
+  const { nodes = [], wires = [] } =
+    page.apps.state.spaces.find(({ name }) => name === namespace) ?? {};
+  const called = wires.filter(({ from, kind }) => from === workload && kind === 'call');
+  const own = wires.filter(({ to }) => to === workload).map(({ from }) => from);
+  const services = nodes.filter(({ kind, ref }) => kind === 'Service' && !own.includes(ref));
+  if (services.length === 0 || tellingLine(owner, namespace, {}) === undefined) return false;
+  const hostOf = (ref: Ref): string => {
+    const service = parseRef(ref);
+    return service.namespace === namespace ? service.name : `${service.name}.${service.namespace}`;
+  };
+  const hosts = called.map(({ to }) => hostOf(to));
+  const items = services.map(({ ref }) => {
+    const host = hostOf(ref);
+    const isChecked = hosts.includes(host);
+    const calls = isChecked ? hosts.filter((each) => each !== host) : [...hosts, host];
+    const line = tellingLine(owner, namespace, { calls: calls.join(', ') || 'none' }) ?? '';
+    return { label: host, isChecked, run: () => page.errors.catch(runAndTell(page, line)) };
+  });
+  return { label: t('calls', { ns: 'apps' }), items };
+}

@@ -1,0 +1,32 @@
+// A large application fits a small screen.
+import { expect, it } from 'vitest';
+import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { layOutApps } from './layout.ts';
+import { type } from './testing/tidy-layout.ts';
+
+it('fits fifteen workloads in five rows into 1280x720, and folds what they all call', () => {
+  const rows = [['front'], ['shop', 'admin'], ['cart', 'search', 'orders', 'users']];
+  rows.push(['stock', 'payment', 'mail', 'index'], ['stock-db', 'payment-db', 'users-db']);
+  const bench = new Workbench();
+  for (const [at, row] of [...rows, ['collector']].entries())
+    for (const [column, name] of row.entries()) {
+      const callees = (rows[at + 1] ?? []).filter((_, each) => each % row.length === column);
+      const hosts = [...callees, 'collector'].map((host) => `http://${host}`).join(' ');
+      bench.run(`kubectl create deployment ${name} --image=example.com/${name} -- run ${hosts}`);
+      bench.run(`kubectl expose deployment ${name} --port=80`);
+    }
+  const room = { width: 1240, height: 520 };
+  const { nodes, wires } = layOutApps(type, bench.apps().spaces, {
+    room,
+    detail: undefined,
+    isOpen: {},
+  });
+  expect(nodes).toHaveLength(15);
+  expect(
+    nodes.filter((each) => each.x + each.width > room.width || each.y + each.height > room.height),
+  ).toEqual([]);
+  expect(nodes.flatMap(({ node, callers }) => (callers ? [[node.name, callers]] : []))).toEqual([
+    ['collector', 14],
+  ]);
+  expect(wires).toHaveLength(13);
+});

@@ -1,0 +1,54 @@
+// Keeps the reader's view of the application, and moves it to what a story or a choice speaks of.
+import { useState } from 'react';
+import type { Viewport } from '@xyflow/react';
+import type { Ref } from '#scene/apps/catalog.ts';
+import { boundsOf, isInView, restingView, reveal } from './camera.ts';
+import type { AppsLayout, PlacedNode } from './layout.ts';
+import { refsOn, type Marks } from './marks.ts';
+import type { Rect } from './place-graph.ts';
+
+/** A small application is drawn up to this much larger. */
+const maxEnlargement = 1.4;
+
+const refsOf = ({ node, badges }: PlacedNode): readonly Ref[] => [
+  ...(node.shape === 'card' ? refsOn(node) : [node.ref]),
+  ...badges.map(({ ref }) => ref),
+];
+
+/** `room` is in pixels of the screen. Nothing is drawn smaller than `scale`. */
+export function useCamera(layout: AppsLayout, room: Rect, scale: number, marks: Marks) {
+  const [moved, moveTo] = useState<Viewport>();
+  const { lit, selected, pointed } = marks;
+  // The legend needs a line below the picture.
+  const fitting = Math.min(room.width / (layout.width + 24), room.height / (layout.height + 70));
+  const zoom = Math.max(scale, Math.min(maxEnlargement, Math.floor(fitting * 10) / 10));
+  const fits = ({ width, height }: Pick<Rect, 'width' | 'height'>) =>
+    width * zoom <= room.width && height * zoom <= room.height;
+
+  const wanted = layout.nodes.filter(
+    (each) =>
+      each.node.id === selected || refsOf(each).some((ref) => ref === pointed || lit?.has(ref)),
+  );
+  const bounds = boundsOf(wanted);
+  const subject = bounds !== undefined && fits(bounds) ? bounds : wanted.at(-1);
+
+  // The reader's own view holds until the subject or the picture changes.
+  const occasion = JSON.stringify([subject, layout.width, layout.height]);
+  const [lastOccasion, setLastOccasion] = useState(occasion);
+  if (occasion !== lastOccasion) {
+    setLastOccasion(occasion);
+    const middle = { x: layout.width / 2, y: layout.height / 2, width: 0, height: 0 };
+    moveTo(moved && !fits(layout) ? reveal(moved, subject ?? middle, room) : undefined);
+  }
+  const resting = restingView(layout, room, zoom);
+  const view = moved ?? (subject === undefined ? resting : reveal(resting, subject, room));
+  const folded = layout.frames.filter(({ look, space }) => look === 'folded' && !space.isSystem);
+  return {
+    view,
+    moveTo,
+    /** What the story or the choice speaks of. */
+    wanted,
+    outside: [...layout.nodes, ...folded].filter((each) => !isInView(view, each, room, 0.8)),
+    show: (rect: Rect) => moveTo(reveal(view, rect, room)),
+  };
+}
