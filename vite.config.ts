@@ -3,6 +3,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { contentPolicy } from './scripts/content-policy.ts';
+import { firstChunks } from './scripts/first-chunks.ts';
 import { collectBundledFiles, writeLicenses } from './scripts/licenses-plugin.ts';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
@@ -64,9 +65,7 @@ export default defineConfig({
       checks: { pluginTimings: false },
       input: ['index.html', 'figure.html'],
       // The first paint needs the page's own script and one that figures share, not two dozen.
-      output: {
-        codeSplitting: { groups: [{ name: 'page', tags: ['$initial'], entriesAware: true }] },
-      },
+      output: { codeSplitting: { groups: firstChunks } },
     },
     // Monaco, loaded when the editor is first touched.
     chunkSizeWarningLimit: 3000,

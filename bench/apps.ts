@@ -116,7 +116,6 @@ async function manyWorkloads(browser: Browser, url: string): Promise<Record<stri
     inputs: [applying(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: manyObjects() }))],
   };
   const page = await open(browser, `${url}#run=${encodeLink({ run, momentMs: 240_000 })}`, 1);
-  await page.locator('[data-workload]').first().getByText('15 of 15').waitFor({ timeout: 120_000 });
   // From the press to the end of the second frame after it.
   const layout200WorkloadsMs = await page
     .locator('[data-picture="apps"]')

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Browser, Page } from '@playwright/test';
 import { buildOnce, launch, serve } from './browser.ts';
+import { rolledOut, thenWait } from './page.ts';
 import { podsPerNode } from './size.ts';
 
 const nodes = 1000;
@@ -26,7 +27,6 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
       tab1000NodesUpMs: performance.now() - began,
       tab1000NodesUpCpuMs: (await tabUsage(browser)).cpuMs,
     };
-    await page.locator('[data-choice="play"]').click();
     const pods = nodes * podsPerNode;
     if (pods > 0) await rollOut(page, pods);
     const panning = await pan(page);
@@ -45,11 +45,11 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
 async function rollOut(page: Page, pods: number): Promise<void> {
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   const line = page.locator('#terminal-line');
-  await line.fill(`kubectl create deployment web --image=nginx:1.27 --replicas=${pods} `);
+  await line.fill(
+    `kubectl create deployment web --image=nginx:1.27 --replicas=${pods} ${thenWait}`,
+  );
   await line.press('Enter');
-  await page
-    .locator('[data-workload="Deployment/default/web"]', { hasText: `${pods} of ${pods}` })
-    .waitFor();
+  await rolledOut(page).waitFor();
 }
 
 /**

@@ -65,25 +65,23 @@ async function firstMinute(page: Page): Promise<number> {
   return Math.max(0, ...blocks);
 }
 
+/** Ends a line that creates the Deployment `web`. `rolledOut` finds what it then prints. */
+export const thenWait = '&& kubectl rollout status deployment web > /dev/null; echo rolled-out-$? ';
+export const rolledOut = (page: Page) => page.getByRole('log').getByText('rolled-out-0');
+
 /** The run is let go as fast as it can, so that as many frames as possible are full of changes. */
 async function rollout(page: Page) {
-  await page.locator('[data-choice="play"]').click();
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   const line = page.locator('#terminal-line');
-  await line.fill(`kubectl create deployment web --image=nginx:1.27 --replicas=${replicas} `);
+  await line.fill(
+    `kubectl create deployment web --image=nginx:1.27 --replicas=${replicas} ${thenWait}`,
+  );
   await watchBlocks(page);
   const began = performance.now();
   await line.press('Enter');
   await line.blur();
   for (let faster = 0; faster < 5; faster++) await page.keyboard.press('BracketRight');
-  await page.waitForFunction(
-    (all) =>
-      document
-        .querySelector('[data-workload="Deployment/default/web"]')
-        ?.textContent.includes(all) === true,
-    `${replicas} of ${replicas}`,
-    { polling: 100, timeout: limitMs },
-  );
+  await rolledOut(page).waitFor({ timeout: limitMs });
   const readyMs = performance.now() - began;
   const { blocks, paints } = await page.evaluate(() => ({
     blocks: (window as unknown as Seen).blocks,

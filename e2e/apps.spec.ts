@@ -12,15 +12,19 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
   page,
 }) => {
   await terrarium.open();
-  await expect(page.locator('[data-view="apps"]')).toBeVisible();
+  await expect(terrarium.pods('ready', 'shop/web-').first()).toBeVisible();
+  await expect(page.locator('[data-power^="m"]')).toHaveCount(terrarium.phone ? 1 : 3);
+  await terrarium.view('apps');
   await expect(terrarium.object('Deployment/shop/web')).toBeVisible();
   await expect(page.locator('[data-dot]').first()).toBeAttached();
   expect(await page.evaluate(smallTexts, 12.5)).toEqual([]);
   expect(await page.evaluate(overlappingLabels)).toEqual([]);
   expect(await terrarium.axe()).toEqual([]);
   await terrarium.view('machines');
-  await expect(terrarium.pods('ready', 'shop/web-').first()).toBeVisible();
-  await page.locator('[data-choice="empty"]').click();
+  await page.locator('[data-power="w1-k8s"]').click();
+  await expect(terrarium.machine('w1-k8s')).toHaveAttribute('data-state', 'off');
+  await expect(page.locator('[data-watch-story]')).toBeVisible();
+  await terrarium.menu(terrarium.t('page:top.empty'));
   await expect(terrarium.pods('ready', 'shop/')).toHaveCount(0);
 });
 
@@ -29,8 +33,7 @@ test('a request is followed to its answer, and the picture rewinds', async ({
   page,
 }) => {
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
-  await page.locator('[data-follow-request]').click();
+  await terrarium.menu('Follow a request');
   const sentences = await terrarium.readStory();
   expect(sentences.join(' ')).toMatch(/web.*catalog.*200/);
   await page.getByRole('button', { name: 'Sequence' }).click();
@@ -39,6 +42,7 @@ test('a request is followed to its answer, and the picture rewinds', async ({
   await steps.nth(1).click();
   await expect(page.locator('[data-sentence]')).toHaveText(sentences[1] ?? '');
   await terrarium.leaveStory();
+  await terrarium.view('apps');
   await terrarium.type('kubectl delete service cart -n shop');
   await expect(terrarium.object('Service/shop/cart')).toHaveCount(0);
   await terrarium.press('page:time.undo');
@@ -51,6 +55,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
 }) => {
   await terrarium.open();
   await expect(page.locator('[data-run="live"]')).toBeAttached();
+  await terrarium.view('apps');
   const inspector = page.locator('[data-inspector]');
   await page.locator('#cluster').press('Enter');
   await page.getByRole('button', { name: /^web NodePort/ }).press('ArrowDown');
@@ -74,8 +79,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
   await page.keyboard.press('Escape');
 
   await terrarium.pods('ready', 'shop/web-').first().dblclick();
-  await expect(page.locator('[data-inside] [data-success="true"]').first()).toBeVisible();
-  await expect(page.locator('[data-inside] [data-line="request"]').first()).toBeVisible();
+  await expect(page.locator('[data-view] [data-closeup="life"]')).toContainText('readiness probe');
 
   await terrarium.open('?embed=v1&story=worker-dies&view=apps');
   await expect(terrarium.object('Deployment/default/web')).toBeVisible();
@@ -93,4 +97,18 @@ test('a mistyped selector fails its story, is explained, and leads to its line',
   await expect(problem).toContainText(/app=catalgo.*app=catalog/);
   await problem.locator('[data-go-to-line]').click();
   await expect(page.locator('[data-files]')).toContainText('catalgo');
+});
+
+test('a call is added and removed by hand', async ({ terrarium, page }) => {
+  await terrarium.open('?view=apps');
+  const wire = page.locator('[data-wire="Deployment/shop/cart > Service/shop/catalog"]');
+  for (const count of [1, 0]) {
+    await page.getByRole('button', { name: /^Deployment cart,/ }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Calls' }).click();
+    await page.getByRole('menu').getByText('catalog').click();
+    await terrarium.goOn();
+    await expect(wire).toHaveCount(count);
+  }
+  await terrarium.panel('terminal');
+  await expect(terrarium.terminal).toContainText('"stand-in.terrarium/calls":"catalog"');
 });

@@ -43,7 +43,9 @@ test('a real cluster is followed, changed only on request, and copied', async ({
   test.slow();
   kubeconfig = await start('serve', '--speed', '5');
   const [readOnly, writable] = await Promise.all([attach(), attach('--write')]);
-  const workload = page.locator('[data-workload="Deployment/default/hello"]');
+  const workload = page
+    .getByRole('region', { name: 'Workloads' })
+    .getByRole('button', { name: /^hello/ });
 
   await test.step('a Deployment made by kubectl appears and is followed', async () => {
     let socketEvents = 0;

@@ -13,7 +13,6 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
 }) => {
   const { page } = terrarium;
   await terrarium.open('?preset=aks');
-  await page.locator('[data-choice="play"]').click();
   await terrarium.up([]);
   await expect(terrarium.thing('process:master-1/etcd')).toHaveCount(0);
   await page
@@ -47,8 +46,8 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(
     page.locator('[data-problem="NetworkPolicy/default/deny"][data-rule="policy-not-enforced"]'),
   ).toBeAttached();
-  await page.getByTitle('Tell it again').filter({ hasText: 'echo' }).click();
-  await expect(page.locator('[data-story] details[open]')).toContainText('A NetworkPolicy says');
+  await terrarium.menu(terrarium.t('page:play.done'), /echo/);
+  await expect(page.locator('[data-story]')).toContainText('A NetworkPolicy says');
   await terrarium.leaveStory();
 
   // The Service has no pods, so every request fails.
@@ -66,8 +65,8 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
 }) => {
   const { page } = terrarium;
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.up();
+  await terrarium.toggleAgents();
   await terrarium.thing('process:w1-k8s/containerd').click();
   await expect(page.getByRole('button', { name: terrarium.t('software.runtime') })).toBeVisible();
   await page.locator('[data-machine="w1-k8s"]').getByText('kube-proxy').click();
@@ -79,11 +78,11 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
     'a line that only reads has no story',
   ).toBe(0);
   await terrarium.type('kubectl create deployment web --image=nginx');
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toBeVisible();
+  await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
   await expect(page.locator('[data-watch-story]')).toBeVisible();
   await terrarium.press('software.proxyMode');
   await page.getByText(terrarium.t('software.ipvs')).click();
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toHaveCount(0);
+  await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(0);
   expect(
     await page.locator('[data-watch-story]').count(),
     'the offer belongs to the old cluster',
@@ -93,16 +92,15 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
 
   await page.reload();
   await terrarium.press('page:top.previous');
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toBeVisible();
+  await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
 });
 
-test("a phone counts a cloud's system pods, and names the machines that it leaves out", async ({
+test("a phone leaves out a cloud's system pods, and names the machines that it leaves out", async ({
   terrarium,
 }) => {
   const { page } = terrarium;
   await page.setViewportSize({ width: 390, height: 844 });
   await terrarium.open('?preset=gke');
-  await expect(page.getByText(/^\+\d+ system pods$/)).toBeVisible();
-  await expect(terrarium.pods('ready', 'kube-system/')).toHaveCount(0);
   await expect(page.getByRole('button', { name: '+2 masters' })).toBeVisible();
+  await expect(terrarium.pods('ready', 'kube-system/')).toHaveCount(0);
 });

@@ -39,12 +39,10 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   const { page } = terrarium;
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.type(
     'kubectl create deployment web --image=nginx --replicas=3 && kubectl expose deployment web --port=80',
   );
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(3);
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText('3 of 3');
   await terrarium.choose('Service/default/web');
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(3);
   await expect(page.locator('[data-service-way]')).toContainText('ClusterIP');

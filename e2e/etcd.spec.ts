@@ -17,7 +17,10 @@ async function page(
     .click();
 }
 const meter = (terrarium: Terrarium) => terrarium.page.locator('[data-majority]');
-const leader = (terrarium: Terrarium) => terrarium.page.locator('[data-member][data-leads="true"]');
+const leader = (terrarium: Terrarium) =>
+  terrarium.page.locator(
+    '[data-etcd-panel] [data-member][data-role="leader"][data-state="running"]',
+  );
 
 test.describe('etcd by hand', () => {
   onlyOn('desktop-en', 'desktop-ko');

@@ -1,4 +1,4 @@
-// A newcomer's first minute: three choices that work at once, one command followed to its end by
+// A newcomer's first minute: two choices that work at once, one command followed to its end by
 // Next alone, and every way out of a story.
 import { expect, test } from './page.ts';
 
@@ -10,12 +10,13 @@ const actors = [
   [/scheduler|스케줄러/, '[data-thing*="/kube-scheduler"]'],
   [/kubelet/, '[data-thing*="/kubelet"]'],
   [/calico/, '[data-thing*="/calico"]'],
+  [/kube-proxy/, '[data-thing*="/kube-proxy"]'],
   [/containerd/, '[data-thing*="/containerd"]'],
   [/kubectl/, '[data-thing="machine:laptop"]'],
 ] as const;
 const lit = ':is([data-light="lit"], [data-light="holds"])';
 
-for (const choice of ['apply', 'lessons', 'play'] as const)
+for (const choice of ['apply', 'lessons'] as const)
   test(`a press on "${choice}" right after the first paint works @everywhere`, async ({
     terrarium,
   }) => {
@@ -31,9 +32,7 @@ for (const choice of ['apply', 'lessons', 'play'] as const)
     }, `[data-choice="${choice}"]`);
     await terrarium.open();
     if (choice === 'apply') await expect(terrarium.next).toBeEnabled({ timeout: 30_000 });
-    else if (choice === 'lessons')
-      await expect(page.locator('[data-lesson]').first()).toBeVisible();
-    else await expect(page.locator('[data-play]')).toBeVisible();
+    else await expect(page.locator('[data-lesson]').first()).toBeVisible();
     await expect(page.getByRole('alert')).toBeEmpty();
   });
 
@@ -46,9 +45,10 @@ test('one command is followed from its first to its last step by Next alone, and
   const named = new Set<string>();
   const places: number[] = [];
   const told = await terrarium.readStory(async (sentence) => {
-    await expect(page.locator(lit).first(), sentence).toBeVisible();
+    await expect(page.locator('[data-closeup]'), sentence).toBeVisible();
     for (const [, thing] of actors.filter(([name]) => name.test(sentence))) {
-      await expect(page.locator(thing + lit).first(), sentence).toBeVisible();
+      // On a phone the close-up takes the map's place.
+      if (!terrarium.phone) await expect(page.locator(thing + lit).first(), sentence).toBeVisible();
       named.add(thing);
     }
     places.push((await terrarium.next.boundingBox())?.x ?? 0);
@@ -59,11 +59,12 @@ test('one command is followed from its first to its last step by Next alone, and
   expect(new Set(told).size, 'no sentence twice').toBe(told.length);
   await expect(page.locator('[data-story-end]')).toBeVisible();
   // Then all its marks are gone, and the pods are there.
+  if (terrarium.phone) await terrarium.leaveStory();
   await expect(page.locator('[data-light]')).toHaveCount(0);
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3);
 });
 
-test('after the first story: a hasty Next deletes nothing, a short name is explained, and traffic gets its Service', async ({
+test('after the first story: a hasty Next deletes nothing, a short name is explained, and traffic finds the Service', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -82,8 +83,7 @@ test('after the first story: a hasty Next deletes nothing, a short name is expla
   await terrarium.type(`kubectl get pod ${short}`);
   await expect(page.locator('[data-terminal] p[role="status"]')).toContainText(/nginx-\w+-\w+/);
   await expect(terrarium.terminal).not.toContainText('delete');
-  await terrarium.panel('browser');
-  await terrarium.press('terminal.run');
+  await terrarium.leaveStory();
   await terrarium.panel('browser');
   await expect(page.locator('[data-traffic-target]')).toHaveValue(/^nginx/);
 });

@@ -8,7 +8,6 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   const { page } = terrarium;
   const item = (name: string | RegExp) => page.getByRole('menuitem', { name }).first();
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.type('kubectl create deployment web --image=nginx --image=redis');
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(1);
 
@@ -79,7 +78,6 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   const policy =
     '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}';
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.type(`echo '${policy}' | kubectl apply -f -; kubectl run web --image=nginx`);
   const pod = terrarium.pods('ready', 'default/web');
   const node = await pod.getAttribute('data-node');
@@ -107,6 +105,7 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');
   await expect(card).not.toContainText('The line');
 
+  await terrarium.toggleAgents();
   await terrarium.thing('process:w1-k8s/kube-proxy').click();
   await page.getByRole('tab', { name: 'Rules' }).click();
   await expect(card.getByText('default/web').first()).toBeVisible();
@@ -124,7 +123,6 @@ test('a stand-in is told to fail, and a registry shows its missing images', asyn
   const { page } = terrarium;
   const card = page.locator('[data-inspector]');
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.type('kubectl create deployment billing --image=corp.example/billing:2');
   await page.getByRole('button', { name: 'Show', exact: true }).click();
   await page.getByText('Registries and clients').click();

@@ -154,3 +154,38 @@ export function collisions(): string[] {
   });
   return [...covered, ...crossed];
 }
+
+/** In a close-up: words that are cut, that leave it, or that cover other words. */
+export function findIllegible(): string[] {
+  const closeUp = document.querySelector('[data-closeup]');
+  if (closeUp === null) return ['there is no close-up'];
+  const found = new Set<string>();
+  const words: { readonly word: string; readonly box: DOMRect }[] = [];
+  const walker = document.createTreeWalker(closeUp, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const parent = node.parentElement;
+    if (!parent?.checkVisibility({ visibilityProperty: true })) continue;
+    if (parent.closest('.visually-hidden') !== null) continue;
+    const clips = [closeUp.getBoundingClientRect()];
+    for (let each: Element | null = parent; each && each !== closeUp; each = each.parentElement)
+      if (getComputedStyle(each).overflowX === 'hidden') clips.push(each.getBoundingClientRect());
+    const range = document.createRange();
+    // A name may break after a hyphen, a slash, a dot or a colon.
+    for (const { 0: word, index } of (node.textContent ?? '').matchAll(/[^\s/.:-]+/g)) {
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      const box = range.getBoundingClientRect();
+      if (range.getClientRects().length > 1) found.add(`"${word}" is broken`);
+      else words.push({ word, box });
+      if (clips.some(({ left, right }) => box.left < left - 3 || box.right > right + 3))
+        found.add(`"${word}" is cut`);
+    }
+  }
+  for (const [at, a] of words.entries())
+    for (const b of words.slice(at + 1)) {
+      const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+      const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+      if (across > 2 && down > 4) found.add(`"${a.word}" covers "${b.word}"`);
+    }
+  return [...found];
+}

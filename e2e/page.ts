@@ -117,6 +117,23 @@ export class Terrarium {
   async view(picture: 'machines' | 'apps'): Promise<void> {
     await this.page.locator(`[data-picture="${picture}"]`).click();
   }
+  /** Turns the kubelets, the other agents and the system's own pods on or off on the map. */
+  async toggleAgents(): Promise<void> {
+    await this.page
+      .locator('#cluster')
+      .getByRole('button', { name: /^(Show|표시)$/ })
+      .click();
+    await this.page
+      .getByRole('menu')
+      .getByText(/^Agents|에이전트/)
+      .click();
+    await this.page.keyboard.press('Escape');
+  }
+  /** Chooses from the menu at the top right, and from its submenus. */
+  async menu(...items: readonly (string | RegExp)[]): Promise<void> {
+    await this.page.locator('[data-more]').click();
+    for (const name of items) await this.page.getByRole('menuitem', { name }).first().click();
+  }
   /** An object in Apps, by `Kind/namespace/name`. */
   object(ref: string): Locator {
     return this.page.locator(`#cluster [data-object="${ref}"]`).first();

@@ -9,7 +9,6 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   const { page } = terrarium;
   const item = (name: string) => page.getByRole('menuitem', { name }).first();
   await terrarium.open();
-  await page.locator('[data-choice="play"]').click();
   await terrarium.speed(10);
 
   await terrarium.machine('w2-k8s').click({ button: 'right' });

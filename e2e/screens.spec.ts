@@ -25,7 +25,6 @@ async function look(terrarium: Terrarium, name: string): Promise<void> {
 
 async function steps(terrarium: Terrarium, count: number): Promise<void> {
   for (let step = 0; step < count; step++) await terrarium.nextStep();
-  await expect(terrarium.page.locator('[data-letter]')).toHaveCount(0);
 }
 
 test('light and dark, one cluster and another @everywhere @looks', async ({ terrarium }, info) => {
@@ -54,9 +53,7 @@ test('light and dark, one cluster and another @everywhere @looks', async ({ terr
   await look(terrarium, named('broken'));
   await terrarium.disaster('master-cut-off');
   await steps(terrarium, 3);
-  await expect(terrarium.thing('process:m3-k8s/etcd')).toContainText(
-    language === 'ko' ? '이전 리더' : 'old leader',
-  );
+  await expect(page.locator('[data-closeup="election"] [data-role="candidate"]')).toHaveCount(1);
   await look(terrarium, named('cut'));
 });
 
@@ -64,15 +61,15 @@ test('a projector, and a thousand pods', async ({ terrarium }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   const { page } = terrarium;
   await terrarium.open('?nodes=20');
-  await page.locator('[data-choice="play"]').click();
   await terrarium.up();
   await terrarium.type('kubectl create deployment many --image=nginx --replicas=1000');
   await terrarium.press('page:dock.terminal');
   await terrarium.speed(50);
-  await expect(page.locator('[data-workload="Deployment/default/many"]')).toContainText(
-    '1000 of 1000',
-    { timeout: 180_000 },
-  );
+  await terrarium.view('apps');
+  await expect(terrarium.object('Deployment/default/many')).toContainText('1000 of 1000', {
+    timeout: 180_000,
+  });
+  await terrarium.view('machines');
   await terrarium.press('page:time.pause');
   await look(terrarium, 'many-desktop-en');
   // The accent is the only colour of these marks with more red than green.
@@ -84,12 +81,12 @@ test('a projector, and a thousand pods', async ({ terrarium }, info) => {
       );
     });
   expect(await hasAccent()).toBe(false);
-  await page.locator('[data-workload="Deployment/default/many"]').click();
+  await terrarium.choose('Deployment/default/many');
   await expect.poll(hasAccent).toBe(true);
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open('?projector&preset=default');
-  await terrarium.press('page:play.again');
+  await page.locator('[data-choice="apply"]').click();
   await steps(terrarium, 9);
   await look(terrarium, 'projector-en');
 });

@@ -29,9 +29,12 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
       await expect(
         page.locator(`[data-machine="m-k8s"] [data-thing^="process:m-k8s/${part}"]`),
       ).toHaveAttribute('data-look', look);
+    await expect(terrarium.pods('ready', 'coredns')).toHaveCount(0);
+    if (terrarium.phone) return;
+    await terrarium.toggleAgents();
     await expect(terrarium.thing('process:w1-k8s/kubelet')).toHaveAttribute('data-look', 'ready');
-    // A phone draws only the control plane on a master.
-    if (!terrarium.phone) await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
+    await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
+    await terrarium.toggleAgents();
   });
   await test.step('a Service with six pods', async () => {
     await terrarium.applyExample('service');
@@ -67,7 +70,7 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
   await test.step('axe', () => axe(terrarium));
 });
 
-test('a shop of twelve workloads is accepted whole, becomes available, and the card counts what it does not list', async ({
+test('a shop of twelve workloads is accepted whole, becomes available, and is drawn whole', async ({
   terrarium,
 }) => {
   await terrarium.open();
@@ -84,7 +87,10 @@ test('a shop of twelve workloads is accepted whole, becomes available, and the c
   });
   await expect(terrarium.output('stderr')).toHaveCount(0);
   await expect(terrarium.page.locator('[data-files]')).toHaveCount(0);
-  await expect(terrarium.page.getByText('2 more workloads')).toBeVisible();
+  await terrarium.press('page:dock.terminal');
+  await terrarium.view('apps');
+  await expect(terrarium.page.locator('#cluster [data-object^="Deployment/"]')).toHaveCount(16);
+  await expect(terrarium.page.locator('[data-outside]')).toHaveCount(0);
 });
 
 const masters = ['m1-k8s', 'm2-k8s', 'm3-k8s'];

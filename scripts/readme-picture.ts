@@ -1,6 +1,5 @@
 // Makes the README's moving picture with the built page's own export: `node scripts/run.mjs
 // scripts/readme-picture.ts`.
-import { readFileSync } from 'node:fs';
 import { buildOnce, launch, serve } from '../bench/browser.ts';
 
 buildOnce();
@@ -9,9 +8,7 @@ const { server, url } = await serve();
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   page.setDefaultTimeout(900_000);
-  await page.goto(
-    `${url}#yaml=${encodeURIComponent(readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8'))}`,
-  );
+  await page.goto(`${url}?story=apply&preset=ha`);
   await page.locator('[data-subtitle]').waitFor();
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: 'Picture' }).click();
@@ -20,7 +17,7 @@ try {
     page.waitForEvent('download'),
     page.locator('[data-save="animated"]').click(),
   ]);
-  await download.saveAs('docs/screenshots/shop-story.svg');
+  await download.saveAs('docs/screenshots/apply-story.svg');
 } finally {
   await browser.close();
   server.kill();

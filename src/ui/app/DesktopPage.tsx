@@ -19,7 +19,8 @@ import { Split, type Pane } from './Split.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
 import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
-import { useLesson, useView, useApps, usePage } from '../store/use-page.ts';
+import { isShop } from '../store/first-visit.ts';
+import { useLesson, useRun, useView, useApps, usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
 const cardWidth = 372;
@@ -143,6 +144,7 @@ function Desk() {
   const isInspecting = useView((view) => view.selected !== undefined);
   const isApps = useApps(({ picture }) => picture === 'apps');
   const cardName = useCardName();
+  const isFirstVisit = useRun(({ run }) => isShop(run)) && cardName === 'welcome';
   const panel = usePanelSize();
   // Files takes the card's place, unless the card holds a lesson or an error. Then it opens beside
   // the card, or below the picture.
@@ -157,7 +159,7 @@ function Desk() {
   // Apps pans, so it makes way in any room.
   const makesWay = isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth);
   const isCovered = panel === 'large' && room.width < sideBySideWidth;
-  const hasHint = cardName === 'welcome' && !isApps;
+  const hasHint = isFirstVisit && !isApps;
   const below = { ...room, top: room.top + (hasHint ? hintHeight : 0) };
   const clear = clearanceOf(below, isCovered ? undefined : panel, makesWay);
   const card = (
@@ -165,7 +167,7 @@ function Desk() {
       <aside className={css.card} data-card={cardName}>
         <Card />
       </aside>
-      {cardName !== 'welcome' && <Fold />}
+      {!isFirstVisit && <Fold />}
     </div>
   );
   const storyLeft = panel === 'large' && !isCovered ? mapWidthOf(room) + 32 : 0;

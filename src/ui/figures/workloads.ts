@@ -186,10 +186,10 @@ export const service: Figure<'service'> = {
 
 export const labels: Figure<'labels'> = {
   objects: [
-    pod('web-a', {}, { app: 'web', env: 'prod' }),
     pod('web-b', {}, { app: 'web', env: 'test' }),
     pod('cart-a', {}, { app: 'cart', env: 'prod' }),
     pod('cart-b', {}, { app: 'cart', env: 'test' }),
+    pod('web-a', {}, { app: 'web', env: 'prod' }),
   ],
   kinds: ['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
   setUp: (state) => [[applyAll(state), 20]],
@@ -220,7 +220,7 @@ export const clocks: Figure<'clocks'> = {
     ] as const;
     return [
       [send([deployment(3, { tolerations }), main]), 15],
-      [visitors(3), 30],
+      [visitors(3), 60],
     ];
   },
   subject: () => ({ name: 'clocks', node: lostNode }),

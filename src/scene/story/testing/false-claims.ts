@@ -8,6 +8,7 @@ import { application, mistakes } from '../../apps/testing/mistakes.ts';
 import { Workbench } from '../../apps/testing/workbench.ts';
 import { shortImage, shortMachine, shortPod } from '../names.ts';
 import type { Story, StoryStep } from '../story.ts';
+import { findFalseValues } from './false-pictures.ts';
 import { say } from './words.ts';
 
 interface Fault {
@@ -45,7 +46,21 @@ class Witness {
       if (counted !== undefined && counted !== step.sentence.params['count'])
         yield `${say('en', step.sentence)} (it is ${counted})`;
       if (!this.namesRightly(step)) yield say('en', step.sentence);
+      for (const claim of this.findFalseInCloseUp(step)) yield `${step.sentence.key}: ${claim}`;
     }
+  }
+
+  private findFalseInCloseUp({ closeUp, atMs, event }: StoryStep): Iterable<string> {
+    if (closeUp === undefined) return [];
+    const model = this.bench.live.scene.closeUp(closeUp, atMs, event);
+    if (model === undefined) return [`its close-up ${closeUp.name} is empty`];
+    const faults = this.faults.filter((fault) => fault.atMs <= atMs);
+    return findFalseValues(model, {
+      now: this.catalogAt(atMs),
+      soon: this.catalogAt(atMs + 300),
+      off: faults.filter(({ isOff }) => isOff).map(({ machine }) => machine),
+      cut: faults.filter(({ isOff }) => !isOff).map(({ machine }) => machine),
+    });
   }
 
   /** Whether the pod that a step names exists, on that node and with that image. */

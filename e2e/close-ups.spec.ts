@@ -1,0 +1,75 @@
+// Every step of the stories has a legible close-up, at four sizes. The English desktop is light and
+// the Korean one dark. `SCREENSHOTS=1` saves each step in .cache/screenshots.
+import { encodeLink } from '#session/encode-link.ts';
+import { newRun } from '#session/opening.ts';
+import { findIllegible, smallTexts } from './legible.ts';
+import { expect, onlyOn, test, type Terrarium } from './page.ts';
+
+onlyOn('desktop-en', 'desktop-ko');
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const sizes = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 680, height: 900 },
+  { width: 390, height: 844 },
+] as const;
+
+/** Tells the open story to its end, and returns the names of its close-ups. */
+async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly string[]> {
+  const { page, language } = terrarium;
+  await page.emulateMedia({ colorScheme: language === 'ko' ? 'dark' : 'light' });
+  const seen: string[] = [];
+  await terrarium.readStory(async (sentence) => {
+    if ((await page.locator('[data-story][data-size="large"]').count()) === 0) return;
+    const closeUp = (await page.locator('[data-closeup]').getAttribute('data-closeup')) ?? '';
+    // A change of size is slow, so a close-up gets all four at its first step, and later one each.
+    const isNew = !seen.includes(closeUp);
+    seen.push(closeUp);
+    for (const size of isNew ? sizes : [sizes[seen.length % sizes.length] ?? sizes[0]]) {
+      await page.setViewportSize(size);
+      await page.waitForTimeout(150);
+      await page.locator('[data-closeup]').waitFor();
+      const screen = `${name}-${seen.length}-${closeUp}-${size.width}-${language}`;
+      if (process.env['SCREENSHOTS'] === '1')
+        await page.screenshot({ path: `.cache/screenshots/${screen}.png` });
+      const found = [await page.evaluate(smallTexts, 12.5), await page.evaluate(findIllegible)];
+      expect.soft(found.flat(), `${screen}: ${sentence}`).toEqual([]);
+    }
+  });
+  return [...new Set(seen)];
+}
+
+const stories = [
+  ['apply&preset=ha', '@looks', ['request', 'write', 'loop', 'choice', 'start', 'service']],
+  ['worker-dies', '@looks', ['clocks', 'loop', 'choice']],
+  ['master-cut-off', '@looks', ['election', 'lease']],
+  ['bad-image', '@long', ['request', 'write', 'loop', 'rollout', 'choice', 'start']],
+  ['majority-lost', '@long', ['election', 'lease']],
+] as const;
+
+for (const [story, tag, closeUps] of stories)
+  test(`the story ${story} ${tag}`, async ({ terrarium }) => {
+    await terrarium.open(`?story=${story}`);
+    expect(await lookAtStory(terrarium, story.replace(/&.*/, ''))).toEqual(closeUps);
+  });
+
+const longName = 'customer-notification-dispatcher-canary';
+const lines = {
+  'long names on 50 nodes': `kubectl create deployment ${longName} --replicas=200 --image=registry.example.com/platform/${longName}:2027.01.04`,
+  'a refusal': `kubectl create deployment ${longName} --image=nginx --replicas=-1`,
+};
+for (const [name, line] of Object.entries(lines))
+  test(`${name} @long`, async ({ terrarium }) => {
+    const nodes = line.includes('200') ? 50 : 3;
+    await terrarium.open(`?embed=v1&start=now&nodes=${nodes}&command=${encodeURIComponent(line)}`);
+    expect(await lookAtStory(terrarium, name)).toContain('request');
+  });
+
+test('seven members lose their leader @long', async ({ terrarium }) => {
+  await terrarium.open(`#run=${encodeLink({ run: newRun('ha-7'), momentMs: 60_000 })}`);
+  await terrarium.up(['m7-k8s']);
+  await terrarium.page.locator('[data-break]').click();
+  await terrarium.page.locator('[data-own-fault="leader"]').click();
+  expect(await lookAtStory(terrarium, 'seven')).toContain('election');
+});

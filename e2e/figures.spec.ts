@@ -1,0 +1,138 @@
+// The figures, in a plain page of another origin: every control is used, and every state is legible.
+import { writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { Frame, Locator, Page } from '@playwright/test';
+import { figureNamed, figureNames } from '#ui/figures/figures.ts';
+import { findIllegible, smallTexts } from './legible.ts';
+import { expect, test } from './page.ts';
+
+async function openPage(page: Page, baseURL: string | undefined, body: string): Promise<void> {
+  const { project } = test.info();
+  const file = test.info().outputPath('index.html');
+  const colours = project.name.endsWith('ko') ? 'background: #111; color: #eee' : '';
+  writeFileSync(
+    file,
+    `<!doctype html><html lang="${project.name.slice(-2)}"><meta charset="utf-8">
+     <meta name="viewport" content="width=device-width"><script src="${baseURL}/embed.js"></script>
+     <body style="max-width: 680px; margin: 12px; ${colours}">${body}`,
+  );
+  await page.goto(pathToFileURL(file).href);
+}
+
+async function frameOf(element: Locator): Promise<Frame> {
+  await element.scrollIntoViewIfNeeded();
+  await element.locator('iframe').contentFrame().locator('main, [role="alert"]').waitFor();
+  const frame = await (await element.locator('iframe').elementHandle())?.contentFrame();
+  if (!frame) throw new Error('the figure has no frame');
+  return frame;
+}
+
+async function expectLegible(frame: Frame, when: string): Promise<void> {
+  const found = [await frame.evaluate(smallTexts, 12.5), await frame.evaluate(findIllegible)];
+  expect.soft(found.flat(), when).toEqual([]);
+}
+
+/** The words and the shapes of the close-up. */
+const pictureOf = (frame: Frame) => frame.locator('[data-closeup]').innerHTML();
+
+for (const name of figureNames)
+  test(`every control of the figure "${name}" changes it @everywhere`, async ({
+    terrarium,
+    baseURL,
+  }) => {
+    const { page } = terrarium;
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openPage(page, baseURL, `<terrarium-scene figure="${name}"></terrarium-scene>`);
+    const frame = await frameOf(page.locator('terrarium-scene'));
+    await expect(frame.locator(`[data-closeup="${name}"]`)).toBeVisible();
+    expect(page.workers(), 'the first picture is recorded').toEqual([]);
+    await expectLegible(frame, 'at its start');
+    // figures.test.ts checks what each control does. A phone only looks at the main one.
+    const { buttons = [], settings = [] } = figureNamed(name);
+    const uses = async (what: string, act: () => Promise<void>) => {
+      const before = await pictureOf(frame);
+      await act();
+      await expect.poll(() => pictureOf(frame), what).not.toBe(before);
+      await expectLegible(frame, `after ${what}`);
+    };
+    const main = buttons.find(({ isPrimary }) => isPrimary === true);
+    const press = (id: string) => frame.locator(`[data-button="${id}"]`).click();
+    for (const setting of terrarium.phone ? [] : settings) {
+      const control = frame.locator(`[data-setting="${setting.name}"]`);
+      await uses(setting.name, async () => {
+        if (setting.look === 'slider') await control.locator('input').fill('12');
+        else await control.locator('input, button').first().click();
+        if (setting.change !== 'restart' && main !== undefined) await press(main.id);
+      });
+    }
+    const thing = frame.locator('[data-closeup] button:is([data-member], [data-pod], [data-on])');
+    if ((await thing.count()) > 0)
+      await uses('a press in the picture', () => thing.first().click());
+    const others = terrarium.phone ? [] : buttons.filter((each) => each !== main).toReversed();
+    for (const { id } of main === undefined ? others : [main, ...others])
+      await uses(id, () => press(id));
+    await press('reset');
+    await expect(frame.locator('main')).toHaveAttribute('data-phase', 'resting');
+  });
+
+test('at most two figures simulate, and one that was stopped goes on where it was', async ({
+  terrarium,
+  baseURL,
+}) => {
+  const { page } = terrarium;
+  await page.setViewportSize({ width: 800, height: 1800 });
+  const scene = '<terrarium-scene figure="loop"></terrarium-scene>';
+  await openPage(page, baseURL, `${scene.repeat(3)}<p style="height: 4000px">`);
+  const frames = [];
+  for (const element of await page.locator('terrarium-scene').all()) {
+    const frame = await frameOf(element);
+    frames.push(frame);
+    await frame.getByRole('button', { name: 'replicas: more' }).click();
+    await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(4);
+  }
+  await expect.poll(() => page.workers().length).toBe(2);
+  const first = frames[0] as Frame;
+  const pods = await first.locator('[data-pod] b').allInnerTexts();
+  await first.locator('[data-pod]').first().click();
+  await expect(first.locator('[data-pod] b')).toHaveText([...pods.slice(1), /^web-/]);
+  await page.evaluate(() => scrollTo(0, 3000));
+  await expect.poll(() => page.workers().length).toBe(0);
+});
+
+test("an author's own attributes start from a poster, and wrong ones are explained", async ({
+  terrarium,
+  baseURL,
+}) => {
+  const { page } = terrarium;
+  await openPage(
+    page,
+    baseURL,
+    `<terrarium-scene figure="election" members="7"></terrarium-scene>
+     <terrarium-scene figure="start"><script type="text/yaml">
+       { apiVersion: v1, kind: Pod, metadata: { name: a-name-that-goes-on-and-on-for-quite-a-while },
+         spec: { initContainers: [{ name: wait-for-the-database, image: busybox, command: [sleep, '1'] }],
+                 containers: [{ name: cache, image: 'registry.example.com/platform/cache:2027.01.04' }] } }
+     </script></terrarium-scene>
+     <terrarium-scene figure="election" members="8"></terrarium-scene>`,
+  );
+  const scenes = page.locator('terrarium-scene');
+  for (const [at, text] of ['e7', 'wait-for-the-database'].entries()) {
+    const frame = await frameOf(scenes.nth(at));
+    await frame.getByRole('button', { name: 'Start this figure' }).dispatchEvent('click');
+    await expect(frame.locator('[data-closeup]')).toContainText(text);
+    await expectLegible(frame, text);
+  }
+  const wrong = await frameOf(scenes.nth(2));
+  await expect(wrong.getByRole('alert')).toHaveText(/members="8" is not one of 1, 2/);
+});
+
+test('the article has every figure, in both languages', async ({ terrarium }) => {
+  for (const file of ['article.html', 'article-ko.html']) {
+    await terrarium.open(file);
+    const scenes = terrarium.page.locator('terrarium-scene');
+    const names = await scenes.evaluateAll((all) => all.map((each) => each.getAttribute('figure')));
+    expect(new Set(names)).toEqual(new Set(figureNames));
+    await expect((await frameOf(scenes.first())).locator('[data-closeup]')).toBeVisible();
+    expect(await terrarium.axe()).toEqual([]);
+  }
+});

@@ -1,0 +1,37 @@
+// Sorts the modules of the first paint into few scripts: the page's own, and those that it shares
+// with figures. A figure must never load the page's own.
+import type { Rolldown } from 'vite';
+
+type ModuleInfoOf = (id: string) => Rolldown.ModuleInfo | null;
+
+/** Whether the entry leads to the module by the kind of imports that `importersOf` follows. */
+function isReached(
+  id: string,
+  entry: string,
+  infoOf: ModuleInfoOf,
+  importersOf: (info: Rolldown.ModuleInfo) => readonly string[],
+): boolean {
+  const seen = new Set([id]);
+  for (const each of seen) {
+    if (each.endsWith(`/${entry}`)) return true;
+    const info = infoOf(each);
+    for (const importer of info === null ? [] : importersOf(info)) seen.add(importer);
+  }
+  return false;
+}
+
+const atOnce = ({ importers }: Rolldown.ModuleInfo) => importers;
+const atAnyTime = (info: Rolldown.ModuleInfo) => [...info.importers, ...info.dynamicImporters];
+
+const group = (name: string, isForFigures: boolean) => ({
+  name(id: string, context: { getModuleInfo: ModuleInfoOf }): string | null {
+    const infoOf = (each: string) => context.getModuleInfo(each);
+    const isMember =
+      isReached(id, 'index.html', infoOf, atOnce) &&
+      isReached(id, 'figure.html', infoOf, atAnyTime) === isForFigures;
+    return isMember ? name : null;
+  },
+  priority: Number(isForFigures),
+});
+
+export const firstChunks = [group('common', true), group('page', false)];
