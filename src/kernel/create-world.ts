@@ -8,6 +8,7 @@ import { TextBudget } from './machine/text-budget.ts';
 import { Fabric, messageCodes } from './network/fabric.ts';
 import { createRandom, SubjectRandoms } from './random.ts';
 import { Runner } from './runner.ts';
+import type { EarlierEvent, SavedWorld } from './saved-world.ts';
 import type {
   InFlight,
   FaultRule,
@@ -110,13 +111,33 @@ export class SimWorld implements World, KernelWorld {
     return new SimMailbox<T>(this.runner);
   }
 
-  addMachine(options: MachineOptions): Machine {
+  addMachine(options: MachineOptions): SimMachine {
     if (this.byName.has(options.name)) throw new Error(`machine ${options.name} exists`);
     if (this.byAddress.has(options.address)) throw new Error(`address ${options.address} is taken`);
     const machine = new SimMachine(this, options);
     this.byName.set(machine.name, machine);
     this.byAddress.set(machine.address, machine);
     return machine;
+  }
+
+  save(): SavedWorld {
+    return {
+      nowMs: this.nowMs,
+      lastEvent: this.lastEvent,
+      subjectCounts: [...this.subjectRandoms.counts],
+      machines: [...this.byName.values()].map((machine) => machine.save()),
+    };
+  }
+
+  restore(saved: SavedWorld, events: readonly EarlierEvent[]): void {
+    assert(this.byName.size === 0, 'a world that has machines is restored');
+    this.queue.nowMs = saved.nowMs;
+    this.lastEvent = saved.lastEvent;
+    for (const [subject, count] of saved.subjectCounts)
+      this.subjectRandoms.counts.set(subject, count);
+    for (const machine of saved.machines) this.addMachine(machine.options).restore(machine);
+    // They are queued, so that the caller can still attach its observer.
+    for (const { place, data } of events) this.fabric.later(0, () => this.emit(place, data));
   }
 
   get spareName(): string | undefined {

@@ -338,6 +338,8 @@ export interface ProcessHandle {
   /** Its usage with that of its descendants and of those that joined its group. */
   groupUsage(): Readonly<Usage>;
   signal(signal: Signal): void;
+  /** Sends its further output here, instead of to the `onOutput` that it was started with. */
+  redirectOutput(onOutput: NonNullable<SpawnOptions['onOutput']>): void;
   /** Waits for the process to end. A child outlives its parent (it is then the machine's). */
   wait(): Task<ExitStatus>;
   readonly exit: ExitStatus | undefined;
@@ -420,6 +422,8 @@ export type FilterPort =
   | { readonly transport: Transport; readonly sockets: ReadonlySet<string> };
 
 export interface OperatingSystem {
+  /** How often the machine has been powered on. */
+  readonly bootNumber: number;
   spawn(options: SpawnOptions): ProcessHandle;
   processes(): readonly ProcessStatus[];
   process(pid: number): ProcessHandle | undefined;

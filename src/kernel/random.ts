@@ -21,7 +21,7 @@ export function createRandom(seed: number, ...names: readonly (string | number)[
 export class SubjectRandoms {
   private readonly seed: number;
   /** How often each subject was asked for, by its hash. */
-  private readonly counts = new Map<number, number>();
+  readonly counts = new Map<number, number>();
 
   constructor(seed: number) {
     this.seed = seed;

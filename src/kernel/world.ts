@@ -12,6 +12,7 @@ import type {
   TraceData,
   UnitStatus,
 } from './host.ts';
+import type { EarlierEvent, SavedWorld } from './saved-world.ts';
 
 export interface WorldOptions {
   readonly seed: number;
@@ -218,6 +219,17 @@ export interface World {
   /** Kernel events executed so far. */
   readonly steps: number;
   addMachine(options: MachineOptions): Machine;
+  /**
+   * The world's disks, process tables, network namespaces and routes. Connections, NAT rules,
+   * packet filters and faults are left out. Every machine must be on, for the first time.
+   */
+  save(): SavedWorld;
+  /**
+   * Gives a world without machines those of a saved one, and sets its clock to that time. When a
+   * machine is first powered on, its saved processes start again with their old pids. `events` are
+   * traced before any program runs.
+   */
+  restore(saved: SavedWorld, events: readonly EarlierEvent[]): void;
   /** The name of the machine that `addSpare` would add; undefined if there is none. */
   readonly spareName: string | undefined;
   addSpare(wanted: WantedSpare): Machine;

@@ -171,7 +171,7 @@ export class MachineDisk {
     for (const { path, value, records, attributes } of files) {
       if (records !== undefined) this.rewriteLog(path, 0, records);
       else if (value !== undefined) this.write(path, value);
-      if (attributes !== undefined) this.marks.set(path, attributes);
+      if (attributes !== undefined) this.setAttributes(path, attributes);
       this.syncNow(path);
     }
   }

@@ -69,6 +69,7 @@ export interface KernelProcess extends Owner, NetworkProcess, ProcessHandle {
   readonly startedMs: number;
   readonly usage: Usage;
   readonly host: PrivilegedHost;
+  readonly onOutput: SpawnOptions['onOutput'];
   views: Map<string, () => unknown> | undefined;
   terminate: SimLatch | undefined;
   dead: boolean;

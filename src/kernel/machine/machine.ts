@@ -1,14 +1,21 @@
 // One machine: power, disk, processes and namespaces.
+import { assert } from '../assert.ts';
 import type { ExitStatus, ProcessStatus, Signal, SpawnOptions, UnitStatus } from '../host.ts';
 import type { SimListener } from '../network/listener.ts';
 import { hostNamespace, RoutingTable, type Namespace } from '../network/route.ts';
 import { pickDefined } from '../pick-defined.ts';
 import { createRandom } from '../random.ts';
+import type { SavedMachine, SavedProcess } from '../saved-world.ts';
 import type { KernelWorld, KernelMachine } from './internals.ts';
 import type { Machine, MachineOptions, SavedFile } from '../world.ts';
 import { MachineDisk } from './disk.ts';
 import { SimProcess } from './process.ts';
 import { Units } from './units.ts';
+
+const initPid = 1;
+
+/** A process that is about to start, be it new or saved. */
+type Launch = SavedProcess & { readonly options: SpawnOptions };
 
 export class SimMachine implements Machine, KernelMachine {
   readonly name: string;
@@ -37,10 +44,14 @@ export class SimMachine implements Machine, KernelMachine {
    * forgotten.
    */
   private readonly incarnations = new Map<string, number>();
-  private nextPid = 100;
+  private lastPid = 100;
+  private readonly options: SavedMachine['options'];
+  /** The saved processes that start at the first power-on. */
+  private restored: readonly SavedProcess[] = [];
 
-  constructor(world: KernelWorld, options: MachineOptions) {
+  constructor(world: KernelWorld, { files = {}, ...options }: MachineOptions) {
     this.world = world;
+    this.options = options;
     this.name = options.name;
     this.address = options.address;
     this.addresses = [options.address];
@@ -58,7 +69,7 @@ export class SimMachine implements Machine, KernelMachine {
       {
         disk: this.disk,
         hasProgram: (name) => world.program(name) !== undefined,
-        spawnUnit: (unit) => this.spawn({ privileged: true, ...unit }, 1),
+        spawnUnit: (unit) => this.spawn({ privileged: true, ...unit }, initPid),
         later: (delayMs, then) => this.world.fabric.later(delayMs, then),
         isOn: () => this.on,
         nowMs: () => world.queue.nowMs,
@@ -66,7 +77,7 @@ export class SimMachine implements Machine, KernelMachine {
       },
       options.units ?? [],
     );
-    for (const [path, value] of Object.entries(options.files ?? {})) this.disk.preload(path, value);
+    for (const [path, value] of Object.entries(files)) this.disk.preload(path, value);
     this.host = this.newNamespace(hostNamespace, [options.address]);
   }
 
@@ -84,10 +95,55 @@ export class SimMachine implements Machine, KernelMachine {
     this.on = true;
     this.bootId++;
     this.world.emit({ machine: this.name, process: '' }, { type: 'machine.on', name: this.name });
-    if (this.bootId > 1 || this.firstBootMs === 0) return this.init.boot();
+    if (this.bootId > 1 || this.firstBootMs === 0) return this.boot();
     this.world.fabric.later(this.firstBootMs, () => {
-      if (this.on && this.bootId === 1) this.init.boot();
+      if (this.on && this.bootId === 1) this.boot();
     });
+  }
+
+  /** Units come first, so that a container runtime has its containers' output from the start. */
+  private boot(): void {
+    this.init.boot();
+    for (const process of this.restored) this.start(process);
+    this.restored = [];
+  }
+
+  save(): SavedMachine {
+    const isOnFirstBoot = this.on && this.bootId === 1;
+    assert(isOnFirstBoot && this.disk.tmpfs.length === 0, `${this.name} cannot be saved`);
+    const processes = [...this.table.values()]
+      .filter(({ parentPid, options }) => parentPid !== initPid && !options.groupLeader)
+      .map(({ pid, name, parentPid, startedMs, options }): SavedProcess => {
+        const { input: _input, onOutput: _onOutput, ...plain } = options;
+        return { pid, name, parentPid, startedMs, options: plain };
+      });
+    return {
+      options: this.options,
+      files: this.disk.save('/'),
+      namespaces: [...this.namespaces.values()].map((namespace) => ({
+        name: namespace.name,
+        addresses: [...namespace.addresses],
+        ...pickDefined(namespace, ['gateway']),
+      })),
+      routes: this.routing.save(),
+      incarnations: [...this.incarnations],
+      lastPid: this.lastPid,
+      processes,
+    };
+  }
+
+  /** Call it before the first power-on. */
+  restore(saved: SavedMachine): void {
+    this.disk.restore(saved.files);
+    for (const { addresses, ...namespace } of saved.namespaces)
+      this.namespaces.set(namespace.name, {
+        ...this.newNamespace(namespace.name, [...addresses]),
+        ...namespace,
+      });
+    for (const [owner, routes] of saved.routes) this.routing.setRoutes(owner, routes);
+    for (const [name, count] of saved.incarnations) this.incarnations.set(name, count);
+    this.lastPid = saved.lastPid;
+    this.restored = saved.processes;
   }
 
   powerOff(): void {
@@ -111,15 +167,24 @@ export class SimMachine implements Machine, KernelMachine {
   }
 
   spawn(options: SpawnOptions, parentPid: number): SimProcess {
+    return this.start({
+      pid: this.lastPid + 1,
+      name: this.freeName(options.name ?? options.program),
+      parentPid,
+      startedMs: this.world.queue.nowMs,
+      options,
+    });
+  }
+
+  private start({ pid, name, parentPid, startedMs, options }: Launch): SimProcess {
     const program = this.world.program(options.program);
     if (program === undefined)
       throw new Error(`exec: "${options.program}": executable file not found in $PATH`);
     if (!this.on) throw new Error(`${this.name} has no power`);
     const namespace = this.find(options.namespace);
-    const name = this.freeName(options.name ?? program.name);
     const incarnation = (this.incarnations.get(name) ?? 0) + 1;
     this.incarnations.set(name, incarnation);
-    const pid = ++this.nextPid;
+    this.lastPid = Math.max(this.lastPid, pid);
     const process = new SimProcess(this, program, options, {
       id: this.world.nextProcessId(),
       pid,
@@ -127,6 +192,7 @@ export class SimMachine implements Machine, KernelMachine {
       incarnation,
       namespace,
       parentPid,
+      startedMs,
     });
     this.table.set(pid, process);
     this.names.add(name);

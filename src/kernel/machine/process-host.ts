@@ -253,10 +253,10 @@ class ProcessProc extends Part implements Proc {
 
 class ProcessOutput extends Part implements Output {
   write(text: string): void {
-    this.process.options.onOutput?.('stdout', text);
+    this.process.onOutput?.('stdout', text);
   }
   error(text: string): void {
-    this.process.options.onOutput?.('stderr', text);
+    this.process.onOutput?.('stderr', text);
   }
 }
 

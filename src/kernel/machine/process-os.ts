@@ -20,6 +20,9 @@ export class ProcessOs implements OperatingSystem {
     this.machine = caller.machine;
   }
 
+  get bootNumber() {
+    return this.machine.bootId;
+  }
   get cores() {
     return this.machine.cores;
   }

@@ -42,6 +42,7 @@ export class SimProcess implements KernelProcess {
   /** Its share of the world's text budget. */
   private allocated = 0;
   readonly host: PrivilegedHost;
+  onOutput: SpawnOptions['onOutput'];
   dead = false;
   frozen = false;
   exit: ExitStatus | undefined;
@@ -61,6 +62,7 @@ export class SimProcess implements KernelProcess {
       incarnation: number;
       namespace: Namespace;
       parentPid: number;
+      startedMs: number;
     },
   ) {
     this.machine = machine;
@@ -72,7 +74,8 @@ export class SimProcess implements KernelProcess {
     this.name = fixed.name;
     this.namespace = fixed.namespace;
     this.parentPid = fixed.parentPid;
-    this.startedMs = machine.world.queue.nowMs;
+    this.startedMs = fixed.startedMs;
+    this.onOutput = options.onOutput;
     this.place = { machine: machine.name, process: fixed.name };
     this.exited = new SimLatch(machine.world.runner);
     this.host = hostOf(this, fixed.incarnation);
@@ -111,7 +114,7 @@ export class SimProcess implements KernelProcess {
   panic(error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
     try {
-      this.options.onOutput?.('stderr', `${message}\n`);
+      this.onOutput?.('stderr', `${message}\n`);
     } catch {
       // Standard error may be the very file that has no room.
     }
@@ -138,6 +141,10 @@ export class SimProcess implements KernelProcess {
       world.emit(this.place, { type: 'process.thawed', pid: this.pid, name: this.name });
       this.runner.thaw(this);
     }
+  }
+
+  redirectOutput(onOutput: SpawnOptions['onOutput']): void {
+    this.onOutput = onOutput;
   }
 
   *wait(): Task<ExitStatus> {

@@ -53,6 +53,9 @@ export class RoutingTable {
   routes(): readonly Route[] {
     return [...this.routesByOwner.values()].flatMap((list) => list.map((each) => each.route));
   }
+  save(): readonly (readonly [owner: string, routes: readonly Route[]])[] {
+    return [...this.routesByOwner].map(([owner, list]) => [owner, list.map((each) => each.route)]);
+  }
   lookup(address: number): Route | undefined {
     let best: ParsedRoute | undefined;
     for (const list of this.routesByOwner.values())
