@@ -84,8 +84,13 @@ export class Containers {
       return;
     }
     this.#store.containers.set(record.id, record);
-    this.#liveOf(record.id).handle = process;
+    const live = this.#liveOf(record.id);
+    live.handle = process;
+    process.redirectOutput((stream, text) =>
+      live.output.write(record.config.logPath, stream, text),
+    );
     this.#watch(record.id, process);
+    if ((record.config.memoryLimitBytes ?? 0) > 0) this.#memoryLimits.watch();
   }
 
   /** Returns the new container's id. Throws RpcFailure. */

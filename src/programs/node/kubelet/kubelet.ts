@@ -307,28 +307,18 @@ function readMachineId(host: PrivilegedHost): string {
 
 interface BootMark {
   readonly bootId: string;
-  readonly processes: readonly { readonly pid: number; readonly startedMs: number }[];
+  readonly bootNumber: number;
 }
 
-/** The boot id. It stays the same while any process that an earlier kubelet saw is alive. */
-function readBootId(host: PrivilegedHost): string {
+/** The boot id. The first kubelet after each power-on draws it. */
+function readBootId({ disk, os, random }: PrivilegedHost): string {
   const path = '/run/kubelet/boot';
-  const now = host.os.processes();
-  const mark = host.disk.read(path) as BootMark | undefined;
-  const isSame =
-    mark !== undefined &&
-    mark.processes.some((seen) =>
-      now.some(
-        (each) =>
-          each.pid === seen.pid && each.startedMs === seen.startedMs && each.pid !== host.pid,
-      ),
-    );
-  const bootId = isSame
-    ? mark.bootId
-    : `${host.random.hex(8)}-${host.random.hex(4)}-${host.random.hex(4)}-${host.random.hex(4)}-${host.random.hex(12)}`;
-  host.disk.write(path, {
-    bootId,
-    processes: now.map(({ pid, startedMs }) => ({ pid, startedMs })),
-  } satisfies BootMark);
+  const mark = disk.read(path) as BootMark | undefined;
+  const { bootNumber } = os;
+  const bootId =
+    mark?.bootNumber === bootNumber
+      ? mark.bootId
+      : `${random.hex(8)}-${random.hex(4)}-${random.hex(4)}-${random.hex(4)}-${random.hex(12)}`;
+  disk.write(path, { bootId, bootNumber } satisfies BootMark);
   return bootId;
 }

@@ -45,6 +45,15 @@ const once: Program = {
     return 0;
   },
 };
+const hog: Program = {
+  name: 'hog',
+  *main(host) {
+    yield* host.clock.sleep(10_000);
+    host.usage.memoryBytes = 500 << 20;
+    yield* host.clock.sleep(60_000);
+    return 0;
+  },
+};
 
 const image = (program: string) => ({
   program,
@@ -54,12 +63,15 @@ const image = (program: string) => ({
 });
 
 function createNode(manifests: Record<string, string>): { world: World; events: TraceEvent[] } {
-  const world = createWorld({ seed: 1, programs: [containerd, kubelet, pause, web, crash, once] });
+  const world = createWorld({
+    seed: 1,
+    programs: [containerd, kubelet, pause, web, crash, once, hog],
+  });
   const files: Record<string, unknown> = {
     '/etc/hosts': '127.0.0.1 localhost\n192.168.2.10 docker.io\n',
     '/var/lib/containerd/images/registry.k8s.io/pause:3.10.1': image('pause'),
   };
-  for (const name of ['web', 'crash', 'once'])
+  for (const name of ['web', 'crash', 'once', 'hog'])
     files[`/var/lib/containerd/images/docker.io/library/${name}:1`] = image(name);
   for (const [name, text] of Object.entries(manifests))
     files[`/etc/kubernetes/manifests/${name}.yaml`] = text;
@@ -221,6 +233,21 @@ describe('a kubelet without an API server', () => {
       phase: 'Running',
       containerStatuses: [{ restartCount: 1 }],
     });
+  });
+
+  it('a new containerd enforces the memory limit of a container that it finds', () => {
+    const { world, events } = createNode({
+      hog: pod(
+        'hog',
+        '  containers:\n  - {name: hog, image: "hog:1", resources: {limits: {memory: 100Mi}}}\n',
+      ),
+    });
+    world.run(5000);
+    world.machine('node').kill('containerd');
+    world.run(15_000);
+    expect(events.map(({ data }) => data)).toContainEqual(
+      expect.objectContaining({ type: 'containerd.exited', name: 'hog', reason: 'OOMKilled' }),
+    );
   });
 
   it('outlives containerd alone', () => {
