@@ -28,6 +28,11 @@ export const cloudPresets: readonly PresetName[] = ['eks', 'aks', 'gke'];
 export const proxyModes = ['iptables', 'nftables', 'ipvs', 'userspace'] as const;
 export const runtimeNames = ['containerd', 'cri-o', 'docker'] as const;
 
+/** 2026-01-01T00:00:00Z: when the clocks of a new cluster begin, unless it needs today's date. */
+export const defaultEpochMs = 1_767_225_600_000;
+/** The virtual time at which a run from a stored start begins. */
+export const storedStartMs = 30_000;
+
 /** The definition of a run: the same Run gives the same history, byte for byte. */
 export interface Run {
   readonly version: number;
@@ -44,6 +49,11 @@ export interface Run {
   readonly webhookPorts?: readonly number[];
   /** Overrides the preset. `simulate` uses it in links to a seed. */
   readonly shape?: ClusterShape;
+  /**
+   * `stored`: the run begins at `storedStartMs` in a cluster that was booted before (decision 700).
+   * Otherwise it boots from nothing. A session drops the field if these settings have no such start.
+   */
+  readonly start?: 'stored';
   readonly epochMs: number;
   readonly inputs: readonly RecordedInput[];
 }

@@ -1,19 +1,15 @@
-// Creates a cluster's machines with their files and units and powers them on at time 0. The
-// programs do the rest.
+// Creates a cluster's machines with their files and units and powers them on: new ones at time 0,
+// or those of a stored start. The programs do the rest.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Program } from '#kernel/host.ts';
 import { createWorld } from '#kernel/create-world.ts';
 import { createRandom } from '#kernel/random.ts';
+import type { EarlierEvent, SavedWorld } from '#kernel/saved-world.ts';
 import type { MachineOptions, Spares, TraceEvent, World } from '#kernel/world.ts';
 import { kubernetesVersion } from '#images/catalog.ts';
 import { packageAddress, packageHost } from '#images/package-repository.ts';
 import { createGateway } from '#programs/outside/gateway/main.ts';
 import { createWebhookRelay } from '#programs/outside/webhook-relay/main.ts';
-import {
-  authoritySpecs,
-  createAuthority,
-  type Authorities,
-} from '#programs/tools/kubeadm/certificates.ts';
 import { makePlan } from '#programs/tools/kubeadm/cluster-configuration.ts';
 import { edgeConfigPath } from '#programs/outside/traffic/main.ts';
 import type { GatewayInbox } from '#wire/external.ts';
@@ -44,7 +40,8 @@ import {
   withMachinesWhere,
   type PresetOptions,
 } from './presets.ts';
-import type { ClusterShape, PresetName } from '#actions/run.ts';
+import { defaultEpochMs, type ClusterShape, type PresetName } from '#actions/run.ts';
+import { drawSecrets } from './secrets.ts';
 import { programs } from './programs.ts';
 import {
   etcdMachinesOf,
@@ -63,7 +60,18 @@ import { withUnitFiles } from './unit-files.ts';
 
 const machineSystem = debianFiles('trixie');
 
+/** A booted cluster, as `make-stored-start.ts` has saved it. */
+export interface StoredStart {
+  /** The seed that its certificate authorities were drawn from. */
+  readonly seed: number;
+  readonly world: SavedWorld;
+  /** What observers need to know of its boot: etcd's keys, and the processes of each pod. */
+  readonly events: readonly EarlierEvent[];
+}
+
 export interface ClusterOptions extends PresetOptions {
+  /** Begins here instead of booting. It must have been made with the same settings and date. */
+  readonly start?: StoredStart;
   readonly seed: number;
   readonly epochMs?: number;
   /** More bearer tokens that the API servers accept, lines of a token file. */
@@ -90,8 +98,9 @@ export interface Cluster {
   readonly webhooks: WebhookLine;
 }
 
+export type CreateCluster = (what: PresetName | ClusterShape, options: ClusterOptions) => Cluster;
+
 const typhaKubeconfigPath = '/etc/calico/typha.conf';
-const defaultEpochMs = 1_767_225_600_000;
 
 /** Looks up a program that only a user starts (see tools.ts). */
 export type FindTool = (name: string) => Program | undefined;
@@ -146,12 +155,14 @@ export function assembleCluster(
   });
   const context: Context = {
     topology,
-    ...identities(topology, options.seed, epochMs),
+    ...identities(topology, options, epochMs),
     hosts: hostsFile(topology),
     proxyMode: options.proxyMode ?? 'iptables',
   };
-  for (const plan of topology.machines)
-    world.addMachine(withRelay(optionsOf(plan), plan, options.webhookPorts));
+  if (options.start !== undefined) world.restore(options.start.world, options.start.events);
+  else
+    for (const plan of topology.machines)
+      world.addMachine(withRelay(optionsOf(plan), plan, options.webhookPorts));
   if (topology.zoneLatencyMs !== undefined)
     world.setLatency(latencyBetween(topology, topology.zoneLatencyMs));
   if (options.onTrace !== undefined) world.onTrace(options.onTrace);
@@ -222,13 +233,10 @@ function latencyBetween(
 /** kubeadm's plan of the cluster, its CAs and its service account key. */
 function identities(
   topology: Topology,
-  seed: number,
+  { seed, start }: ClusterOptions,
   epochMs: number,
 ): Pick<Context, 'plan' | 'signer' | 'serviceAccountKey'> {
-  const random = createRandom(seed, 'pki');
-  const authorities = Object.fromEntries(
-    authoritySpecs.map((spec) => [spec.name, createAuthority(random, spec, epochMs)]),
-  ) as unknown as Authorities;
+  const { authorities, serviceAccountKey, random } = drawSecrets(start?.seed ?? seed, epochMs);
   const { endpoint, podCidr, serviceCidr } = topology;
   const plan = makePlan({
     kubernetesVersion: topology.version ?? kubernetesVersion,
@@ -247,10 +255,12 @@ function identities(
         : undefined,
     }),
   });
+  // The machines of a stored start have drawn their keys already, so a new machine needs others.
+  const keyRandom = start === undefined ? random : createRandom(seed, 'pki', 'after the start');
   return {
     plan,
-    signer: { random, wallMs: epochMs, authorities },
-    serviceAccountKey: random.hex(32),
+    signer: { random: keyRandom, wallMs: epochMs, authorities },
+    serviceAccountKey,
   };
 }
 

@@ -9,6 +9,8 @@ export interface KeyVersion {
   /** null: deleted here. */
   readonly value: unknown;
   readonly event: EventId;
+  /** etcd's own figures, if the key has had versions that the trace does not hold. */
+  readonly earlier?: Pick<KeyEntry, 'createRevision' | 'version'> | undefined;
 }
 
 export interface KeyEntry {
@@ -94,8 +96,8 @@ function entryAt(
       count = 0;
       continue;
     }
-    if (count === 0) createRevision = version.revision;
-    count++;
+    if (count === 0) createRevision = version.earlier?.createRevision ?? version.revision;
+    count = version.earlier?.version ?? count + 1;
     found = version;
   }
   return found === undefined

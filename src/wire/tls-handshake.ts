@@ -131,11 +131,18 @@ export function issueCertificate(
     dnsNames: request.dnsNames ?? [],
     ipAddresses: request.ipAddresses ?? [],
   };
-  const certificate: Certificate = {
-    ...unsigned,
-    signature: sign(contentOf(unsigned), authority?.privateKey ?? privateKey),
+  return {
+    certificate: signCertificate(unsigned, authority?.privateKey ?? privateKey),
+    privateKey,
   };
-  return { certificate, privateKey };
+}
+
+/** Adds the signature, or replaces it. `privateKey` is the issuer's. */
+export function signCertificate(
+  unsigned: Omit<Certificate, 'signature'>,
+  privateKey: string,
+): Certificate {
+  return { ...unsigned, signature: sign(contentOf(unsigned), privateKey) };
 }
 
 // ---------------------------------------------------------------- checking

@@ -68,7 +68,8 @@ export class StoreFold {
       const after = change.value as Stored | null;
       const before = change.prev as Stored | null;
       this.keys.put(change.key, {
-        revision: data.revision,
+        revision: change.earlier?.modRevision ?? data.revision,
+        earlier: change.earlier,
         atMs: event.atMs,
         value: after,
         event: event.id,

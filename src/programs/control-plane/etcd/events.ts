@@ -7,6 +7,12 @@ export interface EtcdChange {
   readonly value: unknown;
   /** The value before; null when the key was not there. */
   readonly prev: unknown;
+  /** Set for a key of a stored start, whose writes are not in the trace (decision 700). */
+  readonly earlier?: {
+    readonly createRevision: number;
+    readonly modRevision: number;
+    readonly version: number;
+  };
 }
 
 export type EtcdRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';

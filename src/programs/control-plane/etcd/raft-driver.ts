@@ -249,7 +249,7 @@ export class RaftDriver {
   }
 
   /** A snapshot of the state as it is at this moment. */
-  private saveSnapshot(index: number): void {
+  saveSnapshot(index: number): void {
     this.saving = true;
     const { node } = this;
     const snapshot: Snapshot = {

@@ -417,6 +417,11 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     return this.state.snapshot();
   }
 
+  /** Writes a snapshot to the disk now, as it does by itself after `--snapshot-count` entries. */
+  saveSnapshot(): void {
+    this.driver.saveSnapshot(this.applied);
+  }
+
   private raftSnapshot(): Snapshot | undefined {
     const { applied, conf } = this.node.status;
     const term = this.node.termOf(applied);

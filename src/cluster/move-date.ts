@@ -1,0 +1,110 @@
+// Reads a stored start as if its cluster had been booted on another date (decision 701). A test
+// compares the result with a boot on that date, so a new way to write a date cannot go unnoticed.
+import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
+import { memoize } from '#api/meta/memoize.ts';
+import { formatTime, parseTime } from '#api/meta/time.ts';
+import { assert } from '#kernel/assert.ts';
+import type { SavedFile } from '#kernel/world.ts';
+import { writeSnapshot } from '#programs/control-plane/etcd/snapshot-file.ts';
+import type { Snapshot } from '#raft/message.ts';
+import { decodeToken, encodeToken, type TokenClaims } from '#wire/service-account-token.ts';
+import {
+  decodeCertificates,
+  encodeCertificate,
+  publicKeyOf,
+  signCertificate,
+} from '#wire/tls-handshake.ts';
+import { defaultEpochMs } from '#actions/run.ts';
+import type { StoredStart } from './assemble-cluster.ts';
+import { drawSecrets, type Secrets } from './secrets.ts';
+import { parseShared } from './shared-json.ts';
+
+const hourMs = 3_600_000;
+const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n/g;
+/** A kubeconfig holds its certificates in base64. */
+const embeddedPattern = /(certificate(?:-authority)?-data: )(\S+)/g;
+const timePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
+
+/**
+ * `text` is the stored start of an `equipped` cluster that was booted with `seed` at
+ * `defaultEpochMs`. Only there has every certificate one of the cluster's CAs as its issuer.
+ * `epochMs` must be a whole second.
+ */
+export function parseAtDate(text: string, seed: number, epochMs: number): StoredStart {
+  const byMs = epochMs - defaultEpochMs;
+  assert(byMs % 1000 === 0, 'a stored start is moved by a part of a second');
+  const secrets = drawSecrets(seed, epochMs);
+  const movePem = memoize((pem: string) => moveCertificate(pem, byMs, secrets));
+  const moveCertificates = (value: string) => value.replace(certificatePattern, movePem);
+  const moveBase64 = memoize((value: string) =>
+    encodeBase64(moveCertificates(decodeBase64(value) as string)),
+  );
+  const firstDay = dayOf(defaultEpochMs);
+
+  function move(value: unknown): unknown {
+    if (typeof value === 'number') return isDuringBoot(value) ? value + byMs : value;
+    if (typeof value !== 'string') return value;
+    if (value === firstDay) return dayOf(epochMs);
+    if (timePattern.test(value)) return moveTime(value, byMs);
+    if (value.startsWith('eyJ')) return moveToken(value, byMs / 1000, secrets);
+    if (!/certificate/i.test(value)) return value;
+    return moveCertificates(value).replace(
+      embeddedPattern,
+      (_, key, data) => key + moveBase64(data),
+    );
+  }
+
+  const start = parseShared(text, move) as StoredStart;
+  const machines = start.world.machines.map((machine) => ({
+    ...machine,
+    files: machine.files.map(withNewChecksum),
+  }));
+  return { ...start, world: { ...start.world, machines } };
+}
+
+/** Other dates, such as that of a release, stay as they are. */
+const isDuringBoot = (wallMs: number): boolean => Math.abs(wallMs - defaultEpochMs) < hourMs;
+
+const dayOf = (wallMs: number): string => formatTime(wallMs).slice(0, 10);
+
+function moveTime(time: string, byMs: number): string {
+  const wallMs = parseTime(time) as number;
+  if (!isDuringBoot(wallMs)) return time;
+  const secondsLength = 'YYYY-MM-DDThh:mm:ss'.length;
+  return formatTime(wallMs + byMs).slice(0, secondsLength) + time.slice(secondsLength);
+}
+
+function moveCertificate(pem: string, byMs: number, { authorities }: Secrets): string {
+  const [old] = decodeCertificates(pem);
+  const issuer = Object.values(authorities).find(
+    ({ certificate }) => certificate.subject.commonName === old?.issuer,
+  );
+  assert(
+    old !== undefined && issuer !== undefined,
+    'no CA of the cluster has signed a certificate',
+  );
+  const moved = { ...old, notBeforeMs: old.notBeforeMs + byMs, notAfterMs: old.notAfterMs + byMs };
+  return encodeCertificate(signCertificate(moved, issuer.privateKey));
+}
+
+/** Returns any text that is no bound service account token unchanged. */
+function moveToken(token: string, bySeconds: number, { serviceAccountKey }: Secrets): string {
+  const claims = decodeToken(token, [publicKeyOf(serviceAccountKey)]);
+  if (claims === undefined || !('exp' in claims)) return token;
+  const { exp, iat, nbf, 'kubernetes.io': own } = claims;
+  const moved: TokenClaims = {
+    ...claims,
+    exp: exp + bySeconds,
+    iat: iat + bySeconds,
+    nbf: nbf + bySeconds,
+    'kubernetes.io':
+      own.warnafter === undefined ? own : { ...own, warnafter: own.warnafter + bySeconds },
+  };
+  return encodeToken(moved, serviceAccountKey);
+}
+
+function withNewChecksum(file: SavedFile): SavedFile {
+  if (!file.path.endsWith('.snap')) return file;
+  const { snapshot } = file.value as { readonly snapshot: Snapshot };
+  return { ...file, value: writeSnapshot(snapshot) };
+}

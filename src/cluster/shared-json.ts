@@ -1,0 +1,52 @@
+// JSON in which equal parts are written once. A stored start holds each object of etcd several
+// times, and its objects share most of their parts.
+import { assert } from '#kernel/assert.ts';
+
+/** Shorter strings take less room than a reference saves. */
+const minSharedLength = 40;
+
+/**
+ * Writes an object as a list of its distinct parts, children first and the object itself last.
+ * Inside a part, `[n]` stands for part n. Like JSON, it leaves out undefined fields. Asserts that
+ * there is nothing else that JSON would lose.
+ */
+export function stringifyShared(root: object): string {
+  const indexes = new Map<string, number>();
+  function refer(part: unknown): readonly [number] {
+    const text = JSON.stringify(part);
+    if (!indexes.has(text)) indexes.set(text, indexes.size);
+    return [indexes.get(text) as number];
+  }
+  function encode(value: unknown): unknown {
+    if (typeof value === 'string') return value.length < minSharedLength ? value : refer(value);
+    if (value === null || typeof value === 'boolean' || Number.isFinite(value)) return value;
+    if (Array.isArray(value)) return refer(value.map(encode));
+    assert(isPlainObject(value), 'a value cannot be written as JSON');
+    const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+    return refer(Object.fromEntries(fields.map(([name, field]) => [name, encode(field)])));
+  }
+  encode(root);
+  return `[${[...indexes.keys()].join(',')}]`;
+}
+
+/**
+ * Reads what `stringifyShared` wrote. Equal parts are one object, so nobody may change them.
+ * `revive` may replace each value that is no object or array.
+ */
+export function parseShared(text: string, revive = (value: unknown) => value): unknown {
+  const parts: unknown[] = [];
+  function resolve(part: Record<string, unknown>): object {
+    for (const name of Object.keys(part)) {
+      const field = part[name];
+      part[name] = Array.isArray(field) ? parts[field[0] as number] : revive(field);
+    }
+    return part;
+  }
+  for (const part of JSON.parse(text) as (string | Record<string, unknown>)[])
+    parts.push(typeof part === 'string' ? revive(part) : resolve(part));
+  return parts.at(-1);
+}
+
+function isPlainObject(value: unknown): value is object {
+  return typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype;
+}
