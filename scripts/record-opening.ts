@@ -1,11 +1,14 @@
 // Records the scenes that the page paints first: clusters a minute after their start, as the worker
-// will have them too.
+// will have them too. Also writes the stored starts that the worker begins from.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { PresetName, Run } from '#actions/run.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs, type Opening } from '#session/opening.ts';
 import { answer } from '#session/queries.ts';
+import { writeStarts } from './write-starts.ts';
+
+writeStarts('src/worker/generated', ['default', 'ha']);
 
 const file = {
   name: 'shop.yaml',

@@ -85,6 +85,7 @@ const runFields = {
     ),
   ),
   shape: v.optional(shapeSchema),
+  start: v.exactOptional(v.literal('stored')),
   epochMs: v.pipe(v.number(), v.finite(), v.minValue(0), v.maxValue(latestEpochMs)),
 };
 const runSchema = v.strictObject({

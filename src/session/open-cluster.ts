@@ -2,5 +2,7 @@
 // worker.main.ts.
 import { createCluster } from '#cluster/create-cluster.ts';
 import { openWith } from './open-world.ts';
+import { StoredStarts } from './stored-starts.ts';
 
-export const openCluster = openWith(createCluster);
+export const storedStarts = new StoredStarts(createCluster);
+export const openCluster = openWith(createCluster, storedStarts);

@@ -1,13 +1,14 @@
 // Creates the world of a Run and describes its machines for the scene's layout.
 import { definedFields } from '#api/meta/defined-fields.ts';
-import type { Cluster, ClusterOptions } from '#cluster/assemble-cluster.ts';
-import type { ClusterShape, PresetName } from '#actions/run.ts';
+import type { CreateCluster } from '#cluster/assemble-cluster.ts';
 import { nodesOf } from '#cluster/topology.ts';
 import type { World } from '#kernel/world.ts';
 import type { MachineRecord } from '#scene/records.ts';
 import type { GatewayInbox } from '#wire/external.ts';
 import type { WebhookLine } from '#wire/webhook-line.ts';
 import type { Run } from '#actions/run.ts';
+import { startNameOf } from './start-names.ts';
+import { StoredStarts } from './stored-starts.ts';
 
 /** A new world and its static description. */
 export interface OpenedWorld {
@@ -24,15 +25,15 @@ export interface OpenedWorld {
 }
 export type OpenWorld = (run: Run) => OpenedWorld;
 
-export type CreateCluster = (what: PresetName | ClusterShape, options: ClusterOptions) => Cluster;
-
-export function openWith(create: CreateCluster): OpenWorld {
+export function openWith(create: CreateCluster, starts = new StoredStarts(create)): OpenWorld {
   return (run) => {
+    const startName = startNameOf(run);
+    const start = startName === undefined ? undefined : starts.get(startName, run.epochMs);
     const { nodes, equipped, proxyMode, runtime, webhookPorts } = run;
     const { world, topology, gateway, webhooks } = create(run.shape ?? run.preset, {
       seed: run.seed,
       epochMs: run.epochMs,
-      ...definedFields({ nodes, equipped, proxyMode, runtime, webhookPorts }),
+      ...definedFields({ nodes, equipped, proxyMode, runtime, webhookPorts, start }),
     });
     return {
       world,

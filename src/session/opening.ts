@@ -1,13 +1,11 @@
 // The moment at which a new run is first shown. The build records the scene of the default cluster
 // at that moment, so that the page's first paint is a running cluster; the worker reaches the same
 // moment by itself while the person reads.
-import { protocolVersion, type PresetName, type Run } from '#actions/run.ts';
+import { defaultEpochMs, protocolVersion, type PresetName, type Run } from '#actions/run.ts';
 import type { Apps } from '#scene/apps/apps.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { SceneRecord } from '#scene/records.ts';
-
-/** 2026-01-01T00:00:00Z: when the clocks of every new cluster begin. */
-const epochMs = 1_767_225_600_000;
+import { startNameOf } from './start-names.ts';
 
 /** The most workers that a page simulates. */
 export const maxPageNodes = 1000;
@@ -16,14 +14,15 @@ export const maxPageNodes = 1000;
 export const maxPrintedLength = 2 * 1024 * 1024;
 
 export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
-  return {
+  const run: Run = {
     version: protocolVersion,
     preset,
     seed,
-    epochMs,
+    epochMs: defaultEpochMs,
     inputs: [],
     ...(nodes === undefined ? {} : { nodes }),
   };
+  return startNameOf({ ...run, start: 'stored' }) === undefined ? run : { ...run, start: 'stored' };
 }
 
 /** Virtual milliseconds from the start. Bare machines have no cluster to wait for. */

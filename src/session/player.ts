@@ -210,7 +210,7 @@ export class Player {
     if (!(toMs < live.nowMs)) return this.toLive();
     this.goal = undefined;
     this.isPast = true;
-    this.shownMs = Math.max(live.scene.store.oldestMs, toMs);
+    this.shownMs = Math.max(live.startMs, live.scene.store.oldestMs, toMs);
   }
 
   /** Shows the given moment, or the present if it is undefined. */

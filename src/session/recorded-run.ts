@@ -11,6 +11,7 @@ import type { Command, ExternalRequestHead, HomeFile } from '#actions/command.ts
 import type { LeftOut } from './protocol.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Refusal } from '#actions/refusal.ts';
+import { startNameOf } from './start-names.ts';
 import { Terminals } from './terminals.ts';
 
 export class RefusedCommand extends Error {
@@ -32,6 +33,8 @@ export class RecordedRun {
   readonly terminals: Terminals;
   readonly gatewayClient: GatewayClient;
   readonly opened: OpenedWorld;
+  /** The virtual time at which the run begins. */
+  readonly startMs: number;
   private readonly base: Run;
   private readonly inputs: RecordedInput[] = [];
   private waiting: RecordedInput[];
@@ -45,11 +48,13 @@ export class RecordedRun {
   readonly leftOut: LeftOut[] = [];
 
   constructor(open: OpenWorld, run: Run) {
-    this.base = run;
+    const { start: _start, ...booted } = run;
+    this.base = startNameOf(run) === undefined ? booted : run;
     this.waiting = [...run.inputs];
     this.opened = open(run);
     const { world, machines, gateway } = this.opened;
     this.world = world;
+    this.startMs = world.nowMs;
     this.terminals = new Terminals(world);
     this.gatewayClient = new GatewayClient(
       world,

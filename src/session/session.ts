@@ -139,7 +139,7 @@ export class Session {
       const untilMs = Math.max(0, Math.min(openingMs(run.preset), (run.inputs[0]?.atMs ?? 0) - 1));
       // This blocks the worker's timer. On a slow device the page would take the silence for a
       // hang.
-      for (let atMs = 0; atMs < untilMs; atMs += bootStepMs) {
+      for (let atMs = live.nowMs; atMs < untilMs; atMs += bootStepMs) {
         live.advance(atMs);
         this.send({ kind: 'alive' });
       }
@@ -438,7 +438,7 @@ export class Session {
       else {
         this.show(this.player.pass(passedMs));
         if (this.trials.length > 0) this.workTrial();
-        else this.workSpare();
+        else if (this.isSpareDue) this.spare?.work(this.player.stopper(spareBudgetMs));
       }
     });
   }
@@ -462,17 +462,12 @@ export class Session {
     this.spare?.follow(live);
   }
 
-  /** The spare gets only the time that the shown run does not need. */
-  private workSpare(): void {
+  /** Whether the spare wants the next `advance`. It gets all time that the shown run leaves. */
+  get isSpareDue(): boolean {
     const { player, spare } = this;
     const isPlayerBusy = player.isSearching || (player.isPlaying && player.isBehind);
-    if (
-      spare?.hasWork !== true ||
-      isPlayerBusy ||
-      this.realMs() - this.lastInputRealMs < spareRestMs
-    )
-      return;
-    spare.work(player.stopper(spareBudgetMs));
+    const isResting = this.realMs() - this.lastInputRealMs < spareRestMs;
+    return !this.isDead && spare?.hasWork === true && !isPlayerBusy && !isResting;
   }
 
   /** Sends a frame, unless another run is being replayed. */

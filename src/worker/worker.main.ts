@@ -1,12 +1,15 @@
 // The Web Worker's entry point: messages in, messages out, and real time. Nothing of the simulation
 // knows that it runs in a worker.
-import { assembleCluster, type FindTool } from '#cluster/assemble-cluster.ts';
+import type { Run } from '#actions/run.ts';
+import { assembleCluster, type CreateCluster, type FindTool } from '#cluster/assemble-cluster.ts';
 import type { Job, Trial, Trials } from '#drill/trial.ts';
 import { assert } from '#kernel/assert.ts';
 import { openWith } from '#session/open-world.ts';
 import type { FromSession, ToSession } from '#session/protocol.ts';
 import { Session } from '#session/session.ts';
 import { LazyCodeGate } from '#session/lazy-code-gate.ts';
+import { StoredStarts } from '#session/stored-starts.ts';
+import { StartFiles } from './start-files.ts';
 
 /**
  * The page starts further workers for drills. They get only jobs, so the simulation is bundled and
@@ -32,7 +35,11 @@ const findTool: FindTool = (name) => {
   return tools(name);
 };
 
-const open = openWith((what, options) => assembleCluster(what, options, findTool));
+const create: CreateCluster = (what, options) => assembleCluster(what, options, findTool);
+const startFiles = new StartFiles();
+const starts = new StoredStarts(create);
+starts.readFile = startFiles.read;
+const open = openWith(create, starts);
 const session = new Session({
   open,
   send,
@@ -52,8 +59,9 @@ let waiting = false;
 function schedule(): void {
   if (waiting || !session.running) return;
   waiting = true;
-  // A tick that used up its budget has more to do.
-  if (session.busy || performance.now() - lastTickMs >= budgetMs) soon.port2.postMessage(0);
+  // A tick that used up its budget has more to do, and so has a spare that is behind.
+  if (session.busy || session.isSpareDue || performance.now() - lastTickMs >= budgetMs)
+    soon.port2.postMessage(0);
   else setTimeout(tick, nextPaintMs());
 }
 
@@ -81,13 +89,27 @@ async function runJob(job: Job): Promise<void> {
   scope.postMessage({ kind: 'trial', trial: trials.run(job) });
 }
 
-scope.onmessage = ({ data }) => {
-  if (data.kind === 'job')
-    return void runJob(data.job).catch((error: unknown) =>
-      send({ kind: 'crashed', message: String(error) }),
-    );
-  gate.receive(data);
+/** The run that a message opens. */
+function runOf(message: ToWorker): Omit<Run, 'inputs'> | undefined {
+  if (message.kind === 'job') return message.job.setup.subject.settings;
+  if (message.kind === 'control' && message.control.control === 'start') return message.control.run;
+  return undefined;
+}
+
+async function receive(message: ToWorker): Promise<void> {
+  const run = runOf(message);
+  if (run !== undefined) await startFiles.load(run);
+  if (message.kind === 'job') return runJob(message.job);
+  gate.receive(message);
   schedule();
+}
+
+/** Messages keep their order, also behind one that waits for a download. */
+let received = Promise.resolve();
+scope.onmessage = ({ data }) => {
+  received = received
+    .then(() => receive(data))
+    .catch((error: unknown) => send({ kind: 'crashed', message: String(error) }));
 };
 
 setInterval(() => send({ kind: 'alive' }), 1000);

@@ -6,7 +6,7 @@ import { expectedOf, placeOf, printDifference, transcriptsOf } from './transcrip
 import { typeTranscript } from './type-transcript.ts';
 
 async function expectRecordedAnswers(path: string, preset: 'conformance' | 'default') {
-  const { answers } = typeTranscript(path, preset);
+  const { answers } = typeTranscript(path, preset, preset === 'default' ? 'stored' : undefined);
   expect(answers).not.toEqual([]);
   const differences: string[] = [];
   for (const { step, actual } of answers) {
@@ -35,6 +35,6 @@ const needsRecordedNodes =
   /stuck-rollout|04-workloads|affinity-and-spread|constraints|06-nodes|rbac/;
 
 it.each(transcriptsOf('v1.36').filter((path) => !needsRecordedNodes.test(path)))(
-  '%s on the default cluster',
+  '%s on the default cluster, from its stored start',
   (path) => expectRecordedAnswers(path, 'default'),
 );

@@ -1,5 +1,6 @@
 // Types the commands of a transcript into the terminal of a simulated cluster.
-import { protocolVersion } from '#actions/run.ts';
+import { defaultEpochMs, protocolVersion } from '#actions/run.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
@@ -12,7 +13,6 @@ import {
   type Step,
 } from './transcript.ts';
 
-const epochMs = 1_767_225_600_000;
 const convergeMs = 60_000;
 const commandMs = 120_000;
 /** The pause between two commands, as in the recordings. */
@@ -70,15 +70,17 @@ function type(live: LiveRun, line: string): Printed & { readonly output: string 
 export function typeTranscript(
   path: string,
   preset: 'conformance' | 'default' = 'conformance',
+  start?: 'stored',
 ): TypedTranscript {
   const live = new LiveRun(openCluster, {
     version: protocolVersion,
     preset,
     seed: 1,
-    epochMs,
+    ...definedFields({ start }),
+    epochMs: defaultEpochMs,
     inputs: [],
   });
-  live.advance(30_000);
+  live.advance(live.startMs + 30_000);
   const commands: TypedTranscript['commands'][number][] = [];
   const answers = readTranscript(path).map((step) => {
     const typed = commandLine(step);

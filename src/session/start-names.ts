@@ -1,0 +1,27 @@
+// The clusters that have a stored start (decision 700).
+import { defaultEpochMs, type Run } from '#actions/run.ts';
+
+/** The page's clusters are plain, and those of `serve`, the library and the drills are equipped. */
+export const storedClusters = {
+  default: { preset: 'default', equipped: false },
+  ha: { preset: 'ha', equipped: false },
+  'default-equipped': { preset: 'default', equipped: true },
+  'ha-equipped': { preset: 'ha', equipped: true },
+} as const;
+export type StartName = keyof typeof storedClusters;
+export const startNames = Object.keys(storedClusters) as readonly StartName[];
+
+/** The stored start of a run. Undefined if it asks for none, or there is none for its settings. */
+export function startNameOf(run: Omit<Run, 'inputs'>): StartName | undefined {
+  const { nodes, shape, proxyMode, runtime, webhookPorts = [], equipped = false, epochMs } = run;
+  const isUsual =
+    [nodes, shape, proxyMode, runtime].every((setting) => setting === undefined) &&
+    webhookPorts.length === 0;
+  // See `parseAtDate`.
+  const fitsDate = epochMs === defaultEpochMs || (equipped && epochMs % 1000 === 0);
+  if (run.start !== 'stored' || !isUsual || !fitsDate) return undefined;
+  return startNames.find(
+    (name) =>
+      storedClusters[name].preset === run.preset && storedClusters[name].equipped === equipped,
+  );
+}
