@@ -1,6 +1,6 @@
 // Bundles the npm package's command, library and declarations into build/node/. Dependencies are
 // bundled too, so installing needs nothing else.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import ts from 'typescript';
@@ -46,6 +46,11 @@ const bundledFiles = [modules, commonJs].flatMap(({ metafile }) => Object.keys(m
 writeFileSync(`${outdir}/licenses.txt`, printLicenses(bundledFiles));
 const { outputText } = ts.transpileDeclaration(readFileSync(library, 'utf8'), {});
 for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${name}`, outputText);
+
+execFileSync(process.execPath, [
+  ...['scripts/run.mjs', 'scripts/store-starts.ts', `${outdir}/starts`],
+  ...['default-equipped', 'ha-equipped'],
+]);
 
 // One start writes the code cache for this version of Node.
 const cluster = spawn(process.execPath, [`${outdir}/terrarium.js`]);

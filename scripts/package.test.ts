@@ -89,6 +89,27 @@ it('has no dead link in its documents', () => {
   expect(targets.filter((target) => !existsSync(target))).toEqual([]);
 });
 
+it('begins at its stored start on the present date, two years after it was built', async () => {
+  const laterMs = 730 * 86_400_000;
+  writeFileSync(
+    join(cwd, 'later.cjs'),
+    `const { now } = Date; Date.now = () => now() + ${laterMs};`,
+  );
+  const server = spawn('node', ['--require', './later.cjs', bin, '--port=0', '--http=0'], { cwd });
+  onTestFinished(() => void server.kill());
+  const [remarks] = await once(server.stderr, 'data');
+  const api = `${/http:\/\/[\d.:]+/.exec(String(remarks))?.[0]}/api/v1/namespaces`;
+  const get = async (path: string) => (await fetch(`${api}/${path}`)).text();
+
+  const ageMs =
+    Date.now() + laterMs - Date.parse(JSON.parse(await get('default')).metadata.creationTimestamp);
+  expect(Math.floor(ageMs / 3_600_000)).toBe(0);
+  // A boot would have left the Events of its pods.
+  expect(await get('kube-system/events')).not.toContain('Scheduled');
+  // The log needs valid certificates on the way to the kubelet.
+  expect(await get('kube-system/pods/kube-scheduler-m-k8s/log')).toContain('acquired lease');
+});
+
 const start: typeof Library.startCluster = (options) =>
   (createRequire(`${cwd}/`)('kube-terrarium') as typeof Library).startCluster(options);
 

@@ -76,7 +76,7 @@ export interface ServedCluster {
 }
 
 /** The cluster starts this far in the past, so that ages are never negative after boot. */
-const bootMs = 40_000;
+const bootMs = 45_000;
 const maxBootMs = 240_000;
 const sliceMs = 250;
 const maxReportedProblems = 10;
@@ -88,12 +88,16 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
   provideDescriptions((await import('#api/generated/descriptions.ts')).descriptions);
   const saved = options.stateFile === undefined ? undefined : readHead(options.stateFile);
   if (saved !== undefined && options.chosen === true) compare(options, saved.run);
-  const beganMs = performance.now();
+  // A stored start can be moved only by whole seconds.
+  const wallMs = Date.now() - bootMs - (options.startsAgoMs ?? 0);
+  const epochMs = Math.floor(wallMs / 1000) * 1000;
+  const beganMs = performance.now() - (wallMs - epochMs);
   const fresh: Run = {
     version: protocolVersion,
     preset: options.preset,
     seed: options.seed,
-    epochMs: Date.now() - bootMs - (options.startsAgoMs ?? 0),
+    start: 'stored',
+    epochMs,
     inputs: [],
     ...definedFields({
       nodes: options.nodes,
@@ -243,7 +247,8 @@ async function boot(run: RecordedRun, nowMs: () => number): Promise<void> {
   const { world, opened } = run;
   const watch = new Readiness(opened.nodes, opened.addons);
   world.onTrace((event) => watch.see(event));
-  while (!watch.up) {
+  // In a stored start everything is Ready at first, before the programs have looked for themselves.
+  while (world.nowMs < bootMs || !watch.up) {
     if (world.nowMs >= maxBootMs)
       throw new Error(
         `the cluster is not up after ${maxBootMs / 1000} virtual seconds: ${watch.describe()}`,

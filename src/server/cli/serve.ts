@@ -4,6 +4,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { isMainThread, workerData } from 'node:worker_threads';
+import { storedStarts } from '#session/open-cluster.ts';
+import { readPackedStart } from './packed-starts.ts';
 import { readManifests } from './manifests.ts';
 import { pageFolder } from './page-folder.ts';
 import { readServeFlags, ServeFlagsError, usage, type ServeFlags } from './serve-flags.ts';
@@ -11,6 +13,8 @@ import { serveJobs } from '../drill/serve-jobs.ts';
 import { serveInThread } from '../library/worker.ts';
 import { serveWithPage, type ServedPage } from '../serve-page.ts';
 import { serveCluster, type ServedCluster } from '../serve-cluster.ts';
+
+storedStarts.readFile = readPackedStart;
 
 function fail(message: string): never {
   console.error(message);

@@ -1,0 +1,9 @@
+// The stored starts that `scripts/build-package.mjs` puts beside the package's bundle. A command
+// that runs from the sources has none, and makes the one that it needs.
+import { existsSync, readFileSync } from 'node:fs';
+import type { StartName } from '#session/start-names.ts';
+
+export function readPackedStart(name: StartName): string | undefined {
+  const file = new URL(`./starts/${name}.json`, import.meta.url);
+  return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+}
