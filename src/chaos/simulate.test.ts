@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { storedStartMs } from '#actions/run.ts';
 import { drawScenario } from './scenario.ts';
 import { simulate } from './simulate.ts';
 
@@ -11,6 +12,14 @@ describe('a seeded run with faults', () => {
       expect(result.operations['update ok']).toBeGreaterThan(0);
     });
   }
+
+  // A seed without nodes and a whole one.
+  it.each([7, 6])('%i breaks nothing from a stored start either', (seed) => {
+    const result = simulate({ seed, start: 'stored', faultMs: 60_000 });
+    expect(result.violations).toEqual([]);
+    expect(result.actions[0]?.atMs).toBeGreaterThanOrEqual(storedStartMs);
+    expect(result.operations['update ok']).toBeGreaterThan(0);
+  });
 
   it('has the same history twice, watched or not, and another one than the next seed', () => {
     // A seed without nodes and a whole one.

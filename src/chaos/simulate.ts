@@ -13,6 +13,12 @@ import { createCluster, type Cluster } from '#cluster/create-cluster.ts';
 import { healActions, faultActions, kindOf, type PlannedFault } from './faults.ts';
 import { planFaults } from './plan-faults.ts';
 import type { ClusterShape, PresetName } from '#actions/run.ts';
+import { cloudPresets, defaultEpochMs } from '#actions/run.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
+import type { StoredStart } from '#cluster/assemble-cluster.ts';
+import { makeStoredStart } from '#cluster/make-stored-start.ts';
+import { parseShared } from '#cluster/shared-json.ts';
+import { storedStarts } from '#session/open-cluster.ts';
 import { drawScenario, type Scenario } from './scenario.ts';
 import { StoreView } from './store-view.ts';
 import { etcdMachinesOf, controlPlaneMachines, workersOf } from '#cluster/topology.ts';
@@ -24,6 +30,8 @@ export interface SimulationOptions {
   readonly seed: number;
   /** If omitted, the seed also chooses the cluster and the workload. */
   readonly preset?: PresetName;
+  /** `stored`: the cluster is booted and stored first, and starts from that. Not for a cloud. */
+  readonly start?: 'stored';
   /** Length of the fault phase. */
   readonly faultMs: number;
   /** Overrides the seed's schedule. Used for shrinking. */
@@ -39,6 +47,7 @@ export interface SimulationOptions {
 export interface SimulationResult {
   readonly seed: number;
   readonly shape: ClusterShape | PresetName;
+  readonly start?: 'stored';
   readonly violations: readonly Violation[];
   readonly faults: readonly PlannedFault[];
   /** Number of faults that found a target, by kind. */
@@ -67,6 +76,21 @@ const divergenceCheckMs = 77;
 /** Ends early, at the first violation. */
 export function simulate(options: SimulationOptions): SimulationResult {
   return new Simulation(options).run();
+}
+
+/**
+ * The presets have the stored start of the page, so that a link replays the seed. Any other cluster
+ * is booted with the correct programs and the same seed, which is where a draw could be repeated.
+ */
+function startOf(
+  shape: Scenario['shape'],
+  { seed, start }: SimulationOptions,
+): StoredStart | undefined {
+  if (start === undefined) return undefined;
+  if (shape === 'default' || shape === 'ha') return storedStarts.get(shape, defaultEpochMs);
+  if (typeof shape === 'string' && cloudPresets.includes(shape)) return undefined;
+  const text = makeStoredStart(seed, (options) => createCluster(shape, options));
+  return parseShared(text) as StoredStart;
 }
 
 class Simulation {
@@ -106,6 +130,7 @@ class Simulation {
           };
     this.cluster = createCluster(this.scenario.shape, {
       seed: options.seed,
+      ...definedFields({ start: startOf(this.scenario.shape, options) }),
       ...(options.programs === undefined ? {} : { extraPrograms: options.programs }),
       // Attach before power-on: the checkers must see the programs that the units start.
       onCreated: (world) => this.checkerSet.attach(world),
@@ -138,6 +163,7 @@ class Simulation {
     return {
       seed: this.options.seed,
       shape: this.scenario.shape,
+      ...definedFields({ start: this.options.start }),
       violations: this.checkerSet.violations,
       faults: this.faults,
       injected: this.injected,

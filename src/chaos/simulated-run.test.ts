@@ -7,9 +7,10 @@ import { RecordedRun } from '#session/recorded-run.ts';
 import { simulatedRun } from './simulated-run.ts';
 
 it('a simulated seed, sent as a link and played as a session plays it, has the same history', () => {
-  // One whose cluster has no nodes and one that has.
-  for (const seed of [7, 6]) {
-    const result = simulate({ seed, faultMs: 12_000 });
+  // One whose cluster has no nodes, one that has, and one from a stored start.
+  const stored = { seed: 2, preset: 'default', start: 'stored' } as const;
+  for (const options of [{ seed: 7 }, { seed: 6 }, stored]) {
+    const result = simulate({ ...options, faultMs: 12_000 });
     expect(result.violations).toEqual([]);
     expect(Object.keys(result.injected).length).toBeGreaterThan(0);
     const { value, problems } = decodeLink(

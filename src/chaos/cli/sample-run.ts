@@ -1,12 +1,10 @@
 // A run with something happening in it, for comparing histories between engines.
-import { protocolVersion, type Run } from '#actions/run.ts';
+import type { Run } from '#actions/run.ts';
+import { newRun } from '#session/opening.ts';
 
 export function sampleRun(preset: Run['preset'], seed: number): Run {
   return {
-    version: protocolVersion,
-    preset,
-    seed,
-    epochMs: 1_767_225_600_000,
+    ...newRun(preset, seed),
     inputs: [
       {
         atMs: 40_000,

@@ -1,6 +1,6 @@
 // `npm run simulate -- --seeds 1..10000 --mixed` injects random faults under all checkers.
 // `--preset ha` fixes the cluster, `--seed N` replays one seed in detail, and `--planted` proves
-// that the checkers catch planted bugs. It prints failing seeds (all with `--verbose`) and totals,
+// that the checkers catch planted bugs. `--stored` begins each seed at a stored start. It prints failing seeds (all with `--verbose`) and totals,
 // and exits with 1 on a violation. It shrinks the first failing seed and prints a link that opens
 // the page at the violation.
 import { ascending } from '#api/meta/order.ts';
@@ -19,6 +19,7 @@ interface Job {
   /** Left out: mixed. */
   readonly preset?: PresetName;
   readonly seed: number;
+  readonly start?: 'stored';
   readonly faultMs: number;
   /** Name of a planted bug. */
   readonly bug?: string;
@@ -67,7 +68,7 @@ function countOf(outcome: Outcome): number {
 function fail(message: string): never {
   console.error(message);
   console.error(
-    `usage: npm run simulate -- [--mixed | --preset ${presetNames.join('|')}] [--seeds A..B | --seed N] [--minutes M] [--jobs N] [--keep-going] [--verbose]\n       npm run simulate -- --planted [BUG] [--seeds A..B]`,
+    `usage: npm run simulate -- [--mixed | --preset ${presetNames.join('|')}] [--seeds A..B | --seed N] [--minutes M] [--jobs N] [--stored] [--keep-going] [--verbose]\n       npm run simulate -- --planted [BUG] [--stored] [--seeds A..B]`,
   );
   process.exit(2);
 }
@@ -85,6 +86,7 @@ function readOptions() {
         jobs: { type: 'string' },
         'keep-going': { type: 'boolean', default: false },
         planted: { type: 'boolean', default: false },
+        stored: { type: 'boolean', default: false },
         verbose: { type: 'boolean', default: false },
       },
     });
@@ -103,7 +105,8 @@ function whole(name: string, text: string): number {
 function replayOf(job: Job): string {
   const clusterFlag = job.preset === undefined ? '--mixed' : `--preset ${job.preset}`;
   const minutesFlag = job.faultMs === 120_000 ? '' : ` --minutes ${job.faultMs / 60_000}`;
-  return `npm run simulate -- ${clusterFlag} --seed ${job.seed}${minutesFlag}`;
+  const startFlag = job.start === undefined ? '' : ' --stored';
+  return `npm run simulate -- ${clusterFlag} --seed ${job.seed}${minutesFlag}${startFlag}`;
 }
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(3).padStart(9)} s`;
@@ -139,7 +142,12 @@ function report(job: Job, outcome: Outcome, isVerbose: boolean): void {
   for (const violation of result.violations.slice(0, isVerbose ? Infinity : 3))
     console.log(`  ${seconds(violation.atMs)} ${violation.checker}: ${violation.text}`);
   if (result.violations.length > 0) console.log(`  replay: ${replayOf(job)}`);
-  if (isVerbose && job.bug === undefined) console.log(`  open in the page: ${linkOf(result)}`);
+  if (isVerbose && hasLink(job)) console.log(`  open in the page: ${linkOf(result)}`);
+}
+
+/** The page has neither the planted bugs nor the stored starts of unusual clusters. */
+function hasLink({ bug, start, preset }: Job): boolean {
+  return bug === undefined && (start === undefined || preset === 'default' || preset === 'ha');
 }
 
 /** The fragment to append to the URL of `npm start`. */
@@ -162,8 +170,7 @@ function shrink(job: Job, result: SimulationResult): void {
     `seed ${job.seed}: ${faults.length} of ${result.faults.length} faults are enough (${runs} runs):`,
   );
   printFaults(faults, result.faultsFromMs);
-  if (job.bug === undefined)
-    console.log(`seed ${job.seed}: with these, in the page: ${linkOf(smallest)}`);
+  if (hasLink(job)) console.log(`seed ${job.seed}: with these, in the page: ${linkOf(smallest)}`);
 }
 
 /** Totals of faults and operations over all seeds. */
@@ -323,6 +330,7 @@ async function runPlanted(
   first: number,
   last: number,
   threads: number,
+  start: Pick<Job, 'start'>,
 ): Promise<void> {
   const bugs = plantedBugs.filter((bug) => names.length === 0 || names.includes(bug.name));
   if (bugs.length === 0)
@@ -335,6 +343,7 @@ async function runPlanted(
       seed: first + at,
       faultMs: 120_000,
       bug: bug.name,
+      ...start,
     }));
     let seeds = 0;
     let found: string | undefined;
@@ -367,7 +376,9 @@ async function main(): Promise<void> {
   const preset = given.mixed ? undefined : (given.preset ?? 'ha');
   if (preset !== undefined && !presetNames.includes(preset as PresetName))
     fail(`there is no preset ${JSON.stringify(preset)}`);
+  const start: Pick<Job, 'start'> = given.stored ? { start: 'stored' } : {};
   const common = {
+    ...start,
     ...(preset === undefined ? {} : { preset: preset as PresetName }),
     faultMs: minutes * 60_000,
   };
@@ -378,7 +389,7 @@ async function main(): Promise<void> {
     fail(`--seeds must be a range like 1..200, not ${JSON.stringify(given.seeds)}`);
   const [first, last] = [Number(range[1]), Number(range[2])];
   if (last < first) fail('--seeds must go upwards');
-  if (given.planted) return runPlanted(positionals, first, last, threads);
+  if (given.planted) return runPlanted(positionals, first, last, threads, start);
   if (given.seed !== undefined) {
     const job = { ...common, seed: whole('seed', given.seed) };
     const outcome = runOne(job, true);
