@@ -1,6 +1,8 @@
-// How long a learner waits after the click on each lesson, incident and task. They take one after
+// How long a learner waits after the click on a lesson, an incident or a task. They take one after
 // the other in the same page.
 import { buildOnce, launch, serve } from './browser.ts';
+
+const every = Number(process.env['BENCH_EVERY'] ?? 8);
 
 /** Runs in the page, so that the time of the driver does not count. */
 async function timeClick(id: string): Promise<number> {
@@ -30,7 +32,7 @@ export async function measureLessons(): Promise<Record<string, number>> {
       const ids = await page
         .locator('[data-lesson]')
         .evaluateAll((all) => all.map((each) => each.getAttribute('data-lesson') ?? ''));
-      for (const id of ids) {
+      for (const id of ids.filter((_, at) => at % every === 0)) {
         times.push({ id, ms: await page.evaluate(timeClick, id) });
         await page.locator('[data-lessons]').click();
         await page.locator(`[data-shelf="${shelf}"]`).waitFor();

@@ -1,8 +1,8 @@
-// `npm run bench`: measures the performance targets, prints each figure as it comes, and writes
+// `npm run bench`: measures what people wait for most often, in a few minutes. It prints each figure as it comes, and writes
 // bench/latest.json. Figures depend on the machine, which is named first. Every measurement runs in
 // a process of its own, so that none warms up or fills the heap of another.
 // `npm run bench -- --only idle,rollout`: some measurements, by the beginnings of their names or of
-// their figures' names.
+// their figures' names. `--all` runs every one, which takes hours.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, totalmem } from 'node:os';
@@ -29,11 +29,12 @@ if (child !== undefined) {
 const only = (args.includes('--only') ? (valueOf('--only') ?? '').split(',') : args).filter(
   (each) => each !== '',
 );
-const chosen = measurements.filter(
-  ({ name, figures }) =>
-    only.length === 0 ||
-    only.some((word) => [name, ...figures].some((each) => each.startsWith(word))),
-);
+function isChosen({ name, figures, isUsual = false }: Measurement): boolean {
+  if (args.includes('--all')) return true;
+  if (only.length === 0) return isUsual;
+  return only.some((word) => [name, ...figures].some((each) => each.startsWith(word)));
+}
+const chosen = measurements.filter(isChosen);
 if (chosen.length === 0 || args.includes('--help')) {
   console.error(`there is no measurement ${JSON.stringify(only.join(','))}; there are:`);
   for (const { name, figures } of measurements)

@@ -2,6 +2,7 @@
 import { measureApi } from './api.ts';
 import { measureChecking } from './checking.ts';
 import { measureChunks } from './chunks.ts';
+import { measureClusterStart, measurePackageStart } from './cluster-start.ts';
 import { measureDrills } from './drills.ts';
 import { measureProxy } from './api-proxy.ts';
 import { measureIdle } from './idle.ts';
@@ -14,6 +15,7 @@ import { measureRecovery } from './recovery.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureStart } from './start.ts';
+import { measureUndoInPage } from './undo-in-page.ts';
 import { measureLargeTab } from './large-tab.ts';
 import { measurePageMemory, measureServerMemory, measureUndo } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
@@ -22,6 +24,8 @@ export interface Measurement {
   readonly name: string;
   readonly what: string;
   readonly figures: readonly string[];
+  /** Runs when no measurement is named. Together these must take only minutes. */
+  readonly isUsual?: boolean;
   /**
    * Number of runs, each in a fresh process (default 1). All are printed; the one with the lowest
    * first figure counts.
@@ -41,6 +45,20 @@ const apiFigures = [
 
 export const measurements: readonly Measurement[] = [
   {
+    name: 'cluster',
+    what: 'a new cluster up to minute 1 and its first write, in a warm process: CPU time and heap',
+    figures: ['clusterDefaultCpuMs', 'clusterHaCpuMs', 'clusterDefaultMegabytes'],
+    isUsual: true,
+    measure: measureClusterStart,
+  },
+  {
+    name: 'package',
+    what: "the package's startCluster() in a new process, best of five",
+    figures: ['packageStartMs', 'packageStartCpuMs'],
+    isUsual: true,
+    measure: measurePackageStart,
+  },
+  {
     name: 'kernel',
     what: 'kernel: twenty clients and a server that echoes, best of three',
     figures: ['kernelEventsPerSecond'],
@@ -50,6 +68,7 @@ export const measurements: readonly Measurement[] = [
     name: 'idle',
     what: 'idle clusters: virtual seconds per second, best of two runs of 300',
     figures: ['idleHaVirtualSecondsPerSecond', 'idleDefaultVirtualSecondsPerSecond'],
+    isUsual: true,
     measure: measureIdle,
   },
   {
@@ -62,13 +81,22 @@ export const measurements: readonly Measurement[] = [
       'heapKilobytesPerPod',
     ],
     runs: 3,
+    isUsual: true,
     measure: measureRollout,
   },
   {
     name: 'drills',
     what: 'terrarium drill in two threads, one seed, no repairs: five workloads, and Online Boutique if ../shared has it',
     figures: ['drillsFiveMs', 'drillsFiveFirstMs', 'drillsBoutiqueMs', 'drillsBoutiqueFirstMs'],
+    isUsual: true,
     measure: measureDrills,
+  },
+  {
+    name: 'page-undo',
+    what: 'Undo and one command in Chromium, half a minute after an input: early, and at minute 30',
+    figures: ['undoEarlyMs', 'undoAtMinute30Ms'],
+    isUsual: true,
+    measure: measureUndoInPage,
   },
   {
     name: 'undo',
@@ -84,8 +112,9 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'lessons',
-    what: 'From the click on a lesson, an incident or a task until its first step is there: the median and the worst. The aim is 2 s',
+    what: 'From the click on every eighth lesson, incident and task (BENCH_EVERY=1: on all) until its first step is there: the median and the worst. The aim is 2 s',
     figures: ['lessonReadyMs', 'lessonReadyWorstMs'],
+    isUsual: true,
     measure: measureLessons,
   },
   {
@@ -192,6 +221,7 @@ export const measurements: readonly Measurement[] = [
       `${each}SlowMs`,
       `${each}WeakMs`,
     ]),
+    isUsual: true,
     measure: measureStart,
   },
   {

@@ -1,0 +1,57 @@
+// What every lesson, figure and test pays before it begins: a new cluster, played to the moment at
+// which it is first shown, and one write.
+import { execFileSync } from 'node:child_process';
+import type { PresetName } from '#actions/run.ts';
+import { LiveRun } from '#session/live-run.ts';
+import { openCluster } from '#session/open-cluster.ts';
+import { newRun, openingMs } from '#session/opening.ts';
+import { heapUsed } from './rollout.ts';
+
+const warmUps = 4;
+const turns = 7;
+
+export function measureClusterStart(): Record<string, number> {
+  const figures = { clusterDefaultCpuMs: cpuMsOf('default'), clusterHaCpuMs: cpuMsOf('ha') };
+  const before = heapUsed();
+  const runs = Array.from({ length: turns }, () => openAndWrite('default'));
+  return { ...figures, clusterDefaultMegabytes: (heapUsed() - before) / runs.length / 2 ** 20 };
+}
+
+/** The median, in a warm process. */
+function cpuMsOf(preset: PresetName): number {
+  const times = Array.from({ length: warmUps + turns }, () => {
+    const before = process.cpuUsage();
+    openAndWrite(preset);
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / 1000;
+  });
+  return times.slice(warmUps).sort((a, b) => a - b)[turns >> 1] as number;
+}
+
+function openAndWrite(preset: PresetName): LiveRun {
+  const live = new LiveRun(openCluster, newRun(preset));
+  live.advance(openingMs(preset));
+  live.perform({ do: 'run', machine: 'laptop', line: 'kubectl create configmap first' });
+  live.advance(live.nowMs + 10_000, () => live.linesDone > 0);
+  if (live.terminals.outputs.at(-1)?.exitCode !== 0) throw new Error('the write has failed');
+  return live;
+}
+
+const packageScript = `
+  const began = performance.now();
+  const { startCluster } = await import('./build/node/index.js');
+  const cluster = await startCluster();
+  const { user, system } = process.cpuUsage();
+  const packageStartMs = performance.now() - began;
+  console.log(JSON.stringify({ packageStartMs, packageStartCpuMs: (user + system) / 1000 }));
+  await cluster.stop();`;
+
+/** The best of five new processes. */
+export function measurePackageStart(): Record<string, number> {
+  execFileSync(process.execPath, ['scripts/build-package.mjs']);
+  const found = Array.from({ length: 5 }, () => {
+    const args = ['--input-type=module', '--eval', packageScript];
+    return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
+  });
+  return found.sort((a, b) => a.packageStartMs - b.packageStartMs)[0];
+}
