@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
+import { newRun } from '#session/opening.ts';
 import type { Command } from '#actions/command.ts';
 import type { PresetName } from '#actions/run.ts';
 import { followersOf, leaderOf, type Led } from '../leaders.ts';
@@ -81,12 +82,8 @@ export function playStory(script: string): string {
     .filter((line) => line !== '' && !line.startsWith('#'));
   const [preset = '', , seed = '1', more] = cluster.split(' ');
   const live = new LiveRun(openCluster, {
-    version: 1,
-    preset: preset as PresetName,
-    seed: Number(seed),
-    epochMs: 1_767_225_600_000,
+    ...newRun(preset as PresetName, Number(seed)),
     equipped: more === 'equipped',
-    inputs: [],
   });
   let root = 0;
   let rootMs = 0;
