@@ -4,8 +4,14 @@ import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Program } from '#kernel/host.ts';
 import { createWorld } from '#kernel/create-world.ts';
 import { createRandom } from '#kernel/random.ts';
-import type { EarlierEvent, SavedWorld } from '#kernel/saved-world.ts';
-import type { MachineOptions, Spares, TraceEvent, World } from '#kernel/world.ts';
+import type {
+  EarlierEvent,
+  MachineOptions,
+  SavedWorld,
+  Spares,
+  TraceEvent,
+  World,
+} from '#kernel/world.ts';
 import { kubernetesVersion } from '#images/catalog.ts';
 import { packageAddress, packageHost } from '#images/package-repository.ts';
 import { createGateway } from '#programs/outside/gateway/main.ts';

@@ -1,8 +1,7 @@
 // Boots a cluster and saves it, so that other clusters can begin where it stood (decision 700).
 import { assert } from '#kernel/assert.ts';
 import type { Task } from '#kernel/task.ts';
-import type { EarlierEvent, SavedWorld } from '#kernel/saved-world.ts';
-import type { TraceEvent, World } from '#kernel/world.ts';
+import type { EarlierEvent, SavedWorld, TraceEvent, World } from '#kernel/world.ts';
 import type { EtcdChange, EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import { createEtcd } from '#programs/control-plane/etcd/main.ts';
 import type { EtcdServer } from '#programs/control-plane/etcd/server.ts';

@@ -135,12 +135,12 @@ describe('a cluster from a stored start', () => {
   it.each([1, 2])('with seed %i draws no name, uid, address or key twice', (seed) => {
     const cluster = fromStored('default-equipped', seed);
     const drawn = () =>
-      cluster.pods.flatMap(({ metadata, spec, status }) => [
-        metadata.uid,
-        status?.containerStatuses?.[0]?.containerID,
-        ...(metadata.generateName === undefined ? [] : [metadata.name]),
-        ...(spec.hostNetwork === true ? [] : [status?.podIP]),
-      ]);
+      cluster.pods.flatMap(({ metadata, spec, status }) => {
+        const values = [metadata.uid, status?.containerStatuses?.[0]?.containerID];
+        if (metadata.generateName !== undefined) values.push(metadata.name);
+        if (spec.hostNetwork !== true) values.push(status?.podIP);
+        return values;
+      });
     const before = drawn();
     cluster.world.addSpare({}).powerOn();
     cluster.run('kubectl delete pods --all -A; sleep 60');

@@ -8,14 +8,15 @@ import { TextBudget } from './machine/text-budget.ts';
 import { Fabric, messageCodes } from './network/fabric.ts';
 import { createRandom, SubjectRandoms } from './random.ts';
 import { Runner } from './runner.ts';
-import type { EarlierEvent, SavedWorld } from './saved-world.ts';
 import type {
+  EarlierEvent,
   InFlight,
   FaultRule,
   KernelEvent,
   Machine,
   MachineOptions,
   Place,
+  SavedWorld,
   TraceEvent,
   World,
   WorldOptions,

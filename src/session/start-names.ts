@@ -11,8 +11,10 @@ export const storedClusters = {
 export type StartName = keyof typeof storedClusters;
 export const startNames = Object.keys(storedClusters) as readonly StartName[];
 
+export type RunSettings = Omit<Run, 'inputs'>;
+
 /** The stored start of a run. Undefined if it asks for none, or there is none for its settings. */
-export function startNameOf(run: Omit<Run, 'inputs'>): StartName | undefined {
+export function startNameOf(run: RunSettings): StartName | undefined {
   const { nodes, shape, proxyMode, runtime, webhookPorts = [], equipped = false, epochMs } = run;
   const isUsual =
     [nodes, shape, proxyMode, runtime].every((setting) => setting === undefined) &&

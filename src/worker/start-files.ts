@@ -1,6 +1,5 @@
 // Downloads the stored starts that the build has made, each when a run first needs it.
-import type { Run } from '#actions/run.ts';
-import { startNameOf, type StartName } from '#session/start-names.ts';
+import { startNameOf, type RunSettings, type StartName } from '#session/start-names.ts';
 
 const files: Partial<Record<StartName, () => Promise<{ readonly default: string }>>> = {
   default: () => import('./generated/default.json?raw'),
@@ -13,7 +12,7 @@ export class StartFiles {
   readonly read = (name: StartName): string | undefined => this.texts.get(name);
 
   /** Never rejects: without the file, the session boots the cluster and stores it by itself. */
-  async load(run: Omit<Run, 'inputs'>): Promise<void> {
+  async load(run: RunSettings): Promise<void> {
     const name = startNameOf(run);
     if (name === undefined || this.texts.has(name)) return;
     const file = await files[name]?.().catch(() => undefined);

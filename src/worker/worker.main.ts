@@ -1,6 +1,5 @@
 // The Web Worker's entry point: messages in, messages out, and real time. Nothing of the simulation
 // knows that it runs in a worker.
-import type { Run } from '#actions/run.ts';
 import { assembleCluster, type CreateCluster, type FindTool } from '#cluster/assemble-cluster.ts';
 import type { Job, Trial, Trials } from '#drill/trial.ts';
 import { assert } from '#kernel/assert.ts';
@@ -8,6 +7,7 @@ import { openWith } from '#session/open-world.ts';
 import type { FromSession, ToSession } from '#session/protocol.ts';
 import { Session } from '#session/session.ts';
 import { LazyCodeGate } from '#session/lazy-code-gate.ts';
+import type { RunSettings } from '#session/start-names.ts';
 import { StoredStarts } from '#session/stored-starts.ts';
 import { StartFiles } from './start-files.ts';
 
@@ -90,7 +90,7 @@ async function runJob(job: Job): Promise<void> {
 }
 
 /** The run that a message opens. */
-function runOf(message: ToWorker): Omit<Run, 'inputs'> | undefined {
+function runOf(message: ToWorker): RunSettings | undefined {
   if (message.kind === 'job') return message.job.setup.subject.settings;
   if (message.kind === 'control' && message.control.control === 'start') return message.control.run;
   return undefined;
