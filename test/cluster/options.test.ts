@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { shellPrograms } from '#programs/tools/shell/main.ts';
-import { findTemplateOwner, tellingLine } from '#ui/panels/inspector/tell-stand-in.ts';
+import { findTemplateOwner, tellingLine } from '#ui/store/tell-stand-in.ts';
 import { run, words } from '../testing/commands.ts';
 import { agnhost } from '../testing/conformance-bench.ts';
 import { laptopOf } from '../testing/laptop.ts';
