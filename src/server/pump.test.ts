@@ -31,9 +31,13 @@ function bench(speed: number) {
       this.nowMs = untilMs;
     },
   };
-  new Pump({ world } as unknown as RecordedRun, speed, (error) => {
+  const performed: { id: number; lagMs: number }[] = [];
+  const perform = ({ id }: { id: number }) => performed.push({ id, lagMs: realMs - world.nowMs });
+  const pump = new Pump({ world, perform } as unknown as RecordedRun, speed, (error) => {
     throw error;
-  }).start();
+  });
+  pump.start();
+  const send = (id: number) => pump.performOnTime({ do: 'request-end', id });
   const until = (endMs: number): void => {
     while (next !== undefined && next.atMs <= endMs) {
       realMs = Math.max(realMs, next.atMs);
@@ -41,7 +45,7 @@ function bench(speed: number) {
     }
     realMs = Math.max(realMs, endMs);
   };
-  return { world, until };
+  return { world, until, send, performed };
 }
 
 describe('the clock of a served cluster', () => {
@@ -64,5 +68,31 @@ describe('the clock of a served cluster', () => {
     until(100_000);
     expect(world.nowMs).toBeGreaterThan(99_700);
     expect(world.nowMs).toBeLessThanOrEqual(100_000);
+  });
+
+  it('reaches the real one before it takes requests, and keeps their order', () => {
+    const { world, until, send, performed } = bench(1);
+    world.costMs = 40;
+    until(60_000);
+    world.costMs = 0.5;
+    send(1);
+    send(2);
+    expect(performed).toEqual([]);
+    until(64_000);
+    expect(performed.map(({ id }) => id)).toEqual([1, 2]);
+    expect(performed[0]?.lagMs).toBeLessThanOrEqual(1000);
+    send(3);
+    expect(performed).toHaveLength(3);
+  });
+
+  it('takes a request after ten seconds if it cannot catch up', () => {
+    const { world, until, send, performed } = bench(1);
+    world.costMs = 20;
+    until(20_000);
+    send(1);
+    until(29_000);
+    expect(performed).toHaveLength(0);
+    until(31_000);
+    expect(performed).toHaveLength(1);
   });
 });

@@ -8,12 +8,13 @@ const minSleepMs = 4;
 const maxSleepMs = 250;
 /** The longest stretch of work before yielding to the event loop. */
 const sliceMs = 25;
-/**
- * Speed factor while virtual time catches up. A lagging cluster would reject clients' new
- * certificates as not yet valid.
- */
+/** Speed factor while virtual time catches up and no client waits for that. */
 const catchUpFactor = 2;
 const maxDebtMs = 600_000;
+/** A client's request waits while virtual time is further behind than this. */
+const maxLagMs = 1000;
+/** A machine that cannot catch up at all must still answer, so no request waits longer. */
+const maxHoldMs = 10_000;
 
 export class Pump {
   private readonly run: RecordedRun;
@@ -34,6 +35,8 @@ export class Pump {
   /** A limit has come while the world was running towards a goal that may lie beyond it. */
   private hasNewLimit = false;
   private readonly onCrash: (error: unknown) => void;
+  /** The commands of clients that wait for virtual time to catch up, oldest first. */
+  private readonly held: { readonly command: Command; readonly sinceMs: number }[] = [];
 
   constructor(run: RecordedRun, speed: number, onCrash: (error: unknown) => void) {
     const { world } = run;
@@ -78,6 +81,31 @@ export class Pump {
       this.onCrash(error);
       return;
     }
+    this.wake();
+  }
+
+  /**
+   * Performs a client's command once virtual time has reached the wall clock. The client may have
+   * made a certificate a moment ago, which a lagging cluster would reject as not yet valid.
+   */
+  performOnTime(command: Command): void {
+    if (this.held.length === 0 && !this.isLagging) return this.perform(command);
+    this.held.push({ command, sinceMs: performance.now() });
+    this.wake();
+  }
+
+  /** A world that is meant to run faster than real time is measured against real time. */
+  private get isLagging(): boolean {
+    const dueMs =
+      this.baseVirtualMs + (performance.now() - this.baseRealMs) * Math.min(this.speed, 1);
+    return Math.min(dueMs, this.limitMs) - this.world.nowMs > maxLagMs;
+  }
+
+  private releaseHeld(): void {
+    const [oldest] = this.held;
+    if (oldest === undefined) return;
+    if (this.isLagging && performance.now() - oldest.sinceMs < maxHoldMs) return this.wake();
+    for (const { command } of this.held.splice(0)) this.perform(command);
     this.wake();
   }
 
@@ -139,11 +167,8 @@ export class Pump {
     if (this.stopped) return;
     const began = performance.now();
     const clockMs = this.baseVirtualMs + (began - this.baseRealMs) * this.speed;
-    const goalMs = Math.min(
-      clockMs,
-      this.limitMs,
-      this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor,
-    );
+    const gradualMs = this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor;
+    const goalMs = Math.min(clockMs, this.limitMs, this.held.length > 0 ? Infinity : gradualMs);
     this.goalMs = goalMs;
     this.lastCheckMs = began;
     let late: boolean;
@@ -161,9 +186,10 @@ export class Pump {
         this.goalMs = Math.min(goalMs, nowMs + 1000 * this.speed);
         this.baseVirtualMs -= Math.max(0, clockMs - nowMs - maxDebtMs * this.speed);
       }
-      this.immediate = setImmediate(this.work);
-      return;
+      this.releaseHeld();
+      return this.wake();
     }
+    if (this.held.length > 0) return this.releaseHeld();
     const dueMs =
       (this.world.nextEventMs - goalMs) /
       (goalMs < clockMs ? this.speed * catchUpFactor : this.speed);

@@ -133,7 +133,7 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
   );
   const pump = new Pump(run, options.speed, options.onCrash);
   const requests = new ExternalRequests(
-    { perform: (command) => pump.perform(command) },
+    { perform: (command) => pump.performOnTime(command) },
     (replayed?.lastId ?? 0) + 1,
   );
   run.gatewayClient.onAnswer = (id, answer) => requests.take(id, answer);
