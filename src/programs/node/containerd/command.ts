@@ -18,22 +18,32 @@ const baseCommand =
   /^(\/.*|a?sh|cat|curl|echo|env|nc|nslookup|ping|sleep|tail|timeout|watch|wget)$/;
 
 /**
+ * The entry point of an unknown image is not known. If its arguments begin with one of these, they
+ * are taken for a whole command. Words that are often subcommands, such as `watch`, are left out.
+ */
+const commonTool =
+  /^((\/usr)?\/bin\/)?((ba|a)?sh|cat|curl|dig|echo|ls|nc|nslookup|ping|printenv|sleep|wget)$/;
+
+/**
  * `exists` says whether a program is registered. Arguments, such as a shell's `-c`, are passed on
  * unchanged.
  */
 export function decideCommand(
   image: StoredImage,
-  config: Pick<ContainerConfig, 'command' | 'args'>,
+  config: Pick<ContainerConfig, 'command' | 'args' | 'tty' | 'stdinOnce'>,
   exists: (program: string) => boolean,
   files?: ContainerFiles,
 ): CommandDecision {
   const { command, args } = config;
   const isOperand = (word: string): boolean =>
     word.startsWith('-') || (image.takesOperands === true && !baseCommand.test(word));
-  // `kubectl run -it --image=unknown -- sh` means a shell.
-  const asksForShell = image.isStandIn === true && /^(\/bin\/)?(ba|a)?sh$/.test(args.join(' '));
+  const hasUnknownEntryPoint = image.isStandIn === true && image.program === standIn;
+  // Only `kubectl run -it` sets both, and the person who types that expects a shell.
+  const isAttended = config.tty === true && config.stdinOnce === true;
+  if (hasUnknownEntryPoint && isAttended && command.length + args.length + image.args.length === 0)
+    return { program: 'sh', args: [] };
   const isCommand =
-    asksForShell ||
+    (image.isStandIn === true && commonTool.test(args[0] ?? '')) ||
     image.commandOnly === true ||
     (image.wrapped === true && !isOperand(args[0] ?? '-'));
   if (command.length === 0 && !(isCommand && args.length > 0)) {

@@ -63,8 +63,12 @@ export class ContainerOutput {
     }
   }
 
-  /** Sends all further output to `sink`. Returns a function that detaches it. */
-  attach(sink: OutputSink): () => void {
+  /**
+   * Sends all further output to `sink`. Returns a function that detaches it. A terminal also gets
+   * the unfinished line, because a real shell draws its prompt again when it learns the new size.
+   */
+  attach(sink: OutputSink, isTerminal = false): () => void {
+    if (isTerminal && this.#partialLines.stdout !== '') sink('stdout', this.#partialLines.stdout);
     this.#sinks = [...this.#sinks, sink];
     return () => {
       this.#sinks = this.#sinks.filter((each) => each !== sink);

@@ -428,7 +428,12 @@ export class Containers {
 
   /** Sends the container's further output to `sink`. Returns a function that detaches it. */
   attachOutput(id: string, sink: OutputSink): () => void {
-    return this.#liveOf(id).output.attach(sink);
+    return this.#liveOf(id).output.attach(sink, this.#store.containers.get(id)?.config.tty);
+  }
+
+  /** Ctrl-C at the container's terminal. The simulation has no SIGINT, so it sends SIGTERM. */
+  interrupt(id: string): void {
+    this.#live.get(id)?.handle?.signal('SIGTERM');
   }
 
   inputOf(id: string): Mailbox<string> | undefined {

@@ -200,6 +200,7 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
         stream.send({ [tty === true ? 'stdout' : name]: text }, text.slice(0, 40)),
       );
       const input = runtime.containers.inputOf(containerId);
+      const isShell = shells.has(runtime.store.containers.get(containerId)?.program ?? '');
       try {
         yield* runtime.host.tasks.race(
           (function* (): Task<void> {
@@ -213,7 +214,9 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
                 | { stdin?: string; eof?: boolean }
                 | undefined;
               if (frame === undefined) return;
-              if (frame.stdin !== undefined) input?.put(frame.stdin);
+              if (frame.stdin === interruptKey && tty === true && !isShell)
+                runtime.containers.interrupt(containerId);
+              else if (frame.stdin !== undefined) input?.put(frame.stdin);
               if (frame.eof !== true) continue;
               // Normally the container continues without this client. With stdinOnce and no TTY,
               // its input is closed.
