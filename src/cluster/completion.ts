@@ -2,6 +2,7 @@
 // Works before a shell has started.
 import type { World } from '#kernel/world.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
+import { helmCompletionTree } from '#programs/tools/helm/main.ts';
 import { completionTree } from '#programs/tools/kubectl/completion.ts';
 import { applets } from '#programs/tools/shell/applets.ts';
 import { builtins } from '#programs/tools/shell/builtins.ts';
@@ -83,7 +84,10 @@ function completeIn(
         attributes: () => ({}),
       },
       commands: [...builtins.keys(), ...applets.keys(), ...packages],
-      treeOf: (program) => (program === 'kubectl' ? completionTree() : completionTrees[program]),
+      treeOf: (program) => {
+        if (program === 'helm') return helmCompletionTree();
+        return program === 'kubectl' ? completionTree() : completionTrees[program];
+      },
       cluster: config === undefined ? undefined : names,
       namespace:
         contexts.find((each) => each.name === config?.['current-context'])?.context?.namespace ??

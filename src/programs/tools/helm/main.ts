@@ -1,10 +1,11 @@
 // Helm 4: finds the command of a line, checks its flags and arguments, runs it, and prints its
 // error.
 import { notSimulated } from '#api/limits/not-simulated.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { FlagError } from '#client/scan-flags.ts';
-import { flag, parseFlags } from '#client/pflag.ts';
+import { flag, parseFlags, type FlagSpec } from '#client/pflag.ts';
 import { helmVersion } from './chart/objects.ts';
 import { columns, globalFlags, Helm, type Command } from './command.ts';
 import { chartCommands } from './commands/charts.ts';
@@ -58,6 +59,34 @@ const otherFlags =
   );
 
 const nameOf = ({ use }: Command): string => use.replace(/ .*/, '');
+
+const completionFlags = (flags: readonly FlagSpec[] = []) =>
+  flags.map(({ name, short, usage, type }) => ({
+    flag: name,
+    ...definedFields({ short }),
+    about: usage,
+    value: type !== 'bool',
+  }));
+
+interface CompletionWord {
+  readonly word: string;
+  readonly about: string;
+  readonly flags: ReturnType<typeof completionFlags>;
+  readonly words?: readonly CompletionWord[];
+}
+
+const completionWord = (command: Command): CompletionWord => ({
+  word: nameOf(command),
+  about: command.about,
+  flags: completionFlags(command.flags),
+  ...definedFields({ aliases: command.aliases, words: command.commands?.map(completionWord) }),
+});
+
+/** The commands and flags that Tab offers, as plain data. */
+export const helmCompletionTree = () => ({
+  words: root.commands?.map(completionWord) ?? [],
+  flags: completionFlags(globalFlags),
+});
 
 /** Walks down the subcommands. Global flags may stand before them. */
 function locate(
