@@ -2,22 +2,17 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { bytesOfText } from '#api/meta/byte-text.ts';
 import type { ExternalResponse } from '#session/protocol.ts';
+import { wantsIndentedJson } from '#wire/http-text.ts';
 import type { Listener } from './external-requests.ts';
 import { protobufType, writeProtobuf, writeWatchFrame } from './protobuf/write-body.ts';
 import { kinds } from '#api/registry.ts';
 
-/**
- * Whether to indent the JSON: for clients that people read directly, and always for /version and
- * the root path.
- */
 export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean {
-  const [path, query] = url.split('?');
-  const asked = new URLSearchParams(query).get('pretty');
-  if (asked !== null && asked !== '') return /^(1|t|true)$/i.test(asked);
-  return (
-    path === '/' ||
-    path === '/version' ||
-    /^(curl|Wget|Mozilla\/5\.0)/.test(headers['user-agent'] ?? '')
+  const [path = '', query] = url.split('?');
+  return wantsIndentedJson(
+    path,
+    new URLSearchParams(query).get('pretty') ?? '',
+    headers['user-agent'],
   );
 }
 

@@ -149,3 +149,19 @@ export function* serveText(
     text = parsed.rest;
   }
 }
+
+/** The body as it is on the wire. */
+export function formatResponseBody({ body, isIndented }: HttpResponse): string {
+  return isIndented && typeof body === 'object'
+    ? JSON.stringify(body, undefined, 2)
+    : formatBody(body);
+}
+
+/**
+ * Whether the API server indents its JSON: for clients that people read directly, and always for
+ * /version and the root path. `pretty` is the query parameter of that name.
+ */
+export function wantsIndentedJson(path: string, pretty = '', userAgent = ''): boolean {
+  if (pretty !== '') return /^(1|t|true)$/i.test(pretty);
+  return path === '/' || path === '/version' || /^(curl|Wget|Mozilla\/5\.0)/.test(userAgent);
+}

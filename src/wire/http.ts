@@ -38,6 +38,8 @@ export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: unknown;
+  /** The server indents a JSON body. Only a client that prints the body can tell. */
+  readonly isIndented?: true;
 }
 
 /**

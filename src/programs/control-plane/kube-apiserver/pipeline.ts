@@ -9,6 +9,7 @@ import type { EventId, Host } from '#kernel/host.ts';
 import { IdMap } from '#kernel/id-map.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
+import { wantsIndentedJson } from '#wire/http-text.ts';
 import { Histogram, latencyBounds } from '#wire/metrics.ts';
 import type { Peer, StreamReply } from '#wire/http-server.ts';
 import type { AuditLog, AuditedRequest } from './audit/audit.ts';
@@ -217,9 +218,13 @@ export class Pipeline {
     if (context.stage === 'decode' || response.status === 429) this.count(context, response.status);
     if (context.audited !== undefined) this.parts.audit?.end(context.audited, response, streams);
     const extra = context.seated?.headers;
-    if (extra === undefined && context.audited === undefined) return answer;
+    const { path, query, headers } = context.http;
+    const pretty = query.find(([name]) => name === 'pretty')?.[1];
+    const isIndented = wantsIndentedJson(path, pretty, headers['user-agent']);
+    if (extra === undefined && context.audited === undefined && !isIndented) return answer;
     const whole = {
       ...response,
+      ...(isIndented ? { isIndented } : {}),
       headers: merged(response.headers, {
         ...extra,
         ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }),

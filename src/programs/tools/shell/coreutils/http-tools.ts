@@ -7,9 +7,10 @@ import type { Task } from '#kernel/task.ts';
 import { DnsError, isAddress, resolve } from '#wire/dns-resolver.ts';
 import { readDownload } from '#wire/downloads.ts';
 import { HttpClient } from '#wire/http-client.ts';
-import { formatBody, formatReason, formatResponseHead } from '#wire/http-text.ts';
+import { formatReason, formatResponseBody, formatResponseHead } from '#wire/http-text.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { explainNoInternet } from '#wire/no-internet.ts';
+import { packageHost } from '#images/package-repository.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet } from './applet.ts';
 import { cookiesFor, saveCookies } from './curl-cookies.ts';
@@ -70,6 +71,21 @@ interface FetchOptions {
   readonly tls?: TlsIdentity;
   /** Replaces the name lookup. */
   readonly address?: string | undefined;
+  /** Print no hint. */
+  readonly isSilent?: boolean;
+}
+
+const hintAfterMs = 3000;
+
+/**
+ * The addresses of Services and pods lead nowhere from the laptop, so a call waits for minutes.
+ * A real one says nothing meanwhile.
+ */
+function* hintAtClusterAddress({ clock, output }: Host, address: string): Task<void> {
+  yield* clock.sleep(hintAfterMs);
+  output.error(
+    `Terrarium: no answer yet. If ${address} is the address of a Service or a pod, only nodes and pods can reach it. Use kubectl port-forward, a NodePort, or ssh to a node.\n`,
+  );
 }
 
 function* fetch(
@@ -80,7 +96,7 @@ function* fetch(
     readonly headers: Readonly<Record<string, string>>;
     readonly body?: string;
   },
-  { connectMs, totalMs, tls = {}, address: given }: FetchOptions,
+  { connectMs, totalMs, tls = {}, address: given, isSilent = false }: FetchOptions,
 ): Task<Fetched> {
   const startedMs = host.clock.nowMs();
   const spentMs = (): number => host.clock.nowMs() - startedMs;
@@ -90,11 +106,17 @@ function* fetch(
   if (address === undefined)
     throw new CurlError(28, `Resolving timed out after ${Math.round(spentMs())} milliseconds`);
   const client = new HttpClient(host, `${address}:${url.port}`, {
-    ...(url.secure ? { tls } : {}),
+    // The simulation has no public authority, so its package repository speaks no TLS.
+    ...(url.secure && url.host !== packageHost ? { tls } : {}),
     family: 'data',
     dialTimeoutMs: connectMs - spentMs(),
     serverName: url.host,
   });
+  const mayBeInCluster = host.hostname === 'laptop' && /^(10|34\.118|172)\./.test(address);
+  const hint =
+    mayBeInCluster && !isSilent
+      ? host.tasks.spawn('hint', hintAtClusterAddress(host, address))
+      : undefined;
   try {
     const response = yield* client.call(
       {
@@ -114,6 +136,7 @@ function* fetch(
     );
     return { response, address };
   } finally {
+    hint?.cancel();
     client.close();
   }
 }
@@ -224,6 +247,7 @@ function* transfer(
           totalMs,
           tls: url.secure ? curlIdentity(host, url.host, flags, values) : {},
           address,
+          isSilent: silent,
         },
       );
     } catch (error) {
@@ -263,7 +287,7 @@ function* transfer(
     );
   if (flags.has('f') && response.status >= 400)
     return fail(22, `The requested URL returned error: ${response.status}`);
-  let text = flags.has('I') ? head : (flags.has('i') ? head : '') + formatBody(response.body);
+  let text = flags.has('I') ? head : (flags.has('i') ? head : '') + formatResponseBody(response);
   if (flags.has('I')) text = head;
   const file = flags.has('O') ? url.path.split('/').pop() || 'curl_response' : values.get('o')?.[0];
   if (file === undefined || file === '-') host.output.write(text.replaceAll('\r', ''));
@@ -285,7 +309,10 @@ function fillWriteOut(
     ['response_code', status],
     ['time_total', (tookMs / 1000).toFixed(6)],
     ['remote_ip', fetched?.address ?? ''],
-    ['size_download', String(formatBody(fetched?.response.body).length)],
+    [
+      'size_download',
+      String(fetched === undefined ? 0 : formatResponseBody(fetched.response).length),
+    ],
     ['url_effective', url],
   ]);
   return format
@@ -407,7 +434,7 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
     return 1;
   }
   if (flags.has('spider')) return 0;
-  const text = formatBody(response.body);
+  const text = formatResponseBody(response);
   const file = values.get('O') ?? (url.path.split('/').pop() || 'index.html');
   if (file === '-') host.output.write(text);
   else {
