@@ -1,5 +1,6 @@
 // The repository of Debian packages that machines install Kubernetes' programs from, as
 // pkgs.k8s.io: one folder for each minor version. A registry's machine serves it.
+import { encodeBase64 } from '#api/meta/base64.ts';
 import { registryMachines } from './catalog.ts';
 import { releases } from './releases.ts';
 
@@ -44,11 +45,19 @@ export const statusText = (version: string): string =>
     )
     .join('');
 
-/** Text by path on the serving machine: an index (`Packages`) for each folder, and the packages. */
+/** The installation guide downloads this key. Our apt checks no signature. */
+const releaseKey = `-----BEGIN PGP PUBLIC KEY BLOCK-----
+
+${encodeBase64('A simulated key of pkgs.k8s.io\n')}
+-----END PGP PUBLIC KEY BLOCK-----
+`;
+
+/** Text by path on the serving machine: each folder's index (`Packages`), key and packages. */
 export function packageFiles(): Record<string, string> {
   const files: Record<string, string> = {};
   for (const { version } of releases) {
     const folder = `${packageFolder}${folderOf(version)}`;
+    files[`${folder}/Release.key`] = releaseKey;
     for (const { name, sizeBytes } of packages) {
       const full = debianVersion(version);
       const file = `amd64/${name}_${full}_amd64.deb`;

@@ -323,6 +323,7 @@ export class PodVolumes {
       this.#write(file, text);
       this.#setOwnership(pod, file, mode ?? defaultMode, uid);
     }
+    if (volume.configMap === undefined) this.#host.disk.setAttributes(path, { medium: 'tmpfs' });
     if (files.size === 0) this.#host.disk.setAttributes(path, { mode: 0o777 });
     for (const old of this.#files) {
       if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;

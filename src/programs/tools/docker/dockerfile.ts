@@ -25,16 +25,19 @@ export function parseDockerfile(text: string): readonly Instruction[] {
   return instructions;
 }
 
-/** `["node", "server.js"]`, or a line for a shell. */
-export function readCommand(rest: string): readonly string[] {
+/** Undefined if the text is not JSON, so that it is the instruction's plain form. */
+function readJsonForm(text: string): string[] | undefined {
   try {
-    const words = JSON.parse(rest) as unknown;
-    if (Array.isArray(words)) return words.map(String);
+    const words = JSON.parse(text) as unknown;
+    return Array.isArray(words) ? words.map(String) : undefined;
   } catch {
-    // Not JSON, so it is the shell form.
+    return undefined;
   }
-  return ['/bin/sh', '-c', rest];
 }
+
+/** `["node", "server.js"]`, or a line for a shell. */
+export const readCommand = (rest: string): readonly string[] =>
+  readJsonForm(rest) ?? ['/bin/sh', '-c', rest];
 
 export interface Build {
   readonly content: ImageContent;
@@ -81,7 +84,8 @@ export function applyInstruction(
       };
     case 'COPY':
     case 'ADD': {
-      const words = rest.split(/\s+/).filter((word) => !word.startsWith('--'));
+      const paths = rest.replace(/^(--\S+\s+)*/, '');
+      const words = readJsonForm(paths) ?? paths.split(/\s+/);
       const target = words.pop() ?? '';
       const folder = target.startsWith('/')
         ? target

@@ -128,14 +128,15 @@ function* changeAddons(host: Host, args: readonly string[]): Task<string> {
 function* answer(host: Host, command: string, args: readonly string[]): Task<string> {
   if (command === 'service') return yield* service(host, args);
   if (command === 'addons') return yield* changeAddons(host, args);
-  if (!['ip', 'status', 'start'].includes(command))
+  if (!['ip', 'status', 'start', 'version'].includes(command))
     throw new MinikubeError(
       notSimulated(
         `minikube ${command}`.trim(),
-        'It knows start, status, ip, service, ssh, kubectl and addons.',
+        'It knows start, status, ip, service, ssh, kubectl, addons and version.',
       ),
     );
   readOptions(args, command === 'start' ? 'driver|vm-driver=' : '');
+  if (command === 'version') return 'minikube version: v1.38.1\ncommit: terrarium';
   if (command === 'status') return yield* status(host);
   return command === 'ip' ? (yield* findMachine(host)).ip : yield* start(host);
 }

@@ -14,7 +14,7 @@ const adviceByTools: Readonly<Record<string, string | undefined>> = {
   man: 'Try --help.',
   'tmux screen': 'Open another terminal.',
   yq: 'Use kubectl with -o json, and jq.',
-  'arp brctl column comm file gpg hostnamectl k9s lsb_release lsblk lscpu nl nsenter paste pstree python3 rev tac tcpdump traceroute ufw useradd':
+  'arp brctl comm file hostnamectl k9s lsb_release lsblk lscpu nl nsenter paste pstree python3 rev tac tcpdump traceroute ufw useradd':
     undefined,
 };
 

@@ -43,16 +43,16 @@ export const ssh = applet('ssh', function* (host, args) {
   return code ?? failed;
 });
 
-/** Copies single files. Either side may be `host:path`. */
+/** Either side may be `host:path`. */
 export const scp = applet('scp', function* (host, args) {
-  const { operands } = readOptions(args, 'i= o= q p');
+  const { flags, operands } = readOptions(args, 'i= o= q p r');
   if (operands.length < 2) {
     host.output.error('usage: scp [host:]source ... [host:]target\n');
     return 1;
   }
   for (const source of operands.slice(0, -1)) {
-    const read = yield* copyAt(host, source, {});
-    const file = { value: read.value, name: source.replace(/^.*[:/]/, '') };
+    const read = yield* copyAt(host, source, { isRecursive: flags.has('r') });
+    const file = { ...read, name: source.replace(/\/+$/, '').replace(/^.*[:/]/, '') };
     const { problem } =
       read.problem === undefined ? yield* copyAt(host, operands.at(-1) ?? '', file) : read;
     if (problem === undefined) continue;

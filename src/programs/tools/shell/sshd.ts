@@ -19,8 +19,13 @@ export type CopyRequest = {
   readonly path: string;
   readonly name?: string;
   readonly value?: unknown;
+  /** With this, a folder is read or written as `files`. */
+  readonly isRecursive?: boolean;
+  readonly files?: FolderContent;
 };
-export type CopyReply = { readonly value?: unknown; readonly problem?: string };
+/** The files of a folder, by their paths below it with a leading slash. */
+type FolderContent = readonly (readonly [path: string, value: unknown])[];
+export type CopyReply = Pick<CopyRequest, 'value' | 'files'> & { readonly problem?: string };
 export type SshReply =
   | { readonly text: string; readonly stream: 'stdout' | 'stderr' }
   /** The shell wants to read. */
@@ -71,21 +76,33 @@ function* serve({ os, disk, hostname, tasks }: PrivilegedHost, connection: Conne
   connection.close();
 }
 
-export function* copyFile(disk: Disk, { path, name, value }: CopyRequest): Task<CopyReply> {
-  if (value === undefined) {
-    const found = disk.mayRead(path) ? disk.read(path) : undefined;
-    // Copy a log file, because its array keeps growing.
-    return found === undefined
-      ? { problem: `${path}: ${whyUnreadable(disk, path)}` }
-      : { value: Array.isArray(found) ? [...found] : found };
+function readForCopy(disk: Disk, path: string): unknown {
+  const found = disk.mayRead(path) ? disk.read(path) : undefined;
+  // Copy a log file, because its array keeps growing.
+  return Array.isArray(found) ? [...found] : found;
+}
+
+export function* copyFile(disk: Disk, request: CopyRequest): Task<CopyReply> {
+  const { path, name, value, files } = request;
+  if (name === undefined) {
+    const found = readForCopy(disk, path);
+    if (found !== undefined) return { value: found };
+    if (request.isRecursive !== true || !isFolder(disk, path))
+      return { problem: `${path}: ${whyUnreadable(disk, path)}` };
+    const below = disk
+      .list(path)
+      .map((each) => [each.slice(path.length), readForCopy(disk, each)] as const);
+    return { files: below.filter(([, content]) => content !== undefined) };
   }
   const target = isFolder(disk, path) ? `${path}/${name}` : path;
-  try {
-    disk.write(target, value);
-  } catch (error) {
-    return { problem: (error as Error).message };
+  for (const [below, content] of files ?? [['', value]]) {
+    try {
+      disk.write(target + below, content);
+    } catch (error) {
+      return { problem: (error as Error).message };
+    }
+    yield* disk.sync(target + below);
   }
-  yield* disk.sync(target);
   return {};
 }
 

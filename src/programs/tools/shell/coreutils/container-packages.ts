@@ -6,7 +6,7 @@ import { simple } from './applet.ts';
 
 export const present: ReadonlySet<string> = new Set(
   `apt-transport-https bash bash-completion bind-tools bind9-dnsutils busybox-extras ca-certificates coreutils curl dnsutils gawk grep iproute2 iputils iputils-ping net-tools
-  gettext gettext-base jq nano netcat netcat-openbsd netcat-traditional openssl procps sed tar telnet tree vim wget`.split(
+  gettext gettext-base gnupg gnupg2 gpg jq nano netcat netcat-openbsd netcat-traditional openssl procps sed tar telnet tree vim wget`.split(
     /\s+/,
   ),
 );

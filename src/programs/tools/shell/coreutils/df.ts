@@ -4,6 +4,7 @@ import { readOptions } from '#client/options.ts';
 import type { Disk, Program } from '#kernel/host.ts';
 import { absolutePath, entriesOf, exists, usedBytes } from '../files.ts';
 import { simple } from './applet.ts';
+import { servicesFile } from '#wire/cri.ts';
 import { rootDisk } from '#images/root-disk.ts';
 
 interface FileSystem {
@@ -58,6 +59,22 @@ const holding = (all: readonly FileSystem[], path: string): FileSystem =>
   all
     .filter((each) => each.path === '/' || path === each.path || path.startsWith(`${each.path}/`))
     .at(-1) ?? root;
+
+/** The lines of `mount`. A volume without a size of its own lies on the node's root disk. */
+export function listMounts(disk: Disk): readonly string[] {
+  const sized = fileSystems(disk);
+  const bound = disk.mountPoints.filter(
+    (path) => !/^\/(sys|proc)\//.test(path) && path !== servicesFile,
+  );
+  const paths = [...new Set([...sized.map(({ path }) => path), ...bound])].sort();
+  return paths.map((path) => {
+    const { medium } = disk.attributes(path);
+    const name = sized.find((each) => each.path === path)?.name ?? medium ?? '/dev/sda1';
+    const type = name.startsWith('/dev/') ? 'ext4' : name;
+    const access = disk.refusesWrite(path) === 'read-only file system' ? 'ro' : 'rw';
+    return `${name} on ${path} type ${type} (${access},relatime)`;
+  });
+}
 
 /** The free bytes of the file system that holds the path. */
 export function freeBytes(disk: Disk, path: string): number {

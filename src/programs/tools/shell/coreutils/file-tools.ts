@@ -1,6 +1,7 @@
 // cat ls mkdir rmdir rm cp mv touch tee basename dirname stat chmod
 import { readOptions, refuseOption } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
+import type { Task } from '#kernel/task.ts';
 import {
   absolutePath,
   contentText,
@@ -275,8 +276,17 @@ function findClash(host: Host, from: string, goal: string, keepsLink: boolean): 
     : undefined;
 }
 
-function copy(host: Host, name: string, args: readonly string[], move: boolean): number {
-  const { flags, operands } = readOptions(args, 'r|R|recursive a|archive L f|force p v d P');
+/** The question of `-i`. The end of the input counts as no. */
+function* mayOverwrite(host: Host, name: string, shown: string): Task<boolean> {
+  host.output.error(`${name}: overwrite '${shown}'? `);
+  return /^y/i.test((yield* host.input.read()) ?? '');
+}
+
+function* copy(host: Host, name: string, args: readonly string[], move: boolean): Task<number> {
+  const { flags, operands } = readOptions(
+    args,
+    'r|R|recursive a|archive L f|force i|interactive p v d P',
+  );
   const target = operands[operands.length - 1];
   if (operands.length < 2 || target === undefined) {
     host.output.error(`${name}: missing file operand\n`);
@@ -305,6 +315,11 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
       host.output.error(`${name}: '${operand}' to '${target}': ${clash}\n`);
       code = 1;
     } else if (keepsLink || isFile(host.disk, from)) {
+      const shown = intoFolder
+        ? target.replace(/\/$/, '') + goal.slice(goal.lastIndexOf('/'))
+        : target;
+      const asks = flags.has('i') && isFile(host.disk, goal);
+      if (asks && !(yield* mayOverwrite(host, name, shown))) continue;
       if (move && host.disk.readLink(goal) !== undefined) host.disk.remove(goal);
       (keepsLink ? copyEntry : copyFile)(host, from, goal);
       if (move) {
@@ -312,6 +327,8 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
         keepFolder(host, from);
       }
     } else if (isFolder(host.disk, from) && (move || flags.has('r') || flags.has('a'))) {
+      if (flags.has('i') && exists(host.disk, goal))
+        throw refuseOption('-i for a folder that exists', 'Leave it out to overwrite its files.');
       if (flags.has('L'))
         for (const file of listThroughLinks(host.disk, from))
           copyFile(host, file, goal + file.slice(from.length));
@@ -337,7 +354,7 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
   return code;
 }
 
-const install = simple('install', (host, args) => {
+const install = applet('install', function* (host, args) {
   const { flags, values, operands } = readOptions(args, 'd|directory D m|mode= o|owner= g|group=');
   for (const option of ['o', 'g'])
     if (!/^(root|0)$/.test(values.get(option) ?? 'root'))
@@ -353,7 +370,7 @@ const install = simple('install', (host, args) => {
   if (flags.has('d'))
     for (const path of paths.filter((each) => !exists(host.disk, each)))
       host.disk.write(`${path}/${folderMarker}`, '');
-  else if (copy(host, 'install', ['--', ...operands], false) !== 0) return 1;
+  else if ((yield* copy(host, 'install', ['--', ...operands], false)) !== 0) return 1;
   const copies = intoFolder
     ? paths.slice(0, -1).map((path) => target + path.slice(path.lastIndexOf('/')))
     : [target];
@@ -459,8 +476,8 @@ export const fileTools: readonly Program[] = [
   basename,
   dirname,
   stat,
-  simple('cp', (host, args) => copy(host, 'cp', args, false)),
-  simple('mv', (host, args) => copy(host, 'mv', args, true)),
+  applet('cp', (host, args) => copy(host, 'cp', args, false)),
+  applet('mv', (host, args) => copy(host, 'mv', args, true)),
   install,
   chmod,
   // The terminal scrolls, so a pager has nothing to do.

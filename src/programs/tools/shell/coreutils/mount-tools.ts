@@ -6,6 +6,7 @@ import type { ChildOptions, Host, ProcessHandle, Program } from '#kernel/host.ts
 import { readImageFacts } from '#images/image-facts.ts';
 import { absolutePath, isFolder } from '../files.ts';
 import { applet, simple } from './applet.ts';
+import { listMounts } from './df.ts';
 import type { Task } from '#kernel/task.ts';
 import { osOf } from '../os-of.ts';
 
@@ -18,10 +19,10 @@ const mount = simple('mount', (host, args) => {
   const { values, operands } = readOptions(args, 't= o=');
   const [device, target] = operands;
   if (target === undefined) {
-    if ((values.get('t') ?? 'cgroup2') === 'cgroup2')
-      host.output.write(
-        'cgroup on /sys/fs/cgroup type cgroup2 (ro,nosuid,nodev,noexec,relatime)\n',
-      );
+    const cgroup = 'cgroup on /sys/fs/cgroup type cgroup2 (ro,nosuid,nodev,noexec,relatime)';
+    for (const line of [...listMounts(host.disk), cgroup])
+      if (!values.has('t') || line.includes(` type ${values.get('t')} `))
+        host.output.write(`${line}\n`);
     return 0;
   }
   const os = osOf(host);

@@ -264,18 +264,21 @@ const base64 = applet('base64', function* (host, args) {
 });
 
 const xargs = applet('xargs', function* (host, args) {
-  const { values, operands } = readOptions(args, 'I= n|max-args= r|no-run-if-empty', {
+  const { values, operands } = readOptions(args, 'I= L= n|max-args= r|no-run-if-empty', {
     stopsAtOperand: true,
   });
   const replace = values.get('I');
-  const perCall = Number(values.get('n') ?? 5000);
+  const perCall = Number(values.get('L') ?? values.get('n') ?? 5000);
+  const byLines = values.has('L');
   if (!(perCall >= 1)) {
-    host.output.error(`xargs: value ${perCall} for -n option should be >= 1\n`);
+    host.output.error(
+      `xargs: value ${perCall} for -${byLines ? 'L' : 'n'} option should be >= 1\n`,
+    );
     return 1;
   }
   const command = operands.length === 0 ? ['echo'] : operands;
   const text = yield* readAll(host);
-  const items = (replace === undefined ? text.split(/\s+/) : linesOf(text)).filter(
+  const items = (replace === undefined && !byLines ? text.split(/\s+/) : linesOf(text)).filter(
     (item) => item.trim() !== '',
   );
   const { appletTable } = tables;
@@ -298,7 +301,10 @@ const xargs = applet('xargs', function* (host, args) {
     for (const item of items) yield* call(command.map((word) => word.replaceAll(replace, item)));
   else if (items.length > 0)
     for (let i = 0; i < items.length; i += Math.min(perCall, items.length))
-      yield* call([...command, ...items.slice(i, i + perCall)]);
+      yield* call([
+        ...command,
+        ...items.slice(i, i + perCall).flatMap((item) => item.trim().split(/\s+/)),
+      ]);
   return code;
 });
 

@@ -1,0 +1,119 @@
+// Lines that many people type, each with what the person reads. The expected texts are those of
+// coreutils 9, util-linux, GnuPG 2 and Kubernetes' own server.
+import { expect, it } from 'vitest';
+import { completeOn } from '#cluster/completion.ts';
+import { createCluster } from '#cluster/create-cluster.ts';
+import { laptopOf } from '../testing/laptop.ts';
+
+const { world, sh, ask, pass, apply, until } = laptopOf(
+  createCluster('default', { seed: 1, nodes: 1 }).world,
+);
+pass(30);
+
+/** Starts kubectl at a terminal that stays open. */
+function attend(line: string) {
+  const screen = { text: '' };
+  const keys = world.mailbox<string>();
+  const process = world.spawn('laptop', {
+    program: 'kubectl',
+    args: line.split(' '),
+    privileged: true,
+    input: keys,
+    onOutput: (_, text) => (screen.text += text),
+  });
+  pass(30);
+  return { screen, process, keys };
+}
+
+it('runs the words after -- in an unknown image', () => {
+  sh(
+    'kubectl run web --image=nginx --port=80 --expose; kubectl wait --for=condition=Ready pod/web',
+  );
+  sh('kubectl run a --image=alpine/curl --restart=Never -- curl -sI web');
+  until('kubectl logs a', /^HTTP\/1.1 200 OK/);
+});
+
+it('gives an unknown image a shell under run -it, and shows its prompt without a key', () => {
+  const { screen, keys } = attend('run arch -it --image=archlinux');
+  expect(screen.text).toMatch(/try pressing enter\.\n\/ # $/);
+  keys.put('echo $((6 * 7))\n');
+  pass(1);
+  expect(screen.text).toMatch(/42\n\/ # $/);
+});
+
+it('ends an attached server at Ctrl-C', () => {
+  const { process, keys } = attend('run served -it --restart=Never --image=nginx');
+  expect(process.exit).toBeUndefined();
+  keys.put('\u0003');
+  pass(10);
+  expect(process.exit).toBeDefined();
+});
+
+it.each([
+  ['echo 1 > a; cp -i a new; cat new', '1\n'],
+  ['echo 1 > a; echo 2 > b; echo n | sudo cp -i a b; cat b', "cp: overwrite 'b'? 2\n"],
+  ['echo 1 > a; echo 2 > b; echo y | cp -i a b; cat b', "cp: overwrite 'b'? 1\n"],
+  [String.raw`printf 'a b\n\nc\n' | xargs -L1 echo x`, 'x a b\nx c\n'],
+  [
+    String.raw`printf 'a bb c\nccc d\n\nx  y z\n' | column -t`,
+    'a    bb  c\nccc  d   \nx    y   z\n',
+  ],
+  [String.raw`printf 'a,,c\nd,ee,f\n' | column -t -s,`, 'a      c\nd  ee  f\n'],
+  ['echo hi | gpg --dearmor; echo $?', 'gpg: no valid OpenPGP data found.\n2\n'],
+  [
+    'mkdir -p d/e; echo 1 > d/e/f; scp -r d w1-k8s:/tmp; scp -r w1-k8s:/tmp/d/ back; cat back/e/f',
+    '1\n',
+  ],
+  ['minikube version | head -1', 'minikube version: v1.38.1\n'],
+])('%s', (line, expected) => expect(ask(line)).toBe(expected));
+
+it("follows the guide that adds Kubernetes' package repository", () => {
+  const key = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
+  const text = sh(`ssh w1-k8s 'set -e -o pipefail; sudo apt-get install -y curl gnupg gpg
+    curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key | sudo gpg --dearmor -o ${key}
+    cat ${key}'`);
+  expect(text).toMatch(/gnupg is already the newest version[^]*A simulated key of pkgs.k8s.io\n$/);
+});
+
+it('indents the JSON of the API server for curl', () => {
+  const curl = 'kubectl exec web -- curl -sk https://kubernetes.default';
+  expect(sh(`${curl}/api`)).toMatch(/^\{\n {2}"kind": "Status",\n[^]*\n {2}"code": 403\n\}$/);
+  expect(sh(`${curl}/api?pretty=false`)).toMatch(/^\{"kind":"Status"/);
+});
+
+it('lists the volumes of a pod as mounts', () => {
+  sh('kubectl create secret generic s --from-literal=a=b');
+  apply(`{apiVersion: v1, kind: Pod, metadata: {name: m}, spec: {
+    volumes: [{name: d, emptyDir: {}}, {name: s, secret: {secretName: s}}],
+    containers: [{name: c, image: busybox, command: [sleep, 1d],
+      volumeMounts: [{name: d, mountPath: /data}, {name: s, mountPath: /secret}]}]}}`);
+  const text = until('kubectl exec m -- mount', /^overlay on \/ type overlay \(rw/);
+  expect(text).toContain('/dev/sda1 on /data type ext4 (rw,');
+  expect(text).toContain('tmpfs on /secret type tmpfs (ro,');
+  expect(text).not.toContain('terrarium');
+});
+
+it('reads the JSON form of COPY', () => {
+  const recipe = String.raw`FROM busybox\nWORKDIR /w\nCOPY ["a b", "./"]\nRUN grep copied "/w/a b"\n`;
+  expect(
+    sh(`mkdir c; cd c; echo copied > 'a b'; printf '${recipe}' > Dockerfile; docker build -t c .`),
+  ).toContain('naming to');
+});
+
+it('says why a cluster IP does not answer on the laptop', () => {
+  const curl = 'curl -m 5 $(kubectl get service web -o jsonpath={.spec.clusterIP})';
+  expect(ask(curl)).toMatch(/only nodes and pods can reach it.*\ncurl: \(28\)/);
+  expect(sh(`ssh w1-k8s ${curl}`)).not.toContain('Terrarium');
+});
+
+it.each([
+  ['helm ins', 'install'],
+  ['helm repo u', 'update'],
+  ['helm upgrade a b --inst', '--install'],
+])('completes %s', (line, word) => {
+  const { options } = completeOn(world, 'laptop', 'shell', line, line.length, {
+    resources: [],
+    objects: () => [],
+  });
+  expect(options.map(({ text }) => text.trim())).toEqual([word]);
+});
