@@ -1,4 +1,5 @@
 // An image as registries serve it and nodes keep it: its entry point, programs and size.
+import { findMissingTools } from './families.ts';
 import { type KnownImage, type ServerDescription, versionOf } from './known/known-image.ts';
 import { systemFiles } from './system-files.ts';
 
@@ -19,6 +20,8 @@ export interface ImageContent {
   readonly programs?: Readonly<Record<string, string>>;
   /** Of a distroless image: it holds this program, and no shell or tool. */
   readonly onlyProgram?: string;
+  /** The usual tools that its base system lacks. */
+  readonly missingTools?: readonly string[];
   /** The server that `image-server` simulates. */
   readonly server?: ServerDescription;
   /**
@@ -77,6 +80,8 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (image.startScript !== undefined)
     Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
   if (Object.keys(held).length > 0) content.programs = held;
+  const missingTools = findMissingTools(image.repository, tag);
+  if (missingTools !== undefined) content.missingTools = missingTools;
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;

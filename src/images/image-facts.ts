@@ -10,6 +10,7 @@ export interface ImageFacts {
   readonly image: string;
   readonly programs?: Readonly<Record<string, string>>;
   readonly onlyProgram?: string;
+  readonly missingTools?: readonly string[];
   readonly server?: ServerDescription;
   readonly isStandIn?: boolean;
   /** A person started the program with exec, and waits for its result. */

@@ -1,6 +1,7 @@
 // Decides which program a container runs: the image's entry point or the pod's command, by the OCI
 // rules.
 import type { ContainerConfig } from '#wire/cri.ts';
+import { installedPackagesFile, judgeTool } from '#images/families.ts';
 import { standIn } from '#images/image-content.ts';
 import { findImageProgram, unknownBinary } from '#images/image-facts.ts';
 import type { StoredImage } from './image-store.ts';
@@ -58,7 +59,7 @@ export function decideCommand(
   const [first = '', ...rest] = skipWrappers(image, words);
   const isCopied =
     files !== undefined && first.includes('/') && readFile(files, first).text === unknownBinary;
-  const program = findProgram(image, first, exists) ?? (isCopied ? standIn : undefined);
+  const program = findProgram(image, first, exists, files) ?? (isCopied ? standIn : undefined);
   return program === undefined
     ? { problem: notFound(first) }
     : { program, args: rest, argv0: first };
@@ -70,11 +71,16 @@ const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
  * The simulated program for a command in this image; undefined if the image has no such command.
  */
 export function findProgram(
-  image: Pick<StoredImage, 'programs' | 'isStandIn' | 'onlyProgram'>,
+  image: Pick<StoredImage, 'programs' | 'isStandIn' | 'onlyProgram' | 'missingTools'>,
   word: string,
   exists: (program: string) => boolean,
+  files?: ContainerFiles,
 ): string | undefined {
+  // No shell splits a command, so `["npm run start"]` names one file, which no image has.
+  if (/\s/.test(word)) return undefined;
   const name = nameOf(word);
+  const readInstalled = () => files && readFile(files, installedPackagesFile).text;
+  if (judgeTool(image, name, readInstalled) === 'missing') return undefined;
   if (image.onlyProgram !== undefined) return name === image.onlyProgram ? name : undefined;
   const held = findImageProgram(image, name);
   if (held !== undefined && held !== standIn) return held;

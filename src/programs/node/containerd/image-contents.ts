@@ -44,7 +44,7 @@ export function computeImageFacts(
   config: ContainerConfig,
   command: CommandDecision,
 ): { readonly imageFacts?: ImageFacts } {
-  const { programs, server, isStandIn, exposedPorts, onlyProgram } = image;
+  const { programs, server, isStandIn, exposedPorts, onlyProgram, missingTools } = image;
   if (onlyProgram !== undefined) return { imageFacts: { image: config.image, onlyProgram } };
   if (
     programs === undefined &&
@@ -61,6 +61,7 @@ export function computeImageFacts(
         programs,
         server,
         exposedPorts,
+        missingTools,
         isStandIn: isStandIn || undefined,
         expected: config.expected,
       }),

@@ -46,8 +46,11 @@ function spawnInside(
     record.imageFacts === undefined
       ? undefined
       : factsForExec(files, record.imageFacts, config, isDeclared);
-  const found = findProgram(record.imageFacts ?? {}, first, (each) =>
-    runtime.host.os.hasProgram(each),
+  const found = findProgram(
+    record.imageFacts ?? {},
+    first,
+    (each) => runtime.host.os.hasProgram(each),
+    files,
   );
   const isNamed =
     isDeclared ||

@@ -128,7 +128,10 @@ export function applyInstruction(
 }
 
 /** The finished image. If the base image lacks its program, a stand-in runs instead. */
-export function finishBuild({ content, entrypoint, command }: Build, digest: string): ImageContent {
+export function finishBuild(build: Build, digest: string): ImageContent {
+  const { entrypoint, command } = build;
+  // The Dockerfile may have added any tool.
+  const content = { ...build.content, missingTools: [] };
   const words = [...(entrypoint ?? []), ...(command ?? [])];
   if (words.length === 0) return { ...content, digest };
   const [first = '', ...args] = words;

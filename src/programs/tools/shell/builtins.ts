@@ -7,7 +7,7 @@ import { absolutePath, isFile, isFolder, readFileText, whyUnreadable } from './f
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { helpText, historyText } from './help.ts';
 import { kill } from './kill-builtin.ts';
-import { programOfImage, runProgram } from './launch.ts';
+import { presenceInImage, programOfImage, runProgram } from './launch.ts';
 import { setOptions } from './set-builtin.ts';
 import type { Streams } from './streams.ts';
 import { test } from './test-builtin.ts';
@@ -289,6 +289,7 @@ function history(shell: Shell, args: readonly string[], streams: Streams): ExitC
 }
 
 export function isProgram(shell: Shell, name: string): boolean {
+  if (presenceInImage(shell, name) === 'missing') return false;
   return (
     shell.os?.hasProgram(name) === true ||
     shell.applets.has(name) ||

@@ -3,8 +3,14 @@
 import { readOptions } from '#client/options.ts';
 import type { ExitCode, Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
+import { installedPackagesFile, judgeTool } from '#images/families.ts';
 import { standIn } from '#images/image-content.ts';
-import { findImageProgram, readImageFacts, unknownBinary } from '#images/image-facts.ts';
+import {
+  findImageProgram,
+  imageVariable,
+  readImageFacts,
+  unknownBinary,
+} from '#images/image-facts.ts';
 import { explainAbsentTool } from './absent-tools.ts';
 import { absolutePath, isFile, isFolder, readFileText } from './files.ts';
 import { checkForks, loadOf } from './limits.ts';
@@ -81,9 +87,13 @@ export function* runProgram(
       return folder ? 126 : 127;
     }
   }
-  if (shell.os?.hasProgram(program) === true)
+  const presence = presenceInImage(shell, program);
+  // The note bypasses pipes and redirections, and scripts never get it.
+  if (presence === 'lent' && shell.terminal !== undefined)
+    shell.host.output.error(`(Terrarium lends you ${program}. The real image does not have it.)\n`);
+  if (presence !== 'missing' && shell.os?.hasProgram(program) === true)
     return yield* runProcess(shell, { program, args, env }, streams);
-  const applet = shell.applets.get(program);
+  const applet = presence === 'missing' ? undefined : shell.applets.get(program);
   if (applet !== undefined) return yield* runApplet(shell, applet, args, env, streams);
   const onPath = (env['PATH'] ?? '')
     .split(':')
@@ -126,6 +136,15 @@ function* sudo(
     .slice(0, at)
     .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
   return yield* runProgram(shell, program, rest, streams, [...assigned, ...variables]);
+}
+
+/** Whether the real image has a tool of the shell. A machine has them all. */
+export function presenceInImage({ host }: Shell, name: string): 'held' | 'lent' | 'missing' {
+  // Most commands are spared the parsing of the facts.
+  if (host.env[imageVariable]?.includes(`"${name}"`) !== true) return 'held';
+  return judgeTool(readImageFacts(host.env) ?? {}, name, () =>
+    host.disk.readText(installedPackagesFile),
+  );
 }
 
 /** Programs that only the container's own image holds. */

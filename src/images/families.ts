@@ -1,0 +1,55 @@
+// What the base system of an image lacks. Every container gets all of the shell's tools, so this
+// decides which of them are refused, and which are only lent. An image without a row lacks nothing.
+// Source: the images' Dockerfiles.
+
+type Family = 'busybox' | 'alpine' | 'debian';
+
+const missingByFamily: Readonly<Record<Family, string>> = {
+  busybox: 'bash curl dig host jq openssl vim nano',
+  alpine: 'bash curl dig host jq openssl vim nano',
+  debian: 'curl wget dig host nslookup nc ping ip ifconfig netstat ps top jq vi vim nano',
+};
+
+/** `family` holds unless the tag names Alpine. `adds` lists the tools that the image installs. */
+const rows: Readonly<Record<string, { readonly family?: Family; readonly adds?: string }>> = {
+  'docker.io/library/busybox': { family: 'busybox' },
+  'docker.io/library/alpine': { family: 'alpine' },
+  'docker.io/library/debian': { family: 'debian' },
+  'docker.io/library/ubuntu': { family: 'debian', adds: 'ps top' },
+  'docker.io/curlimages/curl': { family: 'alpine', adds: 'curl openssl' },
+  'docker.io/library/nginx': { family: 'debian', adds: 'curl' },
+  'docker.io/nginxinc/nginx-unprivileged': { family: 'debian', adds: 'curl' },
+  'docker.io/library/httpd': { family: 'debian' },
+  'docker.io/library/redis': { family: 'debian' },
+  // Only the Alpine variants of these are known.
+  'docker.io/library/golang': {},
+  'docker.io/library/node': {},
+  'docker.io/library/python': {},
+};
+
+/** The usual tools that the image lacks; undefined if that is not known. */
+export function findMissingTools(repository: string, tag: string): readonly string[] | undefined {
+  const row = Object.hasOwn(rows, repository) ? rows[repository] : undefined;
+  const family = row !== undefined && tag.includes('alpine') ? 'alpine' : row?.family;
+  const added = row?.adds?.split(' ') ?? [];
+  return family && missingByFamily[family].split(' ').filter((tool) => !added.includes(tool));
+}
+
+/** In a container: the names of the packages that apk or apt-get installed, one on each line. */
+export const installedPackagesFile = '/var/lib/installed-packages';
+
+/**
+ * A missing bash is refused, because that is a mistake that people must learn to read. Other tools
+ * are lent, so that a learner can look around. `readInstalled` reads `installedPackagesFile`.
+ */
+export function judgeTool(
+  { missingTools }: { readonly missingTools?: readonly string[] },
+  name: string,
+  readInstalled: () => string | undefined,
+): 'held' | 'lent' | 'missing' {
+  if (missingTools?.includes(name) !== true) return 'held';
+  const installed = readInstalled();
+  if (name === 'bash') return installed?.split('\n').includes(name) ? 'held' : 'missing';
+  // Packages are not named after their tools, so any of them may have brought this one.
+  return installed === undefined ? 'lent' : 'held';
+}
