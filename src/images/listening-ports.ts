@@ -8,6 +8,12 @@ export interface ListenAddress {
   readonly ip?: string;
 }
 
+/** The address to listen on if `name` means the loopback interface; otherwise undefined. */
+export function loopbackOf(name: string): string | undefined {
+  if (/^(localhost|\[?::1\]?)$/.test(name)) return '127.0.0.1';
+  return /^127\.[\d.]+$/.test(name) ? name : undefined;
+}
+
 /** A flag that names another machine (`--redis-address=redis:6379`) is no place to listen. */
 export function findAddressesInFlags(
   args: readonly string[],

@@ -28,6 +28,8 @@ const filesWith = (port: number, top: string, http = ''): Readonly<Record<string
     ]),
   ),
   [`${documentRoot}/50x.html`]: '<h1>An error occurred.</h1>\n',
+  '/etc/nginx/mime.types': 'types {\n    text/html  html;\n    text/css  css;\n}\n',
+  '/etc/nginx/fastcgi_params': 'fastcgi_param  QUERY_STRING  $query_string;\n',
   [mainFile]: `${top}
 worker_processes  auto;
 

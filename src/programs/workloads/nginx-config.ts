@@ -1,12 +1,17 @@
 // Reads nginx's configuration into a tree of directives, and finds the server and the location for
 // a request.
+import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Disk } from '#kernel/host.ts';
+import { type ListenAddress, loopbackOf } from '#images/listening-ports.ts';
 import { documentRoot, mainFile, nginxFiles, siteFile } from '#images/nginx-files.ts';
+import { holdsData, isDirective, isIgnored } from './nginx-directives.ts';
 
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
   readonly block: readonly Directive[];
+  /** `/etc/nginx/nginx.conf:12` */
+  readonly place: string;
 }
 
 /** nginx refuses to start; the message is the text after `[emerg]`. */
@@ -20,12 +25,18 @@ const token = /#.*|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|[{};]|(?:\$\{\w+\}|[^
 function parse(
   text: string,
   file: string,
-  include: (pattern: string) => readonly Directive[],
+  include: (pattern: string, place: string) => readonly Directive[],
 ): readonly Directive[] {
   const open: Directive[][] = [[]];
   let words: string[] = [];
+  let [line, counted] = [1, 0];
+  const placeOf = (at: number): string => {
+    line += text.slice(counted, at).split('\n').length - 1;
+    counted = at;
+    return `${file}:${line}`;
+  };
   const unexpected = (what: string, at: number) =>
-    new NginxError(`unexpected ${what} in ${file}:${text.slice(0, at).split('\n').length}`);
+    new NginxError(`unexpected ${what} in ${placeOf(at)}`);
   for (const { 0: word, 1: double, 2: single, index } of text.matchAll(token)) {
     const [name, ...args] = words;
     if (word === '}') {
@@ -34,7 +45,12 @@ function parse(
     } else if (word === '{' || word === ';') {
       if (name === undefined || open.length > maxDepth) throw unexpected(`"${word}"`, index);
       const block: Directive[] = [];
-      open.at(-1)?.push(...(name === 'include' ? include(args[0] ?? '') : [{ name, args, block }]));
+      const place = placeOf(index);
+      open
+        .at(-1)
+        ?.push(
+          ...(name === 'include' ? include(args[0] ?? '', place) : [{ name, args, block, place }]),
+        );
       if (word === '{') open.push(block);
       words = [];
     } else if (!word.startsWith('#'))
@@ -59,7 +75,8 @@ export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
   const isOriginal = (path: string): boolean => disk.read(path) === nginxFiles[path];
   // Most pods change nothing, and share one parsed site.
   const isUnchanged = isOriginal(siteFile) && disk.list('/etc/nginx').every(isOriginal);
-  if (file === mainFile && (isUnchanged || !disk.exists('/etc/nginx'))) return defaultSite;
+  const isAbsent = !disk.exists('/etc/nginx') && !disk.mountPoints.includes('/etc/nginx');
+  if (file === mainFile && (isUnchanged || isAbsent)) return defaultSite;
   const seen = new Set([file]);
   const read = (path: string): readonly Directive[] => {
     if (seen.has(path)) return [];
@@ -70,10 +87,21 @@ export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
       ? defaultSite
       : [];
   };
-  const include = (pattern: string): readonly Directive[] => {
+  // We know only some files of the image. But we know all that a volume in their place holds.
+  const requireFile = (path: string, place = ''): void => {
+    const isHidden = disk.mountPoints.some(
+      (mount) => mount.startsWith('/etc/nginx') && path.startsWith(`${mount}/`),
+    );
+    if (isHidden && !disk.exists(path))
+      throw new NginxError(
+        `open() "${path}" failed (2: No such file or directory)${place && ` in ${place}`}`,
+      );
+  };
+  const include = (pattern: string, place = ''): readonly Directive[] => {
     const [folder = '', suffix] = (
-      pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`
+      pattern.startsWith('/') ? pattern : file.replace(/[^/]*$/, () => pattern)
     ).split('/*');
+    if (suffix === undefined && !/[*?[]/.test(folder)) requireFile(folder, place);
     if (suffix === undefined) return read(folder);
     const paths = [...disk.list(folder), `${folder}/default.conf`];
     return paths
@@ -81,11 +109,19 @@ export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
       .sort()
       .flatMap(read);
   };
+  requireFile(file);
   const text = disk.readText(file);
   if (text === undefined && file !== mainFile)
     throw new NginxError(`open() "${file}" failed (2: No such file or directory)`);
-  if (text === undefined) return include(`${siteFolder}/*.conf`);
-  const top = parse(text, file, include);
+  const top = text === undefined ? include(`${siteFolder}/*.conf`) : parse(text, file, include);
+  // A module may bring any directive.
+  const unknown =
+    named(top, 'load_module').length > 0
+      ? undefined
+      : allDirectives(top).find(({ name }) => !isDirective(name));
+  if (unknown !== undefined)
+    throw new NginxError(`unknown directive "${unknown.name}" in ${unknown.place}`);
+  if (text === undefined) return top;
   if (named(top, 'server').length > 0)
     throw new NginxError(`"server" directive is not allowed here in ${file}`);
   return named(top, 'http').flatMap(({ block }) => block);
@@ -96,6 +132,35 @@ export function portsOf({ block }: Directive): readonly number[] {
     Number(/(?:^|:)(\d+)$/.exec(args[0] ?? '')?.[1] ?? 80),
   );
   return ports.length === 0 ? [80] : ports;
+}
+
+/** Where the servers listen. A port is open to other pods unless all of them name the loopback. */
+export function findAddresses(http: readonly Directive[]): readonly ListenAddress[] {
+  const addresses = new Map<number, string | undefined>();
+  for (const server of named(http, 'server')) {
+    const listens = named(server.block, 'listen');
+    for (const [at, port] of portsOf(server).entries()) {
+      const ip = loopbackOf(listens[at]?.args[0]?.replace(/:\d+$/, '') ?? '');
+      if (ip === undefined || !addresses.has(port)) addresses.set(port, ip);
+    }
+  }
+  return [...addresses].map(([port, ip]) => ({ port, ...definedFields({ ip }) }));
+}
+
+function allDirectives(block: readonly Directive[]): readonly Directive[] {
+  return block.flatMap((each) => [
+    each,
+    ...(holdsData(each.name) ? [] : allDirectives(each.block)),
+  ]);
+}
+
+/** The directives that would change a real server's answers, and do not change ours. */
+export function findIgnored(http: readonly Directive[]): readonly string[] {
+  const names = allDirectives(http).flatMap(({ name, args }) => {
+    if (name === 'location' && args[0]?.startsWith('~')) return 'location ~';
+    return isIgnored(name) ? name : [];
+  });
+  return [...new Set(names)];
 }
 
 /** The server with this name, else the default server of the port, else its first. */

@@ -48,8 +48,26 @@ it.each([
 
 it.each([
   ['server {\n listen 80\n}', `unexpected "}" in ${file}:3`],
+  ['server {\n retrun 200;\n}', `unknown directive "retrun" in ${file}:2`],
   ['server {', 'unexpected end of file'],
   ['server { location / { proxy_pass http://nowhere; } }', 'host not found in upstream "nowhere"'],
 ])('refuses %j', (config, expected) =>
   expect(shell(config, 'nginx -t')).toContain(`nginx: [emerg] ${expected}`),
+);
+
+it('takes the lines of a map for data, and names the directives that it ignores', () => {
+  const config = 'map $uri $a { default 1; } gzip on; server { rewrite a b; location ~ x { } }';
+  expect(shell(config, 'nginx -t')).toMatch(
+    /^Terrarium does not simulate these directives of nginx: map, rewrite, location ~\..*\n.*successful/,
+  );
+});
+
+it.each([
+  ['listen 127.0.0.1:80;', /^page.*Failed to connect/],
+  ['listen localhost;', /^page.*Failed to connect/],
+  ['listen 127.0.0.1:80; listen 80;', /^pagepage$/],
+])('answers other machines unless it listens on the loopback: %s', (listen, expected) =>
+  expect(shell(`server { ${listen} root /www; }`, 'curl -sS localhost; curl -sS 10.0.0.1')).toMatch(
+    expected,
+  ),
 );

@@ -1,5 +1,6 @@
 // nginx as in its official image. Of its configuration it obeys listen, server_name, location,
-// root, index, try_files, return, proxy_pass and upstream, and it ignores the other directives.
+// root, index, try_files, return, proxy_pass and upstream, and it names the others that it ignores.
+import { notSimulated } from '#api/limits/not-simulated.ts';
 import { formatTime } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
@@ -13,11 +14,12 @@ import { HttpClient } from '#wire/http-client.ts';
 import { formatReason } from '#wire/http-text.ts';
 import {
   type Directive,
+  findAddresses,
+  findIgnored,
   findLocation,
   findServer,
   named,
   NginxError,
-  portsOf,
   readHttpBlock,
 } from './nginx-config.ts';
 import { findServerError, traceCall } from './traced-call.ts';
@@ -58,6 +60,9 @@ export const nginx: Program = {
     const file = args.find((_, at) => args[at - 1] === '-c') ?? mainFile;
     try {
       const config = yield* loadConfig(host, file);
+      const ignored = findIgnored(config.http);
+      if (ignored.length > 0)
+        say(notSimulated(`these directives of nginx: ${ignored.join(', ')}`, 'It ignores them.'));
       if (args.includes('-T'))
         for (const path of host.disk.list('/etc/nginx'))
           host.output.write(`# configuration file ${path}:\n${host.disk.readText(path) ?? ''}\n`);
@@ -165,7 +170,7 @@ function serve(host: Host, config: Config): Task<number> {
   let turn = 0;
   return serveApp(
     host,
-    [...new Set(named(config.http, 'server').flatMap(portsOf))],
+    findAddresses(config.http),
     (request, _remote, port) =>
       answer(
         host,

@@ -1,12 +1,14 @@
 // Interpreters and build tools of language images. They know their version and a few one-liners of
 // tutorials; a stand-in replaces any other program.
 import { notSimulated } from '#api/limits/not-simulated.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { answerWithFile, serveApp } from '#images/http-app.ts';
 import { imageProgram } from '#images/image-content.ts';
 import { imageVariable, readImageFacts } from '#images/image-facts.ts';
+import { loopbackOf } from '#images/listening-ports.ts';
 import { standIn } from '../stand-in/main.ts';
 
 /** Each interpreter's output for --version. */
@@ -46,7 +48,7 @@ const interpreterNamed = (name: string): Program => ({
       return 0;
     }
     if (first === '-m' && /^(http\.server|SimpleHTTPServer)$/.test(args[1] ?? ''))
-      return yield* serveFolder(host, Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000));
+      return yield* serveFolder(host, args);
     const code = args.find((_, at) => /^(-c|-e|-wle|-r|--eval)$/.test(args[at - 1] ?? ''));
     const statements = code === undefined ? undefined : parseStatements(code);
     if (statements === undefined) return yield* playProgram(host, name, args);
@@ -173,8 +175,12 @@ export function digitsOfPi(digits: number): string {
   return `${text[0] ?? ''}.${text.slice(1, digits)}`;
 }
 
-function* serveFolder(host: Host, port: number): Task<number> {
-  host.output.write(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
+function* serveFolder(host: Host, args: readonly string[]): Task<number> {
+  const port = Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000);
+  const bound = / (?:-b ?|--bind[ =])(\S+)/.exec(args.join(' '))?.[1] ?? '';
+  const ip = loopbackOf(bound);
+  const shown = ip ?? '0.0.0.0';
+  host.output.write(`Serving HTTP on ${shown} port ${port} (http://${shown}:${port}/) ...\n`);
   const root = (host.env['PWD'] ?? '').replace(/\/$/, '');
   const answer = ({ path }: HttpRequest): HttpResponse => {
     const file = answerWithFile(host, root, path);
@@ -191,10 +197,14 @@ function* serveFolder(host: Host, port: number): Task<number> {
       body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n`,
     };
   };
-  return yield* serveApp(host, [port], answer, ({ method, path }, { status }, remote) =>
-    host.output.error(
-      `${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`,
-    ),
+  return yield* serveApp(
+    host,
+    [{ port, ...definedFields({ ip }) }],
+    answer,
+    ({ method, path }, { status }, remote) =>
+      host.output.error(
+        `${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`,
+      ),
   );
 }
 
