@@ -434,7 +434,9 @@ export class PodVolumes {
       throw new MountError('timed out waiting for the volume to be attached');
     const isBlock = spec.volumeMode === 'Block';
     const gid = isBlock ? undefined : pod.spec.securityContext?.fsGroup;
-    // A new disk gets a file system of its full size.
+    // A new disk gets a file system of its full size, in which mkfs.ext4 leaves one folder.
+    if (!isBlock && disk.attributes(folder).sizeBytes === undefined)
+      disk.write(`${folder}/lost+found/.folder`, '');
     const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } =
       disk.attributes(folder);
     disk.setAttributes(

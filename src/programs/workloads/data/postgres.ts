@@ -100,11 +100,20 @@ function isTrusted({ env }: Host, remote: string): boolean {
   return isLoopback(remote) && !/--auth=(md5|scram)/.test(env['POSTGRES_INITDB_ARGS'] ?? '');
 }
 
+const notEmpty = (
+  folder: string,
+): string => `initdb: error: directory "${folder}" exists but is not empty
+initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.
+initdb: hint: Using a mount point directly as the data directory is not recommended.
+Create a subdirectory under the mount point.
+`;
+
 const postgres: Program = {
   name: imageProgram('postgres'),
   *main(host, args) {
     const version = host.env['TERRARIUM_VERSION'] ?? '18.4';
-    const path = `${host.env['PGDATA'] ?? dataFolder(version)}/base`;
+    const folder = (host.env['PGDATA'] ?? dataFolder(version)).replace(/\/$/, '');
+    const path = `${folder}/base`;
     const log = (text: string): void => host.output.error(`${stamp(host)} [1] LOG:  ${text}\n`);
     host.usage.memoryBytes = 28_000_000;
     let kept = host.disk.read(path) as StoredData | undefined;
@@ -117,6 +126,10 @@ const postgres: Program = {
       host.output.write(
         'The files belonging to this database system will be owned by user "postgres".\n',
       );
+      if (host.disk.exists(`${folder}/lost+found`)) {
+        host.output.error(notEmpty(folder));
+        return 1;
+      }
       yield* host.clock.sleep(1500);
       host.disk.write(path, kept);
       host.tasks.spawn('init scripts', finishInitialising(host));

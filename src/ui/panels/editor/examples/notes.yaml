@@ -66,7 +66,7 @@ spec:
               valueFrom:
                 secretKeyRef: {name: db-password, key: password}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/postgresql/data}
+            - {name: data, mountPath: /var/lib/postgresql/data, subPath: pgdata}
           readinessProbe:
             tcpSocket: {port: 5432}
             periodSeconds: 2
