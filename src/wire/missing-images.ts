@@ -67,3 +67,9 @@ export function findMissingImage(image: string, table = missingImages): MissingI
     return row;
   return { name: row.name, meant: `${row.meant}:${asked.tag}` };
 }
+
+/**
+ * docker tells the registry each name that it gives to an image, with a PUT of `REPOSITORY/TAG`
+ * below this path. The registry then invents no image of that name (decision 740).
+ */
+export const builtImagesPath = '/terrarium/built/';

@@ -6,6 +6,7 @@ import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveHttp } from '#wire/http-server.ts';
 import {
+  builtImagesPath,
   findMissingImage,
   isWholeRepository,
   type MissingImage,
@@ -23,6 +24,8 @@ const pullLimitPath = '/etc/registry/pull-limit';
 const privateFolder = '/var/lib/registry-private';
 /** Optional file of further missing images, one on each line. */
 const missingPath = '/etc/registry/missing';
+/** Holds a file for each name that was given to an image on the laptop. */
+const builtFolder = '/var/lib/registry-built';
 const registryFolder = '/var/lib/registry';
 
 export const registry: Program = {
@@ -57,6 +60,10 @@ function answer(
     return text === undefined
       ? { status: 404, headers: {} }
       : { status: 200, headers: { 'content-type': 'text/plain' }, body: text };
+  }
+  if (request.method === 'PUT' && request.path.startsWith(builtImagesPath)) {
+    host.disk.write(`${builtFolder}/${site}/${request.path.slice(builtImagesPath.length)}`, true);
+    return { status: 204, headers: {} };
   }
   const account = credentials(request);
   if (account !== '' && isWrongPassword(host.disk, site, account))
@@ -149,7 +156,12 @@ function find(
   }
   if (pushed.length > 0) return 'no such tag';
   const missing = findMissingImage(`${full}${isDigest ? '@' : ':'}${reference}`, readMissing(host));
-  if (missing === undefined) return publicImage(full, reference);
+  if (missing === undefined) {
+    const image = publicImage(full, reference);
+    const isUnpushed =
+      image.isStandIn === true && host.disk.read(`${builtFolder}/${full}/${reference}`) === true;
+    return isUnpushed ? 'no such repository' : image;
+  }
   return isWholeRepository(missing) ? 'no such repository' : 'no such tag';
 }
 

@@ -4,6 +4,7 @@ import { notSimulated } from '#api/limits/not-simulated.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { sha256Hex } from '#api/meta/sha256.ts';
 import { shellWord } from '#api/meta/shell-word.ts';
+import { ignoring } from '#client/api-error.ts';
 import { runAttached } from '#client/attached.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
@@ -13,6 +14,7 @@ import { DnsError, findInHosts, resolve } from '#wire/dns-resolver.ts';
 import type { HttpResponse } from '#wire/http.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import { type ImageName, parseImageName, registryMachineOf } from '#wire/image-name.ts';
+import { builtImagesPath } from '#wire/missing-images.ts';
 import type { ImageContent } from '#images/image-content.ts';
 import { finishBuild, parseDockerfile } from './dockerfile.ts';
 import { buildStages } from './stages.ts';
@@ -89,6 +91,17 @@ function* fetchImage(host: Host, name: ImageName): Task<ImageContent> {
 const localImage = ({ disk }: Host, name: ImageName): ImageContent | undefined =>
   disk.read(`${imageFolder}/${name.canonical}`) as ImageContent | undefined;
 
+function* nameImage(host: Host, name: ImageName, image: ImageContent): Task<void> {
+  host.disk.write(`${imageFolder}/${name.canonical}`, image);
+  const path = `${builtImagesPath}${name.repository}/${name.tag ?? 'latest'}`;
+  // The real docker needs no registry for this, so one that is away must not stop it.
+  const tell = ignoring(
+    (error) => error instanceof DockerError,
+    call(host, name.registry, 'PUT', path),
+  );
+  yield* host.tasks.timeout(1000, tell);
+}
+
 function* build(host: Host, args: readonly string[]): Task<void> {
   const known =
     't|tag= f|file= build-arg= target= q|quiet push platform= label= progress= network= no-cache pull load rm';
@@ -150,7 +163,7 @@ function* build(host: Host, args: readonly string[]): Task<void> {
     `sha256:${sha256Hex(`${text}${buildArgs.join('')}${target ?? ''}${JSON.stringify(files ?? {})}${made.content.digest}`)}`,
   );
   for (const tag of tags) {
-    host.disk.write(`${imageFolder}/${parseName(tag).canonical}`, image);
+    yield* nameImage(host, parseName(tag), image);
     if (!isQuiet) host.output.error(` => naming to ${parseName(tag).canonical}\n`);
   }
   if (isQuiet) host.output.write(`${image.digest}\n`);
@@ -300,10 +313,7 @@ export const docker: Program = {
           yield* build(host, args);
           return 0;
         case 'tag':
-          host.disk.write(
-            `${imageFolder}/${parseName(operands[1] ?? '').canonical}`,
-            requireImage(host, operands[0]),
-          );
+          yield* nameImage(host, parseName(operands[1] ?? ''), requireImage(host, operands[0]));
           return 0;
         case 'save':
           save(host, args);
