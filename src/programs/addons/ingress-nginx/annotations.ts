@@ -12,7 +12,7 @@ const prefix = 'nginx.ingress.kubernetes.io/';
 const obeyed = new Set(
   `rewrite-target use-regex ssl-redirect allowlist-source-range whitelist-source-range denylist-source-range canary canary-by-header
   canary-by-header-value canary-by-cookie canary-weight canary-weight-total auth-type auth-secret auth-secret-type auth-realm affinity
-  session-cookie-name session-cookie-path session-cookie-max-age session-cookie-expires force-ssl-redirect`.split(
+  session-cookie-name session-cookie-path session-cookie-max-age session-cookie-expires force-ssl-redirect proxy-body-size`.split(
     /\s+/,
   ),
 );
@@ -37,6 +37,14 @@ export function admitsClient(annotations: Annotations, ip: string): boolean {
     !isInRanges(denied.split(','), ip) &&
     (allowed === undefined || isInRanges(allowed.split(','), ip))
   );
+}
+
+/** nginx's client_max_body_size is 1m unless the annotation says otherwise, and 0 is no limit. */
+export function isTooLarge(annotations: Annotations, bodyBytes: number): boolean {
+  const size = annotation(annotations, 'proxy-body-size')?.toLowerCase() ?? '';
+  const [, count = '1', unit = 'm'] = /^(\d+)([bkmg]?)$/.exec(size) ?? [];
+  const limit = Number(count) * (1 << (10 * 'bkmg'.indexOf(unit)));
+  return limit > 0 && bodyBytes > limit;
 }
 
 function readCookie(

@@ -8,6 +8,7 @@ import type {
   IngressLoadBalancerIngress,
 } from '#api/generated/networking-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
+import { byteLengthOf } from '#api/meta/byte-text.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
@@ -35,6 +36,7 @@ import {
   choosesCanary,
   findIgnored,
   findSticky,
+  isTooLarge,
   readAccount,
   startSession,
 } from './annotations.ts';
@@ -65,6 +67,7 @@ const reasons = {
   401: 'Authorization Required',
   403: 'Forbidden',
   404: 'Not Found',
+  413: 'Request Entity Too Large',
   500: 'Internal Server Error',
   502: 'Bad Gateway',
   503: 'Service Temporarily Unavailable',
@@ -267,6 +270,7 @@ class Controller {
     scheme: string,
   ): HttpResponse | undefined {
     const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
+    if (isTooLarge(annotations, byteLengthOf(formatBody(request.body)))) return errorPage(413);
     const wantsHttps =
       annotation(annotations, 'force-ssl-redirect') === 'true' ||
       (this.#secretsFor(name).length > 0 && annotation(annotations, 'ssl-redirect') !== 'false');
