@@ -1,6 +1,7 @@
 // The certificates of a kubeadm cluster: their files, subjects and CAs. `cluster/` writes them to
 // preinstalled machines; `kubeadm init`, `join` and `certs renew` write the same ones. Names and
 // lifetimes as `kubeadm certs check-expiration` lists them.
+import { parseIp } from '#api/networking/ip.ts';
 import type { Random } from '#kernel/host.ts';
 import {
   encodeCertificate,
@@ -70,6 +71,15 @@ function etcdNames(_: ClusterPlan, machine: MachineIdentity): Names {
 
 const host = (endpoint: string): string => endpoint.slice(0, endpoint.lastIndexOf(':'));
 
+/** A certificate lists addresses apart from DNS names, and a client looks only in the right list. */
+function splitNames(names: readonly string[]) {
+  const unique = [...new Set(names)];
+  return {
+    dnsNames: unique.filter((name) => parseIp(name) === undefined),
+    ipAddresses: unique.filter((name) => parseIp(name) !== undefined),
+  };
+}
+
 /** In the order in which kubeadm makes them. */
 export const certificateSpecs: readonly CertificateSpec[] = [
   {
@@ -79,16 +89,16 @@ export const certificateSpecs: readonly CertificateSpec[] = [
     names: (cluster, machine) => ({
       commonName: 'kube-apiserver',
       usages: ['server auth'],
-      dnsNames: [...serviceNames, 'localhost', machine.name],
-      ipAddresses: [
-        ...new Set([
-          cluster.firstServiceAddress,
-          '127.0.0.1',
-          machine.address,
-          host(cluster.endpoint),
-          ...cluster.extraSans,
-        ]),
-      ],
+      ...splitNames([
+        ...serviceNames,
+        'localhost',
+        machine.name,
+        cluster.firstServiceAddress,
+        '127.0.0.1',
+        machine.address,
+        host(cluster.endpoint),
+        ...cluster.extraSans,
+      ]),
     }),
   },
   {

@@ -32,7 +32,7 @@ export interface ClusterPlan {
   /** Address of the `kubernetes` Service: the first of serviceCidr. */
   readonly firstServiceAddress: string;
   readonly dnsAddress: string;
-  /** More addresses that the API server's certificate names (apiServer.certSANs). */
+  /** More addresses and names that the API server's certificate names (apiServer.certSANs). */
   readonly extraSans: readonly string[];
   readonly apiServer?: ComponentExtras;
   readonly controllerManager?: ComponentExtras;

@@ -56,6 +56,16 @@ export const runtimeRuns: Check = {
   },
 };
 
+const forwardingFile = '/proc/sys/net/ipv4/ip_forward';
+
+export const forwardsPackets: Check = {
+  name: `FileContent-${forwardingFile.replaceAll('/', '-')}`,
+  problem: ({ host }) =>
+    host.disk.readText(forwardingFile)?.trim() === '1'
+      ? undefined
+      : `${forwardingFile} contents are not set to 1`,
+};
+
 export const twoCores: Check = {
   name: 'NumCPU',
   problem: (context) =>

@@ -21,6 +21,7 @@ import { controlPlaneComponents, manifestPath } from '../manifests.ts';
 import {
   fileAvailable,
   dirAvailable,
+  forwardsPackets,
   portFree,
   preflight,
   runtimeRuns,
@@ -42,6 +43,7 @@ export const controlPlaneChecks = [
     .map((each) => fileAvailable(manifestPath(each))),
   fileAvailable(manifestPath('etcd')),
   runtimeRuns,
+  forwardsPackets,
   ...[2379, 2380].map(portFree),
   dirAvailable('/var/lib/etcd'),
 ];

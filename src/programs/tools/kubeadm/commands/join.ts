@@ -31,7 +31,7 @@ import {
   startKubelet,
 } from '../kubelet-service.ts';
 import { manifestPath, manifestText } from '../manifests.ts';
-import { fileAvailable, portFree, preflight, runtimeRuns } from '../preflight.ts';
+import { fileAvailable, forwardsPackets, portFree, preflight, runtimeRuns } from '../preflight.ts';
 import { markControlPlane } from '../set-up.ts';
 import { downloadCertificates } from '../shared-certificates.ts';
 import { loadSigner } from '../signer.ts';
@@ -44,6 +44,7 @@ const workerChecks = [
   fileAvailable(bootstrapKubeconfigPath),
   fileAvailable(`${pkiFolder}/ca.crt`),
   runtimeRuns,
+  forwardsPackets,
 ];
 
 export function* join(context: Context): Task<ExitCode> {
