@@ -70,7 +70,10 @@ function validateToleration(
     );
   const problems = tolerationValueProblems(operator, value);
   if (problems.length > 0) errors.push(invalid(`${at}.operator`, value, problems.join(';')));
-  if (!['Equal', 'Exists', 'Lt', 'Gt'].includes(operator))
+  // The gate TaintTolerationComparisonOperators is off. Upstream lists the two all the same.
+  if (operator === 'Lt' || operator === 'Gt')
+    errors.push(notSupported(`${at}.operator`, operator, ['Equal', 'Exists', 'Lt', 'Gt']));
+  else if (operator !== 'Equal' && operator !== 'Exists')
     errors.push(notSupported(`${at}.operator`, operator, ['Equal', 'Exists']));
   checkOneOf(errors, effect, `${at}.effect`, ['NoSchedule', 'PreferNoSchedule', 'NoExecute']);
 }

@@ -213,10 +213,8 @@ function validateSecurity(
     'Merge',
     'Strict',
   ]);
-  checkOneOf(errors, context.seLinuxChangePolicy, `${field}.seLinuxChangePolicy`, [
-    'MountOption',
-    'Recursive',
-  ]);
+  // MountOption needs the gate SELinuxMount, which is off.
+  checkOneOf(errors, context.seLinuxChangePolicy, `${field}.seLinuxChangePolicy`, ['Recursive']);
 }
 
 function validateDns(
@@ -286,8 +284,7 @@ function checkOwnUsers(errors: FieldErrors, spec: PodSpec, field: string): void 
     ['HostPID', spec.hostPID],
     ['HostIPC', spec.hostIPC],
   ] as const)
-    if (on === true)
-      errors.push(forbidden(`${field}.${name}`, 'when `pod.Spec.HostUsers` is false'));
+    if (on === true) errors.push(forbidden(`${field}.${name}`, 'when `hostUsers` is false'));
 }
 
 export function checkPreemptionPolicy(

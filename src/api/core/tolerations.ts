@@ -6,12 +6,8 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
   const { key = '', effect = '', operator = 'Equal', value = '' } = toleration;
   if (effect !== '' && effect !== taint.effect) return false;
   if (key !== '' && key !== taint.key) return false;
-  const taintValue = taint.value ?? '';
   if (operator === 'Exists') return true;
-  if (operator === 'Equal' || operator === '') return value === taintValue;
-  if (![value, taintValue].every((each) => /^-?\d+$/.test(each))) return false;
-  if (operator === 'Gt') return Number(taintValue) > Number(value);
-  return operator === 'Lt' && Number(taintValue) < Number(value);
+  return (operator === 'Equal' || operator === '') && value === (taint.value ?? '');
 }
 
 /** Whether any of the tolerations covers the taint. */
