@@ -285,6 +285,9 @@ class Parser {
   private number(text: string): Value {
     const whole = parseGoInteger(text);
     if (whole !== undefined) return whole;
+    // Charts write powers of two as hexadecimal floats: 0x1p20 is a mebibyte.
+    const [, digits, exponent] = /^(0x[\da-f]+)p(\d{1,3})$/i.exec(text) ?? [];
+    if (digits !== undefined) return Number(BigInt(digits) << BigInt(Number(exponent)));
     return Number.isNaN(Number(text)) ? this.fail(`bad number syntax: "${text}"`) : Number(text);
   }
 

@@ -52,7 +52,39 @@ export class ExecError extends Error {
 export type MissingKey = 'default' | 'zero' | 'error';
 
 /** A template runs in one step of the world, so these limits keep it from hanging the page. */
-export const templateLimits = { steps: 1_000_000, depth: 100, length: 10_000_000 };
+export const templateLimits = {
+  steps: 1_000_000,
+  depth: 100,
+  length: 10_000_000,
+  parts: 1_000_000,
+};
+
+/** These never look inside the items of a list or map, so their arguments may have any size. */
+const shallowFunctions = new Set(
+  `and append coalesce concat default dict dig empty eq first get hasKey include index keys kindIs
+  kindOf last len list ne not omit or pick pluck prepend required set ternary tpl typeIs typeOf unset`.split(
+    /\s+/,
+  ),
+);
+
+/**
+ * Counts a value and all below it, but stops beyond the limit. A list that holds another twice
+ * counts it twice, as printing it would: forty such steps make a small value that no one can print.
+ */
+function countParts(value: Value): number {
+  const open = [value];
+  let count = 1;
+  while (open.length > 0 && count <= templateLimits.parts) {
+    const next = open.pop();
+    const container = next instanceof Struct ? next.fields : next;
+    if (!isList(container) && !isDict(container)) continue;
+    for (const item of container.values()) {
+      count++;
+      open.push(item);
+    }
+  }
+  return count;
+}
 
 export class Templates {
   readonly functions: ReadonlyMap<string, Func>;
@@ -161,7 +193,7 @@ class Execution {
           this.output +=
             value === undefined
               ? '<no value>'
-              : this.bounded(node.pipeline.commands[0] as Command, () => show(value));
+              : this.bounded(node.pipeline.commands[0] as Command, [value], () => show(value));
       } else if (node.type === 'template')
         this.output += this.invoke(
           node.name,
@@ -219,7 +251,8 @@ class Execution {
     if (isNil(value)) return [];
     if (isList(value)) return value.map((item, index) => [BigInt(index), item]);
     if (isDict(value)) return sortedEntries(value);
-    if (typeof value !== 'bigint') this.fail(span, `range can't iterate over ${show(value)}`);
+    if (typeof value !== 'bigint')
+      this.fail(span, `range can't iterate over ${this.bounded(span, [value], () => show(value))}`);
     this.spend(span, Math.max(0, Number(value)));
     return Array.from({ length: Number(value) }, (_, index) => [BigInt(index), BigInt(index)]);
   }
@@ -341,7 +374,9 @@ class Execution {
         this.checked(piped[0], typeAt(count - 1), command.args.at(-1) ?? command.head, true),
       );
     try {
-      const result = this.bounded(command, () => call(args));
+      const result = this.bounded(command, shallowFunctions.has(name) ? [] : args, () =>
+        call(args),
+      );
       if (typeof result === 'string' || isList(result))
         this.spend(command, result.length >> (isList(result) ? 4 : 10));
       return result;
@@ -352,7 +387,14 @@ class Execution {
     }
   }
 
-  private bounded<T>(span: Span, work: () => T): T {
+  /** `walked` are the values that `work` may look through to the bottom. */
+  private bounded<T>(span: Span, walked: readonly Value[], work: () => T): T {
+    for (const value of walked) {
+      if (typeof value !== 'object') continue;
+      const parts = countParts(value);
+      if (parts > templateLimits.parts) this.fail(span, notSimulated('a value of this size'));
+      this.spend(span, parts >> 6);
+    }
     try {
       const result = work();
       if (typeof result !== 'string' || result.length <= templateLimits.length) return result;

@@ -151,7 +151,11 @@ test('mistakes in a template', async () => {
 });
 
 test.each([
-  ['{{ genCA "a" 1 }}', 'Terrarium does not simulate the template function genCA.'],
+  ['{{ bcrypt "a" }}', 'Terrarium does not simulate the template function bcrypt.'],
+  ...['toJson $l', '$l', 'deepCopy $l', 'deepEqual $l $l', 'print $l'].map((use) => [
+    `{{ $l := list 1 }}{{ range until 40 }}{{ $l = list $l $l }}{{ end }}{{ ${use} }}`,
+    'Terrarium does not simulate a value of this size.',
+  ]),
   [
     '{{ range 99 }}{{ range 100000 }}{{ break }}{{ end }}{{ end }}',
     'Terrarium does not simulate a template that does this much work.',
@@ -172,3 +176,6 @@ test.each([
 ])('refuses %s', (text, message) => {
   expect(ours(withTemplate(text), ['template functions'])).toContain(message);
 });
+
+test('reads a hexadecimal float', () =>
+  expect(ours(withTemplate('{{ mulf 3 0x1p10 }}'), ['template functions'])).toContain('a: 3072'));

@@ -13,6 +13,7 @@ import {
 import type { Host } from '#kernel/host.ts';
 import { randomUuid } from '#client/uuid.ts';
 import { formatLayout, timeLayouts } from '../time.ts';
+import { certificateFunctions } from './certificates.ts';
 import { collectionFunctions } from './collections.ts';
 import { formatFunctions } from './formats.ts';
 import { numberFunctions, toInteger } from './numbers.ts';
@@ -23,9 +24,9 @@ import { repeat, stringFunctions } from './strings.ts';
  * is off.
  */
 const refused =
-  `abbrevboth add1f ago b32dec b32enc bcrypt biggest buildCustomCert chunk dateInZone dateModify date_in_zone date_modify
-  decryptAES derivePassword duration durationRound encryptAES fromToml genCA genCAWithKey genPrivateKey genSelfSignedCert
-  genSelfSignedCertWithKey genSignedCert genSignedCertWithKey getHostByName hello htmlDate htmlDateInZone htpasswd initials mustChunk
+  `abbrevboth add1f ago b32dec b32enc bcrypt biggest chunk dateInZone dateModify date_in_zone date_modify
+  decryptAES derivePassword duration durationRound encryptAES fromToml
+  getHostByName hello htmlDate htmlDateInZone htpasswd initials mustChunk
   mustDateModify mustToDate must_date_modify osBase osClean osDir osExt osIsAbs randBytes seq shuffle swapcase toDate toToml mustToToml
   toYamlPretty trimall urlJoin wrap wrapWith`.split(/\s+/);
 
@@ -73,6 +74,7 @@ export function libraryFunctions({ random, clock }: Pick<Host, 'random' | 'clock
       ]),
     ),
     ...pure,
+    ...certificateFunctions({ random, clock }),
     randAlphaNum: randomText(letters + digits),
     randAlpha: randomText(letters),
     randNumeric: randomText(digits),
