@@ -107,11 +107,11 @@ function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
       `patching webhook configurations '${name}' ${kind}=true, failurePolicy=${flags.get('patch-failure-policy') ?? ''}`,
     );
     const configuration = yield* client.get<WebhookConfiguration>(ref, '', name);
-    const failurePolicy = flags.get('patch-failure-policy');
+    const failurePolicy = flags.get('patch-failure-policy') ?? '';
     const webhooks = (configuration.webhooks ?? []).map((webhook) => ({
       ...webhook,
       clientConfig: { ...webhook.clientConfig, caBundle },
-      ...(failurePolicy === undefined ? {} : { failurePolicy }),
+      ...(failurePolicy === '' ? {} : { failurePolicy }),
     }));
     yield* client.update(ref, '', { ...configuration, webhooks });
   }

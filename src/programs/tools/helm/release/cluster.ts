@@ -139,6 +139,21 @@ export class Cluster {
     return ignoring(isNotFound, this.client.get(mapping, namespace, name));
   }
 
+  /** Tells `see` each state of the object, also its last one. It ends if the watch breaks. */
+  *watch({ mapping, namespace, name }: Resource, see: (object: ApiObject) => void): Task<void> {
+    const query = { watch: 'true', fieldSelector: `metadata.name=${name}` };
+    const stream = yield* this.client.stream('GET', resourcePath(mapping, namespace), { query });
+    try {
+      for (;;) {
+        const event = (yield* stream.receive()) as { type: string; object: ApiObject } | undefined;
+        if (event === undefined || event.type === 'ERROR') return;
+        see(event.object);
+      }
+    } finally {
+      stream.close();
+    }
+  }
+
   /** Server-side apply. With `force` it takes fields from other managers. */
   *apply({ mapping, namespace, name, object }: Resource, force = false): Task<void> {
     const query = { fieldManager: 'helm', fieldValidation: 'Strict', force: String(force) };

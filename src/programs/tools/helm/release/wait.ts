@@ -4,6 +4,7 @@ import type { DaemonSet, Deployment, StatefulSet } from '#api/generated/apps-v1.
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
+import { ignoring, isRequestError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { HelmError } from '../errors.ts';
 import type { Cluster, Resource } from './cluster.ts';
@@ -159,23 +160,45 @@ export function* waitFor(
   goal: Judge,
   timeoutMs: number,
 ): Task<void> {
+  // A Job with ttlSecondsAfterFinished may end and vanish between two looks, so Jobs are watched.
+  const jobs = goal === goals.gone ? [] : resources.filter(({ mapping }) => mapping.kind === 'Job');
+  const lastSeen = new Map<Resource, ApiObject>();
+  const watches = jobs.map((job) => {
+    const watch = cluster.watch(job, (object) => lastSeen.set(job, object));
+    return cluster.host.tasks.spawn('watch', ignoring(isRequestError, watch));
+  });
+  try {
+    yield* poll(cluster, resources, goal, timeoutMs, lastSeen);
+  } finally {
+    for (const watch of watches) watch.cancel();
+  }
+}
+
+function* poll(
+  cluster: Cluster,
+  resources: readonly Resource[],
+  goal: Judge,
+  timeoutMs: number,
+  lastSeen: ReadonlyMap<Resource, ApiObject>,
+): Task<void> {
   const { clock } = cluster.host;
   const deadlineMs = clock.nowMs() + timeoutMs;
   for (let waiting = resources; ; yield* clock.sleep(pollMs)) {
-    const blocked: (Obstacle & Resource)[] = [];
+    const blocked = new Map<Resource, Obstacle>();
     for (const resource of waiting) {
-      const obstacle = goal(yield* cluster.read(resource));
-      if (obstacle !== undefined) blocked.push({ ...resource, ...obstacle });
+      const obstacle = goal((yield* cluster.read(resource)) ?? lastSeen.get(resource));
+      if (obstacle !== undefined) blocked.set(resource, obstacle);
     }
-    if (blocked.length === 0) return;
+    if (blocked.size === 0) return;
     const state = goal === goals.gone ? 'still exists' : 'not ready';
-    const lines = blocked.map(
-      (each) =>
-        `resource ${each.mapping.kind}/${each.namespace}/${each.name} ${state}. status: ${each.status}, message: ${each.message}`,
+    const lines = [...blocked].map(
+      ([each, { status, message }]) =>
+        `resource ${each.mapping.kind}/${each.namespace}/${each.name} ${state}. status: ${status}, message: ${message}`,
     );
-    if (blocked.every(({ status }) => status === 'Failed')) throw new HelmError(lines.join('\n'));
+    if ([...blocked.values()].every(({ status }) => status === 'Failed'))
+      throw new HelmError(lines.join('\n'));
     if (clock.nowMs() >= deadlineMs)
       throw new HelmError([...lines, 'context deadline exceeded'].join('\n'));
-    waiting = blocked;
+    waiting = [...blocked.keys()];
   }
 }
