@@ -5,7 +5,9 @@ import { expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { laptopOf } from '../testing/laptop.ts';
 
-const { world, sh, ask, pass } = laptopOf(createCluster('default', { seed: 1, nodes: 1 }).world);
+const { world, sh, ask, pass, apply, until } = laptopOf(
+  createCluster('default', { seed: 1, nodes: 1 }).world,
+);
 const testdata = 'src/programs/tools/helm/testdata';
 for (const path of readdirSync(testdata, { recursive: true, encoding: 'utf8' }))
   if (statSync(`${testdata}/${path}`).isFile())
@@ -96,12 +98,15 @@ it('offers its own charts at any address, and says so', () => {
   expect(ask('helm install w terrarium/wiki')).toContain(
     'FAILED: Terrarium does not simulate the chart wiki',
   );
-  expect(sh('helm install w b/wiki --version 6.1.0 --set replicaCount=2 --wait')).toContain(
-    'A web server stands in',
+  expect(ask('helm install w b/postgresql; helm list -q')).toMatch(
+    /^Error: .*does not simulate the chart postgresql of \S+ .*helm pull.*drop the archive here\.\n$/,
   );
-  expect(sh('helm list; kubectl get deployment w-wiki; helm uninstall w')).toMatch(
-    /wiki-6\.1\.0[^]*2\/2/,
-  );
+  sh('helm install w b/nginx --version 18.2.0; helm install own terrarium/nginx');
+  for (const line of ['helm list', 'helm status w'])
+    expect(sh(line).match(/Terrarium.*/g)).toEqual([
+      'Terrarium does not simulate the chart nginx of https://charts.example.com/b. Its own stands in for it in the release w.',
+    ]);
+  sh('helm uninstall w own');
   expect(sh('helm pull b/nginx --version 18.2.0; helm show chart nginx-18.2.0.tgz')).toContain(
     'version: 18.2.0',
   );
@@ -140,4 +145,64 @@ it('tells its own gaps from mistakes', () => {
     'Error: Terrarium does not simulate the flag --post-renderer of helm install.\n',
   );
   expect(ask('helm list --nonsense')).toBe('Error: unknown flag: --nonsense\n');
+});
+
+function writeChart(name: string, template: string): void {
+  const laptop = world.machine('laptop');
+  laptop.writeFile(`/charts/${name}/Chart.yaml`, `{apiVersion: v2, name: ${name}, version: 1.0.0}`);
+  laptop.writeFile(`/charts/${name}/templates/all.yaml`, template);
+}
+
+it('makes certificates that a server can use and a client can verify', () => {
+  writeChart(
+    'tls',
+    `{{- $ca := genCA "own-ca" 365 }}
+{{- $ca = buildCustomCert (b64enc $ca.Cert) (b64enc $ca.Key) }}
+{{- $own := genSignedCert "shop" nil (list "shop.example") 365 $ca }}
+apiVersion: v1
+kind: Secret
+metadata: {name: shop-tls}
+type: kubernetes.io/tls
+data: {tls.crt: {{ b64enc $own.Cert }}, tls.key: {{ b64enc $own.Key }}, ca: {{ b64enc $ca.Cert }} }`,
+  );
+  sh(`helm install tls /charts/tls; minikube addons enable ingress
+    kubectl create ingress shop --rule='shop.example/*=shop:80,tls=shop-tls'
+    kubectl get secret shop-tls -o jsonpath={.data.ca} | base64 -d > /tmp/ca.crt`);
+  const curl = 'curl -sS --resolve shop.example:443:$(minikube ip) https://shop.example';
+  until(`${curl} --cacert /tmp/ca.crt`, /503 Service Temporarily Unavailable/);
+  expect(ask(curl)).toContain('curl: (60)');
+});
+
+it.each([
+  ['true', 'STATUS: deployed'],
+  ['false', 'Job Failed'],
+])('sees the end of a hook that runs %s and is deleted at once', (command, expected) => {
+  writeChart(
+    'brief',
+    `apiVersion: batch/v1
+kind: Job
+metadata: {name: brief, annotations: {helm.sh/hook: pre-install}}
+spec:
+  ttlSecondsAfterFinished: 0
+  backoffLimit: 0
+  template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox, command: ['${command}']}]}}`,
+  );
+  expect(ask(`helm install brief-${command} /charts/brief --timeout 1m`)).toContain(expected);
+});
+
+it('keeps the failure policy of a webhook if certgen gets an empty one', () => {
+  const certgen = (name: string, args: string): string =>
+    sh(
+      `kubectl run ${name} --attach --restart=Never --image=registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.0 -- ${name} --secret-name=hook ${args}`,
+    );
+  apply(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: hook},
+    webhooks: [{name: a.b.example, failurePolicy: Ignore, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {url: 'https://a'}}]}`);
+  sh(
+    'kubectl create clusterrolebinding certgen --clusterrole=cluster-admin --serviceaccount=default:default',
+  );
+  certgen('create', '--host=a');
+  certgen('patch', '--webhook-name=hook --patch-mutating=false --patch-failure-policy=');
+  expect(sh('kubectl get validatingwebhookconfiguration hook -o yaml')).toMatch(
+    /caBundle: [^]*failurePolicy: Ignore/,
+  );
 });

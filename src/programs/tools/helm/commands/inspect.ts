@@ -15,6 +15,7 @@ import { HelmError } from '../errors.ts';
 import type { Cluster } from '../release/cluster.ts';
 import { allValues, type Release } from '../release/release.ts';
 import { findRevision, listRevisions } from '../release/storage.ts';
+import { noteStandInRelease } from '../repository/repositories.ts';
 import { formatLayout, timeLayouts } from '../time.ts';
 
 const shownTime = (time: string | undefined, layout = timeLayouts.ansic): string =>
@@ -133,6 +134,7 @@ function* runList(helm: Helm): Task<void> {
     .sort((a, b) => ascending(a.name, b.name));
   const names = releases.map(({ name }) => name);
   if (flags.bool('short')) return helm.print(names, names.map((name) => `${name}\n`).join(''));
+  for (const release of releases) noteStandInRelease(helm, release);
   const rows = releases.map((each) => {
     const updated = shownTime(each.info.last_deployed, timeLayouts.string);
     return {
@@ -233,6 +235,7 @@ export const inspectCommands: readonly Command[] = [
       const cluster = yield* helm.connect();
       const release = yield* findRevision(cluster, name, helm.flags.int('revision'));
       const resources = yield* describeResources(cluster, release);
+      noteStandInRelease(helm, release);
       helm.print(
         { ...release, chart: undefined },
         describeRelease(release, { resources, hasNotes: true }),

@@ -141,14 +141,13 @@ export const ownCharts = (): readonly Chart[] => [
   ),
 ];
 
-/**
- * Somebody else's chart: ours of that name under the version that was asked for, else a web server
- * whose image is a stand-in.
- */
-export function standInChart(name: string, version: string, own: Chart | undefined): Chart {
-  if (own !== undefined) return chartOf({ ...own.metadata, version }, own.files);
-  return webServer(
-    { name, version, appVersion: version, description: `A stand-in for the chart ${name}` },
-    `stand-in/${name}`,
+/** Names the published chart that one of ours stands in for. A release keeps it. */
+export const standsInFor = 'terrarium.example/stands-in-for';
+
+/** Our chart under the version that was asked for, marked as a stand-in for `published`. */
+export function standInChart(own: Chart, version: string, published: string): Chart {
+  return chartOf(
+    { ...own.metadata, version, annotations: { [standsInFor]: published } },
+    own.files,
   );
 }

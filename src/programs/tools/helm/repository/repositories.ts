@@ -7,8 +7,9 @@ import * as v from 'valibot';
 import type { Chart } from '../chart/chart.ts';
 import type { Helm } from '../command.ts';
 import { HelmError } from '../errors.ts';
+import type { Release } from '../release/release.ts';
 import { satisfies } from '../semver.ts';
-import { ownCharts, standInChart } from './own-charts.ts';
+import { ownCharts, standInChart, standsInFor } from './own-charts.ts';
 
 const ownUrl = 'https://charts.terrarium.example';
 
@@ -51,26 +52,29 @@ export function noteStandIn({ host }: Helm, url: string): void {
 }
 
 /**
- * The latest version in `range`. At other people's addresses, any name and any one version is
- * found.
+ * The latest version in `range`. At other people's addresses, our chart of that name stands in for
+ * any one version. Throws HelmError for any other chart.
  */
 export function fetchChart(helm: Helm, url: string, name: string, range: string): Chart {
   const versions = ownCharts().filter(({ metadata }) => metadata.name === name);
   const found = versions.find(({ metadata }) => satisfies(metadata.version, range || '*'));
-  if (found !== undefined) {
-    noteStandIn(helm, url);
-    return found;
-  }
-  const version = /^[~^=]?(v?\d+\.\d+\.\d+)$/.exec(range || '1.0.0')?.[1];
+  if (found !== undefined && url === ownUrl) return found;
+  const own = found ?? versions[0];
+  const version = found?.metadata.version ?? /^[~^=]?(v?\d+\.\d+\.\d+)$/.exec(range)?.[1];
   const chart = `the chart ${`${name} ${range}`.trim()} of ${url}`;
-  const advice = 'Bring the real chart as a folder or an archive.';
-  if (url === ownUrl || version === undefined || !/^[a-z0-9][a-z0-9-]*$/.test(name))
-    throw new HelmError(notSimulated(chart, `It has ${ownChartNames()}. ${advice}`));
-  const [own] = versions;
-  const instead =
-    own === undefined
-      ? 'A web server stands in, and does nothing of what that chart does.'
-      : `Its own ${name} stands in.`;
-  helm.host.output.error(`${notSimulated(chart, `${instead} ${advice}`)}\n`);
-  return standInChart(name, version, own);
+  const advice =
+    'Download the real one with helm pull on your own computer, and drop the archive here.';
+  if (own === undefined || url === ownUrl || version === undefined)
+    throw new HelmError(notSimulated(chart, `It has only ${ownChartNames()}. ${advice}`));
+  helm.host.output.error(`${notSimulated(chart, `Its own ${name} stands in. ${advice}`)}\n`);
+  return standInChart(own, version, `${name} of ${url}`);
+}
+
+/** Says so if a release runs a chart of ours in place of a published one. */
+export function noteStandInRelease({ host }: Helm, { name, chart }: Release): void {
+  const published = chart.metadata.annotations?.[standsInFor];
+  if (published !== undefined)
+    host.output.error(
+      `${notSimulated(`the chart ${published}`, `Its own stands in for it in the release ${name}.`)}\n`,
+    );
 }
