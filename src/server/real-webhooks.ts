@@ -37,6 +37,8 @@ async function ask(call: WebhookCall): Promise<WebhookAnswer> {
   const search = new URLSearchParams(query.map(([name, value]) => [name, value]));
   try {
     const sent = request({
+      // Go trusts every certificate of a bundle, and envtest puts the server's own there.
+      allowPartialTrustChain: true,
       host: '127.0.0.1',
       port: call.port,
       method,

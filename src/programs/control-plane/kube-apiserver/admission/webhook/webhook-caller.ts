@@ -65,12 +65,15 @@ export class WebhookCaller {
       );
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
+      // The relay listens on each allowed port, and reports a real refusal with another code.
+      const isUnrelayed =
+        error.code === 'ECONNREFUSED' && /^(127\.0\.0\.1|localhost):/.test(endpoint.target);
       const text =
         error.code === 'ETIMEDOUT' && !error.message.startsWith('dial')
           ? 'context deadline exceeded'
           : error.message;
       throw new WebhookError(
-        `failed to call webhook: Post ${JSON.stringify(endpoint.url)}: ${text}`,
+        `failed to call webhook: Post ${JSON.stringify(endpoint.url)}: ${text}${isUnrelayed ? `. ${unrelayedPort}` : ''}`,
       );
     }
     if (response.status !== 200)
@@ -93,7 +96,12 @@ export class WebhookCaller {
       return { target: this.addressOf(namespace, name, port, url), serverName: host, path, url };
     }
     const match = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?(\/.*)?$/.exec(clientConfig?.url ?? '');
-    const [, host = '', port = '443', path = '/'] = match ?? [];
+    const [, host = '', port = '443', given = '/'] = match ?? [];
+    // client-go cleans the path. envtest relies on that: it writes `https://host:port//mutate`.
+    const path = `/${given
+      .split('/')
+      .filter((part) => part !== '')
+      .join('/')}`;
     return {
       target: `${host}:${port}`,
       serverName: host,
@@ -146,6 +154,9 @@ export class WebhookCaller {
     return client;
   }
 }
+
+const unrelayedPort =
+  'Terrarium calls a webhook on your own computer only at a port that webhookPorts or --webhook-port names.';
 
 function statusText({ status, body }: HttpResponse): string {
   if (status === 404) return 'the server could not find the requested resource';
