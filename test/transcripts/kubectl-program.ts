@@ -1,7 +1,8 @@
 // Runs a kubectl that is a program of this machine: the real one, or bin/kubectl.
 import { execFile, spawnSync } from 'node:child_process';
 import { dirname, resolve } from 'node:path';
-import type { Printed, Step } from './transcript.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { meanwhileOf, meanwhileSeconds, type Printed, type Step } from './transcript.ts';
 
 /**
  * `$KUBECTL`, else the kubectl 1.36 that scripts/get-kubectl fetches. Undefined where there is
@@ -15,14 +16,29 @@ export function findRealKubectl(): string | undefined {
   return status === 0 ? stdout.trim() : undefined;
 }
 
+/** Runs the step's command, and beside it those of its `meanwhile` directives. */
+export async function runKubectl(
+  program: string,
+  kubeconfig: string,
+  step: Step,
+): Promise<Printed> {
+  const printed = runOnce(program, kubeconfig, step.args, step.stdin);
+  for (const args of meanwhileOf(step)) {
+    await sleep(meanwhileSeconds * 1000);
+    await runOnce(program, kubeconfig, args);
+  }
+  return printed;
+}
+
 /**
  * kubectl keeps its caches and files beside the kubeconfig. A command that takes two minutes is
  * killed.
  */
-export function runKubectl(
+function runOnce(
   program: string,
   kubeconfig: string,
-  { args, stdin }: Step,
+  args: readonly string[],
+  stdin?: string,
 ): Promise<Printed> {
   const home = dirname(kubeconfig);
   const env = { PATH: process.env['PATH'], KUBECONFIG: kubeconfig, HOME: home };

@@ -110,6 +110,7 @@ function compared(output: string, { directives }: Step): string {
   let lines = mask(output).split('\n');
   if (directives.has('any')) lines = lines.filter((line) => line.startsWith('? '));
   if (directives.has('last')) lines = lines.slice(-1);
+  if (directives.has('distinct')) lines = lines.filter((line, at, all) => line !== all[at - 1]);
   if (directives.has('unordered')) lines.sort();
   return lines.join('\n');
 }
@@ -144,6 +145,16 @@ export function printDifference(step: Step, actual: string): string {
     ...ours.filter((line) => !recorded.includes(line)).map((line) => `+ ${line}`),
     '',
   ].join('\n');
+}
+
+/** A command that runs beside a step starts this long after the one before it. */
+export const meanwhileSeconds = 2;
+
+/** The arguments of each kubectl command that runs while the step's own is still running. */
+export function meanwhileOf({ source }: Step): string[][] {
+  return source
+    .filter((line) => line.startsWith('#! meanwhile '))
+    .map((line) => wordsOf(line).slice(3));
 }
 
 /** Whether a replay repeats the command until its output matches. */

@@ -8,6 +8,8 @@ import {
   actualOf,
   converges,
   expectedOf,
+  meanwhileOf,
+  meanwhileSeconds,
   readTranscript,
   type Printed,
   type Step,
@@ -31,13 +33,19 @@ export interface TypedTranscript {
   }[];
 }
 
-/** Quotes a step for the shell, which has more special characters than a transcript. */
-function commandLine({ args, stdin }: Step): string {
+/** Quotes a command for the shell, which has more special characters than a transcript. */
+function quote(args: readonly string[]): string {
   const quoted = args.map((arg) =>
     /^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`,
   );
-  const line = ['kubectl', ...quoted].join(' ');
-  return stdin === undefined ? line : `${line} <<'EOF'\n${stdin}EOF`;
+  return ['kubectl', ...quoted].join(' ');
+}
+
+function commandLine(step: Step): string {
+  const others = meanwhileOf(step).map((args) => `sleep ${meanwhileSeconds}; ${quote(args)}`);
+  const background = others.length === 0 ? '' : `(${others.join('; ')}) >/dev/null 2>&1 & `;
+  const line = background + quote(step.args);
+  return step.stdin === undefined ? line : `${line} <<'EOF'\n${step.stdin}EOF`;
 }
 
 /** `output` is both streams, in the order in which they came. */
