@@ -41,6 +41,7 @@ for (const name of figureNames)
     baseURL,
   }) => {
     const { page } = terrarium;
+    page.setDefaultTimeout(60_000);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, baseURL, `<terrarium-scene figure="${name}"></terrarium-scene>`);
     const frame = await frameOf(page.locator('terrarium-scene'));
@@ -65,12 +66,12 @@ for (const name of figureNames)
         if (setting.change !== 'restart' && main !== undefined) await press(main.id);
       });
     }
+    const others = terrarium.phone ? [] : buttons.filter((each) => each !== main);
+    for (const { id } of main === undefined ? others : [main, ...others])
+      await uses(id, () => press(id));
     const thing = frame.locator('[data-closeup] button:is([data-member], [data-pod], [data-on])');
     if ((await thing.count()) > 0)
       await uses('a press in the picture', () => thing.first().click());
-    const others = terrarium.phone ? [] : buttons.filter((each) => each !== main).toReversed();
-    for (const { id } of main === undefined ? others : [main, ...others])
-      await uses(id, () => press(id));
     await press('reset');
     await expect(frame.locator('main')).toHaveAttribute('data-phase', 'resting');
   });

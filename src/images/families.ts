@@ -1,6 +1,6 @@
 // What the base system of an image lacks. Every container gets all of the shell's tools, so this
 // decides which of them are refused, and which are only lent. An image without a row lacks nothing.
-// Source: the images' Dockerfiles.
+// The rows have not been checked against the images.
 
 type Family = 'busybox' | 'alpine' | 'debian';
 

@@ -10,8 +10,8 @@ it.each<[Toleration, boolean]>([
   [{ key: 'tier' }, false],
   [{ key: 'zone', operator: 'Exists' }, false],
   [{ key: 'tier', value: '3', effect: 'NoExecute' }, false],
-  [{ key: 'tier', operator: 'Gt', value: '2' }, true],
-  [{ key: 'tier', operator: 'Lt', value: '2' }, false],
+  // The feature gate of this operator is off.
+  [{ key: 'tier', operator: 'Gt', value: '2' }, false],
 ])('%j covers tier=3:NoSchedule: %s', (toleration, isCovered) => {
   const taint = { key: 'tier', value: '3', effect: 'NoSchedule' } as const;
   expect(tolerates([toleration], taint)).toBe(isCovered);

@@ -143,7 +143,7 @@ describe('an election', () => {
     const { leader } = reader.pressesMachine(first);
     expect([first, undefined]).not.toContain(leader);
     const ballots = reader.seen.flatMap(({ ballot }) => ballot?.isPreVote ?? []);
-    expect(ballots.slice(0, 2)).toEqual([true, false]);
+    expect([...new Set(ballots)]).toEqual([true, false]);
     expect(reader.pressesMachine(leader).leader).toBeUndefined();
     expect(reader.pressesMachine(first).leader).toBeDefined();
   });

@@ -171,9 +171,10 @@ describe('lines', () => {
 describe('places of pods', () => {
   test('more pods, smaller marks, and never less than fit', () => {
     const area = { w: 282, h: 184 };
+    expect(gridFor({ ...area, hasAddresses: true }, 6).mode).toBe('tile');
     expect([3, 6, 11, 60, 280, 500, 5000].map((count) => gridFor(area, count).mode)).toEqual([
-      'tile',
-      'tile',
+      'low',
+      'low',
       'low',
       'mark',
       'dot',
