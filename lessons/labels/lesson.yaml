@@ -12,7 +12,7 @@ setup:
   until: {pods: {mark: ready, count: 5}}
 steps:
   - id: show
-    picture: machines
+    picture: labels
     lit: [Pod/*]
     checks:
       - {id: listed, printed: app=shop}

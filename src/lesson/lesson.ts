@@ -383,8 +383,11 @@ export interface Term {
   readonly avoid?: readonly string[];
 }
 
-/** `inside` shows the first lit pod from inside, and `sequence` the story of the last action. */
-export const stepPictures = ['machines', 'apps', 'inside', 'sequence'] as const;
+/**
+ * `inside` shows the life of the first lit pod, `labels` the pods' labels with the lit ones as a
+ * selector, and `sequence` the story of the last action.
+ */
+export const stepPictures = ['machines', 'apps', 'inside', 'labels', 'sequence'] as const;
 export type StepPicture = (typeof stepPictures)[number];
 
 /** The picture, highlights and manifest that a step shows beside its text. */

@@ -19,8 +19,16 @@ export function useStaging({ steps }: Lesson, index: number | undefined): void {
     if (step === undefined || picture === undefined) return undefined;
     if (isWide() && step.solution.some((action) => action.do === 'run' || action.do === 'apply'))
       page.view.openDrawer('terminal');
-    return direct(page, picture, step.staging.lit);
+    const end = direct(page, picture, step.staging.lit);
+    if (picture === 'labels') page.apps.showCloseUp(labelsOf(step));
+    return end;
   }, [page, steps, index]);
+}
+
+/** A step that asks a question has no selector, which would show the answer. */
+function labelsOf({ staging, ask }: Lesson['steps'][number]): Subject {
+  const labels = ask === undefined ? staging.lit.filter((each) => each.includes('=')) : [];
+  return { name: 'labels', namespace: 'default', selector: labels.join() };
 }
 
 /** Returns a function that ends it. */
