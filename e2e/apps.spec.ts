@@ -75,7 +75,9 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
     page.waitForEvent('download'),
     page.locator('[data-save="svg"]').click(),
   ]);
-  expect(readFileSync(await download.path(), 'utf8')).toMatch(/>Visitors<.*>catalog<.*>2 of 2</);
+  expect(readFileSync(await download.path(), 'utf8')).toMatch(
+    />Visitors<.*>data in container<.*>catalog</,
+  );
   await page.keyboard.press('Escape');
 
   await terrarium.pods('ready', 'shop/web-').first().dblclick();

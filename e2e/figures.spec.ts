@@ -69,7 +69,9 @@ for (const name of figureNames)
     const others = terrarium.phone ? [] : buttons.filter((each) => each !== main);
     for (const { id } of main === undefined ? others : [main, ...others])
       await uses(id, () => press(id));
-    const thing = frame.locator('[data-closeup] button:is([data-member], [data-pod], [data-label])');
+    const thing = frame.locator(
+      '[data-closeup] button:is([data-member], [data-pod], [data-label])',
+    );
     if ((await thing.count()) > 0)
       await uses('a press in the picture', () => thing.first().click());
     await press('reset');

@@ -5,6 +5,7 @@ import ts from 'typescript';
 /** The files that may act when they are imported, or keep state of their own, and why. */
 const exceptions = {
   'src/ui/main.tsx': 'the entry of the page',
+  'src/ui/figures/main.tsx': 'the entry of a figure',
   'src/ui/app/embed/element.ts': 'the entry of embed.js',
   'src/ui/panels/editor/monaco.ts': 'configures Monaco, which is global',
   'src/ui/panels/terminal/editor-keys.ts': 'configures Vim, which is global',

@@ -28,7 +28,8 @@ function drawnInApps({ spaces }: AppGraph): readonly Thing[] {
 function isDrawn(subject: string, picture: StepPicture | undefined, page: HeadlessPage): boolean {
   const things = findLit(subject, page);
   if (picture === 'apps') return drawnInApps(page.apps).some((thing) => things.includes(thing));
-  if (picture === 'inside' || picture === 'labels') return things.some((thing) => thing.startsWith('pod:'));
+  if (picture === 'inside' || picture === 'labels')
+    return things.some((thing) => thing.startsWith('pod:'));
   return picture === 'machines' && things.some((thing) => !thing.startsWith(objectThing('')));
 }
 

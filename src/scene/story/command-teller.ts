@@ -78,7 +78,9 @@ export class CommandTeller extends JudgedTeller {
     if (arrival === undefined) return undefined;
     if (sentence.key === 'check.defaults') return { name: 'request', arrival, gate: 'mutate' };
     if (['ask', 'check', 'answer'].includes(beat)) return { name: 'request', arrival };
-    if (beat === 'record' || sentence.key.startsWith('record.')) return { name: 'write', arrival };
+    if (beat === 'record') return { name: 'write', arrival };
+    // kubectl may end when the cluster is already further on. The picture then stays.
+    if (sentence.key.startsWith('record.')) return this.steps.at(-1)?.closeUp;
     return beat === 'result' ? super.closeUpFor(step) : this.sequel?.closeUpFor(step);
   }
 

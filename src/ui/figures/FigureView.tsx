@@ -88,17 +88,14 @@ function hostOf(player: FigurePlayer): CloseUpHost {
     const act = player.state.model && actOn(player.state.model);
     if (act !== undefined) player.act(act);
   };
-  return {
-    ...('pressMachine' in figure && {
-      pressMachine: (machine) => withModel((model) => figure.pressMachine?.(machine, model)),
-    }),
-    ...('pressPod' in figure && {
-      pressPod: (pod) => withModel((model) => figure.pressPod?.(pod, model)),
-    }),
-    ...('pressLabel' in figure && {
-      pressLabel: (label) => withModel(() => figure.pressLabel?.(label, player.state)),
-    }),
-  };
+  const host: { -readonly [Key in keyof CloseUpHost]: CloseUpHost[Key] } = {};
+  if ('pressMachine' in figure)
+    host.pressMachine = (machine) => withModel((model) => figure.pressMachine?.(machine, model));
+  if ('pressPod' in figure)
+    host.pressPod = (pod) => withModel((model) => figure.pressPod?.(pod, model));
+  if ('pressLabel' in figure)
+    host.pressLabel = (label) => withModel(() => figure.pressLabel?.(label, player.state));
+  return host;
 }
 
 export function FigureView({ player }: Props) {

@@ -125,7 +125,7 @@ export class MemberLost extends Teller {
   private asksForVotes(event: TraceEvent, candidate: string): void {
     if (!this.hasLed || !this.once('asks')) return;
     const others = this.group.together.filter((each) => each !== candidate);
-    const seconds = Math.round((event.atMs - this.root.atMs) / 100) / 10;
+    const seconds = ((event.atMs - this.root.atMs) / 1000).toFixed(1);
     this.tell(
       event,
       'election',
@@ -198,7 +198,8 @@ export class MemberLost extends Teller {
           this.wrote(event);
         return;
       case 'lb.backend-down':
-        if (this.has('writes') && this.deputies.delete('load-balancer'))
+        // It may notice before the first write. The story then goes on without this step.
+        if (this.deputies.delete('load-balancer') && this.has('writes'))
           this.deputy(event, 'member.balancer', machineThing(event.machine));
         return;
       case 'lease.acquired':
@@ -236,7 +237,7 @@ export class MemberLost extends Teller {
 
   private wrote(event: TraceEvent): void {
     const others = this.group.together.filter((each) => each !== this.leader);
-    const seconds = Math.round((event.atMs - this.root.atMs) / 100) / 10;
+    const seconds = ((event.atMs - this.root.atMs) / 1000).toFixed(1);
     this.tell(
       event,
       'goes-on',
