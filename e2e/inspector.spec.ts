@@ -45,7 +45,7 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await expect(page.getByRole('alert')).toContainText('Skipped a wait of');
 
   await page.locator('[data-more]').press('Enter');
-  await expect(item('My clusters')).toBeFocused();
+  await expect(page.getByRole('menuitem').first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-more]')).toBeFocused();
   await page.keyboard.press('Enter');

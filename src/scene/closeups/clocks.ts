@@ -9,7 +9,7 @@ import { podRecord } from '../folds/pods.ts';
 import { shortMachine, shortPod } from '../story/names.ts';
 import { isReadyEndpoint, isSliceOf } from './service.ts';
 import { ofType, type Snapshot, type Version } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+import type { ClocksFocus, SubjectOf } from './subject.ts';
 import { visitorBuckets, type VisitorBucket } from './visitors.ts';
 
 /** A value that holds from `fromMs` until the next one begins. */
@@ -59,6 +59,7 @@ export interface ClocksModel {
     | undefined;
   readonly visitors: readonly VisitorBucket[];
   readonly bucketMs: number;
+  readonly focus: ClocksFocus | undefined;
 }
 
 const unreachable = 'node.kubernetes.io/unreachable';
@@ -141,7 +142,7 @@ function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksMod
 
 export function clocksModel(
   snapshot: Snapshot,
-  { node, sinceMs }: SubjectOf<'clocks'>,
+  { node, sinceMs, focus }: SubjectOf<'clocks'>,
 ): ClocksModel | undefined {
   const versions = snapshot.versions<Node>('Node', '', node);
   const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);
@@ -174,6 +175,7 @@ export function clocksModel(
   const service = shown && serviceOf(snapshot, shown.pod);
   return {
     name: 'clocks',
+    focus,
     node: shortMachine(node),
     isOff: snapshot.records('machine').some(({ name, on }) => name === node && !on),
     lostMs,

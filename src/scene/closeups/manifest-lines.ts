@@ -61,7 +61,7 @@ const pathText = (path: Path): string =>
 function fieldsOf(value: Readonly<Record<string, unknown>>): readonly string[] {
   const rank = (key: string) => (first.includes(key) ? first.indexOf(key) : first.length);
   return Object.keys(value)
-    .filter((key) => value[key] !== undefined)
+    .filter((key) => value[key] !== undefined && !key.startsWith('$setElementOrder/'))
     .sort((a, b) => rank(a) - rank(b));
 }
 

@@ -7,7 +7,7 @@ import { parseRef } from '../apps/catalog.ts';
 import { sameData } from '../diff.ts';
 import { podRecord } from '../folds/pods.ts';
 import { isOwnedBy } from './pod-tile.ts';
-import type { Snapshot } from './snapshot.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
 import { visitorBuckets } from './visitors.ts';
 
@@ -130,6 +130,14 @@ export function rolloutModel(
     if (isNew) columnMs = atMs;
     columns[columns.length - (isNew ? 0 : 1)] = { ...counts };
   }
+  // The kubelet knows of a failure a moment before it reports it.
+  const unreported = snapshot
+    .list<Pod>('Pod', namespace)
+    .filter((pod) => classOf(pod) === 'starting')
+    .filter((pod) => ofType(snapshot.eventsOfPod(pod), 'kubelet.pull-failed').length > 0).length;
+  counts.starting -= unreported;
+  counts.failing += unreported;
+  if (unreported > 0) columns.push({ ...counts });
   const wantedBy = (some: readonly ReplicaSet[]) =>
     some.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const wantedNew = wantedBy(current === undefined ? [] : [current]);

@@ -39,6 +39,8 @@ export interface StartModel {
   readonly containers: readonly StartContainer[];
   /** In the order in which the kubelet works. */
   readonly stages: readonly StartStage[];
+  /** The kubelet's latest wait before it tries a failed stage again. */
+  readonly backOffMs: number | undefined;
 }
 
 /** A stage that is neither done nor failed is `ahead`, until `startModel` finds the present one. */
@@ -159,6 +161,7 @@ export function startModel(
     address,
     isReady,
     containers,
+    backOffMs: ofType(events, 'kubelet.backoff').at(-1)?.data.delayMs,
     stages: stages.map((stage) =>
       hasPresent && stage === present ? { ...stage, state: 'now' } : stage,
     ),

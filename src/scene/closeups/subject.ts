@@ -10,6 +10,9 @@ export type Gate = (typeof gates)[number];
 export const elected = ['kube-scheduler', 'kube-controller-manager'] as const;
 export type ElectedProgram = (typeof elected)[number];
 
+/** The row or the timer of a lost node that a step speaks of. */
+export type ClocksFocus = 'visitors' | 'node' | 'service' | 'toleration' | 'pod' | 'replacement';
+
 /** A `pod` is `namespace/name`. A `ref` is `Kind/namespace/name`. */
 export type Subject =
   /** Without `arrival`, the latest command. With `gate`, the request is shown there. */
@@ -32,7 +35,12 @@ export type Subject =
   /** `selector` is written as for `kubectl get -l`. */
   | { readonly name: 'labels'; readonly namespace: string; readonly selector: string }
   /** `sinceMs` is when the node lost its power or its wire, if that is known. */
-  | { readonly name: 'clocks'; readonly node: string; readonly sinceMs?: number }
+  | {
+      readonly name: 'clocks';
+      readonly node: string;
+      readonly sinceMs?: number;
+      readonly focus?: ClocksFocus | undefined;
+    }
   | { readonly name: 'rollout'; readonly ref: Ref }
   | { readonly name: 'scaling'; readonly ref: Ref }
   | { readonly name: 'volume'; readonly ref: Ref };

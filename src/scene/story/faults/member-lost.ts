@@ -118,7 +118,6 @@ export class MemberLost extends Teller {
     if (/^(pre-)?vote for term/.test(note)) {
       if (!isLost) this.asksForVotes(event, from.machine);
       else if (lost) this.asksInVain(event);
-      if (!isLost && note.startsWith('vote')) this.campaigns(event, from.machine);
     }
   }
 
@@ -163,7 +162,7 @@ export class MemberLost extends Teller {
         [etcd(this.lost)],
         others
           .slice(0, 3)
-          .map((each) => letter(etcd(this.lost), etcd(each), 'vote-for-me', {}, true)),
+          .map((each) => letter(etcd(this.lost), etcd(each), 'would-you', {}, true)),
       );
   }
 
@@ -181,6 +180,8 @@ export class MemberLost extends Teller {
       case 'etcd.role':
         // Its connections may be closed already, so it campaigns without sending a message.
         if (event.machine === this.lost && /candidate/.test(data.role)) this.asksInVain(event);
+        if (data.role === 'candidate' && event.machine !== this.lost)
+          this.campaigns(event, event.machine);
         if (data.role === 'leader' && event.machine !== this.lost && this.leader === '')
           this.chosen(event);
         else if (

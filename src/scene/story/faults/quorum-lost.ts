@@ -68,7 +68,7 @@ export class QuorumLost extends Teller {
     const others = this.group.members.filter((each) => !this.group.together.includes(each));
     const letters = others
       .slice(0, 3)
-      .map((each) => letter(this.etcd, partThing(each, 'etcd'), 'vote-for-me', {}, true));
+      .map((each) => letter(this.etcd, partThing(each, 'etcd'), 'would-you', {}, true));
     this.tell(event, 'majority-gone', 'quorum.asks', this.names, [this.etcd], letters);
   }
 
@@ -95,9 +95,7 @@ export class QuorumLost extends Teller {
         return;
       case 'apiserver.refused':
         if (data.stage === 'store' && data.code >= 500 && this.once('refused'))
-          this.tell(event, 'refuses', 'quorum.refused', this.names, [
-            partThing(event.machine, 'kube-apiserver'),
-          ]);
+          this.refused(event, data.code);
         return;
       case 'lease.lost': {
         const program = data.lease.slice(data.lease.indexOf('/') + 1);
@@ -129,6 +127,12 @@ export class QuorumLost extends Teller {
         )
           this.runsOn(event, 'quorum.pods', {}, undefined);
     }
+  }
+
+  private refused(event: TraceEvent, code: number): void {
+    const server = partThing(event.machine, 'kube-apiserver');
+    const letters = [letter(server, this.etcd, 'not-stored', { code }, true)];
+    this.tell(event, 'refuses', 'quorum.refused', this.names, [server], letters);
   }
 
   private runsOn(

@@ -18,7 +18,7 @@ import {
 } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import { tellSameSide } from './same-side.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { ClocksFocus, Subject } from '../../closeups/subject.ts';
 import type { Ref } from '../../apps/catalog.ts';
 
 /**
@@ -43,6 +43,18 @@ interface Tolerations {
     }[];
   };
 }
+
+const focusByStep: Readonly<Record<string, ClocksFocus>> = {
+  'worker.all-fail': 'visitors',
+  'worker.some-fail': 'visitors',
+  'worker.not-ready': 'node',
+  'worker.recovered': 'service',
+  'worker.out-of-service': 'service',
+  'worker.perhaps-back': 'toleration',
+  'worker.perhaps-cut': 'toleration',
+  'worker.given-up': 'pod',
+  'worker.whole': 'replacement',
+};
 
 export class WorkerLost extends Teller {
   private readonly node: string;
@@ -110,7 +122,8 @@ export class WorkerLost extends Teller {
     const pod = step.lit.find((thing) => thing.startsWith('pod:'))?.slice('pod:'.length);
     if (step.sentence.key === 'worker.placed' && pod !== undefined) return { name: 'choice', pod };
     if (step.sentence.key === 'create.missing') return { name: 'loop', ref: this.shortSet };
-    return { name: 'clocks', node: this.node, sinceMs: this.root.atMs };
+    const focus = focusByStep[step.sentence.key];
+    return { name: 'clocks', node: this.node, sinceMs: this.root.atMs, focus };
   }
 
   override see(event: TraceEvent): void {

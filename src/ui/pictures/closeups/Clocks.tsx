@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import type { ClocksModel, Timer } from '#scene/closeups/clocks.ts';
 import { useSay } from '../../i18n/say.ts';
-import { commonTexts, Mark, Ring } from './parts.tsx';
+import { commonTexts, Ring } from './parts.tsx';
 import { Bar, Beat, Row, Span, Timeline, type Marker } from './Timeline.tsx';
 import css from './timers.module.css';
 import parts from './parts.module.css';
@@ -10,7 +10,7 @@ import parts from './parts.module.css';
 const texts = defineTexts('clocks', {
   seconds: { en: '{{seconds}} seconds', ko: '{{seconds}}초' },
   isGone: { en: 'Is {{node}} gone?', ko: '{{node, 이}} 사라졌나?' },
-  comesBack: { en: 'Will it come back?', ko: '돌아올까?' },
+  comesBack: { en: 'Its pods may wait for it', ko: '파드가 노드를 기다리는 시간' },
   powerOff: { en: 'power off', ko: '전원 꺼짐' },
   silent: { en: 'falls silent', ko: '소식 끊김' },
   givenUp: { en: 'pods are given up', ko: '파드 포기' },
@@ -34,9 +34,10 @@ interface DialProps {
   readonly nowMs: number;
   readonly question: string;
   readonly setting: string;
+  readonly isFocus?: boolean;
 }
 
-function Dial({ timer, nowMs, question, setting }: DialProps) {
+function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
   const say = useSay();
   const { durationMs, startedMs, endedMs } = timer;
   const hasEnded = endedMs !== undefined;
@@ -44,15 +45,11 @@ function Dial({ timer, nowMs, question, setting }: DialProps) {
   const isActive = startedMs !== undefined && !hasEnded;
   const left = Math.ceil(leftMs / 1000);
   return (
-    <div className={css.dial} data-active={isActive}>
+    <div className={css.dial} data-active={isActive} data-focus={isFocus}>
       <Ring left={leftMs / (durationMs || 1)} isActive={isActive}>
-        {hasEnded ? (
-          <Mark state="passed" />
-        ) : (
-          <span
-            className={parts.title}
-          >{`${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`}</span>
-        )}
+        <span className={parts.title}>
+          {`${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`}
+        </span>
       </Ring>
       <p>
         <span className={parts.title}>{say(texts.seconds({ seconds: durationMs / 1000 }))}</span>
@@ -77,6 +74,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
     pod,
     replacement,
     visitors,
+    focus,
   } = model;
   const markers: Marker[] = [];
   if (lostMs !== undefined)
@@ -109,6 +107,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
             nowMs={nowMs}
             question={say(texts.comesBack())}
             setting="tolerationSeconds"
+            isFocus={focus === 'toleration'}
           />
         )}
       </div>
@@ -121,7 +120,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
             <Span fromMs={lostMs} toMs={nowMs} tone="none" labels={[say(texts.silence())]} isLast />
           )}
         </Row>
-        <Row label={say(texts.node({ node }))}>
+        <Row label={say(texts.node({ node }))} isFocus={focus === 'node'}>
           {model.readiness.map(({ fromMs: since, value }, at, all) => (
             <Span
               key={at}
@@ -134,7 +133,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
           ))}
         </Row>
         {service && (
-          <Row label={say(texts.service(service))}>
+          <Row label={say(texts.service(service))} isFocus={focus === 'service'}>
             {service.ready.map(({ fromMs: since, value }, at, all) => (
               <Span
                 key={at}
@@ -149,6 +148,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
         )}
         {pod && (
           <Row
+            isFocus={focus === 'pod'}
             label={
               <>
                 {pod.name}
@@ -170,6 +170,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
         )}
         {replacement && (
           <Row
+            isFocus={focus === 'replacement'}
             label={
               <>
                 {replacement.name}
@@ -187,6 +188,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
         )}
         {visitors.length > 0 && (
           <Row
+            isFocus={focus === 'visitors'}
             label={
               <>
                 {say(commonTexts.visitors())}

@@ -15,7 +15,7 @@ const gateTexts = defineTexts('request.gate', {
   authorize: { en: 'May you?', ko: '권한은?' },
   mutate: { en: 'Fill in', ko: '채우기' },
   validate: { en: 'Valid?', ko: '올바른가?' },
-  admit: { en: 'Allowed?', ko: '정책은?' },
+  admit: { en: 'Policies?', ko: '정책은?' },
   store: { en: 'Store it', ko: '저장' },
   read: { en: 'Read it', ko: '읽기' },
 });

@@ -1,5 +1,5 @@
 // Draws a pod as the kubelet builds it, beside the list of its stages.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
 import type { StartContainer, StartModel, StartStage } from '#scene/closeups/start.ts';
 import { useSay } from '../../i18n/say.ts';
 import { Arrow, Breakable, commonTexts, inSeconds, Mark, usePodColour } from './parts.tsx';
@@ -59,6 +59,11 @@ function stateText({ runStage, isInit }: StartContainer): Sentence {
   if (runStage.state !== 'done') return texts.notStarted();
   return isInit ? texts.ended() : texts.running();
 }
+
+const backOffText = defineText('start.back-off', {
+  en: 'The kubelet waits {{seconds}} s, and tries again',
+  ko: 'kubelet이 {{seconds}}초 기다렸다가 다시 시도해요',
+});
 
 export function Start({ model }: { readonly model: StartModel }) {
   const say = useSay();
@@ -138,6 +143,13 @@ export function Start({ model }: { readonly model: StartModel }) {
                   say(commonTexts.seconds({ seconds: inSeconds(stage.download.tookMs) }))}
               </p>
               <p className={css.note}>{stage.failure ?? say(explain(stage, pod.node))}</p>
+              {stage.state === 'failed' && model.backOffMs !== undefined && (
+                <p className={css.note}>
+                  <b className={parts.accent}>
+                    {say(backOffText({ seconds: Math.round(model.backOffMs / 1000) }))}
+                  </b>
+                </p>
+              )}
             </li>
           ))}
         </ol>

@@ -124,12 +124,14 @@ interface RowProps {
   readonly label: ReactNode;
   /** In em. */
   readonly height?: number;
+  /** The step speaks of this row. */
+  readonly isFocus?: boolean;
   readonly children: ReactNode;
 }
 
-export function Row({ label, height = 2.3, children }: RowProps) {
+export function Row({ label, height = 2.3, isFocus, children }: RowProps) {
   return (
-    <div className={css.row}>
+    <div className={css.row} data-focus={isFocus}>
       <b>{label}</b>
       <div style={{ height: `${height}em` }}>{children}</div>
     </div>
