@@ -86,7 +86,7 @@ test('a projector, and a thousand pods', async ({ terrarium }, info) => {
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open('?projector&preset=default');
-  await page.locator('[data-choice="apply"]').click();
+  await terrarium.press('page:play.again');
   await steps(terrarium, 9);
   await look(terrarium, 'projector-en');
 });

@@ -89,13 +89,14 @@ function freeRoom(size: Size, clear: Edges): Rect & { readonly below: number } {
 }
 
 /**
- * The room of the layout. It follows the window and the set of objects; a panel that opens only
- * pans.
+ * The room of the layout. It follows the window, the card at the left and the set of objects. Any
+ * other panel that opens only pans.
  */
-function useHeldRoom(room: Size, window: Size, spaces: readonly Space[]): Size {
+function useHeldRoom(room: Size, window: Size, left: number, spaces: readonly Space[]): Size {
   const key = [
     window.width,
     window.height,
+    left,
     ...spaces.flatMap(({ nodes }) =>
       nodes.flatMap(({ ref, shape }) => (shape === 'card' ? ref : [])),
     ),
@@ -160,6 +161,7 @@ export function AppsCanvas({
   const held = useHeldRoom(
     { width: width / scale, height: (height + below) / scale },
     size,
+    x,
     spaces,
   );
   const { layout, nodes, setDetail } = useAppsLayout(shown, held, toldSpaceOf(spaces, marks));

@@ -9,7 +9,16 @@ import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from './measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
-import { compactMarks, fitting, mark, pad, seatPods, tile, type Detail } from './shapes.ts';
+import {
+  badgesWidth,
+  compactMarks,
+  fitting,
+  mark,
+  pad,
+  seatPods,
+  tile,
+  type Detail,
+} from './shapes.ts';
 import {
   badgeWord,
   dataWords,
@@ -205,7 +214,12 @@ function Compact({ card, width, badges, callers }: CompactProps) {
       : pods
           .toSorted((a, b) => Number(a.pod.mark === 'ready') - Number(b.pod.mark === 'ready'))
           .slice(0, room);
-  const wordRoom = width - 2 * pad - (shown.length + card.runs.length) * (mark.size + mark.gap) - 6;
+  const wordRoom =
+    width -
+    2 * pad -
+    (shown.length + card.runs.length) * (mark.size + mark.gap) -
+    badgesWidth(measure, badges) -
+    6;
   // Where the marks say all about its health, the words are free for something else.
   const isPlain = card.health === 'ready' && card.planned === undefined && shown === pods;
   const notes = callers === undefined ? dataWords(t, card) : [t('hub', { count: callers })];
@@ -214,9 +228,6 @@ function Compact({ card, width, badges, callers }: CompactProps) {
       <div className={css.title}>
         <KindIcon kind={roleOf(card)} size={16} />
         <Name card={card} />
-        {badges.map((service) => (
-          <Badge key={service.ref} service={service} />
-        ))}
       </div>
       <div className={css.marks}>
         {shown.map(({ pod, set }) => (
@@ -228,6 +239,9 @@ function Compact({ card, width, badges, callers }: CompactProps) {
             measure(text, isPlain ? 'small' : 'tag'),
           )}
         </small>
+        {badges.map((service) => (
+          <Badge key={service.ref} service={service} />
+        ))}
       </div>
     </>
   );

@@ -57,18 +57,23 @@ export function pillSize(type: Type, pill: Pill): Size {
 export const compactMarks = ({ places, kind }: Card): number =>
   kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5));
 
-/** Without its fence. It has two lines: its name and Services, and its pods and a few words. */
+export const badgesWidth = (measure: Measure, badges: readonly Pill[]): number =>
+  badges.reduce((sum, service) => sum + measure(badgeWord(service), 'small') + 18, 0);
+
+/** Without its fence. It has two lines: its name, and its pods, a few words and its Services. */
 export function compactSize(
   { t, measure }: Type,
   card: Card,
   badges: readonly Pill[],
   callers: number | undefined,
 ): Size {
-  const ports = badges.map((service) => measure(badgeWord(service), 'small') + 18);
-  const top = ports.reduce((sum, width) => sum + width, 26 + measure(card.name, 'title'));
   const note = callers === undefined ? dataWords(t, card).at(-1) : t('hub', { count: callers });
-  const words = Math.max(64, measure(note ?? '', 'small') + 6);
-  const inner = Math.max(top, compactMarks(card) * (mark.size + mark.gap) + words);
+  // There is room for a count of ready pods even where nothing else is to be said.
+  const words = Math.max(36, measure(note ?? '', 'small') + 6);
+  const inner = Math.max(
+    26 + measure(card.name, 'title'),
+    compactMarks(card) * (mark.size + mark.gap) + words + badgesWidth(measure, badges),
+  );
   return { width: 2 * pad + 3 + inner, height: 58 };
 }
 
