@@ -4,10 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
 type Manifest = Readonly<
-  Record<
-    string,
-    { readonly file: string; readonly isEntry?: boolean; readonly imports?: readonly string[] }
-  >
+  Record<string, { readonly file: string; readonly imports?: readonly string[] }>
 >;
 
 export function measureChunks(): Record<string, number> {
@@ -22,7 +19,7 @@ export function measureChunks(): Record<string, number> {
     first.add(key);
     manifest[key]?.imports?.forEach(add);
   };
-  for (const [key, { isEntry }] of Object.entries(manifest)) if (isEntry === true) add(key);
+  add('index.html');
   const assets = readdirSync('dist/assets');
   const named = (pattern: RegExp): readonly string[] =>
     assets.filter((name) => pattern.test(name)).map((name) => `assets/${name}`);

@@ -9,6 +9,7 @@ import { measureIdle } from './idle.ts';
 import { measureKernel } from './kernel.ts';
 import { measureLessons } from './lessons.ts';
 import { measureApps } from './apps.ts';
+import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
 import { measureRecovery } from './recovery.ts';
@@ -234,6 +235,12 @@ export const measurements: readonly Measurement[] = [
       `paintsPerSecond${ending}`,
     ]),
     measure: measurePage,
+  },
+  {
+    name: 'close-ups',
+    what: 'Chromium: the steps of a story with 50 nodes and 200 pods, and the first figure of the article',
+    figures: ['stepPaintsPerSecond', 'stepBlockMs', 'firstFigureMs', 'firstMapMs'],
+    measure: measureCloseUps,
   },
   {
     name: 'apps',

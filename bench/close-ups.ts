@@ -1,0 +1,64 @@
+// Whether the steps of a story change smoothly in a large cluster, and how soon a figure appears.
+import type { Browser } from '@playwright/test';
+import { buildOnce, launch, serve } from './browser.ts';
+import { open, watchBlocks, type Seen } from './page.ts';
+
+const line = 'kubectl create deployment web --image=nginx:1.27 --replicas=200';
+/** A step's movements take this long. */
+const stepMs = 500;
+
+/** Counts the paints and the longest block while each step appears. */
+async function measureSteps(browser: Browser, url: string) {
+  const page = await open(browser, `${url}?nodes=50&command=${encodeURIComponent(line)}`, 1);
+  const subtitle = page.locator('[data-subtitle]');
+  await page.locator('[data-closeup]').waitFor();
+  await watchBlocks(page);
+  const count = () =>
+    page.evaluate(() => [(window as unknown as Seen).paints, performance.now()] as const);
+  let [paints, tookMs] = [0, 0];
+  for (let at; (at = await subtitle.getAttribute('data-at')) !== 'end';) {
+    await page.keyboard.press('ArrowRight');
+    await page.locator(`[data-subtitle]:not([data-at="${at}"])`).waitFor({ state: 'attached' });
+    const before = await count();
+    await page.waitForTimeout(stepMs);
+    const after = await count();
+    paints += after[0] - before[0];
+    tookMs += after[1] - before[1];
+  }
+  const blocks = await page.evaluate(() => (window as unknown as Seen).blocks);
+  await page.close();
+  return { stepPaintsPerSecond: (1000 * paints) / tookMs, stepBlockMs: Math.max(0, ...blocks) };
+}
+
+/** The best of three first visits, from the request to the thing being visible. */
+async function timeVisit(browser: Browser, url: string, isFigure: boolean): Promise<number> {
+  const times = [];
+  while (times.length < 3) {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const began = performance.now();
+    await page.goto(url, { waitUntil: 'commit' });
+    const figure = page
+      .frameLocator('terrarium-scene >> nth=0 >> iframe')
+      .locator('[data-closeup]');
+    await (isFigure ? figure : page.locator('[data-machine]').first()).waitFor();
+    times.push(performance.now() - began);
+    await page.close();
+  }
+  return Math.min(...times);
+}
+
+export async function measureCloseUps(): Promise<Record<string, number>> {
+  buildOnce();
+  const browser = await launch();
+  const { server, url } = await serve();
+  try {
+    return {
+      ...(await measureSteps(browser, url)),
+      firstFigureMs: await timeVisit(browser, `${url}article.html`, true),
+      firstMapMs: await timeVisit(browser, url, false),
+    };
+  } finally {
+    await browser.close();
+    server.kill();
+  }
+}
