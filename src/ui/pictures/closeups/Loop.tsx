@@ -10,7 +10,7 @@ import parts from './parts.module.css';
 const texts = defineTexts('loop', {
   controller: { en: '{{kind}} controller', ko: '{{kind, kind}} 컨트롤러' },
   wantedPods: { en: 'Pods wanted', ko: '필요한 파드' },
-  wantedSets: { en: 'ReplicaSets wanted', ko: '필요한 레플리카셋' },
+  wantedSets: { en: 'ReplicaSets for this version', ko: '이 버전에 필요한 레플리카셋' },
   wantedReplicas: { en: 'The Deployment wants', ko: '디플로이먼트가 원하는 수' },
   there: { en: 'There', ko: '지금 있는 수' },
   thereReplicas: { en: 'Its ReplicaSet says', ko: '레플리카셋에 적힌 수' },
@@ -161,7 +161,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
         {Array.from({ length: plannedShown }, (_, at) => (
           <li key={at} className={parts.arrives}>
             <Branch />
-            <b className={css.planned}>+ {say(texts.newPod())}</b>
+            <b className={css.planned}>{`+ ${say(texts.newPod())}`}</b>
           </li>
         ))}
         {more > 0 && (

@@ -142,14 +142,14 @@ export function Start({ model }: { readonly model: StartModel }) {
                 {stage.download &&
                   say(commonTexts.seconds({ seconds: inSeconds(stage.download.tookMs) }))}
               </p>
-              <p className={css.note}>{stage.failure ?? say(explain(stage, pod.node))}</p>
-              {stage.state === 'failed' && model.backOffMs !== undefined && (
-                <p className={css.note}>
-                  <b className={parts.accent}>
+              <p className={css.note}>
+                {stage.failure ?? say(explain(stage, pod.node))}
+                {stage.state === 'failed' && model.backOffMs !== undefined && (
+                  <b className={css.backOff}>
                     {say(backOffText({ seconds: Math.round(model.backOffMs / 1000) }))}
                   </b>
-                </p>
-              )}
+                )}
+              </p>
             </li>
           ))}
         </ol>

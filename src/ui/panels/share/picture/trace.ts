@@ -93,7 +93,9 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
     else lines.push({ left, right, middle, text: letter });
   }
   const size = parseFloat(style.fontSize) * zoom;
-  const font = `font-size="${round(size)}"${Number(style.fontWeight) > 500 ? ' font-weight="600"' : ''} fill="${hexColour(style.color)}"`;
+  const weight = Number(style.fontWeight) > 500 ? ' font-weight="600"' : '';
+  const family = style.fontFamily.includes('monospace') ? ' font-family="monospace"' : '';
+  const font = `font-size="${round(size)}"${weight}${family} fill="${hexColour(style.color)}"`;
   const shapes = lines.map(({ left, right, middle, text }) => {
     const length = `textLength="${round(right - left)}" lengthAdjust="spacingAndGlyphs"`;
     return `<text x="${round(left)}" y="${round(middle + size * 0.35)}" ${length} ${font}>${escapeXml(text)}</text>`;
