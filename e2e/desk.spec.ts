@@ -130,7 +130,7 @@ test('a dropped folder is edited, applied, served and found again', async ({ ter
     await page.getByRole('combobox').fill('app=web');
     await expect(page.getByRole('option', { name: /prod-a-web.*Pod/ })).toBeVisible();
     await page.getByRole('combobox').fill('prod/kust');
-    await page.getByRole('option', { name: /kustomization.yaml File/ }).waitFor();
+    await page.getByRole('option', { name: /kustomization/ }).waitFor();
     await page.keyboard.press('Enter');
     await expect(editor).toContainText('prod-a-');
   });

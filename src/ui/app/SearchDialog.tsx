@@ -60,10 +60,10 @@ function actions(page: Page): readonly Entry[] {
     { label: t('top.break', { ns: 'page' }), run: () => page.view.openDialog('break') },
     { label: t('time.undoLong', { ns: 'page' }), run: () => undo(page) },
   ];
-  return ofMenu(
-    [...tools, ...others, ...moreItems(page, false)],
-    t('search.action', { ns: 'desk' }),
-  );
+  // Past commands name the very files and objects that one looks for, and would hide them.
+  const past = t('play.done', { ns: 'page' });
+  const menu = moreItems(page, false).filter((item) => item !== false && item.label !== past);
+  return ofMenu([...tools, ...others, ...menu], t('search.action', { ns: 'desk' }));
 }
 
 async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
