@@ -52,6 +52,15 @@ function useNodeFacts(name: string): NodeFacts | undefined {
   );
 }
 
+/** As much of a name as fits. The long names of a cloud's nodes differ only at their end. */
+function titleOf(name: string, width: number): string {
+  if (name.length <= 20) return shortMachine(name);
+  const [host = name] = name.split('.');
+  const [letterWidth, margins] = [10, 60];
+  if (host.length * letterWidth + margins <= width) return host;
+  return width < 100 ? shortMachine(name).slice(-3) : shortMachine(name);
+}
+
 function NodeCard({ machine, box, light }: CardProps & { readonly light: string | undefined }) {
   const { t } = useTranslation();
   const say = useSay();
@@ -63,8 +72,7 @@ function NodeCard({ machine, box, light }: CardProps & { readonly light: string 
   );
   const showsAddress = useView((view) => view.layers.addresses) && box.w >= 170;
   const isTold = useStory((story) => story.told !== undefined);
-  // The names of a cloud's nodes differ only at their end.
-  const title = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
+  const title = titleOf(name, box.w);
   const stateWord = tag === undefined || !on ? t(`machine.${state}`) : say(tag.text);
   const hasRole =
     box.w >= 150 + title.length * 8 || (box.w >= 150 && tag === undefined && title.length < 5);
