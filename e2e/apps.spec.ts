@@ -18,7 +18,8 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
   await expect(terrarium.object('Deployment/shop/web')).toBeVisible();
   await expect(page.locator('[data-dot]').first()).toBeAttached();
   expect(await page.evaluate(smallTexts, 12.5)).toEqual([]);
-  expect(await page.evaluate(overlappingLabels)).toEqual([]);
+  // The pods first fly from their machines to their cards.
+  await expect.poll(() => page.evaluate(overlappingLabels)).toEqual([]);
   expect(await terrarium.axe()).toEqual([]);
   await terrarium.view('machines');
   await page.locator('[data-power="w1-k8s"]').click();
