@@ -57,7 +57,7 @@ for (const [story, tag, closeUps] of stories)
 const longName = 'customer-notification-dispatcher-canary';
 const lines = {
   'long names on 50 nodes': `kubectl create deployment ${longName} --replicas=200 --image=registry.example.com/platform/${longName}:2027.01.04`,
-  'a refusal': `kubectl create deployment ${longName} --image=nginx --replicas=-1`,
+  'a refusal': `kubectl create deployment ${longName} --image=nginx --port=99999`,
 };
 for (const [name, line] of Object.entries(lines))
   test(`${name} @long`, async ({ terrarium }) => {
