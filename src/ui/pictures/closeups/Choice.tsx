@@ -116,7 +116,16 @@ function RoomBar({
 
 const sum = (scores: readonly number[]): number => scores.reduce((all, score) => all + score, 0);
 
-function Scores({ node, highest }: { readonly node: FeasibleNode; readonly highest: number }) {
+/** A plugin has the same colour in every decision. Unknown ones share one. */
+const shadeOf = (plugin = ''): number => Object.keys(pluginTexts).indexOf(plugin);
+
+interface ScoresProps {
+  readonly node: FeasibleNode;
+  readonly plugins: readonly string[];
+  readonly highest: number;
+}
+
+function Scores({ node, plugins, highest }: ScoresProps) {
   return (
     <>
       <m.span
@@ -127,7 +136,7 @@ function Scores({ node, highest }: { readonly node: FeasibleNode; readonly highe
         {node.scores.map(
           (score, at) =>
             score > 0 && (
-              <b key={at} data-shade={at % 4} style={{ flexGrow: score }}>
+              <b key={at} data-shade={shadeOf(plugins[at])} style={{ flexGrow: score }}>
                 {score}
               </b>
             ),
@@ -200,7 +209,7 @@ export function Choice({ model }: { readonly model: ChoiceModel }) {
                 )}
               </div>
               <div className={css.best}>
-                {isScored && <Scores node={node} highest={highest} />}
+                {isScored && <Scores node={node} plugins={plugins} highest={highest} />}
                 {isChosen && feasible.length === 1 && say(texts.only())}
               </div>
             </li>
@@ -210,9 +219,9 @@ export function Choice({ model }: { readonly model: ChoiceModel }) {
       <div className={css.foot}>
         {isScored && (
           <ul className={parts.legend}>
-            {plugins.map((plugin, at) => (
+            {plugins.map((plugin) => (
               <li key={plugin}>
-                <i data-shade={at % 4} />
+                <i data-shade={shadeOf(plugin)} />
                 {pluginName(plugin)}
               </li>
             ))}

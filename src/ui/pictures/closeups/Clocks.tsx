@@ -60,6 +60,12 @@ function Dial({ timer, nowMs, question, setting, isFocus }: DialProps) {
   );
 }
 
+/** The time in which a timer runs, or undefined if it has not started. */
+function periodOf({ startedMs, endedMs, durationMs }: Timer) {
+  if (startedMs === undefined) return undefined;
+  return { fromMs: startedMs, toMs: endedMs ?? startedMs + durationMs };
+}
+
 export function Clocks({ model }: { readonly model: ClocksModel }) {
   const say = useSay();
   const {
@@ -85,10 +91,9 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
     });
   if (nowMs - (lostMs ?? 0) > 1000)
     markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
-  if (toleration?.startedMs !== undefined) {
-    const atMs = toleration.endedMs ?? toleration.startedMs + toleration.durationMs;
-    markers.push({ atMs, label: say(texts.givenUp()), tone: 'planned' });
-  }
+  const wait = toleration && periodOf(toleration);
+  if (wait !== undefined)
+    markers.push({ atMs: wait.toMs, label: say(texts.givenUp()), tone: 'planned' });
   const lastBeatMs = model.heartbeats.at(-1) ?? fromMs;
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];
@@ -111,7 +116,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
           />
         )}
       </div>
-      <Timeline fromMs={fromMs} toMs={toMs} zeroMs={lostMs ?? nowMs} markers={markers}>
+      <Timeline fromMs={fromMs} toMs={toMs} zeroMs={lostMs ?? nowMs} markers={markers} band={wait}>
         <Row label={say(texts.heartbeats())}>
           {model.heartbeats.map((atMs) => (
             <Beat key={atMs} atMs={atMs} tone="good" />
@@ -139,7 +144,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
                 key={at}
                 fromMs={since}
                 toMs={all[at + 1]?.fromMs ?? nowMs}
-                tone={at % 2 === 0 ? 'plain' : 'planned'}
+                tone="plain"
                 labels={[say(texts.pods({ count: value })), `${value}`]}
                 isLast={at === all.length - 1}
               />

@@ -5,7 +5,7 @@ import type { LeaseModel } from '#scene/closeups/lease.ts';
 import { useSay } from '../../i18n/say.ts';
 import { HostContext } from './context.ts';
 import { Arrow, commonTexts, Pressable, Ring } from './parts.tsx';
-import { Beat, Row, Timeline } from './Timeline.tsx';
+import { Beat, Row, Span, Timeline } from './Timeline.tsx';
 import parts from './parts.module.css';
 import css from './timers.module.css';
 
@@ -13,6 +13,8 @@ const texts = defineTexts('lease', {
   program: { en: 'The {{program, part}} on each master', ko: '마스터마다 있는 {{program, part}}' },
   leads: { en: 'leads', ko: '리더' },
   standby: { en: 'standby', ko: '대기' },
+  gaveUp: { en: 'no longer leads', ko: '리더를 그만뒀어요' },
+  unrenewed: { en: 'no renewal', ko: '갱신 없음' },
   mistaken: { en: 'thinks it leads', ko: '리더인 줄 알아요' },
   renews: { en: 'renews', ko: '갱신' },
   reads: { en: 'checks', ko: '확인' },
@@ -29,11 +31,14 @@ const texts = defineTexts('lease', {
   renewals: { en: '{{name}} renews', ko: '{{name}}의 갱신' },
 });
 
+/** A holder renews every two seconds. After this long, it has missed a renewal. */
+const overdueMs = 4000;
+
 type Candidate = LeaseModel['candidates'][number];
 
 function stateText({ state, believesItLeads, machine }: Candidate, holder: string): Sentence {
   if (state !== 'running') return commonTexts[state]();
-  if (!believesItLeads) return texts.standby();
+  if (!believesItLeads) return machine === holder ? texts.gaveUp() : texts.standby();
   return machine === holder ? texts.leads() : texts.mistaken();
 }
 
@@ -66,7 +71,7 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
                 <span className={parts.title}>{name}</span>
                 <span>{say(stateText(candidate, holder))}</span>
               </Pressable>
-              {state === 'running' && (
+              {state === 'running' && (leads || machine !== holder) && (
                 <Arrow to="down" tone={leads ? 'accent' : 'quiet'} label={label} />
               )}
             </li>
@@ -99,6 +104,9 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
             {renewals.map(
               (each, at) =>
                 each.machine === machine && <Beat key={at} atMs={-each.agoMs} tone="good" />,
+            )}
+            {machine === holder && ageMs > overdueMs && (
+              <Span fromMs={-ageMs} toMs={0} tone="bad" labels={[say(texts.unrenewed())]} />
             )}
           </Row>
         ))}

@@ -54,11 +54,13 @@ interface TimelineProps {
   /** The time that the axis calls 0. */
   readonly zeroMs: number;
   readonly markers: readonly Marker[];
+  /** A period that is shaded behind all rows. */
+  readonly band?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** The rows. */
   readonly children: ReactNode;
 }
 
-export function Timeline({ fromMs, toMs, zeroMs, markers, children }: TimelineProps) {
+export function Timeline({ fromMs, toMs, zeroMs, markers, band, children }: TimelineProps) {
   const say = useSay();
   const { ref, width } = useWidthInEm<HTMLDivElement>(40);
   const axis = { fromMs, toMs, width };
@@ -74,6 +76,16 @@ export function Timeline({ fromMs, toMs, zeroMs, markers, children }: TimelinePr
   return (
     <AxisContext value={axis}>
       <div className={css.timeline} style={{ paddingTop: `${levels * 1.4 + 0.4}em` }}>
+        {band !== undefined && (
+          <div className={css.band} style={{ top: `${levels * 1.4}em` }}>
+            <i
+              style={{
+                left: leftOf(axis, band.fromMs),
+                right: percent(1 - shareOf(axis, band.toMs), 1),
+              }}
+            />
+          </div>
+        )}
         {children}
         <div ref={ref} className={css.overlay}>
           {labels.map(({ atMs, label, tone, left, width: labelWidth, level }) => (
