@@ -1,5 +1,6 @@
 // The workloads of a cluster at one moment, with their pods, the Services in front of them and the
 // Services that they call. The picture and the rules for problems both read this.
+import { expandVariables } from '#api/core/expand-variables.ts';
 import { findNamedHosts, type NamedHost, type Setting } from '#api/core/named-hosts.ts';
 import * as podState from '#api/core/pod-state.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
@@ -282,7 +283,8 @@ export class Application {
     );
   }
 
-  private *settingsOf(workload: Workload): Iterable<{
+  /** The variables, arguments and ConfigMap entries that a workload's programs can read. */
+  *settingsOf(workload: Workload): Iterable<{
     readonly field: Field;
     readonly settings: readonly Setting[];
     /** The settings are all the entries of this ConfigMap. */
@@ -293,17 +295,18 @@ export class Application {
     const entriesOf = (name?: string) =>
       Object.entries(dataOf(name)).map(([key, value]) => ({ key, value }));
     for (const { container, field } of containersOf(workload)) {
+      const variables = new Map<string, string>();
+      const expand = (text: string) => expandVariables(text, (name) => variables.get(name));
       for (const [index, { name: key, value, valueFrom }] of (container.env ?? []).entries()) {
         const source = valueFrom?.configMapKeyRef;
-        yield {
-          field: [...field, 'env', index],
-          settings: [{ key, value: value ?? dataOf(source?.name)[source?.key ?? ''] ?? '' }],
-        };
+        const text = value === undefined ? dataOf(source?.name)[source?.key ?? ''] : expand(value);
+        if (text !== undefined) variables.set(key, text);
+        yield { field: [...field, 'env', index], settings: [{ key, value: text ?? '' }] };
       }
       for (const list of ['command', 'args'] as const)
         yield {
           field: [...field, list],
-          settings: [{ key: '', value: container[list]?.join(' ') ?? '' }],
+          settings: [{ key: '', value: expand(container[list]?.join(' ') ?? '') }],
         };
       for (const { configMapRef } of container.envFrom ?? [])
         yield {

@@ -1,4 +1,5 @@
 // Builds the CRI sandbox and container configs from a pod spec.
+import { expandVariables } from '#api/core/expand-variables.ts';
 import { shared } from '#api/meta/memoize.ts';
 import { merged } from '#api/meta/merged.ts';
 import type { Container, Pod, SecurityContext } from '#api/generated/core-v1.ts';
@@ -7,7 +8,7 @@ import { wholeValue } from '#api/meta/quantity.ts';
 import type { ContainerConfig, PodSandboxConfig } from '#wire/cri.ts';
 import { hashContainer } from './actions.ts';
 import { decideDns } from './dns-config.ts';
-import { ConfigError, computeEnv, expand } from './env.ts';
+import { ConfigError, computeEnv } from './env.ts';
 import { hostnameOf } from './hosts-file.ts';
 import type { KubeletContext } from './context.ts';
 import { runtimeResources } from './resize.ts';
@@ -99,7 +100,7 @@ export function makeContainerConfig(
   });
   const values = new Map(env.map(({ name, value }) => [name, value]));
   const expanded = (words: readonly string[] | undefined): readonly string[] =>
-    (words ?? []).map((word) => expand(word, (name) => values.get(name)));
+    (words ?? []).map((word) => expandVariables(word, (name) => values.get(name)));
   const podMemory = pod.spec.resources?.limits?.['memory'];
   const memory = container.resources?.limits?.['memory'] ?? podMemory;
   const ports = container.ports ?? [];

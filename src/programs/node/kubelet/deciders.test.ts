@@ -1,11 +1,12 @@
 // The kubelet's decisions, each by a small table.
+import { expandVariables } from '#api/core/expand-variables.ts';
 import { describe, expect, it } from 'vitest';
 import type { Service, Container, Pod, PodStatus } from '#api/generated/core-v1.ts';
 import type { ContainerStatus, PodSandboxStatus } from '#wire/cri.ts';
 import { computePodActions, hashContainer } from './actions.ts';
 import { decideAdmission } from './admission.ts';
 import { Backoff } from './backoff.ts';
-import { computeEnv, expand } from './env.ts';
+import { computeEnv } from './env.ts';
 import { findCredentials } from './images.ts';
 import { noRuntime, type PodRuntime } from './pod-runtime.ts';
 import { computePodStatus, computeQosClass } from './pod-status.ts';
@@ -396,7 +397,7 @@ describe('environment', () => {
     );
   });
   it('keeps unknown references as they are', () =>
-    expect(expand('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
+    expect(expandVariables('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
 });
 
 describe('patches of a status', () => {

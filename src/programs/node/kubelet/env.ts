@@ -1,5 +1,6 @@
 // Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those
 // of Services.
+import { expandVariables, maxEnvLength } from '#api/core/expand-variables.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type {
   ConfigMap,
@@ -34,9 +35,6 @@ export interface EnvSources {
   readonly allocatable: Readonly<Record<string, string>>;
 }
 
-/** Linux starts no program whose arguments and environment are longer (ARG_MAX). */
-const maxLength = 2 * 1024 * 1024;
-
 /**
  * The container's environment: `envFrom`, then `env`, then the variables of Services. Throws
  * ConfigError.
@@ -59,11 +57,11 @@ export function computeEnv(
   for (const { name, value = '', valueFrom } of container.env ?? []) {
     const resolved =
       valueFrom === undefined
-        ? expand(value, lookUp)
+        ? expandVariables(value, lookUp)
         : resolveValueFrom(pod, container, valueFrom, sources);
     if (resolved !== undefined) values.set(name, resolved);
     length += resolved?.length ?? 0;
-    if (length > maxLength) throw new ConfigError(`env ${name}: argument list too long`);
+    if (length > maxEnvLength) throw new ConfigError(`env ${name}: argument list too long`);
   }
   // Services' variables come last and never override the container's own.
   for (const [name, value] of services) if (!values.has(name)) values.set(name, value);
@@ -117,21 +115,6 @@ function valueInFile(
   throw new ConfigError(
     `environment variable key "${key}" not found in file "${file?.path ?? path}"`,
   );
-}
-
-/**
- * `$(NAME)` is replaced when NAME is known; `$$(NAME)` stays `$(NAME)`. It stops when the text is
- * longer than any program takes.
- */
-export function expand(text: string, lookUp: (name: string) => string | undefined): string {
-  if (!text.includes('$')) return text;
-  let added = 0;
-  return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
-    if (name === undefined) return '$';
-    const value = added > maxLength ? undefined : lookUp(name);
-    added += value?.length ?? 0;
-    return value ?? whole;
-  });
 }
 
 /** The `kubernetes` Service always; those of the pod's namespace when enableServiceLinks. */

@@ -1,5 +1,6 @@
 // Carrying out one probe or lifecycle hook: http, tcp, exec, grpc, sleep; with the texts that the
 // kubelet reports.
+import { expandVariables } from '#api/core/expand-variables.ts';
 import { memoize } from '#api/meta/memoize.ts';
 import type {
   Container,
@@ -13,7 +14,6 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { HttpResponse } from '#wire/http.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import { queryDecode } from '#wire/url-text.ts';
-import { expand } from './env.ts';
 import type { KubeletContext } from './context.ts';
 import { readySandbox } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
@@ -46,7 +46,7 @@ export function* runProbeHandler(
       container.env?.some((each) => each.name === name) === true
         ? (valueOf(name) ?? '')
         : undefined;
-    const command = (handler.exec.command ?? []).map((word) => expand(word, lookUp));
+    const command = (handler.exec.command ?? []).map((word) => expandVariables(word, lookUp));
     return yield* runExec(kubelet, command, containerId, timeoutMs);
   }
   if (handler.httpGet !== undefined)

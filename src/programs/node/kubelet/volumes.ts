@@ -1,4 +1,5 @@
 // A pod's volumes as folders on the machine's disk, and each container's mounts.
+import { expandVariables } from '#api/core/expand-variables.ts';
 import type {
   Container,
   Pod,
@@ -21,7 +22,7 @@ import {
   recordMapped,
   requireFittingMode,
 } from './block-volumes.ts';
-import { ConfigError, expand } from './env.ts';
+import { ConfigError } from './env.ts';
 import type { KubeletEvent } from './events.ts';
 import { isOnDisk, prepareHostPath } from './host-path.ts';
 import { hostsFileOf } from './hosts-file.ts';
@@ -511,7 +512,7 @@ export function imageOf(pod: Pod, volume: string): Volume['image'] {
  */
 function expandSubPath(text: string, env: ReadonlyMap<string, string>): string {
   const missing: string[] = [];
-  const expanded = expand(text, (name) => {
+  const expanded = expandVariables(text, (name) => {
     const value = env.get(name);
     if (value === undefined || value === '') missing.push(name);
     return value;

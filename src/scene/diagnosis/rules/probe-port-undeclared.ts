@@ -28,8 +28,10 @@ export const probePortUndeclared: Rule = {
       const declared = containersOf(workload).flatMap((each) =>
         (each.container.ports ?? []).map(({ containerPort }) => containerPort),
       );
-      // A port that appears in an argument or a variable is intentional.
-      const settings = JSON.stringify([container.command, container.args, container.env]);
+      // A port that appears in an argument, a variable or a configuration file is intentional.
+      const settings = [...app.settingsOf(workload)]
+        .flatMap((source) => source.settings.map(({ value }) => value))
+        .join(' ');
       const asked = probes.map((probe) => {
         const { httpGet, tcpSocket, grpc } = container[probe] ?? {};
         return { probe, port: (httpGet ?? tcpSocket ?? grpc)?.port };
