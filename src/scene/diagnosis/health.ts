@@ -30,6 +30,10 @@ const texts = defineTexts('health', {
     en: 'Still looking: {{name}} has {{ready}} of {{wanted}} pods ready',
     ko: '확인 중: {{name}} 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
   },
+  updating: {
+    en: 'Still looking: {{name}} has {{ready}} of {{wanted}} new pods ready',
+    ko: '확인 중: {{name}}의 새 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
+  },
   probeWaits: {
     en: 'Still looking: a probe of {{name}} has not passed yet',
     ko: '확인 중: {{name}}의 프로브가 아직 통과하지 않았어요',
@@ -103,8 +107,11 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
   for (const workload of workloads) {
     const { name } = workload;
     const { health, ready, wanted } = healthOf(app, workload);
-    if (health === 'starting' || health === 'updating' || health === 'failing')
-      return texts.starting({ name, ready, wanted });
+    if (health === 'starting' || health === 'updating' || health === 'failing') {
+      // `ready` leaves out the pods of an older version, which may still serve.
+      const hasOldPods = workload.pods.filter(isReady).length > ready && workload.kind !== 'Job';
+      return (hasOldPods ? texts.updating : texts.starting)({ name, ready, wanted });
+    }
     const probe = isOwn(workload) ? findOpenProbe(app, workload) : undefined;
     if (probe !== undefined)
       return (probe === 'failing' ? texts.probeFails : texts.probeWaits)({ name });

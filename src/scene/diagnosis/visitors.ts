@@ -4,8 +4,12 @@ import type { Application } from '../apps/application.ts';
 /** How many of the visitors' requests are answered. `unmeasured`: nobody sends any. */
 export type Answered = 'all' | 'some' | 'none' | 'unmeasured';
 
-/** One second is too short: at five requests a second, a dead pod of three is often not hit. */
-const usualWindowMs = 4000;
+/**
+ * The health line, the map and the stories all judge the visitors by this many seconds. One is too
+ * few: at five requests a second, a dead pod of three is often not hit.
+ */
+export const answerWindowSeconds = 4;
+const usualWindowMs = answerWindowSeconds * 1000;
 /** The answers have stopped when none came for this long. */
 const silenceMs = 2000;
 

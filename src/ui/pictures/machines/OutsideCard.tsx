@@ -1,5 +1,6 @@
 // Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a
 // pill.
+import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
@@ -52,10 +53,7 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   );
 }
 
-/**
- * The success rate in percent, or undefined without requests. It covers three seconds, as "Requests
- * succeed again" does.
- */
+/** The recent success rate in percent, or undefined without requests. */
 function successOf(
   traffic: Iterable<{
     readonly seconds: readonly { readonly ok: number; readonly failed: number }[];
@@ -64,7 +62,7 @@ function successOf(
   let ok = 0;
   let all = 0;
   for (const one of traffic)
-    for (const second of one.seconds.slice(-3)) {
+    for (const second of one.seconds.slice(-answerWindowSeconds)) {
       ok += second.ok;
       all += second.ok + second.failed;
     }
