@@ -14,7 +14,7 @@ import { Manifest } from './manifest.ts';
 import { beginsRequest, RequestTeller } from './request-teller.ts';
 import { Drained } from './sequels/drained.ts';
 import { shortMachine, shortPod, spokenName } from './names.ts';
-import { isClient, isRead, requestOf, type Received, type Request } from './request.ts';
+import { followRefused, isClient, isRead, requestOf, type Request } from './request.ts';
 import { isWorthFollowing, sequelOf } from './sequels/sequels.ts';
 import type { Sequel } from './sequels/sequel.ts';
 import { machineThing, partThing, type Thing, type StoryStep } from './story.ts';
@@ -31,8 +31,8 @@ const titles = defineTexts('title', {
 
 const checkTexts = defineTexts('check', {
   'who-certificate': {
-    en: 'The API server checks who you are: your certificate says {{user}}.',
-    ko: 'API 서버가 신원을 확인해요. 인증서에 {{user, 이라}}고 적혀 있어요.',
+    en: 'The API server first checks who you are: {{user}}.',
+    ko: 'API 서버가 먼저 누구인지 확인해요. {{user, 이에요}}.',
   },
   'may-admin': {
     en: 'It checks whether you may do this. An administrator may.',
@@ -425,11 +425,8 @@ export class CommandTeller extends JudgedTeller {
 
   /** Handles kubectl being rejected at its first request, before it sent the actual command. */
   private unknown(event: TraceEvent): void {
-    const { trace } = this.context;
-    const arrival = trace.event(trace.ancestor(event.id, 'apiserver.received', 4));
-    if (arrival === undefined) return;
-    this.lead = requestOf(this.context, arrival, arrival.data as Received);
-    this.context.requests.follow(this.lead, arrival.atMs, [event]);
+    this.lead = followRefused(this.context, event);
+    if (this.lead === undefined) return;
     this.refusal = 401;
     this.invalidate();
     this.tell(

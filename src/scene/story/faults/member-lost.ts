@@ -6,7 +6,14 @@ import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { leaderOf } from '../leaders.ts';
 import { listOf, shortMachine } from '../names.ts';
-import { machineThing, partThing, type Offer, type Thing, type StoryStep } from '../story.ts';
+import {
+  machineThing,
+  partThing,
+  type Letter,
+  type Offer,
+  type Thing,
+  type StoryStep,
+} from '../story.ts';
 import { letter, Teller, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from '../../etcd-group.ts';
 import { tellSameSide } from './same-side.ts';
@@ -23,6 +30,7 @@ const titles = defineTexts('title', {
 const labels = defineTexts('letter', {
   'i-lead': { en: 'I lead', ko: '내가 리더' },
   'vote-for-me': { en: 'Vote for me?', ko: '저를 뽑아 줄래요?' },
+  check: { en: 'Are you well?', ko: '괜찮아요?' },
   yes: { en: 'yes', ko: '찬성' },
 });
 
@@ -321,8 +329,12 @@ export class MemberLost extends Teller {
         return;
       case 'lb.backend-down':
         // It may notice before the first write. The story then goes on without this step.
-        if (this.awaitingFailover.delete('load-balancer') && this.has('writes'))
-          this.deputy(event, memberTexts.balancer, machineThing(event.machine));
+        if (this.awaitingFailover.delete('load-balancer') && this.has('writes')) {
+          const balancer = machineThing(event.machine);
+          const server = partThing(this.lost, 'kube-apiserver');
+          const check = letter(balancer, server, labels.check(), true);
+          this.deputy(event, memberTexts.balancer, balancer, [check]);
+        }
         return;
       case 'lease.acquired':
         for (const program of elected)
@@ -376,11 +388,11 @@ export class MemberLost extends Teller {
     event: TraceEvent,
     text: (params: MemberLost['names'] & { next: string }) => Sentence,
     thing: Thing,
+    letters: readonly Letter[] = [],
   ): void {
     this.once('deputies');
-    this.tell(event, 'deputies', text({ ...this.names, next: shortMachine(event.machine) }), [
-      thing,
-    ]);
+    const sentence = text({ ...this.names, next: shortMachine(event.machine) });
+    this.tell(event, 'deputies', sentence, [thing], letters);
     this.judgeEnd();
   }
 

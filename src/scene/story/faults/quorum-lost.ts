@@ -1,9 +1,11 @@
 // etcd has lost its quorum. The API rejects requests, but running pods keep running.
+import type { EventId } from '#kernel/host.ts';
 import { defineTexts } from '#actions/text.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { shortMachine } from '../names.ts';
+import { followRefused } from '../request.ts';
 import { machineThing, partThing, type Offer, type Thing, type StoryStep } from '../story.ts';
 import { letter, Teller, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from '../../etcd-group.ts';
@@ -67,6 +69,8 @@ export class QuorumLost extends Teller {
   protected readonly beats = ['majority-gone', 'refuses', 'runs-on'];
   private readonly group: EtcdGroup;
   private readonly survivor: string;
+  /** The arrival of the first write that could not be stored. */
+  private refusedRequest: EventId | undefined;
 
   constructor(
     root: TraceEvent,
@@ -108,8 +112,10 @@ export class QuorumLost extends Teller {
     const { key, params } = step.sentence;
     const program = elected.find((each) => each === params['program']);
     if (key === 'quorum.lease' && program !== undefined) return { name: 'lease', program };
-    // What the API server does, and what keeps running, is seen on the map.
-    return step.beat === 'refuses' || step.beat === 'runs-on' ? undefined : { name: 'election' };
+    if (key === 'quorum.refused' && this.refusedRequest !== undefined)
+      return { name: 'request', arrival: this.refusedRequest };
+    // What keeps running is seen on the map.
+    return step.beat === 'runs-on' ? undefined : { name: 'election' };
   }
 
   override raft(event: TraceEvent, { from, note }: MessageEvent): void {
@@ -180,6 +186,7 @@ export class QuorumLost extends Teller {
   }
 
   private refused(event: TraceEvent, code: number): void {
+    this.refusedRequest = followRefused(this.context, event)?.id;
     const server = partThing(event.machine, 'kube-apiserver');
     const letters = [letter(server, this.etcd, labels['not-stored']({ code }), true)];
     this.tell(event, 'refuses', quorumTexts.refused(), [server], letters);

@@ -1,5 +1,6 @@
 // A worker is off or unreachable. Its pods are replaced after two timers: the node grace period and
 // the toleration.
+import { answerWindowSeconds } from '../../diagnosis/visitors.ts';
 import { defineTexts } from '#actions/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
@@ -312,11 +313,10 @@ export class WorkerLost extends Teller {
         [letter(client, this.machine, sharedLabels.request(), true)],
       );
     }
-    // The picture shows the success rate of the last three seconds, and must agree with the
-    // sentence.
+    // The map and the health line must already agree with the sentence.
     this.cleanSeconds = data.failed === 0 ? this.cleanSeconds + 1 : 0;
     if (
-      this.cleanSeconds >= 3 &&
+      this.cleanSeconds >= answerWindowSeconds &&
       this.silentMs > 0 &&
       this.has('measured') &&
       this.once('recovered')
@@ -351,7 +351,8 @@ export class WorkerLost extends Teller {
     if (this.has('measured') && !this.has('recovered')) return;
     if (this.outOfService && !this.has('recovered') && this.once('out'))
       this.tell(event, 'first-clock', workerTexts['out-of-service'](this.names), [this.machine]);
-    if (!this.once('waits')) return;
+    // The step comes when a third of the time has passed, so that the timer visibly drains.
+    if (event.atMs < this.silentMs + (this.waitSeconds * 1000) / 3 || !this.once('waits')) return;
     const text = this.how === 'off' ? workerTexts['perhaps-cut'] : workerTexts['perhaps-back'];
     this.tell(event, 'second-clock', text({ ...this.names, seconds: this.waitSeconds }), [
       this.machine,
