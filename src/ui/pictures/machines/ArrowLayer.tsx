@@ -3,6 +3,7 @@ import { podThing, type Letter } from '#scene/story/story.ts';
 import { useSay } from '../../i18n/say.ts';
 import type { SceneState } from '../../store/scene-store.ts';
 import { usePage, useStory } from '../../store/use-page.ts';
+import { useMeasure } from '../measure.ts';
 import {
   endOf,
   labelPlace,
@@ -30,8 +31,7 @@ export const podPlaces =
 
 /** A lost message gets this far. */
 const lostShare = 0.7;
-/** Half the width of a long label, to keep it on the map. */
-const labelMargin = 70;
+const labelPadding = 20;
 
 function Head({ leg, isLost }: { readonly leg: Leg; readonly isLost: boolean }) {
   const tip = leg.at(-1);
@@ -46,6 +46,7 @@ function Head({ leg, isLost }: { readonly leg: Leg; readonly isLost: boolean }) 
 export function ArrowLayer() {
   const page = usePage();
   const say = useSay();
+  const measure = useMeasure();
   const layout = useGraphLayout();
   const step = useStory(({ openStory }) =>
     openStory?.isAtEnd === false ? openStory.story.steps.at(-1) : undefined,
@@ -61,7 +62,8 @@ export function ArrowLayer() {
   const arrows = step.letters.map((letter, order) => ({ letter, legs: legsOf(letter, order) }));
   // The messages of one step say the same, so the first one carries the label.
   const [first] = arrows.filter(({ legs }) => legs.length > 0);
-  const place = labelPlace(first?.legs ?? []);
+  const label = first === undefined ? '' : say(first.letter.text);
+  const place = labelPlace(first?.legs ?? [], measure(label, 'tag') + labelPadding, layout.width);
   return (
     <div key={`${step.event} ${step.sentence.key}`} className={css.arrows}>
       <svg width={layout.width} height={layout.height} aria-hidden="true">
@@ -79,12 +81,9 @@ export function ArrowLayer() {
           className={css.letter}
           data-letter
           data-lost={first.letter.lost}
-          style={{
-            left: Math.min(layout.width - labelMargin, Math.max(labelMargin, place.x)),
-            top: place.y,
-          }}
+          style={{ left: place.x, top: place.y }}
         >
-          {say(first.letter.text)}
+          {label}
         </b>
       )}
     </div>

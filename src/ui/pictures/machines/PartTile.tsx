@@ -46,6 +46,9 @@ export const PartTile = memo(function PartTile({ machine, part, isAlone, x, y, w
   const name = word(`part.${part}`);
   const shape = shapeOf({ w, h });
   const hasBadge = leads && !isAlone;
+  // A narrow tile that fails gives its reason the pictogram's place.
+  const hasOnlyReason = shape === 'upright' && tone === 'failing';
+  const hasPictogram = shape === 'flat' ? w >= 170 : !hasOnlyReason;
   return (
     <button
       type="button"
@@ -64,9 +67,9 @@ export const PartTile = memo(function PartTile({ machine, part, isAlone, x, y, w
         state: hasBadge ? word('leads') : say(text),
       })}
     >
-      {(shape !== 'flat' || w >= 170) && <Pictogram of={part} size={18} />}
+      {hasPictogram && <Pictogram of={part} size={18} />}
       <b>{name}</b>
-      {shape === 'roomy' && <span>{say(text)}</span>}
+      {(shape === 'roomy' || hasOnlyReason) && <span>{say(text)}</span>}
       {hasBadge && <i>{shape === 'flat' && w < 130 ? '★' : word('leads')}</i>}
     </button>
   );

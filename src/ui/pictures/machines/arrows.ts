@@ -152,8 +152,18 @@ export function shorten(leg: Leg, share: number): Leg {
   return leg;
 }
 
-/** The middle of the longest level stretch, where a label covers the least. */
-export function labelPlace(legs: readonly Leg[]): Point | undefined {
+/** The line that must stay visible at each end of a label, in pixels. */
+const visibleEnd = 18;
+
+/**
+ * The centre of a label that is `width` wide. It lies on the longest level stretch. If it would
+ * hide that stretch, it stands beside it, toward the middle of the map.
+ */
+export function labelPlace(
+  legs: readonly Leg[],
+  width: number,
+  mapWidth: number,
+): Point | undefined {
   const stretches = legs.flatMap((leg) =>
     leg.slice(1).flatMap((to, at) => {
       const from = leg[at];
@@ -164,5 +174,10 @@ export function labelPlace(legs: readonly Leg[]): Point | undefined {
   );
   // The short stretch beside a tile is inside its machine.
   const outside = stretches.filter(({ length }) => length > 20);
-  return outside.sort((a, b) => b.length - a.length)[0] ?? stretches.at(-1);
+  const stretch = outside.sort((a, b) => b.length - a.length)[0] ?? stretches.at(-1);
+  if (stretch === undefined) return undefined;
+  const { x, y, length } = stretch;
+  const aside = length >= width + 2 * visibleEnd ? 0 : (length + width) / 2 + 10;
+  const wanted = x < mapWidth / 2 ? x + aside : x - aside;
+  return { x: Math.min(mapWidth - width / 2, Math.max(width / 2, wanted)), y };
 }

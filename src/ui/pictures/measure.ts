@@ -29,10 +29,14 @@ function createMeasure(): Measure {
 }
 
 let measure: Measure | undefined;
+/** The number of loaded fonts when `measure` was last dropped. */
+let knownFonts = 0;
 
 function onFontsLoaded(changed: () => void): () => void {
   const renew = () => {
-    measure = undefined;
+    const loaded = [...document.fonts].filter(({ status }) => status === 'loaded').length;
+    if (loaded !== knownFonts) measure = undefined;
+    knownFonts = loaded;
     changed();
   };
   // A font may have loaded while no picture was listening.
