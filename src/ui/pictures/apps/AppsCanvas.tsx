@@ -19,7 +19,7 @@ import { CardView } from './CardView.tsx';
 import { FrameView } from './FrameView.tsx';
 import { layOutApps, type AppsLayout, type Frame, type PlacedNode } from './layout.ts';
 import { MarksContext, useMarksOfPage, type Marks } from './marks.ts';
-import { useMeasure } from './measure.ts';
+import { useMeasure } from '../measure.ts';
 import { around, workloadBehind } from './neighbours.ts';
 import { Pager, useFocus } from './Pager.tsx';
 import { ChipView, PillView } from './pieces.tsx';
@@ -30,15 +30,15 @@ import { Wires } from './Wires.tsx';
 import { useApps, useStory, usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
-type ShapeNode = Node<{ readonly placed: PlacedNode; readonly detail: Detail }, 'shape'>;
+type ShapeNode = Node<{ readonly placed: PlacedNode }, 'shape'>;
 type FrameNode = Node<
   { readonly frame: Frame; readonly toggle: (name: string, isOpen: boolean) => void },
   'frame'
 >;
 
 const Shape = memo(
-  function Shape({ data: { placed, detail } }: NodeProps<ShapeNode>) {
-    const { node, width, badges, callers } = placed;
+  function Shape({ data: { placed } }: NodeProps<ShapeNode>) {
+    const { node, width, badges, callers, detail } = placed;
     return node.shape === 'card' ? (
       <CardView card={node} width={width} badges={badges} callers={callers} detail={detail} />
     ) : (
@@ -46,7 +46,7 @@ const Shape = memo(
     );
   },
   ({ data: a }, { data: b }) =>
-    a.detail === b.detail &&
+    a.placed.detail === b.placed.detail &&
     a.placed.node === b.placed.node &&
     a.placed.width === b.placed.width &&
     a.placed.callers === b.placed.callers &&
@@ -152,6 +152,7 @@ export function AppsCanvas({
   );
   const [problem] = useShownProblems().filter(({ level }) => level !== 'note');
   const events = useThingEvents(quiet);
+  const [hovered, setHovered] = useState<string>();
   useEffect(() => page.firstPaint.mark(), [page]);
 
   const { x, y, width, height, below } = freeRoom(size, insets);
@@ -219,6 +220,8 @@ export function AppsCanvas({
           nodes={nodes}
           edges={noEdges}
           nodeTypes={nodeTypes}
+          onNodeMouseEnter={(_, { id }) => setHovered(id)}
+          onNodeMouseLeave={() => setHovered(undefined)}
           viewport={view}
           defaultViewport={view}
           onMove={(event, viewport) => event instanceof Event && moveTo(viewport)}
@@ -230,7 +233,7 @@ export function AppsCanvas({
           proOptions={{ hideAttribution: quiet || isPhone }}
         >
           <ViewportPortal>
-            <Wires layout={layout} />
+            <Wires layout={layout} hovered={hovered} />
             {!isPhone && !hasStory && <Legend layout={layout} />}
             <StepLetter
               beside={wanted.findLast(({ node }) => node.shape === 'card') ?? wanted.at(-1)}
@@ -284,7 +287,7 @@ function Legend({ layout: { nodes, wires, width, height } }: { readonly layout: 
 }
 
 function toNodes(
-  { frames, nodes, detail }: AppsLayout,
+  { frames, nodes }: AppsLayout,
   toggle: FrameNode['data']['toggle'],
 ): (ShapeNode | FrameNode)[] {
   const place = ({ x, y, width, height }: Rect) => ({
@@ -304,7 +307,7 @@ function toNodes(
       id: placed.key,
       type: 'shape',
       ...place(placed),
-      data: { placed, detail },
+      data: { placed },
     })),
   ];
 }

@@ -1,5 +1,5 @@
-// A workload: its pods on top, under them a bar for each version, then its name, kind and health,
-// and chips for what it uses.
+// A workload: its name, kind and health, then its pods with a bar for each version, and chips for
+// what it uses.
 import { use } from 'react';
 import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -7,7 +7,7 @@ import { parseRef } from '#scene/apps/catalog.ts';
 import type { Card, PolicyBoundary, Pill, PodSet } from '#scene/apps/graph.ts';
 import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
-import { useMeasure } from './measure.ts';
+import { useMeasure } from '../measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
 import {
   badgesWidth,
@@ -17,6 +17,7 @@ import {
   pad,
   seatPods,
   tile,
+  titleWidth,
   type Detail,
 } from './shapes.ts';
 import {
@@ -34,10 +35,10 @@ import css from './apps.module.css';
 interface CardProps {
   readonly card: Card;
   readonly width: number;
+  readonly badges: readonly Pill[];
 }
 
 interface CompactProps extends CardProps {
-  readonly badges: readonly Pill[];
   readonly callers: number | undefined;
 }
 
@@ -61,7 +62,7 @@ export function CardView({ detail, ...props }: CompactProps & { readonly detail:
       style={{ '--owner': `var(--${colour})` } as React.CSSProperties}
     >
       {card.fence !== undefined && <FenceView fence={card.fence} width={width} />}
-      {detail === 'full' ? <Full card={card} width={width} /> : <Compact {...props} />}
+      {detail === 'full' ? <Full {...props} /> : <Compact {...props} />}
     </div>
   );
 }
@@ -82,13 +83,25 @@ function Name({ card }: Pick<CardProps, 'card'>) {
   );
 }
 
-function Full({ card, width }: CardProps) {
+function Full({ card, width, badges }: CardProps) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const { isTiles, slots, bars } = seatPods(card, width);
-  const tagRoom = width - 2 * pad - measure(card.name, 'name') - measure(card.kind, 'small') - 40;
+  const tagRoom = width - 2 * pad - titleWidth(measure, card, badges) - 24;
   return (
     <>
+      <div className={css.title}>
+        <KindIcon kind={roleOf(card)} size={18} />
+        <Name card={card} />
+        <small>{card.kind}</small>
+        <span className={css.tag} data-tone={toneOf(card)}>
+          {fitting(healthWords(t, card), tagRoom, (text) => measure(text, 'tag')) ||
+            healthWords(t, card).at(-1)}
+        </span>
+        {badges.map((service) => (
+          <Badge key={service.ref} service={service} />
+        ))}
+      </div>
       {slots.map(({ pod, set, x, y, width: seat }, index) => {
         const style = { left: x, top: y, width: seat, height: isTiles ? tile.height : mark.size };
         if (pod !== undefined)
@@ -125,14 +138,6 @@ function Full({ card, width }: CardProps) {
           <small>{t('runs', { count: card.runs.length })}</small>
         </div>
       )}
-      <div className={css.title}>
-        <Name card={card} />
-        <small>{card.kind}</small>
-        <span className={css.tag} data-tone={toneOf(card)}>
-          {fitting(healthWords(t, card), tagRoom, (text) => measure(text, 'tag')) ||
-            healthWords(t, card).at(-1)}
-        </span>
-      </div>
       <div className={css.chips}>
         {card.chips.map((chip) => (
           <ChipView key={chip.ref} chip={chip} />

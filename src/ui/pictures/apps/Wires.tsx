@@ -6,7 +6,7 @@ import type { Rate } from '#scene/apps/observations.ts';
 import type { AppsLayout, PlacedWire } from './layout.ts';
 import { MarksContext, refsOn } from './marks.ts';
 import { pathOf, type Point } from './place-graph.ts';
-import { fenceGap, seatPods, type Detail } from './shapes.ts';
+import { fenceGap, seatPods } from './shapes.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { useApps, useRun } from '../../store/use-page.ts';
 import css from './apps.module.css';
@@ -30,8 +30,8 @@ const mostStrands = 10;
 const mostDots = 90;
 const pixelsPerSecond = 110;
 
-function strandsOf({ wire, points, target }: PlacedWire, detail: Detail): readonly Strand[] {
-  const { node, badges } = target;
+function strandsOf({ wire, points, target }: PlacedWire): readonly Strand[] {
+  const { node, badges, detail } = target;
   const whole = {
     id: wire.id,
     wire,
@@ -52,11 +52,11 @@ function strandsOf({ wire, points, target }: PlacedWire, detail: Detail): readon
   if (wire.pods.length === 0) return [];
   if (!isOneRow || served.length > mostStrands || entry === undefined || entry.y > target.y)
     return [whole];
-  return served.map(({ pod, x, y, width }) => {
+  return served.map(({ pod, x, width }) => {
     const middle = target.x + x + width / 2 + 1.5;
     const end = [
       { x: middle, y: entry.y },
-      { x: middle, y: target.y + y + 1.5 },
+      { x: middle, y: target.y },
     ];
     return {
       id: wireId(wire.from, pod?.id ?? ''),
@@ -71,12 +71,8 @@ function strandsOf({ wire, points, target }: PlacedWire, detail: Detail): readon
  * Dropped requests end at the fence that a NetworkPolicy draws around a card. A Service may serve
  * other callers meanwhile, so its wire gets a further strand for them.
  */
-function withDrop(
-  placed: PlacedWire,
-  detail: Detail,
-  dropped: Dropped | undefined,
-): readonly Strand[] {
-  const strands = strandsOf(placed, detail);
+function withDrop(placed: PlacedWire, dropped: Dropped | undefined): readonly Strand[] {
+  const strands = strandsOf(placed);
   const { wire, points, target } = placed;
   const [start, entry, end] = [points[0], points.at(-2), points.at(-1)];
   if (dropped === undefined || start === undefined || entry === undefined || end === undefined)
@@ -101,27 +97,37 @@ function withDrop(
   return strands.map((strand) => ({ ...strand, drop: { cross } }));
 }
 
-export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayout }) {
+interface WiresProps {
+  readonly layout: AppsLayout;
+  /** The key of the node under the pointer. */
+  readonly hovered: string | undefined;
+}
+
+export const Wires = memo(function Wires({ layout, hovered }: WiresProps) {
   const rates = useApps((state) => state.rates);
   const dropped = useApps((state) => state.dropped);
   // The recorded first picture stands still until the worker has reached its moment.
   const isPlaying = useRun((run) => run.playing && !run.isRecorded);
   const { highlighted, selected } = use(MarksContext);
-  const strands = layout.wires.flatMap((each) =>
-    withDrop(each, layout.detail, dropped[each.wire.id]),
+  const chosen = layout.nodes
+    .flatMap(({ key, node, badges }) =>
+      key === hovered || [node, ...badges].some(({ id }) => id === selected)
+        ? [node, ...badges]
+        : [],
+    )
+    .map(({ ref }) => ref);
+  const isChosen = ({ from, to }: Wire) => chosen.includes(from) || chosen.includes(to);
+  const unfolded = layout.hubWires.filter(({ wire }) => isChosen(wire));
+  const strands = [...layout.wires, ...unfolded].flatMap((each) =>
+    withDrop(each, dropped[each.wire.id]),
   );
   const refsAt = (ref: string) => {
     const node = layout.nodes.find((each) => each.node.ref === ref)?.node;
     return node?.shape === 'card' ? refsOn(node) : [ref];
   };
-  const chosen = layout.nodes
-    .flatMap(({ node, badges }) =>
-      [node, ...badges].some(({ id }) => id === selected) ? [node, ...badges] : [],
-    )
-    .map(({ ref }) => ref);
   const isLit = ({ wire, ends }: Strand) =>
     highlighted === undefined
-      ? chosen.includes(wire.from) || chosen.includes(wire.to)
+      ? isChosen(wire)
       : ends.some((ref) => highlighted.has(ref)) &&
         refsAt(wire.from).some((ref) => highlighted.has(ref));
   const dots =

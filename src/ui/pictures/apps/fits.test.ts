@@ -16,7 +16,7 @@ it('fits fifteen workloads in five rows into 1280x720, and folds what they all c
       bench.run(`kubectl expose deployment ${name} --port=80`);
     }
   const room = { width: 1240, height: 520 };
-  const { nodes, wires } = layOutApps(type, bench.apps().spaces, {
+  const { nodes, wires, hubWires } = layOutApps(type, bench.apps().spaces, {
     room,
     detail: undefined,
     isOpen: {},
@@ -28,5 +28,24 @@ it('fits fifteen workloads in five rows into 1280x720, and folds what they all c
   expect(nodes.flatMap(({ node, callers }) => (callers ? [[node.name, callers]] : []))).toEqual([
     ['collector', 14],
   ]);
-  expect(wires).toHaveLength(13);
+  expect([wires.length, hubWires.length]).toEqual([13, 14]);
+});
+
+it('gives the room that is left to the card that has the most to show', () => {
+  const bench = new Workbench();
+  for (const [name, callee] of Object.entries({ web: 'api', api: 'cache', cache: 'localhost' })) {
+    bench.run(`kubectl create deployment ${name} --image=example.com/${name}`);
+    bench.run(`kubectl set env deployment/${name} NAME=${callee} 'URL=http://$(NAME):80'`);
+    bench.run(`kubectl expose deployment ${name} --port=80`);
+  }
+  bench.run('kubectl scale deployment api --replicas=3');
+  const options = { room: { width: 900, height: 460 }, detail: undefined, isOpen: {} };
+  const { nodes, wires } = layOutApps(type, bench.apps().spaces, options);
+  expect(Object.fromEntries(nodes.map(({ node, detail }) => [node.name, detail]))).toEqual({
+    web: 'compact',
+    api: 'full',
+    cache: 'compact',
+  });
+  // Both addresses are put together from another variable.
+  expect(wires).toHaveLength(2);
 });

@@ -1,9 +1,9 @@
 // Lays the application out: each namespace a frame, in it the connected graphs side by side. Detail
-// follows room: full cards, then compact ones, then folded namespaces. The result depends on what
-// the objects ask for and not on their pods, so cards keep their places.
+// follows room: full cards, then compact ones, card by card, then folded namespaces. The result
+// depends on what the objects ask for and not on their pods, so cards keep their places.
 import { memoize } from '#api/meta/memoize.ts';
 import type { Ref } from '#scene/apps/catalog.ts';
-import type { AppNode, Pill, Space, Wire } from '#scene/apps/graph.ts';
+import type { AppNode, Card, Pill, Space, Wire } from '#scene/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
 import {
   placeGraph,
@@ -24,14 +24,16 @@ import {
   type Detail,
   type Typesetting,
 } from './shapes.ts';
+import { isHeadless } from './words.ts';
 
 export interface PlacedNode extends Rect {
   /** Unique in the picture: an object of one namespace may also stand as a pill in another. */
   readonly key: string;
   readonly node: AppNode;
-  /** The Services that belong to a compact card. */
+  readonly detail: Detail;
+  /** The Services that belong to this card. */
   readonly badges: readonly Pill[];
-  /** The number of callers, if this is a hub (see `findHubs`). Their wires are not drawn. */
+  /** The number of callers, if this is a hub (see `findHubs`). */
   readonly callers: number | undefined;
 }
 export interface PlacedWire {
@@ -47,10 +49,13 @@ export interface Frame extends Rect {
 }
 
 export interface AppsLayout extends Size {
+  /** `full` only if every card is. */
   readonly detail: Detail;
   readonly frames: readonly Frame[];
   readonly nodes: readonly PlacedNode[];
   readonly wires: readonly PlacedWire[];
+  /** The calls to and from hubs. They take no room, and are drawn while one end is pointed at. */
+  readonly hubWires: readonly PlacedWire[];
 }
 
 export interface LayoutOptions {
@@ -62,15 +67,21 @@ export interface LayoutOptions {
 
 interface Density {
   readonly detail: Detail;
+  /** The cards that are full although `detail` is compact. */
+  readonly fullCards?: readonly Ref[];
   /** The rows stand as close as their wires allow. */
-  readonly isTight: boolean;
+  readonly isTight?: boolean;
 }
 
 const leastHubCallers = 5;
 const frame = { pad: 16, head: 38, gap: 14, foldedHeight: 32 };
 const graphGap = 26;
+/** The line below the picture that explains its wires. */
+const legendHeight = 30;
 /** Below this height, even a single workload is drawn compact if its full card does not fit. */
 const leastForFull = 320;
+/** With more workloads than this, every card is compact. */
+const mostForFull = 12;
 /** Namespaces are folded once so many workloads are drawn. */
 const mostWorkloads = 40;
 
@@ -120,9 +131,17 @@ function splitGraph(boxes: readonly Box[], links: readonly Link[]): readonly (re
   return [...new Set(groups.values())].sort((a, b) => b.length - a.length);
 }
 
-/** In a compact picture, a Service with one workload behind it belongs to that workload's card. */
-function findBadges({ nodes, wires }: Space): ReadonlyMap<Ref, Ref> {
-  const services = nodes.filter(({ kind, shape }) => kind === 'Service' && shape === 'pill');
+/**
+ * A Service with one workload behind it belongs to that workload's card. Only a picture in full
+ * detail draws it apart, to show how it spreads requests, which a headless Service does not do.
+ */
+function findBadges({ nodes, wires }: Space, detail: Detail): ReadonlyMap<Ref, Ref> {
+  const services = nodes.filter(
+    (node) =>
+      node.kind === 'Service' &&
+      node.shape === 'pill' &&
+      (detail === 'compact' || isHeadless(node)),
+  );
   return new Map(
     services.flatMap(({ ref }) => {
       const [wire, ...others] = wires.filter(({ from }) => from === ref);
@@ -132,13 +151,13 @@ function findBadges({ nodes, wires }: Space): ReadonlyMap<Ref, Ref> {
 }
 
 /**
- * Finds the nodes that at least half of all callers call, such as a trace collector, and counts
+ * Finds the nodes that at least a third of all callers call, such as a trace collector, and counts
  * their callers. Their wires would hide all others.
  */
 function findHubs(calls: readonly Link[]): ReadonlyMap<Ref, number> {
   const callers = new Map<Ref, Set<Ref>>();
   for (const { from, to } of calls) callers.set(to, (callers.get(to) ?? new Set()).add(from));
-  const least = Math.max(leastHubCallers, new Set(calls.map(({ from }) => from)).size / 2);
+  const least = Math.max(leastHubCallers, new Set(calls.map(({ from }) => from)).size / 3);
   return new Map([...callers].flatMap(([ref, { size }]) => (size >= least ? [[ref, size]] : [])));
 }
 
@@ -151,17 +170,29 @@ function linkWires(type: Typesetting, { wires }: Space, cardOf: ReadonlyMap<Ref,
   });
 }
 
+/** Joins the edges of two boxes that face each other. */
+function shortestWay(from: Rect, to: Rect): readonly Point[] {
+  const isDown = from.y < to.y;
+  return [
+    { x: from.x + from.width / 2, y: isDown ? from.y + from.height : from.y },
+    { x: to.x + to.width / 2, y: isDown ? to.y : to.y + to.height },
+  ];
+}
+
 function layOutSpace(
   type: Typesetting,
   space: Space,
-  { detail, isTight }: Density,
+  { detail, fullCards = [], isTight = false }: Density,
   maxWidth: number,
 ) {
-  const cardOf = detail === 'compact' ? findBadges(space) : new Map<Ref, Ref>();
+  const cardOf = findBadges(space, detail);
   const all = linkWires(type, space, cardOf);
   const calls = all.filter(({ wire }) => wire.kind === 'call').map(({ link }) => link);
   const hubs = detail === 'compact' ? findHubs(calls) : new Map<Ref, number>();
-  const wires = all.filter(({ wire, link }) => wire.kind !== 'call' || !hubs.has(link.to));
+  const hubWires = all.filter(
+    ({ wire, link }) => wire.kind === 'call' && (hubs.has(link.to) || hubs.has(link.from)),
+  );
+  const wires = all.filter((each) => !hubWires.includes(each));
   const shapes = new Map(
     space.nodes.flatMap((node) => {
       if (cardOf.has(node.ref)) return [];
@@ -169,11 +200,12 @@ function layOutSpace(
       const callers = hubs.get(node.ref);
       const isFenced = node.shape === 'card' && node.fence !== undefined;
       const margin = isFenced ? { ...fenceGap, top: fenceGap.side } : { side: 0, top: 0, foot: 0 };
+      const ownDetail = fullCards.includes(node.ref) ? 'full' : detail;
       let size: Size;
       if (node.shape === 'pill') size = pillSize(type, node);
-      else if (detail === 'compact') size = compactSize(type, node, badges, callers);
-      else size = fullSize(type, node, maxWidth - 2 * margin.side);
-      return [[node.ref, { node, badges, callers, margin, ...size }] as const];
+      else if (ownDetail === 'compact') size = compactSize(type, node, badges, callers);
+      else size = fullSize(type, node, badges, maxWidth - 2 * margin.side);
+      return [[node.ref, { node, detail: ownDetail, badges, callers, margin, ...size }] as const];
     }),
   );
   const boxes = [...shapes].map(([id, { width, height, margin }]) => ({
@@ -213,6 +245,10 @@ function layOutSpace(
         points: routes.get(wire.id) ?? [],
         target: nodes.get(link.to) as PlacedNode,
       })),
+      hubWires: hubWires.map(({ wire, link }) => {
+        const target = nodes.get(link.to) as PlacedNode;
+        return { wire, target, points: shortestWay(nodes.get(link.from) as PlacedNode, target) };
+      }),
     };
   };
   return { width: packed.width, height: packed.height, at };
@@ -341,24 +377,40 @@ function layOutAt(
     ],
     nodes: contents.flatMap(({ nodes }) => nodes),
     wires: contents.flatMap(({ wires }) => wires),
+    hubWires: contents.flatMap(({ hubWires }) => hubWires),
   };
 }
+
+/**
+ * How much a compact card leaves out: what the workload uses, and the names of several pods. A
+ * Deployment of one pod has two places, since an update adds one.
+ */
+const countHidden = ({ chips, places }: Card): number => chips.length + Number(places > 2);
 
 export function layOutApps(
   type: Typesetting,
   spaces: readonly Space[],
-  wish: LayoutOptions,
+  options: LayoutOptions,
 ): AppsLayout {
-  const { room } = wish;
-  const layOut = (detail: Detail, isTight = false) =>
-    layOutAt(type, spaces, wish, { detail, isTight });
+  const { room } = options;
+  const layOut = (density: Density) => layOutAt(type, spaces, options, density);
   const fits = ({ width, nodes }: AppsLayout) =>
     width <= room.width && nodes.every(({ y, height }) => y + height <= room.height);
-  if (wish.detail === 'full') return layOut('full');
-  const compact = layOut('compact');
-  const cards = compact.nodes.filter(({ node }) => node.shape === 'card').length;
-  if (cards > 1 && !fits(compact)) return layOut('compact', true);
-  if (wish.detail === 'compact' || cards > 12) return compact;
-  const full = layOut('full');
-  return (cards <= 1 && room.height >= leastForFull) || fits(full) ? full : compact;
+  if (options.detail === 'full') return layOut({ detail: 'full' });
+  const compact = layOut({ detail: 'compact' });
+  const cards = compact.nodes.flatMap(({ node }) => (node.shape === 'card' ? node : []));
+  if (cards.length > 1 && !fits(compact)) return layOut({ detail: 'compact', isTight: true });
+  if (options.detail === 'compact' || cards.length > mostForFull) return compact;
+  const full = layOut({ detail: 'full' });
+  if ((cards.length <= 1 && room.height >= leastForFull) || fits(full)) return full;
+
+  // The room that is left goes to the cards that have the most to show.
+  const candidates = cards.filter((card) => countHidden(card) > 0);
+  let best = { layout: compact, fullCards: [] as readonly Ref[] };
+  for (const { ref } of candidates.toSorted((a, b) => countHidden(b) - countHidden(a))) {
+    const fullCards = [...best.fullCards, ref];
+    const layout = layOut({ detail: 'compact', fullCards });
+    if (fits(layout) && layout.height + legendHeight <= room.height) best = { layout, fullCards };
+  }
+  return best.layout;
 }

@@ -2,7 +2,7 @@
 // spec, never from its pods.
 import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
-import type { Measure } from './measure.ts';
+import type { Measure } from '../measure.ts';
 import { badgeWord, chipWord, dataWords, pillWords, visitorWord, type Say } from './words.ts';
 
 export type Detail = 'full' | 'compact';
@@ -18,6 +18,8 @@ export const chipRow = 33;
 export const pillHeight = 38;
 /** A fence stands this far from its card, and its words take a row below. */
 export const fenceGap = { side: 8, foot: 28 };
+/** The pods of a full card stand below its name. */
+const podsTop = 42;
 const mostTiles = 5;
 const tagWidth = 92;
 
@@ -58,7 +60,7 @@ export const compactMarks = ({ places, kind }: Card): number =>
   kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5));
 
 export const badgesWidth = (measure: Measure, badges: readonly Pill[]): number =>
-  badges.reduce((sum, service) => sum + measure(badgeWord(service), 'small') + 18, 0);
+  badges.reduce((sum, service) => sum + measure(badgeWord(service), 'small') + 21, 0);
 
 /**
  * The size of a compact card without its fence. The first line has its name, and the second its
@@ -80,14 +82,23 @@ export function compactSize(
   return { width: 2 * pad + 3 + inner, height: 58 };
 }
 
+/** The first line of a full card, up to its health. */
+export const titleWidth = (measure: Measure, card: Card, badges: readonly Pill[]): number =>
+  26 + measure(card.name, 'name') + measure(card.kind, 'small') + 16 + badgesWidth(measure, badges);
+
 /**
  * The size of a full card without its fence. It is wider than `most` only if its text needs that.
  */
-export function fullSize(type: Typesetting, card: Card, most: number): Size {
+export function fullSize(
+  type: Typesetting,
+  card: Card,
+  badges: readonly Pill[],
+  most: number,
+): Size {
   const { measure } = type;
   const tiles = Math.max(1, Math.min(mostTiles, card.places));
   const chips = card.chips.map((chip) => chipWidth(type, chip));
-  const title = measure(card.name, 'name') + measure(card.kind, 'small') + tagWidth + 16;
+  const title = titleWidth(measure, card, badges) + tagWidth;
   const wished = Math.max(
     tiles * (tile.width + tile.gap) - tile.gap,
     Math.min(380, chips.reduce((sum, width) => sum + width + 6, -6) / 2),
@@ -97,7 +108,7 @@ export function fullSize(type: Typesetting, card: Card, most: number): Size {
   );
   return {
     width: inner + 2 * pad + 3,
-    height: pad + tile.height + 60 + countRows(chips, inner) * chipRow + 2,
+    height: podsTop + tile.height + 33 + countRows(chips, inner) * chipRow,
   };
 }
 
@@ -158,7 +169,7 @@ export function seatPods({ sets }: Card, width: number): Seating {
         pod,
         set,
         x: x + (at % columns) * step,
-        y: pad + (isTiles ? 0 : 6) + Math.floor(at / columns) * step,
+        y: podsTop + (isTiles ? 0 : 6) + Math.floor(at / columns) * step,
         width: isTiles ? tileWidth : mark.size,
       });
     const bar = {

@@ -101,8 +101,10 @@ export function chipWord(t: Say, { kind, detail, isMissing }: Chip): string {
 }
 
 /** A Service on its workload's card: its first port, or else what kind it is. */
-export const badgeWord = ({ detail }: Pill): string =>
-  detail.startsWith('headless') ? 'headless' : (/:\d+/.exec(detail)?.[0] ?? detail);
+export const badgeWord = (service: Pill): string =>
+  isHeadless(service) ? 'headless' : (/:\d+/.exec(service.detail)?.[0] ?? service.detail);
+
+export const isHeadless = ({ detail }: Pill): boolean => detail.startsWith('headless');
 
 export const holdsData = ({ kind }: Chip): boolean =>
   kind === 'Data' || kind === 'PersistentVolumeClaim';

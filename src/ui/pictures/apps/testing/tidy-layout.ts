@@ -15,7 +15,7 @@ const overlap = (a: Rect, b: Rect) =>
 
 /** Expects that no two cards overlap, and that no wire runs through a card. */
 export function expectTidyLayout(spaces: readonly Space[]): void {
-  for (const detail of ['full', 'compact'] as const) {
+  for (const detail of ['full', 'compact', undefined] as const) {
     const { nodes, wires } = layOutApps(type, spaces, {
       room: { width: 1000, height: 700 },
       detail,
