@@ -1,10 +1,13 @@
 // Holds the names and numbers of a close-up against the objects in etcd, and the planted faults.
-import type { Pod, Service } from '#api/generated/core-v1.ts';
-import { isActive } from '#api/core/pod-state.ts';
+import type { ElectionModel } from '../../closeups/election.ts';
+import type { Service } from '#api/generated/core-v1.ts';
+import { isActive, isReady, isTerminal } from '#api/core/pod-state.ts';
 import { milliValue } from '#api/meta/quantity.ts';
 import type { Catalog } from '../../apps/catalog.ts';
+import { valueAt } from '../../apps/relations.ts';
 import type { CloseUp } from '../../closeups/close-up.ts';
-import { shortMachine } from '../names.ts';
+import type { PodTile } from '../../closeups/pod-tile.ts';
+import { shortMachine, shortPod } from '../names.ts';
 
 export interface Truth {
   /** The stored objects at the step, and a moment later, when its own write has been committed. */
@@ -17,22 +20,60 @@ export interface Truth {
 /** What is drawn, and every value that would be true. */
 type Claim = readonly [what: string, drawn: unknown, ...truths: unknown[]];
 
-const isTerminal = ({ status }: Pod): boolean => /Succeeded|Failed/.test(status?.phase ?? '');
-
 const podOf = (catalog: Catalog, key: string) => {
   const [namespace = '', name = ''] = key.split('/');
   return catalog.get('Pod', namespace, name)?.object;
 };
 
+/** Every pod that a model draws, wherever it holds it. */
+function* tilesIn(value: unknown): Iterable<PodTile> {
+  if (typeof value !== 'object' || value === null) return;
+  if ('key' in value && 'status' in value && 'owner' in value) yield value as PodTile;
+  else for (const part of Object.values(value)) yield* tilesIn(part);
+}
+
+const endpointsOf = (catalog: Catalog, service: string) =>
+  catalog
+    .list('EndpointSlice')
+    .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === service)
+    .flatMap(({ object }) => object.endpoints ?? []);
+
+/** Raft has at most one leader in a term. */
+const leaderTerms = ({ members }: ElectionModel) =>
+  members.flatMap(({ role, term }) => (role === 'leader' ? term : []));
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+
 function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Claim> {
   const both = <T>(read: (catalog: Catalog) => T) => [read(now), read(soon)];
   const stored = (catalog: Catalog, kind: string, name: string) =>
     catalog.find(`${kind}/default/${name}`)?.object;
+  for (const { key, name, node, state } of tilesIn(model)) {
+    const pods = both((catalog) => podOf(catalog, key));
+    yield [`name of ${key}`, name, ...pods.map((pod) => pod && shortPod(pod.metadata.name ?? ''))];
+    yield [
+      `node of ${key}`,
+      node,
+      '',
+      ...pods.map((pod) => shortMachine(pod?.spec?.nodeName ?? '')),
+    ];
+    if (state === 'dead') yield [`${key} is dead`, off.map(shortMachine).includes(node), true];
+    if (state === 'ready')
+      yield [`${key} is ready`, true, ...pods.map((pod) => pod && isReady(pod))];
+  }
   switch (model.name) {
     case 'request':
       if (model.user !== undefined) yield ['user', model.user.name, 'kubernetes-admin'];
       if (model.refusal !== undefined && model.verb === 'create')
         yield ['a refused object', stored(soon, model.kind, model.objectName), undefined];
+      if (model.refusal !== undefined || model.verb !== 'create') return;
+      for (const { path, field, text } of model.lines) {
+        const steps = path.split(/[.[\]]+/).filter(Boolean);
+        const value = valueAt(stored(soon, model.kind, model.objectName), steps);
+        const drawn = text.slice(text.indexOf(`${field}:`) + field.length + 2);
+        if (typeof value === 'number' || typeof value === 'string')
+          yield [path, drawn, String(value), JSON.stringify(value)];
+      }
       return;
     case 'loop': {
       const owner = model.owners.find(({ kind }) => kind === model.controller);
@@ -53,16 +94,22 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
           );
       yield ['wanted', model.wanted, ...both((catalog) => set(catalog)?.object.spec.replicas)];
       yield ['there', model.there, ...both((catalog) => pods(catalog).length)];
-      for (const { key, node } of model.pods.shown)
-        yield [
-          key,
-          node,
-          '',
-          ...both((each) => shortMachine(podOf(each, key)?.spec?.nodeName ?? '')),
-        ];
       return;
     }
-    case 'choice':
+    case 'choice': {
+      const refused = sum(model.refused.map(({ nodes }) => nodes.shown.length + nodes.more));
+      const rows = refused + model.feasible.length + sum(Object.values(model.unlisted));
+      yield ['nodes', rows, now.list('Node').length];
+      const asked = podOf(soon, model.pod.key)?.spec?.containers.map(({ resources }) =>
+        milliValue(resources?.requests?.['cpu'] ?? '0'),
+      );
+      yield ['request', model.request.cpuMilli, sum(asked ?? [])];
+      const totals = model.feasible.map(({ scores }) => sum(scores));
+      const winner = totals[model.feasible.findIndex(({ isChosen }) => isChosen)];
+      if (winner !== undefined) {
+        yield ["the winner's score", winner, Math.max(...totals)];
+        yield ['a tie', model.isTie, totals.filter((total) => total === winner).length > 1];
+      }
       for (const { name, room, isChosen } of model.feasible) {
         const node = now.list('Node').find((each) => shortMachine(each.name) === name);
         const cpu = node?.object.status?.allocatable?.['cpu'] ?? '0';
@@ -88,6 +135,7 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
         if (isChosen) yield ['winner', node?.name, podOf(soon, model.pod.key)?.spec?.nodeName];
       }
       return;
+    }
     case 'start': {
       const { spec, status } = podOf(soon, model.pod.key) ?? {};
       const images = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
@@ -107,8 +155,29 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
         model.clusterIP,
         (service?.object as Service | undefined)?.spec?.clusterIP,
       ];
-      for (const { pod, endpoint } of model.selected.shown)
-        if (endpoint) yield [pod.key, endpoint.address, podOf(now, pod.key)?.status?.podIP];
+      const { ports = [], selector = {} } = service?.object.spec ?? {};
+      yield [
+        'ports',
+        model.ports.map(({ port, targetPort }) => `${port}>${targetPort}`).join(),
+        ports.map(({ port, targetPort }) => `${port}>${targetPort}`).join(),
+      ];
+      yield [
+        'selector',
+        model.selector.join(),
+        Object.entries(selector)
+          .map((pair) => pair.join('='))
+          .join(),
+      ];
+      yield ['nodes', model.rules.ofNodes, now.list('Node').length];
+      for (const { pod, endpoint } of model.selected.shown) {
+        if (endpoint === undefined) continue;
+        yield [pod.key, endpoint.address, podOf(now, pod.key)?.status?.podIP];
+        const isListed = (catalog: Catalog) =>
+          endpointsOf(catalog, model.service).find(
+            ({ addresses }) => addresses[0] === endpoint.address,
+          )?.conditions?.ready;
+        yield [`endpoint of ${pod.key} is ready`, endpoint.isReady, ...both(isListed)];
+      }
       return;
     }
     case 'election':
@@ -130,16 +199,23 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
         ];
         yield ['key', model.entry.key, `/registry/deployments/default/${name}`];
       }
-      if (model.name === 'election')
-        for (const pair of model.cuts)
-          yield [pair.join(' | '), true, pair.some((each) => cut.includes(each))];
+      if (model.name === 'write' && model.isCommitted) {
+        const copies = model.members.filter(({ hasEntry }) => hasEntry).length;
+        yield [`committed with ${copies} copies`, copies >= model.needed, true];
+      }
+      if (model.name === 'write') return;
+      for (const pair of model.cuts)
+        yield [pair.join(' | '), true, pair.some((each) => cut.includes(each))];
+      yield ['leaders', leaderTerms(model).length, new Set(leaderTerms(model)).size];
+      if (model.leader !== undefined)
+        yield ['the leader is off', off.includes(model.leader), false];
       return;
     case 'lease':
       for (const { machine, state } of model.candidates)
         yield [`${machine} is off`, state === 'off', off.includes(machine)];
       return;
     case 'clocks': {
-      const isReady = (catalog: Catalog) =>
+      const isNodeReady = (catalog: Catalog) =>
         catalog
           .list('Node')
           .find(({ name }) => shortMachine(name) === model.node)
@@ -149,7 +225,19 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
       yield ['is off', model.isOff, off.map(shortMachine).includes(model.node)];
       yield ['grace period', model.grace.durationMs, 50_000];
       if (model.toleration) yield ['toleration', model.toleration.durationMs, 300_000];
-      yield ['is Ready', model.readiness.at(-1)?.value, ...both(isReady)];
+      yield ['is Ready', model.readiness.at(-1)?.value, ...both(isNodeReady)];
+      const nodeOf = (name: string) => (catalog: Catalog) => {
+        const pod = catalog.list('Pod').find((each) => shortPod(each.name) === name);
+        return pod && shortMachine(pod.object.spec?.nodeName ?? '');
+      };
+      const { pod, replacement, service } = model;
+      if (pod) yield [`node of ${pod.name}`, model.node, ...both(nodeOf(pod.name))];
+      if (replacement) yield ['the new node', replacement.node, ...both(nodeOf(replacement.name))];
+      if (service) {
+        const count = (catalog: Catalog) =>
+          endpointsOf(catalog, service.name).filter(({ conditions }) => conditions?.ready).length;
+        yield ['pods of the Service', service.ready.at(-1)?.value, ...both(count)];
+      }
       return;
     }
     default:
