@@ -27,6 +27,7 @@ export function HealthLine() {
     <div
       className={css.health}
       data-health={health.state}
+      data-answered={health.answered}
       data-worst={problems[0]?.level}
       title={text}
       // A screen reader is told of trouble, and not of every pod that becomes ready.
