@@ -57,6 +57,12 @@ export function StepCard({
   useEffect(() => {
     if (isDone) scrollTo(outcome.current);
   }, [isDone, index, lastEntry]);
+  // Next disables itself, which drops the keyboard's focus. The new step's heading takes it.
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (index > 0 && document.activeElement?.matches('body, :disabled') === true)
+      heading.current?.focus({ preventScroll: true });
+  }, [index]);
   useStaging(lesson, step && index);
   const manifest = step?.step.staging.manifest;
   const isOwnTask = step?.step.id === nowYou;
@@ -71,7 +77,9 @@ export function StepCard({
     <>
       <div className={css.body} key={index} data-step={step?.step.id}>
         <Bars count={lesson.steps.length} at={index} />
-        <h2>{prose.title}</h2>
+        <h2 ref={heading} tabIndex={-1}>
+          {prose.title}
+        </h2>
         {index === 0 && isForeign && <small className={css.soft}>{t('link.foreign')}</small>}
         {index === 0 && (
           <div className={lesson.incident === undefined ? undefined : css.alert}>
