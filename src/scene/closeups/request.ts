@@ -83,8 +83,10 @@ export function requestModel(
     return gates.indexOf(gate) < position ? 'passed' : 'ahead';
   };
   const usual = gatesOfVerb[request.verb] ?? gates;
+  // If etcd does not answer, the object's content has no part in that.
+  const hasServerFailed = refusal?.stage === 'store' && refusal.code >= 500;
   const lines = manifestLines(
-    usual === gates ? request.body : undefined,
+    usual === gates && !hasServerFailed ? request.body : undefined,
     ofType(events, 'apiserver.mutated').map(({ data }) => data),
     refusedFields(refusal?.message ?? ''),
     request.kind === 'Secret',

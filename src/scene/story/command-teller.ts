@@ -13,6 +13,7 @@ import { JudgedTeller } from './judged-teller.ts';
 import { Manifest } from './manifest.ts';
 import { beginsRequest, RequestTeller } from './request-teller.ts';
 import { Drained } from './sequels/drained.ts';
+import { PlainObject } from './sequels/plain-object.ts';
 import { shortMachine, shortPod, spokenName } from './names.ts';
 import { followRefused, isClient, isRead, requestOf, type Request } from './request.ts';
 import { isWorthFollowing, sequelOf } from './sequels/sequels.ts';
@@ -404,7 +405,7 @@ export class CommandTeller extends JudgedTeller {
       return;
     }
     this.lead = request;
-    if (!this.onlyReads) this.sequel = sequelOf(this, request, this.line);
+    if (!this.onlyReads) this.sequel = this.firstSequel(request);
     this.invalidate();
     const { kind, client } = request;
     const params = {
@@ -447,6 +448,13 @@ export class CommandTeller extends JudgedTeller {
       this.tell(event, 'ask', askTexts.nothing({ word: this.operation }), [this.laptop]);
       this.finish(endings['no-change']());
     } else this.stop();
+  }
+
+  /** A Service that comes before its workload in a file is told at the end of the workload's story. */
+  private firstSequel(request: Request): Sequel {
+    const sequel = sequelOf(this, request, this.line);
+    const isWorkloadComing = !isWorthFollowing(sequel) && this.manifest.objects.some(hasOwnStory);
+    return isWorkloadComing ? new PlainObject(this, request) : sequel;
   }
 
   private turnTo(request: Request): void {

@@ -8,7 +8,7 @@ import type { TracedEvent } from '../describe-event.ts';
 import { listOf, shortImage, shortMachine, shortPod } from './names.ts';
 import { candidatesOf, reasonOf, type Decided } from './placement.ts';
 import { machineThing, partThing, podThing, type StoryStep, type Thing } from './story.ts';
-import { letter, type Teller } from './teller.ts';
+import { letter, watchLetter, type Teller } from './teller.ts';
 import type { Subject } from '../closeups/subject.ts';
 import { sharedLabels } from './shared-texts.ts';
 
@@ -325,7 +325,7 @@ export class PodSteps {
     const letters =
       server === undefined
         ? []
-        : [letter(server, scheduler, labels.pod({ pod: this.followedName }))];
+        : [watchLetter(server, scheduler, labels.pod({ pod: this.followedName }))];
     if (data.node === '') {
       if (this.teller.once('choose.nowhere'))
         this.teller.tell(
@@ -414,7 +414,7 @@ export class PodSteps {
     const letters =
       server === undefined
         ? []
-        : [letter(server, this.kubelet, labels.pod({ pod: this.followedName }))];
+        : [watchLetter(server, this.kubelet, labels.pod({ pod: this.followedName }))];
     this.teller.tell(
       event,
       'run',

@@ -26,6 +26,8 @@ export interface Letter {
   readonly text: Sentence;
   /** It never arrives: the wire is cut, or the receiver is down. */
   readonly lost: boolean;
+  /** The API server sends it unasked, because the receiver watches such objects. */
+  readonly isWatch?: boolean;
 }
 
 /**

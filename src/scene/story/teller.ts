@@ -50,6 +50,11 @@ export function letter(from: Thing, to: Thing, text: Sentence, lost = false): Le
   return { from, to, text, lost };
 }
 
+/** A change that the API server sends to a program that watches. */
+export function watchLetter(server: Thing, watcher: Thing, text: Sentence): Letter {
+  return { ...letter(server, watcher, text), isWatch: true };
+}
+
 export abstract class Teller {
   readonly root: TraceEvent;
   readonly context: StoryContext;

@@ -38,6 +38,15 @@ it('tells a line that runs kubectl under another name', () => {
   expect(bench.story(root)?.steps.map(({ beat }) => beat)).toContain('record');
 });
 
+it('follows the Deployment of a file that begins with its Service', () => {
+  const bench = new Workbench(newRun('ha'));
+  const documents = application('web').split('---\n');
+  const service = documents.filter((text) => /kind: Service\b/.test(text));
+  const others = documents.filter((text) => !service.includes(text));
+  const beats = bench.story(bench.apply([...service, ...others].join('---\n')))?.beats;
+  expect(beats?.slice(3)).toEqual(['create', 'choose', 'run', 'report', 'behind', 'rules']);
+});
+
 it('tells the download of the followed pod, although its node pulls another image first', () => {
   const bench = new Workbench(newRun('single'));
   const file = [application('db').replace('nginx:1.27', 'postgres:17'), application('web')].join(

@@ -77,14 +77,16 @@ export function Sequence() {
               onClick={() => tell(page, story.root, index + 1)}
             >
               <time>{span(step.atMs - (steps[0]?.atMs ?? 0))}</time>
-              {step.letters.map(({ from, to, text, lost }, at) => (
+              {step.letters.map(({ from, to, text, lost, isWatch }, at) => (
                 <span
                   key={at}
                   className={css.arrow}
                   style={{ gridColumn: `${lineOf(from)} / ${lineOf(to)}` }}
                   data-back={lineOf(to) < lineOf(from)}
                   data-lost={lost}
+                  data-watch={isWatch}
                 >
+                  {isWatch === true && 'watch: '}
                   {say(text)}
                 </span>
               ))}

@@ -1,5 +1,6 @@
 // A new Deployment, StatefulSet, DaemonSet or Job comes to life: controllers create pods, the
 // scheduler places them, kubelets start them.
+import type { Sentence } from '../../sentences.ts';
 import { defineTexts } from '#actions/text.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
@@ -94,21 +95,19 @@ export class NewWorkload extends WorkloadSequel {
 
   protected decided(event: TraceEvent, decision: Decision, _key: string): void {
     const { name, kind } = this.request;
+    // The pods of a Deployment are created by the controller that watches its ReplicaSet.
+    const isOfSet = kind === 'Deployment' && decision.says !== 'new-set';
+    const watched = sharedLabels.object({ kind: isOfSet ? 'ReplicaSet' : kind, name });
+    const create = (sentence: Sentence, label: Sentence) =>
+      this.control(event, 'create', sentence, label, [], watched);
     switch (decision.says) {
       case 'new-set':
         if (this.teller.once('create.set'))
-          this.control(
-            event,
-            'create',
-            createTexts.set(),
-            sharedLabels.object({ kind: 'ReplicaSet', name }),
-          );
+          create(createTexts.set(), sharedLabels.object({ kind: 'ReplicaSet', name }));
         return;
       case 'too-few':
         if (this.teller.once('create.pods'))
-          this.control(
-            event,
-            'create',
+          create(
             sharedCreateTexts.pods({
               kind: kind === 'Deployment' ? 'ReplicaSet' : kind,
               count: decision.count,
@@ -119,18 +118,14 @@ export class NewWorkload extends WorkloadSequel {
         return;
       case 'nodes':
         if (decision.creating > 0 && this.teller.once('create.pods'))
-          this.control(
-            event,
-            'create',
+          create(
             createTexts['each-node']({ count: decision.creating }),
             sharedLabels.pods({ count: decision.creating }),
           );
         return;
       case 'create':
         if (decision.kind === 'Pod' && this.teller.once('create.pods'))
-          this.control(
-            event,
-            'create',
+          create(
             (kind === 'StatefulSet' ? createTexts['in-order'] : createTexts.one)({
               kind,
               name: decision.name,

@@ -10,7 +10,7 @@ import type { TracedEvent } from '../../describe-event.ts';
 import { leaderOf } from '../leaders.ts';
 import { shortMachine } from '../names.ts';
 import { objectThing, partThing } from '../story.ts';
-import { letter, type Teller } from '../teller.ts';
+import { letter, watchLetter, type Teller } from '../teller.ts';
 import { sharedLabels, sharedServiceTexts } from '../shared-texts.ts';
 
 const serviceTexts = defineTexts('service', {
@@ -111,7 +111,7 @@ export class ServiceSteps {
         .concat(proxy),
       server === undefined
         ? []
-        : [letter(server, proxy, sharedLabels.object({ kind: 'EndpointSlice', name }))],
+        : [watchLetter(server, proxy, sharedLabels.object({ kind: 'EndpointSlice', name }))],
     );
     return true;
   }

@@ -10,7 +10,7 @@ import type { TracedEvent } from '../../describe-event.ts';
 import { PodSteps } from '../pod-steps.ts';
 import type { Request } from '../request.ts';
 import { partThing, podThing, type Offer, type Thing, type StoryStep } from '../story.ts';
-import { letter, type Teller } from '../teller.ts';
+import { letter, watchLetter, type Teller } from '../teller.ts';
 import { Owned } from './owned.ts';
 import { Sequel } from './sequel.ts';
 import type { Subject } from '../../closeups/subject.ts';
@@ -88,23 +88,28 @@ export abstract class WorkloadSequel extends Sequel {
       this.pods.add(`${parts.namespace}/${parts.name}`);
   }
 
-  /** A controller says something to the API server. `pods` are highlighted, too. */
+  /**
+   * A controller says something to the API server. `pods` are highlighted, too. `watched` names the
+   * object whose change it has just received.
+   */
   protected control(
     event: TraceEvent,
     beat: string,
     sentence: Sentence,
     label: Sentence,
     pods: readonly Thing[] = [],
+    watched?: Sentence,
   ): void {
     const server =
       this.teller.serverOf(event.machine, 'kube-controller-manager') ??
       partThing(this.request.server, 'kube-apiserver');
+    const watch = watched === undefined ? [] : [watchLetter(server, this.controllers, watched)];
     this.teller.tell(
       event,
       beat,
       sentence,
       [this.controllers, server, ...pods],
-      [letter(this.controllers, server, label)],
+      [...watch, letter(this.controllers, server, label)],
     );
   }
 

@@ -56,6 +56,7 @@ class Witness {
     if (model === undefined) return [`its close-up ${closeUp.name} is empty`];
     const faults = this.faults.filter((fault) => fault.atMs <= atMs);
     return findFalseValues(model, {
+      before: this.catalogAt(atMs - 1),
       now: this.catalogAt(atMs),
       soon: this.catalogAt(atMs + 300),
       off: faults.filter(({ isOff }) => isOff).map(({ machine }) => machine),

@@ -13,6 +13,8 @@ export interface Truth {
   /** The stored objects at the step, and a moment later, when its own write has been committed. */
   readonly now: Catalog;
   readonly soon: Catalog;
+  /** A millisecond earlier. `now` also holds the writes that follow the step in its millisecond. */
+  readonly before: Catalog;
   readonly off: readonly string[];
   readonly cut: readonly string[];
 }
@@ -44,7 +46,7 @@ const leaderTerms = ({ members }: ElectionModel) =>
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Claim> {
+function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iterable<Claim> {
   const both = <T>(read: (catalog: Catalog) => T) => [read(now), read(soon)];
   const stored = (catalog: Catalog, kind: string, name: string) =>
     catalog.find(`${kind}/default/${name}`)?.object;
@@ -236,7 +238,7 @@ function* claimsOf(model: CloseUp, { now, soon, off, cut }: Truth): Iterable<Cla
       if (service) {
         const count = (catalog: Catalog) =>
           endpointsOf(catalog, service.name).filter(({ conditions }) => conditions?.ready).length;
-        yield ['pods of the Service', service.ready.at(-1)?.value, ...both(count)];
+        yield ['pods of the Service', service.ready.at(-1)?.value, count(before), count(now)];
       }
       return;
     }

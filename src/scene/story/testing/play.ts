@@ -168,8 +168,9 @@ function write(story: Story, startMs: number): string {
 
 const clock = (ms: number): string => `+${(ms / 1000).toFixed(3)}s`.padEnd(8);
 
-function letterText({ from, to, text, lost }: Letter): string {
-  return `${from} -> ${to}: ${say('en', text)} / ${say('ko', text)}${lost ? ' (lost)' : ''}`;
+function letterText({ from, to, text, lost, isWatch }: Letter): string {
+  const arrow = isWatch === true ? '=watch=>' : '->';
+  return `${from} ${arrow} ${to}: ${say('en', text)} / ${say('ko', text)}${lost ? ' (lost)' : ''}`;
 }
 
 function offerText({ label, command }: Offer): string {

@@ -59,7 +59,10 @@ export function ArrowLayer() {
     const legs = routeOf(layout, sender, receiver, order);
     return legs.map((leg, at) => (lost && at === legs.length - 1 ? shorten(leg, lostShare) : leg));
   };
-  const arrows = step.letters.map((letter, order) => ({ letter, legs: legsOf(letter, order) }));
+  // A watch and the answer to it would share one line, so the map shows only the answer.
+  const answers = step.letters.filter(({ isWatch }) => isWatch !== true);
+  const letters = answers.length > 0 ? answers : step.letters;
+  const arrows = letters.map((letter, order) => ({ letter, legs: legsOf(letter, order) }));
   // The messages of one step say the same, so the first one carries the label.
   const [first] = arrows.filter(({ legs }) => legs.length > 0);
   const label = first === undefined ? '' : say(first.letter.text);
