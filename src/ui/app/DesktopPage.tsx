@@ -25,7 +25,8 @@ import { useLesson, useRun, useView, useApps, usePage } from '../store/use-page.
 import css from './page.module.css';
 
 const cardWidth = 372;
-const aside = { minSize: 320, groupResizeBehavior: 'preserve-pixel-size' } as const;
+const keepsPixels = { groupResizeBehavior: 'preserve-pixel-size' } as const;
+const aside = { minSize: 320, ...keepsPixels };
 const inspectorWidth = 434;
 /** In a narrower window the inspector lies over the picture. */
 const minPictureWidth = 540;
@@ -38,7 +39,7 @@ const hintHeight = 44;
 /** On a projector everything is this much larger. */
 const projectorZoom = 1.25;
 /** Twelve rows of the terminal, with its tabs and its input line. */
-const lessonToolsHeight = 316;
+const lessonToolsHeight = 298;
 /** The picture's own tools stand below it. */
 const toolsHeight = 46;
 
@@ -169,8 +170,11 @@ function Desk() {
   const makesWay = isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth);
   const isCovered = panel === 'large' && room.width < sideBySideWidth;
   const hasHint = isFirstVisit && !isApps;
+  // A lesson's map is low. Its tools fit into the corner beside the visitors.
+  const isLow = controls !== undefined && !isApps && panel === undefined;
   const below = { ...room, top: room.top + (hasHint ? hintHeight : 0) };
-  const clear = clearanceOf(below, isCovered ? undefined : panel, makesWay);
+  const usual = clearanceOf(below, isCovered ? undefined : panel, makesWay);
+  const clear = isLow ? { ...usual, bottom: room.bottom, spare: 0 } : usual;
   const card = (
     <div className={css.side}>
       <aside className={css.card} data-card={cardName}>
@@ -206,6 +210,7 @@ function Desk() {
       id: controls === undefined ? 'tools' : 'lesson-tools',
       defaultSize: controls === undefined ? '36%' : lessonToolsHeight,
       minSize: 120,
+      ...(controls === undefined ? {} : keepsPixels),
       content: <Split id="tools" orientation="horizontal" panes={toolPanes} />,
     },
   ];

@@ -68,7 +68,7 @@ export function Picture(props: StageProps) {
             {closeUp === undefined || isSequence ? (
               <Sequence />
             ) : (
-              <div className={css.enlarged}>
+              <div className={css.enlarged} tabIndex={0}>
                 <IconButton
                   label={t('closeUp.back')}
                   onClick={() => page.apps.showCloseUp(undefined)}

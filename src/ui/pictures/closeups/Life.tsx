@@ -34,6 +34,7 @@ const texts = defineTexts('life', {
   simulated: { en: 'simulated', ko: '모의 값' },
   limit: { en: 'limit {{limit}}', ko: '한도 {{limit}}' },
   ending: { en: 'Its end', ko: '종료' },
+  ended: { en: 'it ended', ko: '종료' },
   deleted: { en: 'deleted', ko: '삭제' },
   grace: { en: 'grace period: {{seconds}} s', ko: '유예 시간 {{seconds}}초' },
   mounts: { en: '{{how}} ← {{kind}} {{name}}', ko: '{{how}} ← {{kind}} {{name}}' },
@@ -143,6 +144,12 @@ export function Life({ model }: { readonly model: LifeModel }) {
     const tone = sigkillMs === undefined ? 'planned' : 'bad';
     markers.push({ atMs: sigkillMs ?? sinceMs + graceMs, label: 'SIGKILL', tone });
   }
+  // A quick restart leaves no gap that one could see.
+  const endedMs = containers
+    .find(({ restarts }) => restarts > 0)
+    ?.spans.findLast(({ exit }) => exit !== undefined)?.toMs;
+  if (termination === undefined && endedMs !== undefined && endedMs > fromMs)
+    markers.push({ atMs: endedMs, label: say(texts.ended()), tone: 'bad' });
   const mounts = containers.flatMap((container) => container.mounts);
   return (
     <div className={css.timers} style={usePodColour(pod)}>

@@ -128,11 +128,13 @@ export function Service({ model }: { readonly model: ServiceModel }) {
         <h3 className={parts.title}>{say(texts.pods())}</h3>
         <h3 className={css.sliceHead}>
           <span className={parts.title}>EndpointSlice</span>
-          {say(texts.byController())}
+          <small>{say(texts.byController())}</small>
         </h3>
         <h3 className={css.rulesHead}>
           <span className={parts.title}>{say(texts.rules())}</span>
-          {say(hasRules && rules.ofNodes > 0 ? texts.onNodes(rules) : texts.byProxy())}
+          <small>
+            {say(hasRules && rules.ofNodes > 0 ? texts.onNodes(rules) : texts.byProxy())}
+          </small>
         </h3>
         <i
           className={css.slice}
