@@ -71,7 +71,9 @@ export function useThingEvents(quiet: boolean) {
         endPress();
       if (event.pointerType !== 'mouse') return;
       const bounds = event.currentTarget.getBoundingClientRect();
-      const thing = thingOf(event.target);
+      // Whoever points at a power button wants to see the machine, not a card over it.
+      const isOnPower = (event.target as Element).closest('[data-power]') !== null;
+      const thing = isOnPower ? undefined : thingOf(event.target);
       const hover =
         thing === undefined
           ? undefined

@@ -12,6 +12,7 @@ import { phoneWidth, type Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
+import { useMapDetail } from '../machines/detail.ts';
 import { ProblemNote } from '../problems/ProblemNote.tsx';
 import { nothingCovered, type Edges, type StageProps } from '../stage.ts';
 import { useThingEvents } from '../thing-events.ts';
@@ -146,7 +147,13 @@ export function AppsCanvas({
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
   const marks = useMarksOfPage();
-  const spaces = useApps((state) => state.spaces);
+  // The first lessons draw only what they have taught, here as on the map.
+  const isSimplified = useMapDetail() !== 'programs';
+  const allSpaces = useApps((state) => state.spaces);
+  const spaces = useMemo(
+    () => (isSimplified ? allSpaces.filter(({ isSystem }) => !isSystem) : allSpaces),
+    [allSpaces, isSimplified],
+  );
   const hasStory = useStory(
     (state) => state.openStory !== undefined || state.offered !== undefined,
   );
@@ -234,7 +241,7 @@ export function AppsCanvas({
         >
           <ViewportPortal>
             <Wires layout={layout} hovered={hovered} />
-            {!isPhone && !hasStory && <Legend layout={layout} />}
+            {!isPhone && !hasStory && !isSimplified && <Legend layout={layout} />}
             <StepLetter
               beside={wanted.findLast(({ node }) => node.shape === 'card') ?? wanted.at(-1)}
             />
@@ -253,7 +260,7 @@ export function AppsCanvas({
                 {t('outside', { count: outside.length })}
               </Button>
             )}
-            {!quiet && !isPhone && layout.nodes.length > 0 && (
+            {!quiet && !isPhone && !isSimplified && layout.nodes.length > 0 && (
               <Button
                 onClick={() => setDetail(layout.detail === 'full' ? 'compact' : 'full')}
                 data-detail={layout.detail}
