@@ -211,6 +211,8 @@ export function excerpt(text: string, marks: readonly string[]): readonly Excerp
       continue;
     let depth = depths[at] ?? 0;
     for (let below = at; below === at || (depths[below] ?? 0) > depth; below++) marked.add(below);
+    // A line that is too far left belongs to the list item above it, which it must line up with.
+    if (/^\s*- /.test(lines[at - 1] ?? '') && !/^\s*- /.test(line)) shown.add(at - 1);
     for (let above = at - 1; above >= 0 && lines[above] !== '---'; above--) {
       const own = depths[above] ?? -1;
       if (own < 0 || (own >= depth && lines[above]?.startsWith('kind:') !== true)) continue;

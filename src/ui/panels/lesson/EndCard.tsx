@@ -28,7 +28,14 @@ export function EndCard({
   const isAlone = useLesson((state) => resultOf(lesson, state.attempt) === 'alone');
   const after = library === undefined ? undefined : lessonAfter(library, lesson);
   const endedTrack = library?.tracks.find(({ lessons }) => lessons.at(-1) === lesson.id);
+  const chapters = library?.tracks.flatMap((track) => track.chapters) ?? [];
+  const endedChapter = chapters.find(({ lessons }) => lessons.at(-1) === lesson.id);
+  const nextChapter = chapters.find(({ lessons }) => lessons[0] === after?.id);
   const next = isShared ? lesson : after;
+  const onward =
+    nextChapter === undefined
+      ? t('nextLesson', { title: after?.prose[language]?.title })
+      : t('nextChapter');
   return (
     <>
       <div className={css.body}>
@@ -40,6 +47,12 @@ export function EndCard({
         <div className={css.idea}>
           <Prose blocks={prose.end.blocks} />
         </div>
+        {endedChapter !== undefined && (
+          <div className={css.chapterEnd} data-chapter-end={endedChapter.id}>
+            <strong>{t('chapterEnds', { title: endedChapter.title[language] })}</strong>
+            <p>{endedChapter.outcome[language]}</p>
+          </div>
+        )}
         {endedTrack !== undefined && (
           <p className={css.seen}>{t('trackEnds', { title: endedTrack.title[language] })}</p>
         )}
@@ -83,7 +96,7 @@ export function EndCard({
             onClick={() => page.errors.catch(startLesson(page, next.id))}
             data-next-lesson={next.id}
           >
-            {isShared ? t('onCall.tryIt') : t('nextLesson', { title: next.prose[language]?.title })}
+            {isShared ? t('onCall.tryIt') : onward}
           </Button>
         )}
       </footer>

@@ -10,7 +10,7 @@ import { lastOutput } from './lesson-cluster.ts';
 import { useLesson, useTerminal, useView, usePage } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 
-const maxLines = 8;
+const maxLines = 12;
 
 export function Printed() {
   const page = usePage();

@@ -1,5 +1,6 @@
 // A lesson's text: plain blocks, commands that run when pressed. A lesson may come from a stranger,
 // so its text is never rendered as HTML.
+import { excerpt } from '#lesson/staging.ts';
 import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
@@ -9,7 +10,7 @@ import { pathOf } from '../../store/files-store.ts';
 import css from './lesson.module.css';
 import { LineToComplete, Words } from './LineToComplete.tsx';
 import { Scene } from './Scene.tsx';
-import { usePage, useLesson } from '../../store/use-page.ts';
+import { useFiles, usePage, useLesson } from '../../store/use-page.ts';
 
 export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {
   return (
@@ -97,15 +98,20 @@ function Text({ text }: { readonly text: string }) {
     .map((part, at) => (at % 2 === 0 ? part : <Words key={at} text={part} />));
 }
 
-/** The name of one of the lesson's manifests opens it in the editor. */
+/** The name of a manifest opens it in the editor, at the line that the step speaks of. */
 function Code({ text }: { readonly text: string }) {
   const page = usePage();
-  const manifest = useLesson(({ lesson }) =>
-    text.endsWith('.yaml') ? lesson?.files[text] : undefined,
-  );
+  const isYaml = /^[\w./-]+\.yaml$/.test(text);
+  const original = useLesson(({ lesson }) => (isYaml ? lesson?.files[text] : undefined));
+  const saved = useFiles((files) => (isYaml ? files.saved[pathOf(text)] : undefined));
+  const manifest = saved ?? original;
   if (manifest === undefined) return <CommandText line={text} />;
   const open = (): void => {
+    const shown = page.lesson.state.step?.step.staging.manifest;
+    const lines = shown?.file === text ? excerpt(manifest, shown.marks) : [];
+    const marked = lines.find(({ isMarked }) => isMarked);
     page.files.open(pathOf(text), manifest);
+    if (marked !== undefined) page.files.goTo(marked.number);
     showPanel(page, 'files');
   };
   return (

@@ -2,6 +2,7 @@
 // command.
 import { useTranslation } from 'react-i18next';
 import type { Action, Block } from '#lesson/lesson.ts';
+import { useIsWide } from '../../design/wide.ts';
 import { perform } from './lesson-store.ts';
 import css from './lesson.module.css';
 import { CommandText, Prose } from './Prose.tsx';
@@ -10,12 +11,13 @@ import { usePage } from '../../store/use-page.ts';
 interface TaskProps {
   readonly blocks: readonly Block[];
   readonly solution: readonly Action[];
-  /** What the learner must read before the commands: the step's manifest. */
+  /** The step's manifest. On a phone it follows the commands, which it would push out of view. */
   readonly children: React.ReactNode;
 }
 
 /** The buttons stand before the text's commands if the solution begins with a fault or a repair. */
 export function Task({ blocks, solution, children }: TaskProps) {
+  const isWide = useIsWide();
   const [first, ...rest] = blocks;
   const inlines = first?.kind === 'paragraph' ? first.inlines : [];
   const found = inlines.findIndex((inline) => 'line' in inline);
@@ -31,10 +33,11 @@ export function Task({ blocks, solution, children }: TaskProps) {
   return (
     <>
       <Prose blocks={words} />
-      {children}
+      {isWide && children}
       {!beginsWithCommand && buttons}
       {commands.length > 0 && <Prose blocks={commands} />}
       {beginsWithCommand && buttons}
+      {!isWide && children}
     </>
   );
 }

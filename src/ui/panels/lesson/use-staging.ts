@@ -7,7 +7,7 @@ import type { Subject } from '#scene/closeups/subject.ts';
 import { sameData } from '#scene/diff.ts';
 import { isWide } from '../../design/wide.ts';
 import { lessonView } from './lesson-cluster.ts';
-import { usePage } from '../../store/use-page.ts';
+import { useLesson, usePage } from '../../store/use-page.ts';
 import type { Page } from '../../store/page.ts';
 
 /** These step pictures use Machines as their background. The others use Apps. */
@@ -33,6 +33,11 @@ export function useStaging({ steps }: Lesson, index: number | undefined): void {
       page.view.openDrawer('terminal');
     return direct(page, picture, step);
   }, [page, steps, index]);
+  // The editor has the picture's place. It gives way when there is a result to see.
+  const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
+  useEffect(() => {
+    if (isDone && isWide()) page.view.closeDrawer('files');
+  }, [page, isDone]);
 }
 
 /**
