@@ -86,6 +86,7 @@ test("a lesson's close-up is whole above the terminal, and Next keeps the focus"
   await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open('?lesson=declare');
   await page.locator('[data-option]').first().click();
+  await page.locator('[data-lesson-taken] [data-next]:enabled').click();
   await page.locator('[data-show-me]').click();
   await expect(page.locator('[data-drawer="terminal"]')).toBeVisible();
   await page.locator('[data-lesson-taken] [data-next]:enabled').press('Enter');

@@ -205,7 +205,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
               <Bar
                 key={since}
                 fromMs={since}
-                toMs={since + model.bucketMs}
+                toMs={Math.min(since + model.bucketMs, nowMs)}
                 failed={lost / (ok + lost)}
               />
             ))}
