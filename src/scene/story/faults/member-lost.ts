@@ -323,7 +323,8 @@ export class MemberLost extends Teller {
         )
           this.tell(event, 'no-split', memberTexts['gives-up'](this.names), [etcd(this.lost)]);
         return;
-      case 'etcd.committed':
+      // A new leader first commits an empty entry, which is no write yet.
+      case 'etcd.revision':
         if (event.machine === this.leader && event.machine !== this.lost && this.once('writes'))
           this.wrote(event);
         return;

@@ -157,7 +157,7 @@ const visibleEnd = 18;
 
 /**
  * The centre of a label that is `width` wide. It lies on the longest level stretch. If it would
- * hide that stretch, it stands beside it, toward the middle of the map.
+ * hide that stretch, it stands above it or beside it.
  */
 export function labelPlace(
   legs: readonly Leg[],
@@ -177,7 +177,10 @@ export function labelPlace(
   const stretch = outside.sort((a, b) => b.length - a.length)[0] ?? stretches.at(-1);
   if (stretch === undefined) return undefined;
   const { x, y, length } = stretch;
-  const aside = length >= width + 2 * visibleEnd ? 0 : (length + width) / 2 + 10;
+  const isTight = length < width + 2 * visibleEnd;
+  // Beside an arrow between two masters, the label would seem to belong to a third.
+  if (isTight && y < 0 && y > -20) return { x, y: y - 14 };
+  const aside = isTight ? (length + width) / 2 + 10 : 0;
   const wanted = x < mapWidth / 2 ? x + aside : x - aside;
   return { x: Math.min(mapWidth - width / 2, Math.max(width / 2, wanted)), y };
 }
