@@ -84,8 +84,8 @@ const memberTexts = defineTexts('member', {
     ko: '{{voters, and, 이}} 찬성해요. {{members}}표 중 {{needed}}표면 과반수니까 {{next, 이}} 리더예요.',
   },
   'writes-again': {
-    en: 'Writes work again. The first one comes {{seconds}} seconds after the fault.',
-    ko: '다시 기록할 수 있어요. 첫 기록은 장애 {{seconds}}초 뒤에 들어와요.',
+    en: 'Writes work again. etcd was without a leader for {{seconds}} seconds.',
+    ko: '다시 기록할 수 있어요. etcd에 리더가 없던 시간은 {{seconds}}초예요.',
   },
   'writes-on': {
     en: '{{count, word, capital}} of {{members, word}} have the next write on disk. That is enough: work goes on.',
@@ -153,6 +153,8 @@ export class MemberLost extends Teller {
   private readonly awaitingFailover = new Set<string>();
   private readonly voters = new Set<string>();
   private leader = '';
+  /** The time from the fault to the new leader's election. */
+  private leaderlessMs = 0;
 
   constructor(
     root: TraceEvent,
@@ -354,6 +356,7 @@ export class MemberLost extends Teller {
 
   private chosen(event: TraceEvent): void {
     this.leader = event.machine;
+    this.leaderlessMs = event.atMs - this.root.atMs;
     const voters = [...this.voters].filter((each) => each !== this.leader);
     const params = {
       ...this.names,
@@ -371,7 +374,7 @@ export class MemberLost extends Teller {
 
   private wrote(event: TraceEvent): void {
     const others = this.group.together.filter((each) => each !== this.leader);
-    const seconds = ((event.atMs - this.root.atMs) / 1000).toFixed(1);
+    const seconds = (this.leaderlessMs / 1000).toFixed(1);
     this.tell(
       event,
       'goes-on',
