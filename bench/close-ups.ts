@@ -30,18 +30,26 @@ async function measureSteps(browser: Browser, url: string) {
   return { stepPaintsPerSecond: (1000 * paints) / tookMs, stepBlockMs: Math.max(0, ...blocks) };
 }
 
+/** Runs in each frame. Logs the time from the visit's start to the first map or close-up. */
+function reportFirstPicture(): void {
+  new MutationObserver((_, observer) => {
+    if (document.querySelector('[data-closeup], [data-machine]') === null) return;
+    observer.disconnect();
+    const sinceVisitMs = performance.timeOrigin - (top ?? window).performance.timeOrigin;
+    requestAnimationFrame(() => console.log(`drawn ${sinceVisitMs + performance.now()}`));
+  }).observe(document, { childList: true, subtree: true });
+}
+
 /** The best of three first visits, from the request to the thing being visible. */
-async function timeVisit(browser: Browser, url: string, isFigure: boolean): Promise<number> {
+async function timeVisit(browser: Browser, url: string): Promise<number> {
   const times = [];
   while (times.length < 3) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    const began = performance.now();
+    // Playwright looks for an element only every few hundred milliseconds, so the page reports.
+    await page.addInitScript(reportFirstPicture);
+    const report = page.waitForEvent('console', (message) => message.text().startsWith('drawn '));
     await page.goto(url, { waitUntil: 'commit' });
-    const figure = page
-      .frameLocator('terrarium-scene >> nth=0 >> iframe')
-      .locator('[data-closeup]');
-    await (isFigure ? figure : page.locator('[data-machine]').first()).waitFor();
-    times.push(performance.now() - began);
+    times.push(Number((await report).text().split(' ')[1]));
     await page.close();
   }
   return Math.min(...times);
@@ -54,8 +62,8 @@ export async function measureCloseUps(): Promise<Record<string, number>> {
   try {
     return {
       ...(await measureSteps(browser, url)),
-      firstFigureMs: await timeVisit(browser, `${url}article.html`, true),
-      firstMapMs: await timeVisit(browser, url, false),
+      firstFigureMs: await timeVisit(browser, `${url}article.html`),
+      firstMapMs: await timeVisit(browser, url),
     };
   } finally {
     await browser.close();

@@ -53,6 +53,14 @@ export class TerrariumScene extends HTMLElement {
   #frame: HTMLIFrameElement | undefined;
   /** Commands that wait for the page's `ready`; undefined once it is ready. */
   #pending: SceneCommand[] | undefined = [];
+  /**
+   * The browser's own lazy loading looks several screens ahead, so the first figure of an article
+   * would wait for the next ones.
+   */
+  readonly #nearScreen = new IntersectionObserver(
+    (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#fetch(),
+    { rootMargin: '50%' },
+  );
 
   connectedCallback(): void {
     this.#root.adoptedStyleSheets = [styles];
@@ -64,6 +72,7 @@ export class TerrariumScene extends HTMLElement {
   }
   disconnectedCallback(): void {
     removeEventListener('message', this.#receive);
+    this.#nearScreen.disconnect();
   }
   attributeChangedCallback(): void {
     if (this.#frame !== undefined && this.#frame.src !== this.#address()) this.#load();
@@ -127,21 +136,25 @@ export class TerrariumScene extends HTMLElement {
   /** Always a new iframe: changing `src` would add to the article's history. */
   #load(): void {
     this.#pending ??= [];
-    this.#frame = Object.assign(document.createElement('iframe'), {
-      loading: this.getAttribute('start') === 'now' || this.#pending.length > 0 ? 'eager' : 'lazy',
-      title: this.title || 'Terrarium',
-      src: this.#address(),
-    });
+    this.#frame = document.createElement('iframe');
+    this.#frame.title = this.title || 'Terrarium';
+    if (this.getAttribute('start') === 'now' || this.#pending.length > 0) this.#fetch();
+    else this.#nearScreen.observe(this);
     // A frame is transparent only if both documents have the same colour scheme.
     if (this.hasAttribute('figure')) this.#frame.style.colorScheme = this.#figureTheme();
     this.#root.replaceChildren(this.#frame);
+  }
+
+  #fetch(): void {
+    this.#nearScreen.disconnect();
+    if (this.#frame?.src === '') this.#frame.src = this.#address();
   }
 
   #send(command: SceneCommand): void {
     if (this.#pending === undefined)
       return this.#frame?.contentWindow?.postMessage({ terrarium: 1, ...command }, pageUrl.origin);
     this.#pending.push(command);
-    if (this.#frame !== undefined) this.#frame.loading = 'eager';
+    this.#fetch();
   }
 
   readonly #receive = ({
