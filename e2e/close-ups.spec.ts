@@ -53,7 +53,7 @@ const stories = [
   ['worker-dies', '@looks', ['clocks', 'loop', 'choice']],
   ['master-cut-off', '', ['election', 'lease']],
   ['bad-image', '@long', ['request', 'write', 'loop', 'rollout', 'choice', 'start']],
-  ['majority-lost', '@long', ['election', 'lease']],
+  ['majority-lost', '@long', ['election', 'request', 'lease']],
 ] as const;
 
 for (const [story, tag, closeUps] of stories)

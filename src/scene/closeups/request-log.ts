@@ -3,7 +3,8 @@
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { objectOfKey, type TracedEvent } from '../describe-event.ts';
-import type { Request } from '../story/request.ts';
+import type { SceneStore } from '../scene-store.ts';
+import { requestOf, type Received, type Request } from '../story/request.ts';
 import type { TraceStore } from '../trace-store.ts';
 
 export interface FollowedRequest {
@@ -39,6 +40,19 @@ export class RequestLog {
     // A command sends its objects one after the other, so only the latest few requests need more
     // events.
     this.open = [...this.open.slice(-3), followed];
+  }
+
+  /**
+   * Starts to follow the request that `refusal` has ended. Returns undefined if the trace has
+   * already forgotten its arrival.
+   */
+  followRefused(refusal: TraceEvent, store: SceneStore): Request | undefined {
+    const { trace } = this;
+    const arrival = trace.event(trace.ancestor(refusal.id, 'apiserver.received', maxCauses));
+    if (arrival === undefined) return undefined;
+    const request = requestOf({ trace, store }, arrival, arrival.data as Received);
+    this.follow(request, arrival.atMs, [refusal]);
+    return request;
   }
 
   /** The request that arrived with this event, or else the latest one up to `atMs`. */

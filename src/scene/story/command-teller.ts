@@ -15,7 +15,7 @@ import { beginsRequest, RequestTeller } from './request-teller.ts';
 import { Drained } from './sequels/drained.ts';
 import { PlainObject } from './sequels/plain-object.ts';
 import { shortMachine, shortPod, spokenName } from './names.ts';
-import { followRefused, isClient, isRead, requestOf, type Request } from './request.ts';
+import { isClient, isRead, requestOf, type Request } from './request.ts';
 import { isWorthFollowing, sequelOf } from './sequels/sequels.ts';
 import type { Sequel } from './sequels/sequel.ts';
 import { machineThing, partThing, type Thing, type StoryStep } from './story.ts';
@@ -426,7 +426,7 @@ export class CommandTeller extends JudgedTeller {
 
   /** Handles kubectl being rejected at its first request, before it sent the actual command. */
   private unknown(event: TraceEvent): void {
-    this.lead = followRefused(this.context, event);
+    this.lead = this.context.requests.followRefused(event, this.context.store);
     if (this.lead === undefined) return;
     this.refusal = 401;
     this.invalidate();

@@ -8,7 +8,6 @@ import { kindOf } from '../describe-event.ts';
 import type { SceneRecord } from '../records.ts';
 import type { SceneStore } from '../scene-store.ts';
 import type { TraceStore } from '../trace-store.ts';
-import type { RequestLog } from '../closeups/request-log.ts';
 
 export type Received = ApiserverEvent & { readonly type: 'apiserver.received' };
 
@@ -81,24 +80,4 @@ export function requestOf(
     name: data.name === '' ? (body?.metadata?.name ?? '') : data.name,
     body,
   };
-}
-
-/**
- * Records the request that `refusal` has ended, for its close-up. Returns undefined if the trace
- * has already forgotten its arrival.
- */
-export function followRefused(
-  context: {
-    readonly trace: TraceStore;
-    readonly store: SceneStore;
-    readonly requests: RequestLog;
-  },
-  refusal: TraceEvent,
-): Request | undefined {
-  const { trace, requests } = context;
-  const arrival = trace.event(trace.ancestor(refusal.id, 'apiserver.received', 48));
-  if (arrival === undefined) return undefined;
-  const request = requestOf(context, arrival, arrival.data as Received);
-  requests.follow(request, arrival.atMs, [refusal]);
-  return request;
 }

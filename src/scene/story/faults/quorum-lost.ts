@@ -5,7 +5,6 @@ import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { shortMachine } from '../names.ts';
-import { followRefused } from '../request.ts';
 import { machineThing, partThing, type Offer, type Thing, type StoryStep } from '../story.ts';
 import { letter, Teller, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from '../../etcd-group.ts';
@@ -186,7 +185,7 @@ export class QuorumLost extends Teller {
   }
 
   private refused(event: TraceEvent, code: number): void {
-    this.refusedRequest = followRefused(this.context, event)?.id;
+    this.refusedRequest = this.context.requests.followRefused(event, this.context.store)?.id;
     const server = partThing(event.machine, 'kube-apiserver');
     const letters = [letter(server, this.etcd, labels['not-stored']({ code }), true)];
     this.tell(event, 'refuses', quorumTexts.refused(), [server], letters);
