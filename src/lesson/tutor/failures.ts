@@ -4,12 +4,30 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Records } from '#scene/goals/measure.ts';
 import type { LearnerCommand, WrongIndent } from '#session/protocol.ts';
 import type { Remark } from './remark.ts';
-import { compareWords, isSlipOf, wordsOf } from './words.ts';
+import { compareSpaces, compareWords, findWhole, isSlipOf, wordsOf } from './words.ts';
 
 export const failureTexts = defineTexts('tutor', {
   typo: {
     en: 'You typed `{{word}}`. Did you mean `{{meant}}`?',
     ko: '입력한 것은 `{{word}}`인데, 혹시 `{{meant}}` 아닌가요?',
+  },
+  spaces: {
+    en: 'Mind the spaces: you typed `{{word}}` for `{{meant}}`.',
+    ko: '띄어쓰기가 달라요. 입력한 것: `{{word}}`, 맞는 형태: `{{meant}}`',
+  },
+  part: { en: 'That is only a part of the command.', ko: '명령의 일부만 입력했어요.' },
+  oneLine: { en: 'Type it as one line: `{{line}}`', ko: '한 줄로 입력하세요: `{{line}}`' },
+  blank: {
+    en: '`...` marks a gap. Put the missing word in its place.',
+    ko: '`...` 부분은 빈칸이에요. 그 자리에 알맞은 말을 넣으세요.',
+  },
+  typographic: {
+    en: 'The line has the sign `{{word}}`. A terminal knows only plain dashes and quotes.',
+    ko: '`{{word}}` 기호가 들어 있어요. 터미널에서는 일반 대시와 따옴표만 쓸 수 있어요.',
+  },
+  prompt: {
+    en: 'Leave out the `$`. It only marks where a command begins.',
+    ko: '`$` 기호는 빼고 입력하세요. 명령이 시작되는 자리를 나타낼 뿐이에요.',
   },
   noProgram: {
     en: 'There is no program `{{word}}` there.',
@@ -68,6 +86,10 @@ export const failureTexts = defineTexts('tutor', {
   needsDashes: {
     en: 'Two dashes must stand between the pod and its command: `--`.',
     ko: '파드와 그 안에서 실행할 명령 사이에 대시 두 개를 쓰세요: `--`',
+  },
+  needsCommand: {
+    en: 'The command for the pod is missing. It follows `--`, in the same line.',
+    ko: '파드 안에서 실행할 명령이 빠졌어요. 같은 줄의 `--` 뒤에 쓰세요.',
   },
   needsFileOption: {
     en: 'A file needs `-f` before its name.',
@@ -166,6 +188,8 @@ const texts = failureTexts;
 export interface FailureContext extends Records {
   /** The lines of the step's solution. */
   readonly wanted: readonly string[];
+  /** The step's text. */
+  readonly visible: string;
   /** The words of the lesson's commands and manifests. */
   readonly vocabulary: ReadonlySet<string>;
 }
@@ -248,6 +272,7 @@ const saying =
 
 /** The first pattern that the output matches decides. */
 const readers: readonly (readonly [RegExp, Reader])[] = [
+  [/\$: command not found/, saying(texts.prompt)],
   [/(\S+): command not found/, noProgram],
   [/exec: "(\S+)": executable file not found/, unknown(texts.noProgram)],
   [/unknown command "([^\s"]+)/, unknown(texts.noCommand)],
@@ -276,6 +301,7 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     ([word = '', port = '']) => ({ sentence: texts.noAnswer({ word, port }) }),
   ],
   [/Use exec \[POD] -- /, saying(texts.needsDashes)],
+  [/must specify at least one command/, saying(texts.needsCommand)],
   [/Unexpected args: \[\S+\.yaml/, saying(texts.needsFileOption)],
   [/'(\S+)' already has a value/, saying(texts.hasLabel, texts.overwrite())],
   [/at least one label update is required/, saying(texts.labelForm)],
@@ -321,11 +347,27 @@ function describeIndent({ line, key, shift, under }: WrongIndent): Remark {
   };
 }
 
-/** The line is one of the solution's, but for one misspelt word. */
+/** A mistake in the typing: a gap left open, a phone's dash, a stray space, a misspelt word. */
 function findSlip(line: string, { wanted }: FailureContext): Remark | undefined {
+  if (/\.\.\.(\s|$)/.test(line)) return { sentence: texts.blank() };
+  const [sign] = /[—–“”‘’]/.exec(line) ?? [];
+  if (sign !== undefined) return { sentence: texts.typographic({ word: sign }) };
+  const spaces = compareSpaces(line, wanted);
+  if (spaces !== undefined) return { sentence: texts.spaces(spaces) };
   const { extra = [], missing = [] } = compareWords(line, wanted) ?? {};
   const [word = '', meant = ''] = [extra[0], missing[0]];
   return isSlipOf(word, meant) ? { sentence: texts.typo({ word, meant }) } : undefined;
+}
+
+/** The line is the beginning or the end of a command that the step's text spells out. */
+export function describePart(
+  line: string,
+  { wanted, visible }: Pick<FailureContext, 'wanted' | 'visible'>,
+): Remark | undefined {
+  const shown = wanted.filter((each) => visible.includes(each));
+  const whole = findWhole(line, shown);
+  if (whole === undefined) return undefined;
+  return { sentence: texts.part(), detail: texts.oneLine({ line: whole }) };
 }
 
 /**
@@ -339,6 +381,10 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
   if (wrongIndent !== undefined) return describeIndent(wrongIndent);
   const slip = findSlip(command.line, context);
   if (slip !== undefined) return slip;
+  // Whoever has only forgotten `kubectl` learns more from the sentence about that.
+  const isVerb = verbs.test(wordsOf(command.line)[0] ?? '');
+  const part = isVerb ? undefined : describePart(command.line, context);
+  if (part !== undefined) return part;
   for (const [pattern, read] of readers) {
     const match = pattern.exec(output);
     if (match !== null) return read(match.slice(1), context);

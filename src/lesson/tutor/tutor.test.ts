@@ -1,5 +1,6 @@
 // A small sample of `npm run tutor`, and the mistakes that a beginner was seen to make.
 import { expect, it } from 'vitest';
+import { formatText } from '#ui/i18n/formats.ts';
 import type { Lesson } from '../lesson.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { filesOf } from '../testing/folders.ts';
@@ -115,4 +116,43 @@ it('says nothing false about mistakes made out of a solution', () => {
   const findings = [...proveTutor(only('first-manifest', 'apply'), 1, 100)];
   expect(findings.flatMap(({ errors }) => errors)).toEqual([]);
   expect(findings.filter(({ result }) => result === 'named').length).toBeGreaterThanOrEqual(3);
+});
+
+/** What the card says, in English. */
+function readCard({ machine }: Learner): string {
+  const { sentence, detail } = machine.state.advice.remark ?? {};
+  const said = [sentence, detail].filter((each) => each !== undefined);
+  return said.map(({ text, params }) => formatText(text!, params, 'en')).join(' ');
+}
+
+it('names a stray space, half a command and an open gap, and takes none for the right command', () => {
+  const learner = open('first-pod', 'run');
+  const answers = [
+    'kubectl run cache --image= redis:7',
+    'kubectl run cache',
+    '--image=redis:7',
+    'kubectl run cache —image=redis:7',
+    'kubectl logs ...',
+    'kubectl run cache --image=redis 7',
+  ].map((line) => {
+    learner.type(line);
+    return readCard(learner);
+  });
+  const part =
+    'That is only a part of the command. Type it as one line: `kubectl run cache --image=redis:7`';
+  expect(answers).toEqual([
+    'Mind the spaces: you typed `--image= redis:7` for `--image=redis:7`.',
+    part,
+    part,
+    'The line has the sign `—`. A terminal knows only plain dashes and quotes.',
+    '`...` marks a gap. Put the missing word in its place.',
+    '`image` of the Pod `cache` is now `redis`. The step asks for `redis:7`.',
+  ]);
+});
+
+it('shows the solution also when the learner has already edited the file', () => {
+  const learner = open('expose', 'port');
+  learner.type("sed -i 's/targetPort: 80/targetPort: 8080/' api-service.yaml");
+  expect(readCard(learner)).toContain('`api-service.yaml` is saved');
+  expect(learner.solveStep()).toBe(true);
 });

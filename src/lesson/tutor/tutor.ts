@@ -15,7 +15,7 @@ import { actionsBetween } from '../on-call.ts';
 import { nowYou } from '../staging.ts';
 import { isTried, trialOf, verdictOf } from '../trial.ts';
 import { describeSurplus, describeWords, findDifference, type Difference } from './differences.ts';
-import { readFailure, vocabularyOf } from './failures.ts';
+import { describePart, readFailure, vocabularyOf } from './failures.ts';
 import {
   followPath,
   isHarmless,
@@ -248,14 +248,16 @@ export class Tutor {
     const isOnlyReading = progress.remaining.length === 1 && wanted.length === 1;
     return (
       (words && describeWords(words, this.visible)) ??
+      describePart(line, { wanted, visible: this.visible }) ??
       (isOnlyReading && turn.exitCode === 0 ? { sentence: texts.otherReading() } : undefined)
     );
   }
 
   private readFailure(turn: LearnerCommand): Remark | undefined {
-    const { lesson, wanted, dependencies } = this;
+    const { lesson, wanted, visible, dependencies } = this;
     const vocabulary = vocabularyOf([...wanted, ...Object.entries(lesson.files).flat()]);
-    return readFailure(turn, { wanted, vocabulary, records: () => dependencies.view.records() });
+    const records = () => dependencies.view.records();
+    return readFailure(turn, { wanted, visible, vocabulary, records });
   }
 
   /** The remark on work that waiting will not complete. Undefined if it is only unfinished. */
@@ -275,6 +277,9 @@ export class Tutor {
     const words =
       near[0] && deviations.includes(last) ? describeWords(near[0], this.visible) : undefined;
     if (words?.isCertain === true) return words;
+    const { wanted, visible } = this;
+    const part = describePart(lineOf(last.command) ?? '', { wanted, visible });
+    if (part !== undefined) return part;
     if (cause !== undefined) return { sentence: cause };
     // Until the learner has done as much as the solution, another value may be part of another way.
     const done = turns

@@ -26,8 +26,40 @@ export function wordsOf(text: string): readonly string[] {
 const canonical = (word: string): string =>
   Object.hasOwn(aliases, word) ? (aliases[word] as string) : word;
 
+const argumentsOf = (line: string): readonly string[] => line.trim().split(/\s+/);
+
+/** `--replicas=3` means `--replicas 3`, and `deploy/web` means `deployment web`. */
+const joinedPair = /^(--[\w-]+)=(.+)$|^([a-z]+)\/([\w-]+)$/;
+
 /** Two lines with the same result differ only in quotes and spellings. */
-export const normalize = (line: string): string => wordsOf(line).map(canonical).join(' ');
+export const normalize = (line: string): string =>
+  argumentsOf(line.replaceAll(/['"]/g, ''))
+    .flatMap((each) => joinedPair.exec(each)?.slice(1).filter(Boolean) ?? each)
+    .map(canonical)
+    .join(' ');
+
+/**
+ * If `line` is one of `wanted` but for its spaces: the arguments that differ, as they were typed
+ * and as they are wanted.
+ */
+export function compareSpaces(
+  line: string,
+  wanted: readonly string[],
+): { readonly word: string; readonly meant: string } | undefined {
+  const typed = [...argumentsOf(line)];
+  const twin = wanted.map(argumentsOf).find((each) => each.join('') === typed.join(''));
+  const meant = [...(twin ?? typed)];
+  while (typed.length > 0 && typed[0] === meant[0]) for (const each of [typed, meant]) each.shift();
+  if (typed.length === 0) return undefined;
+  while (typed.at(-1) === meant.at(-1)) for (const each of [typed, meant]) each.pop();
+  return { word: typed.join(' '), meant: meant.join(' ') };
+}
+
+/** The command of which `line` is only the beginning or the end, as when a wrapped line is split. */
+export function findWhole(line: string, commands: readonly string[]): string | undefined {
+  const part = argumentsOf(line).join(' ');
+  return commands.find((each) => each.startsWith(`${part} `) || each.endsWith(` ${part}`));
+}
 
 /** The commands of a line that joins them with `&&`. A here-document stays whole. */
 export function commandsOf(line: string): readonly string[] {
