@@ -1,5 +1,5 @@
 // Makes a beginner's mistakes out of a solution: a typo, another name, another number, another
-// namespace, a missing line, a wrong indent.
+// namespace, a stray space, a missing line, a wrong indent.
 import type { Command } from '#actions/command.ts';
 import { lineOf, type SolutionCommand } from '../tutor/path.ts';
 
@@ -7,6 +7,8 @@ export interface Mistake {
   readonly kind: keyof typeof mutators | 'command';
   /** `from → to`, for a person to read. */
   readonly what: string;
+  /** What was taken out of the solution, and what was put in. A good remark quotes some of it. */
+  readonly changed: string;
   readonly moves: readonly SolutionCommand[];
 }
 
@@ -19,7 +21,7 @@ export interface Surroundings {
   roll(count: number): number;
 }
 
-type Change = { readonly text: string; readonly what: string } | undefined;
+type Change = ({ readonly text: string } & Pick<Mistake, 'what' | 'changed'>) | undefined;
 type Mutator = (text: string, surroundings: Surroundings) => Change;
 
 /** Replaces one match of the pattern, which the dice choose. */
@@ -33,7 +35,8 @@ function replaceOne(
     const other = change(found);
     if (other === undefined || other === found) return [];
     const what = `${JSON.stringify(found)} → ${JSON.stringify(other)}`;
-    return { text: text.slice(0, index) + other + text.slice(index + found.length), what };
+    const mutated = text.slice(0, index) + other + text.slice(index + found.length);
+    return { text: mutated, what, changed: `${found} ${other}` };
   });
   return options.length === 0 ? undefined : options[roll(options.length)];
 }
@@ -55,6 +58,7 @@ const mutators = {
   namespace: (text, around) =>
     replaceOne(text, / -n [a-z]\S*/g, around, () => '') ??
     replaceOne(text, /^kubectl /g, around, () => 'kubectl -n kube-public '),
+  space: (text, around) => replaceOne(text, /(?<= )--[\w-]+=/g, around, (option) => `${option} `),
   line: (text, around) => replaceOne(text, yamlLine, around, () => ''),
   indent: (text, around) =>
     replaceOne(text, yamlLine, around, (line) =>
@@ -66,13 +70,16 @@ const mutators = {
 function mutate(command: Command | undefined, mutator: Mutator, around: Surroundings) {
   if (command?.do !== 'run') return [];
   const inLine = mutator(command.line, around);
-  if (inLine !== undefined)
-    return [{ command: { ...command, line: inLine.text }, what: inLine.what }];
+  if (inLine !== undefined) return [{ ...inLine, command: { ...command, line: inLine.text } }];
   const name = /^kubectl apply -f (\S+)$/.exec(command.line)?.[1] ?? '';
   const inFile = mutator(command.file?.text ?? around.files[name] ?? '', around);
   if (inFile === undefined) return [];
   return [
-    { command: { ...command, file: { name, text: inFile.text } }, what: `${name}: ${inFile.what}` },
+    {
+      ...inFile,
+      command: { ...command, file: { name, text: inFile.text } },
+      what: `${name}: ${inFile.what}`,
+    },
   ];
 }
 
@@ -83,9 +90,10 @@ export function makeMistakes(
 ): readonly Mistake[] {
   const mistakes = Object.entries(mutators).flatMap(([kind, mutator]): Mistake[] => {
     const options = moves.flatMap((move, at) =>
-      mutate(move.command, mutator, around).map(({ command, what }) => ({
+      mutate(move.command, mutator, around).map(({ command, what, changed }) => ({
         kind: kind as Mistake['kind'],
         what,
+        changed,
         moves: moves.with(at, { ...move, command }),
       })),
     );
@@ -94,5 +102,8 @@ export function makeMistakes(
   const [first, ...rest] = moves;
   if (first?.command === undefined || rest.length === 0) return mistakes;
   const what = `without ${lineOf(first.command)?.slice(0, 60) ?? first.command.do}`;
-  return [...mistakes, { kind: 'command', what, moves: rest }];
+  return [
+    ...mistakes,
+    { kind: 'command', what, changed: lineOf(first.command) ?? '', moves: rest },
+  ];
 }

@@ -15,13 +15,17 @@ export interface Finding {
   /** Undefined for a right solution. */
   readonly mistake: Mistake | undefined;
   readonly advice: Advice;
-  /** harmless: the goals were met anyway. vague: a remark that does not say what is wrong. */
+  /** harmless: the goals were met anyway. vague: a remark that does not quote the mistake. */
   readonly result: 'named' | 'vague' | 'missed' | 'harmless';
   /** What the tutor claimed wrongly, or failed to say about a dead end. */
   readonly errors: readonly string[];
 }
 
-const vagueKeys = ['tutor.failed', 'tutor.otherReading'];
+/** These sentences name a kind of mistake without quoting it. */
+const namingKeys: Partial<Record<Mistake['kind'], string>> = {
+  namespace: 'tutor.namespace',
+  command: 'tutor.skipped',
+};
 /** These parameters quote the learner. */
 const quotes = ['word', 'value', 'label'];
 /** These sentences quote what is missing instead. */
@@ -77,6 +81,14 @@ function findMisquotes({ sentence }: Remark, { made, learner }: Attempt): readon
   return parts.filter((part) => !typed.includes(part)).map((part) => `nobody typed "${part}"`);
 }
 
+/** Whether the remark is about this mistake, and not only about one of its effects. */
+function isNaming({ sentence, detail }: Remark, { kind, changed }: Mistake): boolean {
+  if (sentence.key === namingKeys[kind]) return true;
+  const split = (text: string) => text.toLowerCase().split(/[^a-z\d]+/);
+  const quoted = split(Object.values({ ...detail?.params, ...sentence.params }).join(' '));
+  return split(changed).some((word) => word !== '' && quoted.includes(word));
+}
+
 function surroundingsOf({ page }: Learner, roll: Surroundings['roll']): Surroundings {
   const names = new Map<string, string[]>();
   for (const record of page.records()) {
@@ -106,8 +118,7 @@ function tryMistake(
   const { remark, deadEnd, shouldWait } = advice;
   const errors = remark === undefined ? [] : [...findMisquotes(remark, attempt)];
   const finding = { step: step.id, mistake, advice, errors };
-  const quality = vagueKeys.includes(remark?.sentence.key ?? '') ? 'vague' : 'named';
-  const result = remark === undefined ? 'missed' : quality;
+  const result = remark === undefined ? 'missed' : isNaming(remark, mistake) ? 'named' : 'vague';
   const turns = learner.page.watched?.turns ?? [];
   if (remark !== undefined && deadEnd === undefined && turns.every(isHarmless))
     return { ...finding, result };
