@@ -45,7 +45,7 @@ steps:
     checks:
       - {id: changed, printed: [settings configured, settings edited, settings patched, settings replaced], for: 90s}
       - {id: green, try: {run: 'kubectl get configmap settings -o jsonpath={.data.COLOR}', is: green}}
-    solution: [{run: 'sed -i ''s/COLOR: blue/COLOR: green/'' web.yaml && kubectl apply -f web.yaml'}, {wait: 100s}]
+    solution: [{run: 'sed -i ''s/COLOR: .*/COLOR: green/'' web.yaml && kubectl apply -f web.yaml'}, {wait: 100s}]
     wrong:
       - stays-red: green
         do:

@@ -46,7 +46,7 @@ steps:
         try:
           run: grep 'replicas:' /home/learner/web.yaml
           is: 'replicas: 2'
-    solution: [{run: 'sed -i ''s/replicas: 3/replicas: 2/'' web.yaml && kubectl apply -f web.yaml'}, {wait: 45s}]
+    solution: [{run: 'sed -i ''s/replicas:.*/replicas: 2/'' web.yaml && kubectl apply -f web.yaml'}, {wait: 45s}]
     wrong:
       - stays-red: file
         do:

@@ -19,8 +19,10 @@ steps:
     picture: service
     lit: [Service/web, Deployment/web]
     checks:
-      - {id: there, object: {kind: Service, name: web}, for: 2s}
+      - {id: there, object: {kind: Service, name: web, summary: 80/TCP}, for: 2s}
     solution: [{run: kubectl expose deployment web --port=80}, {wait: 10s}]
+    wrong:
+      - {do: [{run: kubectl expose deployment web --port=8}, {wait: 10s}], stays-red: there}
   - id: call
     lit: [Deployment/client, Service/web, Deployment/web]
     checks:
@@ -56,7 +58,7 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution:
-      - run: 'sed -i ''s/targetPort: 80/targetPort: 8080/'' api-service.yaml && kubectl apply -f api-service.yaml'
+      - run: 'sed -i ''s/targetPort:.*/targetPort: 8080/'' api-service.yaml && kubectl apply -f api-service.yaml'
       - {wait: 2s}
       - run: kubectl exec deploy/client -- curl -sS api
       - {wait: 10s}

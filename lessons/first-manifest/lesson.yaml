@@ -57,7 +57,7 @@ steps:
       - {id: ready, pods: {names: [mail], mark: ready}}
     hints:
       - {after: 45s, id: h1}
-    solution: [{run: 'sed -i ''s/^    image/      image/'' mail.yaml && kubectl apply -f mail.yaml'}, {wait: 30s}]
+    solution: [{run: 'sed -i ''s/^ *image/      image/'' mail.yaml && kubectl apply -f mail.yaml'}, {wait: 30s}]
   - id: now-you
     lit: [Pod/blog]
     manifest: pod.yaml

@@ -69,5 +69,5 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution:
-      - run: 'sed -i ''s/maxUnavailable: 1/maxUnavailable: 0/'' web.yaml && kubectl apply -f web.yaml'
+      - run: 'sed -i ''s/maxUnavailable:.*/maxUnavailable: 0/'' web.yaml && kubectl apply -f web.yaml'
       - {wait: 90s}

@@ -65,8 +65,8 @@ export type CheckBody =
   /** A node's Ready condition. */
   | { readonly word: 'node'; readonly name: string; readonly ready: 'True' | 'False' | 'Unknown' }
   /**
-   * An object exists (or not). `summary` is its one-line summary, e.g. `4/5` for a Deployment with
-   * four of five pods ready.
+   * An object exists (or not). `summary` is a part of its one-line summary, e.g. `4/5` for a
+   * Deployment with four of five pods ready, or `80/TCP` for a Service.
    */
   | {
       readonly word: 'object';

@@ -79,7 +79,9 @@ export function measure(body: CheckBody, view: Records): Measured {
           name === body.name &&
           (body.namespace === '' || namespace === body.namespace),
       );
-      const found = named.some(({ summary }) => body.summary === '' || summary === body.summary);
+      const found = named.some(
+        ({ summary }) => body.summary === '' || ` ${summary} `.includes(` ${body.summary} `),
+      );
       return {
         met: found === body.exists,
         now: named[0] && { kind: 'state', value: body.summary === '' ? '' : named[0].summary },
