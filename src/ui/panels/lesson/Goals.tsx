@@ -10,7 +10,8 @@ import { span } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { GoalPicture } from './GoalPicture.tsx';
 import css from './lesson.module.css';
-import { Inlines, scrollTo } from './Prose.tsx';
+import { GoalText } from './GoalText.tsx';
+import { scrollTo } from './Prose.tsx';
 import { GoalEvidence } from './GoalEvidence.tsx';
 import { useLesson, useRun } from '../../store/use-page.ts';
 
@@ -30,6 +31,11 @@ export function Goals({
   const say = useSay();
   const spoilt = useLesson((state) => state.advice.brokenGoals);
   const isSpoilt = (id: string) => id in spoilt || verdict?.[id]?.met === false;
+  // A screen reader hears "done" only where the tick is drawn.
+  const spokenState = ({ id, state }: StepState['checks'][number], index: number) => {
+    if (isSpoilt(id)) return 'red';
+    return state === 'green' && !isMet(index) ? 'amber' : state;
+  };
   const hasActed = useLesson((state) => state.hasActed);
   return (
     <div
@@ -54,8 +60,7 @@ export function Goals({
               {isSpoilt(check.id) ? '✕' : isMet(index) && '✓'}
             </span>
             <span className={css.goal}>
-              <Inlines inlines={texts[check.id]} />{' '}
-              <span className="visually-hidden">{t(`state.${check.state}`)}</span>
+              <GoalText inlines={texts[check.id]} state={spokenState(check, index)} />
               {spoilt[check.id] !== undefined && (
                 <small data-seen-in-goal>{say(spoilt[check.id] as Sentence)}</small>
               )}

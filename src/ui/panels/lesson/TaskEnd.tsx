@@ -26,7 +26,7 @@ export function TaskEnd(props: TaskProps) {
   return (
     <>
       <div className={css.body}>
-        <p className={isMissed ? task.missed : css.finished} data-result={result}>
+        <p className={isMissed ? task.missed : css.finished} role="alert" data-result={result}>
           {isMissed ? '✕' : '✓'} {t(`result.${result}`)}
         </p>
         {question === undefined ? <h2>{prose.title}</h2> : <Situation {...props} />}

@@ -6,8 +6,9 @@ import type { Action, Lesson, LessonProse, LessonStep, StepProse } from '#lesson
 import type { Verdict } from '#lesson/trial.ts';
 import css from './lesson.module.css';
 import { startLesson } from './lesson-store.ts';
-import { Inlines, Prose } from './Prose.tsx';
+import { Prose } from './Prose.tsx';
 import { GoalEvidence } from './GoalEvidence.tsx';
+import { GoalText } from './GoalText.tsx';
 import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 import task from './task.module.css';
 
@@ -51,8 +52,7 @@ export function TaskGoals({ verdict, ...props }: TaskProps & { readonly verdict:
                 {{ untried: '', green: '✓', red: '✕' }[state]}
               </span>
               <span className={css.goal}>
-                <Inlines inlines={section.texts[id]} />
-                <span className="visually-hidden"> {t(`state.${state}`, { ns: 'lesson' })}</span>
+                <GoalText inlines={section.texts[id]} state={state} />
                 <GoalEvidence body={body} found={found} texts={section.texts} />
               </span>
             </li>

@@ -1,0 +1,20 @@
+// A goal's text, and its state for a screen reader.
+import { useTranslation } from 'react-i18next';
+import type { StepState } from '#lesson/judge.ts';
+import type { StepProse } from '#lesson/lesson.ts';
+import { Inlines } from './Prose.tsx';
+
+interface GoalTextProps {
+  readonly inlines: StepProse['texts'][string] | undefined;
+  readonly state: StepState['checks'][number]['state'];
+}
+
+/** The region is atomic, or a change would be announced as "done" without saying what is. */
+export function GoalText({ inlines, state }: GoalTextProps) {
+  const { t } = useTranslation('lesson');
+  return (
+    <span aria-live="polite" aria-atomic="true">
+      <Inlines inlines={inlines} /> <span className="visually-hidden">{t(`state.${state}`)}</span>
+    </span>
+  );
+}
