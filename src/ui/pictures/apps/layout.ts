@@ -81,7 +81,7 @@ const legendHeight = 30;
 /** Below this height, even a single workload is drawn compact if its full card does not fit. */
 const leastForFull = 320;
 /** With more workloads than this, every card is compact. */
-const mostForFull = 12;
+const mostForFull = 24;
 /** Namespaces are folded once so many workloads are drawn. */
 const mostWorkloads = 40;
 
