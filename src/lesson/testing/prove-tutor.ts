@@ -118,7 +118,8 @@ function tryMistake(
   const { remark, deadEnd, shouldWait } = advice;
   const errors = remark === undefined ? [] : [...findMisquotes(remark, attempt)];
   const finding = { step: step.id, mistake, advice, errors };
-  const result = remark === undefined ? 'missed' : isNaming(remark, mistake) ? 'named' : 'vague';
+  let result: Finding['result'] = 'missed';
+  if (remark !== undefined) result = isNaming(remark, mistake) ? 'named' : 'vague';
   const turns = learner.page.watched?.turns ?? [];
   if (remark !== undefined && deadEnd === undefined && turns.every(isHarmless))
     return { ...finding, result };
