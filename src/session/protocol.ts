@@ -103,7 +103,7 @@ export interface WrongIndent {
   /** The number of spaces to add; negative to remove some. */
   readonly shift: number;
   /** The key above, with which it must line up. */
-  readonly under: string | undefined;
+  readonly under: { readonly key: string; readonly line: number } | undefined;
 }
 
 /** The state of a watch at the end of the run. */

@@ -30,15 +30,16 @@ export function findWrongIndent(text: string): WrongIndent | undefined {
   if (repair === undefined || repairs.length > 1) return undefined;
   const { at, right } = repair;
   const column = indentOf(right);
-  const above = lines
+  const aboveAt = lines
     .slice(0, at)
-    .findLast((each) => each.trim() !== '' && indentOf(each) <= column);
+    .findLastIndex((each) => each.trim() !== '' && indentOf(each) <= column);
+  const above = lines[aboveAt];
   const isSibling =
     above !== undefined && !right.trim().startsWith('-') && keyColumnOf(above) === column;
   return {
     line: at + 1,
     key: keyOf(right),
     shift: column - indentOf(lines[at] ?? ''),
-    under: isSibling ? keyOf(above) : undefined,
+    under: isSibling ? { key: keyOf(above), line: aboveAt + 1 } : undefined,
   };
 }

@@ -52,7 +52,7 @@ const texts = defineTexts('tutor', {
   },
   asksFor: { en: 'The step asks for `{{wanted}}`.', ko: '이 단계에서 필요한 것: `{{wanted}}`' },
   asksForKind: { en: 'The step needs a {{kind}}.', ko: '이 단계에는 {{kind, kind, 이}} 필요해요.' },
-  notEnough: { en: 'With that, the goal is not met.', ko: '그것으로는 목표에 닿지 않아요.' },
+  notEnough: { en: 'With that, the goal is not met.', ko: '그것으로는 목표를 이룰 수 없어요.' },
   wrote: { en: 'You wrote `{{word}}`.', ko: '이렇게 입력했어요: `{{word}}`' },
   leftOut: { en: 'Your command has no `{{word}}`.', ko: '명령에 `{{word}}` 부분이 없어요.' },
 });

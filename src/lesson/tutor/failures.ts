@@ -4,7 +4,15 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Records } from '#scene/goals/measure.ts';
 import type { LearnerCommand, WrongIndent } from '#session/protocol.ts';
 import type { Remark } from './remark.ts';
-import { compareSpaces, compareWords, findWhole, isSlipOf, wordsOf } from './words.ts';
+import {
+  compareWithout,
+  compareWords,
+  findWhole,
+  isSameWord,
+  isSlipOf,
+  mentions,
+  wordsOf,
+} from './words.ts';
 
 export const failureTexts = defineTexts('tutor', {
   typo: {
@@ -29,10 +37,28 @@ export const failureTexts = defineTexts('tutor', {
     en: 'Leave out the `$`. It only marks where a command begins.',
     ko: '`$` 기호는 빼고 입력하세요. 명령이 시작되는 자리를 나타낼 뿐이에요.',
   },
-  noProgram: {
-    en: 'There is no program `{{word}}` there.',
-    ko: '거기에는 `{{word}}` 프로그램이 없어요.',
+  keyboard: {
+    en: 'The keyboard is typing Korean. Switch it to English for commands.',
+    ko: '한글로 입력됐어요. 한/영 키를 눌러 영문으로 바꾼 뒤 다시 입력하세요.',
   },
+  letter: { en: 'It is a letter, not a digit.', ko: '숫자가 아니라 영문자예요.' },
+  notInPod: {
+    en: 'That ran on your laptop, not inside a pod.',
+    ko: '파드 안이 아니라 내 노트북에서 실행됐어요.',
+  },
+  throughExec: {
+    en: 'A command for a pod follows `kubectl exec NAME --`.',
+    ko: '파드에서 실행할 명령은 `kubectl exec 이름 --` 뒤에 써요.',
+  },
+  notOnNode: {
+    en: 'That ran on your laptop, not on a machine of the cluster.',
+    ko: '클러스터의 머신이 아니라 내 노트북에서 실행됐어요.',
+  },
+  throughSsh: {
+    en: 'A command for a machine follows `ssh NAME`.',
+    ko: '머신에서 실행할 명령은 `ssh 이름` 뒤에 써요.',
+  },
+  noProgram: { en: 'There is no program `{{word}}`.', ko: '이런 프로그램은 없어요: `{{word}}`' },
   needsKubectl: {
     en: '`{{word}}` is a command of kubectl, so the line must begin with `kubectl`.',
     ko: '`{{word}}` 명령은 kubectl의 명령이에요. 줄 맨 앞에 `kubectl`을 쓰세요.',
@@ -50,12 +76,22 @@ export const failureTexts = defineTexts('tutor', {
     en: '`{{word}}` is no value for `{{option}}`.',
     ko: '`{{option}}` 옵션에는 `{{word}}` 값을 쓸 수 없어요.',
   },
-  noKind: { en: '`{{word}}` is no kind of object.', ko: '`{{word}}` 종류는 없어요.' },
+  noKind: {
+    en: '`{{word}}` is no kind of object.',
+    ko: '이런 종류의 오브젝트는 없어요: `{{word}}`',
+  },
   kindFirst: {
     en: 'The kind comes first, and then the name: `{{kind}} {{word}}`.',
     ko: '종류를 먼저 쓰고 이름을 써요: `{{kind}} {{word}}`',
   },
-  noObject: { en: 'There is no {{kind}} `{{word}}`.', ko: '`{{word}}` {{kind, kind, 은}} 없어요.' },
+  noObject: {
+    en: 'There is no {{kind}} `{{word}}`.',
+    ko: '이름이 `{{word}}`인 {{kind, kind, 은}} 없어요.',
+  },
+  nameOnly: {
+    en: 'This command takes the name alone, without the kind.',
+    ko: '이 명령에는 종류를 빼고 이름만 써요.',
+  },
   elsewhere: {
     en: 'The {{kind}} `{{word}}` is in another namespace: `{{namespace}}`.',
     ko: '`{{word}}` {{kind, kind, 은}} 다른 네임스페이스에 있어요: `{{namespace}}`',
@@ -69,7 +105,23 @@ export const failureTexts = defineTexts('tutor', {
     ko: '`{{word}}`의 종류는 {{kind, kind, 이}} 아니라 {{other, kind, 이에요}}.',
   },
   exists: { en: '`{{word}}` exists already.', ko: '`{{word}}` 이름은 이미 쓰이고 있어요.' },
-  existsDetail: { en: 'Change it, or delete it first.', ko: '그것을 고치거나 먼저 삭제하세요.' },
+  deleteFirst: {
+    en: 'To make it anew, delete it first: `{{line}}`',
+    ko: '새로 만들려면 먼저 지우세요: `{{line}}`',
+  },
+  otherName: { en: 'A new one needs another name.', ko: '새로 만들려면 다른 이름을 쓰세요.' },
+  noFileYet: {
+    en: 'An earlier command of this step writes it.',
+    ko: '이 단계의 앞 명령을 실행하면 생겨요.',
+  },
+  noManifest: {
+    en: '`{{word}}` holds no manifest.',
+    ko: '`{{word}}` 파일의 내용은 매니페스트가 아니에요.',
+  },
+  noManifestDetail: {
+    en: '`cat {{word}}` shows what is in it. A draft needs `-o yaml`.',
+    ko: '내용은 `cat {{word}}` 명령으로 볼 수 있어요. 초안을 만들 때는 `-o yaml` 옵션이 필요해요.',
+  },
   noFile: { en: 'There is no file `{{word}}`.', ko: '`{{word}}` 파일이 없어요.' },
   noContainer: {
     en: 'The pod has no container `{{word}}`.',
@@ -77,7 +129,7 @@ export const failureTexts = defineTexts('tutor', {
   },
   noHost: {
     en: 'Nothing has the name `{{word}}` there.',
-    ko: '거기서는 `{{word}}` 이름을 찾을 수 없어요.',
+    ko: '명령을 실행한 곳에서는 이 이름을 찾을 수 없어요: `{{word}}`',
   },
   noAnswer: {
     en: 'Nothing answers on port {{port}} of `{{word}}`.',
@@ -108,7 +160,10 @@ export const failureTexts = defineTexts('tutor', {
     en: '`{{word}}` in line {{line}} has the wrong indentation.',
     ko: '{{line}}번째 줄 `{{word}}`의 들여쓰기가 틀렸어요.',
   },
-  lineUp: { en: 'Line it up under `{{under}}`.', ko: '`{{under}}` 바로 아래에 줄을 맞추세요.' },
+  lineUp: {
+    en: 'Line it up under `{{key}}` in line {{line}}.',
+    ko: '{{line}}번째 줄의 `{{key}}` 바로 아래에서 시작하게 맞추세요.',
+  },
   moveRight: {
     en: {
       one: 'Move it one space to the right.',
@@ -236,9 +291,25 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
   const other = things.find((each) => each.name === word && each.namespace === 'default')?.kind;
   if (other !== undefined && kind === 'Pod')
     return { sentence: texts.otherKind({ word, kind, other }) };
+  if (isSameWord(word, resource))
+    return { sentence: texts.noObject({ kind, word }), detail: texts.nameOnly() };
   const names = ofKind.map(({ name }) => name);
   return orTypo(word, names, texts.noObject({ kind, word }));
 };
+
+const exists: Reader = ([resource = '', word = ''], { wanted }) => {
+  const own = wanted.find((line) => mentions(line, word));
+  const sentence = texts.exists({ word });
+  if (own === undefined) return { sentence, detail: texts.otherName() };
+  const [namespace = ''] = / -n \S+/.exec(own) ?? [];
+  const line = `kubectl delete ${resource} ${word}${namespace}`;
+  return { sentence, detail: texts.deleteFirst({ line }) };
+};
+
+const noFile: Reader = ([word = ''], context) =>
+  context.wanted.some((line) => line.endsWith(`> ${word}`))
+    ? { sentence: texts.noFile({ word }), detail: texts.noFileYet() }
+    : unknown(texts.noFile)([word], context);
 
 const noKind: Reader = ([word = ''], context) => {
   const kind = namedThings(context)
@@ -273,9 +344,17 @@ const saying =
 /** The first pattern that the output matches decides. */
 const readers: readonly (readonly [RegExp, Reader])[] = [
   [/\$: command not found/, saying(texts.prompt)],
+  [/\p{Script=Hangul}\S*: command not found/u, saying(texts.keyboard)],
   [/(\S+): command not found/, noProgram],
   [/exec: "(\S+)": executable file not found/, unknown(texts.noProgram)],
   [/unknown command "([^\s"]+)/, unknown(texts.noCommand)],
+  [
+    /unknown shorthand flag: '([01])'/,
+    ([digit]) => ({
+      sentence: texts.typo({ word: `-${digit}`, meant: digit === '0' ? '-o' : '-l' }),
+      detail: texts.letter(),
+    }),
+  ],
   [/unknown (?:shorthand )?flag: (?:'.' in )?(\S+)/, unknown(texts.noOption)],
   [/required flag\(s\) "(\S+?)"/, saying(texts.needsOption)],
   [
@@ -288,9 +367,16 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   ],
   [/doesn't have a resource type "(\S+)"/, noKind],
   [/\(NotFound\):.*? (\w+)[\w.]* "(\S+)" not found/, notFound],
-  [/"(\S+)" already exists/, saying(texts.exists, texts.existsDetail())],
-  [/the path "(\S+)" does not exist/, unknown(texts.noFile)],
-  [/([^\s']+?)'?: [Nn]o such file or directory/, unknown(texts.noFile)],
+  [/(\w+)[\w.]* "(\S+)" already exists/, exists],
+  [/the path "(\S+)" does not exist/, noFile],
+  [/([^\s']+?)'?: [Nn]o such file or directory/, noFile],
+  [
+    /error validating "(\S+)":.*invalid object to validate/,
+    ([word = '']) => ({
+      sentence: texts.noManifest({ word }),
+      detail: texts.noManifestDetail({ word }),
+    }),
+  ],
   [
     /(?:find container named "|error: container )([\w-]+)(?:"| is not valid)/,
     unknown(texts.noContainer),
@@ -343,7 +429,7 @@ function describeIndent({ line, key, shift, under }: WrongIndent): Remark {
   const move = (shift > 0 ? texts.moveRight : texts.moveLeft)({ count: Math.abs(shift) });
   return {
     sentence: texts.indent({ word: key, line }),
-    detail: under === undefined ? move : texts.lineUp({ under }),
+    detail: under === undefined ? move : texts.lineUp({ ...under }),
   };
 }
 
@@ -352,11 +438,26 @@ function findSlip(line: string, { wanted }: FailureContext): Remark | undefined 
   if (/\.\.\.(\s|$)/.test(line)) return { sentence: texts.blank() };
   const [sign] = /[—–“”‘’]/.exec(line) ?? [];
   if (sign !== undefined) return { sentence: texts.typographic({ word: sign }) };
-  const spaces = compareSpaces(line, wanted);
+  const spaces = compareWithout(/\s/g, line, wanted);
   if (spaces !== undefined) return { sentence: texts.spaces(spaces) };
+  const signs = compareWithout(/[\s:=-]/g, line, wanted);
+  if (signs !== undefined) return { sentence: texts.typo(signs) };
   const { extra = [], missing = [] } = compareWords(line, wanted) ?? {};
   const [word = '', meant = ''] = [extra[0], missing[0]];
   return isSlipOf(word, meant) ? { sentence: texts.typo({ word, meant }) } : undefined;
+}
+
+/** The learner has run on the laptop what the step runs in a pod or on a machine. */
+function describePlace(line: string, { wanted }: FailureContext): Remark | undefined {
+  const [program] = wordsOf(line);
+  const isRunThrough = (prefix: RegExp) =>
+    wanted.some((each) => prefix.test(each) && wordsOf(each.replace(prefix, ''))[0] === program);
+  const runsHere = program === 'kubectl' || wanted.some((each) => wordsOf(each)[0] === program);
+  if (runsHere) return undefined;
+  if (isRunThrough(/^kubectl exec .*? -- /))
+    return { sentence: texts.notInPod(), detail: texts.throughExec() };
+  if (isRunThrough(/^ssh \S+ /)) return { sentence: texts.notOnNode(), detail: texts.throughSsh() };
+  return undefined;
 }
 
 /** The line is the beginning or the end of a command that the step's text spells out. */
@@ -381,6 +482,8 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
   if (wrongIndent !== undefined) return describeIndent(wrongIndent);
   const slip = findSlip(command.line, context);
   if (slip !== undefined) return slip;
+  const place = command.machine === 'laptop' ? describePlace(command.line, context) : undefined;
+  if (place !== undefined) return place;
   // Whoever has only forgotten `kubectl` learns more from the sentence about that.
   const isVerb = verbs.test(wordsOf(command.line)[0] ?? '');
   const part = isVerb ? undefined : describePart(command.line, context);

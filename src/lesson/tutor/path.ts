@@ -66,7 +66,7 @@ function isSameCommand(a: Command | undefined, b: Command): boolean {
 
 /** kubectl and the shell refuse such a line before they do anything. */
 const refusedAtOnce =
-  /command not found|unknown (command|flag|shorthand)|doesn't have a resource type|required flag|does not exist|error parsing|strict decoding|NotFound|is invalid|Could not resolve/;
+  /command not found|unknown (command|flag|shorthand)|doesn't have a resource type|required flag|does not exist|error parsing|strict decoding|NotFound|already exists|is invalid|Could not resolve/;
 /** How kubectl reports each object that it has written. */
 const reportsWrite = /^\S+\/\S+ \w+ed$|" deleted/m;
 

@@ -156,3 +156,31 @@ it('shows the solution also when the learner has already edited the file', () =>
   expect(readCard(learner)).toContain('`api-service.yaml` is saved');
   expect(learner.solveStep()).toBe(true);
 });
+
+it.each([
+  ['look-around/exec', ['ls /usr/share/nginx/html'], 'That ran on your laptop, not inside a pod.'],
+  ['look-around/namespace', ['kubectl get pods -n kube system'], 'Did you mean `kube-system`?'],
+  ['look-around/wide', ['kubectl get pods -0 wide'], 'Did you mean `-o`? It is a letter'],
+  ['look-around/logs', ['kubectl logs pod report'], 'the name alone, without the kind'],
+  ['look-around/get', ['ㅏㅕㅠㄷㅊ시 get pods'], 'The keyboard is typing Korean.'],
+  ['first-manifest/generate', ['kubectl apply -f cache.yaml'], 'An earlier command of this step'],
+  [
+    'first-manifest/generate',
+    [
+      'kubectl run cache --image=redis:7 --dry-run=client > cache.yaml',
+      'kubectl apply -f cache.yaml',
+    ],
+    '`cache.yaml` holds no manifest.',
+  ],
+  [
+    'first-pod/run',
+    ['kubectl run cache --image=redis:6', 'kubectl run cache --image=redis:7'],
+    'delete it first: `kubectl delete pods cache`',
+  ],
+  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'A new one needs another name.'],
+])('in %s, answers %j', (place, lines, expected) => {
+  const [id = '', stepId = ''] = place.split('/');
+  const learner = open(id, stepId);
+  for (const line of lines) learner.type(line);
+  expect(readCard(learner)).toContain(expected);
+});

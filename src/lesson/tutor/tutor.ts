@@ -288,7 +288,7 @@ export class Tutor {
     const isComplete =
       deviations.length > 0 && (done.length >= this.moves.length || remaining.length <= 1);
     if (isComplete || (unreachable?.length ?? 0) > 0) {
-      const found = difference ?? words ?? this.describeFault(last);
+      const found = difference ?? words ?? this.describeFault(deviations);
       if (found !== undefined) return found;
     }
     if (deviations.length > 0) {
@@ -300,10 +300,12 @@ export class Tutor {
     return unreachable.length > 0 ? this.readFailure(last) : { sentence: texts.again() };
   }
 
-  /** A button's action in the timeline's words, such as "You powered off w2." */
-  private describeFault({ command, atMs }: LearnerCommand): Remark | undefined {
+  /** The last press of a button in the timeline's words, such as "You powered off w2." */
+  private describeFault(deviations: readonly LearnerCommand[]): Remark | undefined {
+    const atMs = deviations.findLast(({ command }) => command.do !== 'run')?.atMs;
+    if (atMs === undefined) return undefined;
     const [moment] = actionsBetween(this.dependencies.view.moments, atMs, atMs);
-    return command.do === 'run' ? undefined : moment && { sentence: moment.sentence };
+    return moment && { sentence: moment.sentence };
   }
 
   /** What the diagnosis finds now, and finds neither before nor after the solution. */
@@ -325,7 +327,8 @@ export class Tutor {
     const sinceMs = now.atMs - (last?.atMs ?? this.start.atMs);
     const isRunning = last?.isRunning === true;
     const isOver = remaining.length === 0 && !isRunning;
-    const isOverdue = isOver && state.trial !== 'wanted' && sinceMs > this.settleTimeoutMs;
+    const hasSettled = state.trial !== 'wanted' && sinceMs > this.settleTimeoutMs;
+    const isOverdue = isOver && hasSettled;
     const hasFailed =
       (last?.exitCode ?? 0) !== 0 || (isOver && last !== undefined && awaitsText(state));
     // `npm run lessons` has proven the solution, so whoever follows it needs no rehearsal.
@@ -339,12 +342,13 @@ export class Tutor {
       };
       return;
     }
-    // A program such as ssh or an editor takes further input while it runs.
+    // A program such as ssh or an editor takes further input while it runs. What could be mended
+    // just after a command may be past mending once the cluster has settled.
     const key = JSON.stringify([
       last?.id,
       last?.atMs,
       isRunning && now.run.inputs.length,
-      isOverdue,
+      hasSettled && !isRunning,
     ]);
     if (key === this.review.key) return;
     this.review = { key: '' };

@@ -26,6 +26,8 @@ export function wordsOf(text: string): readonly string[] {
 const canonical = (word: string): string =>
   Object.hasOwn(aliases, word) ? (aliases[word] as string) : word;
 
+export const isSameWord = (a: string, b: string): boolean => canonical(a) === canonical(b);
+
 const argumentsOf = (line: string): readonly string[] => line.trim().split(/\s+/);
 
 /** `--replicas=3` means `--replicas 3`, and `deploy/web` means `deployment web`. */
@@ -39,19 +41,21 @@ export const normalize = (line: string): string =>
     .join(' ');
 
 /**
- * If `line` is one of `wanted` but for its spaces: the arguments that differ, as they were typed
- * and as they are wanted.
+ * If `line` is one of `wanted` but for the `ignored` characters: the arguments that differ, as they
+ * were typed and as they are wanted.
  */
-export function compareSpaces(
+export function compareWithout(
+  ignored: RegExp,
   line: string,
   wanted: readonly string[],
 ): { readonly word: string; readonly meant: string } | undefined {
   const typed = [...argumentsOf(line)];
-  const twin = wanted.map(argumentsOf).find((each) => each.join('') === typed.join(''));
-  const meant = [...(twin ?? typed)];
+  const twin = wanted.find((each) => each.replaceAll(ignored, '') === line.replaceAll(ignored, ''));
+  const meant = [...argumentsOf(twin ?? line)];
   while (typed.length > 0 && typed[0] === meant[0]) for (const each of [typed, meant]) each.shift();
   if (typed.length === 0) return undefined;
-  while (typed.at(-1) === meant.at(-1)) for (const each of [typed, meant]) each.pop();
+  while (typed.length > 1 && meant.length > 1 && typed.at(-1) === meant.at(-1))
+    for (const each of [typed, meant]) each.pop();
   return { word: typed.join(' '), meant: meant.join(' ') };
 }
 

@@ -52,7 +52,15 @@ function withoutControls(block: Block): readonly Block[] {
     'text' in inline
       ? inline
       : { kind: inline.kind === 'label' ? 'strong' : 'code', text: plainText([inline]) };
-  if (block.kind === 'paragraph') return [{ ...block, inlines: block.inlines.map(toText) }];
+  if (block.kind === 'paragraph') {
+    // Each command begins a paragraph, so that two of them are not read as one line.
+    const paragraphs: Inline[][] = [[]];
+    for (const inline of block.inlines) {
+      if ('line' in inline) paragraphs.push([]);
+      paragraphs.at(-1)?.push(toText(inline));
+    }
+    return paragraphs.map((inlines) => ({ ...block, inlines }));
+  }
   if (block.kind === 'list')
     return [{ ...block, items: block.items.map((item) => item.map(toText)) }];
   return block.kind === 'code' ? [block] : [];

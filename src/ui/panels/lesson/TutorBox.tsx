@@ -1,22 +1,24 @@
 // What the tutor says about the learner's last command, and the way back from a dead end.
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { defineTexts } from '#actions/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { useLesson, usePage } from '../../store/use-page.ts';
+import { proseOf } from '../../store/lesson-library.ts';
+import type { LessonState } from '../../store/lesson-state.ts';
+import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 import { restartStep, undoMistake } from './lesson-store.ts';
-import { scrollTo } from './Prose.tsx';
+import { plainText, scrollTo } from './Prose.tsx';
 
 const texts = defineTexts('tutorBox', {
   lost: {
-    en: 'The goal with the cross had to hold all the time, so this step can no longer be won.',
-    ko: '✕ 표시된 목표는 내내 지켜야 했어요. 이대로는 이 단계를 끝낼 수 없어요.',
+    en: '“{{goal}}” had to hold all the time, so this step can no longer be won.',
+    ko: '내내 지켜야 하는 목표가 깨져서 이대로는 끝낼 수 없어요: “{{goal}}”',
   },
   blocked: {
     en: 'From here, even the right command would not reach the goal.',
-    ko: '지금 상태에서는 맞는 명령을 실행해도 목표에 닿지 않아요.',
+    ko: '지금 상태에서는 맞는 명령을 실행해도 이 단계를 끝낼 수 없어요.',
   },
   elsewhere: {
     en: 'You switched to another cluster, or undid an earlier step.',
@@ -28,40 +30,55 @@ const texts = defineTexts('tutorBox', {
   goBack: { en: 'Back to the lesson’s cluster', ko: '수업 클러스터로 돌아가기' },
 });
 
+/** The text of the first goal that the mistake has spoilt. On a phone the goals may be out of view. */
+function firstBrokenGoal({ lesson, step, advice }: LessonState, language: string): string {
+  const [id = ''] = Object.keys(advice.brokenGoals);
+  return plainText(lesson && step && proseOf(lesson, language)?.steps[step.step.id]?.texts[id]);
+}
+
 export function TutorBox() {
   const page = usePage();
   const say = useSay();
   const advice = useLesson((state) => state.advice);
   const hasLeftLessonRun = useLesson((state) => state.hasLeftLessonRun);
   const isStuck = useLesson((state) => state.isStuck && state.step?.done === false);
-  const [dismissed, setDismissed] = useState('');
+  const language = useSettings((settings) => settings.language);
+  const goal = useLesson((state) => firstBrokenGoal(state, language));
+  // Whoever mends a mistake by hand still needs to read what it was, but no longer the way back.
+  const [mending, setMending] = useState('');
   const { remark, undoCount } = advice;
   const deadEnd = isStuck ? 'blocked' : advice.deadEnd;
-  const outlook = deadEnd && texts[deadEnd]();
+  const outlook = deadEnd && (deadEnd === 'lost' ? texts.lost({ goal }) : texts.blocked());
   const [first, ...rest] = hasLeftLessonRun
     ? [texts.elsewhere()]
     : [remark?.sentence, remark?.detail, outlook].filter((each) => each !== undefined);
   const id = JSON.stringify([first?.key, first?.params]);
-  if (first === undefined || id === dismissed) return null;
   const mayUndo = undoCount > 0 && !hasLeftLessonRun && !isStuck;
+  // The dead end and its buttons come after the sentence, and may push the box out of view.
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => scrollTo(box.current), [id, deadEnd, mayUndo]);
+  if (first === undefined) return null;
+  const isMending = id === mending && deadEnd !== 'lost';
   return (
-    <div key={id} className={css.tutor} role="status" ref={scrollTo} data-dead-end={deadEnd}>
+    <div key={id} className={css.tutor} role="status" ref={box} data-dead-end={deadEnd}>
       <p data-tutor={first.key}>
         <Marked text={say(first)} />
       </p>
-      {rest.map((sentence) => (
-        <p key={sentence.key} data-tutor-detail={sentence.key}>
-          <Marked text={say(sentence)} />
-        </p>
-      ))}
+      {rest
+        .filter((each) => !isMending || each !== outlook)
+        .map((sentence) => (
+          <p key={sentence.key} data-tutor-detail={sentence.key}>
+            <Marked text={say(sentence)} />
+          </p>
+        ))}
       <div>
-        {mayUndo && (
+        {mayUndo && !isMending && (
           <Button kind="primary" onClick={() => undoMistake(page)} data-undo-mistake>
             {say(texts.undo())}
           </Button>
         )}
-        {mayUndo && deadEnd !== 'lost' && (
-          <Button onClick={() => setDismissed(id)}>{say(texts.mend())}</Button>
+        {mayUndo && !isMending && deadEnd !== 'lost' && (
+          <Button onClick={() => setMending(id)}>{say(texts.mend())}</Button>
         )}
         {(hasLeftLessonRun || (deadEnd !== undefined && !mayUndo)) && (
           <Button kind="primary" onClick={() => restartStep(page)} data-put-back>
