@@ -170,8 +170,8 @@ const endings = defineTexts('end', {
     ko: '실수로 덮어쓰는 일은 없어요. 지금 상태를 다시 확인하고 요청해 보세요.',
   },
   'refused-422': {
-    en: 'Third gate: does it make sense? The message names the field that is wrong.',
-    ko: '세 번째 문은 "말이 되나요?"예요. 잘못된 필드가 메시지에 적혀 있어요.',
+    en: 'It stopped at the gate “Valid?” The message names the field that is wrong.',
+    ko: '"올바른가?" 문에서 멈췄어요. 잘못된 필드가 메시지에 적혀 있어요.',
   },
   'refused-429': {
     en: 'The server protects itself, so that everybody gets a turn.',
