@@ -38,7 +38,7 @@ tracks:
     about: { en: For whoever wants to know what happens inside, ko: 안에서 무슨 일이 일어나는지 궁금한 사람을 위한 과정 }
     chapters:
       - id: control-plane
-        title: { en: 'Inside the control plane', ko: '컨트롤 플레인의 속' }
+        title: { en: 'Inside the control plane', ko: '컨트롤 플레인 들여다보기' }
         outcome:
           en: You follow one apply from your laptop to a running container.
           ko: apply 한 번이 컨테이너가 되기까지를 따라갈 수 있어요.

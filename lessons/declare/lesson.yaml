@@ -56,7 +56,7 @@ steps:
     lit: [Deployment/blog]
     checks:
       - {id: three, ready: {deployment: blog, count: 3}}
-      - {id: image, pods: {image: 'httpd:2.4', mark: ready, count: 3}}
+      - {id: image, pods: {image: 'httpd:2.4', mark: ready}}
       - {id: web, ready: {deployment: web, count: 2}, hold: true}
     hints:
       - {after: 2m, tries: 8, id: h1}

@@ -45,7 +45,7 @@ steps:
     lit: [Service/api, Deployment/api]
     problems: false
     checks:
-      - {id: read, printed: 'Endpoints:'}
+      - {id: read, printed: {text: 'Endpoints:', by: api}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl describe service api}, {wait: 10s}]

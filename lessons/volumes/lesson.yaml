@@ -23,7 +23,7 @@ steps:
     picture: inside
     lit: [Deployment/web]
     checks:
-      - {id: gone, printed: No such file}
+      - {id: gone, printed: {text: No such file, by: web}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- ls /srv/note}, {wait: 5s}]

@@ -10,7 +10,7 @@ const texts = defineTexts('tutor', {
   replicas: { en: 'You asked for {{value}}.', ko: '{{value}}개를 요청했어요.' },
   value: {
     en: '`{{field}}` of the {{kind}} `{{name}}` is now `{{value}}`.',
-    ko: '`{{name}}` {{kind, kind}}의 `{{field}}` 값이 이렇게 됐어요: `{{value}}`',
+    ko: '`{{name}}` {{kind, kind}}의 `{{field}}` 값이 지금은 이래요: `{{value}}`',
   },
   label: {
     en: 'The {{kind}} `{{name}}` now has the label `{{label}}`.',
@@ -44,7 +44,7 @@ const texts = defineTexts('tutor', {
   deletedMany: { en: 'You deleted {{names, and}}.', ko: '{{names}} 모두 삭제했어요.' },
   removeLabel: {
     en: 'A minus takes a label away again: `{{key}}-`',
-    ko: '뒤에 빼기를 붙이면 레이블을 뗄 수 있어요: `{{key}}-`',
+    ko: '값 없이 키 뒤에 `-` 기호만 붙이면 레이블을 떼요: `{{key}}-`',
   },
   haveItToo: {
     en: { one: '{{names}} has it too', other: '{{names, and}} have it too' },
@@ -63,6 +63,8 @@ export interface Comparison {
   readonly theirs: readonly NetChange[];
   /** The learner's lines and manifests. A value that is not in them came from a controller. */
   readonly typed: string;
+  /** The part of `typed` that came last. */
+  readonly latest: string;
   /** The solution's lines and manifests. */
   readonly solution: string;
   /** The step's text. */
@@ -120,9 +122,13 @@ function* compareFields(
     const isLabel = /[lL]abels\.|selector\./.test(path);
     if (value === undefined || !mentions(typed, value)) {
       const isAskedFor = mentions(visible, wanted) && !mentions(typed, wanted);
-      if (value === undefined && isAskedFor && !isLabel)
+      // A value that nobody typed is a default, which the learner has not replaced.
+      if (isAskedFor && !isLabel)
         yield {
-          sentence: texts.lacks({ kind, name, field }),
+          sentence:
+            value === undefined
+              ? texts.lacks({ kind, name, field })
+              : texts.value({ kind, name, field, value }),
           detail: texts.asksFor({ wanted }),
           isCertain: false,
         };
@@ -130,6 +136,22 @@ function* compareFields(
     else if (!isLabel || kind === 'Service')
       yield against(texts.value({ kind, name, field, value }), wanted, visible);
   }
+  yield* findOtherFields(mine, theirs.fields, typed);
+}
+
+/** The fields of an existing object that the learner has set, and the solution leaves alone. */
+function findOtherFields(
+  { kind, name, what, fields }: NetChange,
+  theirs: NetChange['fields'],
+  typed: string,
+): readonly Difference[] {
+  return Object.entries(what === 'changed' ? fields : {})
+    .filter(([path]) => !Object.hasOwn(theirs, path) && !path.startsWith(labelPrefix))
+    .filter(([, value]) => mentions(typed, value))
+    .map(([path, value]) => ({
+      sentence: texts.value({ kind, name, field: shortField(path), value }),
+      isCertain: false,
+    }));
 }
 
 /** The learner has acted on one object where the solution acts on another. */
@@ -189,17 +211,23 @@ function findSurplus(
   return { sentence, isCertain: true };
 }
 
-/** The most telling difference. Those that are certain come first. */
+/** The most telling difference. Those that are certain come first, and then the latest. */
 export function findDifference(comparison: Comparison): Difference | undefined {
-  const { mine, theirs, typed, visible } = comparison;
+  const { theirs, typed, latest, visible } = comparison;
+  const age = ({ name }: NetChange) => (mentions(latest, name) ? 0 : 1);
+  const mine = comparison.mine.toSorted((a, b) => age(a) - age(b));
   const untouched = theirs.filter((each) => !mine.some((own) => isSameObject(own, each)));
   const extra = mine.filter((own) => !theirs.some((each) => isSameObject(own, each)));
   const found = mine.flatMap((own) => {
     const same = theirs.find((each) => isSameObject(own, each));
     if (same !== undefined) return [...compareFields(own, same, comparison)];
-    return (mentions(typed, own.name) && compareObjects(own, untouched, visible)) || [];
+    if (!mentions(typed, own.name)) return [];
+    return compareObjects(own, untouched, visible) ?? findOtherFields(own, {}, typed);
   });
-  const all = [...found, findSurplus(extra, comparison) ?? []].flat();
+  // A surplus does more harm than a wrong value, but a deletion of the wrong object says more.
+  const isMisdirected = found.some(({ sentence }) => sentence.key === 'tutor.deleted');
+  const surplus = findSurplus(extra, comparison) ?? [];
+  const all = (isMisdirected ? [found, surplus] : [surplus, found]).flat();
   return all.find(({ isCertain }) => isCertain) ?? all[0];
 }
 

@@ -2,6 +2,7 @@
 // name that the learner may have meant.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Records } from '#scene/goals/measure.ts';
+import { shortMachine, shortPod } from '#scene/story/names.ts';
 import type { LearnerCommand, WrongIndent } from '#session/protocol.ts';
 import type { Remark } from './remark.ts';
 import {
@@ -72,6 +73,11 @@ export const failureTexts = defineTexts('tutor', {
     en: 'This command needs the option `--{{word}}`.',
     ko: '이 명령에는 `--{{word}}` 옵션이 필요해요.',
   },
+  needsValue: { en: '`{{word}}` needs a value after it.', ko: '`{{word}}` 뒤에 값이 필요해요.' },
+  needsName: {
+    en: 'The command needs exactly one name for the object.',
+    ko: '이 명령에는 오브젝트의 이름이 정확히 하나 필요해요.',
+  },
   badOption: {
     en: '`{{word}}` is no value for `{{option}}`.',
     ko: '`{{option}}` 옵션에는 `{{word}}` 값을 쓸 수 없어요.',
@@ -93,8 +99,12 @@ export const failureTexts = defineTexts('tutor', {
     ko: '이 명령에는 종류를 빼고 이름만 써요.',
   },
   elsewhere: {
-    en: 'The {{kind}} `{{word}}` is in another namespace: `{{namespace}}`.',
-    ko: '`{{word}}` {{kind, kind, 은}} 다른 네임스페이스에 있어요: `{{namespace}}`',
+    en: 'The {{kind}} `{{word}}` is in the namespace `{{namespace}}`, not in `{{searched}}`.',
+    ko: '`{{word}}` {{kind, kind, 은}} `{{searched}}` 말고 `{{namespace}}` 네임스페이스에 있어요.',
+  },
+  fullName: {
+    en: 'The picture shortens names. The full one is `{{name}}`.',
+    ko: '그림에는 이름이 줄어서 나와요. 전체 이름: `{{name}}`',
   },
   chooseNamespace: {
     en: '`-n` chooses the namespace. Without it, kubectl uses `default`.',
@@ -109,7 +119,10 @@ export const failureTexts = defineTexts('tutor', {
     en: 'To make it anew, delete it first: `{{line}}`',
     ko: '새로 만들려면 먼저 지우세요: `{{line}}`',
   },
-  otherName: { en: 'A new one needs another name.', ko: '새로 만들려면 다른 이름을 쓰세요.' },
+  otherName: {
+    en: 'Change the one that is there, or give the new one another name.',
+    ko: '있는 것을 고치거나, 새것에 다른 이름을 붙이세요.',
+  },
   noFileYet: {
     en: 'An earlier command of this step writes it.',
     ko: '이 단계의 앞 명령을 실행하면 생겨요.',
@@ -128,8 +141,12 @@ export const failureTexts = defineTexts('tutor', {
     ko: '파드에 `{{word}}` 컨테이너가 없어요.',
   },
   noHost: {
-    en: 'Nothing has the name `{{word}}` there.',
-    ko: '명령을 실행한 곳에서는 이 이름을 찾을 수 없어요: `{{word}}`',
+    en: 'No address was found for the name `{{word}}`.',
+    ko: '이 이름의 주소를 찾지 못했어요: `{{word}}`',
+  },
+  insideOnly: {
+    en: 'The name of a Service works only inside the cluster.',
+    ko: '서비스의 이름은 클러스터 안에서만 통해요.',
   },
   noAnswer: {
     en: 'Nothing answers on port {{port}} of `{{word}}`.',
@@ -155,7 +172,18 @@ export const failureTexts = defineTexts('tutor', {
     en: '`--overwrite` replaces it.',
     ko: '`--overwrite` 옵션을 붙이면 바꿀 수 있어요.',
   },
-  labelForm: { en: 'A label has the form `key=value`.', ko: '레이블은 `키=값` 형태로 써요.' },
+  labelForm: {
+    en: 'The label to set is missing. It comes last, as `key=value`, with no option before it.',
+    ko: '붙일 레이블이 빠졌어요. 맨 뒤에 옵션 없이 `키=값` 형태로 쓰세요.',
+  },
+  badSelector: {
+    en: 'The selector cannot be read. It compares keys and values of labels, as in `app=web`.',
+    ko: '셀렉터를 읽을 수 없어요. `app=web`처럼 레이블의 실제 키와 값을 쓰세요.',
+  },
+  labelRemoval: {
+    en: 'To take a label away, write only its key and a minus: `{{key}}-`',
+    ko: '레이블을 뗄 때는 키와 빼기 기호만 써요: `{{key}}-`',
+  },
   indent: {
     en: '`{{word}}` in line {{line}} has the wrong indentation.',
     ko: '{{line}}번째 줄 `{{word}}`의 들여쓰기가 틀렸어요.',
@@ -220,6 +248,14 @@ export const failureTexts = defineTexts('tutor', {
     en: 'The API server refused the value of `{{word}}`.',
     ko: 'API 서버가 `{{word}}` 값을 거부했어요.',
   },
+  notAllowed: {
+    en: '`{{word}}` does not fit the other fields. The terminal says which.',
+    ko: '`{{word}}` 필드가 다른 필드와 맞지 않아요. 어느 필드인지는 터미널에 나와요.',
+  },
+  badPatch: {
+    en: 'The API server could not fit the change into the object. Check the indentation and the dashes.',
+    ko: 'API 서버가 바뀐 내용을 오브젝트에 합치지 못했어요. 들여쓰기와 대시를 확인하세요.',
+  },
   forbidden: {
     en: '`{{user}}` has no permission to `{{verb}}` `{{word}}`.',
     ko: '`{{user}}`에게 `{{word}}` `{{verb}}` 권한이 없어요.',
@@ -247,9 +283,17 @@ export interface FailureContext extends Records {
   readonly visible: string;
   /** The words of the lesson's commands and manifests. */
   readonly vocabulary: ReadonlySet<string>;
+  /** What the learner's commands in this step have printed. */
+  readonly printed: string;
 }
 
-type Reader = (groups: readonly string[], context: FailureContext) => Remark;
+type Reader = (
+  groups: readonly string[],
+  context: FailureContext & { readonly line: string },
+) => Remark;
+
+const namespaceOf = (line: string): string =>
+  / (?:-n|--namespace)[ =]?([\w-]+)/.exec(line)?.[1] ?? 'default';
 
 const verbs = /^(get|describe|logs|apply|create|delete|scale|label|expose|explain|run|rollout)$/;
 const lastOf = (path: string): string =>
@@ -283,9 +327,10 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
   const ofKind = things.filter((each) => each.resource === resource);
   const kind = ofKind[0]?.kind ?? resource.replace(/s$/, '');
   const namespace = ofKind.find(({ name }) => name === word)?.namespace;
-  if (namespace !== undefined)
+  const searched = namespaceOf(context.line);
+  if (namespace !== undefined && namespace !== searched)
     return {
-      sentence: texts.elsewhere({ kind, word, namespace }),
+      sentence: texts.elsewhere({ kind, word, namespace, searched }),
       detail: texts.chooseNamespace(),
     };
   const other = things.find((each) => each.name === word && each.namespace === 'default')?.kind;
@@ -294,15 +339,19 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
   if (isSameWord(word, resource))
     return { sentence: texts.noObject({ kind, word }), detail: texts.nameOnly() };
   const names = ofKind.map(({ name }) => name);
+  const name = names.find((each) => shortPod(each) === word || shortPod(each).endsWith(`-${word}`));
+  if (name !== undefined && name !== shortPod(name) && kind === 'Pod')
+    return { sentence: texts.noObject({ kind, word }), detail: texts.fullName({ name }) };
   return orTypo(word, names, texts.noObject({ kind, word }));
 };
 
-const exists: Reader = ([resource = '', word = ''], { wanted }) => {
-  const own = wanted.find((line) => mentions(line, word));
+/** Deleting is suggested only for what the learner has made in this step. */
+const exists: Reader = ([resource = '', word = ''], { printed, line: typed }) => {
   const sentence = texts.exists({ word });
-  if (own === undefined) return { sentence, detail: texts.otherName() };
-  const [namespace = ''] = / -n \S+/.exec(own) ?? [];
-  const line = `kubectl delete ${resource} ${word}${namespace}`;
+  const isOwn = ['created', 'exposed'].some((done) => printed.includes(`/${word} ${done}`));
+  if (!isOwn) return { sentence, detail: texts.otherName() };
+  const namespace = namespaceOf(typed);
+  const line = `kubectl delete ${resource} ${word}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
   return { sentence, detail: texts.deleteFirst({ line }) };
 };
 
@@ -311,10 +360,27 @@ const noFile: Reader = ([word = ''], context) =>
     ? { sentence: texts.noFile({ word }), detail: texts.noFileYet() }
     : unknown(texts.noFile)([word], context);
 
+const noHost: Reader = ([word = ''], context) => {
+  const things = namedThings(context);
+  const sentence = texts.noHost({ word });
+  const node = things.find(({ kind, name }) => kind === 'Node' && shortMachine(name) === word);
+  if (node !== undefined) return { sentence, detail: texts.fullName({ name: node.name }) };
+  const isService = things.some(
+    ({ kind, name }) => kind === 'Service' && name === word.split('.')[0],
+  );
+  if (isService && !context.line.includes('kubectl'))
+    return { sentence, detail: texts.insideOnly() };
+  return unknown(texts.noHost)([word], context);
+};
+
+const unsupported: Reader = ([path = '', word = '', supported = '']) =>
+  orTypo(word, wordsOf(supported), texts.invalid({ word: path }));
+
 const noKind: Reader = ([word = ''], context) => {
-  const kind = namedThings(context)
-    .find(({ name }) => name === word)
-    ?.kind.toLowerCase();
+  const kinds = namedThings(context).flatMap((each) =>
+    each.name === word ? each.kind.toLowerCase() : [],
+  );
+  const kind = kinds.find((each) => mentions(context.wanted.join(' '), each)) ?? kinds[0];
   if (kind === undefined) return unknown(texts.noKind)([word], context);
   return { sentence: texts.noKind({ word }), detail: texts.kindFirst({ kind, word }) };
 };
@@ -356,6 +422,8 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     }),
   ],
   [/unknown (?:shorthand )?flag: (?:'.' in )?(\S+)/, unknown(texts.noOption)],
+  [/flag needs an argument: (?:'.' in )?(\S+)/, saying(texts.needsValue)],
+  [/exactly one NAME is required|NAME is required for run/, saying(texts.needsName)],
   [/required flag\(s\) "(\S+?)"/, saying(texts.needsOption)],
   [
     /invalid argument "(.*?)" for "(?:-\w, )?(\S+)"/,
@@ -381,7 +449,7 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     /(?:find container named "|error: container )([\w-]+)(?:"| is not valid)/,
     unknown(texts.noContainer),
   ],
-  [/Could not resolve host(?:name|:) ([\w.-]+)/, unknown(texts.noHost)],
+  [/Could not resolve host(?:name|:) ([\w.-]+)/, noHost],
   [
     /Failed to connect to (\S+) port (\d+)/,
     ([word = '', port = '']) => ({ sentence: texts.noAnswer({ word, port }) }),
@@ -390,6 +458,10 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   [/must specify at least one command/, saying(texts.needsCommand)],
   [/Unexpected args: \[\S+\.yaml/, saying(texts.needsFileOption)],
   [/'(\S+)' already has a value/, saying(texts.hasLabel, texts.overwrite())],
+  [
+    /invalid label value: "([^="]+)=[^"]*-"/,
+    ([key = '']) => ({ sentence: texts.labelRemoval({ key }) }),
+  ],
   [/at least one label update is required/, saying(texts.labelForm)],
   [
     /yaml: line (\d+):/,
@@ -411,6 +483,10 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     /(\S+): (?:Forbidden: (?:pod )?updates|Invalid value: .*(?:is immutable|cannot change))/,
     saying(texts.fixed, texts.fixedDetail()),
   ],
+  [/unable to parse requirement/, saying(texts.badSelector)],
+  [/(\S+): Unsupported value: "(.*?)": supported values: (.*)/, unsupported],
+  [/ patch: Invalid value/, saying(texts.badPatch)],
+  [/(\w+): Forbidden: may not be used when/, saying(texts.notAllowed)],
   [
     /(\S+): (?:Invalid|Unsupported|Duplicate) value|(\S+): Not found: /,
     ([path, other]) => ({ sentence: texts.invalid({ word: path ?? other ?? '' }) }),
@@ -490,7 +566,7 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
   if (part !== undefined) return part;
   for (const [pattern, read] of readers) {
     const match = pattern.exec(output);
-    if (match !== null) return read(match.slice(1), context);
+    if (match !== null) return read(match.slice(1), { ...context, line: command.line });
   }
   const { extra = [] } = compareWords(command.line, context.wanted) ?? {};
   if (extra.length > 0) return { sentence: texts.failedAt({ word: extra.join(' ') }) };

@@ -21,6 +21,8 @@ export interface Progress {
   readonly remaining: readonly SolutionCommand[];
   /** The learner has made a move, and left out one before it. */
   readonly hasSkipped: boolean;
+  /** The first move that was made too early. */
+  readonly early: Command | undefined;
   /** The turns that are no moves of the solution, and may have changed something. */
   readonly deviations: readonly LearnerCommand[];
   /** The last turn that was a move or a stray. */
@@ -84,7 +86,8 @@ export function followPath(
 ): Progress {
   const open = moves.filter(({ command }) => command !== undefined);
   const deviations: LearnerCommand[] = [];
-  let [hasSkipped, waitMs] = [false, open.length === 0 ? (moves[0]?.waitMs ?? 0) : 0];
+  let waitMs = open.length === 0 ? (moves[0]?.waitMs ?? 0) : 0;
+  let early: Command | undefined;
   let last: LearnerCommand | undefined;
   for (const turn of turns) {
     let isStray = false;
@@ -92,7 +95,7 @@ export function followPath(
       const at = open.findIndex((move) => isSameCommand(move.command, command));
       if (at < 0) isStray ||= !isHarmless({ ...turn, command }) || !isHarmless(turn);
       else {
-        hasSkipped ||= at > 0;
+        if (at > 0) early ??= command;
         waitMs = open.splice(at, 1)[0]?.waitMs ?? 0;
         last = turn;
       }
@@ -101,5 +104,5 @@ export function followPath(
     deviations.push(turn);
     last = turn;
   }
-  return { remaining: open, hasSkipped, deviations, last, waitMs };
+  return { remaining: open, hasSkipped: early !== undefined, early, deviations, last, waitMs };
 }

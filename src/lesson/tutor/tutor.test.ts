@@ -177,10 +177,90 @@ it.each([
     ['kubectl run cache --image=redis:6', 'kubectl run cache --image=redis:7'],
     'delete it first: `kubectl delete pods cache`',
   ],
-  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'A new one needs another name.'],
+  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'give the new one another name'],
+  ['look-around/logs', ['kubectl logs report -n kube-system'], '`default`, not in `kube-system`'],
+  ['labels/select', ['kubectl get pods -l 키=prod'], 'The selector cannot be read.'],
+  ['expose/create', ['curl w1:30080'], 'The full one is `w1-k8s`.'],
+  [
+    'expose/wrong',
+    ['kubectl exec deploy/client -- curl -sS api'],
+    'the name `api`. That is a right command, but something must happen before it.',
+  ],
+  ['labels/now-you', ['kubectl label pod ant owner=ann-'], 'only its key and a minus: `owner-`'],
+  ['declare/now-you', ['kubectl create deployment --image=httpd:2.4'], 'exactly one name'],
+  ['declare/now-you', ['kubectl apply -f'], '`-f` needs a value'],
+  [
+    'declare/now-you',
+    ['kubectl create deployment blog --image=httpd:2.4'],
+    '`replicas` of the Deployment `blog` is now `1`. The step asks for `3`.',
+  ],
+  [
+    'declare/now-you',
+    ['kubectl create deployment blog --image=httpd:2.4', 'kubectl scale deploy web --replicas=4'],
+    '`replicas` of the Deployment `web` is now `4`.',
+  ],
+  [
+    'expose/create',
+    ['kubectl expose deployment web --port=8', 'kubectl delete deployment web'],
+    'You deleted the Deployment `web`.',
+  ],
+  [
+    'first-manifest/generate',
+    [
+      'kubectl apply -f cache.yaml',
+      'kubectl run cache --image=redis:7 --dry-run=client -o yaml > cache.yaml',
+    ],
+    '`kubectl apply -f cache.yaml` is right, but it came too early.',
+  ],
 ])('in %s, answers %j', (place, lines, expected) => {
   const [id = '', stepId = ''] = place.split('/');
   const learner = open(id, stepId);
   for (const line of lines) learner.type(line);
   expect(readCard(learner)).toContain(expected);
+});
+
+it('gives the full name of a pod that the picture has shortened', () => {
+  const learner = open('declare', 'delete');
+  const pod = [...learner.page.records()].find(
+    (record) => record.table === 'pod' && record.namespace === 'default',
+  );
+  const name = pod?.table === 'pod' ? pod.name : '';
+  learner.type(`kubectl delete pod web-${name.slice(-5)}`);
+  expect(readCard(learner)).toContain(`The full one is \`${name}\`.`);
+});
+
+/** The lesson at one of its steps, with the earlier ones solved. */
+function reach(id: string, stepId: string): Learner {
+  const learner = new Learner(parseLesson(filesOf(id)).value as Lesson);
+  learner.machine.open();
+  learner.awaitStep();
+  while (learner.machine.state.step?.step.id !== stepId) {
+    expect(learner.solveStep()).toBe(true);
+    learner.machine.nextStep();
+    learner.awaitStep();
+  }
+  return learner;
+}
+
+it('names an unapplied file and a wrong field, also while the right command fails or hangs', () => {
+  const learner = reach('expose', 'port');
+  const call = 'kubectl exec deploy/client -- curl -sS api';
+  learner.type("sed -i 's/- port: 80/- port: 8080/' api-service.yaml");
+  learner.type(call);
+  expect(readCard(learner)).toContain('`api-service.yaml` is saved');
+  learner.type('kubectl apply -f api-service.yaml');
+  expect(readCard(learner)).toBe('`port` of the Service `api` is now `8080`.');
+  learner.send({ do: 'run', machine: 'laptop', line: call });
+  learner.pass(5000);
+  expect(readCard(learner)).toBe('`port` of the Service `api` is now `8080`.');
+});
+
+it('says which plug was pulled before it says what follows from that', () => {
+  const learner = reach('one-computer', 'now-you');
+  learner.send({ do: 'power', machine: 'm-k8s', on: false });
+  learner.pass(5000);
+  expect(learner.machine.state.advice).toMatchObject({
+    remark: { sentence: { params: { machine: expect.stringMatching(/^m/) } } },
+    deadEnd: 'blocked',
+  });
 });

@@ -54,9 +54,10 @@ const texts = defineTexts('tutor', {
     ko: '맞는 명령이지만, 그보다 먼저 해야 할 일이 있어요.',
   },
   again: {
-    en: 'That is the right command, but it came too early. Run it again.',
-    ko: '맞는 명령이지만 너무 일렀어요. 다시 실행해 보세요.',
+    en: '`{{line}}` is right, but it came too early. Run it again.',
+    ko: '맞는 명령이지만 너무 일렀어요. 지금 다시 실행하세요: `{{line}}`',
   },
+  ran: { en: 'You ran `{{line}}`.', ko: '이 명령을 실행했어요: `{{line}}`' },
 });
 
 /** A step and its run, at the moment when the tutor looks. */
@@ -185,8 +186,11 @@ export class Tutor {
     const deadEnd =
       (broken.length > 0 && 'lost') || (unreachable.length > 0 && 'blocked') || undefined;
     const onTurn = this.remarkOnLastTurn(situation, progress);
+    const unapplied =
+      review.waitingFails === true ? remarkOnSaving(situation, progress) : undefined;
     const onWork =
       review.waitingFails === true ? this.remarkOnWork(situation, progress) : undefined;
+    const isLastMove = progress.last === situation.turns.at(-1);
     const culprit = progress.deviations.at(-1) ?? progress.last;
     const mayUndo =
       deadEnd !== undefined || (onTurn === undefined && difference?.isCertain === true);
@@ -198,7 +202,10 @@ export class Tutor {
       );
     };
     return {
-      remark: onTurn ?? onWork,
+      remark:
+        (isLastMove ? (unapplied ?? onTurn) : (onTurn ?? unapplied)) ??
+        onWork ??
+        (deadEnd && quote(progress.deviations.at(-1))),
       shouldWait: deadEnd === undefined && review.shouldWait === true,
       deadEnd,
       undoCount:
@@ -223,7 +230,7 @@ export class Tutor {
 
   private readTurn(
     turn: LearnerCommand,
-    { state }: Situation,
+    { state, turns }: Situation,
     progress: Progress,
   ): Remark | undefined {
     const { lesson, step, wanted } = this;
@@ -240,7 +247,10 @@ export class Tutor {
     // Some lines of a solution are meant to fail. The review finds out whether this one was.
     if (isWanted && awaited.length > 0 && !progress.hasSkipped && progress.deviations.length === 0)
       return undefined;
-    const failure = this.readFailure(turn);
+    const failure = this.readFailure(turn, turns);
+    const isEarly = isWanted && lesson.task === undefined && lineOf(progress.early) === line.trim();
+    if (failure !== undefined && isEarly && progress.remaining.length > 0)
+      return { ...failure, detail: failure.detail ?? texts.skipped() };
     if (failure !== undefined || isWanted || lesson.task !== undefined) return failure;
     // Where the learner searches alone, a reading that finds nothing is part of the work.
     if (!isHarmless(turn) || !awaitsText(state) || step.id === nowYou) return undefined;
@@ -253,11 +263,12 @@ export class Tutor {
     );
   }
 
-  private readFailure(turn: LearnerCommand): Remark | undefined {
+  private readFailure(turn: LearnerCommand, turns: readonly LearnerCommand[]): Remark | undefined {
     const { lesson, wanted, visible, dependencies } = this;
     const vocabulary = vocabularyOf([...wanted, ...Object.entries(lesson.files).flat()]);
     const records = () => dependencies.view.records();
-    return readFailure(turn, { wanted, visible, vocabulary, records });
+    const printed = turns.map(({ output }) => output).join('');
+    return readFailure(turn, { wanted, visible, vocabulary, printed, records });
   }
 
   /** The remark on work that waiting will not complete. Undefined if it is only unfinished. */
@@ -267,8 +278,6 @@ export class Tutor {
     const cause = this.findNewProblem()?.sentence;
     if (difference?.isCertain === true) return difference;
     if (last === undefined) return cause && { sentence: cause };
-    const name = deviations.includes(last) ? savedManifest(last) : undefined;
-    if (name !== undefined) return { sentence: texts.unapplied({ name }), detail: texts.apply() };
     if (last.exitCode === 0 && /^(\S+ unchanged\n)+$/.test(last.output))
       return { sentence: texts.unchanged() };
     const near = commandsOf(lineOf(last.command) ?? '').flatMap(
@@ -280,7 +289,10 @@ export class Tutor {
     const { wanted, visible } = this;
     const part = describePart(lineOf(last.command) ?? '', { wanted, visible });
     if (part !== undefined) return part;
-    if (cause !== undefined) return { sentence: cause };
+    if (cause !== undefined) {
+      const fault = last.command.do === 'run' ? undefined : this.describeFault(deviations);
+      return fault === undefined ? { sentence: cause } : { ...fault, detail: cause };
+    }
     // Until the learner has done as much as the solution, another value may be part of another way.
     const done = turns
       .filter((turn) => !isHarmless(turn))
@@ -297,7 +309,9 @@ export class Tutor {
     }
     if (progress.hasSkipped && remaining.length > 0) return { sentence: texts.skipped() };
     if (unreachable === undefined || remaining.length > 0) return undefined;
-    return unreachable.length > 0 ? this.readFailure(last) : { sentence: texts.again() };
+    if (unreachable.length > 0) return this.readFailure(last, turns);
+    const line = lineOf(progress.early ?? last.command);
+    return line === undefined ? undefined : { sentence: texts.again({ line: firstLine(line) }) };
   }
 
   /** The last press of a button in the timeline's words, such as "You powered off w2." */
@@ -386,7 +400,8 @@ export class Tutor {
       const waitMs = awaitsText(state) && !isRunning ? 0 : this.settleTimeoutMs;
       waited = yield* this.play(now, memory, [{ command: undefined, waitMs }]);
       review.shouldWait = waited.openGoals.length === 0;
-      if (review.shouldWait || isRunning) return;
+      // Another program may be an editor, in which the learner is still at work.
+      if (review.shouldWait || (isRunning && progress.deviations.includes(last))) return;
     }
     const grace = { command: undefined, waitMs: graceMs(this.step) };
     const reference = yield* this.rehearseSolution();
@@ -399,6 +414,7 @@ export class Tutor {
       mine: waited.changesBefore,
       theirs: reference.changes,
       typed: turns.map(textOf).join('\n'),
+      latest: progress.deviations.slice(-1).map(textOf).join(''),
       solution: [...this.wanted, ...this.manifests].join('\n'),
       visible: this.visible,
     });
@@ -470,6 +486,27 @@ function awaitsText({ step, checks }: StepState): boolean {
 function textOf({ command, manifest = '' }: LearnerCommand): string {
   if (command.do === 'edit') return command.text ?? '';
   return `${lineOf(command) ?? ''}\n${manifest}`;
+}
+
+const firstLine = (text: string): string => text.replace(/\n[^]*/, ' …');
+
+/** When nothing better is known about a dead end: the command that Undo would take back. */
+function quote(turn: LearnerCommand | undefined): Remark | undefined {
+  const line = lineOf(turn?.command);
+  return line === undefined ? undefined : { sentence: texts.ran({ line: firstLine(line) }) };
+}
+
+/**
+ * The learner's last change is a manifest that is only saved. That also explains why a command of
+ * the solution fails after it.
+ */
+function remarkOnSaving({ turns }: Situation, { deviations }: Progress): Remark | undefined {
+  const saving = deviations.at(-1);
+  const name = saving && savedManifest(saving);
+  if (saving === undefined || name === undefined) return undefined;
+  const later = turns.slice(turns.indexOf(saving) + 1);
+  if (later.some(({ command }) => lineOf(command)?.includes(name))) return undefined;
+  return { sentence: texts.unapplied({ name }), detail: texts.apply() };
 }
 
 /** The manifest that a turn has written to the disk, and has not applied. */

@@ -18,7 +18,7 @@ export interface NetChange {
 
 /** Only programs write these. */
 const bookkeeping =
-  /^\/registry\/(events|leases|masterleases|endpointslices|services\/endpoints)\//;
+  /^\/registry\/(events|leases|masterleases|endpointslices|ipaddresses|services\/endpoints)\//;
 
 function flatten(value: unknown, path: string): readonly (readonly [string, string])[] {
   if (Array.isArray(value)) return value.flatMap((item, at) => flatten(item, `${path}[${at}]`));

@@ -17,8 +17,8 @@ const texts = defineTexts('tutorBox', {
     ko: '내내 지켜야 하는 목표가 깨져서 이대로는 끝낼 수 없어요: “{{goal}}”',
   },
   blocked: {
-    en: 'From here, even the right command would not reach the goal.',
-    ko: '지금 상태에서는 맞는 명령을 실행해도 이 단계를 끝낼 수 없어요.',
+    en: 'As things stand, the step’s own way would not reach the goal. Undo or mend that first.',
+    ko: '이대로는 안내대로 해도 이 단계를 끝낼 수 없어요. 먼저 되돌리거나 고치세요.',
   },
   elsewhere: {
     en: 'You switched to another cluster, or undid an earlier step.',
