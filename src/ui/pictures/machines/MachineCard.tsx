@@ -12,7 +12,7 @@ import { useSay } from '../../i18n/say.ts';
 import { switchPower } from '../../store/actions.ts';
 import { useApps, usePage, useScene, useStory, useView } from '../../store/use-page.ts';
 import { useMapDetail } from './detail.ts';
-import { agents, isNodeRole, partRect, parts, type MachineBox } from './layout.ts';
+import { agents, hasFoot, isNodeRole, partRect, parts, type MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { useMachineLight } from './light.ts';
 import { sideOf } from './looks.ts';
@@ -82,7 +82,8 @@ function NodeCard({ machine, box, light }: CardProps & { readonly light: string 
   const title = titleOf(name, box.w);
   const stateWord = tag === undefined || !on ? t(`machine.${state}`) : say(tag.text);
   const hasRole =
-    box.w >= 150 + title.length * 8 || (box.w >= 150 && tag === undefined && title.length < 5);
+    box.w >= (on ? 150 : 200) + title.length * 8 ||
+    (box.w >= 150 && on && tag === undefined && title.length < 5);
   return (
     <div
       className={css.machine}
@@ -181,10 +182,15 @@ function Programs({ machine, box, light }: CardProps & { readonly light: string 
   );
 }
 
-/** What a machine without power shows. A worker keeps its dead pods, so its words stand below. */
+/**
+ * What a machine without power shows. A worker keeps its dead pods, so its words stand below them,
+ * or beside its name on a low card.
+ */
 function Dark({ box, note }: { readonly box: MachineBox; readonly note: string | undefined }) {
   const say = useSay();
   if (box.face === 'small') return null;
+  if (box.face === 'node' && !hasFoot(box))
+    return <b className={css.darkBesideName}>{say(noPowerText)}</b>;
   return (
     <p className={css.dark}>
       <Power size={box.row === 0 ? 30 : 15} strokeWidth={1.6} aria-hidden="true" />

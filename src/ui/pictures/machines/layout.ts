@@ -313,6 +313,9 @@ function gridOf(
   return best;
 }
 
+/** Whether a worker's card keeps a line free below its pods. */
+export const hasFoot = ({ h }: Rect): boolean => h > 130;
+
 /** The face of a worker of this size, and the room that is left for its pods. */
 function workerBox(
   rect: Rect,
@@ -323,7 +326,7 @@ function workerBox(
     const podArea = { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) };
     return { ...rect, face: 'small', podArea };
   }
-  const foot = h > 130 ? 28 : 4;
+  const foot = hasFoot(rect) ? 28 : 4;
   const podArea = { x: x + 11, y: y + plate + 2, w: w - 22, h: h - plate - 2 - foot, hasAddresses };
   return { ...rect, face: 'node', podArea };
 }

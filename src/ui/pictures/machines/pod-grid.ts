@@ -130,7 +130,10 @@ const nameWidthOf = memoizeByIdentity((pods: readonly PodRecord[]): number => {
 export function fitName(names: readonly string[], width: number): string {
   const words = names.at(-1)?.split('-') ?? [];
   const endings = words.slice(1).map((_, at) => `…${words.slice(at + 1).join('-')}`);
-  return [...names, ...endings].find((name) => name.length * 7 + 16 <= width) ?? words.join('-');
+  const whole = words.join('-');
+  const fits = (margins: number) => (name: string) => name.length * 7 + margins <= width;
+  // A tight fit says more than an ending such as "…1".
+  return names.find(fits(16)) ?? [whole].find(fits(6)) ?? endings.find(fits(16)) ?? whole;
 }
 
 /** Where the pods of a node stand; '' holds those that wait for one. */
