@@ -255,7 +255,7 @@ it('names an unapplied file and a wrong field, also while the right command fail
   expect(readCard(learner)).toBe('`port` of the Service `api` is now `8080`.');
 });
 
-it('says which plug was pulled before it says what follows from that', () => {
+it('says which plug was pulled', () => {
   const learner = reach('one-computer', 'now-you');
   learner.send({ do: 'power', machine: 'm-k8s', on: false });
   learner.pass(5000);

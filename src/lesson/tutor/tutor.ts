@@ -289,10 +289,9 @@ export class Tutor {
     const { wanted, visible } = this;
     const part = describePart(lineOf(last.command) ?? '', { wanted, visible });
     if (part !== undefined) return part;
-    if (cause !== undefined) {
-      const fault = last.command.do === 'run' ? undefined : this.describeFault(deviations);
-      return fault === undefined ? { sentence: cause } : { ...fault, detail: cause };
-    }
+    // A beginner knows which button they pressed, but perhaps not the parts that a diagnosis names.
+    const fault = last.command.do === 'run' ? undefined : this.describeFault(deviations);
+    if (cause !== undefined) return fault ?? { sentence: cause };
     // Until the learner has done as much as the solution, another value may be part of another way.
     const done = turns
       .filter((turn) => !isHarmless(turn))
