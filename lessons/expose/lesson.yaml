@@ -22,7 +22,12 @@ steps:
       - {id: there, object: {kind: Service, name: web, summary: 80/TCP}, for: 2s}
     solution: [{run: kubectl expose deployment web --port=80}, {wait: 10s}]
     wrong:
-      - {do: [{run: kubectl expose deployment web --port=8}, {wait: 10s}], stays-red: there}
+      - stays-red: there
+        do:
+          - run: kubectl expose deployment web --port=8
+          - wait: 10s
+          - run: kubectl delete service web
+          - wait: 2s
   - id: call
     lit: [Deployment/client, Service/web, Deployment/web]
     checks:

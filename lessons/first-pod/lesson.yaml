@@ -39,6 +39,7 @@ steps:
     lit: [Pod/*]
     checks:
       - {id: ready, pods: {names: [blog], image: 'httpd:2.4', mark: ready}}
+      - {id: others, pods: {names: [web, cache], mark: ready, count: 2}, hold: true}
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: 'kubectl run blog --image=httpd:2.4'}, {wait: 30s}]

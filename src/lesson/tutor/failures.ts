@@ -8,6 +8,7 @@ import type { Remark } from './remark.ts';
 import {
   compareWithout,
   compareWords,
+  findReordered,
   findWhole,
   isSameWord,
   isSlipOf,
@@ -23,6 +24,10 @@ export const failureTexts = defineTexts('tutor', {
   spaces: {
     en: 'Mind the spaces: you typed `{{word}}` for `{{meant}}`.',
     ko: '띄어쓰기가 달라요. 입력한 것: `{{word}}`, 맞는 형태: `{{meant}}`',
+  },
+  order: {
+    en: 'The words are right, but their order is `{{line}}`.',
+    ko: '단어는 맞지만 순서가 달라요: `{{line}}`',
   },
   part: { en: 'That is only a part of the command.', ko: '명령의 일부만 입력했어요.' },
   oneLine: { en: 'Type it as one line: `{{line}}`', ko: '한 줄로 입력하세요: `{{line}}`' },
@@ -516,8 +521,10 @@ function findSlip(line: string, { wanted }: FailureContext): Remark | undefined 
   if (sign !== undefined) return { sentence: texts.typographic({ word: sign }) };
   const spaces = compareWithout(/\s/g, line, wanted);
   if (spaces !== undefined) return { sentence: texts.spaces(spaces) };
-  const signs = compareWithout(/[\s:=-]/g, line, wanted);
+  const signs = compareWithout(/[\s:;,.=-]/g, line, wanted);
   if (signs !== undefined) return { sentence: texts.typo(signs) };
+  const ordered = findReordered(line, wanted);
+  if (ordered !== undefined) return { sentence: texts.order({ line: ordered }) };
   const { extra = [], missing = [] } = compareWords(line, wanted) ?? {};
   const [word = '', meant = ''] = [extra[0], missing[0]];
   return isSlipOf(word, meant) ? { sentence: texts.typo({ word, meant }) } : undefined;

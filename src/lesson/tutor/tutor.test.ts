@@ -179,6 +179,8 @@ it.each([
   ],
   ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'give the new one another name'],
   ['look-around/logs', ['kubectl logs report -n kube-system'], '`default`, not in `kube-system`'],
+  ['first-pod/run', ['kubectl run cache --image=redis;7'], 'Did you mean `--image=redis:7`?'],
+  ['first-pod/where', ['kubectl nodes get'], 'their order is `kubectl get nodes`'],
   ['labels/select', ['kubectl get pods -l 키=prod'], 'The selector cannot be read.'],
   ['expose/create', ['curl w1:30080'], 'The full one is `w1-k8s`.'],
   [

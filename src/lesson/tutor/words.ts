@@ -59,6 +59,15 @@ export function compareWithout(
   return { word: typed.join(' '), meant: meant.join(' ') };
 }
 
+/** The command that has the same arguments as `line`, in another order. */
+export function findReordered(line: string, commands: readonly string[]): string | undefined {
+  const sorted = (text: string) => argumentsOf(text).toSorted().join(' ');
+  // kubectl takes its options anywhere, so moving them is no mistake.
+  const start = (text: string) => argumentsOf(text).slice(0, 2).join(' ');
+  if (argumentsOf(line)[1]?.startsWith('-') === true) return undefined;
+  return commands.find((each) => sorted(each) === sorted(line) && start(each) !== start(line));
+}
+
 /** The command of which `line` is only the beginning or the end, as when a wrapped line is split. */
 export function findWhole(line: string, commands: readonly string[]): string | undefined {
   const part = argumentsOf(line).join(' ');

@@ -20,6 +20,10 @@ const texts = defineTexts('tutorBox', {
     en: 'As things stand, the step’s own way would not reach the goal. Undo or mend that first.',
     ko: '이대로는 안내대로 해도 이 단계를 끝낼 수 없어요. 먼저 되돌리거나 고치세요.',
   },
+  changed: {
+    en: 'The cluster is no longer as this step needs it.',
+    ko: '클러스터가 이 단계에 필요한 상태와 달라졌어요.',
+  },
   elsewhere: {
     en: 'You switched to another cluster, or undid an earlier step.',
     ko: '다른 클러스터로 옮겼거나 앞 단계의 일을 되돌렸어요.',
@@ -48,7 +52,8 @@ export function TutorBox() {
   const [mending, setMending] = useState('');
   const { remark, undoCount } = advice;
   const deadEnd = isStuck ? 'blocked' : advice.deadEnd;
-  const outlook = deadEnd && (deadEnd === 'lost' ? texts.lost({ goal }) : texts.blocked());
+  const blocked = remark === undefined && undoCount === 0 ? texts.changed() : texts.blocked();
+  const outlook = deadEnd && (deadEnd === 'lost' ? texts.lost({ goal }) : blocked);
   const [first, ...rest] = hasLeftLessonRun
     ? [texts.elsewhere()]
     : [remark?.sentence, remark?.detail, outlook].filter((each) => each !== undefined);
