@@ -181,6 +181,7 @@ it.each([
   ['look-around/logs', ['kubectl logs report -n kube-system'], '`default`, not in `kube-system`'],
   ['first-pod/run', ['kubectl run cache --image=redis;7'], 'Did you mean `--image=redis:7`?'],
   ['first-pod/where', ['kubectl nodes get'], 'their order is `kubectl get nodes`'],
+  ['look-around/get', ['kubectl get pods -'], 'There is no Pod `-`.'],
   ['labels/select', ['kubectl get pods -l 키=prod'], 'The selector cannot be read.'],
   ['expose/create', ['curl w1:30080'], 'The full one is `w1-k8s`.'],
   [

@@ -53,7 +53,7 @@ export function compareWithout(
   const twin = wanted.find((each) => each.replaceAll(ignored, '') === line.replaceAll(ignored, ''));
   const meant = [...argumentsOf(twin ?? line)];
   while (typed.length > 0 && typed[0] === meant[0]) for (const each of [typed, meant]) each.shift();
-  if (typed.length === 0) return undefined;
+  if (typed.length === 0 || meant.length === 0) return undefined;
   while (typed.length > 1 && meant.length > 1 && typed.at(-1) === meant.at(-1))
     for (const each of [typed, meant]) each.pop();
   return { word: typed.join(' '), meant: meant.join(' ') };
