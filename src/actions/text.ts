@@ -78,3 +78,10 @@ export function defineTexts<const T extends Readonly<Record<string, Text>>>(
 export function withDetails(sentence: Sentence, details: Sentence['params']): Sentence {
   return { ...sentence, params: { ...details, ...sentence.params } };
 }
+
+/** A name or a message of the cluster, which is the same in every language. */
+export const verbatim = (text: string): Sentence => ({
+  key: 'verbatim',
+  params: { text },
+  text: { en: '{{text}}', ko: '{{text}}' },
+});

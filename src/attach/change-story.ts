@@ -1,6 +1,7 @@
 // Follows one change of a real cluster through managed fields, owner references, status and events.
 // Separate watches have no common order, so the story waits for states in the cache, not for a
 // sequence of watch events.
+import { defineTexts } from '#actions/text.ts';
 import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { sameData } from '#scene/diff.ts';
 import type { PodRecord } from '#scene/records.ts';
@@ -11,6 +12,31 @@ import type { CachedEvent, ClusterCache, Workload } from './cache.ts';
 import { kubeletOf, partsOf } from './picture.ts';
 import { rolloutOf } from './rollout.ts';
 import { endings, steps, titles } from './change-texts.ts';
+
+/** A real cluster shows only its objects, so each step says where it was read from. */
+const sources = defineTexts('about', {
+  ask: {
+    en: 'From managedFields, which name the program but not the person.',
+    ko: 'managedFields에서 읽었어요. 프로그램 이름만 있고 사용자는 없어요.',
+  },
+  record: {
+    en: 'From resourceVersion. The checks before it are not visible.',
+    ko: 'resourceVersion에서 읽었어요. 그 전에 거친 검사는 보이지 않아요.',
+  },
+  create: {
+    en: 'From ownerReferences. The messages between programs are not visible.',
+    ko: 'ownerReferences에서 읽었어요. 프로그램 사이의 메시지는 보이지 않아요.',
+  },
+  choose: {
+    en: "From spec.nodeName and events. The scheduler's scores are not visible.",
+    ko: 'spec.nodeName과 이벤트에서 읽었어요. 스케줄러가 매긴 점수는 보이지 않아요.',
+  },
+  run: {
+    en: "From the pod's status and events.",
+    ko: '파드의 status와 이벤트에서 읽었어요.',
+  },
+  report: { en: "From the workload's status.", ko: '워크로드의 status에서 읽었어요.' },
+});
 
 /** One watch may be this far ahead of another. */
 const watchSkewMs = 2000;
@@ -51,7 +77,7 @@ export class ChangeStory {
   /** The node of the pod that the story follows. */
   private node: string | undefined;
   private object: Workload;
-  private beat = 'ask';
+  private beat: keyof typeof sources = 'ask';
   private readonly cache: ClusterCache;
   private readonly beganMs: number;
   private readonly quoted = new Set<string>();
@@ -81,7 +107,6 @@ export class ChangeStory {
       hasFailed: false,
       end: undefined,
       remedy: undefined,
-      rest: [],
     };
     this.script = this.tell(before);
     this.advance();
@@ -256,6 +281,8 @@ export class ChangeStory {
     const before = this.story.steps;
     // A step has no letters: a real cluster does not show its messages.
     const step = {
+      id: String(before.length + 1),
+      about: sources[this.beat](),
       event: before.length + 1,
       atMs: this.cache.nowMs(),
       beat: `real-${this.beat}`,

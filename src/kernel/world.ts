@@ -120,7 +120,8 @@ export type KernelEvent =
    * set if that reached a host.
    */
   | {
-      readonly type: 'net.failed';
+      /** `net.unanswered`: its first packet was lost, and it goes on trying. */
+      readonly type: 'net.failed' | 'net.unanswered';
       readonly source: string;
       readonly remote: string;
       readonly target: string;
@@ -147,6 +148,8 @@ export type KernelEvent =
    */
   | {
       readonly type: 'net.dropped';
+      /** The address that was dialed, and the packet's path up to the filter. */
+      readonly dial?: { readonly remote: string; readonly path: readonly PathHop[] };
       readonly from: Place;
       readonly source: string;
       /** `ip:port`, after the address of a Service was rewritten. */

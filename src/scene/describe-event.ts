@@ -27,11 +27,13 @@ import type { HelmEvent } from '#programs/tools/helm/events.ts';
 import type { IngressEvent } from '#programs/addons/ingress-nginx/events.ts';
 import type { AssumedEvent } from '#wire/assumed-event.ts';
 import type { Sentence } from './sentences.ts';
+import type { EtcdctlEvent } from '#programs/tools/etcdctl/events.ts';
 
 /** The data of the trace events that the scene reads. Switch on `type` to narrow it. */
 export type TracedEvent =
   | KernelEvent
   | AssumedEvent
+  | EtcdctlEvent
   | ClientEvent
   | CalicoEvent
   | ClusterAutoscalerEvent

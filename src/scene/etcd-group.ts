@@ -101,3 +101,7 @@ export function etcdAfter(
 export function isolates({ kind, from, to }: FaultRule): boolean {
   return kind === 'cut' && (from.length + to.length > 2 || from.includes('*') || to.includes('*'));
 }
+
+/** The machines that a rule separates from the rest. */
+export const firstSideOf = ({ from, to }: FaultRule): readonly string[] =>
+  from.includes('*') ? to : from;

@@ -118,10 +118,7 @@ export class Moments {
   private readonly dropsToldMs = new Map<string, number>();
   private readonly holders = new Map<string, string>();
 
-  private readonly onMoment: (event: TraceEvent, moment: Moment) => void;
-
-  constructor(trace: TraceStore, onMoment: (event: TraceEvent, moment: Moment) => void) {
-    this.onMoment = onMoment;
+  constructor(trace: TraceStore) {
     this.trace = trace;
   }
 
@@ -149,7 +146,6 @@ export class Moments {
     this.trace.keep(event);
     this.all.push(moment);
     this.fresh.push(moment);
-    this.onMoment(event, moment);
   }
 
   private becauseOf(event: TraceEvent, lane: Moment['lane']): EventId {

@@ -1,9 +1,8 @@
-// The scene of one run. It receives every trace event and maintains the records, moments, flows and
+// The scene of one run. It receives every trace event and maintains the records, moments and
 // stories.
 import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
-import type { Hop } from './flow/hop-list.ts';
 import { Application } from './apps/application.ts';
 import { catalogAt, refOf } from './apps/catalog.ts';
 import { Observations } from './apps/observations.ts';
@@ -20,7 +19,7 @@ import {
   foldLease,
   foldTraffic,
 } from './folds/processes.ts';
-import { Flow } from './flow.ts';
+import { EffectLog } from './story/effects/effect-log.ts';
 import { KeyStore } from './key-store.ts';
 import { Moments, type Moment } from './moments.ts';
 import type { MachineRecord } from './records.ts';
@@ -50,7 +49,6 @@ export interface SceneSetup {
 
 /** At most this many messages wait for the next frame. The oldest are dropped first. */
 const maxFlights = 400;
-const maxFlows = 200;
 
 /**
  * Derives everything that the page draws from a world's trace. Pass every event to `see`, in order.
@@ -63,13 +61,15 @@ export class Scene {
   private readonly log = new EventLog();
   private readonly requests = new RequestLog(this.trace);
   readonly moments: Moments;
-  readonly flows = new Map<EventId, Flow>();
+  readonly effects: EffectLog;
   readonly stories: Stories;
   /** While set, events outside any task count as user input and become roots. */
   set inputOpen(isOpen: boolean) {
     this.isInputOpen = isOpen;
     this.inputRoot = 0;
   }
+  /** The world's virtual time. A story can end while no event is traced. */
+  clock: () => number = () => 0;
   private isInputOpen = false;
   private inputRoot: EventId = 0;
   /**
@@ -91,17 +91,10 @@ export class Scene {
 
   constructor(setup: SceneSetup) {
     this.store = new SceneStore();
-    this.moments = new Moments(this.trace, (event, moment) => this.stories.moment(event, moment));
-    this.stories = new Stories(
-      {
-        trace: this.trace,
-        store: this.store,
-        keys: this.keys,
-        observations: this.observations,
-        requests: this.requests,
-      },
-      (atMs) => this.applicationAt(atMs),
-    );
+    this.moments = new Moments(this.trace);
+    const { trace, store, keys, observations, requests } = this;
+    this.effects = new EffectLog({ trace, store, keys, observations, requests });
+    this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
     this.stored = new StoreFold(this.keys);
     this.context = new FoldContext(this.store, this.trace, setup.epochMs);
     for (const machine of setup.machines) this.context.put(machine);
@@ -134,21 +127,13 @@ export class Scene {
     const { context } = this;
     context.nowMs = event.atMs;
     context.event = event.id;
-    if (isRoot) {
-      // An input may end an earlier story, as when a machine gets its power back.
-      this.stories.see(event);
-      this.begin(event);
-    }
+    if (isRoot) this.begin(event);
     this.wires.sweep(context);
     this.fold(event, type, source);
     this.log.see(event);
     if (ofStore) this.requests.see(event);
     this.observations.see(event);
-    if (root !== 0) {
-      const flow = this.flows.get(root);
-      if (flow !== undefined && !isRoot) flow.see(event);
-    }
-    if (!isRoot) this.stories.see(event);
+    if (!isRoot) this.effects.see(event, root);
     if (isPermanent(event, type, root)) this.trace.keep(event);
     if (this.store.oldestMs > this.forgottenMs) this.forget(this.store.oldestMs);
   }
@@ -176,16 +161,9 @@ export class Scene {
     this.trace.keep(event);
     this.interesting++;
     if (event.data.type === 'shell.line' || isOutsideWrite(event)) {
-      const flow = new Flow(this.trace, event);
-      this.flows.set(event.id, flow);
-      this.stories.command(event, flow);
+      this.effects.begin(event);
       this.moments.line(event);
-      if (this.flows.size > maxFlows)
-        for (const id of this.flows.keys()) {
-          this.flows.delete(id);
-          break;
-        }
-    } else this.stories.fault(event);
+    }
     this.onRoot?.(event);
   }
 
@@ -195,11 +173,10 @@ export class Scene {
     if (message.note === 'TLS finished') this.identify(event, message);
     if (message.family === 'raft') {
       this.log.seeRaft(event, message);
-      this.stories.raft(event, message);
     } else this.requests.see(event);
     if (message.family === 'data') {
       this.observations.seeMessage(event.atMs, message);
-      this.stories.message(event, message);
+      this.effects.seeMessage(event, message);
     }
     if (
       !this.families.has(message.family) ||
@@ -288,9 +265,7 @@ export class Scene {
           event.atMs,
         );
       this.moments.changed(event, change);
-      const root = this.trace.root(event.id);
-      if (root !== 0) this.flows.get(root)?.changed(event, change);
-      this.stories.changed(event, change);
+      this.effects.seeChange(event, change);
     }
   }
 
@@ -327,6 +302,10 @@ export class Scene {
    * `event` is given, later events of the same instant are left out.
    */
   closeUp(subject: Subject, atMs: number, event?: EventId): CloseUp | undefined {
+    return closeUpOf(this.snapshot(atMs, event), subject);
+  }
+
+  private snapshot(atMs: number, event: EventId = 0): Snapshot {
     const history: History = {
       epochMs: this.context.epochMs,
       keys: this.keys,
@@ -338,7 +317,7 @@ export class Scene {
         (this.podHistories.get(pod) ?? []).flatMap((id) => this.trace.event(id) ?? []),
       historyOf: (uid, container, time) => this.observations.historyOf(uid, container, time),
     };
-    return closeUpOf(new Snapshot(history, atMs, this.trace.event(event ?? 0)), subject);
+    return new Snapshot(history, atMs, this.trace.event(event), event);
   }
 
   takeFlights(): readonly TraceEvent[] {
@@ -393,11 +372,7 @@ export class Scene {
    * while nothing changes.
    */
   story(root: EventId): Story | undefined {
-    return this.stories.get(root);
-  }
-
-  flow(root: EventId): readonly Hop[] {
-    return this.flows.get(root)?.hops ?? this.flows.get(this.trace.root(root))?.hops ?? [];
+    return this.stories.get(root, Math.max(this.context.nowMs, this.clock()));
   }
 }
 

@@ -102,6 +102,11 @@ export class TraceStore {
   root(id: EventId): EventId {
     return this.chunks[id >> chunkBits]?.roots[id & chunkMask] ?? 0;
   }
+  /** Attributes an event, and all that follows from it, to another input. Its cause stays. */
+  setRoot(id: EventId, root: EventId): void {
+    const chunk = this.chunks[id >> chunkBits];
+    if (chunk !== undefined) chunk.roots[id & chunkMask] = root;
+  }
   type(id: EventId): string {
     return this.typeNames[this.chunks[id >> chunkBits]?.types[id & chunkMask] ?? 0] ?? '';
   }

@@ -5,7 +5,6 @@ import type { Completion } from '#cluster/completer.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Grant } from '#scene/apps/access.ts';
 import type { Apps } from '#scene/apps/apps.ts';
-import type { Hop } from '#scene/flow/hop-list.ts';
 import type { KeyEntry } from '#scene/key-store.ts';
 import type { Series } from '#scene/series.ts';
 import type { Story } from '#scene/story/story.ts';
@@ -46,7 +45,6 @@ export interface ReadMessage extends InFlightMessage {
 export interface Answers {
   readonly object: ApiObject | undefined;
   readonly why: readonly WhyStep[];
-  readonly flow: readonly Hop[];
   readonly logs: readonly LogLine[];
   /** Each program decides the shape of its own views. */
   readonly view: unknown;

@@ -5,6 +5,7 @@ import type { SceneDiff } from '#scene/records.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Player } from './player.ts';
 import type { Flight, Frame, FromSession, ShownStory } from './protocol.ts';
+import type { StoryStep } from '#scene/story/story.ts';
 
 /** Real milliseconds between two frames, unless one must come at once. */
 const frameMs = 15;
@@ -129,7 +130,10 @@ function flightOf(event: TraceEvent): Flight {
 
 /** Adds the model of the step's close-up, so that picture and sentence change together. */
 function withCloseUp({ scene }: LiveRun, told: ShownStory | null | undefined) {
-  const step = told?.story.steps.at(-1);
-  if (!told || step?.closeUp === undefined) return told;
-  return { ...told, closeUp: scene.closeUp(step.closeUp, step.atMs, step.event) };
+  if (!told) return told;
+  if (told.isAtEnd) return { ...told, closeUp: told.story.end?.summary };
+  const modelOf = ({ closeUp, atMs, event }: StoryStep) =>
+    closeUp && scene.closeUp(closeUp, atMs, event);
+  const step = told.story.steps.at(-1);
+  return { ...told, closeUp: step && modelOf(step), detailCloseUps: step?.details?.map(modelOf) };
 }

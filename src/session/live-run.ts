@@ -72,6 +72,7 @@ export class LiveRun extends RecordedRun {
     );
     this.scene = new Scene({ epochMs: world.epochMs, machines: records, processes });
     const { scene } = this;
+    scene.clock = () => world.nowMs;
     scene.onRoot = (event) => {
       this.lastRoot = event;
       const input = this.playedCount - 1;
@@ -131,8 +132,9 @@ export class LiveRun extends RecordedRun {
     if (root !== undefined && mark !== undefined) {
       const { level, sentence } = mark;
       scene.moments.input(root, level === 'info' ? 'input' : 'fault', level, sentence);
-      const [repair] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
-      if (repair !== undefined) scene.stories.offerRepair(root.id, repair);
+      const [undo] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
+      if (level !== 'info')
+        scene.effects.beginFault(root, { sentence, isRepair: level === 'good', undo });
     }
     world.run(world.nowMs);
     return { event: root?.id ?? this.rootSince(before)?.id ?? scene.trace.last, atMs };

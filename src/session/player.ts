@@ -341,7 +341,7 @@ export class Player {
     const searchedMs = live.nowMs - (goal.untilMs - searchLimitMs);
     if (goal.kind === 'moment') this.skippedMs = searchedMs;
     if (goal.kind === 'story') {
-      if (isMet()) this.cursor.forward();
+      if (isMet()) this.nextStep();
       else this.endStory(searchedMs);
     }
     return true;

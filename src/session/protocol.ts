@@ -192,7 +192,6 @@ export type Query =
     }
   /** The chain of events from `of` (a record id or event id) back to the user's input. */
   | { readonly query: 'why'; readonly of: string | EventId }
-  | { readonly query: 'flow'; readonly root: EventId }
   | {
       readonly query: 'logs';
       readonly machine: string;
@@ -454,8 +453,10 @@ export interface ShownStory {
    * there.
    */
   readonly sinceMs: number;
-  /** The close-up of the current step, or at the story's end that of its last step. */
+  /** The close-up of the current step, or at the story's end its summary. */
   readonly closeUp?: CloseUp | undefined;
+  /** One for each of the current step's `details`. */
+  readonly detailCloseUps?: readonly (CloseUp | undefined)[] | undefined;
   /** The story's conclusion is shown instead of a step. */
   readonly isAtEnd: boolean;
   /** The player is running ahead to find the next step. */
@@ -502,6 +503,8 @@ export interface TerminalOutput extends TerminalPlace {
    * text at its last line, and '' at the earlier ones.
    */
   readonly historyEntry?: string;
+  /** The root of a complete line's story. */
+  readonly root?: EventId;
   readonly edit?: OpenEditor;
   /** The editor's status message after it read or wrote another file, and the text that it read. */
   readonly reply?: { readonly message: string; readonly text?: string };
@@ -568,7 +571,7 @@ export type FromSession =
    */
   | { readonly kind: 'arrived'; readonly differs: boolean }
   | { readonly kind: 'terminal'; readonly output: TerminalOutput }
-  /** The command was recorded as event `event` (the root of its flow), or refused. */
+  /** The command was recorded as event `event` (the root of its story), or refused. */
   | {
       readonly kind: 'accepted';
       readonly id: number;

@@ -30,7 +30,6 @@ type Answerers = {
 const answerers: Answerers = {
   object: findObject,
   why: (live, { of }) => [...live.scene.why(of)].reverse(),
-  flow: (live, { root }) => live.scene.flow(root),
   logs: (live, { machine, process, tail }) => readLogs(live, machine, process, tail),
   view: (live, { machine, process, view }) => plain(live.world.view(machine, process, view)),
   'etcd-keys': listKeys,
@@ -63,12 +62,7 @@ const answerers: Answerers = {
   ],
   access: ({ scene, nowMs }, { of }, atMs) =>
     answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
-  'has-story': ({ scene }, { root }) => {
-    const { steps = [], picture, title } = scene.story(root) ?? {};
-    return steps.some(
-      ({ beat }) => beat === 'record' || picture === 'apps' || title?.key === 'title.refused',
-    );
-  },
+  'has-story': ({ scene }, { root }) => scene.stories.isEventful(root),
   story: ({ scene }, { root }) => scene.story(root),
   'close-up': ({ scene, nowMs }, { subject }, atMs) =>
     scene.closeUp(subject, Math.min(atMs, nowMs)),

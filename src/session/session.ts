@@ -214,6 +214,8 @@ export class Session {
       if (player.isPast) player.toLive();
       return this.act(live, id, command, false);
     }
+    // A story only reviews the past. A command in it applies to the present, and discards nothing.
+    if (player.cursor.root !== undefined) player.toLive();
     if (player.isPast) {
       const untilMs = player.shownMs;
       const run: Run = {

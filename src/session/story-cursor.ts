@@ -99,7 +99,6 @@ export class StoryCursor {
         ...story,
         steps,
         isOver: story.isOver && steps.length === story.steps.length,
-        rest: isAtEnd ? story.rest : [],
       },
       sinceMs: isAtEnd ? this.waitedMs : nowMs - beforeMs,
       isAtEnd,

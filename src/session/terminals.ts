@@ -222,7 +222,10 @@ export class Terminals {
       this.show(place, {
         kind: 'line',
         text,
-        ...definedFields({ historyEntry: entry === text ? undefined : entry }),
+        ...definedFields({
+          historyEntry: entry === text ? undefined : entry,
+          root: data.type === 'shell.line' ? event.id : undefined,
+        }),
         ...(isBeside ? { isBeside } : {}),
       });
     if (data.type === 'shell.line')

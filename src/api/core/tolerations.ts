@@ -13,3 +13,21 @@ export function toleratesTaint(toleration: Toleration, taint: Taint): boolean {
 /** Whether any of the tolerations covers the taint. */
 export const tolerates = (tolerations: readonly Toleration[] | undefined, taint: Taint): boolean =>
   tolerations?.some((toleration) => toleratesTaint(toleration, taint)) === true;
+
+/** Milliseconds until NoExecute taints evict a pod: 0 for now, Infinity for never. */
+export function computeStayMs(
+  taints: readonly Taint[],
+  tolerations: readonly Toleration[],
+): number {
+  const used: Toleration[] = [];
+  for (const taint of taints) {
+    const match = tolerations.find((toleration) => toleratesTaint(toleration, taint));
+    if (match === undefined) return 0;
+    used.push(match);
+  }
+  let stay = Infinity;
+  for (const { tolerationSeconds } of used)
+    if (tolerationSeconds !== undefined)
+      stay = Math.min(stay, Math.max(0, tolerationSeconds) * 1000);
+  return stay;
+}

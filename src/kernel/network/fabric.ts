@@ -253,7 +253,8 @@ export class Fabric implements SocketServices, RouteWorld {
   ): RouteResult {
     const result = route(this, start, transport, address);
     if (result.kind !== 'reached') {
-      if (result.dropped !== undefined) this.traceDrop(process, result.dropped);
+      if (result.dropped !== undefined)
+        this.traceDrop(process, { remote: address, path: result.hops }, result.dropped);
       return result;
     }
     const target = result.namespace.machine;
@@ -277,12 +278,14 @@ export class Fabric implements SocketServices, RouteWorld {
    */
   private traceDrop(
     process: NetworkProcess,
+    dial: { readonly remote: string; readonly path: RouteResult['hops'] },
     { machine, policies, direction, ...packet }: DroppedPacket,
   ): void {
     this.world.emit(
       { machine: machine.name, process: '' },
       {
         type: 'net.dropped',
+        dial,
         from: process.place,
         source: packet.source,
         target: `${packet.target}:${packet.port}`,
@@ -323,26 +326,30 @@ export class Fabric implements SocketServices, RouteWorld {
           synRetryMs[Math.min(attempt, synRetryMs.length - 1)] as number,
           deadline - this.nowMs,
         );
+        const isDropped = found.kind !== 'reached' && found.dropped !== undefined;
+        if (wanted === 'data' && attempt === 0 && !isDropped)
+          this.traceFailure('net.unanswered', process, address, found, 'ETIMEDOUT');
         if (waitMs > 0) yield* this.runner.sleep(waitMs);
         if (this.nowMs >= deadline)
           throw new NetworkError('ETIMEDOUT', `dial ${transport} ${address}: i/o timeout`);
       } catch (error) {
         if (wanted === 'data' && error instanceof NetworkError)
-          this.traceFailure(process, address, found, error);
+          this.traceFailure('net.failed', process, address, found, error.code);
         throw error;
       }
     }
   }
 
   private traceFailure(
+    type: 'net.failed' | 'net.unanswered',
     process: NetworkProcess,
     remote: string,
     found: RouteResult,
-    { code }: NetworkError,
+    code: string,
   ): void {
     const target = found.kind === 'reached' ? `${found.ip}:${found.port}` : '';
     this.world.emit(process.place, {
-      type: 'net.failed',
+      type,
       source: addressOf(process),
       remote,
       target,

@@ -1,6 +1,7 @@
 // The close-up of a lost node: its heartbeats, the two timers, and what its pods and visitors go
 // through meanwhile.
 import { isActive, isReady as hasReadyCondition } from '#api/core/pod-state.ts';
+import type { ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
@@ -85,6 +86,8 @@ const objectAt = <T>(versions: readonly Version<T>[], atMs: number): T | undefin
 const tolerationSecondsOf = (pod: Pod): number | undefined =>
   pod.spec?.tolerations?.find(({ key }) => key === unreachable)?.tolerationSeconds;
 
+const ownerName = ({ metadata }: Pod): string => metadata.ownerReferences?.[0]?.name ?? '';
+
 function serviceOf(snapshot: Snapshot, { metadata }: Pod): Service | undefined {
   return snapshot
     .list<Service>('Service', metadata.namespace ?? '')
@@ -114,12 +117,16 @@ function podsAtRisk(snapshot: Snapshot, node: string, atMs: number) {
       pod?.spec?.nodeName === node && isActive(pod) && tolerationSecondsOf(pod) !== undefined;
     return isAtRisk ? [{ pod, versions }] : [];
   });
-  // Prefer the user's own pods, and among them one that gets the visitors' requests.
+  // Prefer the user's own pods, and among them a Service's only pod, or one that visitors reach.
   const visited = snapshot.records('traffic').map(({ target }) => target);
   const rank = (pod: Pod) => {
     if (pod.metadata.namespace === 'kube-system') return 3;
     const service = serviceOf(snapshot, pod)?.metadata.name;
     if (service === undefined) return 2;
+    const replicas = snapshot
+      .at(atMs)
+      .get<ReplicaSet>('ReplicaSet', pod.metadata.namespace ?? '', ownerName(pod))?.spec.replicas;
+    if (replicas === 1) return -1;
     return visited.some((target) => target.split(/[.:/]/).includes(service)) ? 0 : 1;
   };
   return atRisk.sort((a, b) => rank(a.pod) - rank(b.pod));

@@ -16,6 +16,12 @@ import { startModel } from './start.ts';
 import type { CloseUpName, Subject, SubjectOf } from './subject.ts';
 import { volumeModel } from './volume.ts';
 import { writeModel } from './write.ts';
+import { accessModel } from './access.ts';
+import { changeModel } from './change.ts';
+import { configModel } from './config.ts';
+import { matchModel } from './match/match.ts';
+import { pathModel } from './path.ts';
+import type { SummaryModel } from './summary.ts';
 
 const models = {
   request: requestModel,
@@ -32,6 +38,11 @@ const models = {
   rollout: rolloutModel,
   scaling: scalingModel,
   volume: volumeModel,
+  match: matchModel,
+  path: pathModel,
+  access: accessModel,
+  config: configModel,
+  change: changeModel,
 } satisfies {
   readonly [Name in CloseUpName]: (
     snapshot: Snapshot,
@@ -40,7 +51,7 @@ const models = {
 };
 
 /** The model of any close-up. It is plain data, and its `name` tells which one it is. */
-export type CloseUp = NonNullable<ReturnType<(typeof models)[CloseUpName]>>;
+export type CloseUp = NonNullable<ReturnType<(typeof models)[CloseUpName]>> | SummaryModel;
 
 /** Returns undefined if the subject does not exist at that moment, or is no longer remembered. */
 export function closeUpOf(snapshot: Snapshot, subject: Subject): CloseUp | undefined {

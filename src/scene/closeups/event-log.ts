@@ -21,6 +21,8 @@ export type Topic =
   | `probes/${string}`
   /** kube-proxy's rules for the Service `namespace/name`. */
   | `rules/${string}`
+  /** The latest connections to this IP address. */
+  | `calls/${string}`
   | 'traffic'
   | 'node-monitor';
 
@@ -32,7 +34,7 @@ interface Contact {
 
 const maxTopics = 4000;
 /** Traffic has one event a second, and rules have one for each node. */
-const maxEvents = { traffic: 1800, rules: 400, other: 120 };
+const maxEvents = { traffic: 1800, rules: 400, calls: 16, other: 120 };
 /** A leader sends a heartbeat every 100 ms. */
 const pauseMs = 250;
 const maxContacts = 100;
@@ -56,6 +58,11 @@ export class EventLog {
         for (const service of new Set(data.changes.map((port) => port.replace(/:.*/, ''))))
           this.add(`rules/${service}`, event, maxEvents.rules);
         return;
+      case 'net.opened':
+      case 'net.failed':
+        // Only a Service's address is rewritten or refused by a rule.
+        if (data.remote === data.target) return;
+        return this.add(`calls/${data.remote.split(':')[0]}`, event, maxEvents.calls);
       case 'traffic.second':
         return this.add('traffic', event, maxEvents.traffic);
       case 'controller.node-monitor':

@@ -1,10 +1,10 @@
 // The close-up of a control loop: what is wanted, what is there, the difference, and the owners.
 import { isActive } from '#api/core/pod-state.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
-import type { Job } from '#api/generated/batch-v1.ts';
+import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, refOf } from '../apps/catalog.ts';
 import { truncate, isOwnedBy, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import { currentSetOf } from './rollout.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
@@ -18,7 +18,7 @@ export const isLoopKind = (kind: string): kind is LoopKind =>
   loopKinds.some((each) => each === kind);
 
 export interface Owner {
-  readonly kind: LoopKind;
+  readonly kind: LoopKind | 'CronJob';
   readonly name: string;
   /** The field that says how many are wanted, such as `replicas: 3`. */
   readonly field: string;
@@ -33,9 +33,9 @@ export interface Owner {
 export interface LoopModel {
   readonly name: 'loop';
   /** The kind whose controller compares. It reads the owner of that kind. */
-  readonly controller: LoopKind;
+  readonly controller: LoopKind | 'CronJob';
   /** What the controller counts. A Deployment's controller never counts pods. */
-  readonly unit: 'pods' | 'sets' | 'replicas';
+  readonly unit: 'pods' | 'sets' | 'replicas' | 'jobs';
   readonly wanted: number;
   readonly there: number;
   /** The controller acts on the difference in this very step. */
@@ -45,6 +45,8 @@ export interface LoopModel {
   readonly pods: Truncated<PodTile>;
   /** The pods that the controller asks for in this step. */
   readonly plannedPods: number;
+  /** The claims of a StatefulSet's pods, by the pod's key. */
+  readonly claims?: Readonly<Record<string, string>>;
 }
 
 const maxPods = 6;
@@ -63,7 +65,9 @@ function wantedOf(kind: LoopKind, workload: Workload): { count: number; field: s
     return {
       count: hasEnded ? 0 : Math.max(0, Math.min(parallelism, left)),
       field:
-        completions === undefined ? `parallelism: ${parallelism}` : `completions: ${completions}`,
+        completions === undefined
+          ? `parallelism: ${parallelism}`
+          : `completions: ${completions}, succeeded: ${done}`,
     };
   }
   const count = (workload as Deployment).spec.replicas ?? 1;
@@ -107,8 +111,41 @@ function decidedNumbers(decision: Decision, there: number): Partial<LoopModel> {
   }
 }
 
+const scheduleOf = ({ metadata, spec }: CronJob): Owner => ({
+  kind: 'CronJob',
+  name: metadata.name,
+  field: `schedule: ${spec.schedule}`,
+  isPlanned: false,
+});
+
+/** A CronJob is shown through its latest Job. Before the first, it has only its schedule. */
+function cronJobLoop(snapshot: Snapshot, namespace: string, name: string): LoopModel | undefined {
+  const cronJob = snapshot.get<CronJob>('CronJob', namespace, name);
+  if (cronJob === undefined) return undefined;
+  const job = snapshot.list<Job>('Job', namespace).findLast((each) => isOwnedBy(each, cronJob));
+  if (job !== undefined)
+    return loopModel(snapshot, { name: 'loop', ref: refOf('Job', namespace, job.metadata.name) });
+  return {
+    name: 'loop',
+    controller: 'CronJob',
+    unit: 'jobs',
+    wanted: 0,
+    there: 0,
+    isActing: false,
+    owners: [scheduleOf(cronJob)],
+    pods: { shown: [], more: 0 },
+    plannedPods: 0,
+  };
+}
+
+const claimsOf = ({ metadata, spec }: Pod): [string, string] => [
+  `${metadata.namespace}/${metadata.name}`,
+  (spec.volumes ?? []).flatMap((each) => each.persistentVolumeClaim?.claimName ?? []).join(', '),
+];
+
 export function loopModel(snapshot: Snapshot, { ref }: SubjectOf<'loop'>): LoopModel | undefined {
   const { kind, namespace, name } = parseRef(ref);
+  if (kind === 'CronJob') return cronJobLoop(snapshot, namespace, name);
   if (!isLoopKind(kind)) return undefined;
   const workload = snapshot.get<Workload>(kind, namespace, name);
   if (workload === undefined) return undefined;
@@ -127,6 +164,8 @@ export function loopModel(snapshot: Snapshot, { ref }: SubjectOf<'loop'>): LoopM
     .filter((pod) => podOwner !== undefined && isOwnedBy(pod, podOwner));
   const there = pods.filter(isActive).length;
   const owners = deployment === undefined ? [] : [ownerOf('Deployment', deployment)];
+  const cronJobs = kind === 'Job' ? snapshot.list<CronJob>('CronJob', namespace) : [];
+  owners.push(...cronJobs.filter((each) => isOwnedBy(workload, each)).map(scheduleOf));
   if (podOwner !== undefined) owners.push(ownerOf(controller, podOwner));
 
   const keys = owners.map((owner) => `${namespace}/${owner.name}`);
@@ -157,6 +196,7 @@ export function loopModel(snapshot: Snapshot, { ref }: SubjectOf<'loop'>): LoopM
       ({ state }) => state !== 'ready' && state !== 'done',
     ),
     plannedPods: 0,
+    claims: Object.fromEntries(kind === 'StatefulSet' ? pods.map(claimsOf) : []),
     ...(decision && decidedNumbers(decision, there)),
   };
 }

@@ -3,13 +3,14 @@
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { objectOfKey, type TracedEvent } from '../describe-event.ts';
-import type { SceneStore } from '../scene-store.ts';
-import { requestOf, type Received, type Request } from '../story/request.ts';
+import type { Request } from '../story/request.ts';
 import type { TraceStore } from '../trace-store.ts';
 
 export interface FollowedRequest {
   readonly request: Request;
   readonly atMs: number;
+  /** It is what the command is about, and not a lookup on the way. */
+  readonly isMain: boolean;
   /** Its key, and its index in etcd's log. Undefined until a member has proposed it. */
   entry?: { readonly key: string; readonly index: number };
   /** The revision that the write made. */
@@ -17,7 +18,7 @@ export interface FollowedRequest {
   readonly events: TraceEvent[];
 }
 
-const maxRequests = 400;
+const maxRequests = 1500;
 const maxEvents = 200;
 /** A slow member may get its copy this long after the request. */
 const followedMs = 30_000;
@@ -34,31 +35,23 @@ export class RequestLog {
   }
 
   /** Starts to follow a request. `events` are those of its events that have already happened. */
-  follow(request: Request, atMs: number, events: readonly TraceEvent[] = []): void {
-    const followed = { request, atMs, events: [...events] };
+  follow(
+    request: Request,
+    atMs: number,
+    isMain: boolean,
+    events: readonly TraceEvent[] = [],
+  ): void {
+    const followed = { request, atMs, isMain, events: [...events] };
     if (this.requests.push(followed) > maxRequests) this.requests.shift();
     // A command sends its objects one after the other, so only the latest few requests need more
     // events.
     this.open = [...this.open.slice(-3), followed];
   }
 
-  /**
-   * Starts to follow the request that `refusal` has ended. Returns undefined if the trace has
-   * already forgotten its arrival.
-   */
-  followRefused(refusal: TraceEvent, store: SceneStore): Request | undefined {
-    const { trace } = this;
-    const arrival = trace.event(trace.ancestor(refusal.id, 'apiserver.received', maxCauses));
-    if (arrival === undefined) return undefined;
-    const request = requestOf({ trace, store }, arrival, arrival.data as Received);
-    this.follow(request, arrival.atMs, [refusal]);
-    return request;
-  }
-
-  /** The request that arrived with this event, or else the latest one up to `atMs`. */
+  /** The request that arrived with this event, or else the latest main one up to `atMs`. */
   find(arrival: EventId | undefined, atMs: number): FollowedRequest | undefined {
     return this.requests.findLast((each) =>
-      arrival === undefined ? each.atMs <= atMs : each.request.id === arrival,
+      arrival === undefined ? each.isMain && each.atMs <= atMs : each.request.id === arrival,
     );
   }
 

@@ -34,6 +34,10 @@ export interface Version<T> {
 
 /** The folders below `/registry/` of the kinds that close-ups read. */
 const folders = {
+  ClusterRole: 'clusterroles',
+  ClusterRoleBinding: 'clusterrolebindings',
+  ConfigMap: 'configmaps',
+  CronJob: 'cronjobs',
   DaemonSet: 'daemonsets',
   Deployment: 'deployments',
   EndpointSlice: 'endpointslices',
@@ -46,7 +50,12 @@ const folders = {
   PersistentVolume: 'persistentvolumes',
   PersistentVolumeClaim: 'persistentvolumeclaims',
   Pod: 'pods',
+  PodDisruptionBudget: 'poddisruptionbudgets',
   ReplicaSet: 'replicasets',
+  ResourceQuota: 'resourcequotas',
+  Role: 'roles',
+  RoleBinding: 'rolebindings',
+  Secret: 'secrets',
   Service: 'services/specs',
   StatefulSet: 'statefulsets',
   StorageClass: 'storageclasses',
@@ -74,13 +83,14 @@ export class Snapshot {
   readonly event: TraceEvent | undefined;
   private readonly history: History;
   private readonly last: EventId;
+  private app: Application | undefined;
   private allRecords: readonly SceneRecord[] | undefined;
 
-  constructor(history: History, atMs: number, event?: TraceEvent) {
+  constructor(history: History, atMs: number, event?: TraceEvent, last = event?.id) {
     this.history = history;
     this.atMs = atMs;
     this.event = event;
-    this.last = event?.id ?? Infinity;
+    this.last = last || Infinity;
   }
 
   records<Table extends SceneRecord['table']>(table: Table) {
@@ -159,7 +169,13 @@ export class Snapshot {
 
   /** It reads every stored object, so use it only where `get` and `list` are not enough. */
   application(): Application {
-    return this.history.applicationAt(this.atMs);
+    this.app ??= this.history.applicationAt(this.atMs);
+    return this.app;
+  }
+
+  /** The same run at another moment. */
+  at(atMs: number, event?: EventId): Snapshot {
+    return new Snapshot(this.history, atMs, undefined, event);
   }
 
   get epochMs(): number {
@@ -170,7 +186,8 @@ export class Snapshot {
     return atMs <= this.atMs && id <= this.last;
   }
 
-  private versionsOf<T>(key: string): readonly Version<T>[] {
+  /** The versions of any key in etcd, oldest first. */
+  versionsOf<T>(key: string): readonly Version<T>[] {
     return this.history.keys
       .versions(key)
       .filter(({ atMs, event }) => atMs <= this.atMs && event <= this.last)

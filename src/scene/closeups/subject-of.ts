@@ -21,6 +21,17 @@ const subjectsByKind = {
   Service: 'service',
   HorizontalPodAutoscaler: 'scaling',
   PersistentVolumeClaim: 'volume',
+  CronJob: 'loop',
+  NetworkPolicy: 'match',
+  PodDisruptionBudget: 'match',
+  ResourceQuota: 'match',
+  ServiceAccount: 'access',
+  Role: 'access',
+  ClusterRole: 'access',
+  RoleBinding: 'access',
+  ClusterRoleBinding: 'access',
+  ConfigMap: 'config',
+  Secret: 'config',
 } as const;
 
 /** Returns undefined if no close-up shows this kind of thing. */
@@ -32,7 +43,7 @@ export function subjectOf(record: SceneRecord): Subject | undefined {
       const { kind, namespace, name } = record;
       if (!Object.hasOwn(subjectsByKind, kind)) return undefined;
       const ref = refOf(kind, namespace, name);
-      return { name: subjectsByKind[kind as keyof typeof subjectsByKind], ref };
+      return { name: subjectsByKind[kind as keyof typeof subjectsByKind], ref } as Subject;
     }
     case 'machine':
       return record.role === 'worker' ? { name: 'clocks', node: record.name } : undefined;

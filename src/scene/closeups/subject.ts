@@ -1,5 +1,5 @@
 // What a close-up can be about. A step of a story, a selection and a figure each name one subject.
-import type { EventId } from '#kernel/host.ts';
+import type { EventId, PathHop } from '#kernel/host.ts';
 import type { Ref } from '../apps/catalog.ts';
 
 /** The checks of the API server, in the order in which a write passes them. */
@@ -13,6 +13,41 @@ export type ElectedProgram = (typeof elected)[number];
 
 /** The row or the timer of a lost node that a step speaks of. */
 export type ClocksFocus = 'visitors' | 'node' | 'service' | 'toleration' | 'pod' | 'replacement';
+
+/** One connection to an application, as the trace saw it. Addresses are `ip` or `ip:port`. */
+export interface Call {
+  /** The machine that it started from. */
+  readonly machine: string;
+  /** The names that DNS was asked for, in the order of the search list. */
+  readonly lookups: readonly { readonly name: string; readonly addresses: readonly string[] }[];
+  readonly source: string;
+  /** The address that was dialed, and where that led. Both are '' for a lookup alone. */
+  readonly remote: string;
+  readonly target: string;
+  readonly path: readonly PathHop[];
+  /** Such as `ECONNREFUSED`. */
+  readonly error?: string | undefined;
+  readonly drop?: {
+    readonly direction: 'ingress' | 'egress';
+    readonly policies: readonly string[];
+  };
+  readonly status?: number | undefined;
+}
+
+/** Someone whose permissions are shown, and the request that they made. */
+export interface Requester {
+  readonly user: string;
+  readonly groups: readonly string[];
+  /** '' for the whole cluster. */
+  readonly namespace: string;
+  /** `resource` may be `pods/log`. */
+  readonly asked?: {
+    readonly verb: string;
+    readonly group: string;
+    readonly resource: string;
+    readonly name: string;
+  };
+}
 
 /** A `pod` is `namespace/name`. A `ref` is `Kind/namespace/name`. */
 export type Subject =
@@ -47,7 +82,34 @@ export type Subject =
     }
   | { readonly name: 'rollout'; readonly ref: Ref }
   | { readonly name: 'scaling'; readonly ref: Ref }
-  | { readonly name: 'volume'; readonly ref: Ref };
+  | { readonly name: 'volume'; readonly ref: Ref }
+  /** The rule of an object against its candidates. A `Machine` lists what runs on it. */
+  | { readonly name: 'match'; readonly ref: Ref }
+  | {
+      readonly name: 'match';
+      readonly objects: readonly { readonly ref: Ref; readonly uses: readonly Ref[] }[];
+    }
+  /** `hop` is the index of the last hop that is shown. A `ref` shows a Service's latest call. */
+  | { readonly name: 'path'; readonly call: Call; readonly hop?: number }
+  | { readonly name: 'path'; readonly ref: Ref }
+  /** A stream from kubectl to a pod, such as `exec`, through the API server on `server`. */
+  | {
+      readonly name: 'path';
+      readonly stream: string;
+      readonly pod: string;
+      readonly server: string;
+      readonly hop?: number;
+    }
+  | { readonly name: 'access'; readonly ref: Ref }
+  | { readonly name: 'access'; readonly requester: Requester }
+  | { readonly name: 'config'; readonly ref: Ref; readonly pod?: string }
+  /** The write to an etcd key in this event. */
+  | {
+      readonly name: 'change';
+      readonly key: string;
+      readonly event: EventId;
+      readonly actor: string;
+    };
 
 export type CloseUpName = Subject['name'];
 export type SubjectOf<Name extends CloseUpName> = Extract<Subject, { readonly name: Name }>;

@@ -101,10 +101,12 @@ export const disasters: readonly Disaster[] = [
   disaster('bad-image', 'default', () => [
     line('kubectl set image deployment/web nginx=nginx:9.99'),
   ]),
-  disaster('registry-down', 'default', () => [
-    off('docker.io'),
-    line('kubectl create deployment shop  --image=httpd:2.4'),
-  ]),
+  disaster(
+    'registry-down',
+    'default',
+    () => [off('docker.io'), line('kubectl create deployment shop  --image=httpd:2.4')],
+    1,
+  ),
   disaster('certificate-expires', 'default', () => [
     { do: 'skew', machine: 'm-k8s', ms: 400 * 86_400_000 },
   ]),

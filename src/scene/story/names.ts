@@ -41,3 +41,9 @@ export function shortImage(image: string): string {
 export function listOf(names: Iterable<string>): string {
   return [...new Set(names)].sort().join(', ');
 }
+
+/** Up to three distinct names in their order. The format `and` reads a final `+2` as "2 more". */
+export function shortList(names: readonly string[]): string {
+  const all = [...new Set(names)];
+  return (all.length > 3 ? [...all.slice(0, 2), `+${all.length - 2}`] : all).join(', ');
+}

@@ -2,7 +2,7 @@
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
-import type { HttpFrame } from '#wire/http.ts';
+import type { HttpFrame, HttpRequest } from '#wire/http.ts';
 import type { Stored } from '../folds/stored-object.ts';
 import { kindOf } from '../describe-event.ts';
 import type { SceneRecord } from '../records.ts';
@@ -24,6 +24,10 @@ export interface Request {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
+  /** The API group; '' for the core group. */
+  readonly group: string;
+  readonly path: string;
+  readonly query: HttpRequest['query'];
   /** An object, a patch or options. */
   readonly body: Stored | undefined;
 }
@@ -33,12 +37,6 @@ const asksOnly = /reviews(\.|$)|\/(exec|attach|portforward|proxy|log|token)$/;
 
 export const isWrite = ({ verb, resource }: Received): boolean =>
   /^(create|update|patch|delete|deletecollection)$/.test(verb) && !asksOnly.test(resource);
-/** Whether the request reads objects. Discovery does not count. */
-export const isRead = ({ verb, resource }: Received): boolean =>
-  (verb === 'get' || verb === 'list') && resource !== '';
-
-/** Whether the process is kubectl or Helm. A second one on a machine is named like `kubectl-2`. */
-export const isClient = (process: string): boolean => /^(kubectl|helm)(-\d+)?$/.test(process);
 
 /**
  * Reads the request that arrived with `event`. A server-side apply counts as `update` if the object
@@ -77,7 +75,10 @@ export function requestOf(
     subresource,
     kind: kindOf(resource),
     namespace: data.namespace,
-    name: data.name === '' ? (body?.metadata?.name ?? '') : data.name,
+    name: data.name === '' ? String(body?.metadata?.name ?? '') : data.name,
+    group: whole.slice(resource.length + 1),
+    path: data.path,
+    query: frame?.kind === 'request' ? frame.request.query : [],
     body,
   };
 }

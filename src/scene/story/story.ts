@@ -2,7 +2,7 @@
 // what follows from it, a lesson's scene.
 import type { Command } from '#actions/command.ts';
 import type { Ref } from '../apps/catalog.ts';
-import type { Hop } from '../flow/hop-list.ts';
+import type { SummaryModel } from '../closeups/summary.ts';
 import type { Sentence } from '../sentences.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Subject } from '../closeups/subject.ts';
@@ -36,12 +36,18 @@ export interface Letter {
  * it is told.
  */
 export interface StoryStep {
-  /** The event that made it true. */
+  /** Unique in its story, and the same whenever the run is replayed. */
+  readonly id: string;
+  /** The event that made it true, or 0. */
   readonly event: EventId;
   readonly atMs: number;
   /** The beat that it belongs to: one of the story's `beats`. */
   readonly beat: string;
   readonly sentence: Sentence;
+  /** The definition of the step's term, which is marked `**like this**`. */
+  readonly about?: Sentence | undefined;
+  /** The steps that this one expands to. They don't count among the story's. */
+  readonly details?: readonly StoryStep[] | undefined;
   readonly highlighted: readonly Thing[];
   readonly letters: readonly Letter[];
   /** The mechanism that the step is about. Without one, only the map is shown. */
@@ -83,7 +89,7 @@ export interface Story {
   readonly title: Sentence;
   /** The command line that began it; '' when it was no command. */
   readonly line: string;
-  /** Every beat in the order in which it will come. `beats.ts` has their headings. */
+  /** The beats that are known so far, in order. `beats.ts` has their headings. */
   readonly beats: readonly string[];
   /** The steps so far, oldest first. */
   readonly steps: readonly StoryStep[];
@@ -94,11 +100,16 @@ export interface Story {
   /**
    * The conclusion in one or two sentences, and something to try next. Only there once it is over.
    */
-  readonly end: { readonly sentence: Sentence; readonly next: Offer | undefined } | undefined;
+  readonly end:
+    | {
+        readonly sentence: Sentence;
+        readonly next: Offer | undefined;
+        readonly summary?: SummaryModel;
+        readonly atMs?: number;
+      }
+    | undefined;
   /** Takes the fault back: heal the wire, give the power back. */
   readonly remedy: Offer | undefined;
-  /** Everything else that happened on the way, for those who want it. */
-  readonly rest: readonly Hop[];
   /** The objects that a command wrote, and once it is over, what became of each. */
   readonly subjects?: readonly Ref[];
   readonly rows?: readonly Row[];
@@ -106,9 +117,7 @@ export interface Story {
    * The stories of the single workloads of a file. Each of them names the file's story in `partOf`.
    */
   readonly objectStories?: readonly { readonly root: EventId; readonly object: Ref }[];
-  readonly partOf?: EventId;
-  /** The picture that shows it best. */
-  readonly picture?: 'machines' | 'apps';
-  /** The beats that are shown in the Machines picture, whatever `picture` says. */
-  readonly onMachines?: readonly string[];
+  readonly partOf?: EventId | undefined;
+  /** What explainers have thrown. Each entry is a bug, and its step fell back to a plain change. */
+  readonly errors?: readonly string[];
 }

@@ -1,7 +1,7 @@
 // Judges what became of the objects that a command wrote: a row for each, from the stored objects
 // and the problems of one moment.
 import { defineText, defineTexts } from '#actions/text.ts';
-import { containersOf, type Application } from '../apps/application.ts';
+import type { Application } from '../apps/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { findOpenProbe } from '../diagnosis/probes.ts';
@@ -74,27 +74,6 @@ export function rowOf({ app, problems }: Judged, object: Ref, isChanged: boolean
         ? 'ready'
         : 'stored',
   };
-}
-
-/** A program may crash just after it was called ready. */
-const leastDwellMs = 3000;
-const mostDwellMs = 90_000;
-
-/**
- * How long ready pods must be watched before they can be trusted: until a failing liveness probe
- * would have killed them.
- */
-export function dwellOf({ app }: Judged, refs: readonly Ref[]): number {
-  const probes = app.workloads
-    .filter(({ ref }) => refs.includes(ref))
-    .flatMap((each) =>
-      containersOf(each).flatMap(({ container }) => container.livenessProbe ?? []),
-    );
-  const seconds = probes.map(
-    ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) =>
-      initialDelaySeconds + periodSeconds * failureThreshold,
-  );
-  return Math.min(mostDwellMs, leastDwellMs + 1000 * Math.max(0, ...seconds));
 }
 
 /** The objects, and a few pods of each that is a workload. */

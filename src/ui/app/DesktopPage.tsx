@@ -32,7 +32,7 @@ const inspectorWidth = 434;
 const minPictureWidth = 540;
 /** In a narrower pane a close-up takes the map's place, instead of standing beside it. */
 const sideBySideWidth = 1080;
-/** The height of a story's panel that has no close-up, and so stands above the map. */
+/** The height of a story's panel above the sequence diagram. */
 const headingHeight = 156;
 /** The first visit's hint stands above the map. */
 const hintHeight = 44;
@@ -40,6 +40,8 @@ const hintHeight = 44;
 const projectorZoom = 1.25;
 /** Twelve rows of the terminal, with its tabs and its input line. */
 const lessonToolsHeight = 298;
+/** The last command and its answer. */
+const storyToolsHeight = 116;
 /** The picture's own tools stand below it. */
 const toolsHeight = 46;
 
@@ -53,7 +55,6 @@ function usePaneBounds(pane: React.RefObject<HTMLElement | null>) {
     top: 68,
     bottom: 88,
     width: innerWidth - cardWidth - 54,
-    height: innerHeight - 156,
   });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
@@ -64,7 +65,6 @@ function usePaneBounds(pane: React.RefObject<HTMLElement | null>) {
           top: box.top,
           bottom: innerHeight - box.bottom,
           width: box.width,
-          height: box.height,
         });
     });
     if (pane.current !== null) observer.observe(pane.current);
@@ -80,7 +80,7 @@ const mapWidthOf = ({ width }: Room): number => Math.max(520, Math.round(width *
 
 /** The edges that the map leaves free for a story, or else for the inspector and its own tools. */
 function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
-  const { left, top, bottom, width, height } = room;
+  const { left, top, bottom, width } = room;
   if (panel === 'small') return { left, top: top + headingHeight + 28, right: 20, bottom };
   if (panel === undefined)
     return {
@@ -91,9 +91,27 @@ function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
       spare: toolsHeight,
     };
   const mapWidth = mapWidthOf(room);
-  const closeUp = { left: left + mapWidth + 32, top: top + 24, bottom: top + height - 24 };
+  const closeUp = { left: left + mapWidth + 16, top: top + 24, bottom: innerHeight - 112 };
   // The arrows between members of etcd pass above the masters.
   return { left, top: top + 40, right: width - mapWidth + 20, bottom: bottom + 16, closeUp };
+}
+
+/** Each layout has its own id, so that the device remembers a height for each. */
+function toolsPaneOf(isInStory: boolean, isInLesson: boolean): Omit<Pane, 'content'> {
+  if (isInStory)
+    return { id: 'story-tools', defaultSize: storyToolsHeight, minSize: 72, ...keepsPixels };
+  if (!isInLesson) return { id: 'tools', defaultSize: '36%', minSize: 120 };
+  return { id: 'lesson-tools', defaultSize: lessonToolsHeight, minSize: 120, ...keepsPixels };
+}
+
+/** A story needs the editor's column, so the editor closes until the story does. */
+function useRoomForStory(hasStory: boolean): void {
+  const { view } = usePage();
+  useLayoutEffect(() => {
+    if (!hasStory || !view.state.drawers.includes('files')) return undefined;
+    view.closeDrawer('files');
+    return () => view.openDrawer('files');
+  }, [view, hasStory]);
 }
 
 export function DesktopPage() {
@@ -150,6 +168,7 @@ function Desk() {
   const cardName = useCardName();
   const isFirstVisit = useRun(({ run }) => isShop(run)) && cardName === 'welcome';
   const panel = usePanelSize();
+  useRoomForStory(panel !== undefined);
   const controls = useLessonControls();
   // In a lesson the editor takes the picture's place, so that the terminal keeps its rows.
   const isEditing = controls !== undefined && drawers.includes('files');
@@ -183,13 +202,15 @@ function Desk() {
       {!isFirstVisit && <Fold />}
     </div>
   );
-  const storyLeft = panel === 'large' && !isCovered ? mapWidthOf(room) + 32 : 0;
+  // The story then has the full height, and the tools stay below the map.
+  const isBeside = panel === 'large' && !isCovered;
+  const storyLeft = isBeside ? mapWidthOf(room) + 16 : 0;
   const picture = (
     <div className={css.picture} ref={picturePane}>
       {folded && mayHaveCard && <Fold />}
       {isCovered && <MachineStrip />}
       {hasHint && !isInspecting && <PlugHint />}
-      <div className={css.story} style={{ marginLeft: storyLeft }}>
+      <div className={css.story} data-beside={isBeside} style={{ marginLeft: storyLeft }}>
         <StoryPanel controls="bar" />
       </div>
       {isEditing && (
@@ -207,11 +228,12 @@ function Desk() {
   const stage = [
     { id: 'picture', minSize: 160, content: picture },
     hasTools && {
-      id: controls === undefined ? 'tools' : 'lesson-tools',
-      defaultSize: controls === undefined ? '36%' : lessonToolsHeight,
-      minSize: 120,
-      ...(controls === undefined ? {} : keepsPixels),
-      content: <Split id="tools" orientation="horizontal" panes={toolPanes} />,
+      ...toolsPaneOf(panel !== undefined && tools.join() === 'terminal', controls !== undefined),
+      content: (
+        <div style={{ height: '100%', width: isBeside ? mapWidthOf(room) : undefined }}>
+          <Split id="tools" orientation="horizontal" panes={toolPanes} />
+        </div>
+      ),
     },
   ];
   const columns = [

@@ -1,5 +1,5 @@
 // The layout below 900 px: the picture, a story's close-up or one tool, with tabs at the bottom.
-import { lazy } from 'react';
+import { lazy, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Picture } from '../pictures/Picture.tsx';
 import { Button } from '../design/Button.tsx';
@@ -37,7 +37,12 @@ export function PhonePage() {
   // Stories and lessons have their own controls of time.
   const isInLesson = useLesson((state) => state.phase !== 'list');
   const hasPicture = !useLesson(isWithoutPicture);
-  const hasStory = useStory((state) => state.openStory !== undefined);
+  const storyRoot = useStory((state) => state.openStory?.story.root);
+  const hasStory = storyRoot !== undefined;
+  // A story may begin on any tab.
+  useEffect(() => {
+    if (storyRoot !== undefined) page.view.openPhoneTab('story');
+  }, [page, storyRoot]);
   return (
     <div className={css.phone}>
       <TopBar compact />

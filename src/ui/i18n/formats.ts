@@ -81,6 +81,9 @@ function joined(list: string, language: string): string {
   const names = list.split(', ');
   const last = names.pop() ?? '';
   if (names.length === 0) return last;
+  const more = /^\+(\d+)$/.exec(last)?.[1];
+  if (more !== undefined)
+    return `${names.join(', ')} ${language === 'ko' ? `외 ${more}개` : `and ${more} more`}`;
   if (language !== 'ko') return `${names.join(', ')} and ${last}`;
   return names.length === 1
     ? `${withParticle(names[0] ?? '', '과')} ${last}`
@@ -110,6 +113,29 @@ const parts: Readonly<Record<string, readonly [string, string]>> = {
   'kube-scheduler': ['scheduler', '스케줄러'],
   'kube-controller-manager': ['controller manager', '컨트롤러 매니저'],
   'kube-apiserver': ['API server', 'API 서버'],
+  'attachdetach-controller': ['attach/detach controller', '볼륨 연결 컨트롤러'],
+  'certificate-controller': ['certificate controller', '인증서 컨트롤러'],
+  coredns: ['CoreDNS', 'CoreDNS'],
+  'cronjob-controller': ['CronJob controller', '크론잡 컨트롤러'],
+  'daemon-set-controller': ['DaemonSet controller', '데몬셋 컨트롤러'],
+  'deployment-controller': ['Deployment controller', '디플로이먼트 컨트롤러'],
+  'endpointslice-controller': ['EndpointSlice controller', '엔드포인트슬라이스 컨트롤러'],
+  'generic-garbage-collector': ['garbage collector', '가비지 컬렉터'],
+  'horizontal-pod-autoscaler': ['HPA controller', 'HPA 컨트롤러'],
+  'job-controller': ['Job controller', '잡 컨트롤러'],
+  'load-balancer': ['load balancer', '로드 밸런서'],
+  'namespace-controller': ['namespace controller', '네임스페이스 컨트롤러'],
+  'node-controller': ['node controller', '노드 컨트롤러'],
+  'persistent-volume-binder': ['volume controller', '볼륨 컨트롤러'],
+  'pod-garbage-collector': ['pod garbage collector', '파드 가비지 컬렉터'],
+  'replicaset-controller': ['ReplicaSet controller', '레플리카셋 컨트롤러'],
+  'replication-controller': ['replication controller', '레플리케이션 컨트롤러'],
+  'root-ca-cert-publisher': ['root CA publisher', '루트 CA 게시 컨트롤러'],
+  'service-account-controller': ['ServiceAccount controller', '서비스 어카운트 컨트롤러'],
+  'statefulset-controller': ['StatefulSet controller', '스테이트풀셋 컨트롤러'],
+  'taint-eviction-controller': ['taint eviction controller', '테인트 축출 컨트롤러'],
+  user: ['You', '사용자'],
+  visitors: ['visitors', '방문자'],
 };
 
 type Format = (value: string, language: string) => string;

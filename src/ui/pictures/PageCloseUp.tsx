@@ -8,6 +8,7 @@ import { useAnswer } from '../store/use-answer.ts';
 import { usePage } from '../store/use-page.ts';
 import type { CloseUpHost } from './closeups/context.ts';
 import { ownerColour } from './machines/looks.ts';
+import { tell } from '../store/telling.ts';
 
 const CloseUpView = lazy(() => import('./closeups/CloseUpView.tsx'));
 
@@ -16,6 +17,10 @@ export function PageCloseUp({ model }: { readonly model: CloseUp }) {
   const page = usePage();
   const host = useMemo(
     (): CloseUpHost => ({
+      pressStep(step) {
+        const root = page.story.state.openStory?.story.root;
+        if (root !== undefined) tell(page, root, step);
+      },
       colourOf({ key }) {
         const pod = page.scene.state.podsByThing.get(podThing(key));
         return pod === undefined ? 'cold' : ownerColour(page, pod);

@@ -1,14 +1,12 @@
 // The stage: the machines, the application, one close-up, or the open story as a sequence diagram.
-import { lazy, useLayoutEffect } from 'react';
+import { lazy } from 'react';
 import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { StoryState } from '../store/story-store.ts';
-import { type PictureName, pictures } from '../store/apps-store.ts';
+import { pictures } from '../store/apps-store.ts';
 import { AppsCanvas } from './apps/AppsCanvas.tsx';
 import { flyPods } from './fly-pods.ts';
 import { Canvas } from './machines/Canvas.tsx';
 import { nothingCovered, type StageProps } from './stage.ts';
-import type { Page } from '../store/page.ts';
 import { useApps, useView, useStory, usePage } from '../store/use-page.ts';
 import { Part } from '../design/Part.tsx';
 import css from './picture.module.css';
@@ -22,31 +20,8 @@ const Sequence = lazy(() =>
   import('./Sequence.tsx').then((module) => ({ default: module.Sequence })),
 );
 
-const pictureOf = ({ openStory }: StoryState): PictureName | undefined =>
-  openStory?.isAtEnd === false &&
-  openStory.story.onMachines?.includes(openStory.story.steps.at(-1)?.beat ?? '')
-    ? 'machines'
-    : openStory?.story.picture;
-
-/**
- * Switches to a story's picture when the story begins, or when a beat needs the other picture. The
- * reader may switch back at any time.
- */
-function followStory(page: Page, now: StoryState, before: StoryState | undefined): void {
-  const picture = pictureOf(now);
-  if (picture === undefined || page.apps.pinnedPicture !== undefined) return;
-  if (before === undefined || now.openStory?.story.root !== before.openStory?.story.root)
-    page.apps.showPicture(picture);
-  else if (picture !== pictureOf(before) && !page.apps.state.isSequence)
-    queueMicrotask(() => flyPods(() => page.apps.showPicture(picture)));
-}
-
 export function Picture(props: StageProps) {
   const page = usePage();
-  useLayoutEffect(() => {
-    followStory(page, page.story.state, undefined);
-    return page.story.subscribe((now, before) => followStory(page, now, before));
-  }, [page]);
   const picture = useApps((state) => state.picture);
   const isSequence = useApps((state) => state.isSequence);
   const closeUp = useApps((state) => state.closeUp);

@@ -31,14 +31,15 @@ export async function installAddOns(page: Page, names: readonly AddOn[]): Promis
 
 /**
  * Installs the common add-ons that the applied objects need and this cluster lacks. It does nothing
- * in a lesson, and after the reader has undone it once.
+ * in a lesson, and after the reader has undone it once. Returns whether it installed any.
  */
-export async function addUsualAddOns(page: Page): Promise<void> {
-  if (page.lesson.state.phase !== 'list' || page.apps.state.refusesAddOns) return;
+export async function addUsualAddOns(page: Page): Promise<boolean> {
+  if (page.lesson.state.phase !== 'list' || page.apps.state.refusesAddOns) return false;
   const missing = (await page.session.query({ query: 'missing-add-ons' })) ?? [];
-  if (missing.length === 0) return;
+  if (missing.length === 0) return false;
   page.apps.noteAdded([...new Set([...page.apps.state.addedByApply, ...missing])]);
   await installAddOns(page, missing);
+  return true;
 }
 
 /** Deletes the add-ons that Apply has added. */

@@ -10,6 +10,8 @@ export interface TerminalEntry {
   readonly text: string;
   /** The program cleared the screen before it, as `watch` does, so its first line matters most. */
   readonly isScreen?: true;
+  /** The root of a command's story. */
+  readonly root?: number | undefined;
 }
 
 const maxEntries = 2000;
@@ -41,6 +43,7 @@ export function write(
   kind: TerminalEntry['kind'],
   text: string,
   newId: number,
+  root?: number,
 ): readonly TerminalEntry[] {
   let rest = text.replace(silentCodes, '');
   let before = entries;
@@ -63,7 +66,7 @@ export function write(
     (open.kind === kind || kind === 'typed');
   const whole = goesOn
     ? [...before.slice(0, -1), { ...open, text: overwrite(open.text + rest) }]
-    : [...before, { id: newId, kind, text: overwrite(rest), ...screen }];
+    : [...before, { id: newId, kind, text: overwrite(rest), root, ...screen }];
   let length = 0;
   const lastDropped = whole.findLastIndex(
     (entry) => (length += entry.text.length) > maxPrintedLength,

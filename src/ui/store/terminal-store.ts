@@ -124,6 +124,7 @@ export class TerminalStore extends Store<TerminalState> {
           id,
           'line',
           `${output.isBeside === true ? firstPrompt(id) : promptOf(state, id)}${text}`,
+          output.root,
         );
         const busy = output.isBeside === true ? state.busy : { ...state.busy, [id]: true };
         if (id === browserTerminal) return { ...shown, busy };
@@ -182,12 +183,13 @@ export class TerminalStore extends Store<TerminalState> {
     id: TerminalId,
     kind: TerminalEntry['kind'],
     text: string,
+    root?: number,
   ): TerminalState {
     return {
       ...state,
       entries: {
         ...state.entries,
-        [id]: write(state.entries[id] ?? [], kind, text, this.nextEntryId++),
+        [id]: write(state.entries[id] ?? [], kind, text, this.nextEntryId++, root),
       },
     };
   }

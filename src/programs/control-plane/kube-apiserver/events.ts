@@ -63,6 +63,8 @@ export type ApiserverEvent =
       readonly after: unknown;
     }
   | { readonly type: 'apiserver.validated'; readonly kind: string }
+  /** A validating admission plugin rejected the request. `apiserver.refused` follows. */
+  | { readonly type: 'apiserver.denied'; readonly plugin: string }
   /** An admission policy was evaluated. `failures` does not depend on the binding's actions. */
   | {
       readonly type: 'apiserver.policy';

@@ -43,6 +43,12 @@ export type KubeletEvent =
       readonly uid: string;
       readonly volumes: readonly string[];
     }
+  /** The files of a mounted volume changed. `sources` are `ConfigMap/namespace/name` or Secrets. */
+  | {
+      readonly type: 'kubelet.volume-updated';
+      readonly pod: string;
+      readonly sources: readonly string[];
+    }
   | {
       readonly type: 'kubelet.mount-failed';
       readonly pod: string;

@@ -1,4 +1,5 @@
 // A pod's volumes as folders on the machine's disk, and each container's mounts.
+import { configSourcesOf } from '#api/core/config-sources.ts';
 import { expandVariables } from '#api/core/expand-variables.ts';
 import type {
   Container,
@@ -319,8 +320,10 @@ export class PodVolumes {
     const defaultMode =
       (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ??
       0o644;
+    let hasChanged = false;
     for (const [name, { text, mode, uid }] of files) {
       const file = `${path}/${name}`;
+      hasChanged ||= this.isMounted && this.#host.disk.read(file) !== text;
       this.#write(file, text);
       this.#setOwnership(pod, file, mode ?? defaultMode, uid);
     }
@@ -330,8 +333,21 @@ export class PodVolumes {
       if (!old.startsWith(`${path}/`) || files.has(old.slice(path.length + 1))) continue;
       this.#host.disk.remove(old);
       this.#files.delete(old);
+      hasChanged = true;
     }
+    if (hasChanged) this.#traceUpdate(pod, volume);
     return path;
+  }
+
+  #traceUpdate(pod: Pod, volume: Volume): void {
+    const sources = configSourcesOf(volume).map(
+      ({ kind, name }) => `${kind}/${pod.metadata.namespace}/${name}`,
+    );
+    this.#host.trace.emit<KubeletEvent>({
+      type: 'kubelet.volume-updated',
+      pod: podKey(pod),
+      sources,
+    });
   }
 
   /** Creates a world-writable folder whose files belong to the pod's fsGroup. */

@@ -1,6 +1,7 @@
 // Plays a script (what is done to a cluster, and when) and writes down the story of its last line,
 // in both languages.
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun } from '#session/opening.ts';
@@ -9,7 +10,8 @@ import type { PresetName } from '#actions/run.ts';
 import { followersOf, leaderOf, type LeaderProgram } from '../leaders.ts';
 import type { Letter, Offer, Story } from '../story.ts';
 import { say } from './words.ts';
-import { beatTitle } from '../beats.ts';
+import type { Sentence } from '#actions/text.ts';
+import type { Scene } from '../../scene.ts';
 
 /** Virtual time that a story may take. */
 const longestMs = 1_200_000;
@@ -55,7 +57,7 @@ export function parseAction(text: string): Command {
         do: 'run',
         machine: 'laptop',
         line: file[1] as string,
-        stdin: readFileSync(`${folder}/${file[2] as string}`, 'utf8'),
+        stdin: readFileSync(resolve(folder, file[2] as string), 'utf8'),
       };
     }
   }
@@ -63,7 +65,7 @@ export function parseAction(text: string): Command {
 
 /** `{etcd}` is the machine whose etcd leads now, `{-etcd}` the first whose etcd follows. */
 export function fillIn(live: LiveRun, action: string): string {
-  return action.replace(/\{(-?)([a-z-]+)\}/g, (_, minus: string, program: string) => {
+  return action.replace(/\{(-?)(etcd|kube-[a-z-]+)\}/g, (_, minus: string, program: string) => {
     const records = () => live.scene.store.records();
     return (
       (minus === ''
@@ -89,32 +91,27 @@ export function playStory(script: string): string {
   let root = 0;
   let rootMs = 0;
   let startMs = 0;
+  let linesRun = 0;
   let isMarked = false;
   for (const line of actions) {
     const [, at = '', mark = '', action = ''] = /^([\d.]+)s(!?) (.*)$/.exec(line) ?? [];
+    if (action === '') throw new Error(`Can't read this line: ${line}`);
     startMs = Number(at) * 1000;
     live.advance(startMs);
-    const { event } = live.perform(parseAction(fillIn(live, action)));
+    const command = parseAction(fillIn(live, action));
+    if (command.do === 'run') linesRun++;
+    const { event } = live.perform(command);
     if (!isMarked) [root, rootMs] = [event, startMs];
     isMarked ||= mark !== '';
   }
   const { scene } = live;
-  let told = scene.story(root)?.steps.length ?? 0;
-  const isNews = () => (scene.story(root)?.steps.length ?? 0) > told;
-  while (live.nowMs < startMs + longestMs && scene.story(root)?.isOver !== true) {
-    live.advance(startMs + longestMs, () => isNews() || scene.story(root)?.isOver === true);
-    const steps = scene.story(root)?.steps ?? [];
-    // Like the player, expect each new step to be about the current moment.
-    for (const step of steps.slice(told))
-      if (step.atMs !== live.nowMs)
-        throw new Error(
-          `told at ${live.nowMs} what happened at ${step.atMs}: ${step.sentence.key}`,
-        );
-    told = steps.length;
-  }
+  live.advance(startMs + longestMs, () => scene.story(root)?.isOver !== false);
   const story = scene.story(root);
-  if (story?.end?.next !== undefined) takeOffer(live, story.end.next);
-  return story === undefined ? 'no story\n' : write(story, rootMs);
+  if (story === undefined) return 'no story\n';
+  const text = write(story, rootMs, scene);
+  const isBusy = live.linesDone < linesRun;
+  if (story.end?.next !== undefined && !isBusy) takeOffer(live, story.end.next);
+  return text;
 }
 
 /** Performs a story's offer. A shell line must succeed as written. */
@@ -133,31 +130,36 @@ function takeOffer(live: LiveRun, { command, then = [] }: Offer): void {
     throw new Error(`offered, and fails with ${String(codes[0])}: ${command.line}`);
 }
 
-function write(story: Story, startMs: number): string {
-  const lines = [say('en', story.title), say('ko', story.title)];
-  if (story.line !== '') lines.push(`$ ${story.line}`);
-  for (const beat of story.beats) {
-    const title = beatTitle(beat);
-    lines.push('', `## ${say('en', title)} / ${say('ko', title)}`);
-    for (const step of story.steps.filter((each) => each.beat === beat)) {
-      const { atMs, sentence, letters } = step;
-      const highlighted = [
-        ...step.highlighted,
-        ...(step.closeUp === undefined ? [] : [`[${step.closeUp.name}]`]),
-      ];
-      lines.push(
-        `${clock(atMs - startMs)}  ${say('en', sentence)}`,
-        `          ${say('ko', sentence)}`,
-      );
-      lines.push(
-        `          * ${highlighted.join('  ')}`,
-        ...letters.map((each) => `          > ${letterText(each)}`),
-      );
-    }
+function write(story: Story, startMs: number, scene: Scene): string {
+  const both = (sentence: Sentence | undefined) =>
+    sentence === undefined ? [] : [say('en', sentence), say('ko', sentence)];
+  const lines = story.line === '' ? both(story.title) : [`$ ${story.line}`];
+  for (const { atMs, event, beat, sentence, about, closeUp, letters } of story.steps) {
+    const model = closeUp && scene.closeUp(closeUp, atMs, event);
+    const picture = closeUp === undefined ? 'none' : (model?.name ?? '!empty');
+    const body = [
+      ...both(sentence),
+      ...both(about),
+      ...letters.map((each) => `> ${letterText(each)}`),
+    ];
+    lines.push(
+      '',
+      `${clock(atMs - startMs)} ${beat}, close-up ${picture}`,
+      ...body.map((line) => `  ${line}`),
+    );
   }
-  if (story.end !== undefined)
-    lines.push('', '## ...', say('en', story.end.sentence), say('ko', story.end.sentence));
-  else lines.push('', story.isOver ? '(over)' : '(goes on)');
+  if (story.end === undefined) lines.push('', '(goes on)');
+  else
+    lines.push(
+      '',
+      `${clock((story.end.atMs ?? 0) - startMs)} summary`,
+      ...both(story.end.sentence),
+    );
+  const { rows = [], problems = [] } = story.end?.summary ?? {};
+  for (const { depth, actor, sentence } of rows)
+    lines.push(`${'  '.repeat(depth)}- ${actor}: ${say('en', sentence)}`);
+  lines.push(...problems.map((problem) => `[problem] ${say('en', problem)}`));
+  lines.push(...(story.errors ?? []).map((error) => `!error ${error}`));
   if (story.hasFailed) lines.push('[failed]');
   for (const { object, state } of (story.rows?.length ?? 0) > 1 ? (story.rows ?? []) : [])
     lines.push(`[${state}] ${object}`);
@@ -170,7 +172,7 @@ const clock = (ms: number): string => `+${(ms / 1000).toFixed(3)}s`.padEnd(8);
 
 function letterText({ from, to, text, lost, isWatch }: Letter): string {
   const arrow = isWatch === true ? '=watch=>' : '->';
-  return `${from} ${arrow} ${to}: ${say('en', text)} / ${say('ko', text)}${lost ? ' (lost)' : ''}`;
+  return `${from} ${arrow} ${to}: ${say('en', text)}${lost ? ' (lost)' : ''}`;
 }
 
 function offerText({ label, command }: Offer): string {

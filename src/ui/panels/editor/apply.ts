@@ -9,6 +9,7 @@ import type { OpenFile } from './notes.ts';
 import { commandOf } from './project.ts';
 import { saveChanged } from '../../store/file-actions.ts';
 import type { Page } from '../../store/page.ts';
+import { settledStory, tell } from '../../store/telling.ts';
 
 /** `tell` applies it too, and tells the story step by step. */
 export async function sendFile(
@@ -28,7 +29,13 @@ export async function sendFile(
   const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'tell') {
     await runAndTell(page, line, file);
-    return showPanel(page, 'story');
+    showPanel(page, 'story');
+    const told = await settledStory(page);
+    const hasAdded = told !== undefined && (await addUsualAddOns(page));
+    // Installing them has moved the picture to the present.
+    const story = page.story.state.openStory?.story;
+    if (hasAdded && story !== undefined) tell(page, story.root, story.steps.length);
+    return;
   }
   page.terminal.choose('laptop');
   page.view.openDrawer('terminal');

@@ -91,6 +91,9 @@ export function InspectorPanel() {
               {t('closeUp.enlarge', { ns: 'apps' })}
             </Button>
           </LiveCloseUp>
+          {subject.name === 'service' && (
+            <LiveCloseUp subject={{ name: 'path', ref: subject.ref }} />
+          )}
         </div>
       )}
       <Details thing={selected} />

@@ -1,5 +1,5 @@
 // What the page offers between stories: the story of the last action, or the forecast of an edit.
-import { lazy, useEffect } from 'react';
+import { lazy } from 'react';
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../design/Button.tsx';
@@ -11,8 +11,6 @@ import css from './story-panel.module.css';
 const Forecast = lazy(() =>
   import('../drills/Forecast.tsx').then((module) => ({ default: module.Forecast })),
 );
-
-const offeredMs = 12_000;
 
 export function Offers() {
   const offered = useStory((state) => state.offered);
@@ -34,10 +32,6 @@ export function Offers() {
 function StoryOffer({ root, line }: { readonly root: number; readonly line: string }) {
   const page = usePage();
   const { t } = useTranslation('page');
-  useEffect(() => {
-    const timer = setTimeout(() => page.story.offerStory(undefined), offeredMs);
-    return () => clearTimeout(timer);
-  }, [page, root]);
   return (
     <section className={css.offer}>
       <p title={line}>{t('story.offered')}</p>

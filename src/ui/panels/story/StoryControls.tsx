@@ -2,7 +2,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { defineTexts } from '#actions/text.ts';
 import type { ShownStory } from '#session/protocol.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -12,20 +11,6 @@ import { usePage, useStory } from '../../store/use-page.ts';
 import { readingMs } from './reading-time.ts';
 import css from './story-panel.module.css';
 import { beatTitle } from '#scene/story/beats.ts';
-
-/** A command's story has so many beats that each gets only the name of its actor. */
-const shortNames = defineTexts('beat.short', {
-  ask: { en: 'kubectl', ko: 'kubectl' },
-  check: { en: 'API server', ko: 'API 서버' },
-  record: { en: 'etcd', ko: 'etcd' },
-  create: { en: 'Controllers', ko: '컨트롤러' },
-  compare: { en: 'Controllers', ko: '컨트롤러' },
-  choose: { en: 'Scheduler', ko: '스케줄러' },
-  run: { en: 'kubelet', ko: 'kubelet' },
-  report: { en: 'Ready', ko: '준비 완료' },
-  behind: { en: 'Service', ko: '서비스' },
-  rules: { en: 'kube-proxy', ko: 'kube-proxy' },
-});
 
 interface ControlsProps {
   readonly told: ShownStory;
@@ -81,17 +66,17 @@ export function StoryControls({ told, place, atEnd }: ControlsProps) {
 
 function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
   const say = useSay();
-  const now = story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
+  const now = isAtEnd
+    ? story.beats.length - 1
+    : story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
   const stateOf = (at: number) => {
     if (at !== now) return at < now || isAtEnd ? 'done' : 'later';
-    if (!isAtEnd) return 'now';
-    return story.hasFailed ? 'failed' : 'done';
+    return isAtEnd && story.hasFailed ? 'failed' : 'now';
   };
   return (
     <ol className={css.beats}>
       {story.beats.map((beat, at) => {
         const title = say(beatTitle(beat));
-        const isShort = story.beats.length > 4 && Object.hasOwn(shortNames, beat);
         return (
           <li
             key={beat}
@@ -100,7 +85,7 @@ function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
             title={title}
           >
             <i />
-            <span>{isShort ? say(shortNames[beat as keyof typeof shortNames]()) : title}</span>
+            <span>{title}</span>
           </li>
         );
       })}

@@ -2,35 +2,34 @@
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseRef } from '#scene/apps/catalog.ts';
-import type { Story } from '#scene/story/story.ts';
+import type { Story, StoryStep } from '#scene/story/story.ts';
 import type { ShownStory } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { span } from '../../i18n/format.ts';
-import { say, useSay } from '../../i18n/say.ts';
+import { useSay } from '../../i18n/say.ts';
 import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { takeOffer } from '../../store/actions.ts';
 import { AddOnOffer } from '../../pictures/problems/AddOnOffer.tsx';
-import type { StoryState } from '../../store/story-store.ts';
 import { tell } from '../../store/telling.ts';
 import { useApps, usePage, useRun, useStory } from '../../store/use-page.ts';
-import { Rows } from './Rows.tsx';
 import { StoryControls } from './StoryControls.tsx';
 import css from './story-panel.module.css';
-import { aboutLatestBeat } from '#scene/story/beats.ts';
-import { defineText } from '#actions/text.ts';
+import { defineTexts } from '#actions/text.ts';
 
-const beforeFault = defineText('story.before', {
-  en: 'Nothing is broken yet. The next step changes that.',
-  ko: '아직 고장 난 곳이 없어요. 다음 단계에서 고장이 나요.',
+const texts = defineTexts('story', {
+  before: {
+    en: 'Nothing is broken yet. The next step changes that.',
+    ko: '아직 고장 난 곳이 없어요. 다음 단계에서 고장이 나요.',
+  },
+  revisit: { en: 'Click a row to revisit that step.', ko: '행을 누르면 그 단계로 돌아가요.' },
+  expand: { en: 'Show each stage', ko: '세부 단계 보기' },
+  collapse: { en: 'Hide stages', ko: '세부 단계 접기' },
 });
 
 /** A gap of at least this length between two steps is reported as a skipped wait. */
 const longWaitMs = 5000;
-
-const showsRows = ({ story, isAtEnd }: ShownStory): boolean =>
-  isAtEnd && (story.rows?.length ?? 0) > (story.hasFailed ? 0 : 1);
 
 /** `large` needs a column of its own. `small` is only a sentence, and leaves the room to the map. */
 export type PanelSize = 'large' | 'small' | undefined;
@@ -39,13 +38,9 @@ export type PanelSize = 'large' | 'small' | undefined;
 export function usePanelSize(): PanelSize {
   const isSequence = useApps((state) => state.isSequence);
   const hasCrashed = useRun((run) => run.phase === 'crashed');
-  const size = useStory(({ openStory, isComing }: StoryState) => {
-    if (openStory === undefined) return isComing ? 'small' : undefined;
-    return (openStory.closeUp !== undefined || showsRows(openStory)) && !isSequence
-      ? 'large'
-      : 'small';
-  });
-  return hasCrashed ? undefined : size;
+  const isOpen = useStory(({ openStory, isComing }) => openStory !== undefined || isComing);
+  if (!isOpen || hasCrashed) return undefined;
+  return isSequence ? 'small' : 'large';
 }
 
 interface PanelProps {
@@ -64,6 +59,7 @@ export function StoryPanel({ controls, isBare = false, isSmall = false, atEnd }:
   const told = useStory((state) => state.openStory);
   const isComing = useStory((state) => state.isComing);
   const wanted = usePanelSize();
+  const [expanded, setExpanded] = useState({ step: '', index: -1 });
   if (wanted === undefined) return null;
   const size = isSmall ? 'small' : wanted;
   if (told === undefined)
@@ -75,6 +71,11 @@ export function StoryPanel({ controls, isBare = false, isSmall = false, atEnd }:
       </section>
     );
   const { story, isAtEnd } = told;
+  const step = isAtEnd ? undefined : story.steps.at(-1);
+  const { details = [] } = step ?? {};
+  const stepKey = `${story.root} ${step?.id}`;
+  const detail = expanded.step === stepKey ? expanded.index : -1;
+  const closeUp = told.detailCloseUps?.[detail] ?? told.closeUp;
   return (
     <section
       className={css.panel}
@@ -90,11 +91,25 @@ export function StoryPanel({ controls, isBare = false, isSmall = false, atEnd }:
         data-coming={isComing ? '' : undefined}
         data-at={isAtEnd ? 'end' : story.steps.length}
       >
-        <Sentence told={told} />
+        <Sentence told={told} step={details[detail] ?? step} />
         {controls !== 'none' && <StoryControls told={told} place={controls} atEnd={atEnd} />}
       </div>
-      {size === 'large' && <Body told={told} />}
-      {!isBare && <Tools told={told} />}
+      {size === 'large' && (
+        <div className={css.body} tabIndex={0}>
+          {closeUp !== undefined && <PageCloseUp model={closeUp} />}
+        </div>
+      )}
+      {!isBare && (
+        <Tools told={told}>
+          {details.length > 0 && (
+            <Details
+              count={details.length}
+              shown={detail}
+              show={(index) => setExpanded({ step: stepKey, index })}
+            />
+          )}
+        </Tools>
+      )}
     </section>
   );
 }
@@ -109,18 +124,26 @@ function Head({ story }: { readonly story: Story }) {
   );
 }
 
-/** The terms that the step's beat introduces, e.g. pod or etcd; '' if it has no such text. */
-function aboutBeat(story: Story): string {
-  const about = aboutLatestBeat(story);
-  return about === undefined ? '' : say(about);
+/** Sets the term of a definition, which is marked `**like this**`, in bold. */
+function Definition({ text }: { readonly text: string }) {
+  return text
+    .split('**')
+    .map((part, at) => (at % 2 === 0 ? <Marked key={at} text={part} /> : <b key={at}>{part}</b>));
 }
 
-function Sentence({ told }: { readonly told: ShownStory }) {
+function Sentence({
+  told,
+  step,
+}: {
+  readonly told: ShownStory;
+  readonly step: StoryStep | undefined;
+}) {
   const { t } = useTranslation('page');
   const words = useSay();
   const { story, isAtEnd, isSearching, sinceMs } = told;
-  const sentence = isAtEnd ? story.end?.sentence : story.steps.at(-1)?.sentence;
-  const withoutStep = isSearching ? t('story.searching') : words(beforeFault());
+  const sentence = isAtEnd ? story.end?.sentence : step?.sentence;
+  const about = isAtEnd && story.end?.summary?.rows.length ? texts.revisit() : step?.about;
+  const withoutStep = isSearching ? t('story.searching') : words(texts.before());
   const otherwise = isAtEnd ? t('story.over') : withoutStep;
   const text = sentence === undefined ? otherwise : words(sentence);
   const isLong = sinceMs >= longWaitMs;
@@ -133,27 +156,54 @@ function Sentence({ told }: { readonly told: ShownStory }) {
       </p>
       <p className={css.about}>
         {(isSearching || gap) && <small>{isSearching ? t('story.fast') : gap}</small>}
-        {!isAtEnd && <span>{aboutBeat(story)}</span>}
+        {about !== undefined && (
+          <span>
+            <Definition text={words(about)} />
+          </span>
+        )}
       </p>
     </div>
   );
 }
 
-function Body({ told }: { readonly told: ShownStory }) {
-  const { closeUp, story } = told;
-  const hasRows = showsRows(told);
-  // What became of several objects matters more than the last step's picture.
-  const hasCloseUp = closeUp !== undefined && (!hasRows || story.rows?.length === 1);
+interface DetailsProps {
+  readonly count: number;
+  /** The index of the detail that is shown; -1 for the step itself. */
+  readonly shown: number;
+  readonly show: (index: number) => void;
+}
+
+/** Expands a step into its stages, without leaving it. */
+function Details({ count, shown, show }: DetailsProps) {
+  const words = useSay();
+  const isExpanded = shown >= 0;
   return (
-    <div className={css.body} tabIndex={0}>
-      {hasRows && <Rows rows={story.rows ?? []} />}
-      {hasCloseUp && <PageCloseUp model={closeUp} />}
+    <div className={css.details}>
+      <Button
+        kind="quiet"
+        aria-expanded={isExpanded}
+        onClick={() => show(isExpanded ? -1 : 0)}
+        data-expand
+      >
+        {words(isExpanded ? texts.collapse() : texts.expand())}
+      </Button>
+      {Array.from({ length: isExpanded ? count : 0 }, (_, at) => (
+        <Button key={at} aria-pressed={at === shown} onClick={() => show(at)}>
+          {at + 1}
+        </Button>
+      ))}
     </div>
   );
 }
 
-/** Repairs, other ways to see the story, and at its end the events that it left out. */
-function Tools({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
+/** Repairs, and other ways to see the story. */
+function Tools({
+  told: { story, isAtEnd },
+  children,
+}: {
+  readonly told: ShownStory;
+  readonly children: ReactNode;
+}) {
   const page = usePage();
   const words = useSay();
   const { t } = useTranslation('apps');
@@ -166,6 +216,7 @@ function Tools({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
     }));
   return (
     <footer className={css.tools} data-story-tools>
+      {children}
       {isAtEnd && story.hasFailed && <AddOnOffer />}
       {remedy !== undefined && !(isAtEnd && story.end?.next !== undefined) && (
         <Button onClick={() => page.errors.catch(takeOffer(page, remedy))} data-remedy>
@@ -187,22 +238,6 @@ function Tools({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
       >
         {t('sequence.show')}
       </Button>
-      {isAtEnd && story.rest.length > 0 && <OtherEvents hops={story.rest} />}
     </footer>
-  );
-}
-
-/** There may be hundreds, so they are put into words only when opened. */
-function OtherEvents({ hops }: { readonly hops: Story['rest'] }) {
-  const { t } = useTranslation('page');
-  const words = useSay();
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details className={css.rest} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{t('story.rest', { count: hops.length })}</summary>
-      <ol tabIndex={isOpen ? 0 : -1}>
-        {isOpen && hops.map((hop) => <li key={hop.event}>{words(hop.sentence)}</li>)}
-      </ol>
-    </details>
   );
 }

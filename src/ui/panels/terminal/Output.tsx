@@ -2,15 +2,41 @@
 import { memo } from 'react';
 import { hasColumns, openLine, type TerminalEntry } from '../../store/terminal-screen.ts';
 import { AnsiText } from './AnsiText.tsx';
+import { defineText } from '#actions/text.ts';
+import { useSay } from '../../i18n/say.ts';
+import { isWithoutPicture } from '../../store/lesson-state.ts';
+import { retell } from '../../store/telling.ts';
+import { useLesson, usePage } from '../../store/use-page.ts';
+import css from './terminal.module.css';
+
+const explain = defineText('terminal.explain', { en: 'Explain', ko: '설명 보기' });
+
+/** CSS draws its label, so that copied output holds only what the terminal printed. */
+function ExplainLink({ root }: { readonly root: number }) {
+  const page = usePage();
+  const say = useSay();
+  if (useLesson(isWithoutPicture)) return null;
+  return (
+    <button
+      type="button"
+      className={css.explain}
+      aria-label={say(explain())}
+      onClick={() => page.errors.catch(retell(page, root))}
+      data-explain
+    />
+  );
+}
 
 const Entry = memo(function Entry({
   kind,
   text,
   isScreen,
+  root,
 }: {
   readonly kind: TerminalEntry['kind'];
   readonly text: string;
   readonly isScreen: boolean;
+  readonly root: number | undefined;
 }) {
   return (
     <pre
@@ -19,6 +45,7 @@ const Entry = memo(function Entry({
       data-columns={kind === 'stdout' && hasColumns(text)}
     >
       {kind === 'stdout' || kind === 'stderr' ? <AnsiText text={text} /> : text}
+      {root !== undefined && <ExplainLink root={root} />}
     </pre>
   );
 });
@@ -32,11 +59,17 @@ export function Output({
   readonly hasOpenLine: boolean;
 }) {
   const open = hasOpenLine ? openLine(entries) : '';
-  return entries.map(({ id, kind, text, isScreen = false }, index) => {
+  return entries.map(({ id, kind, text, root, isScreen = false }, index) => {
     const isLast = index === entries.length - 1;
     const shown = open !== '' && isLast ? text.slice(0, -open.length) : text;
     return shown === '' && open !== '' ? null : (
-      <Entry key={id} kind={kind} text={shown} isScreen={isScreen && isLast && hasOpenLine} />
+      <Entry
+        key={id}
+        kind={kind}
+        root={root}
+        text={shown}
+        isScreen={isScreen && isLast && hasOpenLine}
+      />
     );
   });
 }

@@ -17,6 +17,12 @@ import { Service } from './Service.tsx';
 import { Start } from './Start.tsx';
 import { Volume } from './Volume.tsx';
 import { Write } from './Write.tsx';
+import { Match } from './Match.tsx';
+import { Path } from './Path.tsx';
+import { Access } from './Access.tsx';
+import { Config } from './Config.tsx';
+import { Change } from './Change.tsx';
+import { Summary } from './Summary.tsx';
 import css from './parts.module.css';
 
 const views: {
@@ -36,6 +42,12 @@ const views: {
   rollout: Rollout,
   scaling: Scaling,
   volume: Volume,
+  match: Match,
+  path: Path,
+  access: Access,
+  config: Config,
+  change: Change,
+  summary: Summary,
 };
 
 const noHost: CloseUpHost = {};

@@ -9,11 +9,12 @@ import parts from './parts.module.css';
 
 const texts = defineTexts('loop', {
   controller: { en: '{{kind}} controller', ko: '{{kind, kind}} 컨트롤러' },
-  wantedPods: { en: 'Pods wanted', ko: '필요한 파드' },
+  wantedPods: { en: 'Desired pods', ko: '의도한 파드 수' },
+  wantedJobs: { en: 'Jobs that are due', ko: '실행할 잡' },
   wantedSets: { en: 'ReplicaSets for this version', ko: '이 버전에 필요한 레플리카셋' },
-  wantedReplicas: { en: 'The Deployment wants', ko: '디플로이먼트가 원하는 수' },
-  there: { en: 'There', ko: '지금 있는 수' },
-  thereReplicas: { en: 'Its ReplicaSet says', ko: '레플리카셋에 적힌 수' },
+  wantedReplicas: { en: 'Desired replicas', ko: '의도한 레플리카 수' },
+  there: { en: 'Current', ko: '현재' },
+  thereReplicas: { en: 'In its ReplicaSet', ko: '레플리카셋에 적힌 수' },
   create: { en: 'To create', ko: '만들 수' },
   remove: { en: 'To delete', ko: '지울 수' },
   change: { en: 'To change', ko: '바꿀 수' },
@@ -26,7 +27,7 @@ const texts = defineTexts('loop', {
   deletes: { en: 'deletes', ko: '지움' },
   updates: { en: 'updates', ko: '고침' },
   newPod: { en: 'a new pod', ko: '새 파드' },
-  noNode: { en: 'no node yet', ko: '아직 노드 없음' },
+  noNode: { en: 'Pending', ko: 'Pending' },
 });
 
 const maxTiles = 10;
@@ -46,7 +47,7 @@ function wordsOf({
     };
   const gap = wanted > there ? texts.create() : texts.remove();
   return {
-    wanted: unit === 'sets' ? texts.wantedSets() : texts.wantedPods(),
+    wanted: { sets: texts.wantedSets, jobs: texts.wantedJobs, pods: texts.wantedPods }[unit](),
     there: texts.there(),
     gap: wanted === there ? texts.rest() : gap,
     verb: wanted > there ? texts.creates() : texts.deletes(),
@@ -155,7 +156,12 @@ export function Loop({ model }: { readonly model: LoopModel }) {
         {listed.map((pod) => (
           <li key={pod.key} className={parts.arrives}>
             <Branch />
-            <PodChip pod={pod} note={pod.node === '' ? say(texts.noNode()) : noteOf(pod)} />
+            <PodChip
+              pod={pod}
+              note={
+                model.claims?.[pod.key] || (pod.node === '' ? say(texts.noNode()) : noteOf(pod))
+              }
+            />
           </li>
         ))}
         {Array.from({ length: plannedShown }, (_, at) => (

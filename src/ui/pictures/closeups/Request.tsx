@@ -11,13 +11,13 @@ import parts from './parts.module.css';
 import css from './request.module.css';
 
 const gateTexts = defineTexts('request.gate', {
-  authenticate: { en: 'Who are you?', ko: '누구세요?' },
-  authorize: { en: 'May you?', ko: '권한은?' },
-  mutate: { en: 'Fill in', ko: '채우기' },
-  validate: { en: 'Valid?', ko: '올바른가?' },
-  admit: { en: 'Policies?', ko: '정책은?' },
-  store: { en: 'Store it', ko: '저장' },
-  read: { en: 'Read it', ko: '읽기' },
+  authenticate: { en: 'Authentication', ko: '인증' },
+  authorize: { en: 'Authorization', ko: '인가' },
+  mutate: { en: 'Mutating admission', ko: '변형 어드미션' },
+  validate: { en: 'Validation', ko: '검증' },
+  admit: { en: 'Validating admission', ko: '검증 어드미션' },
+  store: { en: 'Storage', ko: '저장' },
+  read: { en: 'Read', ko: '읽기' },
 });
 
 const texts = defineTexts('request', {
@@ -51,7 +51,7 @@ const meanings = defineTexts('request.default', {
     ko: '업데이트 때 파드를 조금씩 교체',
   },
   'restartPolicy: Always': {
-    en: 'a container that ends starts again',
+    en: 'a container that exits is restarted',
     ko: '끝난 컨테이너는 다시 시작',
   },
   'imagePullPolicy: IfNotPresent': {

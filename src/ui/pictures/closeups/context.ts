@@ -10,6 +10,8 @@ export interface CloseUpHost {
   readonly pressMachine?: (machine: string) => void;
   readonly pressPod?: (pod: PodTile) => void;
   readonly pressLabel?: (label: string) => void;
+  /** Goes back to a step of the story, counted from 1. */
+  readonly pressStep?: (step: number) => void;
 }
 
 export const HostContext = createContext<CloseUpHost>({});

@@ -20,6 +20,7 @@ export const commonTexts = defineTexts('closeup', {
   cut: { en: 'cut off', ko: '연결 끊김' },
   seconds: { en: '{{seconds}} s', ko: '{{seconds}}초' },
   minutes: { en: '{{minutes}} min', ko: '{{minutes}}분' },
+  actor: { en: '{{actor, part}}', ko: '{{actor, part}}' },
   visitors: { en: 'Visitors', ko: '방문자' },
 });
 
@@ -171,4 +172,33 @@ export const PowerSign = () => <Power size="1.3em" aria-hidden="true" />;
 /** Text that may break after a slash or a dot, and not in the middle of a word. */
 export function Breakable({ text }: { readonly text: string }) {
   return text.split(/(?<=[/.:])/).flatMap((part, at) => [part, <wbr key={at} />]);
+}
+
+/** An object's kind above its name. */
+export const ObjectName = ({ kind, name }: { readonly kind: string; readonly name: string }) => (
+  <span className={css.objectName}>
+    <span className={css.faint}>{kind}</span>
+    <span className={css.title}>
+      <Breakable text={name} />
+    </span>
+  </span>
+);
+
+interface ValuesProps {
+  readonly values: readonly string[];
+  readonly tone: 'good' | 'bad' | 'later' | 'neutral';
+}
+
+/** Labels, taints or other values of a field, each in a pill. */
+export function Values({ values, tone }: ValuesProps) {
+  if (values.length === 0) return null;
+  return (
+    <span className={css.values} data-tone={tone}>
+      {values.map((value, at) => (
+        <code key={at}>
+          <Breakable text={value} />
+        </code>
+      ))}
+    </span>
+  );
 }

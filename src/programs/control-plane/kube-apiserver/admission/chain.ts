@@ -150,8 +150,13 @@ export class AdmissionChain implements Admission {
     for (const plugin of this.validating) {
       if (plugin === namespaceLifecycle && request.operation === 'CREATE') continue;
       if (!plugin.handles(request) || plugin.isIdle?.(context) === true) continue;
-      plugin.validate?.(request, context);
-      if (plugin.validateSlowly !== undefined) yield* plugin.validateSlowly(request, context);
+      try {
+        plugin.validate?.(request, context);
+        if (plugin.validateSlowly !== undefined) yield* plugin.validateSlowly(request, context);
+      } catch (error) {
+        context.host.trace.emit<ApiserverEvent>({ type: 'apiserver.denied', plugin: plugin.name });
+        throw error;
+      }
     }
   }
 

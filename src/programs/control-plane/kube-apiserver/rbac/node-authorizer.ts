@@ -5,7 +5,8 @@ import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { nodeNameOf } from '../stages/user.ts';
 import { nodeRules } from '../bootstrap/cluster-roles.ts';
-import { ruleAllows, type Attributes, type Decision } from './rbac-authorizer.ts';
+import { ruleAllows } from '#api/rbac/rules.ts';
+import type { Attributes, Decision } from './rbac-authorizer.ts';
 import { claimKeysOf } from '#api/resource/claims.ts';
 
 /** Returns undefined if the user is not a node or it has no opinion. RBAC decides then. */

@@ -4,17 +4,11 @@ import type { PolicyRule, RoleBinding, Subject } from '#api/generated/rbac-v1.ts
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { serviceAccountOf, type User } from '../stages/user.ts';
+import { ruleAllows, type RequestedAccess } from '#api/rbac/rules.ts';
 
-export interface Attributes {
+export interface Attributes extends RequestedAccess {
   readonly user: User;
-  readonly verb: string;
-  readonly isResource: boolean;
-  readonly group: string;
-  readonly resource: string;
-  readonly subresource: string;
   readonly namespace: string;
-  readonly name: string;
-  readonly path: string;
   readonly fieldSelector?: string | undefined;
 }
 
@@ -171,35 +165,4 @@ function indexBinding(
     if (list === undefined) index.set(key, [{ binding, subject }]);
     else list.push({ binding, subject });
   }
-}
-
-const has = (values: readonly string[] | undefined, wanted: string): boolean =>
-  values !== undefined && (values.includes('*') || values.includes(wanted));
-
-export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
-  if (!has(rule.verbs, attributes.verb)) return false;
-  if (!attributes.isResource)
-    return (rule.nonResourceURLs ?? []).some(
-      (url) =>
-        url === '*' ||
-        url === attributes.path ||
-        (url.endsWith('*') && attributes.path.startsWith(url.slice(0, -1))),
-    );
-  if (!has(rule.apiGroups, attributes.group) || rule.resources === undefined) return false;
-  const combined =
-    attributes.subresource === ''
-      ? attributes.resource
-      : `${attributes.resource}/${attributes.subresource}`;
-  const resources = rule.resources;
-  if (
-    !resources.includes('*') &&
-    !resources.includes(combined) &&
-    !(attributes.subresource !== '' && resources.includes(`*/${attributes.subresource}`))
-  )
-    return false;
-  return (
-    rule.resourceNames === undefined ||
-    rule.resourceNames.length === 0 ||
-    rule.resourceNames.includes(attributes.name)
-  );
 }

@@ -19,7 +19,6 @@ import { PodControl } from '../shared/pod-control.ts';
 import { availableInMs } from '../shared/pods.ts';
 import { currentRevision, truncateHistory } from '../shared/revisions.ts';
 import {
-  addDaemonTolerations,
   computeStatus,
   decidePlacement,
   decidePods,
@@ -28,6 +27,7 @@ import {
   nodeOf,
   pinToNode,
 } from './decide.ts';
+import { addDaemonTolerations } from '#api/apps/daemon-tolerations.ts';
 
 const apiVersion = 'apps/v1';
 const hashLabel = 'controller-revision-hash';

@@ -6,40 +6,12 @@ import { ascending } from '#api/meta/order.ts';
 import { merged } from '#api/meta/merged.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '#api/generated/apps-v1.ts';
-import type { Node, Pod, PodSpec, Taint, Toleration } from '#api/generated/core-v1.ts';
+import type { Node, Pod, PodSpec, Taint } from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { scaled } from '#api/apps/rollout-limits.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isAvailable } from '../shared/pods.ts';
-
-/** Daemon pods tolerate node problems, because they may be needed to repair them. */
-export function addDaemonTolerations(spec: PodSpec): PodSpec {
-  const added: Toleration[] = [
-    { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute' },
-    { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute' },
-    { key: 'node.kubernetes.io/disk-pressure', operator: 'Exists', effect: 'NoSchedule' },
-    { key: 'node.kubernetes.io/memory-pressure', operator: 'Exists', effect: 'NoSchedule' },
-    { key: 'node.kubernetes.io/pid-pressure', operator: 'Exists', effect: 'NoSchedule' },
-    { key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' },
-    ...(spec.hostNetwork === true
-      ? [
-          {
-            key: 'node.kubernetes.io/network-unavailable',
-            operator: 'Exists',
-            effect: 'NoSchedule',
-          } as const,
-        ]
-      : []),
-  ];
-  const kept = (spec.tolerations ?? []).filter(
-    (old) =>
-      !added.some(
-        (fresh) =>
-          fresh.key === old.key && fresh.effect === old.effect && fresh.operator === old.operator,
-      ),
-  );
-  return { ...spec, tolerations: [...kept, ...added] };
-}
+import { addDaemonTolerations } from '#api/apps/daemon-tolerations.ts';
 
 /** Pins the pod to its node, by name, in every term of its required node affinity. */
 export function pinToNode(spec: PodSpec, node: string): PodSpec {

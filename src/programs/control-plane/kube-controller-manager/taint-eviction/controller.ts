@@ -8,7 +8,7 @@ import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { splitKey } from '../shared/objects.ts';
-import { computeStayMs } from './decide.ts';
+import { computeStayMs } from '#api/core/tolerations.ts';
 
 interface Scheduled {
   readonly createdMs: number;

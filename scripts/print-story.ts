@@ -1,0 +1,15 @@
+// `npm run -s story < script` prints a story as text. The files in src/scene/story/testdata show the
+// format of a script.
+import { readFileSync } from 'node:fs';
+import { playStory } from '#scene/story/testing/play.ts';
+
+const [script = ''] = readFileSync(0, 'utf8').split('----\n');
+try {
+  process.stdout.write(playStory(script));
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  console.error(
+    'A script is a line such as `default seed 1`, then lines such as `60s kubectl get pods`.',
+  );
+  process.exitCode = 1;
+}

@@ -1,0 +1,168 @@
+// The close-up of RBAC: subject, binding and role, and the permissions that result.
+import type { PolicyRule, Role, RoleBinding } from '#api/generated/rbac-v1.ts';
+import { shellWord } from '#api/meta/shell-word.ts';
+import { ruleAllows, subjectName } from '#api/rbac/rules.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import { truncate, type Truncated } from './pod-tile.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { Requester, SubjectOf } from './subject.ts';
+
+interface Named {
+  readonly kind: string;
+  readonly name: string;
+}
+
+export interface Permission {
+  readonly verb: string;
+  readonly isAllowed: boolean;
+  /** A rule allows it, but only for some `resourceNames`. */
+  readonly isLimited: boolean;
+  readonly isAsked: boolean;
+  /** The `kubectl auth can-i` line that tests it; '' for a role that nobody has. */
+  readonly command: string;
+}
+
+/** A missing link of the chain is undefined. */
+export interface AccessModel {
+  readonly name: 'access';
+  readonly subject: Named | undefined;
+  readonly binding: Named | undefined;
+  readonly role: (Named & { readonly isMissing: boolean }) | undefined;
+  /** '' for the whole cluster. */
+  readonly namespace: string;
+  readonly rows: Truncated<{ readonly resource: string; readonly cells: readonly Permission[] }>;
+}
+
+const commonVerbs = ['get', 'list', 'watch', 'create', 'update', 'delete'];
+const maxRows = 4;
+
+export function rulesOf(snapshot: Snapshot, { roleRef, metadata }: RoleBinding) {
+  const role =
+    roleRef.kind === 'Role'
+      ? snapshot.get<Role>('Role', metadata.namespace ?? '', roleRef.name)
+      : snapshot.get<Role>('ClusterRole', '', roleRef.name);
+  return role && (role.rules ?? []);
+}
+
+const allBindings = (snapshot: Snapshot): readonly RoleBinding[] => [
+  ...snapshot.list<RoleBinding>('RoleBinding', ''),
+  ...snapshot.list<RoleBinding>('ClusterRoleBinding', ''),
+];
+
+function applies({ metadata, subjects }: RoleBinding, who: Requester): boolean {
+  const { namespace = '' } = metadata;
+  if (namespace !== '' && namespace !== who.namespace) return false;
+  return (subjects ?? []).some((subject) =>
+    subject.kind === 'Group'
+      ? who.groups.includes(subject.name)
+      : subjectName(subject, namespace) === who.user,
+  );
+}
+
+function allows(rules: readonly PolicyRule[], asked: NonNullable<Requester['asked']>): boolean {
+  const [resource = '', subresource = ''] = asked.resource.split('/');
+  const access = { ...asked, resource, subresource, isResource: true, path: '' };
+  return rules.some((rule) => ruleAllows(rule, access));
+}
+
+/** The rows of the grid: the requested resource, those that `listed` names, and two common ones. */
+export function permissionRows(
+  rules: readonly PolicyRule[],
+  listed: readonly PolicyRule[],
+  who: Requester | undefined,
+): AccessModel['rows'] {
+  const asked = who?.asked;
+  const groups = new Map(asked && [[asked.resource, asked.group]]);
+  for (const { resources = [], apiGroups = [] } of listed)
+    for (const resource of resources)
+      if (!groups.has(resource)) groups.set(resource, apiGroups.at(-1) ?? '');
+  for (const resource of ['pods', 'secrets'])
+    if (groups.size < 3 && !groups.has(resource)) groups.set(resource, '');
+  const verbs = [...new Set([...commonVerbs, asked?.verb ?? 'get'])];
+  const unlimited = rules.map((rule) => ({ ...rule, resourceNames: [] }));
+  const rows = [...groups].map(([resource, group]) => ({
+    resource,
+    cells: verbs.map((verb): Permission => {
+      const isAsked = asked?.verb === verb && asked.resource === resource;
+      const access = { verb, group, resource, name: isAsked ? asked.name : '' };
+      const isAllowed = allows(rules, access) || who?.groups.includes('system:masters') === true;
+      const isLimited = !isAllowed && allows(unlimited, access);
+      return { verb, isAllowed, isLimited, isAsked, command: who ? canI(who, verb, resource) : '' };
+    }),
+  }));
+  return truncate(rows, maxRows);
+}
+
+function canI({ user, groups, namespace }: Requester, verb: string, resource: string): string {
+  const [type = '', subresource] = resource.split('/');
+  const words = ['kubectl auth can-i', verb, shellWord(type)];
+  if (subresource !== undefined) words.push(`--subresource=${subresource}`);
+  words.push(namespace === '' ? '-A' : `-n ${namespace}`, `--as=${shellWord(user || 'someone')}`);
+  const explicit = groups.filter((group) => !/^system:(authenticated|serviceaccounts)/.test(group));
+  return [...words, ...explicit.map((group) => `--as-group=${shellWord(group)}`)].join(' ');
+}
+
+function requesterNamed(user: string, namespace: string): Requester {
+  const home = /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
+  const groups = home ? ['system:serviceaccounts', `system:serviceaccounts:${home}`] : [];
+  return { user, groups: [...groups, 'system:authenticated'], namespace };
+}
+
+function subjectOf({ user, groups: [group = ''] }: Requester): Named {
+  if (user === '') return { kind: 'Group', name: group };
+  const account = /^system:serviceaccount:[^:]+:(.+)/.exec(user)?.[1];
+  return account ? { kind: 'ServiceAccount', name: account } : { kind: 'User', name: user };
+}
+
+function modelOf(snapshot: Snapshot, who: Requester, chosen?: RoleBinding): AccessModel {
+  const { asked, namespace } = who;
+  const bindings = allBindings(snapshot).filter((each) => applies(each, who));
+  const granted = (each: RoleBinding) => rulesOf(snapshot, each) ?? [];
+  const binding =
+    chosen ??
+    bindings.find((each) => asked !== undefined && allows(granted(each), asked)) ??
+    bindings.find(({ metadata }) => !metadata.name.startsWith('system:'));
+  return {
+    name: 'access',
+    subject: subjectOf(who),
+    binding: binding && { kind: binding.kind, name: binding.metadata.name },
+    role: binding && { ...binding.roleRef, isMissing: rulesOf(snapshot, binding) === undefined },
+    namespace,
+    rows: permissionRows(bindings.flatMap(granted), binding ? granted(binding) : [], who),
+  };
+}
+
+/** The first subject of a binding. */
+export function requesterOf({ subjects, metadata }: RoleBinding): Requester | undefined {
+  const { namespace = '' } = metadata;
+  const subject = subjects?.[0];
+  if (subject?.kind === 'Group') return { user: '', groups: [subject.name], namespace };
+  return subject && requesterNamed(subjectName(subject, namespace), namespace);
+}
+
+function modelOfObject(snapshot: Snapshot, ref: Ref): AccessModel | undefined {
+  const { kind, namespace, name } = parseRef(ref);
+  if (kind === 'ServiceAccount')
+    return modelOf(snapshot, requesterNamed(subjectName({ kind, name }, namespace), namespace));
+  const binding = allBindings(snapshot).findLast((each) => {
+    const named = kind.endsWith('Binding') ? { kind: each.kind, ...each.metadata } : each.roleRef;
+    const isInScope = namespace === '' || each.metadata.namespace === namespace;
+    return isInScope && named.kind === kind && named.name === name;
+  });
+  const who = binding && requesterOf(binding);
+  if (who !== undefined) return modelOf(snapshot, who, binding);
+  if (kind !== 'Role' && kind !== 'ClusterRole') return undefined;
+  const role = snapshot.get<Role>(kind, namespace, name);
+  const rules = role?.rules ?? [];
+  return {
+    name: 'access',
+    subject: undefined,
+    binding: undefined,
+    role: { kind, name, isMissing: role === undefined },
+    namespace,
+    rows: permissionRows(rules, rules, undefined),
+  };
+}
+
+export const accessModel = (snapshot: Snapshot, subject: SubjectOf<'access'>) =>
+  'ref' in subject ? modelOfObject(snapshot, subject.ref) : modelOf(snapshot, subject.requester);

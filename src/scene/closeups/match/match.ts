@@ -1,0 +1,42 @@
+// The close-up of a rule against its candidates. Each kind of rule fills the same table.
+import { parseRef } from '../../apps/catalog.ts';
+import { truncate } from '../pod-tile.ts';
+import type { Snapshot } from '../snapshot.ts';
+import type { SubjectOf } from '../subject.ts';
+import { daemonSetTable, machineTable, taintTable } from './nodes.ts';
+import { claimTable, objectTable, quotaTable } from './objects.ts';
+import { budgetTable, policyTable, serviceTable } from './selectors.ts';
+import type { MatchModel, MatchTable } from './table.ts';
+
+type Builder = (snapshot: Snapshot, namespace: string, name: string) => MatchTable | undefined;
+
+const builders = new Map<string, Builder>([
+  ['DaemonSet', daemonSetTable],
+  ['Machine', machineTable],
+  ['NetworkPolicy', policyTable],
+  ['Node', taintTable],
+  ['PersistentVolumeClaim', claimTable],
+  ['PodDisruptionBudget', budgetTable],
+  ['ResourceQuota', quotaTable],
+  ['Service', serviceTable],
+]);
+
+function tableOf(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchTable {
+  if ('objects' in subject) return objectTable(snapshot, subject.objects);
+  const { ref } = subject;
+  const { kind, namespace, name } = parseRef(ref);
+  const table = builders.get(kind)?.(snapshot, namespace, name);
+  return table ?? objectTable(snapshot, [{ ref, uses: [] }]);
+}
+
+export function matchModel(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchModel {
+  const table = tableOf(snapshot, subject);
+  const maxRows = table.rule === undefined ? 6 : 5;
+  const order = ['bad', 'later', 'good', 'neutral'];
+  const ranked = table.candidates.toSorted(
+    (a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict),
+  );
+  const kept = ranked.slice(0, maxRows);
+  const candidates = truncate(table.candidates, maxRows, (each) => kept.includes(each));
+  return { ...table, name: 'match', candidates };
+}

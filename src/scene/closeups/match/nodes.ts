@@ -1,0 +1,191 @@
+// Tables about nodes: taints against pods, a DaemonSet against nodes, and what runs on a machine.
+import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { addDaemonTolerations } from '#api/apps/daemon-tolerations.ts';
+import { requiredNodes } from '#api/core/node-selector.ts';
+import { isActive, isTerminal } from '#api/core/pod-state.ts';
+import { computeStayMs, tolerates, toleratesTaint } from '#api/core/tolerations.ts';
+import type { DaemonSet } from '#api/generated/apps-v1.ts';
+import type { Node, Pod, Taint, Toleration } from '#api/generated/core-v1.ts';
+import { isSystemNamespace } from '../../apps/application.ts';
+import { isolates, firstSideOf } from '../../etcd-group.ts';
+import { shortMachine } from '../../story/names.ts';
+import { podTile } from '../pod-tile.ts';
+import type { Snapshot } from '../snapshot.ts';
+import { labelTexts, type Candidate, type MatchTable } from './table.ts';
+
+const texts = defineTexts('match.node', {
+  podsOn: { en: 'Pods on {{node}}', ko: '{{node}}의 파드' },
+  runsOn: { en: 'On {{node}}', ko: '{{node}}에 있는 것' },
+  toleration: { en: 'Toleration', ko: '톨러레이션' },
+  none: { en: 'None for this taint', ko: '이 테인트에는 없음' },
+  otherEffect: { en: 'The effect differs', ko: 'effect가 달라요' },
+  otherValue: { en: 'The value differs', ko: '값이 달라요' },
+  evicted: { en: 'Evicted at once', ko: '즉시 축출' },
+  evictedAfter: { en: 'Evicted after {{seconds}} s', ko: '{{seconds}}초 뒤 축출' },
+  stays: { en: 'Stays', ko: '유지' },
+  nodes: { en: 'Nodes', ko: '노드' },
+  obstacle: { en: 'Taints and labels', ko: '테인트와 레이블' },
+  eligible: { en: 'Gets a pod', ko: '파드 배치' },
+  untolerated: { en: 'Not tolerated', ko: '톨러레이션 없음' },
+  unselected: { en: 'Not selected', ko: '선택되지 않음' },
+  elsewhere: { en: 'Also runs on', ko: '함께 실행 중인 곳' },
+  nowhere: { en: 'No other machine', ko: '다른 머신에는 없음' },
+  stopped: { en: 'Not running', ko: '실행 중이 아님' },
+  frozen: { en: 'Frozen', ko: '멈춤' },
+  cutOff: { en: 'Running, but cut off', ko: '실행 중, 연결 끊김' },
+  running: { en: 'Running', ko: '실행 중' },
+});
+
+export function formatTaint({ key, value, effect }: Taint | Toleration): string {
+  if (!key) return 'operator: Exists';
+  return `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`;
+}
+
+export const isUsersPod = ({ metadata }: Pod): boolean =>
+  !isSystemNamespace(metadata.namespace ?? '');
+
+/** The pods of a node that haven't exited, the user's first. */
+export function podsOn(snapshot: Snapshot, node: string): readonly Pod[] {
+  return snapshot
+    .list<Pod>('Pod', '')
+    .filter((pod) => pod.spec.nodeName === node && !isTerminal(pod))
+    .sort((a, b) => Number(isUsersPod(b)) - Number(isUsersPod(a)));
+}
+
+/** Milliseconds from these taints' arrival to the pod's eviction; Infinity if it stays. */
+export const stayMsOf = (taints: readonly Taint[], { spec }: Pod): number =>
+  computeStayMs(
+    taints.filter(({ effect }) => effect === 'NoExecute'),
+    spec.tolerations ?? [],
+  );
+
+/** How a pod fares against a node's taints. */
+export function judgeTaints(taints: readonly Taint[], pod: Pod): Omit<Candidate, 'name'> {
+  const { tolerations = [] } = pod.spec;
+  const stayMs = stayMsOf(taints, pod);
+  const taint = taints.find((each) => !tolerates(tolerations, each)) ?? taints[0];
+  const matching = taint && tolerations.find((each) => toleratesTaint(each, taint));
+  const closest = matching ?? tolerations.find(({ key }) => key === taint?.key);
+  const values = closest === undefined ? [] : [formatTaint(closest)];
+  let note: Sentence | undefined;
+  if (closest === undefined) note = taint && texts.none();
+  else if (matching === undefined)
+    note =
+      closest.effect && closest.effect !== taint?.effect ? texts.otherEffect() : texts.otherValue();
+  if (stayMs === Infinity)
+    return { values, note, verdict: matching ? 'good' : 'neutral', result: texts.stays() };
+  if (stayMs === 0) return { values, note, verdict: 'bad', result: texts.evicted() };
+  const seconds = stayMs / 1000;
+  note = verbatim(`tolerationSeconds: ${seconds}`);
+  return { values, note, verdict: 'later', result: texts.evictedAfter({ seconds }) };
+}
+
+export function taintTable(snapshot: Snapshot, _: string, name: string): MatchTable {
+  const all = snapshot.get<Node>('Node', '', name)?.spec?.taints ?? [];
+  const evicting = all.filter(({ effect }) => effect === 'NoExecute');
+  const taints = evicting.length > 0 ? evicting : all;
+  const node = shortMachine(name);
+  return {
+    rule: { kind: 'Node', name: node, field: 'taints', values: taints.map(formatTaint) },
+    columns: [texts.podsOn({ node }), texts.toleration()],
+    candidates: podsOn(snapshot, name).map((pod) => {
+      const tile = podTile(snapshot, pod);
+      return { name: tile.name, pod: tile, ...judgeTaints(taints, pod) };
+    }),
+  };
+}
+
+export function daemonSetTable(snapshot: Snapshot, namespace: string, name: string) {
+  const template = snapshot.get<DaemonSet>('DaemonSet', namespace, name)?.spec.template.spec;
+  if (template === undefined) return undefined;
+  const spec = addDaemonTolerations(template);
+  const selects = requiredNodes(spec);
+  const candidates = snapshot.list<Node>('Node', '').map((node): Candidate => {
+    const { labels = {} } = node.metadata;
+    const values = labelTexts(labels, Object.keys(spec.nodeSelector ?? {}));
+    const row = { name: shortMachine(node.metadata.name), values };
+    if (selects?.(node.metadata.name, labels) === false)
+      return { ...row, verdict: 'neutral', result: texts.unselected() };
+    const taint = node.spec?.taints?.find(
+      (each) => each.effect !== 'PreferNoSchedule' && !tolerates(spec.tolerations, each),
+    );
+    if (taint === undefined) return { ...row, verdict: 'good', result: texts.eligible() };
+    return {
+      ...row,
+      values: [formatTaint(taint)],
+      verdict: 'neutral',
+      result: texts.untolerated(),
+    };
+  });
+  return {
+    rule: { kind: 'DaemonSet', name, field: 'nodeSelector', values: labelTexts(spec.nodeSelector) },
+    columns: [texts.nodes(), texts.obstacle()],
+    candidates,
+  } satisfies MatchTable;
+}
+
+/** Why nothing reaches a machine, if that is so. A partition cuts off its first side. */
+export function outageOf(snapshot: Snapshot, machine: string): 'off' | 'cut' | undefined {
+  if (snapshot.records('machine').some(({ name, on }) => name === machine && !on)) return 'off';
+  const isCut = snapshot.records('fault').some(({ rule }) => {
+    const side = firstSideOf(rule);
+    return isolates(rule) && rule.family === undefined && !rule.oneWay && side.includes(machine);
+  });
+  return isCut ? 'cut' : undefined;
+}
+
+/** The other working nodes on which pods of the same controller run. */
+export function replicaNodesOf(snapshot: Snapshot, { metadata, spec }: Pod): readonly string[] {
+  const owner = metadata.ownerReferences?.[0]?.uid ?? metadata.uid;
+  const nodes = snapshot
+    .list<Pod>('Pod', metadata.namespace ?? '')
+    .filter((other) => isActive(other) && other.metadata.ownerReferences?.[0]?.uid === owner)
+    .flatMap((other) => other.spec.nodeName ?? []);
+  return [...new Set(nodes)].filter((node) => node !== spec.nodeName && !outageOf(snapshot, node));
+}
+
+const shownPrograms =
+  /^(etcd|kube-(apiserver|scheduler|controller-manager)|kubelet|containerd|load-balancer|registry)$/;
+const maxPods = 12;
+
+export function machineTable(snapshot: Snapshot, _: string, machine: string): MatchTable {
+  const outage = outageOf(snapshot, machine);
+  const processes = snapshot.records('process');
+  const judge = (state: string | undefined, nodes: readonly string[]): Omit<Candidate, 'name'> => {
+    const values = nodes.toSorted().slice(0, 4).map(shortMachine);
+    const row = { values, note: nodes.length === 0 ? texts.nowhere() : undefined };
+    if (state === 'frozen') return { ...row, verdict: 'bad', result: texts.frozen() };
+    if (state !== 'running') return { ...row, verdict: 'bad', result: texts.stopped() };
+    if (outage === 'cut') return { ...row, verdict: 'later', result: texts.cutOff() };
+    return { ...row, verdict: 'good', result: texts.running() };
+  };
+  const here = processes.filter((each) => each.machine === machine);
+  const pods = podsOn(snapshot, machine).filter(isUsersPod).slice(0, maxPods);
+  const podRows = pods.map((pod) => {
+    const tile = podTile(snapshot, pod);
+    const name = `${pod.spec.containers[0]?.name}/${pod.metadata.name}`;
+    const state = here.find((each) => each.name === name)?.state;
+    return { name: tile.name, pod: tile, ...judge(state, replicaNodesOf(snapshot, pod)) };
+  });
+  const programRows = here
+    .filter(({ name }) => shownPrograms.test(name))
+    .reverse()
+    .map(({ name, state }) => {
+      const peers = processes.filter(
+        (each) => each.name === name && each.state === 'running' && each.machine !== machine,
+      );
+      const row = {
+        name,
+        ...judge(
+          state,
+          peers.map((each) => each.machine),
+        ),
+      };
+      // Another node's agent is no substitute for this one's.
+      return /^(kubelet|containerd)$/.test(name) ? { ...row, values: [], note: undefined } : row;
+    });
+  return {
+    columns: [texts.runsOn({ node: shortMachine(machine) }), texts.elsewhere()],
+    candidates: [...podRows, ...programRows],
+  };
+}

@@ -1,0 +1,92 @@
+// Tables of a claim against volumes, a quota against usage, and the objects of a manifest.
+import { defineTexts, verbatim } from '#actions/text.ts';
+import { classNameOf, isReservedFor, mismatchOf } from '#api/core/volume-match.ts';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  ResourceQuota,
+} from '#api/generated/core-v1.ts';
+import { compareQuantity, quantityOf } from '#api/meta/quantity.ts';
+import { parseRef, type Ref } from '../../apps/catalog.ts';
+import { spokenName } from '../../story/names.ts';
+import type { Snapshot } from '../snapshot.ts';
+import type { Candidate, MatchTable } from './table.ts';
+
+const texts = defineTexts('match.object', {
+  volumes: { en: 'PersistentVolumes', ko: '퍼시스턴트볼륨' },
+  offers: { en: 'Size, access and class', ko: '용량, 접근 모드, 클래스' },
+  bound: { en: 'Bound to this claim', ko: '이 클레임에 바인딩됨' },
+  taken: { en: 'Reserved for another claim', ko: '다른 클레임에 예약됨' },
+  fits: { en: 'Fits', ko: '조건에 맞음' },
+  resource: { en: 'Resource', ko: '리소스' },
+  usage: { en: 'Used / limit', ko: '사용량 / 한도' },
+  full: { en: 'Used up', ko: '한도 도달' },
+  room: { en: 'Below the limit', ko: '한도 미만' },
+  objects: { en: 'Objects', ko: '오브젝트' },
+  uses: { en: 'Selects or uses', ko: '선택하거나 사용하는 것' },
+  stored: { en: 'Stored', ko: '저장됨' },
+  absent: { en: 'Not stored', ko: '저장 안 됨' },
+});
+
+export function claimTable(snapshot: Snapshot, namespace: string, name: string) {
+  const claim = snapshot.get<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name);
+  if (claim === undefined) return undefined;
+  const valuesOf = (object: PersistentVolume | PersistentVolumeClaim, size = '') =>
+    [size, ...(object.spec.accessModes ?? []), classNameOf(object)].filter((text) => text !== '');
+  const volumes = snapshot.list<PersistentVolume>('PersistentVolume', '');
+  const candidates = volumes.map((volume): Candidate => {
+    const values = valuesOf(volume, volume.spec.capacity?.['storage']);
+    const row = { name: volume.metadata.name.replace(/^(pvc-\w{8})-.*/, '$1…'), values };
+    if (isReservedFor(volume, claim)) return { ...row, verdict: 'good', result: texts.bound() };
+    if (volume.spec.claimRef !== undefined)
+      return { ...row, verdict: 'neutral', result: texts.taken() };
+    const mismatch = mismatchOf(volume, claim);
+    if (mismatch === undefined) return { ...row, verdict: 'later', result: texts.fits() };
+    return { ...row, verdict: 'bad', result: verbatim(mismatch) };
+  });
+  const values = valuesOf(claim, claim.spec.resources?.requests?.['storage']);
+  return {
+    rule: { kind: 'PersistentVolumeClaim', name, field: 'spec', values },
+    columns: [texts.volumes(), texts.offers()],
+    candidates,
+  } satisfies MatchTable;
+}
+
+export function quotaTable(snapshot: Snapshot, namespace: string, name: string) {
+  const quota = snapshot.get<ResourceQuota>('ResourceQuota', namespace, name);
+  if (quota === undefined) return undefined;
+  const candidates = Object.entries(quota.spec?.hard ?? {}).map(([resource, hard]): Candidate => {
+    const used = quota.status?.used?.[resource] ?? '0';
+    const row = { name: resource, values: [`${used} / ${hard}`] };
+    const isFull = compareQuantity(quantityOf(used), quantityOf(hard)) >= 0;
+    if (isFull) return { ...row, verdict: 'bad', result: texts.full() };
+    return { ...row, verdict: 'good', result: texts.room() };
+  });
+  return {
+    rule: { kind: 'ResourceQuota', name, field: 'namespace', values: [namespace] },
+    columns: [texts.resource(), texts.usage()],
+    candidates,
+  } satisfies MatchTable;
+}
+
+/** `Service web` */
+export function kindAndName(ref: Ref): string {
+  const { kind, name } = parseRef(ref);
+  return `${kind} ${spokenName(kind, name)}`;
+}
+
+export function objectTable(
+  snapshot: Snapshot,
+  objects: readonly { readonly ref: Ref; readonly uses: readonly Ref[] }[],
+): MatchTable {
+  const { catalog } = snapshot.application();
+  return {
+    columns: [texts.objects(), texts.uses()],
+    candidates: objects.map(({ ref, uses }) => {
+      const row = { name: kindAndName(ref), values: uses.slice(0, 2).map(kindAndName) };
+      if (catalog.find(ref) === undefined)
+        return { ...row, verdict: 'neutral', result: texts.absent() };
+      return { ...row, verdict: 'good', result: texts.stored() };
+    }),
+  };
+}

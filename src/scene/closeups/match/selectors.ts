@@ -1,0 +1,102 @@
+// Tables of a selector against the pods of its namespace: Services, policies and budgets.
+import { defineTexts } from '#actions/text.ts';
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
+import type { Pod, Service } from '#api/generated/core-v1.ts';
+import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
+import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
+import {
+  formatSelector,
+  mapToSelector,
+  matchesSelector,
+  toSelector,
+  type Selector,
+} from '#api/meta/labels.ts';
+import { shortMachine } from '../../story/names.ts';
+import { podTile } from '../pod-tile.ts';
+import type { Snapshot } from '../snapshot.ts';
+import { outageOf } from './nodes.ts';
+import { labelTexts, type Candidate, type MatchTable } from './table.ts';
+
+const texts = defineTexts('match.selector', {
+  pods: { en: 'Pods in {{namespace}}', ko: '{{namespace}}의 파드' },
+  labels: { en: 'Labels', ko: '레이블' },
+  noLabel: { en: 'No such label', ko: '해당 레이블 없음' },
+  unselected: { en: 'Not selected', ko: '선택되지 않음' },
+  ready: { en: 'Selected and ready', ko: '선택됨, 준비됨' },
+  unready: { en: 'Selected, not ready', ko: '선택됨, 준비 안 됨' },
+  terminating: { en: 'Terminating', ko: '종료 중' },
+  off: { en: '{{node}} is powered off', ko: '{{node}} 전원 꺼짐' },
+  cut: { en: '{{node}} is cut off', ko: '{{node}} 연결 끊김' },
+  isolated: { en: 'The policy applies', ko: '정책 적용' },
+});
+
+type Verdict = Pick<Candidate, 'verdict' | 'result'>;
+
+function selectorTable(
+  snapshot: Snapshot,
+  namespace: string,
+  selector: Selector,
+  judge: (pod: Pod) => Verdict,
+): MatchTable {
+  const keys = selector.map(({ key }) => key);
+  const pods = snapshot.list<Pod>('Pod', namespace).filter((pod) => !isTerminal(pod));
+  const candidates = pods.map((pod): Candidate => {
+    const tile = podTile(snapshot, pod);
+    const values = labelTexts(pod.metadata.labels, keys);
+    const row = { name: tile.name, pod: tile, values };
+    if (matchesSelector(selector, pod.metadata.labels))
+      return { ...row, valuesVerdict: 'good', ...judge(pod) };
+    const note = values.length === 0 ? texts.noLabel() : undefined;
+    return { ...row, note, verdict: 'neutral', result: texts.unselected() };
+  });
+  const closeness = ({ verdict, values }: Candidate) =>
+    values.length + Number(verdict !== 'neutral');
+  candidates.sort((a, b) => closeness(b) - closeness(a));
+  return { columns: [texts.pods({ namespace }), texts.labels()], candidates };
+}
+
+const termsOf = (selector: Selector): readonly string[] =>
+  selector.length === 0 ? ['{}'] : selector.map((term) => formatSelector([term]));
+
+function judgeReadiness(pod: Pod): Verdict {
+  if (isTerminating(pod)) return { verdict: 'bad', result: texts.terminating() };
+  if (!isReady(pod)) return { verdict: 'later', result: texts.unready() };
+  return { verdict: 'good', result: texts.ready() };
+}
+
+export function serviceTable(snapshot: Snapshot, namespace: string, name: string) {
+  const labels = snapshot.get<Service>('Service', namespace, name)?.spec.selector;
+  if (labels === undefined) return undefined;
+  const selector = mapToSelector(labels);
+  const table = selectorTable(snapshot, namespace, selector, (pod) => {
+    const node = pod.spec.nodeName ?? '';
+    const outage = outageOf(snapshot, node);
+    if (outage === undefined) return judgeReadiness(pod);
+    return { verdict: 'bad', result: texts[outage]({ node: shortMachine(node) }) };
+  });
+  return {
+    ...table,
+    rule: { kind: 'Service', name, field: 'selector', values: termsOf(selector) },
+  };
+}
+
+export function policyTable(snapshot: Snapshot, namespace: string, name: string) {
+  const spec = snapshot.get<NetworkPolicy>('NetworkPolicy', namespace, name)?.spec;
+  if (spec === undefined) return undefined;
+  const selector = toSelector(spec.podSelector ?? {});
+  const applies = (): Verdict => ({ verdict: 'good', result: texts.isolated() });
+  return {
+    ...selectorTable(snapshot, namespace, selector, applies),
+    rule: { kind: 'NetworkPolicy', name, field: 'podSelector', values: termsOf(selector) },
+  };
+}
+
+export function budgetTable(snapshot: Snapshot, namespace: string, name: string) {
+  const spec = snapshot.get<PodDisruptionBudget>('PodDisruptionBudget', namespace, name)?.spec;
+  if (spec === undefined) return undefined;
+  const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
+  return {
+    ...selectorTable(snapshot, namespace, toSelector(spec.selector), judgeReadiness),
+    rule: { kind: 'PodDisruptionBudget', name, field, values: [String(spec[field] ?? 0)] },
+  };
+}

@@ -1,0 +1,305 @@
+// The close-up of one request, hop by hop: to the pod, or to the place where it failed.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { Pod, Service } from '#api/generated/core-v1.ts';
+import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
+import { formatSelector, toSelector } from '#api/meta/labels.ts';
+import { isRouter } from '../apps/application.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import { shortList, shortMachine } from '../story/names.ts';
+import { labelTexts } from './match/table.ts';
+import { podTile, truncate, type PodTile, type Truncated } from './pod-tile.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import type { Call, SubjectOf } from './subject.ts';
+
+const texts = defineTexts('path', {
+  resolves: {
+    en: 'CoreDNS resolves `{{name}}` to {{addresses, and}}.',
+    ko: 'CoreDNS가 `{{name}}`의 주소로 {{addresses, and, 을}} 알려 줘요.',
+  },
+  unknown: {
+    en: 'CoreDNS has no address for `{{name}}`.',
+    ko: 'CoreDNS에 `{{name}}`의 주소가 없어요.',
+  },
+  rewrites: {
+    en: "{{node}} rewrites the address of Service {{service}} to an endpoint's.",
+    ko: '{{node, 이}} {{service}} 서비스의 주소를 엔드포인트 주소로 바꿔요.',
+  },
+  noEndpoints: {
+    en: 'Service {{service}} has no ready endpoints, so {{node}} rejects the connection.',
+    ko: '{{service}} 서비스에 준비된 엔드포인트가 없어서 {{node, 이}} 연결을 거부해요.',
+  },
+  proxies: {
+    en: 'The ingress controller matches a rule, and picks a pod of Service {{service}}.',
+    ko: '인그레스 컨트롤러가 규칙에 따라 {{service}} 서비스의 파드를 골라요.',
+  },
+  routes: {
+    en: '{{from}} routes the packet to {{to}}.',
+    ko: '{{from, 이}} 패킷을 {{to, 으로}} 라우팅해요.',
+  },
+  ingress: {
+    en: 'NetworkPolicy {{policies, and}} drops the packet before it reaches {{name}}.',
+    ko: '네트워크 폴리시 {{policies, and, 이}} {{name}} 앞에서 패킷을 버려요.',
+  },
+  egress: {
+    en: 'NetworkPolicy {{policies, and}} drops the packet as it leaves {{name}}.',
+    ko: '네트워크 폴리시 {{policies, and, 이}} {{name}}에서 나가는 패킷을 버려요.',
+  },
+  closed: {
+    en: 'Nothing listens on port {{port}} of {{name}}, so the connection is refused.',
+    ko: '{{name}}의 {{port}} 포트가 열려 있지 않아 연결이 거부돼요.',
+  },
+  lost: {
+    en: 'The connection to {{address}} gets no reply.',
+    ko: '{{address}} 연결에 응답이 없어요.',
+  },
+  accepts: {
+    en: '{{name}} accepts the connection on port {{port}}.',
+    ko: '{{name, 이}} {{port}} 포트에서 연결을 받아요.',
+  },
+  responds: {
+    en: '{{name}} responds with HTTP {{status}}.',
+    ko: '{{name, 이}} HTTP {{status, 으로}} 응답해요.',
+  },
+  toServer: {
+    en: 'kubectl asks the API server for `{{stream}}` of {{pod}}.',
+    ko: 'kubectl이 API 서버에 {{pod}}의 `{{stream}}` 요청을 보내요.',
+  },
+  toKubelet: {
+    en: 'The API server forwards the request to the kubelet on {{node}}.',
+    ko: 'API 서버가 요청을 {{node}}의 kubelet에 전달해요.',
+  },
+  log: {
+    en: "The kubelet reads the container's log file and streams it back.",
+    ko: 'kubelet이 컨테이너의 로그 파일을 읽어 돌려보내요.',
+  },
+  exec: {
+    en: 'The kubelet asks {{runtime}} to run your command in the container.',
+    ko: 'kubelet이 {{runtime}}에 컨테이너 안에서 명령을 실행해 달라고 요청해요.',
+  },
+  attach: {
+    en: "The kubelet connects the stream to the container's main process.",
+    ko: 'kubelet이 스트림을 컨테이너의 메인 프로세스에 연결해요.',
+  },
+  portforward: {
+    en: "The kubelet connects the stream to the pod's port.",
+    ko: 'kubelet이 스트림을 파드의 포트에 연결해요.',
+  },
+});
+
+export const streams = ['log', 'exec', 'attach', 'portforward'] as const;
+
+export type HopKind =
+  | 'dns'
+  | 'nat'
+  | 'proxy'
+  | 'route'
+  | 'policy'
+  | 'arrival'
+  | 'api'
+  | 'kubelet'
+  | 'container';
+
+export interface Hop {
+  readonly kind: HopKind;
+  readonly sentence: Sentence;
+  /** The packet's destination after this hop. */
+  readonly address: string;
+  readonly isFailure?: boolean;
+}
+
+/** A box of the picture. `hop` is the index of the hop that leads to it. */
+export interface Stop {
+  readonly machine: string;
+  readonly title: string;
+  readonly detail: string;
+  readonly hop: number;
+  readonly pod?: PodTile | undefined;
+  readonly endpoints?: Truncated<{ readonly address: string; readonly isChosen: boolean }>;
+}
+
+export interface PathModel {
+  readonly name: 'path';
+  readonly lookups: Call['lookups'];
+  readonly stops: readonly Stop[];
+  readonly hops: readonly Hop[];
+  /** The index of the last hop that has happened. */
+  readonly current: number;
+  /** What the policies that dropped the packet allow, and what the other end has. */
+  readonly policy?: {
+    readonly names: string;
+    readonly allows: readonly string[];
+    readonly peer: string;
+    readonly has: readonly string[];
+  };
+}
+
+/** One text for each peer of each rule, with the rule's ports. `*` is any peer. */
+export function allowedBy(
+  { spec }: NetworkPolicy,
+  direction: 'ingress' | 'egress',
+): readonly string[] {
+  const rules =
+    direction === 'ingress'
+      ? spec?.ingress?.map(({ from, ports }) => ({ peers: from, ports }))
+      : spec?.egress?.map(({ to, ports }) => ({ peers: to, ports }));
+  return (rules ?? []).flatMap(({ peers = [], ports = [] }) => {
+    const names = peers.map(({ ipBlock, podSelector, namespaceSelector }) => {
+      const namespaces =
+        namespaceSelector && `namespaces{${formatSelector(toSelector(namespaceSelector))}}`;
+      const pods = podSelector && `pods{${formatSelector(toSelector(podSelector))}}`;
+      return [ipBlock?.cidr, namespaces, pods].filter(Boolean).join(' ');
+    });
+    const suffix = ports.map(({ port, protocol }) => ` :${port ?? protocol}`).join('');
+    return (names.length === 0 ? ['*'] : names).map((name) => name + suffix);
+  });
+}
+
+function lookupHops(lookups: Call['lookups']): Hop[] {
+  const found = lookups.find(({ addresses }) => addresses.length > 0);
+  if (found !== undefined) {
+    const sentence = texts.resolves({ name: found.name, addresses: shortList(found.addresses) });
+    return [{ kind: 'dns', sentence, address: found.addresses[0] ?? '' }];
+  }
+  const name = lookups.toSorted((a, b) => a.name.length - b.name.length)[0]?.name;
+  if (name === undefined) return [];
+  return [{ kind: 'dns', sentence: texts.unknown({ name }), address: 'NXDOMAIN', isFailure: true }];
+}
+
+function lastHop({ remote, target, error, drop, status }: Call, from: Stop, to: Stop): Hop {
+  const params = { name: to.title, port: target.split(':')[1] ?? '' };
+  const hop = { kind: 'arrival', address: target || remote, isFailure: true } as const;
+  if (drop !== undefined) {
+    const policies = shortList(drop.policies.map((policy) => policy.replace(/.*\//, '')));
+    const name = (drop.direction === 'ingress' ? to : from).title;
+    return { ...hop, kind: 'policy', sentence: texts[drop.direction]({ policies, name }) };
+  }
+  if (error === 'ECONNREFUSED') return { ...hop, sentence: texts.closed(params) };
+  if (error !== undefined) return { ...hop, sentence: texts.lost({ address: remote }) };
+  if (status === undefined) return { ...hop, isFailure: false, sentence: texts.accepts(params) };
+  return { ...hop, isFailure: status >= 400, sentence: texts.responds({ ...params, status }) };
+}
+
+function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'current'> {
+  const { lookups, source, remote, target, path, drop } = call;
+  const app = snapshot.application();
+  const hops = lookupHops(lookups);
+  const stopAt = (address: string, machine: string): Stop => {
+    const entry = app.podAt(address);
+    const pod = entry && podTile(snapshot, entry.object);
+    const node = pod?.node ?? shortMachine(machine);
+    const detail = address.replace(/:\d+$/, '');
+    return { machine: node, title: pod?.name ?? (node || '?'), detail, pod, hop: hops.length };
+  };
+  const from = stopAt(source, call.machine);
+  const stops = [from];
+  const parts = { lookups: lookups.slice(-3), stops, hops };
+  if (remote === '') return parts;
+
+  const service = app.serviceAt(remote);
+  const rule = path.find(({ kind }) => kind === 'nat' || kind === 'refused');
+  const caller = app.workloadOf(app.podAt(source));
+  const node = rule === undefined ? from.machine : shortMachine(rule.machine);
+  if (service !== undefined && (rule !== undefined || (caller !== undefined && isRouter(caller)))) {
+    const all = app.endpointsOf(service).map(({ addresses: [address = ''] }) => ({
+      address,
+      isChosen: target.startsWith(`${address}:`),
+    }));
+    const endpoints = truncate(all, 3, ({ isChosen }) => isChosen);
+    const detail = rule === undefined ? 'EndpointSlice' : remote;
+    stops.push({
+      machine: node,
+      title: `Service ${service.name}`,
+      detail,
+      endpoints,
+      hop: hops.length,
+    });
+    const params = { node, service: service.name };
+    if (rule?.kind === 'refused') {
+      hops.push({
+        kind: 'nat',
+        sentence: texts.noEndpoints(params),
+        address: remote,
+        isFailure: true,
+      });
+      return parts;
+    }
+    if (rule === undefined)
+      hops.push({ kind: 'proxy', sentence: texts.proxies(params), address: target });
+    else hops.push({ kind: 'nat', sentence: texts.rewrites(params), address: target });
+  }
+  const end = path.at(-1)?.machine ?? '';
+  const to = stopAt(target || remote, target === '' && end === call.machine ? '' : end);
+  if (to.machine !== node && to.machine !== '' && drop?.direction !== 'egress')
+    hops.push({
+      kind: 'route',
+      sentence: texts.routes({ from: node, to: to.machine }),
+      address: target,
+    });
+  hops.push(lastHop(call, from, to));
+  stops.push(to);
+  if (drop === undefined) return parts;
+
+  const policies = drop.policies.flatMap(
+    (key) => snapshot.get<NetworkPolicy>('NetworkPolicy', '', key) ?? [],
+  );
+  const peer = drop.direction === 'ingress' ? from : to;
+  const labels = labelTexts(app.podAt(peer.detail)?.object.metadata.labels);
+  const policy = {
+    names: policies.map(({ metadata }) => metadata.name).join(', '),
+    allows: policies.flatMap((each) => allowedBy(each, drop.direction)).slice(0, 3),
+    peer: peer.pod ? `${peer.pod.namespace}/${peer.title}` : peer.title,
+    has: [
+      ...labels.filter((label) => !label.includes('-hash=')).slice(0, 2),
+      `:${target.split(':')[1]}`,
+    ],
+  };
+  return { ...parts, policy };
+}
+
+function streamPath(
+  snapshot: Snapshot,
+  stream: (typeof streams)[number],
+  stored: Pod,
+  server: string,
+) {
+  const pod = podTile(snapshot, stored);
+  const { hostIP = '', podIP = '' } = stored.status ?? {};
+  const { node } = pod;
+  const stops: Stop[] = [
+    { machine: '', title: 'kubectl', detail: '', hop: 0 },
+    { machine: shortMachine(server), title: 'API server', detail: `pods/${stream}`, hop: 0 },
+    { machine: node, title: 'kubelet', detail: ':10250', hop: 1 },
+    { machine: node, title: pod.name, detail: podIP, pod, hop: 2 },
+  ];
+  const hops: Hop[] = [
+    { kind: 'api', sentence: texts.toServer({ stream, pod: pod.name }), address: '' },
+    { kind: 'kubelet', sentence: texts.toKubelet({ node }), address: `${hostIP}:10250` },
+    { kind: 'container', sentence: texts[stream](), address: '' },
+  ];
+  return { lookups: [], stops, hops };
+}
+
+/** The latest connection to a Service's ClusterIP, with the cluster as it was then. */
+function latestPath(snapshot: Snapshot, ref: Ref) {
+  const { namespace, name } = parseRef(ref);
+  const address = snapshot.get<Service>('Service', namespace, name)?.spec.clusterIP;
+  const event = ofType(snapshot.events(`calls/${address}`), 'net.opened', 'net.failed').at(-1);
+  if (event === undefined) return undefined;
+  const { data, machine, atMs } = event;
+  const error = data.type === 'net.failed' ? data.code : undefined;
+  return callPath(snapshot.at(atMs), { ...data, machine, lookups: [], error });
+}
+
+function partsOf(snapshot: Snapshot, subject: SubjectOf<'path'>) {
+  if ('call' in subject) return callPath(snapshot, subject.call);
+  if ('ref' in subject) return latestPath(snapshot, subject.ref);
+  const pod = snapshot.pod(subject.pod)?.pod;
+  const stream = streams.find((each) => each === subject.stream);
+  return pod && stream && streamPath(snapshot, stream, pod, subject.server);
+}
+
+export function pathModel(snapshot: Snapshot, subject: SubjectOf<'path'>): PathModel | undefined {
+  const parts = partsOf(snapshot, subject);
+  const hop = 'hop' in subject ? subject.hop : undefined;
+  return parts && { name: 'path', ...parts, current: hop ?? parts.hops.length - 1 };
+}

@@ -1,0 +1,26 @@
+// The close-up at the end of every story. `story/conclusion.ts` builds it.
+import type { Sentence } from '#actions/text.ts';
+import type { Ref } from '../apps/catalog.ts';
+import type { VisitorBucket } from './visitors.ts';
+
+/** What one actor did. Its cause is the nearest row above it with a smaller depth. */
+export interface SummaryRow {
+  readonly depth: number;
+  readonly actor: string;
+  readonly sentence: Sentence;
+  readonly objects: readonly Ref[];
+  /** The time from the input to the row's first effect. */
+  readonly afterMs: number;
+  /** The step that told it, counted from 1. */
+  readonly step: number | undefined;
+}
+
+export interface SummaryModel {
+  readonly name: 'summary';
+  readonly rows: readonly SummaryRow[];
+  readonly visitors: readonly VisitorBucket[];
+  /** The headlines of the diagnosis. */
+  readonly problems: readonly Sentence[];
+  /** There were more effects than could be kept. */
+  readonly isIncomplete: boolean;
+}

@@ -1,0 +1,125 @@
+// The summary's tree of causes: a row for each actor and action, below the row that caused it.
+import { defineTexts } from '#actions/text.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import type { Ref } from '../apps/catalog.ts';
+import type { SummaryRow } from '../closeups/summary.ts';
+import { hasType, type Effect } from './effects/effect.ts';
+import { nameOf, type SummaryEntry } from './explainer.ts';
+import { shortList } from './names.ts';
+import type { Siblings } from './outline.ts';
+
+const texts = defineTexts('did', {
+  create: { en: 'Created {{names, and}}', ko: '{{names, and}} 생성' },
+  update: { en: 'Updated {{names, and}}', ko: '{{names, and}} 수정' },
+  delete: { en: 'Deleted {{names, and}}', ko: '{{names, and}} 삭제' },
+});
+
+interface Branch {
+  readonly actor: string;
+  readonly text: SummaryEntry['text'];
+  readonly atMs: number;
+  readonly names: Set<string>;
+  readonly objects: Set<Ref>;
+  readonly children: Branch[];
+  step: number | undefined;
+}
+
+/** The plain entry for a write: "Created Deployment web". */
+export function summarizeWrite({ data, object }: Effect<'write'>): SummaryEntry | undefined {
+  if (data.action === 'finalize') return undefined;
+  const { kind } = data.object;
+  const name = kind === 'Pod' ? nameOf(object) : `${kind} ${nameOf(object)}`;
+  return { text: texts[data.action], name };
+}
+
+function defaultEntry(effect: Effect): SummaryEntry | undefined {
+  if (!hasType(effect, 'write')) return undefined;
+  if (effect.actor === 'user') return summarizeWrite(effect);
+  const isRoutine = effect.data.action === 'update' || effect.data.object.kind === 'EndpointSlice';
+  return isRoutine ? undefined : summarizeWrite(effect);
+}
+
+export class CauseTree {
+  private readonly top: Branch[] = [];
+  private readonly byAction = new Map<string, Branch>();
+  private readonly byEvent = new Map<EventId, Branch>();
+  private readonly root: Pick<TraceEvent, 'id' | 'atMs'>;
+  private readonly causeOf: (event: EventId) => EventId;
+
+  constructor(root: Pick<TraceEvent, 'id' | 'atMs'>, causeOf: (event: EventId) => EventId) {
+    this.root = root;
+    this.causeOf = causeOf;
+  }
+
+  /** Adds a burst. `stepOf` returns the number of the step that told a group, if one did. */
+  add(
+    burst: readonly Effect[],
+    groups: readonly Siblings[],
+    stepOf: (id: string) => number | undefined,
+  ): void {
+    const entries = new Map<Effect, SummaryEntry | undefined>();
+    const steps = new Map<Effect, number | undefined>();
+    for (const { id, explainer, group } of groups) {
+      if (explainer.isLastResort && stepOf(id) === undefined) continue;
+      for (const effect of group) {
+        entries.set(effect, entries.get(effect) ?? explainer.summarize?.(effect));
+        steps.set(effect, steps.get(effect) ?? stepOf(id));
+      }
+    }
+    // The answer to a stream's request may come after what the stream has caused.
+    const isUsers = ({ actor }: Effect) => Number(actor === 'user');
+    for (const effect of burst.toSorted((a, b) => isUsers(b) - isUsers(a))) {
+      const entry = entries.get(effect) ?? defaultEntry(effect);
+      if (entry === undefined) continue;
+      const branch = this.branchFor(effect, entry);
+      branch.names.add(entry.name ?? nameOf(effect.object));
+      if (effect.object !== undefined) branch.objects.add(effect.object);
+      branch.step ??= steps.get(effect);
+      this.byEvent.set(effect.event, branch);
+    }
+  }
+
+  private branchFor(effect: Effect, { text, actor = effect.actor }: SummaryEntry): Branch {
+    const action = `${actor} ${text({ names: '' }).key}`;
+    const known = this.byAction.get(action);
+    if (known !== undefined) return known;
+    const branch: Branch = {
+      actor,
+      text,
+      atMs: effect.atMs,
+      names: new Set(),
+      objects: new Set(),
+      children: [],
+      step: undefined,
+    };
+    const parent = actor === 'user' ? undefined : this.findParent(effect);
+    (parent?.children ?? this.top).push(branch);
+    this.byAction.set(action, branch);
+    return branch;
+  }
+
+  /** A timeout has no chain of causes that leads into the story, so it goes below the input. */
+  private findParent({ event }: Effect): Branch | undefined {
+    for (let id = event; id > this.root.id; id = this.causeOf(id)) {
+      const branch = this.byEvent.get(id);
+      if (branch !== undefined) return branch;
+    }
+    return this.top.find(({ actor }) => actor === 'user');
+  }
+
+  /** Depth first. */
+  rows(branches: readonly Branch[] = this.top, depth = 0): readonly SummaryRow[] {
+    return branches.flatMap(({ actor, text, names, objects, atMs, step, children }) => [
+      {
+        depth,
+        actor,
+        sentence: text({ names: shortList([...names]) }),
+        objects: [...objects],
+        afterMs: atMs - this.root.atMs,
+        step,
+      },
+      ...this.rows(children, depth + 1),
+    ]);
+  }
+}

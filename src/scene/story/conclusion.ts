@@ -1,0 +1,238 @@
+// Stage 4 of a story: its outcome, the impact on traffic, open problems, and one thing to try next.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
+import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
+import { visitorBuckets } from '../closeups/visitors.ts';
+import type { TracedEvent } from '../describe-event.ts';
+import { findProblems } from '../diagnosis/find-problems.ts';
+import type { Problem } from '../diagnosis/problem.ts';
+import { effectsOf, isAction, type Effect } from './effects/effect.ts';
+import { nameOf, type Draft, type StoryContext } from './explainer.ts';
+import { shortList, shortMachine } from './names.ts';
+import type { Offer, Row, Story, StoryStep } from './story.ts';
+import { problemsOf, rowOf, thingsOf, type Judged } from './verdict.ts';
+import type { Command } from '#actions/command.ts';
+import type { Snapshot } from '../closeups/snapshot.ts';
+
+const texts = defineTexts('end', {
+  title: { en: 'What this command did', ko: '이 명령이 한 일' },
+  problems: {
+    en: { one: 'One problem needs attention.', other: '{{count}} problems need attention.' },
+    ko: '확인이 필요한 문제가 {{count}}개 있어요.',
+  },
+  failed: {
+    en: 'The command ended with exit code {{code}}. The terminal has its output.',
+    ko: '명령이 종료 코드 {{code, 으로}} 끝났어요. 출력은 터미널에 있어요.',
+  },
+  unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
+  waiting: {
+    en: { one: "{{names}} isn't ready yet.", other: "{{names, and}} aren't ready yet." },
+    ko: '{{names, and, 은}} 아직 준비되지 않았어요.',
+  },
+  ready: {
+    en: { one: '{{names}} is ready.', other: '{{names, and}} are ready.' },
+    ko: '{{names, and, 이}} 준비됐어요.',
+  },
+  done: { en: '{{names, and}} ran to completion.', ko: '{{names, and, 이}} 실행을 마쳤어요.' },
+  running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
+  unchanged: {
+    en: 'No object in the cluster changed.',
+    ko: '클러스터에서 바뀐 오브젝트는 없어요.',
+  },
+  stored: {
+    en: 'Your change is stored. No pod was created or deleted.',
+    ko: '변경이 저장됐어요. 생성되거나 삭제된 파드는 없어요.',
+  },
+  created: {
+    en: { one: 'One pod was created.', other: '{{count}} pods were created.' },
+    ko: '파드 {{count}}개가 생성됐어요.',
+  },
+  deleted: {
+    en: { one: 'One pod was deleted.', other: '{{count}} pods were deleted.' },
+    ko: '파드 {{count}}개가 삭제됐어요.',
+  },
+  replaced: {
+    en: {
+      one: 'One pod was deleted, and {{created, word}} created.',
+      other: '{{count}} pods were deleted, and {{created}} created.',
+    },
+    ko: '파드 {{count}}개가 삭제되고 {{created}}개가 생성됐어요.',
+  },
+  healthy: { en: 'No problems remain.', ko: '남은 문제가 없어요.' },
+  degraded: { en: 'The cluster still has a problem.', ko: '클러스터에 아직 문제가 남아 있어요.' },
+  outage: {
+    en: {
+      one: 'Requests failed for about a second.',
+      other: 'Requests failed for about {{count}} seconds.',
+    },
+    ko: '약 {{count}}초 동안 요청이 실패했어요.',
+  },
+  failing: { en: 'Requests are still failing.', ko: '요청이 아직 실패하고 있어요.' },
+  unaffected: { en: 'No visitor request failed.', ko: '방문자 요청은 하나도 실패하지 않았어요.' },
+  powerOn: { en: 'Power on {{nodes, and}}', ko: '{{nodes, and}} 전원 켜기' },
+  reconnect: { en: 'Restore the network', ko: '네트워크 복구하기' },
+  undo: { en: 'Undo the fault', ko: '장애 되돌리기' },
+});
+
+const maxProblems = 3;
+const trafficBuckets = 60;
+
+export interface Outcome {
+  readonly drafts: readonly Draft[];
+  readonly rows: readonly SummaryRow[];
+  readonly endMs: number;
+  readonly isIncomplete: boolean;
+}
+
+/** `steps` tell the open problems of the objects that a command wrote. */
+export type Conclusion = Pick<Story, 'steps' | 'end' | 'hasFailed' | 'rows'>;
+
+export function titleOf({ root, effects }: StoryContext): Pick<Story, 'title' | 'line'> {
+  const data = root.data as TracedEvent;
+  const title = effectsOf(effects, 'fault')[0]?.data.sentence ?? texts.title();
+  if (data.type === 'gateway.request') return { title, line: data.command ?? '' };
+  return { title, line: data.type === 'shell.line' ? data.line : '' };
+}
+
+function isStillNeeded(undo: Command, now: Snapshot): boolean {
+  if (undo.do === 'power')
+    return now.records('machine').some(({ name, on }) => name === undo.machine && !on);
+  if (undo.do === 'heal') return now.records('fault').some(({ name }) => name === undo.name);
+  return true;
+}
+
+/** Undoes those of the story's faults that still hold at `atMs`. */
+export function remedyOf({ effects, at }: StoryContext, atMs: number): Offer | undefined {
+  const commands = effectsOf(effects, 'fault')
+    .flatMap(({ data }) => data.undo ?? [])
+    .filter((undo) => isStillNeeded(undo, at({ atMs })));
+  const [command, ...then] = commands;
+  if (command === undefined) return undefined;
+  const nodes = commands.flatMap((each) => (each.do === 'power' ? shortMachine(each.machine) : []));
+  if (nodes.length > 0) return { label: texts.powerOn({ nodes: shortList(nodes) }), command, then };
+  return { label: command.do === 'heal' ? texts.reconnect() : texts.undo(), command, then };
+}
+
+/** The objects that the user wanted to exist, and whether the command changed each. */
+function findSubjects(effects: readonly Effect[]): ReadonlyMap<Ref, boolean> {
+  const subjects = new Map<Ref, boolean>();
+  for (const { actor, object = '', data } of effects) {
+    if (data.type === 'kubectl.loaded')
+      for (const { kind, namespace, name } of data.objects)
+        subjects.set(refOf(kind, namespace, name), false);
+    if (actor !== 'user' || data.type !== 'write') continue;
+    if (data.action === 'delete' || data.isGone) subjects.delete(object);
+    else subjects.set(object, true);
+  }
+  return subjects;
+}
+
+function problemStep(judged: Judged, problem: Problem, atMs: number, refs: Ref[]): StoryStep {
+  const { rule, object, sentence, affects, why } = problem;
+  const isService = parseRef(object).kind === 'Service';
+  const objects = [...new Set([object, ...affects, ...refs])].map((ref) => ({ ref, uses: [] }));
+  return {
+    id: `problem:${rule} ${object}`,
+    event: 0,
+    atMs,
+    beat: 'problem',
+    sentence,
+    highlighted: thingsOf(judged, [object, ...affects]),
+    letters: [],
+    closeUp:
+      why?.subject ?? (isService ? { name: 'match', ref: object } : { name: 'match', objects }),
+  };
+}
+
+function trafficSentence(effects: readonly Effect[], { visitors }: SummaryModel) {
+  const changes = effectsOf(effects, 'traffic').map(({ data }) => data);
+  const isFault = effects[0]?.data.type === 'fault';
+  const isFailing = (visitors.at(-1)?.failed ?? 0) > 0;
+  if (changes.at(-1)?.state === 'recovered') {
+    const outageMs = changes.reduce((sum, change) => sum + change.outageMs, 0);
+    return texts.outage({ count: Math.max(1, Math.round(outageMs / 1000)) });
+  }
+  if (isFailing && (isFault || changes.length > 0)) return texts.failing();
+  const isClean = visitors.length > 0 && visitors.every(({ failed }) => failed === 0);
+  return isFault && isClean ? texts.unaffected() : undefined;
+}
+
+function namesIn(rows: readonly Row[], wanted: Row['state']) {
+  const matching = rows.filter(({ state }) => state === wanted);
+  const names = [...new Set(matching.map(({ object }) => nameOf(object)))];
+  return { names: shortList(names), count: names.length };
+}
+
+function failureOf(effects: readonly Effect[], { drafts }: Outcome, rows: readonly Row[]) {
+  const code = effectsOf(effects, 'shell.done')[0]?.data.exitCode ?? 0;
+  if (code !== 0) return texts.failed({ code });
+  if (drafts.some(({ isFailure }) => isFailure)) return texts.unsuccessful();
+  const waiting = namesIn(rows, 'waiting');
+  return waiting.count > 0 ? texts.waiting(waiting) : undefined;
+}
+
+function successOf(
+  { root, effects }: StoryContext,
+  rows: readonly Row[],
+  summary: SummaryModel,
+): Sentence {
+  const has = (type: string) => effects.some(({ data }) => data.type === type);
+  if (has('fault')) return summary.problems.length === 0 ? texts.healthy() : texts.degraded();
+  if (root.data.type === 'shell.line' && !has('shell.done')) return texts.running();
+  const started = new Set(
+    effectsOf(effects, 'kubelet.container-started').map(({ workload }) => workload),
+  );
+  const workloads = rows.filter(({ object }) => started.has(object));
+  for (const state of ['ready', 'done'] as const)
+    if (namesIn(workloads, state).count > 0) return texts[state](namesIn(workloads, state));
+  const writes = effectsOf(effects, 'write');
+  const created = writes.filter((write) => isAction(write, 'create', 'Pod')).length;
+  const deleted = writes.filter((write) => isAction(write, 'delete', 'Pod')).length;
+  if (deleted > 0)
+    return (created > 0 ? texts.replaced : texts.deleted)({ count: deleted, created });
+  if (created > 0) return texts.created({ count: created });
+  return writes.length > 0 ? texts.stored() : texts.unchanged();
+}
+
+export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
+  const { root, effects } = story;
+  const { endMs, drafts } = outcome;
+  const snapshot = story.at({ atMs: endMs });
+  const app = snapshot.application();
+  const judged = { app, problems: findProblems(app, 0) };
+  const subjects = findSubjects(effects);
+  const refs = [...subjects.keys()];
+  const rows = [...subjects]
+    .map(([ref, isChanged]) => rowOf(judged, ref, isChanged))
+    .filter(({ object, state }) => state === 'refused' || app.catalog.find(object) !== undefined);
+  const isFault = effects[0]?.data.type === 'fault';
+  const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
+  const own = isFault ? [] : problemsOf(judged, [...new Set([...refs, ...touched])]);
+  const failure =
+    own.length > 0 ? texts.problems({ count: own.length }) : failureOf(effects, outcome, rows);
+  const open = judged.problems.filter(({ level }) => level !== 'note');
+  const bucketMs = 1000 * Math.ceil((endMs - root.atMs + 1) / 1000 / trafficBuckets);
+  const hasImpact = isFault || touched.length > 0;
+  const summary: SummaryModel = {
+    name: 'summary',
+    rows: outcome.rows,
+    visitors: hasImpact ? visitorBuckets(snapshot, root.atMs, bucketMs) : [],
+    problems: (isFault || failure !== undefined ? [...new Set([...own, ...open])] : [])
+      .slice(0, maxProblems)
+      .map(({ headline }) => headline),
+    isIncomplete: outcome.isIncomplete,
+  };
+  const next =
+    remedyOf(story, endMs) ??
+    own.find(({ remedy }) => remedy !== undefined)?.remedy ??
+    drafts.find((draft) => draft.next !== undefined)?.next;
+  const sentence = failure ?? trafficSentence(effects, summary) ?? successOf(story, rows, summary);
+  // A rejection has had its own step.
+  const untold = own.filter(({ rule }) => rule !== 'refused').slice(0, maxProblems);
+  return {
+    steps: untold.map((problem) => problemStep(judged, problem, endMs, refs)),
+    end: { sentence, next, summary, atMs: endMs },
+    hasFailed: failure !== undefined,
+    rows,
+  };
+}

@@ -1,0 +1,243 @@
+// Stage 1 of a story: records the effects of each input as they arrive, because the trace soon
+// forgets its events. Nothing here knows how an effect will be explained.
+import type { EventId } from '#kernel/host.ts';
+import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
+import type { HttpFrame } from '#wire/http.ts';
+import { kindOf, type TracedEvent } from '../../describe-event.ts';
+import type { ObjectChange } from '../../folds/etcd.ts';
+import { ApiRequests, type Stores } from './api-requests.ts';
+import type { Effect, Fault, Recording } from './effect.ts';
+import { plainEffect, tracedEffect, writeEffect } from './read-effect.ts';
+import { isComponent, Timeouts } from './timeouts.ts';
+import { TrafficWatch } from './traffic-watch.ts';
+import { Unstarted } from './unstarted.ts';
+
+interface Input extends Recording {
+  readonly requests: ApiRequests;
+  networkEffects: number;
+  /** The time of the user's latest action. */
+  activeMs: number;
+}
+
+/** The effects of an input are recorded for this long. */
+export const longestStoryMs = 840_000;
+/** Faults of one type within this time get one story. */
+const togetherMs = 1000;
+const limits = { inputs: 1000, effects: 60_000, effectsOfInput: 20_000, networkEffects: 60 };
+
+/** Components write these for their own use. */
+const bookkeeping = ['endpoints', 'ipaddresses', 'ranges', 'controllerrevisions', 'csinodes'];
+
+export class EffectLog {
+  private readonly inputs = new Map<EventId, Input>();
+  private readonly stores: Stores;
+  private readonly timeouts: Timeouts;
+  private readonly traffic = new TrafficWatch();
+  private readonly unstarted = new Unstarted();
+  private latestFault: Input | undefined;
+  private size = 0;
+
+  constructor(stores: Stores) {
+    this.stores = stores;
+    this.timeouts = new Timeouts(stores.store);
+  }
+
+  /** The recording of the input with this root. */
+  get(root: EventId): Recording | undefined {
+    return this.inputs.get(root);
+  }
+
+  /** Starts the recording of a command or of an external write. */
+  begin(root: TraceEvent): void {
+    this.inputs.set(root.id, {
+      root,
+      effects: [],
+      isIncomplete: false,
+      requests: new ApiRequests(root, this.stores),
+      networkEffects: 0,
+      activeMs: root.atMs,
+    });
+    for (const [id, oldest] of this.inputs) {
+      if (this.size <= limits.effects && this.inputs.size <= limits.inputs) break;
+      this.size -= oldest.effects.splice(0).length;
+      this.inputs.delete(id);
+    }
+  }
+
+  /** Starts the recording of a fault or a repair. */
+  beginFault(root: TraceEvent, fault: Omit<Fault, 'type' | 'what'>): void {
+    const last = this.latestFault;
+    if (last?.root.data.type === root.data.type && root.atMs - last.root.atMs < togetherMs)
+      this.inputs.set(root.id, last);
+    else this.begin(root);
+    this.latestFault = this.inputs.get(root.id);
+    this.timeouts.disturb(root.id, root);
+    const data = { ...fault, type: 'fault', what: root.data as TracedEvent } as const;
+    this.add(root.id, { ...plainEffect(root, data), actor: 'user' });
+  }
+
+  /** Takes every event but messages. `root` is the one that the trace gives it, or 0. */
+  see(event: TraceEvent, root: EventId): void {
+    const data = event.data as TracedEvent;
+    switch (data.type) {
+      case 'traffic.failed':
+      case 'traffic.second':
+        for (const [cause, change] of this.traffic.see(event.atMs, data))
+          this.add(cause, { ...plainEffect(event, change), actor: 'visitors' });
+        return;
+      case 'etcd.role':
+      case 'etcd.alarm':
+      case 'lease.acquired':
+      case 'lease.lost':
+      case 'lease.standby':
+      case 'lb.backend-down':
+      case 'lb.backend-up':
+        if (event.process.includes('/')) return;
+        return this.add(this.timeouts.ofControlPlane(event.process), plainEffect(event));
+      case 'apiserver.refused': {
+        const isOutage = data.code === 401 || (data.code >= 500 && data.stage === 'store');
+        const isCommand = this.inputs.get(root)?.requests.isRunning === true;
+        const cause = isOutage && !isCommand ? this.timeouts.ofControlPlane('etcd') : root;
+        return this.add(cause, this.inputs.get(cause)?.requests.reject(event, data));
+      }
+      case 'kubelet.probe':
+        if (data.changed || !data.success) this.attribute(root, tracedEffect(this.stores, event));
+        return;
+      case 'controller.node-silent':
+      case 'controller.node-back':
+      case 'kubelet.volume-updated':
+        return this.attribute(root, tracedEffect(this.stores, event));
+      default: {
+        const input = this.inputs.get(root);
+        if (input !== undefined) this.add(root, this.read(input, event, data));
+      }
+    }
+  }
+
+  /** The effect of an event that the trace attributes to the input. */
+  private read(input: Input, event: TraceEvent, data: TracedEvent): Effect | undefined {
+    const { requests } = input;
+    switch (data.type) {
+      case 'apiserver.received':
+        return void requests.receive(event, data);
+      case 'apiserver.responded':
+        return requests.respond(event, data);
+      case 'kubectl.loaded':
+      case 'helm.rendered':
+        requests.load(data);
+        return { ...plainEffect(event), actor: 'user' };
+      case 'shell.done':
+      case 'kubectl.reported':
+        if (!requests.isRunning) return undefined;
+        requests.isRunning = data.type !== 'shell.done';
+        return { ...plainEffect(event), actor: 'user' };
+      case 'process.started':
+      case 'process.exited':
+        if (!isComponent(data.name)) return undefined;
+        if (input.root.data.type === 'shell.line') this.timeouts.disturb(input.root.id, event);
+        return plainEffect(event);
+      case 'net.opened':
+        return data.family === 'data' ? this.readNetwork(input, plainEffect(event)) : undefined;
+      case 'net.failed':
+      case 'net.unanswered':
+      case 'net.dropped':
+      case 'coredns.answered':
+        return this.readNetwork(input, plainEffect(event));
+      case 'kubelet.pod-seen':
+        return data.change === 'add' ? tracedEffect(this.stores, event) : undefined;
+      case 'autoscaler.scale-up':
+      case 'apiserver.serving':
+      case 'containerd.pulled':
+      case 'controller.decided':
+      case 'controller.zone-state':
+      case 'etcdctl.request':
+      case 'ingress.taken':
+      case 'kube-proxy.rules':
+      case 'kubelet.backoff':
+      case 'kubelet.container-died':
+      case 'kubelet.container-failed':
+      case 'kubelet.container-killing':
+      case 'kubelet.container-started':
+      case 'kubelet.mount-failed':
+      case 'kubelet.pull-failed':
+      case 'kubelet.rejected':
+      case 'kubelet.sandbox-created':
+      case 'kubelet.sandbox-failed':
+      case 'kubelet.volumes-mounted':
+      case 'scheduler.decided':
+        return tracedEffect(this.stores, event);
+      default:
+        return undefined;
+    }
+  }
+
+  /** Pods go on calling each other for as long as they live, so only the command's time counts. */
+  private readNetwork(input: Input, effect: Effect): Effect | undefined {
+    if (!input.requests.isRunning || effect.actor === 'kubelet') return undefined;
+    return ++input.networkEffects <= limits.networkEffects ? effect : undefined;
+  }
+
+  /** Takes the messages between applications. */
+  seeMessage(event: TraceEvent, { connection, body, from, to, family }: MessageEvent): void {
+    const frame = body as HttpFrame | null | undefined;
+    const root = this.stores.trace.root(event.id);
+    const input = this.inputs.get(root);
+    if (input?.requests.isRunning !== true) return;
+    const known = this.stores.observations.connections.get(connection);
+    if (frame?.kind === 'request' && known !== undefined) {
+      // A request on a connection that was kept alive takes the path of its first dial.
+      const dial = { ...known, type: 'net.opened', connection, from, to, family } as const;
+      this.add(root, this.readNetwork(input, plainEffect(event, dial)));
+    }
+    if (frame?.kind !== 'response') return;
+    const data = { type: 'response', connection, status: frame.response.status } as const;
+    this.add(root, this.readNetwork(input, plainEffect(event, data)));
+  }
+
+  /** Takes each change of a stored object, except Leases and Events. */
+  seeChange(event: TraceEvent, change: ObjectChange): void {
+    if (this.inputs.size === 0) return;
+    const root = this.stores.trace.root(event.id);
+    const requests = this.inputs.get(root)?.requests;
+    const { resource } = change.parts;
+    const kind = (change.after ?? change.before)?.kind ?? kindOf(resource);
+    const effect = writeEffect(
+      this.stores,
+      event,
+      change,
+      kind,
+      requests?.isUsers ?? (() => false),
+    );
+    if (effect.actor !== 'user' && bookkeeping.includes(resource)) return;
+    requests?.store(effect);
+    this.timeouts.noteWrite(root, effect);
+    this.attribute(root, effect);
+  }
+
+  /** Adds an effect that may be a timeout's. Its own effects then belong to the same input. */
+  private attribute(traced: EventId, effect: Effect): void {
+    const root = this.timeouts.ofNode(effect) || traced;
+    if (root !== traced) this.stores.trace.setRoot(effect.event, root);
+    this.add(root, effect);
+  }
+
+  private add(root: EventId, effect: Effect | undefined): void {
+    if (effect === undefined) return;
+    this.traffic.note(root, effect);
+    const creator = this.unstarted.creatorOf(root, effect);
+    if (creator !== undefined && this.inputs.get(creator) !== this.inputs.get(root))
+      this.append(creator, effect);
+    this.append(root, effect);
+  }
+
+  private append(root: EventId, effect: Effect): void {
+    const input = this.inputs.get(root);
+    if (input === undefined) return;
+    if (effect.actor === 'user') input.activeMs = effect.atMs;
+    if (effect.atMs > input.activeMs + longestStoryMs) return;
+    input.isIncomplete = input.effects.length >= limits.effectsOfInput;
+    if (input.isIncomplete) return;
+    input.effects.push(effect);
+    this.size++;
+  }
+}

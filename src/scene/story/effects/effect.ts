@@ -1,0 +1,145 @@
+// An effect is one thing that happened because of a command or a fault. It is plain data.
+import type { Command } from '#actions/command.ts';
+import type { Sentence } from '#actions/text.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { Place, TraceEvent } from '#kernel/world.ts';
+import type { ObjectOf, Ref } from '../../apps/catalog.ts';
+import type { TracedEvent } from '../../describe-event.ts';
+import type { Request } from '../request.ts';
+
+export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
+
+/** A change of a stored object. */
+export interface Write {
+  readonly type: 'write';
+  /** `delete` removes the object or marks it as terminating. `finalize` removes a marked one. */
+  readonly action: 'create' | 'update' | 'delete' | 'finalize';
+  readonly key: string;
+  readonly revision: number;
+  readonly before: ApiObject | undefined;
+  /** The new version, or the last one if `isGone`. */
+  readonly object: ApiObject;
+  readonly isGone: boolean;
+  /** `status`, `eviction`, `scale`; '' for the object itself. */
+  readonly subresource: string;
+  /** The event in which the API server received the request, and that server's machine. */
+  readonly arrival: EventId;
+  readonly server: string;
+}
+
+/** A request that the API server rejected. */
+export interface Rejection extends Omit<Traced<'apiserver.refused'>, 'type'> {
+  readonly type: 'rejection';
+  /** The admission plugin that decided, if one did. */
+  readonly plugin: string | undefined;
+  readonly request: Request;
+}
+
+/** The user's request succeeded without storing anything: a read, a review, a dry run. */
+export interface Answer {
+  readonly type: 'answer';
+  readonly request: Request;
+}
+
+/** A fault or a repair that the user injected. */
+export interface Fault {
+  readonly type: 'fault';
+  readonly what: TracedEvent;
+  readonly sentence: Sentence;
+  readonly isRepair: boolean;
+  readonly undo: Command | undefined;
+}
+
+/** Visitors' requests begin to fail, succeed again, or still succeed some seconds after a fault. */
+export interface TrafficChange {
+  readonly type: 'traffic';
+  readonly state: 'failing' | 'recovered' | 'unaffected';
+  readonly target: string;
+  readonly error: string;
+  /** When `recovered`, the time from the first failure to the last. */
+  readonly outageMs: number;
+}
+
+/** The response to an HTTP request that the command sent to an application. */
+export interface HttpResponse {
+  readonly type: 'response';
+  readonly connection: number;
+  readonly status: number;
+}
+
+export type EffectData =
+  | Write
+  | Rejection
+  | Answer
+  | Fault
+  | TrafficChange
+  | HttpResponse
+  | TracedEvent;
+export type EffectType = EffectData['type'];
+
+export interface Effect<Type extends EffectType = EffectType> {
+  readonly event: EventId;
+  readonly atMs: number;
+  /** `user`, or a component such as `kubelet` or `replicaset-controller`. */
+  readonly actor: string;
+  /** Where the actor runs. */
+  readonly place: Place;
+  readonly object?: Ref | undefined;
+  /** The top of the object's chain of owners, which may be the object itself. */
+  readonly workload?: Ref | undefined;
+  /** The pod as it was stored at that time, if `object` is one. */
+  readonly pod?: Pod | undefined;
+  readonly data: EffectData & { readonly type: Type };
+}
+
+/** The effects of one input, oldest first. Faults that are injected together share a recording. */
+export interface Recording {
+  readonly root: TraceEvent;
+  readonly effects: Effect[];
+  /** Effects were dropped to stay within the memory bound. */
+  isIncomplete: boolean;
+}
+
+export const hasType = <Type extends EffectType>(
+  effect: Effect,
+  type: Type,
+): effect is Effect & Effect<Type> => effect.data.type === type;
+
+export const effectsOf = <Type extends EffectType>(
+  effects: readonly Effect[],
+  type: Type,
+): readonly Effect<Type>[] => effects.filter((effect) => hasType(effect, type));
+
+/** Both versions of the written object. Both are undefined if it is of another kind. */
+export function versionsOf<Kind extends string>({ data }: Effect<'write'>, kind: Kind) {
+  const isKind = data.object.kind === kind;
+  return {
+    before: (isKind ? data.before : undefined) as ObjectOf<Kind> | undefined,
+    after: (isKind && !data.isGone ? data.object : undefined) as ObjectOf<Kind> | undefined,
+  };
+}
+
+/** Whether the effect is this action on an object of this kind. */
+export const isAction = ({ data }: Effect<'write'>, action: Write['action'], kind: string) =>
+  data.action === action && data.object.kind === kind;
+
+/** The names of the pods that are ready in each version of a written EndpointSlice. */
+export function endpointChange(effect: Effect<'write'>) {
+  const { before, after } = versionsOf(effect, 'EndpointSlice');
+  const [was = [], is = []] = [before, after].map((slice) =>
+    (slice?.endpoints ?? [])
+      .filter(({ conditions }) => conditions?.ready !== false)
+      .map(({ targetRef, addresses }) => targetRef?.name ?? addresses.join()),
+  );
+  const [wasReady, isReady] = [new Set(was), new Set(is)];
+  return {
+    added: is.filter((name) => !wasReady.has(name)),
+    removed: was.filter((name) => !isReady.has(name)),
+  };
+}
+
+/** Helm keeps each revision of a release in a Secret. */
+export const isHelmRecord = ({ data }: Effect<'write'>): boolean =>
+  'type' in data.object && data.object.type === 'helm.sh/release.v1';

@@ -1,0 +1,107 @@
+// A timeout has no message that caused it, so the trace can't attribute it to an input. This links
+// it to the input that last disturbed whatever the timer was waiting for.
+import type { Node } from '#api/generated/core-v1.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { FaultRule, TraceEvent } from '#kernel/world.ts';
+import type { TracedEvent } from '../../describe-event.ts';
+import type { SceneStore } from '../../scene-store.ts';
+import { hasType, versionsOf, type Effect } from './effect.ts';
+
+/** An input stopped, started or disconnected a process, or a whole machine if `process` is ''. */
+interface Disturbance {
+  readonly root: EventId;
+  readonly machine: string;
+  readonly process: string;
+}
+
+const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+const nodeAgents = ['kubelet', 'containerd'];
+const maxDisturbances = 200;
+
+export const isComponent = (process: string): boolean =>
+  controlPlane.includes(process) || nodeAgents.includes(process);
+
+export const machinesOf = ({ from, to }: FaultRule): readonly string[] =>
+  [...from, ...to].filter((name) => name !== '*');
+
+/** The process that an event stops or resumes. A tool that a fault starts acts on the whole machine. */
+export function processOf(data: TracedEvent): string {
+  if (!('pid' in data && 'name' in data)) return '';
+  return data.type === 'process.started' && !isComponent(data.name) ? '' : data.name;
+}
+
+/** The parts of a Node that periodic checks change: its conditions, and the taints for them. */
+function healthOf(node: Node | undefined): string {
+  const conditions = node?.status?.conditions?.map(({ status }) => status);
+  const taints = node?.spec?.taints?.filter(({ key }) => /\/(unreachable|not-ready)$/.test(key));
+  return `${conditions?.join()} ${taints?.length ?? 0}`;
+}
+
+export class Timeouts {
+  private readonly disturbances: Disturbance[] = [];
+  /** The root of the latest write to each ConfigMap and Secret. */
+  private readonly configWriters = new Map<string, EventId>();
+  private readonly store: Pick<SceneStore, 'get'>;
+
+  constructor(store: Pick<SceneStore, 'get'>) {
+    this.store = store;
+  }
+
+  /** Notes a fault, or the start or exit of a component that a command caused. */
+  disturb(root: EventId, event: TraceEvent): void {
+    const data = event.data as TracedEvent;
+    const machines = 'rule' in data ? machinesOf(data.rule) : [event.machine];
+    const process = processOf(data);
+    for (const machine of machines) this.disturbances.push({ root, machine, process });
+    this.disturbances.splice(0, this.disturbances.length - maxDisturbances);
+  }
+
+  noteWrite(root: EventId, { object = '', data }: Effect<'write'>): void {
+    if (data.object.kind !== 'ConfigMap' && data.object.kind !== 'Secret') return;
+    if (data.isGone) this.configWriters.delete(object);
+    else this.configWriters.set(object, root);
+  }
+
+  /**
+   * The input behind an election, a failover or a failed health check of the control plane, or 0.
+   * `program` is the one whose peer went silent. All of them also depend on etcd and the API server.
+   */
+  ofControlPlane(program: string): EventId {
+    const found = this.disturbances.findLast(({ machine, process }) => {
+      if (process !== '') return [program, 'etcd', 'kube-apiserver'].includes(process);
+      const record = this.store.get(`machine:${machine}`);
+      const roles = program === 'etcd' ? ['master', 'etcd'] : ['master', 'etcd', 'load-balancer'];
+      return record?.table === 'machine' && roles.includes(record.role);
+    });
+    return found?.root ?? 0;
+  }
+
+  /** The input behind an effect of a periodic check on a node. Undefined for any other effect. */
+  ofNode(effect: Effect): EventId | undefined {
+    const { data, pod, place } = effect;
+    switch (data.type) {
+      case 'controller.node-silent':
+      case 'controller.node-back':
+        return this.find(data.node, nodeAgents) ?? this.ofControlPlane('');
+      case 'kubelet.probe':
+        return this.disturbances.findLast(
+          ({ process }) => process === `${data.container}/${pod?.metadata.name}`,
+        )?.root;
+      case 'kubelet.volume-updated':
+        return Math.max(0, ...data.sources.map((ref) => this.configWriters.get(ref) ?? 0));
+      default:
+    }
+    if (!hasType(effect, 'write') || effect.actor === 'user') return undefined;
+    if (effect.actor === 'kubelet' && pod?.status?.reason === 'Evicted')
+      return this.find(place.machine, []);
+    const { before, after } = versionsOf(effect, 'Node');
+    if (after === undefined || healthOf(before) === healthOf(after)) return undefined;
+    return this.find(after.metadata.name, nodeAgents);
+  }
+
+  private find(node: string, processes: readonly string[]): EventId | undefined {
+    return this.disturbances.findLast(
+      ({ machine, process }) => machine === node && (process === '' || processes.includes(process)),
+    )?.root;
+  }
+}

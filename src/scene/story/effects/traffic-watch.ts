@@ -1,0 +1,82 @@
+// Visitor traffic is an input of its own. A change in it is attributed to the input that last
+// changed an endpoint, a routing rule or a machine.
+import type { EventId } from '#kernel/host.ts';
+import { endpointChange, hasType } from './effect.ts';
+import type { Effect, Traced, TrafficChange } from './effect.ts';
+
+interface Cause {
+  readonly root: EventId;
+  readonly atMs: number;
+}
+interface Outage {
+  readonly atMs: number;
+  /** The input that began it, and the faults that came on top. */
+  readonly roots: EventId[];
+  lastFailureMs: number;
+}
+export type AttributedChange = readonly [root: EventId, change: TrafficChange];
+
+const routingKinds = ['Service', 'NetworkPolicy', 'Ingress', 'HTTPRoute', 'Gateway'];
+/** A request that hangs has timed out by then. */
+const timeoutMs = 10_000;
+/** An outage is over after this long without a failure. */
+const recoveryMs = 3000;
+
+export class TrafficWatch {
+  private harm: Cause | undefined;
+  private help: Cause | undefined;
+  /** A fault whose impact on traffic has yet to be reported. */
+  private fault: Cause | undefined;
+  /** Both by the client's name. */
+  private readonly outages = new Map<string, Outage>();
+  private readonly targets = new Map<string, string>();
+
+  /** Notes an effect that may break or restore requests. */
+  note(root: EventId, effect: Effect): void {
+    if (this.targets.size === 0) return;
+    const cause = { root, atMs: effect.atMs };
+    if (hasType(effect, 'fault')) {
+      if (effect.data.isRepair) this.help = cause;
+      else this.harm = this.fault = cause;
+    }
+    if (!hasType(effect, 'write')) return;
+    const { object, action } = effect.data;
+    const isNewService = object.kind === 'Service' && action === 'create';
+    const isRule = routingKinds.includes(object.kind) && !isNewService;
+    const { added, removed } = endpointChange(effect);
+    if (isRule || removed.length > 0) this.harm = cause;
+    if (isRule || added.length > 0) this.help = cause;
+  }
+
+  *see(
+    atMs: number,
+    data: Traced<'traffic.failed' | 'traffic.second'>,
+  ): Iterable<AttributedChange> {
+    const { name } = data;
+    if (data.type === 'traffic.second') this.targets.set(name, data.target);
+    const target = this.targets.get(name) ?? '';
+    const change = { type: 'traffic', target, error: '', outageMs: 0 } as const;
+    const outage = this.outages.get(name);
+    const { harm, help, fault } = this;
+    if (data.type === 'traffic.failed' || data.failed > 0) {
+      this.fault = undefined;
+      if (fault !== undefined) outage?.roots.push(fault.root);
+      if (outage !== undefined) outage.lastFailureMs = atMs;
+      else {
+        const root = harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : 0;
+        this.outages.set(name, { roots: [root], atMs, lastFailureMs: atMs });
+        yield [root, { ...change, state: 'failing', error: 'error' in data ? data.error : '' }];
+      }
+    } else if (data.ok === 0) return;
+    else if (outage !== undefined && atMs - outage.lastFailureMs >= recoveryMs) {
+      this.outages.delete(name);
+      const helper = help !== undefined && atMs - help.atMs < timeoutMs ? help.root : 0;
+      const outageMs = outage.lastFailureMs - outage.atMs;
+      for (const root of new Set([...outage.roots, helper]))
+        yield [root, { ...change, state: 'recovered', outageMs }];
+    } else if (fault !== undefined && atMs - fault.atMs >= timeoutMs) {
+      this.fault = undefined;
+      yield [fault.root, { ...change, state: 'unaffected' }];
+    }
+  }
+}

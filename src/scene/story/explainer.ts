@@ -1,0 +1,128 @@
+// An explainer knows one mechanism of Kubernetes: which effects belong to it, and how to tell them.
+// CONTRIBUTING.md shows how to add one.
+import type { Sentence } from '#actions/text.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import type { Snapshot } from '../closeups/snapshot.ts';
+import type { Subject } from '../closeups/subject.ts';
+import type { Beat } from './beats.ts';
+import type { Effect, EffectType } from './effects/effect.ts';
+import { shortList, spokenName } from './names.ts';
+import type { Letter, Offer, Thing } from './story.ts';
+
+/** A point in the run. Without `event`, it is the end of that instant. */
+export interface Instant {
+  readonly atMs: number;
+  readonly event?: EventId;
+}
+
+/** What an explainer may know beyond its own effects. */
+export interface StoryContext {
+  readonly root: TraceEvent;
+  /** The story's effects up to the end of the current burst. */
+  readonly effects: readonly Effect[];
+  /** The new workload whose creation is told in full, and its first pod. */
+  readonly followed: { readonly workload?: Ref | undefined; readonly pod?: Ref | undefined };
+  at(instant: Instant): Snapshot;
+}
+
+/** A step, before the outline gives it its id and its defaults. */
+export interface Draft {
+  readonly sentence: Sentence;
+  /** The definition of the step's term, which is marked `**like this**`. */
+  readonly about?: Sentence | undefined;
+  readonly closeUp: Subject | undefined;
+  /** The default is the group's last effect. */
+  readonly at?: Required<Instant> | undefined;
+  readonly beat?: Beat;
+  /** The default is the actors and the objects of the group's effects. */
+  readonly highlighted?: readonly Thing[];
+  /** The default for a write is the watch that woke its actor, and the actor's request. */
+  readonly letters?: readonly Letter[];
+  /** The steps that this one expands to. */
+  readonly details?: readonly Draft[];
+  /** A timer is now running, so the story stays open for this long. */
+  readonly waitMs?: number;
+  /** What the user asked for did not happen. */
+  readonly isFailure?: boolean;
+  /** Something to try after the story. */
+  readonly next?: Offer | undefined;
+}
+
+/** Sibling effects, oldest first. */
+export type Group<Type extends EffectType = EffectType> = readonly [
+  Effect<Type>,
+  ...Effect<Type>[],
+];
+
+export interface Explainer<Type extends EffectType = EffectType> {
+  /** Unique. It is part of the ids of its steps. */
+  readonly name: string;
+  readonly on: readonly Type[];
+  readonly beat: Beat;
+  /** Whether the effect belongs to this mechanism. By default, all of its types do. */
+  matches?(effect: Effect<NoInfer<Type>>, story: StoryContext): boolean;
+  /** Effects with the same key are siblings, and a story tells each key once. The default is ''. */
+  key?(effect: Effect<NoInfer<Type>>, story: StoryContext): string;
+  /** Yields nothing if the group isn't worth a step. The summary still counts its effects. */
+  explain(group: Group<NoInfer<Type>>, story: StoryContext): Iterable<Draft>;
+  /** The effect's row in the summary. By default, only creations and deletions have one. */
+  summarize?(effect: Effect<NoInfer<Type>>): SummaryEntry | undefined;
+  /** A group is normally told where its first effect is. This tells it at its last. */
+  readonly isToldAtEnd?: true;
+  /** Told only if the story has no other step. Of several such explainers, the first listed wins. */
+  readonly isLastResort?: true;
+}
+
+/** Entries with the same text and actor share a row, which lists their names. */
+export interface SummaryEntry {
+  readonly text: (params: { readonly names: string }) => Sentence;
+  /** The defaults are the name of the effect's object, and its actor. */
+  readonly name?: string;
+  readonly actor?: string;
+}
+
+export const defineExplainer = <const Type extends EffectType>(explainer: Explainer<Type>) =>
+  explainer as unknown as Explainer;
+
+export const lastOf = <Type extends EffectType>(group: Group<Type>): Effect<Type> =>
+  group.at(-1) ?? group[0];
+
+/** The moment just before an effect. */
+export const justBefore = ({ atMs }: Instant): Instant => ({ atMs: atMs - 0.001 });
+
+export function nameOf(ref: Ref = ''): string {
+  const { kind, name } = parseRef(ref);
+  return spokenName(kind, name);
+}
+
+/** The distinct objects of some effects, as the parameters of a sentence. */
+export function objectsOf(effects: readonly Effect[]) {
+  const refs = [...new Set(effects.map(({ object }) => object))];
+  return { names: shortList(refs.map(nameOf)), count: refs.length };
+}
+
+/** `namespace/name` of the effect's object. */
+export const keyOf = ({ object = '' }: Effect): string => object.slice(object.indexOf('/') + 1);
+
+export const isFollowed = ({ object }: Effect, { followed }: StoryContext): boolean =>
+  object !== undefined && object === followed.pod;
+
+/** While a story follows one new workload, the routine steps of other workloads are left out. */
+export const isInFocus = ({ workload }: Effect, { followed }: StoryContext): boolean =>
+  followed.workload === undefined || workload === followed.workload;
+
+export const changeOf = ({ data, event, actor }: Effect<'write'>): Subject => ({
+  name: 'change',
+  key: data.key,
+  event,
+  actor,
+});
+
+/** Offers `kubectl WORDS`, in the namespace of an object. */
+export function offerKubectl(label: Sentence, words: string, ref: Ref = ''): Offer {
+  const { namespace } = parseRef(ref);
+  const flag = namespace === '' || namespace === 'default' ? '' : ` -n ${namespace}`;
+  return { label, command: { do: 'run', machine: 'laptop', line: `kubectl ${words}${flag}` } };
+}

@@ -1,0 +1,55 @@
+// The fallback for a write that no explainer knows, such as one of a third-party controller.
+import { defineTexts } from '#actions/text.ts';
+import { sameJson } from '#api/meta/equality.ts';
+import { valueAt } from '../../apps/relations.ts';
+import { summarizeWrite } from '../cause-tree.ts';
+import type { Effect } from '../effects/effect.ts';
+import { changeOf, defineExplainer, objectsOf } from '../explainer.ts';
+import { aboutKind } from './kinds.ts';
+
+const texts = defineTexts('explain.any-change', {
+  create: {
+    en: 'The {{actor, part}} creates {{kind}} {{names, and}}.',
+    ko: '{{actor, part, 이}} {{kind, kind}} {{names, and, 을}} 만들어요.',
+  },
+  update: {
+    en: 'The {{actor, part}} updates {{kind}} {{names, and}}.',
+    ko: '{{actor, part, 이}} {{kind, kind}} {{names, and, 을}} 수정해요.',
+  },
+  delete: {
+    en: 'The {{actor, part}} deletes {{kind}} {{names, and}}.',
+    ko: '{{actor, part, 이}} {{kind, kind}} {{names, and, 을}} 삭제해요.',
+  },
+});
+
+/** Controllers keep the status, annotations and finalizers of built-in kinds up to date all the time. */
+function isBookkeeping({
+  data: { action, before, object, subresource },
+}: Effect<'write'>): boolean {
+  if (action === 'finalize' || object.kind === 'EndpointSlice') return true;
+  if (action !== 'update' || aboutKind(object.kind) === undefined) return false;
+  if (subresource === 'status') return true;
+  if (/^(Pod|Node|Namespace|PersistentVolume(Claim)?)$/.test(object.kind)) return true;
+  return ['spec', 'data'].every((field) =>
+    sameJson(valueAt(before, [field]), valueAt(object, [field])),
+  );
+}
+
+export const anyChange = defineExplainer({
+  name: 'any-change',
+  on: ['write'],
+  beat: 'controllers',
+  matches: (effect) => !isBookkeeping(effect),
+  key: ({ actor, data }) => `${actor} ${data.action} ${data.object.kind}`,
+  *explain(group) {
+    const [{ actor, data }] = group;
+    const { kind } = data.object;
+    const text = texts[data.action === 'finalize' ? 'delete' : data.action];
+    yield {
+      sentence: text({ actor, kind, ...objectsOf(group) }),
+      about: aboutKind(kind),
+      closeUp: changeOf(group[0]),
+    };
+  },
+  summarize: summarizeWrite,
+});

@@ -1,0 +1,235 @@
+// Commands that store nothing: reads, dry runs, and those that never reach the cluster.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { valueAt } from '../../apps/relations.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import type { Effect } from '../effects/effect.ts';
+import { defineExplainer, objectsOf } from '../explainer.ts';
+import { shortList } from '../names.ts';
+import type { Request } from '../request.ts';
+import { aboutKind, kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.api-read', {
+  list: {
+    en: 'The API server lists the {{resource}} in namespace {{namespace}}.',
+    ko: 'API 서버가 {{namespace}} 네임스페이스의 {{resource}} 목록을 돌려줘요.',
+  },
+  listAll: {
+    en: 'The API server lists the {{resource}} of the whole cluster.',
+    ko: 'API 서버가 클러스터 전체의 {{resource}} 목록을 돌려줘요.',
+  },
+  get: {
+    en: 'The API server returns the stored {{kind}} {{name}}.',
+    ko: 'API 서버가 저장된 {{kind, kind}} {{name, 을}} 돌려줘요.',
+  },
+  filters: {
+    en: 'It returns only those that match `{{selector}}`.',
+    ko: '`{{selector}}` 조건에 맞는 것만 돌려줘요.',
+  },
+  aboutSelector: {
+    en: 'A **selector** is evaluated by the API server, not by kubectl.',
+    ko: '**셀렉터**는 kubectl이 아니라 API 서버가 적용해요.',
+  },
+  also: {
+    en: '{{client}} also reads {{resources, and}}, in separate requests.',
+    ko: '{{client, 은}} 별도의 요청으로 {{resources, and}}도 읽어요.',
+  },
+  aboutRead: {
+    en: "A **read** returns what components last reported. It doesn't contact the nodes.",
+    ko: '**조회**는 컴포넌트가 마지막으로 보고한 내용을 돌려줘요. 노드에 직접 묻지 않아요.',
+  },
+  watches: {
+    en: 'The connection stays open, and the API server sends each later change.',
+    ko: '연결이 열린 채로 유지되고, API 서버가 이후의 변경을 계속 보내요.',
+  },
+  aboutWatch: {
+    en: 'Controllers follow the cluster with the same kind of **watch**.',
+    ko: '컨트롤러도 같은 **감시(watch)** 방식으로 클러스터를 지켜봐요.',
+  },
+  metrics: {
+    en: 'The API server forwards the request to metrics-server.',
+    ko: 'API 서버가 요청을 metrics-server에 전달해요.',
+  },
+  aboutMetrics: {
+    en: "**Metrics** come from the kubelets, and aren't stored in etcd.",
+    ko: '**메트릭**은 kubelet에서 수집하며 etcd에 저장되지 않아요.',
+  },
+  discovery: {
+    en: '{{client}} asks the API server about itself, at `{{path}}`.',
+    ko: '{{client, 이}} `{{path}}` 경로에서 API 서버의 정보를 조회해요.',
+  },
+  aboutDiscovery: {
+    en: "Through **discovery**, clients learn the server's version, resource types and schemas.",
+    ko: '클라이언트는 **디스커버리**로 서버의 버전, 리소스 타입, 스키마를 알아내요.',
+  },
+  dryRun: {
+    en: 'The API server checks {{names, and}}, and stores nothing.',
+    ko: 'API 서버가 {{names, and, 을}} 검사만 하고 저장하지 않아요.',
+  },
+  aboutDryRun: {
+    en: 'A **server-side dry run** passes every stage except storage.',
+    ko: '**서버 측 드라이 런**은 저장을 뺀 모든 단계를 거쳐요.',
+  },
+  same: {
+    en: 'The stored state already matches your request, so nothing changes.',
+    ko: '저장된 상태가 이미 요청과 같아서 아무것도 바뀌지 않아요.',
+  },
+  aboutSame: {
+    en: '**Declarative** requests are safe to repeat.',
+    ko: '**선언적** 요청은 여러 번 보내도 안전해요.',
+  },
+  computes: {
+    en: 'The API server answers the `{{resource}}` request directly, and stores nothing.',
+    ko: 'API 서버가 `{{resource}}` 요청에 바로 응답하고 아무것도 저장하지 않아요.',
+  },
+  token: {
+    en: 'The API server signs a short-lived token for ServiceAccount {{name}}, without storing it.',
+    ko: 'API 서버가 {{name}} 서비스 어카운트의 단기 토큰에 서명해요. 토큰은 저장하지 않아요.',
+  },
+  etcdctl: {
+    en: 'etcdctl sends `{{command}}` straight to etcd, bypassing the API server.',
+    ko: 'etcdctl이 API 서버를 거치지 않고 etcd에 직접 `{{command}}` 요청을 보내요.',
+  },
+  local: {
+    en: 'The command ends without getting anything from the API server.',
+    ko: '명령이 API 서버의 응답을 받지 않고 끝나요.',
+  },
+  aboutLocal: {
+    en: 'Shell commands, `kubectl config` and **client-side** dry runs work without the cluster.',
+    ko: '셸 명령, `kubectl config`, **클라이언트 측** 드라이 런은 클러스터 없이도 동작해요.',
+  },
+  failed: {
+    en: 'The command fails without an answer from the API server. The terminal shows why.',
+    ko: '명령이 API 서버의 응답 없이 실패해요. 이유는 터미널에 나와요.',
+  },
+  didRead: { en: 'Read {{names, and}}', ko: '{{names, and}} 조회' },
+  didSend: {
+    en: 'Sent {{names, and}}; nothing was stored',
+    ko: '{{names, and}} 전송, 저장된 것 없음',
+  },
+});
+
+const readVerbs = ['get', 'list', 'watch'];
+const parameter = ({ query }: Request, name: string) => query.find(([key]) => key === name)?.[1];
+const closeUpOf = ({ data }: Effect<'answer'>): Subject => ({
+  name: 'request',
+  arrival: data.request.id,
+});
+
+function describeRead({ verb, kind, name, resource, namespace }: Request): Sentence {
+  if (verb === 'get' || name !== '') return texts.get({ kind, name });
+  return namespace === '' ? texts.listAll({ resource }) : texts.list({ resource, namespace });
+}
+
+export const apiRead = defineExplainer({
+  name: 'api-read',
+  on: ['answer'],
+  beat: 'request',
+  isLastResort: true,
+  matches: ({ data: { request } }) => request.resource !== '' && readVerbs.includes(request.verb),
+  *explain(group) {
+    const [first] = group;
+    const { request } = first.data;
+    const step = { at: first, closeUp: closeUpOf(first) };
+    if (request.group === 'metrics.k8s.io')
+      return yield { ...step, sentence: texts.metrics(), about: texts.aboutMetrics() };
+    yield {
+      ...step,
+      sentence: describeRead(request),
+      about: aboutKind(request.kind) ?? texts.aboutRead(),
+    };
+    const labels = parameter(request, 'labelSelector');
+    const selector = labels || (request.name === '' && parameter(request, 'fieldSelector'));
+    if (selector) {
+      const pods = { name: 'labels', namespace: request.namespace, selector } as const;
+      const closeUp = labels && request.kind === 'Pod' ? pods : step.closeUp;
+      yield {
+        ...step,
+        sentence: texts.filters({ selector }),
+        about: texts.aboutSelector(),
+        closeUp,
+      };
+    }
+    const others = group.filter(({ data }) => data.request.resource !== request.resource);
+    const resources = shortList(others.map(({ data }) => data.request.resource));
+    for (const other of others.slice(0, 1))
+      yield {
+        sentence: texts.also({ client: request.client, resources }),
+        about: texts.aboutRead(),
+        closeUp: closeUpOf(other),
+      };
+    const watch = group.find(({ data }) => data.request.verb === 'watch');
+    if (watch !== undefined)
+      yield { sentence: texts.watches(), about: texts.aboutWatch(), closeUp: closeUpOf(watch) };
+  },
+  summarize: ({ data }) => ({ text: texts.didRead, name: data.request.resource }),
+});
+
+export const unstoredWrite = defineExplainer({
+  name: 'unstored-write',
+  on: ['answer'],
+  beat: 'request',
+  isLastResort: true,
+  matches: ({ data: { request } }) => request.resource !== '' && !readVerbs.includes(request.verb),
+  *explain(group) {
+    const { request } = group[0].data;
+    const { name, resource } = request;
+    const closeUp = closeUpOf(group[0]);
+    if (parameter(request, 'dryRun') ?? valueAt(request.body, ['dryRun']))
+      yield { sentence: texts.dryRun(objectsOf(group)), about: texts.aboutDryRun(), closeUp };
+    else if (request.subresource === 'token')
+      yield { sentence: texts.token({ name }), about: kindTerms.ServiceAccount(), closeUp };
+    else if (request.verb === 'create') yield { sentence: texts.computes({ resource }), closeUp };
+    else yield { sentence: texts.same(), about: texts.aboutSame(), closeUp };
+  },
+  summarize: ({ data: { request } }) => ({
+    text: texts.didSend,
+    name: request.name || request.resource,
+  }),
+});
+
+export const unchanged = defineExplainer({
+  name: 'unchanged',
+  on: ['kubectl.reported'],
+  beat: 'request',
+  isLastResort: true,
+  matches: ({ data }) => data.operation === 'unchanged',
+  *explain() {
+    yield { sentence: texts.same(), about: texts.aboutSame(), closeUp: { name: 'request' } };
+  },
+});
+
+export const discovery = defineExplainer({
+  name: 'discovery',
+  on: ['answer'],
+  beat: 'request',
+  isLastResort: true,
+  *explain([first]) {
+    const { client, path } = first.data.request;
+    yield {
+      sentence: texts.discovery({ client, path }),
+      about: texts.aboutDiscovery(),
+      closeUp: closeUpOf(first),
+    };
+  },
+  summarize: ({ data }) => ({ text: texts.didRead, name: data.request.path }),
+});
+
+export const etcdctl = defineExplainer({
+  name: 'etcdctl',
+  on: ['etcdctl.request'],
+  beat: 'etcd',
+  *explain([{ data }]) {
+    yield { sentence: texts.etcdctl({ command: data.command }), closeUp: { name: 'election' } };
+  },
+});
+
+export const localCommand = defineExplainer({
+  name: 'local-command',
+  on: ['shell.done'],
+  beat: 'command',
+  isLastResort: true,
+  *explain([{ data }]) {
+    if (data.exitCode !== 0) yield { sentence: texts.failed(), closeUp: undefined };
+    else yield { sentence: texts.local(), about: texts.aboutLocal(), closeUp: undefined };
+  },
+});

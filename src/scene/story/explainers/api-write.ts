@@ -1,0 +1,285 @@
+// The user's own writes: through the API server's stages, and into etcd.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { matchesMap, type Labels } from '#api/meta/labels.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { parseRef } from '../../apps/catalog.ts';
+import { referencesOf, valueAt, templateFields } from '../../apps/relations.ts';
+import { diffFields } from '../../closeups/change.ts';
+import { kindAndName } from '../../closeups/match/objects.ts';
+import { ofType } from '../../closeups/snapshot.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import { writeModel } from '../../closeups/write.ts';
+import { isHelmRecord, versionsOf, type Effect } from '../effects/effect.ts';
+import {
+  changeOf,
+  defineExplainer,
+  type Draft,
+  type Group,
+  type StoryContext,
+} from '../explainer.ts';
+import { shortList } from '../names.ts';
+import { actorThing, apiServerThing, arrow } from '../step.ts';
+import { partThing } from '../story.ts';
+import { aboutKind } from './kinds.ts';
+
+const texts = defineTexts('explain.api-write', {
+  create: {
+    en: 'The API server stores the new {{names, and}}.',
+    ko: 'API 서버가 새 {{names, and, 을}} 저장해요.',
+  },
+  update: {
+    en: 'The API server stores your change to `{{fields}}` of {{names, and}}.',
+    ko: 'API 서버가 {{names, and}}의 `{{fields}}` 변경을 저장해요.',
+  },
+  delete: {
+    en: 'The API server deletes {{names, and}}.',
+    ko: 'API 서버가 {{names, and, 을}} 삭제해요.',
+  },
+  mark: {
+    en: 'The API server marks {{names, and}} for deletion.',
+    ko: 'API 서버가 {{names, and}}에 삭제 표시를 해요.',
+  },
+  aboutMark: {
+    en: 'An object with a **deletionTimestamp** is Terminating: it stays until its cleanup is done.',
+    ko: '**deletionTimestamp**가 있는 오브젝트는 Terminating 상태이고, 정리가 끝날 때까지 남아 있어요.',
+  },
+  many: {
+    en: '{{client}} sends {{count}} objects, one request at a time.',
+    ko: '{{client, 이}} 오브젝트 {{count}}개를 요청 하나에 하나씩 보내요.',
+  },
+  aboutMany: {
+    en: 'Objects describe the **desired state**. They refer to each other by name or by labels.',
+    ko: '오브젝트는 **의도한 상태(desired state)**를 나타내고, 이름이나 레이블로 서로를 참조해요.',
+  },
+  labels: {
+    en: '**Labels** are what selectors match, so changing one can change what selects the object.',
+    ko: '셀렉터는 **레이블**로 대상을 찾아요. 레이블을 바꾸면 이 오브젝트를 선택하는 쪽도 달라질 수 있어요.',
+  },
+  annotations: {
+    en: '**Annotations** carry information for people and tools. Selectors ignore them.',
+    ko: '**어노테이션**은 사람과 도구를 위한 정보예요. 셀렉터는 어노테이션을 보지 않아요.',
+  },
+  finalizers: {
+    en: 'A **finalizer** keeps a deleted object around until someone removes it from the list.',
+    ko: '**파이널라이저(finalizer)**가 남아 있는 동안에는 삭제한 오브젝트도 사라지지 않아요.',
+  },
+  unschedulable: {
+    en: 'A **cordoned** node keeps its pods, but gets no new ones.',
+    ko: '**cordon**된 노드는 기존 파드를 유지하지만 새 파드는 받지 않아요.',
+  },
+  paused: {
+    en: "While a Deployment is **paused**, changes to its template don't start a rollout.",
+    ko: '디플로이먼트가 **일시 중지**된 동안에는 템플릿을 바꿔도 롤아웃이 시작되지 않아요.',
+  },
+  template: {
+    en: 'The **pod template** applies only to pods that are created from now on.',
+    ko: '**파드 템플릿**은 앞으로 만들어지는 파드에만 적용돼요.',
+  },
+  sends: {
+    en: '{{client}} sends {{name}} to the API server.',
+    ko: '{{client, 이}} {{name, 을}} API 서버로 보내요.',
+  },
+  authorizes: {
+    en: 'The API server authenticates you as {{user}}, and authorizes the request.',
+    ko: 'API 서버가 사용자를 {{user, 으로}} 인증하고 요청을 인가해요.',
+  },
+  aboutAuth: {
+    en: '**Authentication** establishes who you are. **Authorization** decides what you may do.',
+    ko: '**인증(authentication)**은 누구인지, **인가(authorization)**는 무엇을 할 수 있는지 확인해요.',
+  },
+  validates: {
+    en: 'It fills in any missing defaults, and validates every field.',
+    ko: '빠진 기본값을 채우고 모든 필드를 검증해요.',
+  },
+  aboutAdmission: {
+    en: "**Admission** plugins can change or reject an object before it's stored.",
+    ko: '**어드미션** 플러그인은 저장 전에 오브젝트를 바꾸거나 거부할 수 있어요.',
+  },
+  mutates: {
+    en: "The admission plugin {{plugins, and}} changes {{name}} before it's stored.",
+    ko: '어드미션 플러그인 {{plugins, and, 이}} 저장 전에 {{name, 을}} 바꿔요.',
+  },
+  commits: {
+    en: 'etcd commits the write once {{needed}} of its {{members}} members have it on disk.',
+    ko: 'etcd 멤버 {{members}}개 중 {{needed}}개가 디스크에 기록하면 쓰기가 커밋돼요.',
+  },
+  aboutQuorum: {
+    en: 'A **quorum** is a majority of the members.',
+    ko: '**쿼럼(정족수)**은 전체 멤버의 과반수예요.',
+  },
+  stores: {
+    en: 'etcd stores it as revision {{revision}}.',
+    ko: 'etcd가 리비전 {{revision, 으로}} 저장해요.',
+  },
+  aboutWatch: {
+    en: 'Other components learn of the change through a **watch** on the API server.',
+    ko: '다른 컴포넌트는 API 서버를 **감시(watch)**하다가 변경을 알게 돼요.',
+  },
+});
+
+const fieldTerms = [
+  'template',
+  'labels',
+  'annotations',
+  'finalizers',
+  'paused',
+  'unschedulable',
+] as const;
+const notableMutators = /LimitRanger|Webhook|Policy/;
+
+/** The request's way through the API server and etcd, a step for each stage. */
+function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft> {
+  const { arrival, revision, object } = write.data;
+  const followed = story.at(write).request(arrival);
+  if (followed === undefined) return;
+  const { request, events } = followed;
+  const server = apiServerThing(request.server);
+  const stage = {
+    closeUp: { name: 'request', arrival },
+    highlighted: [server],
+    letters: [],
+  } as const;
+  const instantOf = ({ id, atMs }: { id: number; atMs: number }) => ({ event: id, atMs });
+  yield {
+    ...stage,
+    at: { event: arrival, atMs: followed.atMs },
+    sentence: texts.sends({ client: request.client, name: kindAndName(write.object ?? '') }),
+    about: aboutKind(object.kind),
+    letters: [arrow(actorThing(write), server, object.kind)],
+  };
+  for (const event of ofType(events, 'apiserver.authorized').slice(-1))
+    yield {
+      ...stage,
+      at: instantOf(event),
+      sentence: texts.authorizes({ user: event.data.user }),
+      about: texts.aboutAuth(),
+    };
+  for (const event of ofType(events, 'apiserver.validated').slice(-1))
+    yield {
+      ...stage,
+      at: instantOf(event),
+      sentence: mutationOf(write, story) ?? texts.validates(),
+      about: texts.aboutAdmission(),
+    };
+
+  const closeUp = { name: 'write', arrival } as const;
+  const model = writeModel(story.at(write), closeUp);
+  if (model === undefined) return;
+  const members = model.members.map(({ machine }) => partThing(machine, 'etcd'));
+  const leader = members[model.members.findIndex(({ isLeader }) => isLeader)] ?? server;
+  const inEtcd = { beat: 'etcd', closeUp, highlighted: members } as const;
+  for (const event of members.length > 1 ? ofType(events, 'etcd.committed').slice(0, 1) : [])
+    yield {
+      ...inEtcd,
+      at: instantOf(event),
+      sentence: texts.commits({ needed: model.needed, members: members.length }),
+      about: texts.aboutQuorum(),
+      letters: members
+        .filter((each) => each !== leader)
+        .slice(0, 3)
+        .map((each) => arrow(leader, each, 'append')),
+    };
+  // The watchers hear of it a moment after the write.
+  const notified = story
+    .at({ atMs: write.atMs + 1 })
+    .request(arrival)
+    ?.events.at(-1);
+  yield {
+    ...inEtcd,
+    at: notified === undefined ? write : instantOf(notified),
+    sentence: texts.stores({ revision }),
+    about: texts.aboutWatch(),
+    letters: [arrow(leader, server, `revision ${revision}`)],
+  };
+}
+
+function mutationOf(write: Effect<'write'>, story: StoryContext): Sentence | undefined {
+  const events = story.at(write).request(write.data.arrival)?.events ?? [];
+  const plugins = ofType(events, 'apiserver.mutated')
+    .map(({ data }) => data.plugin)
+    .filter((plugin) => notableMutators.test(plugin));
+  if (plugins.length === 0) return undefined;
+  return texts.mutates({ plugins: shortList(plugins), name: kindAndName(write.object ?? '') });
+}
+
+/** The written objects, with those that each one names or selects. */
+function listOf(group: Group<'write'>): Subject {
+  const labelsOf = (object: ApiObject) => {
+    const template = templateFields[object.kind];
+    return template && (valueAt(object, [...template, 'metadata', 'labels']) as Labels | undefined);
+  };
+  const objects = group.map((effect) => {
+    const { object } = effect.data;
+    const selector = versionsOf(effect, 'Service').after?.spec?.selector;
+    const selected = group.filter(
+      ({ data }) =>
+        selector &&
+        data.object.metadata.namespace === object.metadata.namespace &&
+        matchesMap(selector, labelsOf(data.object)),
+    );
+    const named = referencesOf(object)
+      .map(({ target }) => target)
+      .filter((ref) => !/\/(default|kube-root-ca\.crt)$/.test(ref));
+    return {
+      ref: effect.object ?? '',
+      uses: [...new Set([...selected.flatMap((each) => each.object ?? []), ...named])],
+    };
+  });
+  return { name: 'match', objects };
+}
+
+function describe(group: Group<'write'>): Pick<Draft, 'sentence' | 'about'> {
+  const { action, object, before, isGone } = group[0].data;
+  const names = shortList(group.map((each) => kindAndName(each.object ?? '')));
+  const about = aboutKind(object.kind);
+  if (action === 'create') return { sentence: texts.create({ names }), about };
+  if (isGone) return { sentence: texts.delete({ names }), about };
+  if (action === 'delete') return { sentence: texts.mark({ names }), about: texts.aboutMark() };
+  const paths = diffFields(before, object).flatMap(({ sign, path }) => (sign === '' ? [] : [path]));
+  const fields = [
+    ...new Set(
+      paths.map((path) =>
+        path
+          .slice(0, 2)
+          .join('.')
+          .replace(/\.\d+$/, ''),
+      ),
+    ),
+  ];
+  const term = fieldTerms.find((name) => paths.some((path) => path[1] === name));
+  return {
+    sentence: texts.update({ names, fields: fields.slice(0, 2).join('`, `') || 'metadata' }),
+    about: term === undefined ? about : texts[term](),
+  };
+}
+
+export const apiWrite = defineExplainer({
+  name: 'api-write',
+  on: ['write'],
+  beat: 'request',
+  matches: (effect) =>
+    effect.actor === 'user' && effect.data.subresource !== 'eviction' && !isHelmRecord(effect),
+  key: ({ data, object }) =>
+    data.action === 'update'
+      ? `update ${parseRef(object ?? '').kind}`
+      : `${data.action} ${data.isGone}`,
+  *explain(group, story) {
+    const [first] = group;
+    const isCreation = first.data.action === 'create';
+    const followed = group.find(({ object }) => isCreation && object === story.followed.workload);
+    const stages = [...stagesOf(followed ?? first, story)];
+    if (isCreation && group.length > 1) {
+      const client = story.at(first).request(first.data.arrival)?.request.client ?? 'kubectl';
+      yield {
+        sentence: texts.many({ client, count: group.length }),
+        about: texts.aboutMany(),
+        closeUp: listOf(group),
+        at: followed && stages[0]?.at,
+        details: followed ? [] : stages,
+      };
+      if (followed === undefined) return;
+    }
+    if (stages.length > 0 && (followed ?? mutationOf(first, story)) !== undefined) yield* stages;
+    else yield { ...describe(group), closeUp: changeOf(first), details: stages };
+  },
+});

@@ -1,0 +1,127 @@
+// How the values of a ConfigMap or Secret reach containers, and which of them go stale.
+import { defineTexts } from '#actions/text.ts';
+import { referencesOf } from '../../apps/relations.ts';
+import { configModel } from '../../closeups/config.ts';
+import { defineExplainer, isFollowed, nameOf } from '../explainer.ts';
+import { podThing } from '../story.ts';
+import { aboutKind } from './kinds.ts';
+import { isHelmRecord } from '../effects/effect.ts';
+
+const texts = defineTexts('explain.configuration', {
+  unused: {
+    en: 'No running pod reads {{kind}} {{name}} as a variable or a file.',
+    ko: '{{kind, kind}} {{name, 을}} 환경 변수나 파일로 읽는 파드는 없어요.',
+  },
+  stale: {
+    en: '{{pod}} keeps running, and still sees the old value.',
+    ko: '{{pod, 은}} 계속 실행 중이고, 아직 이전 값을 보고 있어요.',
+  },
+  unaffected: {
+    en: "The values that {{pod}} reads haven't changed.",
+    ko: '{{pod, 이}} 읽는 값은 바뀌지 않았어요.',
+  },
+  aboutStale: {
+    en: "Changing a **{{kind}}** doesn't restart the pods that use it.",
+    ko: '**{{kind, kind}}** 내용을 바꿔도 이를 사용하는 파드는 재시작되지 않아요.',
+  },
+  synced: {
+    en: 'The kubelet updates the mounted file in {{pod}}.',
+    ko: 'kubelet이 {{pod}}에 마운트된 파일을 갱신해요.',
+  },
+  partlySynced: {
+    en: 'The kubelet updates the mounted file. `{{target}}` keeps the old value.',
+    ko: 'kubelet이 마운트된 파일을 갱신해요. `{{target}}`에는 이전 값이 남아요.',
+  },
+  aboutSync: {
+    en: '**Environment variables** and subPath mounts are set once, when the container starts.',
+    ko: '**환경 변수**와 subPath 마운트는 컨테이너가 시작할 때 한 번만 설정돼요.',
+  },
+  injects: {
+    en: 'The container gets `{{target}}` from {{kind}} {{name}}.',
+    ko: '컨테이너가 {{kind, kind}} {{name}}에서 `{{target}}` 값을 받아요.',
+  },
+  did: { en: 'Updated mounted files in {{names, and}}', ko: '{{names, and}}의 마운트된 파일 갱신' },
+});
+
+/** The kubelet refreshes volumes every 60 to 90 seconds. */
+const syncMs = 100_000;
+
+export const configChange = defineExplainer({
+  name: 'config-change',
+  on: ['write'],
+  beat: 'config',
+  matches: ({ actor, data }, { followed }) =>
+    actor === 'user' &&
+    ['ConfigMap', 'Secret'].includes(data.object.kind) &&
+    (data.action === 'update' || followed.workload === undefined),
+  key: ({ object = '', data }) => (data.action === 'update' ? object : ''),
+  *explain([effect], story) {
+    const closeUp = { name: 'config', ref: effect.object ?? '' } as const;
+    const model = configModel(story.at(effect), closeUp);
+    if (model === undefined || isHelmRecord(effect)) return;
+    const { kind, source: name, pod, uses } = model;
+    if (pod === undefined)
+      return yield {
+        sentence: texts.unused({ kind, name }),
+        about: texts.aboutSync(),
+        closeUp,
+        letters: [],
+      };
+    if (effect.data.action !== 'update') return;
+    const stale = uses.shown.filter(({ isStale }) => isStale);
+    yield {
+      sentence: (stale.length > 0 ? texts.stale : texts.unaffected)({ pod: pod.name }),
+      about: texts.aboutStale({ kind }),
+      closeUp,
+      highlighted: [podThing(pod.key)],
+      letters: [],
+      waitMs: stale.some(({ how }) => how === 'file') ? syncMs : 0,
+    };
+  },
+});
+
+export const volumeRefresh = defineExplainer({
+  name: 'volume-refresh',
+  on: ['kubelet.volume-updated'],
+  beat: 'config',
+  matches: ({ data }, { effects }) =>
+    effects.some(({ object = '' }) => data.sources.includes(object)),
+  *explain([effect], story) {
+    const ref =
+      story.effects.findLast(({ object = '' }) => effect.data.sources.includes(object))?.object ??
+      '';
+    const closeUp = { name: 'config', ref, pod: effect.data.pod } as const;
+    const stale = configModel(story.at(effect), closeUp)?.uses.shown.find(({ isStale }) => isStale);
+    const sentence = stale
+      ? texts.partlySynced({ target: stale.target })
+      : texts.synced({ pod: nameOf(effect.object) });
+    yield { at: effect, sentence, about: texts.aboutSync(), closeUp };
+  },
+  summarize: () => ({ text: texts.did }),
+});
+
+export const configInjection = defineExplainer({
+  name: 'config-injection',
+  on: ['kubelet.container-started'],
+  beat: 'kubelet',
+  matches: (effect, story) =>
+    isFollowed(effect, story) && effect.pod?.spec.containers.at(-1)?.name === effect.data.container,
+  *explain([effect], story) {
+    const refs = new Set((effect.pod ? referencesOf(effect.pod) : []).map(({ target }) => target));
+    const sources = [...refs].filter(
+      (ref) => /^(ConfigMap|Secret)\//.test(ref) && !ref.endsWith('/kube-root-ca.crt'),
+    );
+    for (const ref of sources.slice(0, 2)) {
+      const closeUp = { name: 'config', ref, pod: effect.data.pod } as const;
+      const model = configModel(story.at(effect), closeUp);
+      const target = model?.uses.shown.map((use) => use.target).join('`, `');
+      if (model && target)
+        yield {
+          at: effect,
+          sentence: texts.injects({ target, kind: model.kind, name: model.source }),
+          about: aboutKind(model.kind),
+          closeUp,
+        };
+    }
+  },
+});

@@ -1,0 +1,105 @@
+// The Eviction API, which respects disruption budgets, and the kubelet's own evictions, which don't.
+import { defineTexts } from '#actions/text.ts';
+import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
+import { matchesLabelSelector } from '#api/meta/labels.ts';
+import { refOf } from '../../apps/catalog.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { changeOf, defineExplainer, keyOf, lastOf, objectsOf } from '../explainer.ts';
+import { shortMachine } from '../names.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.evictions', {
+  evicts: {
+    en: 'The API server allows the eviction of {{names, and}}.',
+    ko: 'API 서버가 {{names, and}}의 축출을 허용해요.',
+  },
+  about: {
+    en: 'The **Eviction API** deletes a pod only if no disruption budget objects.',
+    ko: '**축출(Eviction) API**는 PDB가 허용할 때만 파드를 삭제해요.',
+  },
+  blocked: {
+    en: "PodDisruptionBudget {{budget}} doesn't allow evicting {{names, and}} right now.",
+    ko: 'PDB {{budget, 이}} 지금은 {{names, and}}의 축출을 허용하지 않아요.',
+  },
+  pressure: {
+    en: 'The kubelet on {{node}} evicts {{names, and}} to free up resources.',
+    ko: '{{node}}의 kubelet이 리소스를 확보하려고 {{names, and, 을}} 축출해요.',
+  },
+  aboutPressure: {
+    en: '**Node-pressure eviction** ignores disruption budgets.',
+    ko: '**노드 압박 축출**은 PDB를 따르지 않아요.',
+  },
+  did: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
+  didBlock: { en: 'Refused to evict {{names, and}}', ko: '{{names, and}} 축출 거부' },
+});
+
+export const apiEviction = defineExplainer({
+  name: 'api-eviction',
+  on: ['write'],
+  beat: 'eviction',
+  matches: (effect) => effect.data.subresource === 'eviction' && isAction(effect, 'delete', 'Pod'),
+  key: ({ object }, { effects }) =>
+    effectsOf(effects, 'rejection').some((each) => each.object === object && each.data.code === 429)
+      ? 'retry'
+      : '',
+  *explain(group) {
+    yield {
+      sentence: texts.evicts(objectsOf(group)),
+      about: texts.about(),
+      closeUp: changeOf(group[0]),
+    };
+  },
+  summarize: () => ({ text: texts.did }),
+});
+
+export const blockedEviction = defineExplainer({
+  name: 'blocked-eviction',
+  on: ['rejection'],
+  beat: 'eviction',
+  matches: ({ data }) => data.request.subresource === 'eviction' && data.code === 429,
+  *explain(group, story) {
+    const snapshot = story.at(lastOf(group));
+    const budgetOf = (effect: Effect<'rejection'>) => {
+      const labels = snapshot.pod(keyOf(effect))?.pod.metadata.labels;
+      const budgets = snapshot.list<PodDisruptionBudget>(
+        'PodDisruptionBudget',
+        effect.data.request.namespace,
+      );
+      return budgets.find(({ spec }) => matchesLabelSelector(spec?.selector, labels))?.metadata
+        .name;
+    };
+    const budget = budgetOf(group[0]);
+    if (budget === undefined) return;
+    yield {
+      sentence: texts.blocked({
+        budget,
+        ...objectsOf(group.filter((each) => budgetOf(each) === budget)),
+      }),
+      about: kindTerms.PodDisruptionBudget(),
+      closeUp: {
+        name: 'match',
+        ref: refOf('PodDisruptionBudget', group[0].data.request.namespace, budget),
+      },
+    };
+  },
+  summarize: () => ({ text: texts.didBlock, actor: 'kube-apiserver' }),
+});
+
+export const pressureEviction = defineExplainer({
+  name: 'pressure-eviction',
+  on: ['write'],
+  beat: 'eviction',
+  matches(effect) {
+    const { before, after } = versionsOf(effect, 'Pod');
+    return after?.status?.reason === 'Evicted' && before?.status?.reason !== 'Evicted';
+  },
+  *explain(group) {
+    const node = shortMachine(group[0].place.machine);
+    yield {
+      sentence: texts.pressure({ node, ...objectsOf(group) }),
+      about: texts.aboutPressure(),
+      closeUp: changeOf(group[0]),
+    };
+  },
+  summarize: () => ({ text: texts.did }),
+});

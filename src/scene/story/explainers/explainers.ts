@@ -1,0 +1,138 @@
+// Stage 3 of a story: every explainer. Where several match one effect, their steps come in this order.
+import type { Explainer } from '../explainer.ts';
+import { apiWrite } from './api-write.ts';
+import { rejection, failedLookup } from './rejection.ts';
+import { permissions, accessReview } from './permissions.ts';
+import {
+  networkPolicy,
+  budgetStatus,
+  quotaStatus,
+  podSecurity,
+  newResourceType,
+  certificateSigning,
+} from './policies.ts';
+import { replicaSets, rolloutComplete, partitionedUpdate, autoscaling } from './rollout.ts';
+import { replicaCount, statefulPods, daemonPods, ownership } from './replicas.ts';
+import { jobProgress, jobEnd, cronSchedule, cronRun } from './jobs.ts';
+import { newClaim, provisioning, binding, volumePhase } from './storage.ts';
+import { scheduling, unschedulable, preemption, nodeScaleUp } from './scheduling.ts';
+import { podSetup, containerStart, podReady, startFailure } from './pod-start.ts';
+import { configChange, volumeRefresh, configInjection } from './configuration.ts';
+import {
+  probeFailure,
+  containerKill,
+  containerExit,
+  containerRestart,
+  backOff,
+  termination,
+  lateRemoval,
+} from './container-life.ts';
+import { taints, taintEviction } from './taints.ts';
+import { apiEviction, blockedEviction, pressureEviction } from './evictions.ts';
+import {
+  garbageCollection,
+  namespaceDeletion,
+  finalizers,
+  namespaceDefaults,
+  helmRendering,
+  helmRecord,
+} from './lifecycle.ts';
+import {
+  serviceType,
+  endpointsAdded,
+  endpointsRemoved,
+  proxyRules,
+  externalAddress,
+  ingressRules,
+} from './services.ts';
+import { connection, lookup, podStream } from './network.ts';
+import { traffic } from './traffic.ts';
+import { fault, componentProcess } from './faults.ts';
+import { nodeStatus, massOutage } from './node-status.ts';
+import { election, etcdAlarm } from './raft.ts';
+import { leaderLease, balancerHealth } from './failover.ts';
+import { apiRead, unstoredWrite, unchanged, discovery, etcdctl, localCommand } from './api-read.ts';
+
+export const explainers: readonly Explainer[] = [
+  apiWrite,
+  rejection,
+  permissions,
+  accessReview,
+  networkPolicy,
+  budgetStatus,
+  quotaStatus,
+  podSecurity,
+  newResourceType,
+  certificateSigning,
+  replicaSets,
+  rolloutComplete,
+  partitionedUpdate,
+  autoscaling,
+  replicaCount,
+  statefulPods,
+  daemonPods,
+  ownership,
+  jobProgress,
+  jobEnd,
+  cronSchedule,
+  cronRun,
+  newClaim,
+  provisioning,
+  binding,
+  volumePhase,
+  scheduling,
+  unschedulable,
+  preemption,
+  nodeScaleUp,
+  podSetup,
+  containerStart,
+  podReady,
+  startFailure,
+  configChange,
+  volumeRefresh,
+  configInjection,
+  probeFailure,
+  containerKill,
+  containerExit,
+  containerRestart,
+  backOff,
+  termination,
+  lateRemoval,
+  taints,
+  taintEviction,
+  apiEviction,
+  blockedEviction,
+  pressureEviction,
+  garbageCollection,
+  namespaceDeletion,
+  finalizers,
+  namespaceDefaults,
+  helmRendering,
+  helmRecord,
+  serviceType,
+  endpointsAdded,
+  endpointsRemoved,
+  proxyRules,
+  externalAddress,
+  ingressRules,
+  connection,
+  lookup,
+  podStream,
+  traffic,
+  fault,
+  componentProcess,
+  nodeStatus,
+  massOutage,
+  election,
+  etcdAlarm,
+  leaderLease,
+  balancerHealth,
+  etcdctl,
+  // The last resorts, from the most to the least telling.
+  unstoredWrite,
+  unchanged,
+  failedLookup,
+  apiRead,
+  discovery,
+  localCommand,
+];

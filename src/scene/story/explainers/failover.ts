@@ -1,0 +1,119 @@
+// The rest of a highly available control plane: Leases, health checks and the load balancer.
+import { defineTexts } from '#actions/text.ts';
+import { refOf } from '../../apps/catalog.ts';
+import { elected } from '../../closeups/subject.ts';
+import { defineExplainer } from '../explainer.ts';
+import { shortList, shortMachine } from '../names.ts';
+import { actorThing, apiServerThing, arrow } from '../step.ts';
+
+const texts = defineTexts('explain.failover', {
+  acquires: {
+    en: 'The {{program, part}} on {{node}} acquires the Lease, and takes over.',
+    ko: '{{node}}의 {{program, part, 이}} 리스를 획득해 일을 넘겨받아요.',
+  },
+  aboutLease: {
+    en: "A **Lease** that hasn't been renewed for 15 seconds is free for another instance to take.",
+    ko: '15초 동안 갱신되지 않은 **리스(Lease)**는 다른 인스턴스가 가져갈 수 있어요.',
+  },
+  loses: {
+    en: "The {{program, part}} on {{node}} can't renew its Lease, so it exits.",
+    ko: '{{node}}의 {{program, part, 이}} 리스를 갱신하지 못해 스스로 종료해요.',
+  },
+  aboutExit: {
+    en: "In **leader election**, a leader that is in doubt stops, so that two don't work at once.",
+    ko: '**리더 선출**에서는 둘이 동시에 일하지 않도록, 자격이 불확실한 리더가 스스로 멈춰요.',
+  },
+  standsBy: {
+    en: 'The {{program, part}} on {{node}} sees that {{holder}} holds the Lease.',
+    ko: '{{node}}의 {{program, part, 이}} {{holder}}에 리스가 있는 것을 확인해요.',
+  },
+  aboutStandby: {
+    en: "A returning instance doesn't get its old role back. It becomes a **standby**.",
+    ko: '돌아온 인스턴스는 예전 역할을 되찾지 않고 **대기(standby)** 상태가 돼요.',
+  },
+  down: {
+    en: 'The load balancer stops sending API requests to {{nodes, and}}.',
+    ko: '로드 밸런서가 {{nodes, and, 으로}} API 요청을 보내지 않아요.',
+  },
+  up: {
+    en: 'The load balancer sends API requests to {{nodes, and}} again.',
+    ko: '로드 밸런서가 다시 {{nodes, and, 으로}} API 요청을 보내요.',
+  },
+  aboutBalancer: {
+    en: 'All API servers are active at once. **Health checks** decide which ones get requests.',
+    ko: 'API 서버는 모두 동시에 동작해요. 어디로 요청을 보낼지는 **헬스 체크**로 정해요.',
+  },
+  didAcquire: { en: 'Took over on {{names, and}}', ko: '{{names, and}}에서 리더 인계' },
+  didExit: { en: 'Lost its Lease on {{names, and}}', ko: '{{names, and}}에서 리스 상실' },
+});
+
+const rows = {
+  'lease.acquired': texts.didAcquire,
+  'lease.lost': texts.didExit,
+  'lease.standby': undefined,
+};
+
+export const leaderLease = defineExplainer({
+  name: 'leader-lease',
+  on: ['lease.acquired', 'lease.lost', 'lease.standby'],
+  beat: 'failover',
+  matches: ({ data, place }, { root }) =>
+    data.type !== 'lease.standby' ||
+    (place.machine === root.machine && !data.holder.startsWith(`${place.machine}_`)),
+  key: ({ data }) => (data.type === 'lease.acquired' ? data.lease : data.type),
+  *explain([effect]) {
+    const { data, actor, place } = effect;
+    const program = elected.find((name) => name === actor);
+    if (program === undefined) return;
+    const params = { program, node: shortMachine(place.machine) };
+    const step = {
+      at: effect,
+      closeUp: { name: 'lease', program },
+      highlighted: [actorThing(effect)],
+    } as const;
+    if (data.type === 'lease.acquired')
+      yield { ...step, sentence: texts.acquires(params), about: texts.aboutLease() };
+    else if (data.type === 'lease.lost')
+      yield { ...step, sentence: texts.loses(params), about: texts.aboutExit() };
+    else
+      yield {
+        ...step,
+        sentence: texts.standsBy({
+          ...params,
+          holder: shortMachine(data.holder.split('_')[0] ?? ''),
+        }),
+        about: texts.aboutStandby(),
+      };
+  },
+  summarize({ data, place }) {
+    const text = rows[data.type];
+    return text && { text, name: shortMachine(place.machine) };
+  },
+});
+
+export const balancerHealth = defineExplainer({
+  name: 'balancer-health',
+  on: ['lb.backend-down', 'lb.backend-up'],
+  beat: 'failover',
+  key: ({ data }) => data.type,
+  *explain(group, story) {
+    const [first] = group;
+    const isDown = first.data.type === 'lb.backend-down';
+    const backends = group.map(({ data }) => data.backend.split(':')[0]);
+    const machines = story
+      .at(first)
+      .records('machine')
+      .filter(({ name, address }) => backends.includes(address) || backends.includes(name))
+      .map(({ name }) => name);
+    yield {
+      sentence: (isDown ? texts.down : texts.up)({ nodes: shortList(machines.map(shortMachine)) }),
+      about: texts.aboutBalancer(),
+      closeUp: { name: 'match', ref: refOf('Machine', '', machines[0] ?? '') },
+      letters: machines
+        .slice(0, 1)
+        .map((machine) =>
+          arrow(actorThing(first), apiServerThing(machine), 'health check', isDown),
+        ),
+    };
+  },
+});

@@ -1,0 +1,306 @@
+// A fault or repair itself: what it hits, before anything in the cluster has noticed.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { isReady } from '#api/core/pod-state.ts';
+import type { Node } from '#api/generated/core-v1.ts';
+import { refOf } from '../../apps/catalog.ts';
+import { leaseModel } from '../../closeups/lease.ts';
+import { isUsersPod, podsOn, outageOf, replicaNodesOf } from '../../closeups/match/nodes.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
+import { elected, type Subject } from '../../closeups/subject.ts';
+import { etcdAfter, firstSideOf } from '../../etcd-group.ts';
+import { forecastOutside } from '../../impact.ts';
+import { hasType, type Effect } from '../effects/effect.ts';
+import { programOf } from '../effects/read-effect.ts';
+import { machinesOf, processOf } from '../effects/timeouts.ts';
+import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
+import { shortList, shortMachine } from '../names.ts';
+import { machineThing, partThing } from '../story.ts';
+
+const texts = defineTexts('explain.faults', {
+  off: {
+    en: { one: '{{machines}} loses power.', other: '{{machines, and}} lose power.' },
+    ko: '{{machines, and}}의 전원이 꺼져요.',
+  },
+  on: {
+    en: { one: '{{machines}} powers on and boots.', other: '{{machines, and}} power on and boot.' },
+    ko: '{{machines, and}}의 전원이 켜지고 부팅이 시작돼요.',
+  },
+  cut: {
+    en: {
+      one: '{{machines}} is cut off from the rest of the cluster.',
+      other: '{{machines, and}} are cut off from the rest of the cluster.',
+    },
+    ko: '{{machines, and, 이}} 클러스터의 나머지와 단절돼요.',
+  },
+  didCut: {
+    en: 'Disrupted the network of {{names, and}}',
+    ko: '{{names, and}}의 네트워크에 장애 주입',
+  },
+  aboutSingle: {
+    en: {
+      one: '{{workloads}} has no **replica** on another working node.',
+      other: '{{workloads, and}} have no **replica** on another working node.',
+    },
+    ko: '{{workloads, and, 은}} 정상인 다른 노드에 **레플리카**가 없어요.',
+  },
+  aboutBoot: {
+    en: "The kubelet starts first, and then starts the node's pods, including any **static pods**.",
+    ko: 'kubelet이 먼저 시작되고, 이어서 **스태틱 파드**를 포함한 노드의 파드를 시작해요.',
+  },
+  unnoticed: {
+    en: 'The API server still lists {{nodes, and}} as Ready. Only the heartbeats have stopped.',
+    ko: 'API 서버에는 {{nodes, and, 이}} 아직 Ready로 나와요. 하트비트만 끊겼어요.',
+  },
+  aboutHeartbeat: {
+    en: "A kubelet's **heartbeat** is a Lease that it renews every 10 seconds.",
+    ko: 'kubelet의 **하트비트**는 10초마다 갱신하는 리스(Lease)예요.',
+  },
+  unwatched: {
+    en: 'The control plane is down too, so nothing marks {{nodes, and}} NotReady or replaces any pods.',
+    ko: '컨트롤 플레인도 멈춰 있어서 {{nodes, and, 을}} NotReady로 표시하거나 파드를 교체하지 못해요.',
+  },
+  quorumKept: {
+    en: 'etcd still has a quorum: {{left}} of {{members}} members are connected.',
+    ko: 'etcd는 쿼럼을 유지해요. 멤버 {{members}}개 중 {{left}}개가 연결돼 있어요.',
+  },
+  leaderLost: {
+    en: 'etcd loses its leader, {{leader}}. The other {{left}} of {{members}} members are still a quorum.',
+    ko: 'etcd가 리더 {{leader, 을}} 잃어요. 멤버 {{members}}개 중 남은 {{left}}개로 쿼럼은 유지돼요.',
+  },
+  aboutQuorum: {
+    en: 'A **quorum** is a majority of the members. etcd needs one to elect a leader or commit a write.',
+    ko: '**쿼럼(정족수)**은 멤버의 과반수예요. 리더 선출과 쓰기 커밋에 필요해요.',
+  },
+  quorumLost: {
+    en: 'etcd has {{left}} of {{members}} members and needs {{needed}}, so it can store nothing.',
+    ko: 'etcd 멤버가 {{members}}개 중 {{left}}개뿐이에요. {{needed}}개가 필요해서 아무것도 저장할 수 없어요.',
+  },
+  aboutLost: {
+    en: 'Without a **quorum**, nothing is scheduled, scaled or replaced. Running pods keep running.',
+    ko: '**쿼럼**이 없으면 스케줄링, 스케일링, 파드 교체가 멈춰요. 실행 중인 파드는 계속 돌아요.',
+  },
+  leaseHolder: {
+    en: 'The {{program, part}} on {{node}} holds the Lease, and has stopped renewing it.',
+    ko: '{{node}}의 {{program, part, 이}} 리스를 쥔 채 갱신을 멈췄어요.',
+  },
+  aboutLease: {
+    en: 'With **leader election**, only the holder of a Lease is active. Any others stand by.',
+    ko: '**리더 선출**에서는 리스를 가진 인스턴스만 일하고 나머지는 대기해요.',
+  },
+  stops: { en: '{{program}} stops on {{node}}.', ko: '{{node}}에서 {{program, 이}} 중지돼요.' },
+  starts: {
+    en: '{{program}} starts again on {{node}}.',
+    ko: '{{node}}에서 {{program, 이}} 다시 시작돼요.',
+  },
+  aboutUnit: {
+    en: "It's a **systemd service**, so it starts without the control plane.",
+    ko: '**systemd 서비스**라서 컨트롤 플레인 없이도 시작돼요.',
+  },
+  aboutStatic: {
+    en: "It's a **static pod**: the kubelet runs it from a file, without the API server.",
+    ko: '**스태틱 파드**라서 kubelet이 API 서버 없이 파일만 보고 실행해요.',
+  },
+  aboutCertificates: {
+    en: "kubeadm's **certificates** are valid for one year. `kubeadm certs renew all` renews them.",
+    ko: 'kubeadm의 **인증서**는 1년 동안 유효하고, `kubeadm certs renew all`로 갱신해요.',
+  },
+  kubelet: {
+    en: "Without the **kubelet**, a node's pods keep running, but nothing restarts them or reports on them.",
+    ko: '**kubelet**이 없어도 파드는 계속 돌지만, 재시작과 상태 보고는 멈춰요.',
+  },
+  containerd: {
+    en: "Without the **container runtime**, the node can't start or stop containers.",
+    ko: '**컨테이너 런타임**이 없으면 노드가 컨테이너를 시작하거나 중지할 수 없어요.',
+  },
+  'kube-apiserver': {
+    en: "Every component works through an **API server**. Running pods don't need one.",
+    ko: '모든 컴포넌트는 **API 서버**를 통해 일해요. 실행 중인 파드에는 필요 없어요.',
+  },
+  'kube-proxy': {
+    en: 'Without **kube-proxy**, the node keeps its Service rules, but they go stale.',
+    ko: '**kube-proxy**가 없으면 노드의 서비스 규칙은 남지만 갱신되지 않아요.',
+  },
+  'calico-node': {
+    en: "Without the **network plugin's** agent, the node keeps its routes, but gets no new ones.",
+    ko: '**네트워크 플러그인** 에이전트가 없으면 기존 경로는 남지만 새 경로는 추가되지 않아요.',
+  },
+  didPowerOff: { en: 'Powered off {{names, and}}', ko: '{{names, and}} 전원 끔' },
+  didPowerOn: { en: 'Powered on {{names, and}}', ko: '{{names, and}} 전원 켬' },
+  didStop: { en: 'Stopped on {{names, and}}', ko: '{{names, and}}에서 중지' },
+  didStart: { en: 'Started on {{names, and}}', ko: '{{names, and}}에서 시작' },
+});
+
+/** A silent node is noticed within 55 seconds, or 20 more if the controllers fail over first. */
+const faultWaitMs = 80_000;
+const repairWaitMs = 30_000;
+const yearMs = 365 * 86_400_000;
+const agents = ['kubelet', 'containerd', 'kube-apiserver', 'kube-proxy', 'calico-node'] as const;
+
+const machineView = (machine: string): Subject => ({
+  name: 'match',
+  ref: refOf('Machine', '', machine),
+});
+const etcdOf = (snapshot: Snapshot) =>
+  etcdAfter([...snapshot.records('process'), ...snapshot.records('fault')], {});
+
+function aboutLoss(process: string): Sentence | undefined {
+  const agent = agents.find((name) => name === programOf(process));
+  return agent && texts[agent]();
+}
+
+function aboutFault(
+  { data: { what, isRepair }, place }: Effect<'fault'>,
+  now: Snapshot,
+  lost: readonly string[],
+) {
+  if (isRepair)
+    return what.type === 'machine.on' && now.get('Node', '', place.machine)
+      ? texts.aboutBoot()
+      : undefined;
+  if (what.type === 'machine.clock')
+    return what.skewMs > yearMs ? texts.aboutCertificates() : undefined;
+  if (what.type === 'process.frozen' || what.type === 'process.exited') return aboutLoss(what.name);
+  const app = now.application();
+  const alone = lost
+    .flatMap((node) => podsOn(now, node))
+    .filter((pod) => isUsersPod(pod) && replicaNodesOf(now, pod).length === 0);
+  const names = app.workloads
+    .filter(({ pods }) => pods.some(({ object }) => alone.includes(object)))
+    .map(({ name }) => name);
+  if (names.length > 0)
+    return texts.aboutSingle({ workloads: shortList(names), count: names.length });
+  const machine = now.records('machine').find(({ name }) => name === lost.join());
+  return machine && forecastOutside(machine);
+}
+
+function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
+  const { together: had, leader } = etcdOf(earlier);
+  const { together, members, needed } = etcdOf(now);
+  if (together.length >= had.length) return;
+  const params = {
+    left: together.length,
+    members: members.length,
+    needed,
+    leader: shortMachine(leader),
+  };
+  const step = {
+    beat: 'election',
+    closeUp: { name: 'election' },
+    highlighted: members.map((each) => partThing(each, 'etcd')),
+  } as const;
+  if (together.length < needed)
+    return yield { ...step, sentence: texts.quorumLost(params), about: texts.aboutLost() };
+  const text = leader === '' || together.includes(leader) ? texts.quorumKept : texts.leaderLost;
+  yield { ...step, sentence: text(params), about: texts.aboutQuorum() };
+}
+
+function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft> {
+  const workers = now
+    .records('machine')
+    .filter(({ name, role }) => role === 'worker' && lost.includes(name));
+  const ready = workers
+    .map(({ name }) => name)
+    .filter((name) => isReady(now.get<Node>('Node', '', name)));
+  const [node] = ready;
+  if (node === undefined) return;
+  const { together, needed } = etcdOf(now);
+  const text = together.length < needed ? texts.unwatched : texts.unnoticed;
+  yield {
+    sentence: text({ nodes: shortList(ready.map(shortMachine)) }),
+    about: texts.aboutHeartbeat(),
+    closeUp: { name: 'clocks', node, sinceMs: now.atMs, focus: 'node' },
+    highlighted: ready.map(machineThing),
+  };
+}
+
+export const fault = defineExplainer({
+  name: 'fault',
+  on: ['fault'],
+  beat: 'fault',
+  key: ({ event }, { effects }) =>
+    String(effects.findLast((each) => hasType(each, 'fault'))?.event ?? event),
+  *explain(group, story) {
+    const [first] = group;
+    const { what, isRepair } = first.data;
+    const [earlier, now] = [story.at(justBefore(first)), story.at({ atMs: lastOf(group).atMs })];
+    const named = group.flatMap(({ data, place }) =>
+      'rule' in data.what ? machinesOf(data.what.rule) : [place.machine],
+    );
+    const lost = named.filter((machine) => outageOf(now, machine) !== undefined && !isRepair);
+    const hit = lost.length > 0 ? lost : named;
+    const params = { machines: shortList(hit.map(shortMachine)), count: hit.length };
+    let { sentence } = first.data;
+    if (what.type === 'machine.on') sentence = texts.on(params);
+    if (what.type === 'machine.off' && lost.length > 0) sentence = texts.off(params);
+    if (what.type === 'fault.added' && lost.length > 0) sentence = texts.cut(params);
+    const process = processOf(what);
+    yield {
+      beat: isRepair ? 'recovery' : 'fault',
+      sentence,
+      about: aboutFault(first, now, lost),
+      closeUp: machineView(hit[0] ?? ''),
+      highlighted: process
+        ? [partThing(first.place.machine, programOf(process))]
+        : hit.map(machineThing),
+      waitMs: isRepair ? repairWaitMs : faultWaitMs,
+    };
+    yield* quorumSteps(earlier, now);
+    yield* heartbeatSteps(now, lost);
+    const program = elected.find((name) => name === process);
+    const closeUp = program && ({ name: 'lease', program } as const);
+    const { machine } = first.place;
+    if (closeUp && !isRepair && leaseModel(now, closeUp)?.holder === machine) {
+      const holds = texts.leaseHolder({ program: process, node: shortMachine(machine) });
+      yield {
+        beat: 'failover',
+        sentence: holds,
+        about: texts.aboutLease(),
+        closeUp,
+        highlighted: [partThing(machine, process)],
+      };
+    }
+  },
+  summarize({ data: { what, sentence, undo }, place }) {
+    const name = shortMachine(place.machine);
+    if (what.type === 'machine.on') return { text: texts.didPowerOn, name };
+    if (what.type === 'fault.added')
+      return { text: texts.didCut, name: shortList(firstSideOf(what.rule).map(shortMachine)) };
+    return { text: undo?.do === 'power' ? texts.didPowerOff : () => sentence, name };
+  },
+});
+
+/** A component that a command stops or starts, or that is restarted after it was killed. */
+export const componentProcess = defineExplainer({
+  name: 'component-process',
+  on: ['process.started', 'process.exited'],
+  beat: 'recovery',
+  matches: (_, { root }) => !root.data.type.startsWith('machine.'),
+  key: ({ data }) => `${data.type} ${data.name}`,
+  *explain([{ data, place }]) {
+    const params = { program: data.name, node: shortMachine(place.machine) };
+    const step = {
+      closeUp: machineView(place.machine),
+      highlighted: [partThing(place.machine, data.name)],
+    };
+    if (data.type === 'process.exited')
+      return yield {
+        ...step,
+        beat: 'fault',
+        sentence: texts.stops(params),
+        about: aboutLoss(data.name),
+        waitMs: faultWaitMs,
+      };
+    const isUnit = data.name === 'kubelet' || data.name === 'containerd';
+    yield {
+      ...step,
+      sentence: texts.starts(params),
+      about: isUnit ? texts.aboutUnit() : texts.aboutStatic(),
+      waitMs: repairWaitMs,
+    };
+  },
+  summarize: ({ data, place }) => ({
+    text: data.type === 'process.exited' ? texts.didStop : texts.didStart,
+    name: shortMachine(place.machine),
+    actor: data.name,
+  }),
+});

@@ -1,0 +1,161 @@
+// Jobs count completions, and CronJobs create Jobs on a schedule.
+import { defineTexts } from '#actions/text.ts';
+import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
+import type { Job } from '#api/generated/batch-v1.ts';
+import { isAction, versionsOf } from '../effects/effect.ts';
+import { defineExplainer, lastOf, nameOf, offerKubectl } from '../explainer.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.jobs', {
+  progress: {
+    en: 'The Job controller counts {{done}} of {{total}} completions, so the Job goes on.',
+    ko: '완료 수가 {{total}}개 중 {{done}}개라서 잡이 계속 진행돼요.',
+  },
+  complete: {
+    en: {
+      one: 'Job {{name}} is complete: one pod succeeded.',
+      other: 'Job {{name}} is complete: {{count}} pods succeeded.',
+    },
+    ko: '잡 {{name, 이}} 완료됐어요. 파드 {{count}}개가 성공했어요.',
+  },
+  aboutComplete: {
+    en: '**Completed** pods stay until the Job is deleted, so you can read their logs.',
+    ko: '**완료된** 파드는 잡을 삭제할 때까지 남아 있어서 로그를 볼 수 있어요.',
+  },
+  failed: {
+    en: 'Job {{name}} has failed: `{{reason}}`.',
+    ko: '잡 {{name, 이}} 실패했어요: `{{reason}}`.',
+  },
+  aboutFailed: {
+    en: 'A Job retries until it reaches its **backoffLimit** or its deadline.',
+    ko: '잡은 **backoffLimit**이나 기한에 도달할 때까지 재시도해요.',
+  },
+  soon: {
+    en: 'Nothing runs until `{{schedule}}` is due, in {{seconds}} seconds.',
+    ko: '`{{schedule}}` 시각이 되는 {{seconds}}초 뒤까지는 아무것도 실행되지 않아요.',
+  },
+  later: {
+    en: 'Nothing runs until `{{schedule}}` is due, in {{minutes}} minutes.',
+    ko: '`{{schedule}}` 시각이 되는 {{minutes}}분 뒤까지는 아무것도 실행되지 않아요.',
+  },
+  suspended: {
+    en: 'The CronJob is suspended, so it creates no Jobs.',
+    ko: '크론잡이 일시 중지되어 잡을 만들지 않아요.',
+  },
+  due: {
+    en: 'The schedule is due, so the CronJob controller creates Job {{name}}.',
+    ko: '예약한 시각이 되어 크론잡 컨트롤러가 잡 {{name, 을}} 만들어요.',
+  },
+  runNow: { en: 'Run it now', ko: '지금 실행하기' },
+  didComplete: { en: 'Marked {{names, and}} complete', ko: '{{names, and}} 완료 처리' },
+  didFail: { en: 'Marked {{names, and}} failed', ko: '{{names, and}} 실패 처리' },
+});
+
+const longestWaitMs = 310_000;
+
+const endOf = (job: Job | undefined) =>
+  job?.status?.conditions?.find(
+    ({ type, status }) => status === 'True' && ['Complete', 'Failed'].includes(type),
+  );
+
+export const jobProgress = defineExplainer({
+  name: 'job-progress',
+  on: ['write'],
+  beat: 'completion',
+  matches(effect) {
+    const { before, after } = versionsOf(effect, 'Job');
+    const done = after?.status?.succeeded ?? 0;
+    return done > (before?.status?.succeeded ?? 0) && done < (after?.spec.completions ?? 0);
+  },
+  *explain(group) {
+    const effect = lastOf(group);
+    const { status, spec } = versionsOf(effect, 'Job').after ?? {};
+    const sentence = texts.progress({
+      done: status?.succeeded ?? 0,
+      total: spec?.completions ?? 0,
+    });
+    yield { sentence, about: kindTerms.Job(), closeUp: { name: 'loop', ref: effect.object ?? '' } };
+  },
+});
+
+export const jobEnd = defineExplainer({
+  name: 'job-end',
+  on: ['write'],
+  beat: 'completion',
+  matches(effect) {
+    const { before, after } = versionsOf(effect, 'Job');
+    return endOf(before) === undefined && endOf(after) !== undefined;
+  },
+  key: ({ workload = '' }) => workload,
+  *explain([effect]) {
+    const job = versionsOf(effect, 'Job').after;
+    const name = nameOf(effect.object);
+    const { type, reason = '' } = endOf(job) ?? {};
+    const ttlMs = 1000 * ((job?.spec.ttlSecondsAfterFinished ?? 0) + 2);
+    const step = {
+      closeUp: { name: 'loop', ref: effect.object ?? '' },
+      waitMs: ttlMs < longestWaitMs ? ttlMs : 0,
+    } as const;
+    if (type === 'Failed')
+      yield { ...step, sentence: texts.failed({ name, reason }), about: texts.aboutFailed() };
+    else
+      yield {
+        ...step,
+        sentence: texts.complete({ name, count: job?.status?.succeeded ?? 0 }),
+        about: texts.aboutComplete(),
+      };
+  },
+  summarize: (effect) => ({
+    text:
+      endOf(versionsOf(effect, 'Job').after)?.type === 'Failed' ? texts.didFail : texts.didComplete,
+  }),
+});
+
+export const cronSchedule = defineExplainer({
+  name: 'cron-schedule',
+  on: ['write'],
+  beat: 'controllers',
+  matches: (effect) => effect.actor === 'user' && versionsOf(effect, 'CronJob').after !== undefined,
+  *explain([effect], story) {
+    const { object: ref = '' } = effect;
+    const { schedule = '', timeZone, suspend } = versionsOf(effect, 'CronJob').after?.spec ?? {};
+    const step = {
+      about: kindTerms.CronJob(),
+      closeUp: { name: 'loop', ref },
+      letters: [],
+    } as const;
+    if (suspend === true) return yield { ...step, sentence: texts.suspended() };
+    const nowMs = story.at(effect).epochMs + effect.atMs;
+    const parsed = parseSchedule(schedule);
+    const dueMs = 'problem' in parsed ? undefined : nextTime(parsed, nowMs, timeZone);
+    if (dueMs === undefined) return;
+    const leftMs = dueMs - nowMs;
+    if (leftMs < longestWaitMs)
+      return yield {
+        ...step,
+        sentence: texts.soon({ schedule, seconds: Math.round(leftMs / 1000) }),
+        waitMs: leftMs + 2000,
+      };
+    const name = nameOf(ref);
+    const next = offerKubectl(texts.runNow(), `create job ${name}-now --from=cronjob/${name}`, ref);
+    yield {
+      ...step,
+      sentence: texts.later({ schedule, minutes: Math.round(leftMs / 60_000) }),
+      next,
+    };
+  },
+});
+
+export const cronRun = defineExplainer({
+  name: 'cron-run',
+  on: ['write'],
+  beat: 'controllers',
+  matches: (effect) => effect.actor === 'cronjob-controller' && isAction(effect, 'create', 'Job'),
+  *explain([{ object: ref = '' }]) {
+    yield {
+      sentence: texts.due({ name: nameOf(ref) }),
+      about: kindTerms.CronJob(),
+      closeUp: { name: 'loop', ref },
+    };
+  },
+});

@@ -1,0 +1,159 @@
+// What the creation or deletion of an owner or a namespace brings with it.
+import { defineTexts } from '#actions/text.ts';
+import { parseRef, refOf } from '../../apps/catalog.ts';
+import { kindAndName } from '../../closeups/match/objects.ts';
+import { effectsOf, isHelmRecord, type Effect } from '../effects/effect.ts';
+import { changeOf, defineExplainer, objectsOf, type Group } from '../explainer.ts';
+import { shortList } from '../names.ts';
+
+const texts = defineTexts('explain.lifecycle', {
+  collects: {
+    en: 'The garbage collector deletes {{kind}} {{names, and}}, because the owner was deleted.',
+    ko: '소유자가 삭제되어 가비지 컬렉터가 {{kind, kind}} {{names, and, 을}} 삭제해요.',
+  },
+  aboutCascade: {
+    en: '**Cascading deletion** follows owner references, one level at a time.',
+    ko: '**연쇄 삭제(cascading deletion)**는 소유자 참조를 따라 한 단계씩 진행돼요.',
+  },
+  empties: {
+    en: "The namespace controller deletes what's in {{namespace}}: {{names, and}}.",
+    ko: '네임스페이스 컨트롤러가 {{namespace}} 안의 {{names, and, 을}} 삭제해요.',
+  },
+  aboutEmpty: {
+    en: 'A **Terminating** namespace accepts no new objects, so nothing is replaced.',
+    ko: '**Terminating** 상태의 네임스페이스에는 새 오브젝트를 만들 수 없어서 아무것도 교체되지 않아요.',
+  },
+  finalizes: {
+    en: {
+      one: 'The cleanup is done, so {{names, and}} is removed.',
+      other: 'The cleanup is done, so {{names, and}} are removed.',
+    },
+    ko: '정리가 끝나 {{names, and, 이}} 제거돼요.',
+  },
+  blocked: {
+    en: '{{name}} stays Terminating while it has the finalizer `{{finalizer}}`.',
+    ko: '`{{finalizer}}` 파이널라이저가 있는 동안 {{name, 은}} Terminating 상태로 남아요.',
+  },
+  aboutFinalizer: {
+    en: 'A **finalizer** keeps a deleted object around until its controller has cleaned up.',
+    ko: '**파이널라이저(finalizer)**는 컨트롤러가 정리를 마칠 때까지 삭제된 오브젝트를 남겨 둬요.',
+  },
+  furnishes: {
+    en: 'Controllers add {{names, and}} to namespace {{namespace}}.',
+    ko: '컨트롤러가 {{namespace}} 네임스페이스에 {{names, and, 을}} 추가해요.',
+  },
+  aboutDefaults: {
+    en: "Pods use the **default ServiceAccount** and the cluster's CA certificate to call the API server.",
+    ko: '파드는 **기본 서비스 어카운트**와 클러스터 CA 인증서로 API 서버를 호출해요.',
+  },
+  renders: {
+    en: 'Helm renders revision {{revision}} of {{release}} on your machine: {{count}} objects.',
+    ko: 'Helm이 로컬에서 {{release}}의 리비전 {{revision, 을}} 오브젝트 {{count}}개로 렌더링해요.',
+  },
+  record: {
+    en: 'Helm keeps track of the release in the Secret {{name}}.',
+    ko: 'Helm은 릴리스 상태를 시크릿 {{name}}에 기록해요.',
+  },
+  aboutHelm: {
+    en: 'The cluster never sees a **chart**, only the objects that Helm sends.',
+    ko: '클러스터는 **차트**를 알지 못하고, Helm이 보낸 오브젝트만 받아요.',
+  },
+});
+
+const namesOf = (group: Group) => shortList(group.map(({ object = '' }) => kindAndName(object)));
+const namespaceOf = ({ object = '' }: Effect) => parseRef(object).namespace;
+
+export const garbageCollection = defineExplainer({
+  name: 'garbage-collection',
+  on: ['write'],
+  beat: 'deletion',
+  matches: ({ actor, data }) => actor === 'generic-garbage-collector' && data.action === 'delete',
+  key: ({ data }) => data.object.kind,
+  *explain(group) {
+    const { kind } = group[0].data.object;
+    yield {
+      sentence: texts.collects({ kind, ...objectsOf(group) }),
+      about: texts.aboutCascade(),
+      closeUp: changeOf(group[0]),
+    };
+  },
+});
+
+export const namespaceDeletion = defineExplainer({
+  name: 'namespace-deletion',
+  on: ['write'],
+  beat: 'deletion',
+  matches: ({ actor, data }) => actor === 'namespace-controller' && data.action === 'delete',
+  key: ({ pod }) => (pod === undefined ? 'rest' : 'pods'),
+  *explain(group) {
+    const sentence = texts.empties({ namespace: namespaceOf(group[0]), names: namesOf(group) });
+    yield { sentence, about: texts.aboutEmpty(), closeUp: changeOf(group[0]) };
+  },
+});
+
+export const finalizers = defineExplainer({
+  name: 'finalizers',
+  on: ['write'],
+  beat: 'deletion',
+  matches: ({ actor, data: { action, object, isGone } }) =>
+    object.kind !== 'Pod' &&
+    (actor === 'user' ? action === 'delete' && !isGone : action === 'finalize'),
+  key: ({ data }) => `${data.action} ${data.object.kind}`,
+  *explain(group) {
+    const [{ data, object = '' }] = group;
+    const finalizer = data.object.metadata.finalizers?.[0];
+    const step = { about: texts.aboutFinalizer(), closeUp: changeOf(group[0]) };
+    if (data.isGone)
+      yield { ...step, sentence: texts.finalizes({ names: namesOf(group), count: group.length }) };
+    else if (finalizer)
+      yield { ...step, sentence: texts.blocked({ name: kindAndName(object), finalizer }) };
+  },
+});
+
+export const namespaceDefaults = defineExplainer({
+  name: 'namespace-defaults',
+  on: ['write'],
+  beat: 'controllers',
+  matches: ({ actor }) =>
+    actor === 'service-account-controller' || actor === 'root-ca-cert-publisher',
+  *explain(group, { effects }) {
+    // With more than a namespace to explain, this is a distraction.
+    if (effectsOf(effects, 'write').filter(({ actor }) => actor === 'user').length > 1) return;
+    const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
+    const sentence = texts.furnishes({ names: namesOf(group), namespace: namespaceOf(group[0]) });
+    yield { sentence, about: texts.aboutDefaults(), closeUp: { name: 'match', objects } };
+  },
+});
+
+export const helmRendering = defineExplainer({
+  name: 'helm-rendering',
+  on: ['helm.rendered'],
+  beat: 'command',
+  *explain([{ data }]) {
+    const objects = data.objects.map(({ kind, namespace, name }) => ({
+      ref: refOf(kind, namespace, name),
+      uses: [],
+    }));
+    const sentence = texts.renders({
+      release: data.release,
+      revision: data.revision,
+      count: objects.length,
+    });
+    yield { sentence, about: texts.aboutHelm(), closeUp: { name: 'match', objects } };
+  },
+});
+
+export const helmRecord = defineExplainer({
+  name: 'helm-record',
+  on: ['write'],
+  beat: 'request',
+  matches: isHelmRecord,
+  *explain([effect]) {
+    yield {
+      at: effect,
+      sentence: texts.record({ name: effect.data.object.metadata.name }),
+      about: texts.aboutHelm(),
+      closeUp: changeOf(effect),
+    };
+  },
+});

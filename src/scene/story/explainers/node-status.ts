@@ -1,0 +1,113 @@
+// A node's conditions, as its kubelet reports them or the node controller assumes them.
+import { defineTexts } from '#actions/text.ts';
+import { ofType } from '../../closeups/snapshot.ts';
+import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
+import { changeOf, defineExplainer, objectsOf } from '../explainer.ts';
+
+const texts = defineTexts('explain.node-status', {
+  Unknown: {
+    en: 'The last heartbeat is over {{seconds}} seconds old, so the node controller marks {{names, and}} NotReady.',
+    ko: '마지막 하트비트 이후 {{seconds}}초가 지나 노드 컨트롤러가 {{names, and, 을}} NotReady로 표시해요.',
+  },
+  aboutUnknown: {
+    en: "The control plane can't tell a dead node from a disconnected one. The condition is **Unknown**.",
+    ko: '컨트롤 플레인은 노드가 죽었는지 연결만 끊겼는지 구분하지 못해요. 그래서 컨디션은 **Unknown**이에요.',
+  },
+  False: {
+    en: 'The kubelet reports {{names, and}} as NotReady.',
+    ko: 'kubelet이 {{names, and, 을}} NotReady로 보고해요.',
+  },
+  True: {
+    en: 'The kubelet reports {{names, and}} as Ready.',
+    ko: 'kubelet이 {{names, and, 을}} Ready로 보고해요.',
+  },
+  aboutReady: {
+    en: "Only a **Ready** node gets new pods. Pods that run elsewhere don't move to it.",
+    ko: '**Ready** 노드에만 새 파드가 배치돼요. 다른 노드의 파드가 옮겨 오지는 않아요.',
+  },
+  pressure: {
+    en: 'The kubelet on {{names, and}} reports {{condition}}.',
+    ko: '{{names, and}}의 kubelet이 {{condition}} 상태를 보고해요.',
+  },
+  aboutPressure: {
+    en: 'Under **node pressure**, the kubelet frees resources, and evicts pods if it has to.',
+    ko: '**노드 압박** 상태에서 kubelet은 리소스를 회수하고, 필요하면 파드를 축출해요.',
+  },
+  holdsBack: {
+    en: 'Most nodes are NotReady, so the node controller stops tainting more of them.',
+    ko: '대부분의 노드가 NotReady라서 노드 컨트롤러가 테인트 추가를 멈춰요.',
+  },
+  aboutHoldBack: {
+    en: 'When many nodes go silent at once, a **network partition** is likelier than their failure.',
+    ko: '많은 노드가 한꺼번에 조용해지면 노드 장애보다 **네트워크 분할**일 가능성이 커요.',
+  },
+  didFail: { en: 'Marked {{names, and}} NotReady', ko: '{{names, and}} NotReady 표시' },
+  didReport: { en: 'Reported the status of {{names, and}}', ko: '{{names, and}} 상태 보고' },
+});
+
+/** The new status of the Ready condition, or the type of a pressure condition that became true. */
+function conditionChange(effect: Effect<'write'>): string | undefined {
+  const { before, after } = versionsOf(effect, 'Node');
+  const changed = (after?.status?.conditions ?? []).filter(({ type, status }) =>
+    before?.status?.conditions?.some((old) => old.type === type && old.status !== status),
+  );
+  const pressure = changed.find(
+    ({ type, status }) => type.endsWith('Pressure') && status === 'True',
+  );
+  return changed.find(({ type }) => type === 'Ready')?.status ?? pressure?.type;
+}
+
+export const nodeStatus = defineExplainer({
+  name: 'node-status',
+  on: ['write'],
+  beat: 'node',
+  matches: (effect) => conditionChange(effect) !== undefined,
+  key: (effect) => conditionChange(effect) ?? '',
+  *explain(group, story) {
+    const [first] = group;
+    const condition = conditionChange(first) ?? '';
+    const { names } = objectsOf(group);
+    const closeUp = changeOf(first);
+    if (condition === 'True' || condition === 'False')
+      return yield { sentence: texts[condition]({ names }), about: texts.aboutReady(), closeUp };
+    if (condition !== 'Unknown')
+      return yield {
+        sentence: texts.pressure({ names, condition }),
+        about: texts.aboutPressure(),
+        closeUp,
+      };
+    const monitor = ofType(story.at(first).events('node-monitor'), 'controller.node-monitor').at(
+      -1,
+    );
+    yield {
+      sentence: texts.Unknown({ names, seconds: (monitor?.data.graceMs ?? 0) / 1000 }),
+      about: texts.aboutUnknown(),
+      closeUp: {
+        name: 'clocks',
+        node: first.data.object.metadata.name,
+        sinceMs: story.root.atMs,
+        focus: 'node',
+      },
+      waitMs: 30_000,
+    };
+  },
+  summarize: (effect) => ({
+    text: conditionChange(effect) === 'Unknown' ? texts.didFail : texts.didReport,
+  }),
+});
+
+export const massOutage = defineExplainer({
+  name: 'mass-outage',
+  on: ['controller.zone-state'],
+  beat: 'node',
+  matches: ({ data }) => data.state === 'PartialDisruption',
+  *explain(_, { effects, root }) {
+    const node = effectsOf(effects, 'controller.node-silent').at(-1)?.data.node;
+    if (node !== undefined)
+      yield {
+        sentence: texts.holdsBack(),
+        about: texts.aboutHoldBack(),
+        closeUp: { name: 'clocks', node, sinceMs: root.atMs },
+      };
+  },
+});

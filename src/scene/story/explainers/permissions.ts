@@ -1,0 +1,137 @@
+// RBAC objects do nothing by themselves. Their effect is what someone may do afterwards.
+import { defineTexts } from '#actions/text.ts';
+import type { RoleBinding } from '#api/generated/rbac-v1.ts';
+import type { Labels } from '#api/meta/labels.ts';
+import { valueAt } from '../../apps/relations.ts';
+import { accessModel, requesterOf } from '../../closeups/access.ts';
+import { ofType } from '../../closeups/snapshot.ts';
+import type { SubjectOf } from '../../closeups/subject.ts';
+import type { Effect } from '../effects/effect.ts';
+import { defineExplainer, lastOf } from '../explainer.ts';
+import { apiServerThing } from '../step.ts';
+
+const texts = defineTexts('explain.permissions', {
+  grants: {
+    en: '{{subject}} now has the permissions of {{role}} in namespace {{namespace}}.',
+    ko: '이제 {{subject, 은}} {{namespace}} 네임스페이스에서 {{role}}의 권한을 가져요.',
+  },
+  grantsAll: {
+    en: '{{subject}} now has the permissions of {{role}} in the whole cluster.',
+    ko: '이제 {{subject, 은}} 클러스터 전체에서 {{role}}의 권한을 가져요.',
+  },
+  revokes: {
+    en: 'That binding no longer grants {{subject}} the permissions of {{role}}.',
+    ko: '이 바인딩은 더 이상 {{subject}}에게 {{role}}의 권한을 주지 않아요.',
+  },
+  unbound: {
+    en: '{{role}} grants nothing until a binding refers to it.',
+    ko: '{{role, 은}} 바인딩이 참조하기 전까지 아무 권한도 주지 않아요.',
+  },
+  missing: {
+    en: "{{role}} doesn't exist, so a binding to it grants nothing.",
+    ko: '{{role, 이}} 없어서 이를 참조하는 바인딩은 아무 권한도 주지 않아요.',
+  },
+  account: {
+    en: '{{subject}} is only an identity so far. No binding names it.',
+    ko: '{{subject, 은}} 아직 신원일 뿐이에요. 이를 지정한 바인딩이 없어요.',
+  },
+  allowed: {
+    en: 'A rule allows {{user}} to {{verb}} {{resource}}.',
+    ko: '{{user}}에게 {{resource}} {{verb}} 권한을 주는 규칙이 있어요.',
+  },
+  denied: {
+    en: 'No RBAC rule allows {{user}} to {{verb}} {{resource}}.',
+    ko: '{{user}}에게 {{resource}} {{verb}} 권한을 주는 RBAC 규칙이 없어요.',
+  },
+  lists: {
+    en: 'The API server collects the rules of every binding that applies to {{user}}.',
+    ko: 'API 서버가 {{user}}에게 적용되는 모든 바인딩의 규칙을 모아요.',
+  },
+  about: {
+    en: '**RBAC** only adds permissions. Anything that no rule allows is denied.',
+    ko: '**RBAC**은 권한을 더하기만 해요. 어떤 규칙도 허용하지 않은 요청은 거부돼요.',
+  },
+  did: { en: 'Asked about permissions', ko: '권한 확인' },
+});
+
+/** The most telling first. */
+const kinds = ['RoleBinding', 'ClusterRoleBinding', 'Role', 'ClusterRole', 'ServiceAccount'];
+const label = (named?: { readonly kind: string; readonly name: string }) =>
+  `${named?.kind} ${named?.name}`;
+
+export const permissions = defineExplainer({
+  name: 'permissions',
+  on: ['write'],
+  beat: 'access',
+  matches: ({ actor, data }) => actor === 'user' && kinds.includes(data.object.kind),
+  *explain(group, story) {
+    const rank = ({ data }: Effect<'write'>) => kinds.indexOf(data.object.kind);
+    const [{ data, object: ref = '' } = group[0]] = group.toSorted((a, b) => rank(a) - rank(b));
+    if (data.object.kind === 'ServiceAccount' && data.action !== 'create') return;
+    const removed =
+      data.isGone && 'roleRef' in data.object ? (data.object as RoleBinding) : undefined;
+    const requester = removed && requesterOf(removed);
+    const closeUp: SubjectOf<'access'> = requester
+      ? { name: 'access', requester }
+      : { name: 'access', ref };
+    const model = accessModel(story.at(lastOf(group)), closeUp);
+    if (model === undefined) return;
+    let text = model.namespace === '' ? texts.grantsAll : texts.grants;
+    if (removed !== undefined) text = texts.revokes;
+    else if (model.role === undefined) text = texts.account;
+    else if (model.role.isMissing) text = texts.missing;
+    else if (model.binding === undefined) text = texts.unbound;
+    const params = {
+      subject: label(model.subject),
+      role: label(removed?.roleRef ?? model.role),
+      namespace: model.namespace,
+    };
+    yield {
+      sentence: text(params),
+      about: texts.about(),
+      closeUp,
+      highlighted: [apiServerThing(data.server)],
+      letters: [],
+    };
+  },
+});
+
+export const accessReview = defineExplainer({
+  name: 'access-review',
+  on: ['answer'],
+  beat: 'access',
+  matches: ({ data }) => /^selfsubject(access|rules)reviews$/.test(data.request.resource),
+  key: ({ data }) => JSON.stringify(valueAt(data.request.body, ['spec'])),
+  *explain([effect], story) {
+    const { id, body } = effect.data.request;
+    const snapshot = story.at(effect);
+    const login = ofType(snapshot.request(id)?.events ?? [], 'apiserver.authenticated').at(
+      -1,
+    )?.data;
+    if (login === undefined) return;
+    const spec = valueAt(body, ['spec', 'resourceAttributes']) ?? valueAt(body, ['spec']);
+    const {
+      verb,
+      group = '',
+      name = '',
+      namespace = '',
+      resource: type,
+      subresource,
+    } = spec as Labels;
+    const resource = [type, subresource].filter(Boolean).join('/');
+    const who = { user: login.user, groups: login.groups, namespace };
+    const requester = verb === undefined ? who : { ...who, asked: { verb, group, name, resource } };
+    const closeUp = { name: 'access', requester } as const;
+    const cell = accessModel(snapshot, closeUp)?.rows.shown[0]?.cells.find(
+      ({ isAsked }) => isAsked,
+    );
+    const user = login.user.replace('system:serviceaccount:', '');
+    const text = cell?.isAllowed ? texts.allowed : texts.denied;
+    yield {
+      sentence: verb === undefined ? texts.lists({ user }) : text({ user, verb, resource }),
+      about: texts.about(),
+      closeUp,
+    };
+  },
+  summarize: () => ({ text: texts.did, name: '' }),
+});

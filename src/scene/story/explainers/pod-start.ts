@@ -1,0 +1,333 @@
+// The kubelet starts a pod: volumes, sandbox, images, containers, readiness.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
+import type { Pod, Container } from '#api/generated/core-v1.ts';
+import { labelTexts } from '../../closeups/match/table.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import { describeProbe } from '../../diagnosis/probes.ts';
+import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
+import {
+  defineExplainer,
+  isFollowed,
+  isInFocus,
+  keyOf,
+  nameOf,
+  objectsOf,
+  offerKubectl,
+} from '../explainer.ts';
+import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
+import { actorThing, apiServerThing, arrow } from '../step.ts';
+import { machineThing, partThing, podThing } from '../story.ts';
+
+const texts = defineTexts('explain.pod-start', {
+  sees: {
+    en: 'The kubelet on {{node}} sees that {{pod}} is assigned to its node.',
+    ko: '{{node}}의 kubelet이 {{pod, 이}} 자기 노드에 배치된 것을 확인해요.',
+  },
+  aboutKubelet: {
+    en: 'The **kubelet** is the agent that runs the pods of one node.',
+    ko: '**kubelet**은 노드마다 파드를 실행하는 에이전트예요.',
+  },
+  mounts: {
+    en: {
+      one: 'The kubelet prepares the volume {{names}}.',
+      other: 'The kubelet prepares the volumes {{names, and}}.',
+    },
+    ko: 'kubelet이 볼륨 {{names, and, 을}} 준비해요.',
+  },
+  aboutVolume: {
+    en: 'A **volume** belongs to the pod. Its containers can share it, and it survives their restarts.',
+    ko: '**볼륨**은 파드에 속해요. 컨테이너끼리 공유할 수 있고 컨테이너가 재시작돼도 남아요.',
+  },
+  sandbox: {
+    en: "{{runtime}} creates the pod's sandbox, and the network plugin gives it {{ip}}.",
+    ko: '{{runtime, 이}} 파드의 샌드박스를 만들고, 네트워크 플러그인이 {{ip}} 주소를 할당해요.',
+  },
+  hostNetwork: {
+    en: "{{runtime}} creates the pod's sandbox on the node's own network.",
+    ko: '{{runtime, 이}} 노드의 네트워크를 그대로 쓰는 샌드박스를 만들어요.',
+  },
+  aboutSandbox: {
+    en: 'The **sandbox** holds the network that all containers of a pod share.',
+    ko: '**샌드박스**는 파드의 모든 컨테이너가 공유하는 네트워크를 유지해요.',
+  },
+  pulls: {
+    en: '{{runtime}} pulls the {{image}} image from {{registry}}.',
+    ko: '{{runtime, 이}} {{registry}}에서 {{image}} 이미지를 받아요.',
+  },
+  aboutImage: {
+    en: 'The **container runtime** keeps images on the node, so the next pod starts faster.',
+    ko: '**컨테이너 런타임**은 이미지를 노드에 보관해서 다음 파드는 더 빨리 시작돼요.',
+  },
+  starts: {
+    en: '{{runtime}} starts the container {{container}}.',
+    ko: '{{runtime, 이}} {{container}} 컨테이너를 시작해요.',
+  },
+  startsInit: {
+    en: 'The init container {{container}} starts. The main containers wait.',
+    ko: '초기화 컨테이너 {{container, 이}} 시작돼요. 메인 컨테이너는 기다려요.',
+  },
+
+  aboutInit: {
+    en: '**Init containers** run one after another, and each must succeed.',
+    ko: '**초기화 컨테이너**는 차례로 실행되고, 모두 성공해야 해요.',
+  },
+  aboutSidecar: {
+    en: 'A **sidecar** starts before the main containers, and keeps running beside them.',
+    ko: '**사이드카**는 메인 컨테이너보다 먼저 시작해 함께 계속 실행돼요.',
+  },
+  aboutEphemeral: {
+    en: 'An **ephemeral container** joins a running pod for debugging, and is never restarted.',
+    ko: '**임시(ephemeral) 컨테이너**는 디버깅을 위해 실행 중인 파드에 추가되고, 재시작되지 않아요.',
+  },
+  aboutLimits: {
+    en: "The kernel enforces its **limits**, `{{limits}}`. The pod's QoS class is {{qos}}.",
+    ko: '**리밋** `{{limits}}`은 커널이 강제해요. 파드의 QoS 클래스는 {{qos, 이에요}}.',
+  },
+  aboutUser: {
+    en: 'Its **security context** makes it run as user {{user}}.',
+    ko: '**시큐리티 컨텍스트**에 따라 사용자 {{user, 으로}} 실행돼요.',
+  },
+  aboutDownward: {
+    en: "The **downward API** passes it the pod's own fields, such as `{{field}}`.",
+    ko: '**다운워드 API**가 `{{field}}` 같은 파드 자신의 필드를 전달해요.',
+  },
+  aboutHook: {
+    en: 'Its **postStart hook** runs right away, and must finish before the container counts as running.',
+    ko: '**postStart 훅**이 바로 실행되고, 훅이 끝나야 컨테이너가 실행 중 상태가 돼요.',
+  },
+  aboutEnv: {
+    en: 'Its **environment** includes {{names, and}}.',
+    ko: '**환경 변수**로 {{names, and, 이}} 설정돼요.',
+  },
+  aboutCommand: {
+    en: "Its **command** replaces the image's entrypoint.",
+    ko: '**command**가 이미지의 엔트리포인트를 대신해요.',
+  },
+  aboutContainer: {
+    en: 'A **container** runs for as long as its main process does.',
+    ko: '**컨테이너**는 메인 프로세스가 살아 있는 동안 실행돼요.',
+  },
+  ready: {
+    en: {
+      one: 'The kubelet reports that {{names}} is Ready.',
+      other: "{{names, and}} are Ready, and each pod's kubelet reports that.",
+    },
+    ko: 'kubelet이 {{names, and}}의 Ready 상태를 보고해요.',
+  },
+  aboutProbe: {
+    en: 'Its **readiness probe** has passed: `{{probe}}`.',
+    ko: '**준비성 프로브(readiness probe)** `{{probe}}` 검사를 통과했어요.',
+  },
+  aboutNoProbe: {
+    en: 'Without a **readiness probe**, a pod is Ready as soon as its containers have started.',
+    ko: '**준비성 프로브(readiness probe)**가 없으면 컨테이너가 시작되자마자 Ready가 돼요.',
+  },
+
+  pullFails: {
+    en: "The kubelet on {{node}} can't pull `{{image}}`.",
+    ko: '{{node}}의 kubelet이 `{{image}}` 이미지를 받지 못해요.',
+  },
+  mountFails: {
+    en: "The kubelet can't mount a volume of {{pod}} yet.",
+    ko: 'kubelet이 아직 {{pod}}의 볼륨을 마운트하지 못해요.',
+  },
+  sandboxFails: {
+    en: "The kubelet can't set up the sandbox of {{pod}}.",
+    ko: 'kubelet이 {{pod}}의 샌드박스를 만들지 못해요.',
+  },
+  startFails: {
+    en: "The kubelet can't start {{pod}}: `{{reason}}`.",
+    ko: 'kubelet이 {{pod, 을}} 시작하지 못해요: `{{reason}}`.',
+  },
+  aboutRetry: {
+    en: 'The kubelet keeps **retrying**. The pod stays on this node in the meantime.',
+    ko: 'kubelet은 계속 **재시도**해요. 그동안 파드는 이 노드에 그대로 있어요.',
+  },
+  delete: { en: 'Delete {{pod}}', ko: '{{pod}} 삭제하기' },
+  did: { en: 'Reported {{names, and}} Ready', ko: '{{names, and}} Ready 보고' },
+  didFail: { en: "Couldn't start {{names, and}}", ko: '{{names, and}} 시작 실패' },
+});
+
+const startOf = (effect: Effect): Subject => ({ name: 'start', pod: keyOf(effect) });
+const inRuntime = (effect: Effect) => [
+  partThing(effect.place.machine, 'containerd'),
+  podThing(keyOf(effect)),
+];
+
+export const podSetup = defineExplainer({
+  name: 'pod-setup',
+  on: [
+    'kubelet.pod-seen',
+    'kubelet.volumes-mounted',
+    'kubelet.sandbox-created',
+    'containerd.pulled',
+  ],
+  beat: 'kubelet',
+  matches: isFollowed,
+  key: ({ data }) => data.type,
+  *explain([effect], { effects }) {
+    const { data, place, pod } = effect;
+    const step = { at: effect, closeUp: startOf(effect) };
+    const name = nameOf(effect.object);
+    if (data.type === 'kubelet.pod-seen') {
+      // A kubelet reports on the connection that it also watches on.
+      const report = effectsOf(effects, 'write').find(
+        (each) => each.actor === 'kubelet' && each.object === effect.object,
+      );
+      const letters = report
+        ? [
+            {
+              ...arrow(apiServerThing(report.data.server), actorThing(effect), name),
+              isWatch: true,
+            },
+          ]
+        : [];
+      yield {
+        ...step,
+        letters,
+        sentence: texts.sees({ node: shortMachine(place.machine), pod: name }),
+        about: texts.aboutKubelet(),
+      };
+    } else if (data.type === 'kubelet.volumes-mounted') {
+      const own = data.volumes.filter((volume) => !volume.startsWith('kube-api-access-'));
+      if (own.length > 0)
+        yield {
+          ...step,
+          sentence: texts.mounts({ names: shortList(own), count: own.length }),
+          about: texts.aboutVolume(),
+        };
+    } else if (data.type === 'kubelet.sandbox-created') {
+      const sentence = pod?.spec.hostNetwork ? texts.hostNetwork() : texts.sandbox({ ip: data.ip });
+      yield {
+        ...step,
+        sentence,
+        about: texts.aboutSandbox(),
+        highlighted: [...inRuntime(effect), partThing(place.machine, 'calico-node')],
+      };
+    } else if (!data.isCached) {
+      const image = shortImage(data.image);
+      const letters = [arrow(machineThing(data.registry), actorThing(effect), image)];
+      yield {
+        ...step,
+        letters,
+        sentence: texts.pulls({ image, registry: data.registry }),
+        about: texts.aboutImage(),
+      };
+    }
+  },
+});
+
+/** The most unusual thing in a container's spec. */
+function aboutContainer({ spec, status }: Pod, container: Container): Sentence {
+  const { env = [], resources, lifecycle, command, securityContext } = container;
+  const user = securityContext?.runAsUser ?? spec.securityContext?.runAsUser;
+  const files = (spec.volumes ?? []).flatMap(({ downwardAPI }) => downwardAPI?.items ?? []);
+  const [field] = [...env.map(({ valueFrom }) => valueFrom), ...files].flatMap(
+    (source) => source?.fieldRef?.fieldPath ?? source?.resourceFieldRef?.resource ?? [],
+  );
+  const limits = labelTexts(resources?.limits).join(', ');
+  if (lifecycle?.postStart !== undefined) return texts.aboutHook();
+  if (field !== undefined) return texts.aboutDownward({ field });
+  if (user !== undefined) return texts.aboutUser({ user });
+  if (limits !== '') return texts.aboutLimits({ limits, qos: status?.qosClass ?? '' });
+  if (env.length > 0) return texts.aboutEnv({ names: shortList(env.map(({ name }) => name)) });
+  return command === undefined ? texts.aboutContainer() : texts.aboutCommand();
+}
+
+export const containerStart = defineExplainer({
+  name: 'container-start',
+  on: ['kubelet.container-started'],
+  beat: 'kubelet',
+  matches: (effect, story) =>
+    isFollowed(effect, story) ||
+    effect.pod?.spec.ephemeralContainers?.some(({ name }) => name === effect.data.container) ===
+      true,
+  key: ({ data }) => data.container,
+  *explain([effect]) {
+    const {
+      pod,
+      data: { container },
+    } = effect;
+    const init = pod?.spec.initContainers?.find(({ name }) => name === container);
+    const main = pod?.spec.containers.find(({ name }) => name === container);
+    const step = {
+      at: effect,
+      closeUp: startOf(effect),
+      highlighted: inRuntime(effect),
+      sentence: texts.starts({ container }),
+    };
+    if (pod && main) yield { ...step, about: aboutContainer(pod, main) };
+    else if (init === undefined) yield { ...step, about: texts.aboutEphemeral() };
+    else if (init.restartPolicy === 'Always') yield { ...step, about: texts.aboutSidecar() };
+    else yield { ...step, sentence: texts.startsInit({ container }), about: texts.aboutInit() };
+  },
+});
+
+export const podReady = defineExplainer({
+  name: 'pod-ready',
+  on: ['write'],
+  beat: 'ready',
+  matches(effect) {
+    const { before, after } = versionsOf(effect, 'Pod');
+    return isReady(after) && !isReady(before);
+  },
+  key: (effect, story) => (isInFocus(effect, story) ? '' : 'others'),
+  *explain(group, story) {
+    const followed = group.find((each) => isFollowed(each, story));
+    const shown = followed ?? group[0];
+    // A sibling that was faster shouldn't interrupt the followed pod's start.
+    if (story.followed.pod !== undefined && followed === undefined) return;
+    if (shown.pod?.metadata.ownerReferences?.[0]?.kind === 'Job') return;
+    const probe = shown.pod?.spec.containers.find((each) => each.readinessProbe)?.readinessProbe;
+    const { name } = shown.data.object.metadata;
+    // A StatefulSet's next pod is created only after this one is ready.
+    const told = shown.workload?.startsWith('StatefulSet/') ? [shown] : group;
+    yield {
+      at: told.at(-1),
+      sentence: texts.ready(objectsOf(told)),
+      about: probe ? texts.aboutProbe({ probe: describeProbe(probe) }) : texts.aboutNoProbe(),
+      closeUp: startOf(shown),
+      letters: [arrow(actorThing(shown), apiServerThing(shown.data.server), 'Ready')],
+      next:
+        followed && followed.workload !== followed.object
+          ? offerKubectl(texts.delete({ pod: shortPod(name) }), `delete pod ${name}`, shown.object)
+          : undefined,
+    };
+  },
+  summarize: () => ({ text: texts.did }),
+});
+
+export const startFailure = defineExplainer({
+  name: 'start-failure',
+  on: [
+    'kubelet.pull-failed',
+    'kubelet.mount-failed',
+    'kubelet.sandbox-failed',
+    'kubelet.container-failed',
+    'kubelet.rejected',
+  ],
+  beat: 'kubelet',
+  matches: ({ pod }) => pod !== undefined && !isTerminating(pod),
+  key: ({ workload = '' }) => workload,
+  *explain([effect]) {
+    const { data } = effect;
+    const pod = nameOf(effect.object);
+    const step = {
+      at: effect,
+      closeUp: startOf(effect),
+      about: data.type === 'kubelet.rejected' ? undefined : texts.aboutRetry(),
+    };
+    if (data.type === 'kubelet.pull-failed')
+      yield {
+        ...step,
+        sentence: texts.pullFails({ node: shortMachine(effect.place.machine), image: data.image }),
+      };
+    else if (data.type === 'kubelet.mount-failed')
+      yield { ...step, sentence: texts.mountFails({ pod }) };
+    else if (data.type === 'kubelet.sandbox-failed')
+      yield { ...step, sentence: texts.sandboxFails({ pod }) };
+    else yield { ...step, sentence: texts.startFails({ pod, reason: data.reason }) };
+  },
+  summarize: () => ({ text: texts.didFail }),
+});

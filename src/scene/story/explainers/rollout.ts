@@ -1,0 +1,208 @@
+// The Deployment controller manages ReplicaSets, and the autoscaler manages the replica count.
+import { defineTexts } from '#actions/text.ts';
+import type { Deployment } from '#api/generated/apps-v1.ts';
+import { sameJson } from '#api/meta/equality.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { parseRef } from '../../apps/catalog.ts';
+import { valueAt } from '../../apps/relations.ts';
+import { scalingModel } from '../../closeups/scaling.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import {
+  changeOf,
+  defineExplainer,
+  isInFocus,
+  lastOf,
+  nameOf,
+  offerKubectl,
+  type StoryContext,
+} from '../explainer.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.rollout', {
+  first: {
+    en: 'The Deployment controller sees the new Deployment, and creates a ReplicaSet.',
+    ko: '디플로이먼트 컨트롤러가 새 디플로이먼트를 보고 레플리카셋을 만들어요.',
+  },
+  another: {
+    en: 'The pod template changed, so the Deployment controller creates a new ReplicaSet.',
+    ko: '파드 템플릿이 바뀌어 디플로이먼트 컨트롤러가 새 레플리카셋을 만들어요.',
+  },
+  scales: {
+    en: 'The Deployment controller scales ReplicaSet {{name}} from {{from}} to {{to}}.',
+    ko: '디플로이먼트 컨트롤러가 레플리카셋 {{name, 을}} {{from}}개에서 {{to}}개로 조정해요.',
+  },
+  aboutRolling: {
+    en: 'A **rolling update** shifts pods between ReplicaSets, within maxSurge and maxUnavailable.',
+    ko: '**롤링 업데이트**는 maxSurge와 maxUnavailable 범위 안에서 레플리카셋 사이로 파드를 교체해요.',
+  },
+  aboutRecreate: {
+    en: 'The **Recreate** strategy stops all old pods before it starts a new one.',
+    ko: '**Recreate** 전략은 이전 파드를 모두 종료한 뒤에 새 파드를 시작해요.',
+  },
+  complete: {
+    en: 'The rollout is complete: {{count}} of {{count}} pods are up to date and available.',
+    ko: '롤아웃이 끝났어요. 파드 {{count}}개가 모두 최신이고 사용 가능해요.',
+  },
+  aboutHistory: {
+    en: 'The old ReplicaSet is kept at zero replicas, so that you can **roll back**.',
+    ko: '이전 레플리카셋은 **롤백**할 수 있도록 레플리카 0개로 남아요.',
+  },
+  partition: {
+    en: 'Pods below ordinal {{partition}} keep the old template.',
+    ko: '순번이 {{partition}}보다 작은 파드는 이전 템플릿을 유지해요.',
+  },
+  aboutPartition: {
+    en: 'A **partition** limits a rolling update to the pods from that ordinal up.',
+    ko: '**파티션**은 롤링 업데이트를 해당 순번 이상의 파드로 제한해요.',
+  },
+  autoscales: {
+    en: 'The HPA controller scales {{name}} from {{from}} to {{to}} replicas.',
+    ko: 'HPA 컨트롤러가 {{name}}의 레플리카를 {{from}}개에서 {{to}}개로 조정해요.',
+  },
+  watches: {
+    en: 'Every 15 seconds, the HPA controller works out how many replicas {{name}} needs, from {{min}} to {{max}}.',
+    ko: 'HPA 컨트롤러가 15초마다 {{name}}에 필요한 레플리카 수를 {{min}}~{{max}}개 범위에서 계산해요.',
+  },
+  undo: { en: 'Roll back {{name}}', ko: '{{name}} 롤백하기' },
+  did: { en: 'Scaled {{names, and}}', ko: '{{names, and}} 스케일 조정' },
+});
+
+const replicasOf = (object: ApiObject | undefined) => Number(valueAt(object, ['spec', 'replicas']));
+
+/** Whether this story has changed the pod template of the effect's workload. */
+const isRollout = ({ workload }: Effect, { effects }: StoryContext): boolean =>
+  effectsOf(effects, 'write').some((each) => {
+    const { before, after } = versionsOf(each, 'Deployment');
+    if (each.object !== workload || before === undefined || after === undefined) return false;
+    return (
+      !sameJson(before.spec.template, after.spec.template) ||
+      before.spec.paused !== after.spec.paused
+    );
+  });
+
+export const replicaSets = defineExplainer({
+  name: 'replica-sets',
+  on: ['write'],
+  beat: 'controllers',
+  matches: ({ actor, data }) =>
+    actor === 'deployment-controller' &&
+    data.object.kind === 'ReplicaSet' &&
+    replicasOf(data.before) !== replicasOf(data.object),
+  key: ({ object = '' }) => object,
+  *explain([effect], story) {
+    const { workload: ref = '', data } = effect;
+    const rolls = isRollout(effect, story);
+    if (!isInFocus(effect, story) && !rolls) return;
+    const { namespace, name } = parseRef(ref);
+    const scales = texts.scales({
+      name: nameOf(effect.object),
+      from: replicasOf(data.before),
+      to: replicasOf(data.object),
+    });
+    const isNew = data.action === 'create';
+    if (!rolls) {
+      // This controller reports its decision once the write has succeeded.
+      const decided = effectsOf(story.effects, 'controller.decided').find(
+        (each) => each.event > effect.event && each.data.key === `${namespace}/${name}`,
+      );
+      return yield {
+        at: decided ?? effect,
+        sentence: isNew ? texts.first() : scales,
+        about: kindTerms.ReplicaSet(),
+        closeUp: { name: 'loop', ref },
+      };
+    }
+    const strategy = story.at(effect).get<Deployment>('Deployment', namespace, name)?.spec.strategy;
+    yield {
+      at: effect,
+      beat: 'rollout',
+      sentence: isNew ? texts.another() : scales,
+      about: strategy?.type === 'Recreate' ? texts.aboutRecreate() : texts.aboutRolling(),
+      closeUp: { name: 'rollout', ref },
+      next: offerKubectl(texts.undo({ name }), `rollout undo deployment/${name}`, ref),
+    };
+  },
+  summarize: ({ data }) => (data.action === 'update' ? { text: texts.did } : undefined),
+});
+
+function isComplete({ metadata, spec, status = {} }: Deployment): boolean {
+  const counts = [status.replicas, status.updatedReplicas, status.availableReplicas];
+  return (
+    status.observedGeneration === metadata.generation &&
+    counts.every((count) => count === spec.replicas)
+  );
+}
+
+export const rolloutComplete = defineExplainer({
+  name: 'rollout-complete',
+  on: ['write'],
+  beat: 'ready',
+  matches(effect, story) {
+    const { after } = versionsOf(effect, 'Deployment');
+    const hasScaled = () => story.effects.some(({ object }) => object?.startsWith('ReplicaSet/'));
+    return after !== undefined && isComplete(after) && hasScaled() && isRollout(effect, story);
+  },
+  key: ({ object = '' }) => object,
+  *explain([{ object: ref = '', data }]) {
+    yield {
+      sentence: texts.complete({ count: replicasOf(data.object) }),
+      about: texts.aboutHistory(),
+      closeUp: { name: 'rollout', ref },
+    };
+  },
+});
+
+export const partitionedUpdate = defineExplainer({
+  name: 'partitioned-update',
+  on: ['write'],
+  beat: 'rollout',
+  matches: (effect) => effect.actor === 'user' && isAction(effect, 'update', 'StatefulSet'),
+  *explain(group) {
+    const effect = lastOf(group);
+    const partition = versionsOf(effect, 'StatefulSet').after?.spec.updateStrategy?.rollingUpdate
+      ?.partition;
+    if (partition)
+      yield {
+        sentence: texts.partition({ partition }),
+        about: texts.aboutPartition(),
+        closeUp: { name: 'loop', ref: effect.object ?? '' },
+      };
+  },
+});
+
+export const autoscaling = defineExplainer({
+  name: 'autoscaling',
+  on: ['write'],
+  beat: 'controllers',
+  matches: ({ actor, data }) =>
+    actor === 'user'
+      ? data.object.kind === 'HorizontalPodAutoscaler' && !data.isGone
+      : actor === 'horizontal-pod-autoscaler' && data.subresource === 'scale',
+  key: ({ actor }) => actor,
+  *explain([effect], story) {
+    const { data, object: ref = '' } = effect;
+    const about = kindTerms.HorizontalPodAutoscaler();
+    const spec = versionsOf(effect, 'HorizontalPodAutoscaler').after?.spec;
+    if (spec === undefined) {
+      const params = {
+        name: nameOf(ref),
+        from: replicasOf(data.before),
+        to: replicasOf(data.object),
+      };
+      return yield { sentence: texts.autoscales(params), about, closeUp: changeOf(effect) };
+    }
+    const chart = { name: 'scaling', ref } as const;
+    yield {
+      sentence: texts.watches({
+        name: spec.scaleTargetRef.name,
+        min: spec.minReplicas ?? 1,
+        max: spec.maxReplicas,
+      }),
+      about,
+      closeUp: scalingModel(story.at(effect), chart) === undefined ? changeOf(effect) : chart,
+      letters: [],
+      waitMs: 35_000,
+    };
+  },
+  summarize: ({ actor }) => (actor === 'user' ? undefined : { text: texts.did }),
+});

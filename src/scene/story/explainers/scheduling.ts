@@ -1,0 +1,183 @@
+// The scheduler filters and scores nodes, and may preempt pods.
+import { defineTexts } from '#actions/text.ts';
+import { choiceModel } from '../../closeups/choice.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
+import {
+  changeOf,
+  defineExplainer,
+  isFollowed,
+  isInFocus,
+  objectsOf,
+  type Draft,
+  type StoryContext,
+} from '../explainer.ts';
+import { shortList, shortMachine, shortPod } from '../names.ts';
+import { actorThing, apiServerThing, arrow } from '../step.ts';
+import { machineThing, podThing } from '../story.ts';
+
+const texts = defineTexts('explain.scheduling', {
+  filters: {
+    en: '{{pod}} is Pending. The scheduler finds that {{feasible}} of {{total}} nodes can run it.',
+    ko: '{{pod, 은}} Pending 상태예요. 스케줄러가 노드 {{total}}개 중 후보 {{feasible}}개를 찾아요.',
+  },
+  aboutFilter: {
+    en: '**Filtering** rules out nodes by taints, labels, free resources and volumes.',
+    ko: '**필터링**은 테인트, 레이블, 남은 리소스, 볼륨을 기준으로 노드를 걸러 내요.',
+  },
+  best: {
+    en: 'The scheduler assigns {{pod}} to {{node}}, which has the highest score.',
+    ko: '스케줄러가 {{pod, 을}} 점수가 가장 높은 {{node}}에 배치해요.',
+  },
+  tie: {
+    en: 'The scheduler assigns {{pod}} to {{node}}, one of the nodes that tie for the highest score.',
+    ko: '스케줄러가 {{pod, 을}} 최고 점수가 같은 노드 중 하나인 {{node}}에 배치해요.',
+  },
+  only: {
+    en: 'The scheduler assigns {{pod}} to {{node}}, the only node that can run it.',
+    ko: '스케줄러가 {{pod, 을}} 유일한 후보인 {{node}}에 배치해요.',
+  },
+  aboutScore: {
+    en: '**Scoring** ranks the nodes that are left. The scheduler only records its choice in the pod.',
+    ko: '**스코어링**은 남은 노드의 순위를 매겨요. 스케줄러는 선택한 노드를 파드에 기록하기만 해요.',
+  },
+  several: {
+    en: 'The scheduler assigns {{names, and}} to {{nodes, and}}.',
+    ko: '스케줄러가 {{names, and, 을}} {{nodes, and}}에 배치해요.',
+  },
+  aboutSeveral: {
+    en: 'Pods are **scheduled** one at a time, so each choice affects the next.',
+    ko: '파드는 하나씩 **스케줄링**되므로 앞의 선택이 다음 선택에 영향을 줘요.',
+  },
+  none: {
+    en: 'No node can run {{names, and}} right now.',
+    ko: '지금은 {{names, and, 을}} 실행할 수 있는 노드가 없어요.',
+  },
+  aboutNone: {
+    en: 'An **unschedulable** pod stays Pending. The scheduler tries again when the cluster changes.',
+    ko: '**스케줄링할 수 없는** 파드는 Pending으로 남고, 클러스터가 바뀌면 스케줄러가 다시 시도해요.',
+  },
+  preempts: {
+    en: 'The scheduler preempts {{names, and}} to make room.',
+    ko: '스케줄러가 자리를 만들려고 {{names, and, 을}} 선점해요.',
+  },
+  aboutPreemption: {
+    en: '**Preemption** removes pods of lower priority when a pod fits nowhere.',
+    ko: '**선점(preemption)**은 파드가 들어갈 곳이 없을 때 우선순위가 낮은 파드를 내보내요.',
+  },
+  grows: {
+    en: 'The cluster autoscaler grows the node group from {{from}} to {{to}} nodes.',
+    ko: '클러스터 오토스케일러가 노드 그룹을 {{from}}개에서 {{to}}개로 늘려요.',
+  },
+  did: { en: 'Assigned pods to {{names, and}}', ko: '파드를 {{names, and}}에 배치' },
+  didNot: { en: 'Found no node for {{names, and}}', ko: '{{names, and}} 배치 실패' },
+});
+
+function describeChoice(effect: Effect<'scheduler.decided'>, story: StoryContext): Draft {
+  const { pod, node, feasibleCount } = effect.data;
+  const closeUp = { name: 'choice', pod } as const;
+  let text = feasibleCount === 1 ? texts.only : texts.best;
+  if (choiceModel(story.at(effect), closeUp)?.isTie) text = texts.tie;
+  return {
+    at: effect,
+    sentence: text({ pod: shortPod(pod), node: shortMachine(node) }),
+    about: texts.aboutScore(),
+    closeUp,
+    highlighted: [actorThing(effect), podThing(pod), machineThing(node)],
+    letters: [
+      arrow(actorThing(effect), apiServerThing(effect.place.machine), `→ ${shortMachine(node)}`),
+    ],
+  };
+}
+
+export const scheduling = defineExplainer({
+  name: 'scheduling',
+  on: ['scheduler.decided'],
+  beat: 'scheduler',
+  matches: ({ data }) => data.node !== '',
+  key: (effect, story) => String(isInFocus(effect, story)),
+  *explain(group, story) {
+    if (!isInFocus(group[0], story)) return;
+    const followed = group.find((each) => isFollowed(each, story));
+    if (followed !== undefined) {
+      const { pod, feasibleCount: feasible, refusedCount } = followed.data;
+      const watch = arrow(
+        apiServerThing(followed.place.machine),
+        actorThing(followed),
+        shortPod(pod),
+      );
+      yield {
+        at: followed,
+        sentence: texts.filters({ pod: shortPod(pod), feasible, total: feasible + refusedCount }),
+        about: texts.aboutFilter(),
+        closeUp: { name: 'choice', pod, isFiltering: true },
+        letters: [{ ...watch, isWatch: true }],
+      };
+      yield describeChoice(followed, story);
+    }
+    const others = group.filter((each) => each !== followed);
+    const last = others.at(-1);
+    if (last === undefined) return;
+    if (others.length === 1) return yield describeChoice(last, story);
+    const nodes = shortList(others.map(({ data }) => shortMachine(data.node)));
+    yield {
+      sentence: texts.several({ ...objectsOf(others), nodes }),
+      about: texts.aboutSeveral(),
+      closeUp: { name: 'choice', pod: last.data.pod },
+    };
+  },
+  summarize: ({ data }) => ({ text: texts.did, name: shortMachine(data.node) }),
+});
+
+export const unschedulable = defineExplainer({
+  name: 'unschedulable',
+  on: ['scheduler.decided'],
+  beat: 'scheduler',
+  matches: ({ data }) => data.node === '',
+  key: ({ workload = '' }) => workload,
+  *explain(group) {
+    const [first] = group;
+    yield {
+      at: first,
+      sentence: texts.none(objectsOf(group)),
+      about: texts.aboutNone(),
+      closeUp: { name: 'choice', pod: first.data.pod },
+    };
+  },
+  summarize: () => ({ text: texts.didNot }),
+});
+
+function waitingPod({ effects }: StoryContext): Subject | undefined {
+  const waiting = effectsOf(effects, 'scheduler.decided').find(({ data }) => data.node === '');
+  return waiting && { name: 'choice', pod: waiting.data.pod };
+}
+
+export const preemption = defineExplainer({
+  name: 'preemption',
+  on: ['write'],
+  beat: 'eviction',
+  matches: (effect) => effect.actor === 'kube-scheduler' && isAction(effect, 'delete', 'Pod'),
+  *explain(group) {
+    yield {
+      sentence: texts.preempts(objectsOf(group)),
+      about: texts.aboutPreemption(),
+      closeUp: changeOf(group[0]),
+    };
+  },
+});
+
+export const nodeScaleUp = defineExplainer({
+  name: 'node-scale-up',
+  on: ['autoscaler.scale-up'],
+  beat: 'node',
+  *explain(
+    [
+      {
+        data: { from, to },
+      },
+    ],
+    story,
+  ) {
+    yield { sentence: texts.grows({ from, to }), closeUp: waitingPod(story), waitMs: 180_000 };
+  },
+});

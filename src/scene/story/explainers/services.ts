@@ -1,0 +1,279 @@
+// How a Service follows its pods: its address, its endpoints, and the rules on each node.
+import { defineTexts } from '#actions/text.ts';
+import { isReady } from '#api/core/pod-state.ts';
+import type { Service } from '#api/generated/core-v1.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { parseRef } from '../../apps/catalog.ts';
+import { kindAndName } from '../../closeups/match/objects.ts';
+import { serviceTable } from '../../closeups/match/selectors.ts';
+import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
+import { changeOf, defineExplainer, keyOf, lastOf, nameOf, type StoryContext } from '../explainer.ts';
+import { shortAddress, shortList, shortPod } from '../names.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.services', {
+  ClusterIP: {
+    en: 'Service {{name}} has the virtual IP {{address}}.',
+    ko: '{{name}} 서비스의 가상 IP는 {{address, 이에요}}.',
+  },
+  aboutClusterIP: {
+    en: 'A **ClusterIP** is reachable only from inside the cluster.',
+    ko: '**ClusterIP**는 클러스터 안에서만 접근할 수 있어요.',
+  },
+  NodePort: {
+    en: 'Service {{name}} gets port {{address}} on every node.',
+    ko: '{{name}} 서비스가 모든 노드의 {{address}} 포트를 사용해요.',
+  },
+  aboutNodePort: {
+    en: 'A **NodePort** lets traffic in from outside, in addition to the ClusterIP.',
+    ko: '**NodePort**는 ClusterIP에 더해 클러스터 밖에서 오는 트래픽을 받아요.',
+  },
+  LoadBalancer: {
+    en: 'Service {{name}} asks for an external load balancer.',
+    ko: '{{name}} 서비스가 외부 로드 밸런서를 요청해요.',
+  },
+  aboutLoadBalancer: {
+    en: 'Kubernetes has no **load balancer** of its own. A cloud or an add-on must provide one.',
+    ko: '쿠버네티스에는 자체 **로드 밸런서**가 없어요. 클라우드나 애드온이 제공해야 해요.',
+  },
+  Headless: {
+    en: 'Service {{name}} has no IP. DNS answers with the addresses of its pods.',
+    ko: '{{name}} 서비스에는 IP가 없어요. DNS가 파드의 주소를 직접 알려 줘요.',
+  },
+  aboutHeadless: {
+    en: 'A **headless Service** also gives each pod of a StatefulSet its own DNS name.',
+    ko: '**헤드리스 서비스**는 스테이트풀셋의 파드마다 고유한 DNS 이름도 줘요.',
+  },
+  ExternalName: {
+    en: 'Service {{name}} is a DNS alias for `{{address}}`.',
+    ko: '{{name}} 서비스는 `{{address}}`의 DNS 별칭이에요.',
+  },
+  aboutExternalName: {
+    en: 'An **ExternalName** Service has no pods and no proxying, only a CNAME record.',
+    ko: '**ExternalName** 서비스에는 파드도 프록시도 없고 CNAME 레코드만 있어요.',
+  },
+  empty: {
+    en: 'No ready pod matches the selector of Service {{name}}, so it has no endpoints.',
+    ko: '{{name}} 서비스의 셀렉터와 맞는 준비된 파드가 없어서 엔드포인트가 없어요.',
+  },
+  adds: {
+    en: {
+      one: 'The EndpointSlice controller adds {{pods, and}} to Service {{services}}.',
+      other: 'The EndpointSlice controller adds {{pods, and}} to the Services {{services, and}}.',
+    },
+    ko: '엔드포인트슬라이스 컨트롤러가 {{pods, and, 을}} {{services, and}} 서비스에 추가해요.',
+  },
+  removes: {
+    en: {
+      one: 'The EndpointSlice controller removes {{pods, and}} from Service {{services}}.',
+      other:
+        'The EndpointSlice controller removes {{pods, and}} from the Services {{services, and}}.',
+    },
+    ko: '엔드포인트슬라이스 컨트롤러가 {{pods, and, 을}} {{services, and}} 서비스에서 빼요.',
+  },
+  aboutNoneLeft: {
+    en: 'That leaves Service {{name}} without a ready **endpoint**.',
+    ko: '이제 {{name}} 서비스에는 준비된 **엔드포인트**가 하나도 없어요.',
+  },
+  rules: {
+    en: 'kube-proxy updates the rules for Service {{name}} on each node.',
+    ko: 'kube-proxy가 노드마다 {{name}} 서비스의 규칙을 갱신해요.',
+  },
+  aboutRules: {
+    en: 'Nothing listens on a **ClusterIP**. It exists only in these rules.',
+    ko: '**ClusterIP**에서 대기하는 프로세스는 없어요. 이 주소는 규칙 안에만 있어요.',
+  },
+  external: {
+    en: '{{name}} gets the external address {{address}}.',
+    ko: '{{name, 이}} 외부 주소 {{address, 을}} 받아요.',
+  },
+  ingress: {
+    en: 'The ingress controller loads the rules of Ingress {{name}}.',
+    ko: '인그레스 컨트롤러가 인그레스 {{name}}의 규칙을 반영해요.',
+  },
+  didAdd: { en: 'Added endpoints to {{names, and}}', ko: '{{names, and}}에 엔드포인트 추가' },
+  didRemove: {
+    en: 'Removed endpoints from {{names, and}}',
+    ko: '{{names, and}}에서 엔드포인트 제거',
+  },
+  didAssign: { en: 'Assigned an address to {{names, and}}', ko: '{{names, and}}에 주소 할당' },
+});
+
+function exposureOf({ spec }: Service) {
+  if (spec.type === 'ExternalName') return ['ExternalName', spec.externalName] as const;
+  if (spec.type === 'LoadBalancer') return ['LoadBalancer', ''] as const;
+  if (spec.type === 'NodePort') return ['NodePort', spec.ports?.[0]?.nodePort] as const;
+  return [spec.clusterIP === 'None' ? 'Headless' : 'ClusterIP', spec.clusterIP] as const;
+}
+
+export const serviceType = defineExplainer({
+  name: 'service-type',
+  on: ['write'],
+  beat: 'service',
+  matches(effect) {
+    const { before, after } = versionsOf(effect, 'Service');
+    return effect.actor === 'user' && after !== undefined && before?.spec.type !== after.spec.type;
+  },
+  key: ({ data }) => exposureOf(data.object as Service)[0],
+  *explain([effect], story) {
+    const service = effect.data.object as Service;
+    const { object: ref = '' } = effect;
+    const { namespace, name } = parseRef(ref);
+    const [type, address = ''] = exposureOf(service);
+    const hasNewPods = story.followed.workload !== undefined;
+    // The steps about its endpoints and rules will show it.
+    if (hasNewPods && type === 'ClusterIP') return;
+    const table = serviceTable(story.at(effect), namespace, name);
+    const closeUp =
+      table === undefined || hasNewPods ? changeOf(effect) : ({ name: 'match', ref } as const);
+    const step = {
+      at: effect,
+      closeUp,
+      letters: [],
+      beat: hasNewPods ? 'etcd' : 'service',
+    } as const;
+    yield { ...step, sentence: texts[type]({ name, address }), about: texts[`about${type}`]() };
+    if (
+      !hasNewPods &&
+      type !== 'ExternalName' &&
+      table?.candidates.every(({ verdict }) => verdict === 'neutral')
+    )
+      yield { ...step, sentence: texts.empty({ name }), about: kindTerms.EndpointSlice() };
+  },
+});
+
+const isEmptied = (effect: Effect<'write'>) =>
+  (versionsOf(effect, 'EndpointSlice').after?.endpoints ?? []).every(
+    ({ conditions }) => conditions?.ready === false,
+  );
+
+const endsOutage = ({ object, event }: Effect, { effects }: StoryContext): boolean =>
+  effectsOf(effects, 'write').some(
+    (each) =>
+      each.object === object &&
+      each.event < event &&
+      isEmptied(each) &&
+      endpointChange(each).removed.length > 0,
+  );
+
+const endpoints = (change: 'added' | 'removed') =>
+  defineExplainer({
+    name: `endpoints-${change}`,
+    on: ['write'],
+    beat: 'service',
+    matches: (effect) =>
+      effect.actor === 'endpointslice-controller' && endpointChange(effect)[change].length > 0,
+    // A Service's first endpoint after an outage is the one that matters for its traffic.
+    key: (effect, story) => (change === 'added' && endsOutage(effect, story) ? 'first' : ''),
+    ...(change === 'added' && { isToldAtEnd: true }),
+    *explain(group, story) {
+      const { pod } = story.followed;
+      const podsOf = (effect: Effect<'write'>) => endpointChange(effect)[change].map(shortPod);
+      const followed = group.find((each) => podsOf(each).includes(nameOf(pod)));
+      const isStarting =
+        pod !== undefined &&
+        !story.effects.some((each) => each.object === pod && isReady(each.pod));
+      if (change === 'added' && isStarting) return;
+      const emptied = group.find(isEmptied);
+      const shown = followed ?? emptied ?? group[0];
+      const { workload: ref = '' } = shown;
+      const services = [...new Set(group.map(({ workload }) => nameOf(workload)))];
+      const params = {
+        pods: shortList(group.flatMap(podsOf)),
+        services: shortList(services),
+        count: services.length,
+      };
+      const { namespace, name } = parseRef(ref);
+      const exists =
+        story.at(lastOf(group)).get<Service>('Service', namespace, name)?.spec.selector !==
+        undefined;
+      yield {
+        sentence: change === 'added' ? texts.adds(params) : texts.removes(params),
+        about: emptied
+          ? texts.aboutNoneLeft({ name: nameOf(emptied.workload) })
+          : kindTerms.EndpointSlice(),
+        closeUp: exists ? { name: 'service', ref, focus: 'slice' } : changeOf(shown),
+      };
+    },
+    summarize: ({ workload }) => ({
+      text: change === 'added' ? texts.didAdd : texts.didRemove,
+      name: nameOf(workload),
+    }),
+  });
+
+export const endpointsAdded = endpoints('added');
+export const endpointsRemoved = endpoints('removed');
+
+export const proxyRules = defineExplainer({
+  name: 'proxy-rules',
+  on: ['kube-proxy.rules'],
+  isToldAtEnd: true,
+  beat: 'service',
+  *explain(group, story) {
+    const { pod } = story.followed;
+    if (
+      pod !== undefined &&
+      !story.effects.some((each) => each.object === pod && isReady(each.pod))
+    )
+      return;
+    const routed = group
+      .flatMap(({ data }) => Object.entries(data.backends))
+      .filter(([, backends]) => backends.length > 0);
+    // Rules change with every endpoint. They are worth a step only for a Service that the user wrote.
+    const write = effectsOf(story.effects, 'write').find(
+      (each) =>
+        each.actor === 'user' &&
+        versionsOf(each, 'Service').after?.spec.selector &&
+        routed.some(([port]) => port.split(':')[0] === keyOf(each)),
+    );
+    if (write?.object !== undefined)
+      yield {
+        sentence: texts.rules({ name: nameOf(write.object) }),
+        about: texts.aboutRules(),
+        closeUp: { name: 'service', ref: write.object, focus: 'rules' },
+      };
+  },
+});
+
+function externalAddressOf(object: ApiObject | undefined): string | undefined {
+  const first = (object as Service | undefined)?.status?.loadBalancer?.ingress?.[0];
+  return first?.ip ?? first?.hostname;
+}
+
+export const externalAddress = defineExplainer({
+  name: 'external-address',
+  on: ['write'],
+  beat: 'service',
+  matches: ({ data }) =>
+    externalAddressOf(data.before) === undefined && externalAddressOf(data.object) !== undefined,
+  *explain([effect]) {
+    const { object } = effect.data;
+    const params = {
+      name: kindAndName(effect.object ?? ''),
+      address: shortAddress(externalAddressOf(object) ?? ''),
+    };
+    yield {
+      sentence: texts.external(params),
+      about: object.kind === 'Service' ? texts.aboutLoadBalancer() : kindTerms.Ingress(),
+      closeUp: changeOf(effect),
+    };
+  },
+  summarize: () => ({ text: texts.didAssign }),
+});
+
+export const ingressRules = defineExplainer({
+  name: 'ingress-rules',
+  on: ['ingress.taken'],
+  beat: 'routing',
+  *explain([{ data }], { effects }) {
+    const write = effectsOf(effects, 'write').find(
+      ({ object }) => object === `Ingress/${data.ingress}`,
+    );
+    if (write !== undefined)
+      yield {
+        sentence: texts.ingress({ name: nameOf(write.object) }),
+        about: kindTerms.Ingress(),
+        closeUp: changeOf(write),
+      };
+  },
+});

@@ -1,0 +1,205 @@
+// Taints and taint-based eviction, whether the user or the node controller added the taint.
+import { defineTexts } from '#actions/text.ts';
+import { isActive } from '#api/core/pod-state.ts';
+import type { Node, Taint } from '#api/generated/core-v1.ts';
+import { refOf } from '../../apps/catalog.ts';
+import { formatTaint, isUsersPod, podsOn, stayMsOf } from '../../closeups/match/nodes.ts';
+import { isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
+import { shortList, shortMachine, shortPod } from '../names.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.taints', {
+  blocks: {
+    en: "New pods can't be scheduled on {{node}} unless they tolerate `{{taint}}`.",
+    ko: '`{{taint}}` 톨러레이션이 없는 새 파드는 {{node}}에 배치되지 않아요.',
+  },
+  avoids: {
+    en: "The scheduler now avoids {{node}} for pods that don't tolerate `{{taint}}`.",
+    ko: '이제 스케줄러는 `{{taint}}` 톨러레이션이 없는 파드를 가급적 {{node}}에 배치하지 않아요.',
+  },
+  aboutNoSchedule: {
+    en: 'This **taint** affects only scheduling. Pods that are already running stay.',
+    ko: '이 **테인트(taint)**는 스케줄링에만 영향을 줘요. 실행 중인 파드는 그대로예요.',
+  },
+  countdown: {
+    en: '{{node}} is tainted `{{taint}}`. {{names, and}} can stay for {{seconds}} more seconds.',
+    ko: '{{node}}에 `{{taint}}` 테인트가 붙어요. {{names, and, 은}} {{seconds}}초 더 머물 수 있어요.',
+  },
+  aboutCountdown: {
+    en: "**tolerationSeconds** delays an eviction, in case the node's problem is only temporary.",
+    ko: '**tolerationSeconds**는 노드 문제가 일시적일 경우를 대비해 축출을 미뤄요.',
+  },
+  harmless: {
+    en: 'The taint on {{node}} evicts none of your pods.',
+    ko: '{{node}}의 테인트로 축출되는 사용자 파드는 없어요.',
+  },
+  removed: {
+    en: '`{{taint}}` no longer keeps pods off {{node}}.',
+    ko: '이제 `{{taint}}` 테인트가 {{node}}의 파드 배치를 막지 않아요.',
+  },
+  aboutRemoved: {
+    en: "Kubernetes doesn't **rebalance**: running pods stay where they are.",
+    ko: '쿠버네티스는 **재배치**를 하지 않아요. 실행 중인 파드는 지금 노드에 남아요.',
+  },
+  evicts: {
+    en: {
+      one: "{{names}} doesn't tolerate the taint, so it's evicted.",
+      other: "{{names, and}} don't tolerate the taint, so they're evicted.",
+    },
+    ko: '{{names, and, 은}} 톨러레이션이 없어서 축출돼요.',
+  },
+  expires: {
+    en: {
+      one: 'The {{seconds}}-second toleration has run out, so {{names}} is evicted.',
+      other: 'The {{seconds}}-second toleration has run out, so {{names, and}} are evicted.',
+    },
+    ko: '톨러레이션 {{seconds}}초가 지나 {{names, and, 이}} 축출돼요.',
+  },
+  aboutNoExecute: {
+    en: 'A **NoExecute taint** also applies to pods that are already running.',
+    ko: '**NoExecute 테인트**는 이미 실행 중인 파드에도 적용돼요.',
+  },
+  bare: {
+    en: {
+      one: 'Nothing replaces {{names, and}}, because no controller owns it.',
+      other: 'Nothing replaces {{names, and}}, because no controller owns them.',
+    },
+    ko: '{{names, and, 은}} 관리하는 컨트롤러가 없어서 다시 만들어지지 않아요.',
+  },
+  stuck: {
+    en: "{{names, and}} won't be replaced until the kubelet on {{node}} confirms the shutdown.",
+    ko: '{{node}}의 kubelet이 종료를 확인하기 전에는 {{names, and, 이}} 교체되지 않아요.',
+  },
+  aboutStuck: {
+    en: 'A **StatefulSet** never runs two pods with the same identity.',
+    ko: '**스테이트풀셋**은 식별자가 같은 파드를 동시에 둘 실행하지 않아요.',
+  },
+  untaint: { en: 'Remove the taint', ko: '테인트 제거하기' },
+  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
+  didTaint: { en: 'Changed the taints of {{names, and}}', ko: '{{names, and}}의 테인트 변경' },
+  didEvict: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
+});
+
+const cordon = 'node.kubernetes.io/unschedulable';
+const isHealthTaint = ({ key }: Taint) =>
+  key !== cordon && /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key);
+
+function taintChange(effect: Effect<'write'>) {
+  const { before, after } = versionsOf(effect, 'Node');
+  const [old = [], now = []] = before && after ? [before.spec?.taints, after.spec?.taints] : [];
+  const without = (taints: readonly Taint[], others: readonly Taint[]) =>
+    taints.filter((taint) => !others.map(formatTaint).includes(formatTaint(taint)));
+  // The node's condition has a step of its own.
+  const added = without(now, old).filter(
+    (taint) => !isHealthTaint(taint) || taint.effect === 'NoExecute',
+  );
+  return {
+    now,
+    added: added[0],
+    removed: without(old, now).find((taint) => !isHealthTaint(taint)),
+  };
+}
+
+const shortTaint = (taint: Taint) => formatTaint(taint).replace('node.kubernetes.io/', '');
+
+export const taints = defineExplainer({
+  name: 'taints',
+  on: ['write'],
+  beat: 'eviction',
+  matches(effect) {
+    const { added, removed } = taintChange(effect);
+    return (added ?? removed) !== undefined;
+  },
+  key: (effect) => `${effect.object} ${taintChange(effect).added?.effect}`,
+  *explain([effect], story) {
+    const { now, added, removed } = taintChange(effect);
+    const { name } = effect.data.object.metadata;
+    const node = shortMachine(name);
+    const step = { at: effect, closeUp: { name: 'match', ref: effect.object ?? '' } } as const;
+    if (added === undefined) {
+      if (removed)
+        yield {
+          ...step,
+          beat: 'scheduler',
+          sentence: texts.removed({ node, taint: shortTaint(removed) }),
+          about: texts.aboutRemoved(),
+        };
+      return;
+    }
+    const params = { node, taint: shortTaint(added) };
+    if (added.effect !== 'NoExecute') {
+      const next =
+        added.key === cordon
+          ? offerKubectl(texts.uncordon({ node }), `uncordon ${name}`)
+          : untaint(name, added);
+      const sentence = added.effect === 'NoSchedule' ? texts.blocks(params) : texts.avoids(params);
+      return yield { ...step, beat: 'scheduler', sentence, about: texts.aboutNoSchedule(), next };
+    }
+    const leaving = podsOn(story.at(effect), name).filter(
+      (pod) => isUsersPod(pod) && isActive(pod) && stayMsOf(now, pod) < Infinity,
+    );
+    const delays = leaving.map((pod) => stayMsOf(now, pod)).filter((ms) => ms > 0);
+    if (leaving.length === 0 && effect.actor === 'user')
+      yield {
+        ...step,
+        sentence: texts.harmless(params),
+        about: texts.aboutNoExecute(),
+        next: untaint(name, added),
+      };
+    if (delays.length === 0) return;
+    const soonestMs = Math.min(...delays);
+    const names = shortList(
+      leaving
+        .filter((pod) => stayMsOf(now, pod) === soonestMs)
+        .map(({ metadata }) => shortPod(metadata.name)),
+    );
+    const sentence = texts.countdown({ ...params, names, seconds: soonestMs / 1000 });
+    yield { ...step, sentence, about: texts.aboutCountdown(), waitMs: Math.max(...delays) + 5000 };
+  },
+  summarize: () => ({ text: texts.didTaint }),
+});
+
+const untaint = (node: string, taint: Taint) =>
+  isHealthTaint(taint)
+    ? undefined
+    : offerKubectl(texts.untaint(), `taint node ${node} ${taint.key}:${taint.effect}-`);
+
+function evictionOf(effect: Effect<'write'>, story: StoryContext) {
+  const node = effect.pod?.spec.nodeName ?? '';
+  const all = story.at(effect).get<Node>('Node', '', node)?.spec?.taints ?? [];
+  const taint = all.findLast((each) => each.effect === 'NoExecute');
+  return { node, taint, seconds: effect.pod ? stayMsOf(all, effect.pod) / 1000 : 0 };
+}
+
+export const taintEviction = defineExplainer({
+  name: 'taint-eviction',
+  on: ['write'],
+  beat: 'eviction',
+  matches: (effect) => effect.actor === 'node-controller' && isAction(effect, 'delete', 'Pod'),
+  key: (effect, story) => `${effect.pod?.spec.nodeName} ${evictionOf(effect, story).seconds}`,
+  *explain(group, story) {
+    const { node, taint, seconds } = evictionOf(group[0], story);
+    const closeUp = { name: 'match', ref: refOf('Node', '', node) } as const;
+    const params = { ...objectsOf(group), seconds };
+    const sentence = seconds === 0 ? texts.evicts(params) : texts.expires(params);
+    yield { sentence, about: texts.aboutNoExecute(), closeUp, next: taint && untaint(node, taint) };
+    const bare = group.filter(({ object, workload }) => object === workload);
+    if (bare.length > 0)
+      yield {
+        sentence: texts.bare(objectsOf(bare)),
+        about: kindTerms.Deployment(),
+        closeUp,
+        letters: [],
+      };
+    const stateful = group.filter(({ workload }) => workload?.startsWith('StatefulSet/'));
+    if (stateful.length > 0 && taint?.key === 'node.kubernetes.io/unreachable')
+      yield {
+        sentence: texts.stuck({ ...objectsOf(stateful), node: shortMachine(node) }),
+        about: texts.aboutStuck(),
+        closeUp,
+        letters: [],
+      };
+  },
+  summarize: () => ({ text: texts.didEvict, actor: 'taint-eviction-controller' }),
+});

@@ -1,0 +1,143 @@
+// Why visitors' requests fail, and when they succeed again.
+import { defineTexts } from '#actions/text.ts';
+import type { Service } from '#api/generated/core-v1.ts';
+import type { Application } from '../../apps/application.ts';
+import type { Entry } from '../../apps/catalog.ts';
+import { outageOf } from '../../closeups/match/nodes.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
+import { justBefore, defineExplainer, nameOf, type Draft } from '../explainer.ts';
+import { shortList, shortMachine } from '../names.ts';
+import { thingOf } from '../step.ts';
+import { machineThing } from '../story.ts';
+import { kindTerms } from './kinds.ts';
+
+const texts = defineTexts('explain.traffic', {
+  onlyOff: {
+    en: "Requests fail: every pod of {{service}} is on {{nodes, and}}, which can't be reached.",
+    ko: '요청이 실패해요. {{service}}의 파드가 모두 연결할 수 없는 {{nodes, and}}에 있어요.',
+  },
+  someOff: {
+    en: 'Some requests fail: {{dead}} of {{total}} endpoints of {{service}} point to {{nodes, and}}.',
+    ko: '일부 요청이 실패해요. {{service}}의 엔드포인트 {{total}}개 중 {{dead}}개가 {{nodes, and, 을}} 가리켜요.',
+  },
+  aboutStale: {
+    en: "A Service doesn't check its **endpoints**. It sends traffic to a pod for as long as it's listed as Ready.",
+    ko: '서비스는 **엔드포인트**를 직접 검사하지 않아요. Ready로 표시된 파드에는 계속 트래픽을 보내요.',
+  },
+  empty: {
+    en: 'Requests fail: Service {{service}} has no ready pod.',
+    ko: '요청이 실패해요. {{service}} 서비스에 준비된 파드가 없어요.',
+  },
+  aboutEmpty: {
+    en: 'A Service without **endpoints** rejects connections, and its callers fail with it.',
+    ko: '**엔드포인트**가 없는 서비스는 연결을 거부하고, 이를 호출하는 쪽도 함께 실패해요.',
+  },
+  dropped: {
+    en: 'Requests fail: NetworkPolicy {{policy}} drops their packets.',
+    ko: '요청이 실패해요. 네트워크 폴리시 {{policy, 이}} 패킷을 버려요.',
+  },
+  fails: {
+    en: 'Requests to {{target}} start to fail: `{{error}}`.',
+    ko: '{{target}} 요청이 실패하기 시작해요: `{{error}}`.',
+  },
+  recovered: {
+    en: 'Requests to {{target}} succeed again.',
+    ko: '{{target}} 요청이 다시 성공해요.',
+  },
+  unaffected: {
+    en: 'Meanwhile, requests to {{target}} still succeed.',
+    ko: '그동안에도 {{target}} 요청은 계속 성공해요.',
+  },
+  aboutDataPlane: {
+    en: "Traffic needs only the pods and each node's rules. It doesn't pass through the **control plane**.",
+    ko: '트래픽에는 파드와 노드의 규칙만 있으면 돼요. **컨트롤 플레인**은 거치지 않아요.',
+  },
+  didFail: { en: 'Requests to {{names, and}} failed', ko: '{{names, and}} 요청 실패' },
+  didRecover: { en: 'Requests to {{names, and}} recovered', ko: '{{names, and}} 요청 복구' },
+});
+
+/** The Services that a visitor's request depends on: its target, what that calls, and DNS. */
+function dependenciesOf(app: Application, target: string): readonly Entry<Service>[] {
+  const calls = app.observed.calls.flatMap(({ source, remote }) => {
+    const service = app.serviceAt(remote);
+    return service ? [{ caller: app.workloadOf(app.podAt(source)), service }] : [];
+  });
+  const named = app.serviceNamed(target);
+  const external = calls.filter(({ caller }) => caller === undefined).map(({ service }) => service);
+  const services = new Set(named ? [named] : external);
+  for (const known of services)
+    for (const { caller, service } of calls)
+      if (caller && app.selectedBy(known).includes(caller)) services.add(service);
+  const dns = app.catalog.get('Service', 'kube-system', 'kube-dns');
+  return dns && services.size > 1 ? [...services, dns] : [...services];
+}
+
+function findCause(snapshot: Snapshot, services: readonly Entry<Service>[]): Draft | undefined {
+  const app = snapshot.application();
+  const states = services.map((entry) => {
+    const nodes = app.endpointsOf(entry).map(({ nodeName = '' }) => nodeName);
+    const dead = nodes.filter((node) => outageOf(snapshot, node) !== undefined);
+    return {
+      entry,
+      dead,
+      total: nodes.length,
+      share: nodes.length === 0 ? 1 : dead.length / nodes.length,
+    };
+  });
+  const worst = states.find(({ share }) => share === 1) ?? states.find(({ share }) => share > 0);
+  if (worst !== undefined) {
+    const { entry, dead, total } = worst;
+    const step = {
+      closeUp: { name: 'match', ref: entry.ref },
+      highlighted: [machineThing('traffic'), thingOf(entry.ref), ...dead.map(machineThing)],
+    } as const;
+    const params = {
+      service: entry.name,
+      nodes: shortList(dead.map(shortMachine)),
+      dead: dead.length,
+      total,
+    };
+    if (total === 0) return { ...step, sentence: texts.empty(params), about: texts.aboutEmpty() };
+    return {
+      ...step,
+      sentence: dead.length === total ? texts.onlyOff(params) : texts.someOff(params),
+      about: texts.aboutStale(),
+    };
+  }
+  const policy = app.observed.drops[0]?.policies[0];
+  if (policy === undefined) return undefined;
+  const ref = `NetworkPolicy/${policy}`;
+  return {
+    sentence: texts.dropped({ policy: nameOf(ref) }),
+    about: kindTerms.NetworkPolicy(),
+    closeUp: { name: 'match', ref },
+  };
+}
+
+export const traffic = defineExplainer({
+  name: 'traffic',
+  on: ['traffic'],
+  beat: 'traffic',
+  key: ({ data }) => data.state,
+  *explain([effect], story) {
+    const { state, target, error } = effect.data;
+    const services = dependenciesOf(story.at(justBefore(story.root)).application(), target);
+    const closeUp = services[0] && ({ name: 'match', ref: services[0].ref } as const);
+    if (state === 'failing') {
+      const cause = findCause(story.at(effect), services) ?? {
+        sentence: texts.fails({ target, error }),
+        closeUp,
+      };
+      yield { ...cause, waitMs: 20_000 };
+    } else
+      yield {
+        sentence: texts[state]({ target }),
+        about: state === 'unaffected' ? texts.aboutDataPlane() : undefined,
+        closeUp,
+      };
+  },
+  summarize({ data: { state, target } }) {
+    if (state === 'unaffected') return undefined;
+    return { text: state === 'failing' ? texts.didFail : texts.didRecover, name: target };
+  },
+});

@@ -1,0 +1,195 @@
+// Runs the stages of one story: effects, outline, explainers, summary. It works only when the story
+// is asked for, and its result depends on the run alone, not on when or how often it is asked.
+import type { ApiObject } from '#api/meta/object.ts';
+import type { EventId } from '#kernel/host.ts';
+import { isSystemNamespace } from '../apps/application.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import { templateFields } from '../apps/relations.ts';
+import { CauseTree } from './cause-tree.ts';
+import { conclude, remedyOf, titleOf, type Conclusion } from './conclusion.ts';
+import { longestStoryMs } from './effects/effect-log.ts';
+import { hasType, type Effect, type Recording } from './effects/effect.ts';
+import type { Draft, Explainer, StoryContext } from './explainer.ts';
+import { anyChange } from './explainers/any-change.ts';
+import { findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
+import { patienceMs } from './pending.ts';
+import { toStep } from './step.ts';
+import type { Story, StoryStep } from './story.ts';
+
+export interface NarratorSources extends Pick<StoryContext, 'at'> {
+  readonly explainers: readonly Explainer[];
+  causeOf(event: EventId): EventId;
+}
+
+/** Beyond these, effects appear only in the summary. */
+const maxSteps = 26;
+const maxGroupsOfMechanism = 5;
+/** How long a command that is still running may be silent. Its next request reopens the story. */
+const commandPatienceMs = 35_000;
+const creationBeats = ['request', 'etcd', 'controllers', 'scheduler', 'kubelet', 'ready'];
+
+const createsWorkload = ({ actor, data }: Effect): boolean =>
+  actor === 'user' &&
+  data.type === 'write' &&
+  data.action === 'create' &&
+  Object.hasOwn(templateFields, data.object.kind);
+
+export class Narrator {
+  private readonly recording: Recording;
+  private readonly sources: NarratorSources;
+  /** Set if this is the story of one workload of a file. It is the write that created it. */
+  private readonly part: Effect | undefined;
+  private readonly effects: Effect[] = [];
+  private readonly followed: { workload?: Ref | undefined; pod?: Ref | undefined } = {};
+  private readonly context: StoryContext;
+  private readonly tree: CauseTree;
+  private readonly steps: StoryStep[] = [];
+  private readonly drafts: Draft[] = [];
+  private readonly errors: string[] = [];
+  /** The groups that have been told, by id, with the number of their first step. */
+  private readonly told = new Map<string, Siblings & { readonly step: number }>();
+  /** Each mechanism with each object that it has acted on. A repetition doesn't prolong the story. */
+  private readonly seen = new Set<string>();
+  private readonly objects = new Map<Ref, ApiObject>();
+  private readonly namespaces = new Set<string>();
+  private isRunning: boolean;
+  private consumed = 0;
+  private nextBurstMs = 0;
+  private latestNewsMs: number;
+  private timersEndMs = 0;
+  private endMs: number;
+  private story: Story | undefined;
+
+  constructor(recording: Recording, sources: NarratorSources, part?: Effect) {
+    const { root } = recording;
+    this.recording = recording;
+    this.sources = sources;
+    this.part = part;
+    this.context = { root, effects: this.effects, followed: this.followed, at: sources.at };
+    this.tree = new CauseTree(root, sources.causeOf);
+    this.isRunning = root.data.type === 'shell.line';
+    this.latestNewsMs = root.atMs;
+    this.endMs = root.atMs + commandPatienceMs;
+  }
+
+  /** The story up to a virtual time. Returns the same object while nothing changes. */
+  tell(nowMs: number): Story {
+    const { effects } = this.recording;
+    for (let next = effects[this.consumed]; next !== undefined; next = effects[this.consumed]) {
+      if (next.atMs > this.endMs && next.actor !== 'user') {
+        this.consumed++;
+        continue;
+      }
+      if (nowMs < this.nextBurstMs) break;
+      const { end, settledMs } = findBurst(effects, this.consumed);
+      this.nextBurstMs = settledMs;
+      if (nowMs < settledMs) break;
+      this.tellBurst(effects.slice(this.consumed, end).filter((each) => this.take(each)));
+      this.consumed = end;
+    }
+    const isOver = this.consumed >= effects.length && nowMs > this.endMs;
+    if (this.story?.isOver !== isOver) this.story = this.assemble(isOver);
+    return this.story;
+  }
+
+  /** Adds the effect to the story's context. Returns false if it is not this story's subject. */
+  private take(effect: Effect): boolean {
+    const { actor, object = '', workload, data } = effect;
+    if (this.part !== undefined && workload !== this.part.object)
+      if (data.type !== 'controller.decided' && data.type !== 'shell.done') return false;
+    const { namespace } = parseRef(object);
+    if (actor === 'user') this.namespaces.add(namespace);
+    const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
+    const isTarget = this.recording.root.process.endsWith(`/${effect.pod?.metadata.name}`);
+    if (isSystems && !isTarget && data.type !== 'rejection') return false;
+    this.effects.push(effect);
+    if (data.type === 'shell.done') this.isRunning = false;
+    if (createsWorkload(effect)) this.followed.workload ??= object;
+    if (effect.pod !== undefined && workload === this.followed.workload)
+      this.followed.pod ??= object;
+    if (hasType(effect, 'write')) {
+      if (effect.data.isGone) this.objects.delete(object);
+      else this.objects.set(object, effect.data.object);
+    }
+    return true;
+  }
+
+  private tellBurst(burst: readonly Effect[]): void {
+    const last = burst.at(-1);
+    if (last === undefined) return;
+    const groups = groupSiblings(burst, this.sources.explainers, anyChange, this.context);
+    const known = this.seen.size;
+    for (const siblings of groups) {
+      for (const { object } of siblings.group) this.seen.add(`${siblings.id} ${object}`);
+      if (this.hasRoomFor(siblings)) this.tellGroup(siblings);
+    }
+    this.tree.add(burst, groups, (id) => this.told.get(id)?.step);
+    if (this.seen.size > known) this.latestNewsMs = last.atMs;
+    let waitMs = this.isRunning ? commandPatienceMs : pauseMs;
+    for (const object of this.objects.values()) waitMs = Math.max(waitMs, patienceMs(object));
+    const wantedMs = Math.max(this.latestNewsMs + waitMs, this.timersEndMs);
+    const actedMs = this.effects.findLast(({ actor }) => actor === 'user')?.atMs ?? last.atMs;
+    this.endMs = Math.max(last.atMs, Math.min(wantedMs, actedMs + longestStoryMs));
+    this.story = undefined;
+  }
+
+  private hasRoomFor({ id, explainer }: Siblings): boolean {
+    if (explainer.isLastResort) return this.steps.length === 0;
+    if (this.told.has(id) || this.steps.length >= maxSteps) return false;
+    const earlier = [...this.told.values()].filter((each) => each.explainer === explainer);
+    return earlier.length < maxGroupsOfMechanism;
+  }
+
+  private tellGroup(siblings: Siblings): void {
+    const { id, explainer, group } = siblings;
+    const drafts = this.explain(siblings);
+    if (drafts.length > 0) this.told.set(id, { ...siblings, step: this.steps.length + 1 });
+    for (const [index, draft] of drafts.entries()) {
+      const earliestMs = this.steps.at(-1)?.atMs ?? 0;
+      const step = toStep(`${id}#${index}`, explainer.beat, draft, group, earliestMs);
+      this.steps.push(step);
+      this.drafts.push(draft);
+      this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
+    }
+  }
+
+  /** A bug in one explainer must not cost the reader the story. Tests check `Story.errors`. */
+  private explain({ explainer, group }: Siblings): readonly Draft[] {
+    try {
+      return [...explainer.explain(group, this.context)];
+    } catch (error) {
+      this.errors.push(`${explainer.name}: ${String(error)}`);
+      return hasType(group[0], 'write') ? [...anyChange.explain([group[0]], this.context)] : [];
+    }
+  }
+
+  private assemble(isOver: boolean): Story {
+    const { context, part, recording, drafts, endMs } = this;
+    const outcome = { drafts, endMs, rows: this.tree.rows(), isIncomplete: recording.isIncomplete };
+    const end: Conclusion | undefined = isOver ? conclude(context, outcome) : undefined;
+    const steps = [...this.steps, ...(end?.steps ?? [])];
+    const planned = this.followed.workload === undefined || isOver ? [] : creationBeats;
+    const told = steps.map(({ beat }) => beat);
+    const reached = planned.findLastIndex((beat) => told.includes(beat));
+    const workloads = this.effects.filter(createsWorkload);
+    const written = this.effects.filter((each) => each.actor === 'user' && hasType(each, 'write'));
+    return {
+      root: part?.event ?? recording.root.id,
+      ...titleOf(context),
+      beats: [...new Set([...told, ...planned.slice(reached + 1), 'summary'])],
+      steps,
+      isOver,
+      hasFailed: end?.hasFailed ?? false,
+      end: end?.end,
+      rows: end?.rows ?? [],
+      remedy: remedyOf(context, isOver ? endMs : this.latestNewsMs),
+      subjects: [...new Set(written.flatMap(({ object }) => object ?? []))],
+      objectStories:
+        workloads.length > 1
+          ? workloads.map(({ event, object = '' }) => ({ root: event, object }))
+          : [],
+      partOf: part && recording.root.id,
+      errors: this.errors,
+    };
+  }
+}

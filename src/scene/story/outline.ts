@@ -1,0 +1,61 @@
+// Stage 2 of a story: splits effects into bursts, and each burst into groups of siblings.
+import type { Effect } from './effects/effect.ts';
+import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
+
+/** A burst ends at a pause this long, so the player never runs ahead across a timer. */
+export const pauseMs = 250;
+/** A large rollout has no pauses, and its first step shouldn't wait for its end. */
+const longestBurstMs = 1000;
+
+/** Where the burst that starts at index `from` ends, and the time at which that is certain. */
+export function findBurst(effects: readonly Pick<Effect, 'atMs'>[], from: number) {
+  const limitMs = (effects[from]?.atMs ?? 0) + longestBurstMs;
+  let settledMs = limitMs;
+  let end = from;
+  for (let next = effects[end]; next !== undefined && next.atMs < settledMs; next = effects[++end])
+    settledMs = Math.min(limitMs, next.atMs + pauseMs);
+  return { end, settledMs };
+}
+
+export interface Siblings {
+  /** The explainer's name and the siblings' key. */
+  readonly id: string;
+  readonly explainer: Explainer;
+  readonly group: Group;
+}
+
+/**
+ * Groups a burst by mechanism, in the order in which it should be told. An effect may belong to
+ * several mechanisms. If it belongs to none, `fallback` is asked.
+ */
+export function groupSiblings(
+  burst: readonly Effect[],
+  explainers: readonly Explainer[],
+  fallback: Explainer,
+  story: StoryContext,
+): readonly Siblings[] {
+  const found = new Map<string, Siblings & { readonly group: [Effect, ...Effect[]] }>();
+  for (const effect of burst) {
+    const accepts = (each: Explainer) =>
+      each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);
+    const matching = explainers.filter(accepts);
+    for (const explainer of matching.length > 0 ? matching : [fallback].filter(accepts)) {
+      const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}`;
+      const known = found.get(id);
+      if (known === undefined) found.set(id, { id, explainer, group: [effect] });
+      else known.group.push(effect);
+    }
+  }
+  // kubectl is still sending objects while the controllers work on the first. Telling that in strict
+  // order would interrupt one mechanism with another.
+  const startsWithUser = burst[0]?.actor === 'user';
+  const rankOf = ({ explainer, group }: Siblings): number => {
+    if (explainer.isLastResort) return 2 + explainers.indexOf(explainer);
+    return startsWithUser && group[0].actor === 'user' ? 0 : 1;
+  };
+  const positionOf = ({ explainer, group }: Siblings): number => {
+    const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));
+    return (explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0])).event;
+  };
+  return [...found.values()].sort((a, b) => rankOf(a) - rankOf(b) || positionOf(a) - positionOf(b));
+}

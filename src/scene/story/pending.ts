@@ -1,0 +1,45 @@
+// How long a story waits for more effects, judged by the objects that it has touched.
+import { isReady, isTerminal } from '#api/core/pod-state.ts';
+import type { Pod, Probe } from '#api/generated/core-v1.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { valueAt } from '../apps/relations.ts';
+
+/** A container may crash just after it became ready. */
+const settledSeconds = 3;
+/** Enough for an image pull, or for a provisioner. */
+const startSeconds = 45;
+const jobSeconds = 180;
+
+function secondsToFail(probe: Probe | undefined): number {
+  if (probe === undefined) return 0;
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+  return initialDelaySeconds + periodSeconds * failureThreshold;
+}
+
+function podSeconds(pod: Pod): number {
+  const { spec, metadata } = pod;
+  if (metadata.deletionTimestamp !== undefined)
+    return (metadata.deletionGracePeriodSeconds ?? 0) + settledSeconds;
+  if (isTerminal(pod)) return settledSeconds;
+  const longest = (name: 'startupProbe' | 'readinessProbe' | 'livenessProbe') =>
+    Math.max(0, ...spec.containers.map((container) => secondsToFail(container[name])));
+  const liveness = longest('livenessProbe');
+  if (!isReady(pod))
+    return startSeconds + longest('startupProbe') + Math.max(liveness, longest('readinessProbe'));
+  if (liveness > 0) return startSeconds + liveness;
+  return spec.restartPolicy === 'Always' ? settledSeconds : startSeconds;
+}
+
+/** The longest that an object in this state may plausibly go without its next change. */
+export function patienceMs(object: ApiObject): number {
+  const read = (...field: string[]) => valueAt(object, field);
+  if (object.kind === 'Pod' && 'spec' in object) return 1000 * podSeconds(object as Pod);
+  if (object.kind === 'Job' && read('status', 'conditions') === undefined) return 1000 * jobSeconds;
+  const wantsAddress = object.kind === 'Ingress' || read('spec', 'type') === 'LoadBalancer';
+  if (wantsAddress && read('status', 'loadBalancer', 'ingress') === undefined)
+    return 1000 * startSeconds;
+  const isPending =
+    object.metadata.deletionTimestamp !== undefined || read('status', 'phase') === 'Pending';
+  const readySeconds = Number(read('spec', 'minReadySeconds')) || 0;
+  return 1000 * (isPending ? startSeconds : settledSeconds + readySeconds);
+}

@@ -1,0 +1,78 @@
+// Completes an explainer's draft with what every step of its sort has: highlights and arrows.
+import { verbatim } from '#actions/text.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import { hasType, type Effect } from './effects/effect.ts';
+import { programOf } from './effects/read-effect.ts';
+import { lastOf, nameOf, type Draft, type Group } from './explainer.ts';
+import { machineThing, objectThing, partThing, podThing } from './story.ts';
+import type { Letter, StoryStep, Thing } from './story.ts';
+
+const maxHighlighted = 12;
+
+export function thingOf(ref: Ref): Thing {
+  const { kind, namespace, name } = parseRef(ref);
+  if (kind === 'Pod') return podThing(`${namespace}/${name}`);
+  return kind === 'Node' ? machineThing(name) : objectThing(ref);
+}
+
+export function actorThing({ actor, place }: Effect): Thing {
+  const isMachine = ['user', 'visitors', 'load-balancer'].includes(actor);
+  return isMachine
+    ? machineThing(place.machine)
+    : partThing(place.machine, programOf(place.process));
+}
+
+export const apiServerThing = (machine: string): Thing => partThing(machine, 'kube-apiserver');
+
+/** An arrow whose label needs no translation. */
+export const arrow = (from: Thing, to: Thing, label: string, lost = false): Letter => ({
+  from,
+  to,
+  text: verbatim(label),
+  lost,
+});
+
+function arrowsOf(effect: Effect): readonly Letter[] {
+  const { data, object = '' } = effect;
+  const actor = actorThing(effect);
+  const { kind } = parseRef(object);
+  if (data.type === 'rejection')
+    return [arrow(apiServerThing(data.request.server), actor, String(data.code))];
+  if (data.type === 'answer')
+    return [arrow(actor, apiServerThing(data.request.server), `${data.request.verb} ${kind}`)];
+  if (!hasType(effect, 'write')) return [];
+  const server = apiServerThing(effect.data.server);
+  const request = arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind);
+  // The node controller acts on timers, and a kubelet on what its containers do.
+  const isWatcher =
+    effect.place.process === 'kube-controller-manager' && effect.actor !== 'node-controller';
+  return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
+}
+
+/** Steps never go back in time, so none is shown before `earliestMs`. */
+export function toStep(
+  id: string,
+  beat: string,
+  draft: Draft,
+  group: Group,
+  earliestMs: number,
+): StoryStep {
+  const { sentence, about, closeUp, at = lastOf(group), letters = arrowsOf(group[0]) } = draft;
+  const involved = group.slice(0, maxHighlighted).flatMap((effect) => {
+    const refs = [effect.object, effect.workload].filter((ref) => ref !== undefined);
+    return [actorThing(effect), ...refs.map(thingOf)];
+  });
+  const ends = letters.flatMap(({ from, to }) => [from, to]);
+  return {
+    id,
+    event: at.event,
+    atMs: Math.max(at.atMs, earliestMs),
+    beat: draft.beat ?? beat,
+    sentence,
+    about,
+    closeUp,
+    highlighted: [...new Set([...(draft.highlighted ?? involved), ...ends])],
+    letters,
+    details: draft.details?.map((each, index) => toStep(`${id}.${index}`, beat, each, group, 0)),
+  };
+}

@@ -1,0 +1,61 @@
+// Draws one write: its author, the changed lines, and the object's relations before and after.
+import { defineTexts } from '#actions/text.ts';
+import type { ChangeModel } from '#scene/closeups/change.ts';
+import { useSay } from '../../i18n/say.ts';
+import { Arrow, Breakable, commonTexts, ObjectName } from './parts.tsx';
+import css from './change.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('change', {
+  creates: { en: 'create', ko: '생성' },
+  updates: { en: 'update', ko: '수정' },
+  deletes: { en: 'delete', ko: '삭제' },
+  moreLines: { en: { one: '1 more line', other: '{{count}} more lines' }, ko: '외 {{count}}줄' },
+  ownedBy: { en: 'Owned by', ko: '소유자' },
+  selectedBy: { en: 'Selected by', ko: '선택하는 쪽' },
+  selects: { en: 'Selects', ko: '선택 대상' },
+  uses: { en: 'Refers to', ko: '참조 대상' },
+  nothing: { en: 'nothing', ko: '없음' },
+});
+
+export function Change({ model }: { readonly model: ChangeModel }) {
+  const say = useSay();
+  const { actor, verb, kind, objectName, lines, relations } = model;
+  return (
+    <div className={css.change}>
+      <b className={css.actor}>{say(commonTexts.actor({ actor }))}</b>
+      <Arrow to="right" turnsTo="down" label={say(texts[verb]())} />
+      <div className={`${parts.card} ${css.object}`}>
+        <ObjectName kind={kind} name={objectName} />
+        <div>
+          {lines.shown.map(({ sign, text }, at) => (
+            <code key={at} className={css.line} data-sign={sign}>
+              <span>{sign}</span>
+              <span style={{ paddingLeft: `${text.search(/\S/)}ch` }}>
+                <Breakable text={text.trimStart()} />
+              </span>
+            </code>
+          ))}
+        </div>
+        {lines.more > 0 && (
+          <p className={parts.faint}>{say(texts.moreLines({ count: lines.more }))}</p>
+        )}
+      </div>
+      <ul className={css.relations}>
+        {relations.map(({ relation, before, after }) => (
+          <li key={relation}>
+            <i className={parts.rule} />
+            <span className={parts.faint}>{say(texts[relation]())}</span>
+            <span>{before || say(texts.nothing())}</span>
+            <span className={parts.faint}>→</span>
+            {before === after ? (
+              <span>{after}</span>
+            ) : (
+              <b className={parts.accent}>{after || say(texts.nothing())}</b>
+            )}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,106 @@
+// Draws the end of a story: the tree of causes, the visitors' requests, and the open problems.
+import { use, useState, type CSSProperties } from 'react';
+import { defineTexts } from '#actions/text.ts';
+import type { SummaryModel, SummaryRow } from '#scene/closeups/summary.ts';
+import { Marked } from '../../design/Marked.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { HostContext } from './context.ts';
+import { commonTexts, inSeconds, Pressable } from './parts.tsx';
+import css from './summary.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('summary', {
+  requests: { en: 'Requests', ko: '요청' },
+  failed: { en: '{{failed}} of {{total}} failed', ko: '{{total}}개 중 {{failed}}개 실패' },
+  succeeded: { en: 'All {{total}} succeeded', ko: '{{total}}개 모두 성공' },
+  showAll: { en: 'Show all {{count}} rows', ko: '{{count}}줄 모두 보기' },
+  incomplete: {
+    en: 'More happened than could be recorded, so this list is incomplete.',
+    ko: '기록할 수 있는 것보다 많은 일이 일어나 목록에 빠진 것이 있어요.',
+  },
+});
+
+const maxDepth = 7;
+
+/** The indentation levels at which a line passes a row on its way to a later row. */
+function passingLines(rows: readonly SummaryRow[], at: number): readonly number[] {
+  const later = rows.slice(at + 1);
+  const levels = Array.from({ length: Math.min(rows[at]?.depth ?? 0, maxDepth) }, (_, n) => n + 1);
+  return levels.filter((level) => later.find(({ depth }) => depth <= level)?.depth === level);
+}
+
+const atLevel = (level: number) => ({ '--level': Math.min(level, maxDepth) }) as CSSProperties;
+
+export function Summary({ model }: { readonly model: SummaryModel }) {
+  const say = useSay();
+  const { pressStep } = use(HostContext);
+  const [showsAll, setShowsAll] = useState(false);
+  const { visitors, problems } = model;
+  const room = (visitors.length > 0 ? 11 : 13) - problems.length;
+  const rows = showsAll || model.rows.length <= room ? model.rows : model.rows.slice(0, room - 1);
+  return (
+    <div className={css.summary} data-dense={rows.length > room - 4}>
+      <ol>
+        {rows.map(({ actor, sentence, depth, afterMs, step }, at) => (
+          <li key={at} aria-level={depth + 1}>
+            <Pressable
+              className={css.row}
+              style={atLevel(depth)}
+              onPress={step === undefined ? undefined : pressStep && (() => pressStep(step))}
+            >
+              {passingLines(rows, at).map((level) => (
+                <i key={level} className={css.line} style={atLevel(level)} />
+              ))}
+              {depth > 0 && <i className={css.line} data-part="down" />}
+              {depth > 0 && <i className={css.line} data-part="across" />}
+              <b className={css.actor} data-user={actor === 'user'}>
+                {say(commonTexts.actor({ actor }))}
+              </b>
+              <b>{say(sentence)}</b>
+              <span className={css.time}>
+                {say(commonTexts.seconds({ seconds: inSeconds(afterMs) }))}
+              </span>
+            </Pressable>
+          </li>
+        ))}
+      </ol>
+      {rows.length < model.rows.length && (
+        <button type="button" className={parts.accent} onClick={() => setShowsAll(true)}>
+          {say(texts.showAll({ count: model.rows.length }))}
+        </button>
+      )}
+      {model.isIncomplete && <p className={parts.faint}>{say(texts.incomplete())}</p>}
+      {visitors.length > 0 && <Requests visitors={visitors} />}
+      {problems.length > 0 && (
+        <ul className={parts.failure}>
+          {problems.map((problem, at) => (
+            <li key={at}>
+              <Marked text={say(problem)} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function Requests({ visitors }: Pick<SummaryModel, 'visitors'>) {
+  const say = useSay();
+  const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
+  const total = visitors.reduce((sum, bucket) => sum + bucket.ok, failed);
+  return (
+    <div>
+      <p className={parts.cardHead}>
+        <b>{say(texts.requests())}</b>
+        <b className={failed > 0 ? parts.bad : parts.good}>
+          {say(failed > 0 ? texts.failed({ failed, total }) : texts.succeeded({ total }))}
+        </b>
+      </p>
+      <div className={css.requests} aria-hidden="true">
+        {visitors.map((bucket) => (
+          <i key={bucket.fromMs} data-bad={bucket.failed > 0} />
+        ))}
+      </div>
+    </div>
+  );
+}
