@@ -36,6 +36,8 @@ export type Command =
       readonly stdin?: string;
       readonly file?: HomeFile;
       readonly mayFetch?: true;
+      /** A new terminal starts with the variables and directory of this one, counted from 1. */
+      readonly copyOf?: number;
       readonly downloads?: readonly Download[];
     })
   /** The page's answer to a shell that waits for an address. Without `text` it has given up. */

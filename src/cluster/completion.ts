@@ -12,9 +12,9 @@ import {
   type ShellState,
 } from '#programs/tools/shell/complete.ts';
 import { completionTrees } from '#programs/tools/shell/completion-trees.ts';
-import type { PromptedShell } from '#programs/tools/shell/main.ts';
-import { startAliases, type TimedText } from '#programs/tools/shell/session.ts';
+import { startAliases } from '#programs/tools/shell/session.ts';
 import type { Completer } from './completer.ts';
+import { findInnerShell } from './inner-shell.ts';
 
 /** Programs that are packages of their own. */
 const packages = [
@@ -68,17 +68,8 @@ function ownShell(world: World, name: string, process: string): Reader {
  * The shell whose prompt a terminal has got last, through ssh, exec or attach. Of several shells
  * with the same prompt, it is the one that wrote it last before it arrived.
  */
-function remoteShell(world: World, arrived: TimedText | undefined): Reader | undefined {
-  if (arrived === undefined) return undefined;
-  const candidates = world.machines.flatMap((machine) =>
-    machine.processes().flatMap(({ name }) => {
-      const view = world.view(machine.name, name, 'prompted') as PromptedShell | undefined;
-      if (view === undefined) return [];
-      const { text, atMs } = view.prompt;
-      return atMs <= arrived.atMs && arrived.text.endsWith(text) ? [{ machine, view }] : [];
-    }),
-  );
-  const [latest] = candidates.sort((a, b) => b.view.prompt.atMs - a.view.prompt.atMs);
+function remoteShell(world: World, name: string, process: string): Reader | undefined {
+  const latest = findInnerShell(world, name, process);
   if (latest === undefined) return undefined;
   const { state, disk, isOnMachine, hasTool } = latest.view;
   const tools = [...applets.keys()].filter(hasTool);
@@ -90,7 +81,7 @@ export const completeOn: Completer = (world, name, process, line, cursor, names)
   const reader =
     world.view(name, process, 'busySinceMs') === undefined
       ? ownShell(world, name, process)
-      : remoteShell(world, world.view(name, process, 'lastOutput') as TimedText | undefined);
+      : remoteShell(world, name, process);
   // A running command that is no shell reads the input, so there is nothing to complete.
   if (reader === undefined) return { from: cursor, options: [] };
   const { machine, shell, disk, commands } = reader;

@@ -60,6 +60,8 @@ export interface Answers {
   readonly objects: readonly ApiObject[];
   readonly files: Readonly<Record<string, string>>;
   readonly completions: Completion | undefined;
+  readonly 'inner-exit-code': number | undefined;
+  readonly 'shell-variables': readonly string[] | undefined;
   readonly message: ReadMessage | undefined;
   readonly 'in-flight': readonly InFlightMessage[];
   readonly path: PacketPath;

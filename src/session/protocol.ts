@@ -233,6 +233,10 @@ export type Query =
       readonly line: string;
       readonly cursor: number;
     })
+  /** `$?` of the shell that the terminal reaches through ssh or `kubectl exec`, at its prompt. */
+  | (TerminalPlace & { readonly query: 'inner-exit-code' })
+  /** The names of the variables that are set in the terminal's own shell. */
+  | (TerminalPlace & { readonly query: 'shell-variables' })
   | { readonly query: 'message'; readonly id: EventId }
   /**
    * Messages of a family that have left and not arrived, as of the run's end: a list of

@@ -2,6 +2,7 @@
 import type { TrafficClass } from '#kernel/host.ts';
 import type { MessageEvent } from '#kernel/world.ts';
 import { complete } from '#cluster/completer.ts';
+import { findInnerShell } from '#cluster/inner-shell.ts';
 import { lostWrites } from '#cluster/lost-writes.ts';
 import { home } from '#actions/home.ts';
 import { presetNames } from '#actions/run.ts';
@@ -22,7 +23,7 @@ import { checkYaml } from './yaml-check.ts';
 import { completeYaml } from './yaml-completion.ts';
 
 /** A query that is answered at once. */
-type Question = Exclude<Query, { readonly query: 'trial' | 'try-repair' }>;
+export type Question = Exclude<Query, { readonly query: 'trial' | 'try-repair' }>;
 type Answerers = {
   readonly [Q in Question as Q['query']]: (live: LiveRun, query: Q, atMs: number) => Answer<Q>;
 };
@@ -41,6 +42,10 @@ const answerers: Answerers = {
   'lost-writes': findLost,
   objects: listObjects,
   files: readHome,
+  'inner-exit-code': ({ world }, place) =>
+    findInnerShell(world, place.machine, shellName(place))?.view.lastCode,
+  'shell-variables': ({ world }, place) =>
+    world.view(place.machine, shellName(place), 'variables') as Answers['shell-variables'],
   completions: (live, query, atMs) =>
     complete(
       live.world,

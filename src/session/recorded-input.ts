@@ -57,6 +57,7 @@ export const commandSchema = v.variant('do', [
     stdin: v.optional(text),
     file: v.optional(fileSchema),
     mayFetch: v.optional(v.literal(true)),
+    copyOf: place.terminal,
     downloads: v.optional(v.pipe(v.array(v.strictObject({ url: header, text })), v.maxLength(100))),
   } satisfies Fields<Command & { readonly do: 'run' }>),
   v.strictObject({ do: v.literal('download'), ...place, url: header, text: v.optional(text) }),

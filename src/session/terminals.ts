@@ -107,21 +107,28 @@ export class Terminals {
   }
 
   /** The terminal's own shell, or a new one beside it. */
-  private shell(place: TerminalPlace, isBeside = false): Shell {
+  private shell(place: TerminalPlace, isBeside = false, copyOf?: number): Shell {
     const running = this.shells.filter(({ process }) => process.exit === undefined);
     const own = isBeside
       ? undefined
       : running.find((each) => !each.isBeside && isSame(each.place, place));
-    const shell = own ?? this.start(place, isBeside);
+    const shell = own ?? this.start(place, isBeside, copyOf);
     this.shells = [...running.filter((each) => each !== shell), shell];
     return shell;
   }
 
-  private start(place: TerminalPlace, isBeside: boolean): Shell {
+  private snapshotOf(machine: string, terminal: number): unknown {
+    const original = terminal === 1 ? { machine } : { machine, terminal };
+    return this.world.view(machine, shellName(original), 'snapshot');
+  }
+
+  private start(place: TerminalPlace, isBeside: boolean, copyOf: number | undefined): Shell {
+    const snapshot = copyOf === undefined ? undefined : this.snapshotOf(place.machine, copyOf);
     const input = this.world.mailbox<string>();
     const process = this.world.spawn(place.machine, {
       program: 'shell-session',
       name: shellName(place),
+      args: typeof snapshot === 'string' ? [snapshot] : [],
       privileged: true,
       input,
       env: {
@@ -152,8 +159,8 @@ export class Terminals {
    * Runs a line with optional stdin. If a long-running command (`kubectl get pods -w`) occupies the
    * shell, the line runs beside it, as in a second window.
    */
-  run({ line, stdin, mayFetch, ...place }: Command & { readonly do: 'run' }): void {
-    const busyMs = this.busyMs(this.shell(place));
+  run({ line, stdin, mayFetch, copyOf, ...place }: Command & { readonly do: 'run' }): void {
+    const busyMs = this.busyMs(this.shell(place, false, copyOf));
     const isBeside = busyMs !== undefined && (stdin !== undefined || busyMs >= longRunningMs);
     if (busyMs !== undefined && !isBeside) return this.type(place, `${line}\n`);
     const { input } = this.shell(place, isBeside);

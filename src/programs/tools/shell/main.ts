@@ -140,6 +140,7 @@ function* runArguments(
 export interface PromptedShell {
   readonly prompt: TimedText;
   readonly state: ShellState;
+  readonly lastCode: number;
   readonly disk: Disk;
   readonly isOnMachine: boolean;
   readonly hasTool: (name: string) => boolean;
@@ -163,6 +164,7 @@ function promptOf(host: Host, shell: Interpreter): (() => string) | undefined {
     host.trace.expose('prompted', (): PromptedShell => ({
       prompt,
       state: stateOf(shell),
+      lastCode: shell.lastCode,
       disk: host.disk,
       isOnMachine: shell.os !== undefined,
       hasTool: (name) => presenceInImage(shell, name) !== 'missing',

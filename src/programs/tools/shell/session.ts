@@ -12,6 +12,7 @@ import { expandHistory } from './history-expansion.ts';
 import { PageFetcher } from './page-fetcher.ts';
 import { parseScript } from './parse.ts';
 import { Interpreter } from './shell.ts';
+import { restoreSnapshot, takeSnapshot } from './snapshot.ts';
 import type { Streams } from './streams.ts';
 import { ShellSyntaxError } from './syntax.ts';
 
@@ -49,8 +50,8 @@ export interface TimedText {
 
 export const shellSession: Program = {
   name: 'shell-session',
-  *main(host) {
-    return yield* new Session(host).run();
+  *main(host, [snapshot]) {
+    return yield* new Session(host).run(snapshot);
   },
 };
 
@@ -79,16 +80,19 @@ class Session {
     this.arrived = host.tasks.mailbox<true>();
     host.trace.expose('state', () => stateOf(this.shell));
     host.trace.expose('prompt', () => bashPrompt(this.shell));
+    host.trace.expose('snapshot', () => takeSnapshot(this.shell));
+    host.trace.expose('variables', () => [...this.shell.variables.keys()]);
     host.trace.expose('cwd', () => this.shell.cwd);
     host.trace.expose('busySinceMs', () => this.busySinceMs);
     host.trace.expose('lastOutput', () => this.lastOutput);
   }
 
-  *run(): Task<number> {
+  *run(snapshot: string | undefined): Task<number> {
     const { host, shell } = this;
     host.tasks.spawn('terminal', this.listen());
     const rc = readFileText(host.disk, `${shell.get('HOME') ?? '/root'}/.bashrc`);
-    if (rc !== undefined) yield* shell.runText(rc, this.streams(undefined));
+    if (snapshot !== undefined) restoreSnapshot(shell, snapshot);
+    else if (rc !== undefined) yield* shell.runText(rc, this.streams(undefined));
     for (;;) {
       const typed = yield* this.nextLine();
       if (typed === undefined) return shell.lastCode;
