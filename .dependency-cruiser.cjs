@@ -35,6 +35,7 @@ const rooms = {
   scene: [['actions', 'api', 'wire'], programEvents, clientEvents, kernelTypes, assertions],
   session: [['kernel', 'actions', 'api', 'wire', 'cluster', 'scene'], programEvents, clientEvents],
   lesson: [['actions', 'api', 'scene'], protocol, kernelTypes],
+  tutorial: [['actions', 'api'], protocol, kernelTypes],
   attach: [
     ['actions', 'api', 'scene'],
     protocol,
@@ -43,13 +44,16 @@ const rooms = {
   drill: [['kernel', 'actions', 'api', 'scene', 'session']],
   worker: [['kernel', 'cluster', 'session', 'drill']],
   ui: [
-    ['actions', 'api', 'scene', 'lesson', 'attach', 'worker'],
+    ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'worker'],
     protocol,
     '^src/session/(page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
     kernelTypes,
     '^src/drill/((assumptions|campaign|drill|outcome|subject|trial)\\.ts$|report/)',
   ],
-  server: [[...engine, 'scene', 'session', 'attach', 'drill'], '^src/ui/i18n/formats\\.ts$'],
+  server: [
+    [...engine, 'scene', 'session', 'tutorial', 'attach', 'drill'],
+    '^src/ui/i18n/formats\\.ts$',
+  ],
   chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'drill', 'server', 'ui']],
 };
 

@@ -1,0 +1,91 @@
+// One run of one block: its output so far, and how it ended.
+import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { TerminalState } from './terminal-state.ts';
+
+export interface BlockState {
+  /** Plain text, without terminal codes. */
+  readonly output: string;
+  /** Undefined while a command is running. Then the first exit code that wasn't 0, or 0. */
+  readonly exitCode: number | undefined;
+  /** The block has opened an editor or a prompt in the terminal. */
+  readonly isInteractive: boolean;
+  readonly isNotSimulated: boolean;
+}
+
+const maxOutputLength = 100_000;
+const clearScreen = '\u001b[2J';
+const terminalCodes =
+  /\u001b\[[\d;?]*[A-Za-z]|\u001b\][^\u0007\u001b]*(\u0007|\u001b\\)|[^\P{Cc}\n\t]/gu;
+/** The shell's exit code for Ctrl-C. */
+const interrupted = 130;
+
+export const withoutTerminalCodes = (text: string): string => text.replace(terminalCodes, '');
+
+export class BlockRun {
+  /** The root event of each command, for its story. */
+  readonly events: EventId[] = [];
+  /** The terminals in which its commands are still running. */
+  readonly terminals = new Set<TerminalState>();
+  isStopped = false;
+  /** The first exit code that wasn't 0. */
+  failure: number | undefined;
+  private output = '';
+  private isInteractive = false;
+  private hasSentAll = false;
+  private readonly onChange: () => void;
+
+  constructor(onChange: () => void = () => undefined) {
+    this.onChange = onChange;
+  }
+
+  get state(): BlockState {
+    const hasEnded = this.hasSentAll && this.terminals.size === 0;
+    return {
+      output: this.output,
+      exitCode: hasEnded ? (this.failure ?? 0) : undefined,
+      isInteractive: this.isInteractive,
+      isNotSimulated: saysNotSimulated(this.output),
+    };
+  }
+
+  print(text: string): void {
+    const screen = (this.output + text).split(clearScreen).at(-1) ?? '';
+    this.output = withoutTerminalCodes(screen).slice(-maxOutputLength);
+    this.onChange();
+  }
+
+  /** Collects the terminal's output until its command exits, or until `detach`. */
+  attach(terminal: TerminalState): void {
+    this.terminals.add(terminal);
+    terminal.onPrint = (text) => this.print(text);
+    terminal.onExit = () => this.detach(terminal, terminal.exitCode);
+  }
+
+  detach(terminal: TerminalState, exitCode: number): void {
+    if (!this.terminals.delete(terminal)) return;
+    terminal.onPrint = terminal.onExit = undefined;
+    if (this.isStopped) this.failure ??= interrupted;
+    else if (exitCode !== 0) this.failure ??= exitCode;
+    this.setInteractive(terminal.innerPrompt !== undefined);
+  }
+
+  setInteractive(isInteractive: boolean): void {
+    this.isInteractive = isInteractive;
+    this.onChange();
+  }
+
+  /** The cluster has refused a command. */
+  fail(message: string): void {
+    for (const terminal of this.terminals) this.detach(terminal, 1);
+    this.failure ??= 1;
+    this.print(`${message}\n`);
+  }
+
+  /** No more commands will follow. */
+  finish(): void {
+    if (this.isStopped) this.failure ??= interrupted;
+    this.hasSentAll = true;
+    this.onChange();
+  }
+}

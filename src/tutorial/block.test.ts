@@ -1,0 +1,119 @@
+// The block parser tells commands, manifests and files from everything else.
+import { describe, expect, test } from 'vitest';
+import { parseBlock, parseBlocks, type BlockSource } from './block.ts';
+import { homeName, inputPaths } from './files.ts';
+import { findMarkdownBlocks, markdownParser } from './markdown.ts';
+
+const manifest = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n';
+
+describe('commands', () => {
+  test.each([
+    [
+      'comments',
+      "# don't skip\nkubectl get ns # it's fast\n\nls",
+      ["kubectl get ns # it's fast", 'ls'],
+    ],
+    ['a commented-out command', '# kubectl delete ns a\nls', ['ls']],
+    ['prompts and output', '$ kubectl get ns\nNAME\nkind is\n$ ls', ['kubectl get ns', 'ls']],
+    ['host prompts', '[root@m ~]# ls\na\nme@pc:~/x$ pwd\n/ # id', ['ls', 'pwd', 'id']],
+    ['a root prompt', '# list them\n# kubectl get ns\nNAME   AGE', ['kubectl get ns']],
+    [
+      'output without a prompt',
+      'kubectl get no\nNAME   STATUS\nminikube   Ready   1d\nls -l',
+      ['kubectl get no', 'ls -l'],
+    ],
+    [
+      'a continuation',
+      '$ kubectl run a \\ \n>   --image=b\npod/a created',
+      ['kubectl run a \\\n  --image=b'],
+    ],
+    ['line numbers', '1  ls\n2  pwd', ['ls', 'pwd']],
+    ['invisible characters', 'ls\u00a0-l\u0003\r\n', ['ls -l']],
+  ])('with %s', (_, text, commands) => {
+    for (const language of ['sh', 'console', undefined])
+      expect(parseBlock({ text, language })).toEqual({ kind: 'shell', commands });
+  });
+
+  test.each([
+    "cat <<'EOF' | kubectl apply -f -\n# it's YAML\n\n$ a: (\nEOF",
+    'for i in 1 2; do\n  echo done\ndone',
+    "kubectl patch ns a -p '{\n}'",
+    'kubectl get ns |\n  grep a',
+    'A="$(echo "it\'s")"',
+    'case $a in\n  b) ls ;;\nesac',
+    'f() {\n  ls\n}',
+    'cat <<< word',
+  ])('%j is one command', (command) => {
+    const commands = [command, 'pwd'];
+    expect(parseBlock({ text: commands.join('\n'), language: 'bash' })).toEqual({
+      kind: 'shell',
+      commands,
+    });
+  });
+});
+
+test.each<[string, BlockSource]>([
+  ['a table', { text: 'NAME   READY\nweb    1/1', language: 'shell' }],
+  ['a result', { text: 'deployment.apps/web created', language: 'shell' }],
+  ['JSON', { text: '{\n  "a": 1\n}', language: 'shell' }],
+  ['printed variables', { text: 'HOME=/root\nTERM=xterm' }],
+  ['another language', { text: 'for a in b:\n  pass', language: 'python' }],
+  ['a fragment', { text: 'spec:\n  replicas: 2', intro: 'Change this in web.yaml:' }],
+  ['an excerpt', { text: `${manifest}  ...\n`, caption: 'ns.yaml' }],
+  ['a stored object', { text: `${manifest}  resourceVersion: "12"\n` }],
+  ['announced output', { text: manifest, intro: 'The output looks like this:' }],
+  ['an opt-out', { text: 'kubectl get ns', isSkipped: true }],
+  ['an empty block', { text: '' }],
+])('%s gets no button', (_, source) => expect(parseBlock(source)).toBeUndefined());
+
+test.each<[string, BlockSource[]]>([
+  ['its caption', [{ text: manifest, caption: 'title="ns.yaml"' }]],
+  ['its first comment', [{ text: `# file: ns.yaml\n${manifest}` }]],
+  ['the paragraph above', [{ text: manifest, intro: 'ns.yaml을 작성해요.' }]],
+  ['the next command', [{ text: manifest }, { text: 'kubectl create -f ./ns.yaml' }]],
+  ['the name in use', [{ text: manifest, caption: 'examples/ns.yaml' }, { text: 'cat ns.yaml' }]],
+])('a manifest is named by %s', (_, sources) =>
+  expect(parseBlocks(sources)[0]).toMatchObject({ kind: 'file', name: 'ns.yaml' }),
+);
+
+test('a manifest never takes the name of a file that is already in use', () => {
+  const apply = { text: 'kubectl apply -f ns.yaml' };
+  expect(parseBlocks([apply, { text: manifest }, apply])[1]).toEqual({
+    kind: 'manifest',
+    text: manifest,
+  });
+});
+
+test('Markdown gives each block its line, language, caption and marks', () => {
+  const text =
+    '1. Go:\n\n   ```yaml:a.yaml no-run\n   a: 1\n   ```\n\n<!-- terrarium: expect-failure -->\n~~~sh\nfalse\n~~~';
+  expect(findMarkdownBlocks(markdownParser().parse(text))).toMatchObject([
+    {
+      line: 3,
+      text: 'a: 1',
+      language: 'yaml',
+      caption: 'a.yaml no-run',
+      intro: 'Go:',
+      isSkipped: true,
+    },
+    { line: 8, language: 'sh', isSkipped: false, expectsFailure: true },
+  ]);
+});
+
+test.each([
+  ['kubectl apply -f a.yaml --filename=./b/ -f - -f https://x.io/c.yaml', ['a.yaml', 'b/']],
+  ['kubectl create cm a --from-file=key=app.conf', ['app.conf']],
+  ['kubectl logs -f web; rm -f a.yaml', []],
+  ['echo > a.yaml && kubectl apply -f a.yaml', []],
+])('%s reads %j', (command, paths) => expect(inputPaths(command)).toEqual(paths));
+
+test('paths resolve against the working directory, and stay in the home folder', () => {
+  const paths = ['a', '../a', '..', '../../etc/a', '/tmp/a'];
+  expect(paths.map((path) => homeName(path, '~/x'))).toEqual([
+    'x/a',
+    'a',
+    '',
+    undefined,
+    undefined,
+  ]);
+});

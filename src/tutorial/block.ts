@@ -1,0 +1,123 @@
+// The block parser: decides what each code block of a tutorial is. Markdown and HTML both feed it.
+import { findCommands, manifestArguments } from './commands.ts';
+
+/** A code block as the author wrote it. */
+export interface BlockSource {
+  readonly text: string;
+  readonly language?: string | undefined;
+  /** The block's title, or the rest of its fence's info string. */
+  readonly caption?: string | undefined;
+  /** The paragraph right above the block. */
+  readonly intro?: string | undefined;
+  /** The author has opted this block out. */
+  readonly isSkipped?: boolean | undefined;
+}
+
+/** What a block's button does: Run, Apply or Save. */
+export type Block =
+  | { readonly kind: 'shell'; readonly commands: readonly string[] }
+  | { readonly kind: 'manifest'; readonly text: string }
+  | { readonly kind: 'file'; readonly name: string; readonly text: string };
+
+const shellLanguage = /^(sh|bash|zsh|shell|shellscript)$/;
+const outputLanguage = /^(output|log|diff|powershell|pwsh|ps1|cmd|bat|mermaid)$/;
+/** Authors and automatic highlighters also put commands under these. */
+const looseLanguage =
+  /^(|text|txt|plain(text)?|none|fallback|console|terminal|\w+-?session|ya?ml)$/;
+const fileName =
+  /(?<![\w./:~-])[\w./~-]*(?:\w\.(?:ya?ml|json|conf|properties|env|txt|html|toml|ini|sh)|Dockerfile)(?![\w/-]|\.\w)/g;
+const announcesOutput = /\b(output|response|prints)\b[^.]*[.:]?\s*$|(출력|결과)[^.]*[.:]?\s*$/i;
+
+/** Removes the indentation that all lines share, and blank lines at both ends. */
+export function dedent(text: string): string {
+  let indent = text.length;
+  for (const [spaces] of text.matchAll(/^ *(?=\S)/gm)) indent = Math.min(indent, spaces.length);
+  const lines = text.split('\n').map((line) => line.slice(indent));
+  return `${lines
+    .join('\n')
+    .replace(/^\s*\n/, '')
+    .trimEnd()}\n`;
+}
+
+function normalize(text: string): string {
+  // Control characters would reach the terminal as keys that the reader can't see.
+  const visible = text.replaceAll('\u00a0', ' ').replace(/[^\P{Cc}\n\t]|[\u200b\ufeff]/gu, '');
+  const lines = dedent(visible).trimEnd().split('\n');
+  const isNumbered = lines.length > 1 && lines.every((line, at) => parseInt(line) === at + 1);
+  return dedent(isNumbered ? visible.replace(/^ *\d+[.:|\t]?/gm, '') : visible);
+}
+
+function onlyFileIn(text = ''): string | undefined {
+  const names = new Set(text.slice(-500).match(fileName));
+  return names.size === 1 ? [...names][0]?.replace(/^\.\//, '') : undefined;
+}
+
+/** Whether the text holds whole objects that kubectl could apply. */
+export function isManifest(text: string): boolean {
+  if (text.startsWith('{'))
+    return ['apiVersion', 'kind', 'metadata'].every((key) => text.includes(`"${key}"`));
+  return [/^apiVersion:/m, /^kind:/m, /^(metadata|items):/m].every((key) => key.test(text));
+}
+
+/** An excerpt, or an object as the API server prints it. */
+function isIllustration(text: string): boolean {
+  const ellipsis = /(^ *(- |# *)?|: )[[(]?(\.{3,}|…)[\])]?,? *$/m;
+  return ellipsis.test(text) || /^ +"?resourceVersion"?: "\d/m.test(text);
+}
+
+/** Undefined for a block that gets no button, such as sample output or a YAML fragment. */
+export function parseBlock(source: BlockSource): Block | undefined {
+  const language = source.language?.toLowerCase() ?? '';
+  if (source.isSkipped === true || outputLanguage.test(language)) return undefined;
+  const text = normalize(source.text);
+  const comment = /^(?:#!.*\n)?(?:---\n)?(?:#|\/\/) *(?:[\w ]+: *)?(\S+) *\n/.exec(text)?.[1];
+  const title = onlyFileIn(source.caption) ?? onlyFileIn(comment);
+  if (title?.endsWith('.sh') === true) return { kind: 'file', name: title, text };
+
+  const isShell = shellLanguage.test(language);
+  const startsAsYaml = /^(\s*#.*\n)*\s*(---|apiVersion:|kind:)/.test(text);
+  if (!startsAsYaml && (isShell || looseLanguage.test(language))) {
+    const script = text.startsWith('#!') ? onlyFileIn(source.intro) : undefined;
+    if (script !== undefined) return { kind: 'file', name: script, text };
+    const commands = findCommands(text, isShell);
+    if (commands.length > 0) return { kind: 'shell', commands };
+  }
+  if (isIllustration(text)) return undefined;
+  if (title !== undefined) return { kind: 'file', name: title, text };
+
+  const intro = source.intro?.slice(-500) ?? '';
+  if (announcesOutput.test(intro)) return undefined;
+  const name = onlyFileIn(intro);
+  // A fragment's intro also names a file, which saving the fragment would destroy.
+  const isWhole = isManifest(text) || /\b(create|save)\b|생성|작성|저장/i.test(intro);
+  if (name !== undefined && isWhole) return { kind: 'file', name, text };
+  return isManifest(text) ? { kind: 'manifest', text } : undefined;
+}
+
+/** A caption often gives the path in the author's repository, while the commands use the bare name. */
+function localName(path: string, commands: readonly string[]): string {
+  const name = path.replace(/.*\//, '');
+  const words = commands.flatMap((command) => command.replaceAll(' ./', ' ').split(/[\s=]+/));
+  if (words.includes(path) || /^[~/]/.test(path)) return path;
+  return words.includes(name) ? name : path;
+}
+
+/**
+ * Parses the blocks of one page. A manifest without a name takes it from the next command, if that
+ * reads a file which the page hasn't mentioned yet.
+ */
+export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined)[] {
+  const blocks = sources.map(parseBlock);
+  const commands = blocks.flatMap((block) => (block?.kind === 'shell' ? block.commands : []));
+  let earlier = '';
+  return blocks.map((block, at) => {
+    if (block?.kind === 'file') earlier += ` ${block.name}`;
+    if (block?.kind === 'shell') earlier += ` ${block.commands.join(' ')}`;
+    if (block?.kind === 'file') return { ...block, name: localName(block.name, commands) };
+    const next = blocks[at + 1];
+    if (block?.kind !== 'manifest' || next?.kind !== 'shell') return block;
+    const paths = manifestArguments(next.commands[0] ?? '');
+    const name = onlyFileIn(paths.map((path) => path.replace(/^https?:.*\//, '')).join(' '));
+    return name === undefined || earlier.includes(name) ? block : { ...block, kind: 'file', name };
+  });
+}

@@ -1,0 +1,206 @@
+// Runs blocks in a cluster's terminal, one command at a time. The page and `terrarium check` share it.
+import type { Command, HomeFile, TerminalPlace } from '#actions/command.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { Answer } from '#session/answers.ts';
+import type { Query, TerminalOutput } from '#session/protocol.ts';
+import type { BlockRun } from './block-run.ts';
+import type { Block } from './block.ts';
+import { commandLine, manifestArguments } from './commands.ts';
+import { homeName, inputPaths } from './files.ts';
+import { findPlaceholders, suggestedKinds, type Placeholder } from './placeholders.ts';
+import { TerminalState } from './terminal-state.ts';
+
+export interface Cluster {
+  /** Measures how long the runner has waited. */
+  nowMs(): number;
+  /** Lets a little simulated time pass. */
+  tick(): Promise<void>;
+  send(command: Command): Promise<EventId>;
+  query<Q extends Query>(query: Q): Promise<Answer<Q> | undefined>;
+  onOutput(listener: (output: TerminalOutput) => void): void;
+}
+
+/** Supplies what a block lacks. */
+export interface Reader {
+  /** The text with its placeholders replaced. Undefined stops the block. */
+  fillIn(text: string, placeholders: readonly Placeholder[]): Promise<string | undefined>;
+  /** The author's file of this name, or the files in that folder. */
+  findFiles(name: string, isManifest: boolean): Promise<readonly HomeFile[]>;
+  download(url: string, place: TerminalPlace): Promise<string | undefined>;
+  /** Asked while a command runs. True interrupts it and stops the block. */
+  givesUp?(waitedMs: number, isEditing: boolean): boolean;
+}
+
+/** Commands that run until they are interrupted. */
+const streaming =
+  /\b(kubectl|k) (.* )?(proxy|port-forward|(get|events) (.* )?(-w|--watch\S*)|logs (.* )?(-f|--follow))( |$)|^watch |\b(tail|journalctl) (.* )?-f|\bminikube (tunnel|dashboard)|\bwhile (true|:|sleep)|\bping (?!.*-c)/;
+const needsRunningPod = /\b(exec|logs|attach|cp|port-forward|curl|wget)\b/;
+/** Tutorials often leave a pod's shell in their prose only, or say "in another terminal". */
+const laptopOnly = /(^|\$\()(kubectl|k|helm|minikube) /;
+const streamStartMs = 2000;
+const maxSettleMs = 90_000;
+
+function isChanging({ metadata, spec, status }: Pod): boolean {
+  if (metadata.deletionTimestamp !== undefined) return true;
+  if (spec?.nodeName === undefined || /Succeeded|Failed/.test(status?.phase ?? '')) return false;
+  const containers = [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+  ];
+  if (containers.some(({ state }) => /BackOff|Err/.test(state?.waiting?.reason ?? '')))
+    return false;
+  return containers.length === 0 || containers.some(({ ready }) => !ready);
+}
+
+export class Runner {
+  private readonly cluster: Cluster;
+  /** The terminal that holds the tutorial's variables and working directory. */
+  private current = new TerminalState(1);
+  private readonly terminals = new Map([[1, this.current]]);
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    cluster.onOutput((output) => {
+      if (output.machine === 'laptop') this.terminal(output.terminal ?? 1).update(output);
+    });
+  }
+
+  /** Whether the next command would go to a shell in a pod or on a node. */
+  get isAtInnerPrompt(): boolean {
+    return this.current.innerPrompt !== undefined;
+  }
+
+  /** Resolves when the next block may start. A streaming command keeps reporting to `run`. */
+  async run(block: Block, run: BlockRun, reader: Reader): Promise<void> {
+    await this.runParts(block, run, reader).catch((error: Error) => run.fail(error.message));
+    run.finish();
+  }
+
+  private async runParts(block: Block, run: BlockRun, reader: Reader): Promise<void> {
+    const texts = block.kind === 'shell' ? block.commands : [block.text];
+    for (const [at, original] of texts.entries()) {
+      // The author typed these one by one, which gave new pods time to start.
+      if (at > 0 && needsRunningPod.test(commandLine(original))) await this.settle(run);
+      const text = run.isStopped ? undefined : await this.fillIn(original, reader);
+      if (text === undefined || run.isStopped) {
+        run.isStopped = true;
+        break;
+      }
+      if (block.kind === 'file') await this.save(block.name, text, run, reader);
+      else if (block.kind === 'manifest')
+        await this.execute('kubectl apply -f -', run, reader, text);
+      else await this.execute(text, run, reader);
+    }
+  }
+
+  async stop(run: BlockRun): Promise<void> {
+    run.isStopped = true;
+    for (const { place } of run.terminals)
+      await this.cluster.send({ do: 'interrupt', ...place, isForced: true });
+  }
+
+  /** Waits until no pod is starting or terminating, or until `run` is stopped. */
+  async settle(run?: BlockRun): Promise<void> {
+    const untilMs = this.cluster.nowMs() + maxSettleMs;
+    // One quiet look can fall between two pods of a rollout.
+    for (let quiet = 0; quiet < 2 && this.cluster.nowMs() < untilMs && run?.isStopped !== true;) {
+      await this.wait(400);
+      const pods = (await this.cluster.query({ query: 'objects', kinds: ['Pod'] })) ?? [];
+      quiet = (pods as readonly Pod[]).some(isChanging) ? 0 : quiet + 1;
+    }
+  }
+
+  async wait(durationMs: number): Promise<void> {
+    const untilMs = this.cluster.nowMs() + durationMs;
+    while (this.cluster.nowMs() < untilMs) await this.cluster.tick();
+  }
+
+  private terminal(number: number): TerminalState {
+    const terminal = this.terminals.get(number) ?? new TerminalState(number);
+    this.terminals.set(number, terminal);
+    return terminal;
+  }
+
+  private async fillIn(text: string, reader: Reader): Promise<string | undefined> {
+    const objects = await this.cluster.query({ query: 'objects', kinds: suggestedKinds });
+    const variables = await this.cluster.query({ query: 'shell-variables', ...this.current.place });
+    const placeholders = findPlaceholders(text, objects ?? [], variables);
+    return placeholders.length === 0 ? text : reader.fillIn(text, placeholders);
+  }
+
+  private async save(path: string, text: string, run: BlockRun, reader: Reader): Promise<void> {
+    const name = homeName(path, this.current.directory);
+    if (name) await this.cluster.send({ do: 'save', machine: 'laptop', files: [{ name, text }] });
+    else await this.execute(`mkdir -p "$(dirname ${path})" && cat > ${path}`, run, reader, text);
+  }
+
+  private async supplyFiles(command: string, reader: Reader): Promise<void> {
+    for (const path of inputPaths(command)) {
+      const name = homeName(path, this.current.directory);
+      if (name === undefined) continue;
+      const present = (await this.cluster.query({ query: 'files' })) ?? {};
+      const names = new Set(Object.keys(present).map((each) => homeName(each, '~')));
+      if (names.has(name)) continue;
+      const isManifest = /\.(ya?ml|json)$/.test(name) && manifestArguments(command).includes(path);
+      const found = await reader.findFiles(name, isManifest);
+      const files = found.filter((file) => !names.has(file.name));
+      if (files.length > 0) await this.cluster.send({ do: 'save', machine: 'laptop', files });
+    }
+  }
+
+  private async execute(
+    line: string,
+    run: BlockRun,
+    reader: Reader,
+    stdin?: string,
+  ): Promise<void> {
+    const isInner = this.isAtInnerPrompt && stdin === undefined && !laptopOnly.test(line);
+    if (!isInner) await this.supplyFiles(line, reader);
+    if (run.isStopped) return;
+    const copyOf = this.current.isBusy && !isInner ? this.current.number : undefined;
+    if (copyOf !== undefined) this.current = this.terminal(Math.max(...this.terminals.keys()) + 1);
+    const terminal = this.current;
+    // The prompt shows the reader that this command doesn't run on the laptop.
+    if (isInner) run.print(`${run.events.length === 0 ? terminal.innerPrompt : ''}${line}\n`);
+    terminal.markBusy();
+    run.attach(terminal);
+    const command: Command = isInner
+      ? { do: 'input', ...terminal.place, text: `${line}\n` }
+      : { do: 'run', ...terminal.place, line, mayFetch: true, ...definedFields({ stdin, copyOf }) };
+    run.events.push(await this.cluster.send(command));
+    await this.follow(line, terminal, run, reader);
+  }
+
+  /** Waits until the command has ended, shows a prompt, or has begun to stream. */
+  private async follow(line: string, terminal: TerminalState, run: BlockRun, reader: Reader) {
+    const { cluster } = this;
+    const { place } = terminal;
+    const startMs = cluster.nowMs();
+    const isStreaming = streaming.test(commandLine(line));
+    while (run.terminals.has(terminal)) {
+      const waitedMs = cluster.nowMs() - startMs;
+      const url = terminal.wantedUrl;
+      if (url !== undefined) {
+        terminal.wantedUrl = undefined;
+        const text = await reader.download(url, place);
+        if (run.terminals.has(terminal))
+          await cluster.send({ do: 'download', ...place, url, ...definedFields({ text }) });
+      } else if (terminal.innerPrompt !== undefined) {
+        run.detach(terminal, (await cluster.query({ query: 'inner-exit-code', ...place })) ?? 0);
+      } else if (terminal.unfinishedLines >= line.split('\n').length) {
+        run.print('bash: syntax error: unexpected end of file\n');
+        run.detach(terminal, 2);
+        await cluster.send({ do: 'interrupt', ...place });
+      } else if (isStreaming && waitedMs >= streamStartMs) {
+        return;
+      } else if (reader.givesUp?.(waitedMs, terminal.isEditing) === true) {
+        return this.stop(run);
+      } else if (terminal.isEditing && !run.state.isInteractive) {
+        run.setInteractive(true);
+      }
+      await cluster.tick();
+    }
+  }
+}
