@@ -17,6 +17,8 @@ export const usage = `usage: terrarium [flags]          a cluster for kubectl an
        terrarium page [--port N]  the page
        terrarium attach [--help]  the page on your real cluster
        terrarium drill PATH...    what breaks the application in these manifests
+       terrarium check FILE.md    runs the code blocks of a tutorial
+       terrarium export DIR       writes the page's static files into your site
        terrarium --version
 
   --preset NAME      ${served.join(', ')} (default)

@@ -133,8 +133,14 @@ async function runCommand(): Promise<void> {
   }
 }
 
+async function runCheck(): Promise<void> {
+  const { check } = await import('../check/command.ts');
+  process.exitCode = await check(process.argv.slice(3));
+}
+
+const runMain = process.argv[2] === 'check' ? runCheck : runCommand;
 const runThread = (): Promise<void> =>
   workerData === 'drill' ? serveJobs() : serveInThread(workerData);
 
 /** Resolves once a cluster has booted. */
-export const started = isMainThread ? runCommand() : runThread();
+export const started = isMainThread ? runMain() : runThread();

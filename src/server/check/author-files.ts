@@ -1,0 +1,29 @@
+// Reads the files that a tutorial mentions, and never any outside its folder.
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join, posix, sep } from 'node:path';
+import type { HomeFile } from '#actions/command.ts';
+
+const maxFiles = 500;
+const maxBytes = 2 ** 20;
+
+/** The text file of this name, or those in the folder of this name. */
+export function readAuthorFiles(folder: string, wanted: string): HomeFile[] {
+  const root = join(realpathSync(folder), sep);
+  const files: HomeFile[] = [];
+  const names = [wanted];
+  for (const name of names) {
+    const path = join(root, name);
+    if (files.length === maxFiles) break;
+    if (!existsSync(path) || !join(realpathSync(path), sep).startsWith(root)) continue;
+    const stats = statSync(path);
+    if (stats.isDirectory()) {
+      for (const entry of readdirSync(path, { withFileTypes: true }))
+        if (!entry.isSymbolicLink() && !/^\.|^node_modules$/.test(entry.name))
+          names.push(posix.join(name, entry.name));
+    } else if (stats.isFile() && stats.size <= maxBytes) {
+      const text = readFileSync(path, 'utf8');
+      if (!text.includes('\0')) files.push({ name, text });
+    }
+  }
+  return files;
+}

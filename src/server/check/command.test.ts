@@ -1,0 +1,88 @@
+// `terrarium check` runs a tutorial as a reader would, and reports each block with its line.
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readAuthorFiles } from './author-files.ts';
+import { check } from './command.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'tutorial-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function run(...args: string[]) {
+  const lines: string[] = [];
+  const print = (text: string) => lines.push(text.replace(join(folder, 'post.md'), ''));
+  return { code: await check(['--pause=0', ...args], { log: print, error: print }), lines };
+}
+
+function post(...blocks: string[]): string {
+  const path = join(folder, 'post.md');
+  writeFileSync(path, blocks.map((block) => `~~~sh\n${block}\n~~~\n`).join(''));
+  return path;
+}
+
+test('our example tutorial passes', async () => {
+  const { code, lines } = await run('public/first-deployment.md', '--pick-first', '--strict');
+  expect(lines.at(-1)).toBe('\npassed: 10, failed: 0, not simulated: 0, needs input: 0');
+  expect(code).toBe(0);
+});
+
+test('each verdict comes with its line, and a failure exits with 1', async () => {
+  const path = post(
+    'echo <a>',
+    'echo <b>',
+    'terraform apply',
+    'vi a',
+    'echo "open',
+    'false\ntrue',
+    'true',
+  );
+  const { code, lines } = await run(path, '--set', '<a>=1');
+  expect(lines.slice(0, -1).map((line) => line.split('\n')[0])).toEqual([
+    ':1: passed: echo 1',
+    ':4: needs input: echo <b>',
+    ':7: not simulated: terraform apply',
+    ':10: needs input: vi a',
+    ':13: failed: echo "open …',
+    ':16: failed: false …',
+    ':20: passed: true',
+  ]);
+  expect(code).toBe(1);
+});
+
+test('blocks share their shell across a streaming command, and follow a shell into a pod', async () => {
+  mkdirSync(join(folder, 'app'));
+  writeFileSync(join(folder, 'app/note.txt'), 'hello\n');
+  const path = post(
+    'cd app; A=1; show() { echo $A $PWD $(cat note.txt); }',
+    'kubectl get pods -w',
+    'show',
+    'kubectl run box --image=busybox -- sleep 999\nkubectl exec -it box -- sh',
+    'hostname',
+    'ls /nowhere',
+    'kubectl get pods -o name',
+  );
+  const { lines } = await run(path, '--verbose');
+  expect(lines[2]).toBe(':7: passed: show\n    | 1 /root/app hello');
+  expect(lines[4]).toMatch(/passed[^]*\| box\n/);
+  expect(lines[5]).toMatch(/^:17: failed/);
+  expect(lines[6]).toMatch(/passed.*\n +\| pod\/box$/);
+});
+
+test.each([
+  ['--preset=gek', /--preset must be one of/],
+  ['--nodes=-4', /--nodes must be a whole number/],
+  ['--set=a', /expected TEXT=VALUE/],
+  ['missing.md', /no such file/],
+])('%s is bad input', async (argument, message) =>
+  expect(await run(argument, post('ls'))).toEqual({
+    code: 2,
+    lines: [expect.stringMatching(message)],
+  }),
+);
+
+test("a tutorial can't read files outside its folder", () => {
+  symlinkSync(resolve('package.json'), join(folder, 'link'));
+  expect(readAuthorFiles(folder, 'link')).toEqual([]);
+  expect(readAuthorFiles('public', '../package.json')).toEqual([]);
+});

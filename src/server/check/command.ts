@@ -1,0 +1,131 @@
+// `terrarium check`: reads its flags, checks each tutorial, and prints the results.
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { parseArgs } from 'node:util';
+import { presetNames } from '#actions/run.ts';
+import { maxPageNodes, newRun } from '#session/opening.ts';
+import type { Block } from '#tutorial/block.ts';
+import { readAuthorFiles } from './author-files.ts';
+import { checkTutorial, verdicts, type BlockResult, type CheckOptions } from './check-tutorial.ts';
+
+const usage = `terrarium check FILE.md...   runs the code blocks of each file in a new cluster
+
+  --preset NAME      the cluster (default)
+  --nodes N          the number of nodes, instead of the preset's
+  --add-ons LIST     any of ingress, metrics, storage, load-balancer
+  --setup COMMANDS   runs before the first block
+  --files DIR        where the files that the text mentions are (next to FILE.md)
+  --base URL         reads URLs that start with this from that folder; repeatable
+  --download         downloads other https URLs
+  --set TEXT=VALUE   replaces a placeholder, as in --set '<name>=web'; repeatable
+  --pick-first       fills other placeholders with the first live object that fits
+  --pause SECONDS    simulated time between blocks, after the pods have settled (5)
+  --strict           also fails on blocks that aren't simulated or need input
+  --verbose          prints the output of every block
+
+Exits with 1 if a block fails, and with 2 on bad input.`;
+
+const options = {
+  preset: { type: 'string', default: 'default' },
+  nodes: { type: 'string' },
+  'add-ons': { type: 'string', default: '' },
+  setup: { type: 'string', default: '' },
+  files: { type: 'string' },
+  base: { type: 'string', multiple: true },
+  download: { type: 'boolean', default: false },
+  set: { type: 'string', multiple: true },
+  'pick-first': { type: 'boolean', default: false },
+  pause: { type: 'string', default: '5' },
+  strict: { type: 'boolean', default: false },
+  verbose: { type: 'boolean', default: false },
+  help: { type: 'boolean', short: 'h', default: false },
+} as const;
+
+const parseFlags = (args: string[]) => parseArgs({ args, options, allowPositionals: true });
+type Flags = ReturnType<typeof parseFlags>['values'];
+
+function readInteger(flag: string, text: string, min: number, max: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+  throw new Error(`--${flag} must be a whole number from ${min} to ${max}.`);
+}
+
+function readPair(text: string): [string, string] {
+  const at = text.indexOf('=');
+  if (at < 1) throw new Error(`--set ${text}: expected TEXT=VALUE.`);
+  return [text.slice(0, at), text.slice(at + 1)];
+}
+
+async function download(url: string, folder: string, flags: Flags): Promise<string | undefined> {
+  const base = flags.base?.find((each) => url.startsWith(each));
+  if (base !== undefined) {
+    const wanted = url.slice(base.length);
+    return readAuthorFiles(folder, wanted).find(({ name }) => name === wanted)?.text;
+  }
+  if (!flags.download) return undefined;
+  const response = await fetch(url, { signal: AbortSignal.timeout(20_000) }).catch(() => undefined);
+  return response?.ok === true ? response.text() : undefined;
+}
+
+function optionsFor(path: string, flags: Flags): CheckOptions {
+  const preset = presetNames.find((name) => name === flags.preset);
+  if (preset === undefined) throw new Error(`--preset must be one of ${presetNames.join(', ')}.`);
+  const nodes =
+    flags.nodes === undefined ? undefined : readInteger('nodes', flags.nodes, 1, maxPageNodes);
+  const folder = flags.files ?? dirname(path);
+  return {
+    run: newRun(preset, 1, nodes),
+    setup: { addOns: flags['add-ons'], script: flags.setup },
+    values: new Map(flags.set?.map(readPair)),
+    picksFirst: flags['pick-first'],
+    pauseMs: 1000 * readInteger('pause', flags.pause, 0, 3600),
+    findFiles: async (name) => readAuthorFiles(folder, name),
+    download: (url) => download(url, folder, flags),
+  };
+}
+
+function titleOf(block: Block): string {
+  if (block.kind === 'file') return `save ${block.name}`;
+  if (block.kind === 'manifest') return 'apply the manifest';
+  return block.commands.join('\n').replace(/\n[^]*/, ' …');
+}
+
+function format(path: string, result: BlockResult, isVerbose: boolean): string {
+  const { line, verdict, block, notes } = result;
+  const output = result.output.split('\n').filter((each) => each !== '');
+  const ending = verdict === 'passed' ? [] : output.slice(-10);
+  const details = [...notes, ...(isVerbose ? output : ending).map((each) => `| ${each}`)];
+  return [`${path}:${line}: ${verdict}: ${titleOf(block)}`, ...details].join('\n    ');
+}
+
+/** Returns the exit code. */
+export async function check(
+  args: string[],
+  io: Pick<Console, 'log' | 'error'> = console,
+): Promise<number> {
+  try {
+    const { values: flags, positionals: paths } = parseFlags(args);
+    if (flags.help) {
+      io.log(usage);
+      return 0;
+    }
+    if (paths.length === 0) throw new Error(usage);
+    const seen: BlockResult['verdict'][] = [];
+    for (const path of paths) {
+      for await (const result of checkTutorial(
+        readFileSync(path, 'utf8'),
+        optionsFor(path, flags),
+      )) {
+        seen.push(result.verdict);
+        io.log(format(path, result, flags.verbose));
+      }
+    }
+    if (seen.length === 0) throw new Error('No runnable code blocks found.');
+    const count = (verdict: string) => seen.filter((each) => each === verdict).length;
+    io.log(`\n${verdicts.map((verdict) => `${verdict}: ${count(verdict)}`).join(', ')}`);
+    const failures = flags.strict ? seen.length - count('passed') : count('failed');
+    return failures > 0 ? 1 : 0;
+  } catch (error) {
+    io.error((error as Error).message);
+    return 2;
+  }
+}
