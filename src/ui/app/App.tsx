@@ -12,6 +12,7 @@ import { Part, Failure } from '../design/Part.tsx';
 const EmbedApp = lazy(() =>
   import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })),
 );
+const BlocksApp = lazy(() => import('./embed/BlocksApp.tsx'));
 const dialogs = {
   break: lazy(() =>
     import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu })),
@@ -60,7 +61,9 @@ export function App() {
     <>
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
         <Boundary fallback={(error, retry) => <Failure name="page" error={error} retry={retry} />}>
-          {embed === undefined ? layout : <EmbedApp options={embed} layout={layout} />}
+          {embed === undefined && layout}
+          {embed?.servesBlocks === false && <EmbedApp options={embed} layout={layout} />}
+          {embed?.servesBlocks === true && <BlocksApp />}
         </Boundary>
       </div>
       {dialog !== undefined && (

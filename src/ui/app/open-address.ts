@@ -3,6 +3,7 @@
 import i18next from 'i18next';
 import { disasters } from '#scene/story/disasters.ts';
 import { openLessonAt } from '../panels/class/open-lesson.ts';
+import { openForeignLesson } from '../panels/lesson/lesson-store.ts';
 import { showWhatApplyDoes } from '../panels/story/first-story.ts';
 import { applyYaml, runAndTell } from '../store/actions.ts';
 import { startRun } from '../store/boot.ts';
@@ -11,6 +12,7 @@ import { pathOf } from '../store/files-store.ts';
 import { goToStep } from '../store/go-to-step.ts';
 import type { RunToOpen } from '../store/read-run.ts';
 import type { Page } from '../store/page.ts';
+import { runThenTell, runToEnd } from '../store/run-then-tell.ts';
 import { settledStory } from '../store/telling.ts';
 
 /**
@@ -20,7 +22,8 @@ import { settledStory } from '../store/telling.ts';
  *   started then.
  */
 export async function openAddress(page: Page, { run, options }: RunToOpen): Promise<void> {
-  const { story, lesson, yaml, command, step = 1, embed } = page.address;
+  const { story, lesson, lessonFiles, yaml, command, step = 1, embed } = page.address;
+  if (embed !== undefined && lessonFiles !== undefined) return openPackedLesson(page, lessonFiles);
   if (lesson !== undefined) {
     const known = Object.keys((await page.lesson.loadLibrary()).lessons);
     if (!known.includes(lesson)) throw unknown(lesson, known);
@@ -41,13 +44,44 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
   }
   startRun(page, run, options);
   if (page.address.namesScene) page.keeper.expectScriptedInputs(1);
+  if (embed !== undefined && yaml !== undefined) await checkManifest(page, yaml);
   if (story === 'apply') await showWhatApplyDoes(page);
-  else if (yaml !== undefined) {
+  else if (command !== undefined && (embed !== undefined || yaml !== undefined)) {
+    if (yaml !== undefined) await applyFirst(page, yaml);
+    await runThenTell(page, command);
+  } else if (yaml !== undefined) {
     await applyYaml(page, yaml);
     page.files.open(pathOf('my.yaml'), yaml);
   } else if (command !== undefined) await runAndTell(page, command);
   else return;
   await goToStep(page, step);
+}
+
+async function openPackedLesson(page: Page, packed: string): Promise<void> {
+  const { value, problems } = (await import('#lesson/pack.ts')).unpackLesson(packed);
+  if (value === undefined) throw new Error(i18next.t('lesson:link.damaged', { ...problems[0] }));
+  openForeignLesson(page, value);
+}
+
+async function checkManifest(page: Page, text: string): Promise<void> {
+  await page.run.whenLive();
+  const checked = await page.session.query({ query: 'check-yaml', text });
+  const error = checked?.problems.find(({ severity }) => severity === 'error');
+  if (error !== undefined) throw new Error(`yaml, line ${error.line}: ${error.message}`);
+}
+
+/** Applies the manifest, and fast-forwards so that its pods are running when the command comes. */
+async function applyFirst(page: Page, text: string): Promise<void> {
+  const file = { name: 'my.yaml', text };
+  page.session.control({ control: 'speed', speed: 100 });
+  await runToEnd(page, 'kubectl apply -f my.yaml && sleep 30', file);
+  const { entries } = await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
+  page.session.control({ control: 'speed', speed: 1 });
+  const error = entries['laptop']?.find(
+    (entry) => entry.kind === 'stderr' && !entry.text.startsWith('Warning'),
+  );
+  if (error !== undefined && page.address.embed !== undefined)
+    throw new Error(`yaml: ${error.text}`);
 }
 
 function unknown(name: string, known: readonly string[]): Error {

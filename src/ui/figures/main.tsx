@@ -54,6 +54,10 @@ async function show(root: HTMLElement): Promise<void> {
   const language: Language = document.documentElement.lang === 'ko' ? 'ko' : 'en';
   const view = createRoot(root);
   reportHeight(root);
+  addEventListener('message', ({ source, data }) => {
+    if (source === parent && data?.command === 'theme')
+      document.documentElement.dataset['theme'] = data.theme === 'dark' ? 'dark' : 'light';
+  });
   try {
     await setUpTexts(language, {});
     const player = await openPlayer();

@@ -24,6 +24,8 @@ export interface Address extends AddressedScene {
   readonly namesScene: boolean;
   /** Whether it brings a cluster of its own. Otherwise the one that was worked on last opens. */
   readonly namesCluster: boolean;
+  /** A teacher's own lesson, packed into the fragment. */
+  readonly lessonFiles: string | undefined;
   readonly namesLanguage: boolean;
   /** The picture that `?view=` asks for, unchecked. */
   readonly view: string | undefined;
@@ -60,6 +62,7 @@ export function parseAddress(href: string): Address {
       namesScene ||
       /^#(run|lesson|task|lesson-files|replay)=/.test(hash) ||
       clusterParameters.some((name) => query.has(name)),
+    lessonFiles: /^#lesson-files=(.*)/.exec(hash)?.[1],
     namesLanguage: query.has('lang'),
     view: query.get('view') ?? undefined,
     isProjector: query.has('projector'),

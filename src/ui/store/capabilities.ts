@@ -36,7 +36,7 @@ export function decideCapabilities(
     savePreferences: ownsWindow,
     captureWheel: ownsWindow,
     captureKeys: ownsWindow,
-    fetchFromInternet: ownsWindow,
+    fetchFromInternet: ownsWindow || embed.servesBlocks,
     keepSpareWorld: ownsWindow,
     useLinkCamera: ownsWindow,
     runCommands: !isRealCluster,

@@ -8,6 +8,7 @@ const commandSchema = v.variant('command', [
     command: v.literal('goto'),
     step: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   }),
+  v.object({ command: v.literal('theme'), theme: v.picklist(['light', 'dark']) }),
   v.object({ command: v.literal('seek'), atMs: v.pipe(v.number(), v.finite(), v.minValue(0)) }),
   v.object({
     command: v.literal('run'),

@@ -4,6 +4,8 @@ export const controlNames = ['subtitle', 'caption', 'time', 'terminal', 'yaml'] 
 export type ControlName = (typeof controlNames)[number];
 
 export interface EmbedOptions {
+  /** The page is the panel of runnable code blocks, not a scene. */
+  readonly servesBlocks: boolean;
   readonly controls: readonly ControlName[];
   /** `view`: starts when scrolled into view; `tap`: waits for a tap; `now`: starts at once. */
   readonly start: 'view' | 'tap' | 'now';
@@ -20,6 +22,7 @@ export function parseEmbed(search: string): EmbedOptions | undefined {
   const start = query.get('start');
   const controls = (query.get('controls') ?? 'subtitle time').split(/[\s,]+/);
   return {
+    servesBlocks: query.get('embed') === 'blocks',
     controls: controlNames.filter((name) => controls.includes(name)),
     start: start === 'tap' || start === 'now' ? start : 'view',
     heading: new URLSearchParams(search).get('heading')?.slice(0, 100),

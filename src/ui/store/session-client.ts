@@ -6,6 +6,7 @@ import type {
   FromSession,
   ExternalResponse,
   Query,
+  TerminalOutput,
   ToSession,
 } from '#session/protocol.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
@@ -60,6 +61,7 @@ export class SessionClient {
   private readonly responseListeners = new Set<(id: number, answer: ExternalResponse) => void>();
   private readonly restartListeners = new Set<(run: Run, restart: Restart) => void>();
   private readonly differenceListeners = new Set<() => void>();
+  private readonly outputListeners = new Set<(output: TerminalOutput) => void>();
   private readonly inputListeners = new Set<(input: RecordedInput) => void>();
 
   constructor({ errors, notices, presentation, run, scene, terminal, view }: Dependencies) {
@@ -120,6 +122,7 @@ export class SessionClient {
         break;
       case 'terminal':
         this.terminal.showOutput([message.output]);
+        for (const listener of this.outputListeners) listener(message.output);
         break;
       case 'accepted':
         this.commands.get(message.id)?.resolve({ event: message.event, atMs: message.atMs });
@@ -232,6 +235,12 @@ export class SessionClient {
   onInput(listener: (input: RecordedInput) => void): () => void {
     this.inputListeners.add(listener);
     return () => this.inputListeners.delete(listener);
+  }
+
+  /** Subscribes to the output of all terminals. */
+  onOutput(listener: (output: TerminalOutput) => void): () => void {
+    this.outputListeners.add(listener);
+    return () => this.outputListeners.delete(listener);
   }
 
   /** Calls back when a replay reaches its landmark and does not match the landmark's digest. */

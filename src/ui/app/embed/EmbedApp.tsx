@@ -16,6 +16,7 @@ import { Offers } from '../../panels/story/Offers.tsx';
 import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
 import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
 import { Canvas } from '../../pictures/machines/Canvas.tsx';
+import { CommandOutput } from './CommandOutput.tsx';
 import { confineFocusAndScroll } from './confine.ts';
 import { EmbedStore } from './embed-store.ts';
 import { connectToHost } from './host.ts';
@@ -36,7 +37,7 @@ export function EmbedApp({
   const { t } = useTranslation();
   const say = useSay();
   const disaster = disasters.find(({ id }) => id === page.address.story);
-  const { phase, problem } = useStoreState(embed, (state) => state);
+  const { phase, problem, hasCommand } = useStoreState(embed, (state) => state);
   const failure = useRun((run) => run.crash?.message) ?? problem;
   const title = useStory((state) => state.openStory?.story.title) ?? disaster?.title;
   const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
@@ -49,6 +50,7 @@ export function EmbedApp({
   useEffect(() => {
     confineFocusAndScroll();
     connectToHost(page);
+    if (!embed.checkAddress()) return;
     embed.followVisibility();
     // The poster is the scene's own cluster before anything was done to it, if the build has
     // recorded that.
@@ -61,7 +63,7 @@ export function EmbedApp({
     if (options.start === 'now') page.errors.catch(embed.startScene());
   }, [page, embed, disaster, options]);
 
-  if (page.address.lesson !== undefined && phase === 'running')
+  if ((page.address.lesson ?? page.address.lessonFiles) !== undefined && phase === 'running')
     return <div className={css.lesson}>{layout}</div>;
   const tools = options.controls.filter((name) => name === 'terminal' || name === 'yaml');
   const link = (
@@ -99,6 +101,7 @@ export function EmbedApp({
       map={failure === undefined && map}
       cover={failure === undefined ? poster : <p role="alert">{failure}</p>}
     >
+      {phase === 'running' && hasCommand && !tools.includes('terminal') && <CommandOutput />}
       {phase === 'running' && <Foot controls={options.controls} hasCloseUp={hasCloseUp} />}
       {phase === 'running' && tools.length > 0 && (
         <div className={css.tools}>

@@ -1,7 +1,12 @@
-// `<terrarium-scene>`: built into `embed.js`, the only code that runs in the article. It wraps an
-// iframe (docs/embedding.md).
+// The entry of `embed.js`, the only code that runs in the article. It defines `<terrarium-scene>`,
+// which wraps an iframe (docs/embedding.md), and starts the runnable blocks.
+import { dedent, parseBlock } from '#tutorial/block.ts';
 import { settingNames } from '../../figures/setting-names.ts';
 import type { SceneCommand, SceneEvent } from '../../store/embed-messages.ts';
+import { element } from './blocks/dom.ts';
+import { findPageBlocks } from './blocks/find-blocks.ts';
+import { startFromScript } from './blocks/from-script.ts';
+import { fetchText, themeAround, watchAppearance } from './host-page.ts';
 
 /**
  * A module has no `currentScript` and a classic script has no `import.meta`; a stack trace names
@@ -19,7 +24,6 @@ const parameters = [
   'preset',
   'seed',
   'nodes',
-  'theme',
   'controls',
   'start',
   'autoplay',
@@ -41,16 +45,26 @@ styles.replaceSync(`
   iframe { display: block; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8884; border-radius: 16px; }
 `);
 
-/** Removes the indentation that a manifest has inside HTML. */
-function dedent(text: string): string {
-  const indents = [...text.matchAll(/^ *(?=\S)/gm)].map(([spaces]) => spaces.length);
-  return text.replace(new RegExp(`^ {${Math.min(...indents)}}`, 'gm'), '').trim() + '\n';
+/** The commands and the manifests in the code blocks that a scene wraps. */
+function readWrappedBlocks(scene: Element): { commands: string[]; manifests: string[] } {
+  const commands: string[] = [];
+  const manifests: string[] = [];
+  for (const source of findPageBlocks(scene)) {
+    const block = parseBlock(source);
+    if (block?.kind === 'shell') commands.push(...block.commands);
+    // Broken YAML goes to the frame too, which reports it.
+    else if (block !== undefined || /ya?ml/.test(source.language ?? ''))
+      manifests.push(dedent(source.text));
+  }
+  return { commands, manifests };
 }
 
 export class TerrariumScene extends HTMLElement {
-  static readonly observedAttributes = [...parameters, 'lang', 'moment', 'yaml'];
+  static readonly observedAttributes = [...parameters, 'lang', 'moment', 'yaml', 'src', 'theme'];
   readonly #root = this.attachShadow({ mode: 'open' });
   #frame: HTMLIFrameElement | undefined;
+  #isRequested = false;
+  #connection = new AbortController();
   /** Commands that wait for the page's `ready`; undefined once it is ready. */
   #pending: SceneCommand[] | undefined = [];
   /**
@@ -64,18 +78,23 @@ export class TerrariumScene extends HTMLElement {
 
   connectedCallback(): void {
     this.#root.adoptedStyleSheets = [styles];
-    addEventListener('message', this.#receive);
+    this.#connection = new AbortController();
+    const { signal } = this.#connection;
+    addEventListener('message', this.#receive, { signal });
+    watchAppearance(() => this.#updateTheme(), signal);
     // While the document is being parsed, the child that holds the manifest may be missing.
     if (document.readyState === 'loading')
       document.addEventListener('DOMContentLoaded', () => this.#load(), { once: true });
     else this.#load();
   }
   disconnectedCallback(): void {
-    removeEventListener('message', this.#receive);
+    this.#connection.abort();
     this.#nearScreen.disconnect();
   }
-  attributeChangedCallback(): void {
-    if (this.#frame !== undefined && this.#frame.src !== this.#address()) this.#load();
+  attributeChangedCallback(name: string, before: string | null, value: string | null): void {
+    if (this.#frame === undefined || value === before) return;
+    if (name === 'theme') this.#updateTheme();
+    else this.#load();
   }
 
   play(): void {
@@ -110,10 +129,13 @@ export class TerrariumScene extends HTMLElement {
     this.#send({ command: 'run', line });
   }
 
-  #address(): string {
+  /** @throws if `src` can't be read. */
+  async #address(): Promise<string> {
     const isFigure = this.hasAttribute('figure');
     const url = new URL(isFigure ? 'figure.html' : '?embed=v1', pageUrl);
-    if (isFigure) url.searchParams.set('theme', this.#figureTheme());
+    url.searchParams.set('theme', this.#theme());
+    const { commands, manifests } = readWrappedBlocks(this);
+    if (commands.length > 0) url.searchParams.set('command', commands.join('\n'));
     for (const name of parameters)
       if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
     const language = this.closest('[lang]')?.getAttribute('lang');
@@ -121,33 +143,58 @@ export class TerrariumScene extends HTMLElement {
     const moment = this.getAttribute('moment');
     const yaml =
       this.getAttribute('yaml') ?? this.querySelector('script[type="text/yaml"]')?.textContent;
-    if (moment) url.hash = `run=${moment.replace(/^.*#run=/, '')}`;
-    else if (yaml) url.hash = `yaml=${encodeURIComponent(dedent(yaml))}`;
+    if (yaml) manifests.push(dedent(yaml));
+    const src = this.getAttribute('src');
+    if (src) {
+      const text = await fetchText(src);
+      if (text === undefined) throw new Error(`src: couldn't load ${src}.`);
+      manifests.push(dedent(text));
+    }
+    const ownLesson = /#lesson-files=.*/.exec(this.getAttribute('lesson') ?? '')?.[0];
+    if (ownLesson !== undefined) {
+      url.searchParams.delete('lesson');
+      url.hash = ownLesson;
+    } else if (moment) url.hash = `run=${moment.replace(/^.*#run=/, '')}`;
+    else if (manifests.length > 0) url.hash = `yaml=${encodeURIComponent(manifests.join('---\n'))}`;
     return url.href;
   }
 
-  /** A figure stands on the article's own background, which is dark if its text is light. */
-  #figureTheme(): string {
-    const [red = 0, green = 0, blue = 0] = getComputedStyle(this).color.match(/[\d.]+/g) ?? [];
-    const isTextLight = Number(red) + Number(green) + Number(blue) > 3 * 128;
-    return this.getAttribute('theme') ?? (isTextLight ? 'dark' : 'light');
+  #theme(): string {
+    return this.getAttribute('theme') ?? themeAround(this);
+  }
+
+  #updateTheme(): void {
+    if (this.#frame === undefined) return;
+    const theme = this.#theme() === 'dark' ? 'dark' : 'light';
+    // A frame is transparent only if both documents have the same color scheme.
+    this.#frame.style.colorScheme = theme;
+    if (this.#pending === undefined) this.#send({ command: 'theme', theme });
   }
 
   /** Always a new iframe: changing `src` would add to the article's history. */
   #load(): void {
     this.#pending ??= [];
+    this.#isRequested = false;
     this.#frame = document.createElement('iframe');
     this.#frame.title = this.title || 'Terrarium';
     if (this.getAttribute('start') === 'now' || this.#pending.length > 0) this.#fetch();
     else this.#nearScreen.observe(this);
-    // A frame is transparent only if both documents have the same colour scheme.
-    if (this.hasAttribute('figure')) this.#frame.style.colorScheme = this.#figureTheme();
+    this.#updateTheme();
     this.#root.replaceChildren(this.#frame);
   }
 
   #fetch(): void {
     this.#nearScreen.disconnect();
-    if (this.#frame?.src === '') this.#frame.src = this.#address();
+    const frame = this.#frame;
+    if (frame === undefined || this.#isRequested) return;
+    this.#isRequested = true;
+    this.#address().then(
+      (address) => (frame.src = address),
+      ({ message }: Error) => {
+        frame.replaceWith(element('p', { role: 'alert' }, message));
+        this.dispatchEvent(new CustomEvent('error', { detail: { event: 'error', message } }));
+      },
+    );
   }
 
   #send(command: SceneCommand): void {
@@ -168,6 +215,7 @@ export class TerrariumScene extends HTMLElement {
     if (data.event === 'ready') {
       const pending = this.#pending ?? [];
       this.#pending = undefined;
+      this.#updateTheme();
       for (const command of pending) this.#send(command);
     }
     this.dispatchEvent(new CustomEvent(data.event, { detail: data }));
@@ -176,3 +224,10 @@ export class TerrariumScene extends HTMLElement {
 
 if (customElements.get('terrarium-scene') === undefined)
   customElements.define('terrarium-scene', TerrariumScene);
+
+// A page may load this file twice, and some routers run scripts again.
+const script = document.querySelector('script[data-run-blocks]');
+if (script !== null && customElements.get('terrarium-block') === undefined) {
+  customElements.define('terrarium-block', class extends HTMLElement {});
+  startFromScript(script, pageUrl);
+}

@@ -6,11 +6,15 @@ import { prefersReducedMotion } from '../../design/media.ts';
 import { Store } from '../../store/store.ts';
 import type { Page } from '../../store/page.ts';
 import { messageOf } from '../../store/errors.ts';
+import { runThenTell } from '../../store/run-then-tell.ts';
+import { findAddressProblem } from './check-address.ts';
 
 export interface EmbedState {
   readonly phase: 'poster' | 'starting' | 'running';
   /** Why the scene cannot be shown, in the reader's language. */
   readonly problem: string | undefined;
+  /** The author has given a command, whose output the scene shows. */
+  readonly hasCommand: boolean;
 }
 
 /** The scene of an embedded page: `page.part(EmbedStore)`. */
@@ -18,9 +22,10 @@ export class EmbedStore extends Store<EmbedState> {
   private readonly page: Page;
   private started: Promise<void> | undefined;
   private resumesInView = false;
+  private isRunningCommand = false;
 
   constructor(page: Page) {
-    super({ phase: 'poster', problem: undefined });
+    super({ phase: 'poster', problem: undefined, hasCommand: page.address.command !== undefined });
     this.page = page;
   }
 
@@ -32,7 +37,21 @@ export class EmbedStore extends Store<EmbedState> {
     return (this.started ??= this.restartScene());
   }
 
+  /** Shows a bad attribute as the scene's problem. Returns whether all are valid. */
+  checkAddress(): boolean {
+    const problem = findAddressProblem(this.page.address);
+    if (problem !== undefined) this.setState({ problem });
+    return problem === undefined;
+  }
+
+  async run(line: string): Promise<void> {
+    this.setState({ hasCommand: true });
+    this.isRunningCommand = true;
+    await runThenTell(this.page, line).finally(() => (this.isRunningCommand = false));
+  }
+
   async restartScene(): Promise<void> {
+    if (!this.checkAddress()) return;
     try {
       if (this.state.phase === 'poster') this.page.connect();
       this.setState({ phase: 'starting' });
@@ -76,6 +95,7 @@ export class EmbedStore extends Store<EmbedState> {
       if (isSeen && this.resumesInView) this.setPlaying(true);
       if (
         isSeen ||
+        this.isRunningCommand ||
         this.state.phase !== 'running' ||
         this.page.story.state.isComing ||
         !this.isPlaying()

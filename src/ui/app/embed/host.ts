@@ -1,6 +1,5 @@
 // The embedded page's end of the postMessage interface. Only the parent window can send commands.
 import { say } from '../../i18n/say.ts';
-import { runAndTell } from '../../store/actions.ts';
 import { goToStep } from '../../store/go-to-step.ts';
 import { nextStep, pauseAt, previousStep, settledStory } from '../../store/telling.ts';
 import { EmbedStore } from './embed-store.ts';
@@ -56,6 +55,7 @@ function currentProgress(page: Page): Extract<SceneEvent, { event: 'step' | 'don
 async function execute(page: Page, message: SceneCommand): Promise<void> {
   const embed = page.part(EmbedStore);
   if (message.command === 'state') return post({ ...currentState(page), requested: true });
+  if (message.command === 'theme') return page.settings.setTheme(message.theme);
   await embed.startScene();
   const { problem } = embed.state;
   if (problem !== undefined) throw new Error(problem);
@@ -77,8 +77,7 @@ async function execute(page: Page, message: SceneCommand): Promise<void> {
     case 'restart':
       return embed.restartScene();
     case 'run':
-      if ((await runAndTell(page, message.line)) === undefined)
-        throw new Error('run: the cluster refused the line');
+      return embed.run(message.line);
   }
 }
 
@@ -86,7 +85,7 @@ async function receive(page: Page, data: unknown): Promise<void> {
   const message = parseCommand(data);
   if (message === undefined) return;
   await execute(page, message);
-  if (message.command !== 'state') await settledStory(page);
+  if (message.command !== 'state' && message.command !== 'theme') await settledStory(page);
 }
 
 /** Posts the event whenever anything but its time has changed. */

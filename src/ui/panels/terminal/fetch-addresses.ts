@@ -94,7 +94,7 @@ export class Fetcher extends Store<Readonly<Record<TerminalId, Fetching | undefi
   }
 
   /** Undefined leaves the address to the simulation, where it fails as without internet. */
-  private async fetchText(id: TerminalId, url: string): Promise<string | undefined> {
+  async fetchText(id: TerminalId, url: string): Promise<string | undefined> {
     const { notices } = this.page;
     const own = await ownManifestFor(url);
     if (own !== undefined) {

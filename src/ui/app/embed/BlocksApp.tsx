@@ -1,0 +1,63 @@
+// The inside of the panel of runnable blocks: the map, with a terminal or a story below it.
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useSay } from '../../i18n/say.ts';
+import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
+import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
+import { Canvas } from '../../pictures/machines/Canvas.tsx';
+import { Picture } from '../../pictures/Picture.tsx';
+import { useStoreState } from '../../store/store.ts';
+import { usePage, useStory } from '../../store/use-page.ts';
+import { DrawerBody } from '../Dock.tsx';
+import { BlockServer } from './block-server.ts';
+import { confineFocusAndScroll } from './confine.ts';
+import { EmbedStore } from './embed-store.ts';
+import css from './embed.module.css';
+
+export default function BlocksApp() {
+  const page = usePage();
+  const say = useSay();
+  const { t } = useTranslation();
+  const isRunning = useStoreState(page.part(EmbedStore), ({ phase }) => phase === 'running');
+  const title = useStory((state) => state.openStory?.story.title);
+  const hasCloseUp = usePanelSize() === 'large';
+  useEffect(() => {
+    confineFocusAndScroll();
+    page.part(BlockServer).start();
+  }, [page]);
+
+  if (title !== undefined)
+    return (
+      <SceneFrame
+        title={say(title)}
+        link={null}
+        hasCloseUp={hasCloseUp}
+        // A story shows the past, where a power button would undo the blocks that ran later.
+        map={
+          <div className={css.past} inert>
+            <Picture quiet />
+          </div>
+        }
+      >
+        <SceneFoot>
+          <StoryPanel controls="inside" isBare isSmall={!hasCloseUp} />
+        </SceneFoot>
+      </SceneFrame>
+    );
+  if (!isRunning)
+    return (
+      <p className={css.starting} role="status">
+        {t('embed.starting')}
+      </p>
+    );
+  return (
+    <div className={css.blocks}>
+      <main>
+        <Canvas quiet />
+      </main>
+      <section>
+        <DrawerBody name="terminal" />
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,170 @@
+// The frame's end of runnable blocks: runs the blocks that the parent page sends, and reports back.
+import type { EventId } from '#kernel/host.ts';
+import { BlockRun } from '#tutorial/block-run.ts';
+import { Runner, type Cluster, type Reader } from '#tutorial/runner.ts';
+import { setUp } from '#tutorial/setup.ts';
+import { Fetcher } from '../../panels/terminal/fetch-addresses.ts';
+import { messageOf } from '../../store/errors.ts';
+import type { Page } from '../../store/page.ts';
+import { leaveStory, retell } from '../../store/telling.ts';
+import { idOf } from '../../store/terminal-store.ts';
+import type { FromFrame, Question, Reply, ToFrame } from './blocks/messages.ts';
+import { EmbedStore } from './embed-store.ts';
+
+const tickMs = 25;
+/** A block waits this long for the previous one, and then runs in a terminal of its own. */
+const queueMs = 3000;
+
+const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+const post = (message: FromFrame): void => parent.postMessage(message, '*');
+
+function clusterOf(page: Page): Cluster {
+  return {
+    // The cluster runs in real time, and the page's copy of its clock stops while it isn't painted.
+    nowMs: () => performance.now(),
+    tick: () => sleep(tickMs),
+    async send(command) {
+      // A story shows the past, where a command would fork the run.
+      leaveStory(page);
+      if (command.do === 'run') page.terminal.choose(idOf(command));
+      return (await page.session.command(command)).event;
+    },
+    query: (query) => page.session.query(query),
+    onOutput: (listener) => page.session.onOutput(listener),
+  };
+}
+
+/** `page.part(BlockServer)`. */
+export class BlockServer {
+  private readonly page: Page;
+  private readonly runner: Runner;
+  private readonly runs = new Map<number, BlockRun>();
+  private readonly stories = new Map<number, EventId>();
+  private readonly questions = new Map<number, (reply: Reply) => void>();
+  /** Resolves when the next block may start. */
+  private turn: Promise<unknown> = Promise.resolve();
+
+  constructor(page: Page) {
+    this.page = page;
+    this.runner = new Runner(clusterOf(page));
+  }
+
+  start(): void {
+    const { page } = this;
+    const fail = (error: unknown) => post({ type: 'failed', message: messageOf(error) });
+    this.turn = this.startCluster();
+    this.turn.catch(fail);
+    addEventListener('message', ({ source, data }) => {
+      if (source === parent) page.errors.catch(this.receive(data));
+    });
+    page.run.subscribe(({ crash }) => crash && fail(crash.message));
+    page.story.subscribe(({ openStory }, before) => {
+      const isOpen = openStory !== undefined;
+      if (isOpen !== (before.openStory !== undefined)) post({ type: 'story', isOpen });
+    });
+    page.part(Fetcher).subscribe((all) => {
+      if (Object.values(all).some((each) => each?.question)) post({ type: 'attention' });
+    });
+    post({ type: 'ready' });
+  }
+
+  private async startCluster(): Promise<void> {
+    const embed = this.page.part(EmbedStore);
+    await embed.startScene();
+    if (embed.state.problem !== undefined) throw new Error(embed.state.problem);
+    const query = new URLSearchParams(this.page.address.search);
+    const setup = { addOns: query.get('add-ons') ?? '', script: query.get('setup') ?? '' };
+    await setUp(this.runner, setup, this.readerOf(0));
+  }
+
+  private async receive(message: ToFrame): Promise<void> {
+    const { page } = this;
+    switch (message.type) {
+      case 'run':
+        return this.enqueue(message);
+      case 'stop': {
+        const run = this.runs.get(message.id);
+        return run && this.runner.stop(run);
+      }
+      case 'explain': {
+        const root = this.stories.get(message.id);
+        return root === undefined ? undefined : retell(page, root);
+      }
+      case 'reply':
+        return this.questions.get(message.id)?.(message.reply);
+      case 'leave-story':
+        return leaveStory(page);
+      case 'appearance':
+        page.settings.setTheme(message.settings.theme);
+        return page.settings.setLanguage(message.settings.language);
+    }
+  }
+
+  private enqueue(message: ToFrame & { type: 'run' }): void {
+    const { id } = message;
+    let wasInteractive = this.runner.isAtInnerPrompt;
+    const run = new BlockRun(() => {
+      const { state } = run;
+      if (state.isInteractive && !wasInteractive) post({ type: 'attention' });
+      wasInteractive ||= state.isInteractive;
+      post({ type: 'state', id, state });
+    });
+    this.runs.set(id, run);
+    this.turn = this.turn.then(() => Promise.race([this.run(message, run), sleep(queueMs)]));
+    // Only the cluster's start can reject, and `start` has reported that.
+    this.turn.catch(() => undefined);
+  }
+
+  private async run(
+    { id, block, settles }: ToFrame & { type: 'run' },
+    run: BlockRun,
+  ): Promise<void> {
+    const { page, runner } = this;
+    leaveStory(page);
+    post({ type: 'state', id, state: run.state });
+    await runner.run(block, run, this.readerOf(id));
+    await this.offerStory(id, run);
+    if (settles) await runner.settle(run);
+    // `docker build` and the like shouldn't keep the reader from the blocks that we can run.
+    post({
+      type: 'released',
+      id,
+      hasFailed: run.failure !== undefined && !run.state.isNotSimulated,
+    });
+  }
+
+  /** Explain opens the block's first command that has a story. */
+  private async offerStory(id: number, { events }: BlockRun): Promise<void> {
+    for (const root of events) {
+      if ((await this.page.session.query({ query: 'has-story', root })) !== true) continue;
+      this.stories.set(id, root);
+      return post({ type: 'has-story', id });
+    }
+  }
+
+  private readerOf(id: number): Reader {
+    const ask = (question: Question) =>
+      new Promise<Reply>((resolve) => {
+        this.questions.set(id, resolve);
+        post({ type: 'question', id, question });
+      });
+    return {
+      fillIn: async (text, placeholders) =>
+        (await ask({ wants: 'values', text, placeholders })).text,
+      findFiles: async (name, isManifest) =>
+        (await ask({ wants: 'files', name, isManifest })).files ?? [],
+      download: async (url, place) =>
+        (await ask({ wants: 'download', url })).text ?? this.downloadWithConsent(url, idOf(place)),
+    };
+  }
+
+  /** The reader consents inside this frame, so that the parent page can't answer for them. */
+  private downloadWithConsent(url: string, terminal: string): Promise<string | undefined> {
+    const { page } = this;
+    const stopped = page.terminal.waitFor(({ fetches }) => fetches[terminal] !== url);
+    return Promise.race([
+      stopped.then(() => undefined),
+      page.part(Fetcher).fetchText(terminal, url),
+    ]);
+  }
+}

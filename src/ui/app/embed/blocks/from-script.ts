@@ -1,0 +1,19 @@
+// Starts the runnable blocks that `<script data-run-blocks>` asks for.
+import { RunnableBlocks } from './runnable-blocks.ts';
+
+/** React and Vue take over the server's HTML soon after the load, and expect it unchanged. */
+const hydrationMs = 300;
+
+export function startFromScript(script: Element, pageUrl: URL): void {
+  const setting = (name: string) => script.getAttribute(`data-${name}`);
+  const base = setting('base');
+  const blocks = new RunnableBlocks({
+    selector: setting('run-blocks') || 'body',
+    pageUrl,
+    setting,
+    baseUrl: () => (base ? new URL(base.replace(/\/?$/, '/'), location.href) : undefined),
+  });
+  const startSoon = () => setTimeout(() => blocks.start(), hydrationMs);
+  if (document.readyState === 'complete') startSoon();
+  else addEventListener('load', startSoon, { once: true });
+}

@@ -1,0 +1,42 @@
+// The messages between a page's runnable blocks and the frame that holds their cluster. They are
+// internal: both ends always come from the same build.
+import type { HomeFile } from '#actions/command.ts';
+import type { BlockState } from '#tutorial/block-run.ts';
+import type { Block } from '#tutorial/block.ts';
+import type { Placeholder } from '#tutorial/placeholders.ts';
+import type { Settings } from '../../../store/stored-settings.ts';
+
+export type Question =
+  | {
+      readonly wants: 'values';
+      readonly text: string;
+      readonly placeholders: readonly Placeholder[];
+    }
+  | { readonly wants: 'files'; readonly name: string; readonly isManifest: boolean }
+  | { readonly wants: 'download'; readonly url: string };
+
+export interface Reply {
+  readonly text?: string | undefined;
+  readonly files?: readonly HomeFile[];
+}
+
+/** `id` names one run of one block. The author's setup commands have the id 0. */
+export type ToFrame =
+  /** With `settles`, `released` comes only after the pods have settled. */
+  | { readonly type: 'run'; readonly id: number; readonly block: Block; readonly settles: boolean }
+  | { readonly type: 'stop' | 'explain'; readonly id: number }
+  | { readonly type: 'reply'; readonly id: number; readonly reply: Reply }
+  | { readonly type: 'appearance'; readonly settings: Settings }
+  | { readonly type: 'leave-story' };
+
+export type FromFrame =
+  | { readonly type: 'ready' }
+  | { readonly type: 'failed'; readonly message: string }
+  /** The reader is needed in the terminal. */
+  | { readonly type: 'attention' }
+  | { readonly type: 'story'; readonly isOpen: boolean }
+  | { readonly type: 'state'; readonly id: number; readonly state: BlockState }
+  | { readonly type: 'question'; readonly id: number; readonly question: Question }
+  | { readonly type: 'has-story'; readonly id: number }
+  /** The next block may start. */
+  | { readonly type: 'released'; readonly id: number; readonly hasFailed: boolean };

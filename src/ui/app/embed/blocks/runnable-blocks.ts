@@ -1,0 +1,263 @@
+// Makes the code blocks of a page runnable. They all share one cluster (docs/tutorials.md).
+import type { HomeFile } from '#actions/command.ts';
+import { isManifest, parseBlocks } from '#tutorial/block.ts';
+import { fetchBelow, languageAround, themeAround, watchAppearance } from '../host-page.ts';
+import { BlockView, type BlockActions } from './block-view.ts';
+import { button } from './dom.ts';
+import { findPageBlocks, type PageBlock } from './find-blocks.ts';
+import { earlierForm, missingFileForm, placeholderForm } from './forms.ts';
+import type { FromFrame, Question, Reply } from './messages.ts';
+import { Panel } from './panel.ts';
+import { createStyles } from './styles.ts';
+import { textsByLanguage } from './texts.ts';
+
+export interface BlocksOptions {
+  /** A CSS selector for the content. */
+  readonly selector: string;
+  readonly pageUrl: URL;
+  /** Reads `preset`, `nodes`, `seed`, `add-ons` and `setup`. */
+  readonly setting: (name: string) => string | null;
+  /** The folder of the author's files, which we may fetch without asking. */
+  readonly baseUrl: () => URL | undefined;
+  /** The author's files, if they are already here. */
+  readonly files?: () => readonly HomeFile[];
+  /** Shows the cluster without waiting for the reader. */
+  readonly startsAtOnce?: boolean;
+}
+
+const rescanMs = 100;
+
+export class RunnableBlocks implements BlockActions {
+  private readonly options: BlocksOptions;
+  private readonly styles = createStyles();
+  private readonly panel: Panel;
+  private readonly resizes = new ResizeObserver(() => this.views.forEach((view) => view.align()));
+  private texts = textsByLanguage.en;
+  /** In the order of the page. */
+  private views: BlockView[] = [];
+  private lastRunId = 0;
+  private readonly releases = new Map<number, (hasPassed: boolean) => void>();
+  /** The block that is waiting while the earlier ones run. */
+  private catchUp: { readonly target: BlockView } | undefined;
+
+  constructor(options: BlocksOptions) {
+    this.options = options;
+    const frameUrl = new URL('?embed=blocks', options.pageUrl);
+    for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'setup']) {
+      const value = options.setting(name);
+      if (value !== null) frameUrl.searchParams.set(name, value);
+    }
+    this.panel = new Panel({
+      frameUrl,
+      styles: this.styles,
+      onMessage: (message) => this.receive(message).catch(reportError),
+      onReset: () => {
+        this.reset();
+        this.panel.load();
+      },
+    });
+  }
+
+  /** Adds the buttons, and keeps them up to date during client-side navigation. */
+  start(): void {
+    this.scan();
+    let timer: number | undefined;
+    new MutationObserver(() => {
+      timer ??= window.setTimeout(() => {
+        timer = undefined;
+        this.scan();
+      }, rescanMs);
+    }).observe(document.documentElement, { childList: true, characterData: true, subtree: true });
+    watchAppearance(() => this.updateAppearance(), new AbortController().signal);
+  }
+
+  async run(view: BlockView): Promise<void> {
+    this.panel.reveal(view.wrapper);
+    const earlier = this.above(view).filter(
+      ({ runId, isPassedOver, isBusy, wrapper }) =>
+        runId === undefined && !isPassedOver && !isBusy && wrapper.clientHeight > 0,
+    );
+    const choice =
+      earlier.length === 0 ? 'one' : await view.ask(earlierForm(earlier.length, this.texts));
+    if (choice === undefined) return;
+    if (choice === 'one') for (const each of earlier) each.isPassedOver = true;
+    else if (!(await this.runEarlier(earlier, view))) return;
+    await this.execute(view, false);
+  }
+
+  stop(view: BlockView): void {
+    if (this.catchUp?.target === view) {
+      this.catchUp = undefined;
+      view.end(this.texts.stopped);
+    } else if (view.runId !== undefined) this.panel.send({ type: 'stop', id: view.runId });
+  }
+
+  explain({ runId }: BlockView): void {
+    if (runId !== undefined) this.panel.send({ type: 'explain', id: runId });
+  }
+
+  openTerminal(): void {
+    this.panel.setOpen(true);
+  }
+
+  private findBlocks(): PageBlock[] {
+    const { selector } = this.options;
+    return [...document.querySelectorAll(selector)]
+      .filter((root) => !root.parentElement?.closest(selector))
+      .flatMap(findPageBlocks)
+      .filter(({ wrapper }) => wrapper.closest('terrarium-scene') === null);
+  }
+
+  private scan(): void {
+    const sources = this.findBlocks();
+    const blocks = parseBlocks(sources);
+    const stale = new Set(this.views);
+    this.views = sources.flatMap(({ wrapper }, at) => {
+      const block = blocks[at];
+      if (block === undefined) return [];
+      let view = this.views.find((each) => each.wrapper === wrapper);
+      if (view === undefined || JSON.stringify(view.original) !== JSON.stringify(block)) {
+        view = new BlockView(wrapper, block, this, this.styles, this.texts);
+        // A pointer or the focus arrives before the click, which gives the cluster a head start.
+        for (const type of ['pointerenter', 'focusin'])
+          view.host.addEventListener(type, () => this.panel.load());
+      }
+      stale.delete(view);
+      if (wrapper.nextSibling !== view.host) wrapper.after(view.host);
+      return view;
+    });
+    for (const view of stale) {
+      // Its Stop button is about to disappear, and the next page may need its port.
+      if (view.isBusy) this.stop(view);
+      view.reset();
+      view.host.remove();
+    }
+    this.resizes.disconnect();
+    for (const { wrapper, host } of this.views)
+      for (const each of [wrapper, host]) this.resizes.observe(each);
+    this.updateAppearance();
+    if (this.options.startsAtOnce && this.views[0]) this.panel.reveal(this.views[0].wrapper);
+  }
+
+  private updateAppearance(): void {
+    const content = this.views[0]?.host.parentElement ?? document.body;
+    const settings = { theme: themeAround(content), language: languageAround(content) };
+    this.texts = textsByLanguage[settings.language];
+    for (const view of this.views) view.setAppearance(settings.theme, this.texts);
+    this.panel.update(settings, this.views.length > 0);
+  }
+
+  private above(view: BlockView): BlockView[] {
+    return this.views.slice(0, this.views.indexOf(view));
+  }
+
+  private linkTo({ host }: BlockView): HTMLElement {
+    return button(this.texts.goToBlock, () => host.scrollIntoView({ block: 'center' }), 'link');
+  }
+
+  /** Resolves with whether all of them have passed. */
+  private async runEarlier(earlier: readonly BlockView[], target: BlockView): Promise<boolean> {
+    if (this.catchUp !== undefined) this.stop(this.catchUp.target);
+    const catchUp = (this.catchUp = { target });
+    for (const view of earlier) {
+      if (view.runId !== undefined) continue;
+      target.begin(this.texts.waiting);
+      const hasPassed = await this.execute(view, true);
+      if (this.catchUp !== catchUp) return false;
+      if (hasPassed) continue;
+      this.catchUp = undefined;
+      target.end(this.texts.earlierFailed, ' ', this.linkTo(view));
+      return false;
+    }
+    this.catchUp = undefined;
+    return true;
+  }
+
+  private execute(view: BlockView, settles: boolean): Promise<boolean> {
+    const id = (view.runId = ++this.lastRunId);
+    view.begin(this.panel.isReady ? this.texts.running : this.texts.starting);
+    this.panel.load();
+    this.panel.send({ type: 'run', id, block: view.block, settles });
+    return new Promise((resolve) => this.releases.set(id, resolve));
+  }
+
+  private reset(): void {
+    this.panel.unload();
+    this.catchUp = undefined;
+    this.releases.clear();
+    for (const view of this.views) view.reset();
+  }
+
+  private async receive(message: FromFrame): Promise<void> {
+    if (message.type === 'failed') {
+      const waiting = this.views.filter(({ isBusy }) => isBusy);
+      this.reset();
+      for (const view of waiting)
+        view.showState({
+          output: message.message,
+          exitCode: 1,
+          isInteractive: false,
+          isNotSimulated: false,
+        });
+    }
+    if (!('id' in message)) return;
+    const { id } = message;
+    const view = this.views.find(({ runId }) => runId === id);
+    switch (message.type) {
+      case 'state':
+        return view?.showState(message.state);
+      case 'has-story':
+        return view?.offerStory();
+      case 'question':
+        return this.panel.send({
+          type: 'reply',
+          id,
+          reply: await this.answer(message.question, view),
+        });
+      case 'released':
+        this.releases.get(id)?.(!message.hasFailed);
+        this.releases.delete(id);
+    }
+  }
+
+  private async answer(question: Question, view: BlockView | undefined): Promise<Reply> {
+    if (question.wants === 'download') return { text: await this.fetch(question.url) };
+    if (question.wants === 'values') {
+      if (view === undefined) return {};
+      this.pointTo(view);
+      return {
+        text: await view.ask(placeholderForm(question.text, question.placeholders, this.texts)),
+      };
+    }
+    const { name } = question;
+    const files = this.options
+      .files?.()
+      .filter((file) => name === '' || `${file.name}/`.startsWith(`${name}/`));
+    if (files?.length) return { files };
+    const text = (await this.fetch(name)) ?? (view && (await this.offerBlocks(question, view)));
+    return { files: text === undefined ? [] : [{ name, text }] };
+  }
+
+  private async fetch(path: string): Promise<string | undefined> {
+    const base = this.options.baseUrl();
+    return base && fetchBelow(base, path);
+  }
+
+  /** Offers the blocks above as a missing file: those of its name, or else the nearest manifests. */
+  private async offerBlocks(wanted: Question & { wants: 'files' }, view: BlockView) {
+    const blocks = this.above(view)
+      .reverse()
+      .flatMap(({ block }) => (block.kind === 'shell' ? [] : block));
+    const named = blocks.filter((block) => block.kind === 'file' && block.name === wanted.name);
+    const manifests = blocks.filter(({ text }) => wanted.isManifest && isManifest(text));
+    const candidates = (named.length > 0 ? named : manifests).map(({ text }) => text);
+    if (candidates.length === 0) return undefined;
+    this.pointTo(view);
+    return view.ask(missingFileForm(wanted.name, candidates, this.texts));
+  }
+
+  /** The reader is looking at a later block, and might miss a question. */
+  private pointTo(view: BlockView): void {
+    this.catchUp?.target.showStatus(this.texts.earlierAsks, ' ', this.linkTo(view));
+  }
+}

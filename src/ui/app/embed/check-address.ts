@@ -1,0 +1,42 @@
+// Checks the attributes of an embed. The whole page ignores a bad parameter, but an author needs to know.
+import { presetNames } from '#actions/run.ts';
+import { maxPageNodes } from '#session/opening.ts';
+import type { Address } from '../../store/address.ts';
+import { controlNames } from '../../store/embed-options.ts';
+
+const choices: Readonly<Record<string, readonly string[]>> = {
+  preset: presetNames,
+  controls: [...controlNames, 'none'],
+  start: ['view', 'tap', 'now'],
+  theme: ['light', 'dark'],
+  view: ['apps', 'machines'],
+};
+const ranges = {
+  nodes: [1, maxPageNodes],
+  seed: [0, Number.MAX_SAFE_INTEGER],
+  step: [0, Number.MAX_SAFE_INTEGER],
+} as const;
+
+/** Describes the first bad attribute, if there is one. */
+export function findAddressProblem(address: Address): string | undefined {
+  const query = new URLSearchParams(address.search);
+  for (const [name, known] of Object.entries(choices)) {
+    const value = query.get(name);
+    if (value === null) continue;
+    const words = name === 'controls' ? (value.toLowerCase().match(/[^\s,]+/g) ?? []) : [value];
+    const bad = words.find((word) => !known.includes(word));
+    if (bad !== undefined) return `${name}: "${bad}" isn't one of ${known.join(', ')}.`;
+  }
+  for (const [name, [min, max]] of Object.entries(ranges)) {
+    const value = query.get(name);
+    if (value === null || (/^\d+$/.test(value) && Number(value) >= min && Number(value) <= max))
+      continue;
+    const range = max === Number.MAX_SAFE_INTEGER ? '' : ` from ${min} to ${max}`;
+    return `${name}: "${value}" isn't a whole number${range}.`;
+  }
+  const [first, second] = (['story', 'lesson', 'yaml', 'command'] as const).filter(
+    (name) => address[name] !== undefined,
+  );
+  if (second !== undefined && first !== 'yaml') return `${first} can't be combined with ${second}.`;
+  return undefined;
+}

@@ -1,0 +1,32 @@
+// Runs a scripted command so that its output appears before its story pauses the cluster.
+import type { HomeFile } from '#actions/command.ts';
+import type { Page } from './page.ts';
+import { leaveStory, tell } from './telling.ts';
+import type { EventId } from './types.ts';
+
+/** After this long, the session runs the next command beside this one. */
+const patienceMs = 2500;
+
+/** Resolves when the command has ended, or has turned out to be slow. Rejects if it is refused. */
+export async function runToEnd(page: Page, line: string, file?: HomeFile): Promise<EventId> {
+  leaveStory(page);
+  const ended = new Promise<void>((resolve) => {
+    const stop = page.session.onOutput(({ exitCode }) => {
+      if (exitCode === undefined) return;
+      stop();
+      resolve();
+    });
+  });
+  const { event } = await page.session.command({
+    do: 'run',
+    machine: 'laptop',
+    line,
+    ...(file && { file }),
+  });
+  await Promise.race([ended, new Promise((resolve) => setTimeout(resolve, patienceMs))]);
+  return event;
+}
+
+export async function runThenTell(page: Page, line: string): Promise<void> {
+  tell(page, await runToEnd(page, line));
+}
