@@ -74,10 +74,24 @@ async function showRealCluster(): Promise<void> {
   render(page, startAttached(page));
 }
 
+async function showTutorial(): Promise<void> {
+  const [{ startTutorial }] = await Promise.all([
+    import('./app/tutorial/start.tsx'),
+    startTexts(language),
+  ]);
+  mount(await startTutorial());
+  await import('./design/fonts.ts').catch(() => undefined);
+}
+
+function show(): Promise<void> {
+  if (findAttachTag() !== null) return showRealCluster();
+  return new URLSearchParams(location.search).has('tutorial') ? showTutorial() : showSimulation();
+}
+
 async function showFailure(error: unknown): Promise<void> {
   reportError(error);
   await startTexts(language);
   mount(<Failure name="page" error={error} retry={() => location.reload()} />);
 }
 
-(findAttachTag() === null ? showSimulation() : showRealCluster()).catch(showFailure);
+show().catch(showFailure);

@@ -64,6 +64,8 @@ const savedIn = (hash: string): string | undefined => /^#saved=([\d-]+)$/.exec(h
 /** Follows Back, Forward, or a link that was put into the address of the open page. */
 async function openEntry(page: Page, state: unknown): Promise<void> {
   const { hash } = location;
+  // The page reads a manifest in its address only when it loads.
+  if (state === null && hash.startsWith('#yaml=')) return location.reload();
   showHandedInReport(page);
   if (await followLessonLink(page, hash)) return;
   const entry = (await loadSchemas()).readEntry(state);
@@ -152,7 +154,8 @@ async function returnToLesson(page: Page): Promise<boolean> {
 
 /**
  * Handles files that are dropped on the page. An image opens the run that it carries, an exported
- * cluster goes to "My clusters", and other files go to the laptop.
+ * cluster goes to "My clusters", a Markdown file opens as a tutorial, and other
+ * files go to the laptop.
  */
 function openDroppedFiles(page: Page): void {
   addEventListener('dragover', (event) => {
@@ -169,6 +172,8 @@ function openDroppedFiles(page: Page): void {
           openPicture(page, file),
         ),
       );
+    if (dropped.length === 1 && file.name.endsWith('.md'))
+      return page.errors.catch(openTutorial(file));
     if (file.name.endsWith('.terrarium.json'))
       return page.errors.catch(
         importCluster(page, file).then((isCluster) =>
@@ -187,6 +192,10 @@ function openDroppedFiles(page: Page): void {
       ),
     );
   });
+}
+
+async function openTutorial(file: File): Promise<void> {
+  location.assign(`?tutorial#markdown=${encodeURIComponent(await file.text())}`);
 }
 
 function showHandedInReport(page: Page): void {

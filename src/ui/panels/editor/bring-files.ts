@@ -30,6 +30,15 @@ export const bringFiles = (page: Page, chosen: readonly File[]): Promise<void> =
 export const bringEntries = (page: Page, entries: readonly FileSystemEntry[]): Promise<void> =>
   bring(page, () => walk(entries, []));
 
+/** Reads dropped files without saving them. */
+export async function readDropped(
+  entries: readonly FileSystemEntry[],
+  chosen: readonly File[],
+): Promise<readonly HomeFile[]> {
+  const all = entries.length > 0 ? await walk(entries, []) : chosen.map((file) => incoming(file));
+  return (await readIncoming(all)).files;
+}
+
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 
 async function walk(

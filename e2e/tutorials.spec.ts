@@ -1,0 +1,170 @@
+// Runnable code blocks on another origin under a strict CSP, Markdown tutorials, and scenes that
+// wrap an author's own blocks.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { gzipSync } from 'node:zlib';
+import type { TerrariumScene } from '#ui/app/embed/element.ts';
+import { expect, test as base } from './page.ts';
+
+const configMap = (name: string) =>
+  `apiVersion: v1\nkind: ConfigMap\n\nmetadata: {name: ${name}}\n`;
+
+const test = base.extend<{ openPost: (html: string) => Promise<void> }>({
+  async openPost({ page, baseURL }, use) {
+    let post = '';
+    const server = createServer(({ url }, response) => {
+      if (url === '/files/given.yaml') return response.end(configMap('given'));
+      response.writeHead(200, {
+        'content-type': 'text/html; charset=utf-8',
+        'content-security-policy': `default-src 'self'; script-src ${baseURL}; frame-src ${baseURL}; require-trusted-types-for 'script'`,
+      });
+      return response.end(`<!doctype html><html lang="en"><article>${post}</article>
+        <script src="${baseURL}/embed.js" data-run-blocks="article" data-base="/files" defer></script>`);
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    await use(async (html) => {
+      post = html;
+      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    });
+    server.close().closeAllConnections();
+  },
+});
+
+/** The markup of Chroma, Rouge, Prism in Docusaurus, and Shiki in VitePress. */
+const highlighted = `
+<div class="highlight"><pre class="chroma"><code data-lang="sh"><span class="line"><span class="ln">7</span><span>kubectl create deploy web --image=nginx</span></span></code></pre></div>
+<div class="language-console highlighter-rouge"><pre class="highlight"><code><table><tr><td class="gutter"><pre class="lineno">1\n2</pre></td><td><pre>$ A=shared\n$ kubectl get pods -w</pre></td></tr></table></code></pre></div>
+<div class="language-yaml theme-code-block"><div class="codeBlockTitle_a">saved.yaml</div><pre><code>${configMap('saved').replace(/(.*)\n/g, '<span class="token-line">$1<br></span>')}</code></pre></div>
+<div class="language-sh"><button title="Copy">Copy</button><pre class="shiki"><code><span class="line">kubectl apply -f saved.yaml -f given.yaml</span></code></pre></div>
+<pre>kubectl get pod &lt;pod-name> -o name</pre>
+<pre>NAME   READY\nweb    1/1</pre>
+<pre class="no-run">kubectl delete ns default</pre>`;
+
+test('one script tag makes the blocks of a page runnable', async ({
+  terrarium: { page },
+  openPost,
+}) => {
+  const script = page.waitForResponse(/embed\.js/);
+  await openPost(highlighted);
+  const block = (at: number) => page.locator('terrarium-block').nth(at);
+  const press = (at: number, name: string) =>
+    block(at).getByRole('button', { name, exact: true }).last().click();
+  const output = (at: number) => block(at).locator('[data-block-output]');
+  const frame = page.frameLocator('terrarium-panel iframe');
+
+  await test.step('only a small script loads at first, and nothing moves', async () => {
+    await expect(page.locator('[data-run-block]')).toHaveText([
+      'Run',
+      'Run',
+      'Save as saved.yaml',
+      'Run',
+      'Run',
+    ]);
+    expect(gzipSync(await (await script).body()).length).toBeLessThan(15_000);
+    expect(page.frames()).toHaveLength(1);
+    expect(await block(0).evaluate((host) => host.clientHeight)).toBe(0);
+  });
+
+  await test.step('the earlier blocks run first, past a streaming one', async () => {
+    await press(4, 'Run');
+    await press(4, 'Run earlier blocks first');
+    const pod = await block(4).getByRole('combobox').inputValue();
+    await press(4, 'Run');
+    await expect(output(4)).toHaveText(`pod/${pod}`);
+    await expect(output(3)).toHaveText('configmap/saved created configmap/given created');
+    await expect(output(1)).not.toHaveAttribute('data-exit-code');
+    await press(1, 'Stop');
+    await expect(output(1)).toHaveAttribute('data-exit-code', '130');
+  });
+
+  await test.step('Explain opens the story', async () => {
+    await press(0, 'Explain step by step');
+    await expect(frame.locator('[data-story]')).toBeVisible();
+    await page.getByRole('button', { name: 'Hide' }).click();
+  });
+
+  await test.step('output stays text, and a download needs consent', async () => {
+    await press(3, 'Edit');
+    await block(3)
+      .getByRole('textbox')
+      .fill('echo "$A <img src=//example.com/>"\ncurl https://example.com/a');
+    await press(3, 'Run');
+    await frame.getByRole('alertdialog').getByRole('button').last().click();
+    await expect(output(3)).toHaveAttribute('data-exit-code', '6');
+    await expect(output(3)).toContainText('shared <img src=//example.com/>');
+    await page.getByRole('button', { name: 'Hide' }).click();
+  });
+
+  await test.step("it follows the page's navigation, language and theme", async () => {
+    await page.locator('article').evaluate((article) => {
+      const pre = document.createElement('pre');
+      pre.append('kubectl get deploy -o name');
+      article.replaceChildren(pre);
+      document.documentElement.lang = 'ko';
+      document.body.style.color = 'oklch(0.9 0 0)';
+    });
+    await press(0, '실행');
+    await expect(output(0)).toHaveText('deployment.apps/web');
+    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+  });
+});
+
+test('hostile Markdown runs no script and makes no request', async ({ terrarium }) => {
+  const { page } = terrarium;
+  await terrarium.open('?tutorial=https://example.com/a.md');
+  await expect(page.getByText('from example.com')).toBeVisible();
+  const markdown = [
+    '<script>throw new Error("ran")</script>',
+    '<img src="https://example.com/a" onerror="throw 1"><iframe src="https://example.com"></iframe>',
+    '![a](https://example.com/b.png) [b](javascript:alert(1))',
+    '~~~sh\nkubectl apply -f given.yaml\n~~~',
+  ].join('\n\n');
+  await page.evaluate(
+    (files) => {
+      const dataTransfer = new DataTransfer();
+      for (const [name, text] of Object.entries(files))
+        dataTransfer.items.add(new File([text], name));
+      dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    },
+    { 'README.md': markdown, 'given.yaml': configMap('given') },
+  );
+  await page.locator('[data-run-block]').click();
+  await expect(page.locator('[data-exit-code="0"]')).toHaveText('configmap/given created');
+  await expect(page.locator('article :is(script, img, iframe, [href^=javascript])')).toHaveCount(0);
+  expect(terrarium.foreign).toEqual([]);
+});
+
+test('a scene runs the blocks that it wraps, and reports bad input', async ({
+  terrarium: { page },
+  openPost,
+}) => {
+  await openPost(`<terrarium-scene src="/files/given.yaml">
+    <pre>${configMap('wrapped')}</pre><pre>kubectl get cm given wrapped -o name</pre></terrarium-scene>`);
+  const scene = page.locator('terrarium-scene');
+  const frame = scene.frameLocator('iframe');
+  await expect(frame.locator('[data-command-output]')).toContainText(
+    'configmap/given configmap/wrapped',
+  );
+  await scene.evaluate((element: TerrariumScene) => {
+    element.run('kubectl create ns a');
+    element.setAttribute('theme', 'dark');
+    element.run('kubectl get ns a -o name');
+  });
+  await expect(frame.locator('[data-command-output]')).toContainText(/-o name\snamespace\/a$/);
+  await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+
+  const errorAfter = (...attribute: [string, string]) =>
+    scene.evaluate((element, [name, value]) => {
+      element.setAttribute(name, value);
+      return new Promise((resolve) =>
+        element.addEventListener('error', (event: Event) =>
+          resolve((event as CustomEvent).detail.message),
+        ),
+      );
+    }, attribute);
+  expect(await errorAfter('yaml', 'a: [')).toMatch(/^yaml, line/);
+  expect(await errorAfter('preset', 'gek')).toMatch(/^preset: "gek"/);
+  await expect(frame.getByText('"gek"')).toBeVisible();
+  expect(await errorAfter('src', '/nowhere.yaml')).toMatch(/^src: /);
+});

@@ -1,0 +1,72 @@
+// The page of `?tutorial=`: the Markdown on the left, with room for the cluster's panel beside it.
+import { useState } from 'react';
+import { Button } from '../../design/Button.tsx';
+import { say } from '../../i18n/say.ts';
+import { useStoreState } from '../../store/store.ts';
+import { Article } from './Article.tsx';
+import { listChapters, tutorialUrl } from './source.ts';
+import { texts } from './texts.ts';
+import { addressedTutorial, type TutorialStore } from './tutorial-store.ts';
+import css from './tutorial.module.css';
+
+interface Props {
+  readonly store: TutorialStore;
+}
+
+function Chooser({ store }: Props) {
+  const [typed, setTyped] = useState(addressedTutorial);
+  const host = tutorialUrl(typed, location.href)?.host;
+  const open = (url: string) => store.openUrl(url).catch(reportError);
+  return (
+    <form className={css.chooser} action={() => open(typed)}>
+      <h1>{say(texts.title())}</h1>
+      <p>{say(texts.about())}</p>
+      <input
+        required
+        aria-label={say(texts.url())}
+        placeholder="https://github.com/…"
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
+      />
+      <Button kind="primary" type="submit">
+        {say(texts.open())}
+      </Button>
+      <Button onClick={() => open('first-deployment.md')}>{say(texts.example())}</Button>
+      {host !== undefined && host !== location.host && <p>{say(texts.consent({ host }))}</p>}
+    </form>
+  );
+}
+
+export function TutorialPage({ store }: Props) {
+  const { tutorial, files, problem } = useStoreState(store, (state) => state);
+  const chapters = listChapters(files);
+  const source = tutorial?.url?.href ?? tutorial?.name;
+  return (
+    <div className={css.page}>
+      <header>
+        <a href="./">Terrarium</a>
+        {chapters.length > 1 ? (
+          <select
+            aria-label={say(texts.chapter())}
+            value={source}
+            onChange={({ target }) => store.openChapter(target.value)}
+          >
+            {chapters.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        ) : (
+          <span>{source}</span>
+        )}
+      </header>
+      {problem !== undefined && <p role="alert">{say(problem)}</p>}
+      <main key={source}>
+        {tutorial === undefined ? (
+          <Chooser store={store} />
+        ) : (
+          <Article tutorial={tutorial} store={store} />
+        )}
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+// Works out where a Markdown tutorial comes from.
+import type { HomeFile } from '#actions/command.ts';
+import { sourceOf } from '../../panels/terminal/addresses.ts';
+
+export interface Tutorial {
+  readonly markdown: string;
+  /** Where it was downloaded from. Relative links and files resolve against this. */
+  readonly url?: URL;
+  /** Its path among the files that the reader has opened. */
+  readonly name?: string;
+}
+
+export const isMarkdown = (name: string): boolean => /\.(md|markdown)$/i.test(name);
+
+/** The URL of the Markdown itself. Undefined unless it is on this site or a public https one. */
+export function tutorialUrl(typed: string, pageUrl: string): URL | undefined {
+  if (!URL.canParse(typed, pageUrl)) return undefined;
+  const url = new URL(typed, pageUrl);
+  url.hash = '';
+  if (url.origin === new URL(pageUrl).origin) return url;
+  const folder = /^(https:\/\/github\.com\/[^/]+\/[^/]+)(?:\/tree\/(.+?))?\/?$/.exec(url.href);
+  return sourceOf(folder ? `${folder[1]}/blob/${folder[2] ?? 'HEAD'}/README.md` : url.href);
+}
+
+/** The Markdown files, with the topmost README first. */
+export function listChapters(files: readonly HomeFile[]): HomeFile[] {
+  const rank = ({ name }: HomeFile) => 2 * name.split('/').length - Number(/readme/i.test(name));
+  return files
+    .filter(({ name }) => isMarkdown(name))
+    .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'en', { numeric: true }));
+}
+
+/** The files in the chapter's folder, named relative to it. */
+export function filesBeside(chapter: string, files: readonly HomeFile[]): HomeFile[] {
+  const folder = chapter.slice(0, chapter.lastIndexOf('/') + 1);
+  return files
+    .filter(({ name }) => name.startsWith(folder))
+    .map(({ name, text }) => ({ name: name.slice(folder.length), text }));
+}

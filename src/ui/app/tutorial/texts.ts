@@ -1,0 +1,29 @@
+// The texts of the Markdown tutorial page.
+import { defineTexts } from '#actions/text.ts';
+
+export const texts = defineTexts('tutorial', {
+  title: { en: 'Run a Kubernetes tutorial', ko: '쿠버네티스 튜토리얼 실행하기' },
+  about: {
+    en: 'Enter the URL of a Markdown file or a GitHub repository, or drop a file or folder here. Its commands run in a cluster simulated in this tab.',
+    ko: '마크다운 파일이나 GitHub 저장소의 URL을 입력하거나, 파일 또는 폴더를 여기에 끌어다 놓으세요. 명령은 이 탭에서 시뮬레이션하는 클러스터에서 실행돼요.',
+  },
+  consent: {
+    en: 'Opening it downloads the tutorial, and the files next to it that its commands use, from {{host}}.',
+    ko: '열면 {{host}}에서 튜토리얼과 명령에 필요한 파일을 내려받아요.',
+  },
+  url: { en: 'Tutorial URL', ko: '튜토리얼 URL' },
+  open: { en: 'Open', ko: '열기' },
+  example: { en: 'Try the example', ko: '예제 열기' },
+  chapter: { en: 'Chapter', ko: '문서' },
+  image: { en: 'Image: {{name}}', ko: '이미지: {{name}}' },
+  badUrl: { en: 'Enter a public https:// URL.', ko: '공개된 https:// URL을 입력해 주세요.' },
+  failed: {
+    en: "Couldn't load {{url}}. It must be a Markdown file that other sites are allowed to read (CORS).",
+    ko: '{{url}} 문서를 불러오지 못했어요. 다른 사이트에서 읽을 수 있는(CORS) 마크다운 파일이어야 해요.',
+  },
+  noMarkdown: { en: 'No Markdown file found.', ko: '마크다운 파일을 찾지 못했어요.' },
+  unreadable: {
+    en: "Couldn't read these files. Try a smaller folder.",
+    ko: '파일을 읽지 못했어요. 더 작은 폴더로 시도해 보세요.',
+  },
+});
