@@ -1,5 +1,6 @@
 // Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those
 // of Services.
+import { ascending } from '#api/meta/order.ts';
 import { expandVariables, maxEnvLength } from '#api/core/expand-variables.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type {
@@ -195,7 +196,7 @@ export function podField(
 }
 
 function formatMap(map: Readonly<Record<string, string>> | undefined): string {
-  const entries = Object.entries(map ?? {});
+  const entries = Object.entries(map ?? {}).sort(([a], [b]) => ascending(a, b));
   return entries.map(([key, value]) => `${key}=${JSON.stringify(value)}`).join('\n');
 }
 

@@ -207,6 +207,10 @@ export class NodeHeartbeat {
     if (patch === undefined) return;
     // Never delete status fields: those that the kubelet does not set belong to other components.
     for (const key of Object.keys(patch)) if (patch[key] === null) delete patch[key];
+    // The API server merges maps, so a resource that has gone needs an explicit null.
+    for (const name of Object.keys(node.status?.allocatable ?? {}))
+      if (next.allocatable?.[name] === undefined)
+        patch['allocatable'] = { ...(patch['allocatable'] as object), [name]: null };
     yield* client.patch(
       refs.nodes,
       '',
