@@ -296,7 +296,7 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   await expect(terrarium.output('stdout').last()).toContainText('secret/fetched created');
   await terrarium.type('wget https://k8s.io/examples/closed.yaml');
   await expect(page.getByText('Download the file yourself').first()).toBeVisible();
-  await expect(terrarium.output('stderr').last()).toContainText('no internet');
+  await expect(terrarium.output('stderr').last()).toContainText('the download failed');
   await terrarium.type(`echo 'curl https://k8s.io/examples/b.yaml' > s.sh; sh s.sh`);
   await expect(terrarium.terminal).toContainText('Could not resolve host');
   await terrarium.type(

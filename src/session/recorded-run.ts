@@ -3,7 +3,7 @@
 import { applyAction } from '#actions/actions.ts';
 import { home } from '#actions/home.ts';
 import type { World } from '#kernel/world.ts';
-import { downloadPath } from '#wire/downloads.ts';
+import { downloadPath, failedDownloadPath } from '#wire/downloads.ts';
 import { validateCommand } from './commands.ts';
 import { GatewayClient } from './gateway-client.ts';
 import type { OpenedWorld, OpenWorld } from './open-world.ts';
@@ -181,6 +181,10 @@ export class RecordedRun {
       case 'download':
         if (command.text !== undefined)
           world.machine(command.machine).writeFile(downloadPath(command.url), command.text);
+        else
+          world
+            .machine(command.machine)
+            .writeFile(failedDownloadPath(command.url.split('/')[2] ?? ''), '');
         return terminals.answerFetch(command);
       case 'input':
         return terminals.type(command, command.text);

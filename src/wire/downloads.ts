@@ -3,6 +3,7 @@
 // find (decision 442).
 import type { Disk } from '#kernel/host.ts';
 import { findInHosts } from './dns-resolver.ts';
+import { explainNoInternet } from './no-internet.ts';
 
 export const downloadPath = (url: string): string =>
   `/var/cache/terrarium/${url.replaceAll('%', '%25').replaceAll('/', '%2F')}`;
@@ -19,4 +20,14 @@ export function isSimulatedAddress(disk: Disk, url: string): boolean {
 export function readDownload(disk: Disk, url: string): string | undefined {
   const text = disk.readText(downloadPath(url));
   return text === undefined || isSimulatedAddress(disk, url) ? undefined : text;
+}
+
+/** Marks a site from which the page couldn't download a file, or wasn't allowed to. */
+export const failedDownloadPath = (site: string): string => downloadPath(`failed:${site}`);
+
+/** A line to print after a tool's own error about a site that it couldn't reach. */
+export function explainUnreachable(disk: Disk, site: string): string {
+  const advice = explainNoInternet(site);
+  if (advice === '' || disk.readText(failedDownloadPath(site)) === undefined) return advice;
+  return `Terrarium didn't get this file from ${site}: the download failed or wasn't allowed.\n`;
 }

@@ -1,8 +1,7 @@
 // Reads the objects that -f and -k name: files, folders, standard input and kustomizations.
 import { joinWildcards } from '#api/regex/wildcards.ts';
-import { readDownload } from '#wire/downloads.ts';
+import { explainUnreachable, readDownload } from '#wire/downloads.ts';
 import type { KubectlEvent } from './events.ts';
-import { explainNoInternet } from '#wire/no-internet.ts';
 import { jsonKindOf } from '#api/meta/go-value.ts';
 import { jsonProblem } from '#api/meta/json-problem.ts';
 import { closingQuoteOf } from '#api/meta/parse-json.ts';
@@ -108,7 +107,7 @@ function downloaded(k: Kubectl, url: string): string {
   if (text !== undefined) return text;
   const site = url.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
   throw new CommandError(
-    `Get "${url}": dial tcp: lookup ${site}: no such host\n${explainNoInternet(site)}`.trimEnd(),
+    `Get "${url}": dial tcp: lookup ${site}: no such host\n${explainUnreachable(k.host.disk, site)}`.trimEnd(),
   );
 }
 

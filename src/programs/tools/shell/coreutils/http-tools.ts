@@ -6,11 +6,10 @@ import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError, isAddress, resolve } from '#wire/dns-resolver.ts';
-import { readDownload } from '#wire/downloads.ts';
+import { explainUnreachable, readDownload } from '#wire/downloads.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import { formatReason, formatResponseBody, formatResponseHead } from '#wire/http-text.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
-import { explainNoInternet } from '#wire/no-internet.ts';
 import { packageHost } from '#images/package-repository.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet } from './applet.ts';
@@ -259,7 +258,8 @@ function* transfer(
       );
     } catch (error) {
       const code = curlFailure(error, url, Math.round(host.clock.nowMs() - startedMs), fail);
-      if (!silent && isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
+      if (!silent && isUnreachable(error, url))
+        host.output.error(explainUnreachable(host.disk, url.host));
       return code;
     }
     const location: string | undefined = fetched.response.headers['location'];
@@ -425,7 +425,7 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
         `wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`,
       );
     } else host.output.error(`wget: ${error instanceof Error ? error.message : String(error)}\n`);
-    if (isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
+    if (isUnreachable(error, url)) host.output.error(explainUnreachable(host.disk, url.host));
     return 1;
   }
   const { response } = fetched;
