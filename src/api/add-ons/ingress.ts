@@ -60,7 +60,7 @@ spec:
       containers:
         - name: controller
           image: registry.k8s.io/ingress-nginx/controller:v1.15.1
-          args: [/nginx-ingress-controller, --watch-ingress-without-class=true]
+          args: [/nginx-ingress-controller, --watch-ingress-without-class=true, --publish-service=ingress-nginx/ingress-nginx-controller]
           readinessProbe:
             httpGet: {path: /healthz, port: 10254}
             periodSeconds: 2

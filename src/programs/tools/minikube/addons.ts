@@ -13,7 +13,7 @@ const ingressOn = (node: string, ip: string): string =>
   ingress
     .replace(/^( +)serviceAccountName: .*/m, `$&\n$1nodeName: ${node}`)
     .replace(
-      /^( +)args: (.*)\]/m,
+      /^( +)args: (.*), --publish-service=.*\]/m,
       `$1ports: ${hostPorts}\n$1args: $2, --publish-status-address=${ip}]`,
     )
     .replaceAll(/, nodePort: \d+/g, '');
