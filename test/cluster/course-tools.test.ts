@@ -252,3 +252,30 @@ it('the preset `upgrade` is one release behind', () => {
     'Server Version: v1.36.2',
   );
 });
+
+describe('the tasks of kubernetes.io', () => {
+  it('an extended resource leaves allocatable when it leaves capacity', () => {
+    const allocatableAfter = (value: string) => {
+      sh(
+        `kubectl patch node w1-k8s --subresource=status -p '{"status":{"capacity":{"a.test/b":${value}}}}'`,
+      );
+      pass(15);
+      return sh('kubectl get node w1-k8s -o jsonpath={.status.allocatable}');
+    };
+    expect(allocatableAfter('"4"')).toContain('"a.test/b":"4"');
+    expect(allocatableAfter('null')).not.toContain('a.test/b');
+  });
+
+  it('the downward API sorts labels', () => {
+    apply(`{apiVersion: v1, kind: Pod, metadata: {name: sorted, labels: {z: b, a: c}}, spec: {
+      containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}],
+      volumes: [{name: v, downwardAPI: {items: [{path: l, fieldRef: {fieldPath: metadata.labels}}]}}]}}`);
+    expect(inPod('sorted', 'cat /v/l')).toMatch(/^a="c"\n[^]*z="b"$/);
+  });
+
+  it.each([
+    ['mkdir -p /tmp/r/b; cd /tmp; touch r/a r/b/c; ls -R r', 'r:\na\nb\n\nr/b:\nc\n'],
+    [`echo 'a$B^c' | sed 's/$B^/-/; s/^a/A/; s/[^A-]$/C/'`, 'A-C\n'],
+    ['minikube start --memory 4096 --cpus=2 >/dev/null 2>&1; echo $?', '0\n'],
+  ])('%s', (line, output) => expect(sh(line)).toBe(output));
+});

@@ -135,7 +135,12 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
         'It knows start, status, ip, service, ssh, kubectl, addons and version.',
       ),
     );
-  readOptions(args, command === 'start' ? 'driver|vm-driver=' : '');
+  const { values } = readOptions(
+    args,
+    command === 'start' ? 'driver|vm-driver= memory= cpus= disk-size=' : '',
+  );
+  for (const size of ['memory', 'cpus', 'disk-size'])
+    if (values.has(size)) host.output.error(`! --${size} doesn't change an existing cluster.\n`);
   if (command === 'version') return 'minikube version: v1.38.1\ncommit: terrarium';
   if (command === 'status') return yield* status(host);
   return command === 'ip' ? (yield* findMachine(host)).ip : yield* start(host);

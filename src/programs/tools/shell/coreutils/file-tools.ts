@@ -57,7 +57,7 @@ const pager = (name: string) =>
   });
 
 const ls = simple('ls', (host, args) => {
-  const { flags, operands } = readOptions(args, 'l a A d F p L 1 h n i t r color?');
+  const { flags, operands } = readOptions(args, 'l a A d F p L 1 h n i t r R color?');
   const long = flags.has('l');
   const isOneALine = long || flags.has('1') || host.output.isTerminal !== true;
   const row = (name: string, path: string): string => {
@@ -72,15 +72,15 @@ const ls = simple('ls', (host, args) => {
   };
   let code = 0;
   const targets = operands.length === 0 ? ['.'] : operands;
-  const many = targets.length > 1;
-  targets.forEach((target, index) => {
+  const many = targets.length > 1 || (flags.has('R') && !flags.has('d'));
+  const list = (target: string, isFirst: boolean): void => {
     const path = absolutePath(host, target);
     const isShownAsLink =
       host.disk.readLink(path) !== undefined &&
       (long ? !target.endsWith('/') : !exists(host.disk, path));
     if (isShownAsLink || isFile(host.disk, path)) host.output.write(`${row(target, path)}\n`);
     else if (isFolder(host.disk, path)) {
-      if (many) host.output.write(`${index > 0 ? '\n' : ''}${target}:\n`);
+      if (many) host.output.write(`${isFirst ? '' : '\n'}${target}:\n`);
       if (flags.has('d')) {
         host.output.write(`${row(target, path)}\n`);
         return;
@@ -96,11 +96,17 @@ const ls = simple('ls', (host, args) => {
       );
       if (shown.length > 0)
         host.output.write(isOneALine ? shown.join('\n') + '\n' : columns(shown));
+      for (const name of flags.has('R') ? new Set(names) : []) {
+        const inner = absolutePath(host, name, path);
+        if (!isFile(host.disk, inner) && host.disk.readLink(inner) === undefined)
+          list(`${target.replace(/\/$/, '')}/${name}`, false);
+      }
     } else {
       host.output.error(`ls: ${target}: No such file or directory\n`);
       code = 1;
     }
-  });
+  };
+  targets.forEach((target, index) => list(target, index === 0));
   return code;
 });
 

@@ -96,12 +96,22 @@ function filesBelow(host: Host, operand: string): readonly string[] {
   );
 }
 
-/** In basic expressions + ? | ( ) { } are plain unless escaped. */
+/**
+ * In basic expressions + ? | ( ) { } are plain unless escaped. ^ is an anchor only at the start of
+ * a branch, and $ only at its end.
+ */
 export function basicToExtended(source: string): string {
-  return source.replace(
-    /\\([+?|(){}])|([+?|(){}])/g,
-    (_, escaped: string | undefined, bare: string | undefined) => escaped ?? `\\${bare}`,
-  );
+  const tokens = source.match(/\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\?[^]/g) ?? [];
+  return tokens
+    .map((token, at) => {
+      if (/^\\[+?|(){}]$/.test(token)) return token.slice(1);
+      const isPlain =
+        /^[+?|(){}]$/.test(token) ||
+        (token === '^' && ![undefined, '\n', '\\(', '\\|'].includes(tokens[at - 1])) ||
+        (token === '$' && ![undefined, '\n', '\\)', '\\|'].includes(tokens[at + 1]));
+      return isPlain ? `\\${token}` : token;
+    })
+    .join('');
 }
 
 function toExtended(source: string, flags: Options['flags']): string {
