@@ -101,7 +101,7 @@ function hostOf(player: FigurePlayer): CloseUpHost {
 export function FigureView({ player }: Props) {
   const say = useSay();
   const { figure } = player;
-  const { model, caption = figure.hint, phase } = useStore(player.store);
+  const { model, caption = figure.hint, phase, isAwaited } = useStore(player.store);
   const host = useMemo(() => hostOf(player), [player]);
   const sentence = typeof caption === 'string' ? caption : say(caption);
   const wake = () => player.wake();
@@ -118,7 +118,7 @@ export function FigureView({ player }: Props) {
         )}
       </div>
       <p className={css.caption} role="status" data-sentence data-hint={caption === figure.hint}>
-        <Marked text={sentence} />
+        <Marked text={isAwaited ? say(texts.starting()) : sentence} />
       </p>
       <div className={css.controls}>
         {figure.settings?.map((setting) => (

@@ -232,6 +232,7 @@ export const loop: Figure<'loop'> = {
       look: 'stepper',
       choices: range(0, 6),
       initial: 3,
+      field: ['replicas'],
       change(value, { main }) {
         const target = `${main.kind}/${main.metadata.name} -n ${namespaceOf(main)}`;
         return told(shell(`kubectl scale ${target} --replicas=${value}`));

@@ -5,7 +5,7 @@ import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { Control, Frame, FromSession, ShownStory } from '#session/protocol.ts';
+import type { Control, Frame, FromSession, ShownStory, TerminalOutput } from '#session/protocol.ts';
 import type { SessionPort } from '../store/watched-port.ts';
 import {
   startOf,
@@ -23,6 +23,10 @@ export interface Shown extends FigureState {
   readonly caption: Sentence | string | undefined;
   /** `stopped`: there is no simulation. `resting`: its clock waits for the reader. */
   readonly phase: 'stopped' | 'starting' | 'running' | 'resting';
+  /** The reader has acted, and the simulation is still starting. */
+  readonly isAwaited: boolean;
+  /** Why the figure can't run. */
+  readonly problem: string | undefined;
 }
 
 interface PlayerOptions {
@@ -38,6 +42,8 @@ interface PlayerOptions {
 const renewMs = 100;
 /** Steps with other close-ups are skipped for this long, in simulated milliseconds. */
 const maxDetourMs = 500;
+/** After this many simulated milliseconds, the session runs the next line beside a slow one. */
+const slowLineMs = 2100;
 
 export class FigurePlayer {
   readonly figure: Figure;
@@ -53,7 +59,15 @@ export class FigurePlayer {
   private lastId = 0;
   private queryId = 0;
   private readonly sent = new Map<number, Command>();
-  private story: { steps: number; shownMs?: number; cancel?: () => void } | undefined;
+  /** Acts that wait for the shell. Sent at once, they would overwrite the running line's file. */
+  private queued: Act[] = [];
+  /** When the running shell line began; Infinity until it is accepted. */
+  private lineSinceMs: number | undefined;
+  /** The simulation was stopped before the reader's last act had played out. */
+  private isInterrupted = false;
+  private story:
+    | { steps: number; shownMs?: number; error?: string; cancel?: () => void }
+    | undefined;
 
   constructor(options: PlayerOptions) {
     const { figure, state, recorded } = options;
@@ -65,6 +79,8 @@ export class FigurePlayer {
       model: recorded,
       caption: undefined,
       phase: 'stopped',
+      isAwaited: false,
+      problem: undefined,
     }));
   }
 
@@ -75,25 +91,43 @@ export class FigurePlayer {
   /** Starts the simulation unless it is alive, and pauses it where the figure stands. */
   wake(): void {
     if (this.port !== undefined) return;
-    const port = this.options.openPort();
-    this.port = port;
-    port.listen((message) => this.port === port && this.hear(message));
+    try {
+      const port = this.options.openPort();
+      this.port = port;
+      port.listen((message) => this.port === port && this.hear(message));
+    } catch {
+      const problem =
+        "This frame can't start a Web Worker. If it has a sandbox, add allow-same-origin.";
+      return this.store.setState({ problem });
+    }
     this.startRun();
+  }
+
+  /** Continues an act that `stop` has interrupted. */
+  resume(): void {
+    if (this.isInterrupted) this.wake();
   }
 
   /** Ends the simulation. The last picture stays. */
   stop(): void {
+    if (this.sent.size > 0) this.queued.unshift({ commands: [...this.sent.values()] });
+    this.sent.clear();
+    this.isInterrupted ||= this.state.phase === 'running' || this.queued.length > 0;
+    if (this.story !== undefined) this.store.setState({ caption: undefined });
     this.story?.cancel?.();
     this.story = undefined;
     this.port?.close();
     this.port = undefined;
-    this.store.setState({ phase: 'stopped' });
+    this.store.setState({ phase: 'stopped', isAwaited: false });
   }
 
   /** Starts over. The settings stay as the reader has left them. */
   restart(): void {
     this.leaveStory();
-    this.store.setState({ round: 1, selector: '', caption: undefined });
+    this.queued = [];
+    this.lineSinceMs = undefined;
+    this.isInterrupted = false;
+    this.store.setState({ round: 1, selector: '', caption: undefined, isAwaited: true });
     ({ run: this.run, nowMs: this.nowMs } = startOf(this.figure, this.state));
     if (this.port === undefined) this.wake();
     else this.startRun();
@@ -118,15 +152,38 @@ export class FigurePlayer {
     this.act(act);
   }
 
-  act({ commands, hasStory = false, selector = this.state.selector }: Act): void {
+  act(act: Act): void {
     this.wake();
     this.leaveStory();
-    this.store.setState({ selector, caption: undefined });
-    if (commands.length === 0) return this.askForModel();
+    const { selector = this.state.selector } = act;
+    const isAwaited = this.state.phase === 'starting';
+    this.store.setState({ selector, caption: undefined, isAwaited });
+    if (act.commands.length > 0) this.queued.push(act);
+    // A cluster that is still starting would answer with a picture of its boot.
+    if (isAwaited) return;
+    if (act.commands.length === 0) this.askForModel();
+    else this.play();
+  }
+
+  private play(): void {
+    this.store.setState({ phase: 'running' });
+    this.control({ control: 'play' });
+    this.sendQueued();
+  }
+
+  private sendQueued(): void {
+    for (let [act] = this.queued; act !== undefined; [act] = this.queued) {
+      const hasLine = act.commands.some((command) => command.do === 'run');
+      if (hasLine && this.nowMs < (this.lineSinceMs ?? -Infinity) + slowLineMs) return;
+      if (hasLine) this.lineSinceMs = Infinity;
+      this.queued.shift();
+      this.send(act.commands, act.hasStory === true && this.queued.length === 0);
+    }
+  }
+
+  private send(commands: readonly Command[], hasStory: boolean): void {
     this.restMs = undefined;
     if (hasStory) this.story = { steps: 0 };
-    if (this.state.phase === 'resting') this.store.setState({ phase: 'running' });
-    this.control({ control: 'play' });
     for (const command of commands) {
       const id = ++this.lastId;
       this.sent.set(id, command);
@@ -142,7 +199,7 @@ export class FigurePlayer {
   private startRun(): void {
     const { run, nowMs: untilMs, figure } = this;
     this.sent.clear();
-    this.restMs = 0;
+    if (this.lineSinceMs === Infinity) this.lineSinceMs = undefined;
     this.store.setState({ phase: 'starting' });
     this.control({ control: 'start', run, untilMs, playing: false, speed: figure.speed });
     this.control({ control: 'families', show: [] });
@@ -155,12 +212,12 @@ export class FigurePlayer {
   private hear(message: FromSession): void {
     switch (message.kind) {
       case 'restart':
-        this.store.setState({ phase: this.sent.size > 0 ? 'running' : 'resting' });
-        return this.askForModel();
+        return this.arrive(message.terminal);
       case 'accepted':
         return this.record(message.id, message.atMs);
       case 'refused':
         this.sent.delete(message.id);
+        this.lineSinceMs = undefined;
         this.leaveStory();
         return this.restLater(this.nowMs);
       case 'frame':
@@ -175,14 +232,32 @@ export class FigurePlayer {
           this.store.setState({ model: message.answer as CloseUp });
         return;
       case 'terminal':
-        if (message.output.kind === 'stderr' && this.state.phase === 'running' && !this.story)
-          this.store.setState({ caption: message.output.text.trim() });
-        return;
+        return this.read(message.output);
       case 'crashed':
         this.stop();
+        this.isInterrupted = false;
         return this.store.setState({ caption: message.message });
       default:
     }
+  }
+
+  private read({ kind, text }: TerminalOutput): void {
+    if (kind === 'exit' && this.sent.size === 0) this.lineSinceMs = undefined;
+    if (kind !== 'stderr' || this.state.phase !== 'running') return;
+    if (this.story === undefined) this.store.setState({ caption: text.trim() });
+    else this.story.error = text.trim();
+  }
+
+  /** The simulation has reached the moment that the figure shows. */
+  private arrive(printed: readonly TerminalOutput[]): void {
+    if (this.state.model === undefined && printed.some(({ exitCode = 0 }) => exitCode !== 0)) {
+      const errors = printed.filter(({ kind }) => kind === 'stderr').map(({ text }) => text);
+      this.store.setState({ problem: `yaml: ${errors.join('').trim()}` });
+    }
+    this.store.setState({ phase: 'resting', isAwaited: false });
+    this.askForModel();
+    if (this.isInterrupted || this.queued.length > 0) this.play();
+    this.isInterrupted = false;
   }
 
   private record(id: number, atMs: number): void {
@@ -191,6 +266,7 @@ export class FigurePlayer {
     this.sent.delete(id);
     this.run = { ...this.run, inputs: [...this.run.inputs, { atMs, command }] };
     this.nowMs = atMs;
+    if (command.do === 'run') this.lineSinceMs = atMs;
     this.restLater(atMs);
   }
 
@@ -207,6 +283,7 @@ export class FigurePlayer {
       return;
     }
     if (this.state.phase !== 'running') return;
+    if (this.queued.length > 0) return this.sendQueued();
     const isOver = endMs >= (this.restMs ?? Infinity);
     if (isOver || endMs - this.askedMs >= renewMs * this.figure.speed) this.askForModel();
     if (!isOver) return;
@@ -221,7 +298,9 @@ export class FigurePlayer {
     if (story === undefined || told?.isSearching === true) return;
     if (told === null || told.isAtEnd || step === undefined) {
       this.leaveStory();
-      if (told?.story.hasFailed === true) this.store.setState({ caption: step?.sentence });
+      // A figure has no terminal, so the caption is the only place for the command's error.
+      if (told?.story.hasFailed === true)
+        this.store.setState({ caption: story.error ?? step?.sentence });
       return;
     }
     if (told.story.steps.length === story.steps) return;

@@ -38,6 +38,8 @@ export interface Setting {
   readonly look: 'stepper' | 'slider' | 'switch';
   readonly choices: readonly number[];
   readonly initial: number;
+  /** The path of the field in `spec` from which an author's own object sets the start. */
+  readonly field?: readonly string[];
   /** `restart` starts the figure over. Without `change`, the value waits for the next button. */
   readonly change?: 'restart' | ((value: number, state: FigureState) => Act);
 }
@@ -87,6 +89,14 @@ function valueOf({ name, choices, initial }: Setting, text: string | undefined):
   throw new Error(`${name}="${text}" is not one of ${choices.join(', ')}.`);
 }
 
+function valueInSpec({ field }: Setting, { spec }: Manifest): string | undefined {
+  const value = field?.reduce<unknown>(
+    (at, key) => (at as Record<string, unknown> | undefined)?.[key],
+    spec,
+  );
+  return typeof value === 'number' ? String(value) : undefined;
+}
+
 /** @throws if an attribute has no valid value, or the author's objects do not suit the figure. */
 export function firstState(figure: Figure, { attributes, objects }: FigureOptions): FigureState {
   const { kinds = [], settings = [] } = figure;
@@ -97,7 +107,10 @@ export function firstState(figure: Figure, { attributes, objects }: FigureOption
         ? 'This figure takes no yaml.'
         : `The yaml of this figure needs one of these kinds: ${kinds.join(', ')}.`,
     );
-  const values = settings.map((each) => [each.name, valueOf(each, attributes?.[each.name])]);
+  const values = settings.map((each) => [
+    each.name,
+    valueOf(each, attributes?.[each.name] ?? valueInSpec(each, main)),
+  ]);
   return {
     main,
     others: (objects ?? figure.objects).filter((each) => each !== main),

@@ -57,6 +57,12 @@ class Reader<Name extends CloseUpName> {
     return this.model;
   }
 
+  /** Presses without waiting for the figure. */
+  taps(id: string) {
+    for (const button of this.player.figure.buttons ?? [])
+      if (button.id === id) this.player.press(button);
+  }
+
   presses(id: string) {
     const button = this.player.figure.buttons?.find((each) => each.id === id);
     if (button === undefined || !this.player.actOf(button)) throw new Error(`cannot press ${id}`);
@@ -134,6 +140,7 @@ test('a write needs two of three members, and does not wait for a slow one', () 
   expect(holders(reader.model)).toBe(2);
   reader.pressesMachine(followers[1]?.machine);
   expect(reader.presses('write')).toMatchObject({ isCommitted: false, revision: undefined });
+  expect(reader.captions.join()).toMatch(/error.*(etcd|time)/i);
 });
 
 describe('an election', () => {
@@ -261,6 +268,47 @@ test('a volume outlives its pod, and not its claim', () => {
   expect(reader.presses('delete-pod').volume?.phase).toBe('Deleted');
 });
 
+describe('an impatient reader', () => {
+  test('gets one request for each fast press', () => {
+    const reader = new Reader('request');
+    reader.does(() => ['send', 'send', 'send'].forEach((id) => reader.taps(id)));
+    expect(reader.seen.flatMap((model) => gateOf(model) ?? [])).toEqual([]);
+    expect(JSON.stringify(reader.model)).toContain('web-4');
+  });
+
+  test('sees the last value of a stepper', () => {
+    const reader = new Reader('loop');
+    const { player } = reader;
+    reader.does(() => {
+      for (const setting of player.figure.settings ?? [])
+        for (const value of [4, 5, 6, 1]) player.set(setting, value);
+    });
+    expect(reader.model).toMatchObject({ wanted: 1, there: 1 });
+  });
+
+  test('finds the figure going on after scrolling away and back', () => {
+    const reader = new Reader('clocks', { attributes: { toleration: '10' } });
+    const { player } = reader;
+    const unsubscribe = player.store.subscribe(() => {
+      if (!reader.model.isOff) return;
+      unsubscribe();
+      player.stop();
+      player.resume();
+    });
+    expect(reader.presses('unplug').replacement).toBeDefined();
+  });
+
+  test('is told that the first tap has arrived, and never sees an empty cluster', () => {
+    const reader = new Reader('labels');
+    reader.player.stop();
+    reader.does(() => {
+      reader.player.act({ commands: [], selector: 'app=web' });
+      expect(reader.player.state.isAwaited).toBe(true);
+    });
+    expect(reader.seen.map(({ found }) => found)).toEqual([2]);
+  });
+});
+
 describe("an author's attributes", () => {
   const yaml = `
 apiVersion: apps/v1
@@ -281,6 +329,15 @@ spec:
       attributes: { replicas: '2' },
     });
     expect(reader.model.pods.shown.map(({ key }) => key)).toEqual(['data/db-0', 'data/db-1']);
+  });
+
+  test('start from the values in their manifest, and show why one is rejected', () => {
+    const objects = parseObjects(yaml.replace('spec:\n', 'spec:\n  replicas: 2\n'));
+    expect(firstState(figureNamed('loop'), { objects }).values).toEqual({ replicas: 2 });
+    const { player } = new Reader('loop', {
+      objects: parseObjects(yaml.replace('image:', 'imag:')),
+    });
+    expect(player.state.problem).toMatch(/^yaml: .*unknown field.*imag/);
   });
 
   test('get a clear error if they are wrong', () => {

@@ -7,6 +7,7 @@ const maxAlive = 2;
 export function limitLifetime(player: FigurePlayer): void {
   new IntersectionObserver((entries) => {
     if (entries.at(-1)?.isIntersecting === false) player.stop();
+    else player.resume();
   }).observe(document.documentElement);
 
   // Figures are frames of one origin, so they hear each other without the article's help.

@@ -53,6 +53,14 @@ function reportHeight(root: HTMLElement): void {
 async function show(root: HTMLElement): Promise<void> {
   const language: Language = document.documentElement.lang === 'ko' ? 'ko' : 'en';
   const view = createRoot(root);
+  const fail = (message: string) => {
+    view.render(
+      <p className={css.problem} role="alert">
+        {message}
+      </p>,
+    );
+    post({ event: 'error', message });
+  };
   reportHeight(root);
   addEventListener('message', ({ source, data }) => {
     if (source === parent && data?.command === 'theme')
@@ -62,18 +70,15 @@ async function show(root: HTMLElement): Promise<void> {
     await setUpTexts(language, {});
     const player = await openPlayer();
     limitLifetime(player);
+    player.store.subscribe(({ problem }, before) => {
+      if (problem !== undefined && before.problem === undefined) fail(problem);
+    });
     view.render(<FigureView player={player} />);
     post({ event: 'ready' });
     // The system's type faces serve until these are loaded, and also if they cannot be.
     await import('../design/fonts.ts').catch(() => undefined);
   } catch (error) {
-    const { message } = error as Error;
-    view.render(
-      <p className={css.problem} role="alert">
-        {message}
-      </p>,
-    );
-    post({ event: 'error', message });
+    fail((error as Error).message);
   }
 }
 

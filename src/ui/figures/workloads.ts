@@ -283,9 +283,17 @@ export const rollout: Figure<'rollout'> = {
   restsAfter: 40,
   hint: texts.rolloutHint(),
   settings: [
-    { name: 'max-surge', label: texts.surge(), look: 'stepper', choices: range(0, 4), initial: 1 },
+    {
+      name: 'max-surge',
+      field: ['strategy', 'rollingUpdate', 'maxSurge'],
+      label: texts.surge(),
+      look: 'stepper',
+      choices: range(0, 4),
+      initial: 1,
+    },
     {
       name: 'max-unavailable',
+      field: ['strategy', 'rollingUpdate', 'maxUnavailable'],
       label: texts.unavailable(),
       look: 'stepper',
       choices: range(0, 4),
