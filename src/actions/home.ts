@@ -1,6 +1,8 @@
 // The home folder, in which a person's own files lie.
 
 export const home = '/root';
+/** Some presets come with this file, so it isn't the user's own. */
+export const backupManifestPath = `${home}/etcd-backup.yaml`;
 
 /** Whether the name is a plain path that stays below the home folder. */
 export const isHomeName = (name: string): boolean =>

@@ -1,5 +1,6 @@
 // Creates a cluster's machines with their files and units and powers them on: new ones at time 0,
 // or those of a stored start. The programs do the rest.
+import { backupManifestPath } from '#actions/home.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Program } from '#kernel/host.ts';
 import { createWorld } from '#kernel/create-world.ts';
@@ -20,7 +21,7 @@ import { makePlan } from '#programs/tools/kubeadm/cluster-configuration.ts';
 import { edgeConfigPath } from '#programs/outside/traffic/main.ts';
 import type { GatewayInbox } from '#wire/external.ts';
 import { WebhookLine } from '#wire/webhook-line.ts';
-import { backupManifest, backupManifestPath } from './etcd-backup.ts';
+import { backupManifest } from './etcd-backup.ts';
 import { registryFiles } from './image-files.ts';
 import {
   edgeConfig,

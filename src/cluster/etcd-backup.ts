@@ -3,7 +3,6 @@
 // The file is in the home folder of `laptop`.
 import { etcdImage } from '#images/catalog.ts';
 
-export const backupManifestPath = '/root/etcd-backup.yaml';
 /** Where the snapshots are, on the master that made them. */
 export const backupFolder = '/var/backups/etcd';
 

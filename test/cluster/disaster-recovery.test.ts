@@ -2,9 +2,10 @@
 // guides describe. Later writes are lost and reported. Pods that only kubelets know are removed;
 // pods that only the snapshot knows are kept.
 import { expect, it } from 'vitest';
+import { backupManifestPath } from '#actions/home.ts';
 import type { TraceEvent, World } from '#kernel/world.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
-import { backupFolder, backupManifestPath } from '#cluster/etcd-backup.ts';
+import { backupFolder } from '#cluster/etcd-backup.ts';
 import { lostWrites, type WrittenVersion } from '#cluster/lost-writes.ts';
 import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 

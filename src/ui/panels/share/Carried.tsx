@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findCredentials, textsIn } from '#actions/credentials.ts';
+import { backupManifestPath } from '#actions/home.ts';
 import type { Run } from '#actions/run.ts';
 import { nameOf } from '../../store/files-store.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -12,7 +13,9 @@ import css from './share.module.css';
 
 export function Carried({ run }: { readonly run: Run }) {
   const { t } = useTranslation('desk');
-  const onDisk = Object.keys(useAnswer({ query: 'files' }) ?? {}).map(nameOf);
+  const onDisk = Object.keys(useAnswer({ query: 'files' }) ?? {})
+    .filter((path) => path !== backupManifestPath)
+    .map(nameOf);
   const stored = (useAnswer({ query: 'objects', kinds: ['Secret'] }) ?? [])
     .filter(isMadeByHand)
     .map(({ metadata }) => metadata.name);

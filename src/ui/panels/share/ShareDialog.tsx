@@ -1,6 +1,7 @@
 // This run at this moment: as a link, as HTML for an article, or as a picture.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { defineTexts } from '#actions/text.ts';
 import type { CloseUpName } from '#scene/closeups/subject.ts';
 import { subjectOf } from '#scene/closeups/subject-of.ts';
 import { Button } from '../../design/Button.tsx';
@@ -8,6 +9,7 @@ import { release } from '#session/release.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { clock } from '../../i18n/format.ts';
+import { say } from '../../i18n/say.ts';
 import { findRelease } from '../../store/releases.ts';
 import { recordOf } from '../../store/scene-store.ts';
 import { savedCluster } from '../../store/kept/saved-cluster.ts';
@@ -19,6 +21,13 @@ import { PictureTab } from './PictureTab.tsx';
 import { Preview } from './Preview.tsx';
 import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
+
+const texts = defineTexts('shareDialog', {
+  local: {
+    en: 'Links to {{hostname}} only work on this computer. To share them, publish Terrarium with "terrarium export".',
+    ko: '{{hostname}} 링크는 이 컴퓨터에서만 열려요. 공유하려면 "terrarium export"로 Terrarium을 게시하세요.',
+  },
+});
 
 export function ShareDialog({ close }: { readonly close: () => void }) {
   const page = usePage();
@@ -80,6 +89,9 @@ function Ways({ packed, momentMs }: Shared) {
   const closeUp = openCloseUp(page);
   const element = `${script}<terrarium-scene moment="${packed}"></terrarium-scene>`;
   const preview = <Preview src={page.address.pageUrl + scene} width={700} height={720} />;
+  const { hostname } = new URL(page.address.pageUrl);
+  const isLocal = /(^|\.)localhost$|^127\.|^\[::1\]$/.test(hostname);
+  const warning = isLocal && <p role="note">{say(texts.local({ hostname }))}</p>;
   const link = (
     <>
       {preview}
@@ -89,11 +101,12 @@ function Ways({ packed, momentMs }: Shared) {
         about={t('share.linkAbout', { time: clock(momentMs) })}
         text={`${page.address.pageUrl}#run=${packed}`}
       />
+      {warning}
     </>
   );
   const embed = (
     <>
-      {preview}
+      {warning}
       <Copyable id="embed" name="iframe" about={t('share.embedAbout')} text={iframe} />
       <Copyable
         id="element"
@@ -109,6 +122,7 @@ function Ways({ packed, momentMs }: Shared) {
           text={`${script}<terrarium-scene figure="${closeUp}"></terrarium-scene>`}
         />
       )}
+      {preview}
     </>
   );
   return (
