@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { contentPolicy } from './scripts/content-policy.ts';
 import { firstChunks } from './scripts/first-chunks.ts';
 import { collectBundledFiles, writeLicenses } from './scripts/licenses-plugin.ts';
+import { linkPreviews } from './scripts/link-previews.ts';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
 
@@ -31,6 +32,7 @@ export default defineConfig({
     react(),
     compileHint,
     contentPolicy(),
+    linkPreviews(),
     standaloneScripts(),
     collectBundledFiles(),
     writeLicenses(),
