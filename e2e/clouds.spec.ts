@@ -24,7 +24,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await terrarium.applyText(service);
   expect((await terrarium.readStory()).slice(-2)).toEqual([
     'The cloud has built a load balancer for it, at 203.0.113.10.',
-    expect.stringContaining('No pod in its namespace has these labels.'),
+    expect.stringContaining('but no pods in its namespace match.'),
   ]);
   await expect(page.getByText('kubectl apply -f my.yaml').first()).toBeVisible();
   await page.keyboard.press('Escape');

@@ -74,12 +74,12 @@ test('a dropped folder is edited, applied, served and found again', async ({ ter
       'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  ports: [{port: 80}]\n  selector:\n    app: wbe',
     );
     await terrarium.press('panels:editor.apply');
-    await expect(editor).toContainText('looks for app=wbe');
+    await expect(editor).toContainText('selects app=wbe');
     await editor.getByText('wbe', { exact: true }).click();
     await page.keyboard.press('End');
     for (const key of ['Backspace', 'Backspace', 'e', 'b', 'Control+Enter'])
       await page.keyboard.press(key);
-    await expect(editor).not.toContainText('looks for');
+    await expect(editor).not.toContainText('selects app=');
     await page.keyboard.type('x');
     await expect(page.getByRole('button', { name: '1 line differs' })).toBeVisible();
   });

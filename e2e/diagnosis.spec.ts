@@ -6,14 +6,14 @@ test('a lost majority is one cause, and says what still works', async ({ terrari
   const health = page.locator('[data-health]');
   await expect(health).toHaveAttribute('data-health', 'well', { timeout: 60_000 });
   for (const master of ['m1-k8s', 'm3-k8s']) await page.locator(`[data-power="${master}"]`).click();
-  await expect(health).toHaveText('Nothing can be changed: etcd has 1 of 3');
-  await expect(page.locator('[data-problem]')).toHaveText([/m1 and m3 have no power\. m2 alone/]);
+  await expect(health).toHaveText('Changes are blocked: etcd has 1 of 3 members');
+  await expect(page.locator('[data-problem]')).toHaveText([/m1 and m3 are powered off\. m2 alone/]);
   await expect(terrarium.thing('process:m2-k8s/etcd')).toHaveAttribute('data-tone', 'failing');
   expect(await terrarium.axe()).toEqual([]);
   await page.getByRole('button', { name: 'Show me why' }).click();
   await expect(page.locator('[data-closeup="election"]')).toContainText('no power');
   await page.locator('[data-end-outage]').click();
-  await expect(health).toContainText('m3 has no power. Changes still work', { timeout: 90_000 });
+  await expect(health).toContainText('m3 is powered off. Changes still work', { timeout: 90_000 });
 });
 
 test('Apply adds a StorageClass, and a tried repair goes into the file', async ({
@@ -48,8 +48,8 @@ spec:
   const problem = page.locator('[data-problem="Pod/default/db"][data-rule="crash-loop"]');
   await expect(problem).toContainText('superuser password is not specified', { timeout: 90_000 });
   await terrarium.speed(1);
-  await problem.getByRole('button', { name: 'Try a repair' }).click();
-  await expect(page.locator('[data-repair]')).toContainText(/this helps.*POSTGRES_PASSWORD/, {
+  await problem.getByRole('button', { name: 'Try a fix' }).click();
+  await expect(page.locator('[data-repair]')).toContainText(/This fix worked.*POSTGRES_PASSWORD/, {
     timeout: 90_000,
   });
   await page.getByRole('button', { name: 'Put it in db.yaml' }).click();

@@ -87,7 +87,7 @@ it('visits what no request reaches, and leaves out what does not work', () => {
     unvisited: ['default/worker'],
   });
   expect(calls).toContainEqual({ caller: 'default/web', callees: ['db.data'] });
-  expect(troubles.map(say)).toEqual([expect.stringContaining('typo needs the image ngnix')]);
+  expect(troubles.map(say)).toEqual([expect.stringContaining('typo uses image ngnix')]);
   const crashed = cases.filter(({ drill }) => drill === 'crash').map(({ target }) => target.name);
   expect(crashed).toEqual(['data/db', 'default/cache', 'default/web', 'default/worker']);
   expect(holds(report)).toBe(false);

@@ -8,20 +8,20 @@ import { measureAnswers } from './visitors.ts';
 const texts = defineTexts('consequence', {
   noEndpoints: {
     en: {
-      one: 'The Service `{{names}}` has no pod to send to',
-      other: 'The Services `{{names}}` have no pod to send to',
+      one: 'Service `{{names}}` has no endpoints',
+      other: 'Services `{{names}}` have no endpoints',
     },
-    ko: '`{{names}}` 서비스에 요청을 받을 파드가 없어요',
+    ko: '`{{names}}` 서비스에 엔드포인트가 없어요',
   },
   callers: {
     en: {
-      one: 'By its settings, `{{names}}` depends on it',
-      other: 'By their settings, `{{names}}` depend on it',
+      one: '`{{names}}` depends on it, according to its settings',
+      other: '`{{names}}` depend on it, according to their settings',
     },
-    ko: '설정으로 보면 `{{names}}`에서 이것이 필요해요',
+    ko: '설정에 따르면 `{{names}}`에서 여기에 의존해요',
   },
-  allFail: { en: 'All requests of the visitors fail', ko: '방문자의 요청이 모두 실패해요' },
-  someFail: { en: 'Some requests of the visitors fail', ko: '방문자의 요청 일부가 실패해요' },
+  allFail: { en: 'All visitor requests are failing', ko: '방문자의 요청이 모두 실패해요' },
+  someFail: { en: 'Some visitor requests are failing', ko: '방문자의 요청 일부가 실패해요' },
 });
 
 const maxNames = 5;

@@ -116,8 +116,8 @@ export const rules: readonly Rule[] = [
 ];
 
 const texts = defineTexts('consequence', {
-  shares: { en: '`{{name}}` does not work', ko: '`{{name}}`: 작동하지 않아요' },
-  waits: { en: '`{{name}}` waits for it', ko: '`{{name}}`에서 이것을 기다려요' },
+  shares: { en: '`{{name}}` is affected', ko: '`{{name}}`에 영향을 줘요' },
+  waits: { en: '`{{name}}` is waiting for it', ko: '`{{name}}`에서 복구를 기다리고 있어요' },
 });
 
 const levels = ['broken', 'warning', 'note'];

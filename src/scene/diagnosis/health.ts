@@ -11,38 +11,41 @@ import { decideChanges, readControlPlane } from './control-plane.ts';
 import { measureAnswers, type Answered } from './visitors.ts';
 
 const texts = defineTexts('health', {
-  well: { en: 'All well', ko: '모두 정상이에요' },
+  well: { en: 'No problems found', ko: '발견된 문제가 없어요' },
   wellSoFar: {
-    en: 'All well, as far as Terrarium can judge',
-    ko: 'Terrarium이 판단할 수 있는 범위에서는 모두 정상이에요',
+    en: 'No problems found, but see the notes',
+    ko: '발견된 문제는 없지만 참고할 내용이 있어요',
   },
-  nothingSeen: { en: 'No problem shows in the objects', ko: '오브젝트에는 문제가 보이지 않아요' },
-  unread: { en: 'Still reading the cluster', ko: '클러스터를 읽는 중이에요' },
+  nothingSeen: {
+    en: 'No problems found in the API objects',
+    ko: 'API 오브젝트에서 발견된 문제가 없어요',
+  },
+  unread: { en: 'Reading the cluster…', ko: '클러스터를 읽는 중이에요' },
   noCluster: { en: 'There is no cluster yet', ko: '아직 클러스터가 없어요' },
   clusterStarts: { en: 'The control plane is starting', ko: '컨트롤 플레인이 시작되는 중이에요' },
   electing: { en: 'etcd is electing a leader', ko: 'etcd가 리더를 뽑는 중이에요' },
   takeover: {
-    en: 'A {{program, part}} is about to take the Lease',
-    ko: '{{program, part, 이}} 곧 리스를 가져가요',
+    en: 'Waiting for {{program, part}} leader election',
+    ko: '{{program, part}} 리더 선출을 기다리고 있어요',
   },
   nodeStarts: { en: 'A node is not ready yet', ko: '아직 준비되지 않은 노드가 있어요' },
   starting: {
-    en: 'Still looking: {{name}} has {{ready}} of {{wanted}} pods ready',
-    ko: '확인 중: {{name}} 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
+    en: 'Waiting for {{name}}: {{ready}} of {{wanted}} pods ready',
+    ko: '{{name}} 대기 중: 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
   },
   updating: {
-    en: 'Still looking: {{name}} has {{ready}} of {{wanted}} new pods ready',
-    ko: '확인 중: {{name}}의 새 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
+    en: 'Updating {{name}}: {{ready}} of {{wanted}} new pods ready',
+    ko: '{{name}} 업데이트 중: 새 파드 {{wanted}}개 중 {{ready}}개가 준비됐어요',
   },
   probeWaits: {
-    en: 'Still looking: a probe of {{name}} has not passed yet',
+    en: 'Checking {{name}}: a probe hasn’t passed yet',
     ko: '확인 중: {{name}}의 프로브가 아직 통과하지 않았어요',
   },
   probeFails: {
-    en: 'Still looking: a probe of {{name}} fails',
+    en: 'Checking {{name}}: a probe is failing',
     ko: '확인 중: {{name}}의 프로브가 실패하고 있어요',
   },
-  young: { en: 'Still looking', ko: '확인 중이에요' },
+  young: { en: 'Checking…', ko: '확인 중이에요' },
   answers: { en: 'Your application still answers', ko: '애플리케이션은 계속 응답해요' },
   both: {
     en: 'Changes work, and your application answers',
@@ -52,7 +55,7 @@ const texts = defineTexts('health', {
   someFail: { en: 'Some requests fail', ko: '일부 요청이 실패해요' },
   allFail: { en: 'All requests fail', ko: '모든 요청이 실패해요' },
   podsRun: {
-    en: { one: 'One pod still runs', other: '{{count}} pods still run' },
+    en: { one: 'One pod is still running', other: '{{count}} pods are still running' },
     ko: '파드 {{count}}개는 계속 실행돼요',
   },
   podsAnswer: {

@@ -17,7 +17,7 @@ import type { Offer } from '../story/story.ts';
 
 const texts = defineTexts('outage', {
   power: {
-    en: { one: '{{machines}} has no power', other: '{{machines, and}} have no power' },
+    en: { one: '{{machines}} is powered off', other: '{{machines, and}} are powered off' },
     ko: '{{machines, and}}의 전원이 꺼져 있어요',
   },
   frozen: {
@@ -25,30 +25,30 @@ const texts = defineTexts('outage', {
     ko: '{{machine}}의 {{program, part, 이}} 멈춰 있어요',
   },
   stopped: {
-    en: 'The {{program, part}} on {{machine}} does not run',
+    en: 'The {{program, part}} on {{machine}} isn’t running',
     ko: '{{machine}}의 {{program, part, 이}} 실행되고 있지 않아요',
   },
-  clock: { en: 'The clock of {{machine}} is wrong', ko: '{{machine}}의 시계가 틀려요' },
+  clock: { en: 'The clock on {{machine}} is wrong', ko: '{{machine}}의 시계가 맞지 않아요' },
   cutOff: {
-    en: { one: '{{from}} is cut off', other: '{{from, and}} are cut off' },
+    en: { one: '{{from}} is disconnected', other: '{{from, and}} are disconnected' },
     ko: '{{from, and}}의 연결이 끊겼어요',
   },
   cut: {
-    en: 'The wire between {{from}} and {{to}} is cut',
-    ko: '{{from, 과}} {{to}} 사이가 끊겼어요',
+    en: 'The connection between {{from}} and {{to}} is down',
+    ko: '{{from, 과}} {{to}} 사이의 연결이 끊겼어요',
   },
   lossy: {
-    en: 'Messages between {{from}} and {{to}} get lost',
-    ko: '{{from, 과}} {{to}} 사이에서 메시지가 유실돼요',
+    en: 'The connection between {{from}} and {{to}} is dropping packets',
+    ko: '{{from, 과}} {{to}} 사이에서 패킷이 유실돼요',
   },
   slow: {
-    en: 'The wire between {{from}} and {{to}} is slow',
-    ko: '{{from, 과}} {{to}} 사이가 느려요',
+    en: 'The connection between {{from}} and {{to}} is slow',
+    ko: '{{from, 과}} {{to}} 사이의 연결이 느려요',
   },
   powerOn: { en: 'Power on {{machine}}', ko: '{{machine}} 전원 켜기' },
-  thaw: { en: 'Let it go on', ko: '다시 실행하기' },
-  setClock: { en: 'Set the clock right', ko: '시계 맞추기' },
-  heal: { en: 'Mend the wire', ko: '연결 복구하기' },
+  thaw: { en: 'Resume it', ko: '다시 실행하기' },
+  setClock: { en: 'Reset the clock', ko: '시계 맞추기' },
+  heal: { en: 'Restore the connection', ko: '연결 복구하기' },
 });
 
 /** One thing that is out: a machine, a program on it, its clock, or a wire. */

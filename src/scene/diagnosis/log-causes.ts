@@ -10,16 +10,16 @@ import { referencesOf } from '../apps/relations.ts';
 
 const texts = defineTexts('problem.crash-loop', {
   password: {
-    en: 'The database in `{{name}}` does not start without the variable `{{variable}}`.',
-    ko: '`{{name}}`의 데이터베이스는 `{{variable}}` 변수가 없으면 시작되지 않아요.',
+    en: 'The database in `{{name}}` won’t start without the `{{variable}}` environment variable.',
+    ko: '`{{name}}`의 데이터베이스는 `{{variable}}` 환경 변수가 없으면 시작되지 않아요.',
   },
   lostAndFound: {
-    en: 'A new disk holds a folder `lost+found`, and Postgres wants an empty one. `PGDATA` can name a folder inside the volume.',
-    ko: '새 디스크에는 `lost+found` 폴더가 있는데, Postgres는 빈 폴더를 원해요. `PGDATA`로 볼륨 안의 하위 폴더를 지정할 수 있어요.',
+    en: 'Postgres needs an empty data directory, but a new disk contains `lost+found`. Set `PGDATA` to a subdirectory of the volume.',
+    ko: 'Postgres의 데이터 디렉터리는 비어 있어야 하는데, 새 디스크에는 `lost+found`가 있어요. `PGDATA`를 볼륨의 하위 디렉터리로 지정하세요.',
   },
   upstream: {
-    en: 'nginx looks up `{{host}}` at its start, and no Service has that name.',
-    ko: 'nginx는 시작할 때 `{{host}}` 이름을 조회하는데, 그런 서비스가 없어요.',
+    en: 'nginx resolves `{{host}}` at startup, and that lookup failed.',
+    ko: 'nginx는 시작할 때 `{{host}}` 이름을 조회하는데, 조회에 실패했어요.',
   },
 });
 

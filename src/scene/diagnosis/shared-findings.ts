@@ -4,12 +4,12 @@ import { isOwn, type Application } from '../apps/application.ts';
 import type { Ref } from '../apps/catalog.ts';
 
 const texts = defineTexts('consequence', {
-  noAnswer: { en: 'kubectl gets no answer', ko: 'kubectl이 응답을 받지 못해요' },
+  noAnswer: { en: 'kubectl gets no response', ko: 'kubectl이 응답을 받지 못해요' },
   noLeader: {
-    en: 'No scheduler or controller can act',
-    ko: '스케줄러와 컨트롤러가 일할 수 없어요',
+    en: 'The scheduler and controllers can’t make changes',
+    ko: '스케줄러와 컨트롤러가 아무것도 변경할 수 없어요',
   },
-  notReplaced: { en: 'A pod that dies is not replaced', ko: '죽은 파드가 교체되지 않아요' },
+  notReplaced: { en: 'Failed pods aren’t replaced', ko: '실패한 파드가 교체되지 않아요' },
 });
 
 /** A control plane that was started from nothing needs up to this long. */

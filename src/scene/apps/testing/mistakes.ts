@@ -184,7 +184,7 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     rule: 'balancer-without-address',
-    shows: ['external address'],
+    shows: ['external IP'],
     edit: replace(
       'spec: {selector: {app: NAME}',
       'spec: {type: LoadBalancer, selector: {app: NAME}',

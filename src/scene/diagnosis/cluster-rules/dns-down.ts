@@ -6,17 +6,17 @@ import type { Rule } from '../problem.ts';
 import { isStarting } from '../shared-findings.ts';
 
 const texts = defineTexts('problem.dns-down', {
-  title: { en: 'The cluster’s DNS does not answer', ko: '클러스터 DNS가 응답하지 않아요' },
+  title: { en: 'Cluster DNS is down', ko: '클러스터 DNS가 응답하지 않아요' },
   usual: {
-    en: 'The Service `kube-dns` has no pod that is ready and runs.',
+    en: 'Service `kube-dns` has no running, ready pods.',
     ko: '`kube-dns` 서비스에 준비되어 실행 중인 파드가 없어요.',
   },
   none: {
-    en: '`{{name}}` is scaled to 0, so the Service `kube-dns` has no pod.',
-    ko: '`{{name}}`의 레플리카가 0이라서 `kube-dns` 서비스에 파드가 없어요.',
+    en: '`{{name}}` is scaled to 0, so Service `kube-dns` has no endpoints.',
+    ko: '`{{name}}`의 레플리카가 0이라서 `kube-dns` 서비스에 엔드포인트가 없어요.',
   },
   names: {
-    en: 'No pod can look up the name of a Service',
+    en: 'Pods can’t resolve Service names',
     ko: '어느 파드도 서비스 이름을 조회할 수 없어요',
   },
 });

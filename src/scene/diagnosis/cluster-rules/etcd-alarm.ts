@@ -5,17 +5,17 @@ import { readControlPlane } from '../control-plane.ts';
 import { withoutWrites } from '../shared-findings.ts';
 
 const texts = defineTexts('problem.etcd-alarm', {
-  title: { en: 'etcd refuses writes', ko: 'etcd가 쓰기를 거부해요' },
+  title: { en: 'etcd is rejecting writes', ko: 'etcd가 쓰기를 거부해요' },
   headline: {
-    en: 'Nothing can be changed: etcd has raised {{alarm}}',
+    en: 'Changes are blocked: etcd raised a {{alarm}} alarm',
     ko: '아무것도 바꿀 수 없어요: etcd에 {{alarm}} 경보가 있어요',
   },
   NOSPACE: {
-    en: 'Its database has reached its quota. It takes writes again once it was compacted and defragmented, and the alarm was cleared.',
+    en: 'Its database has reached its storage quota. Compact and defragment it, then disarm the alarm.',
     ko: '데이터베이스가 한도에 이르렀어요. 압축과 조각 모음을 하고 경보를 해제하면 다시 쓸 수 있어요.',
   },
   CORRUPT: {
-    en: 'The data of one member differs from that of the others. That member must be replaced.',
+    en: 'One member’s data doesn’t match the others. Replace that member.',
     ko: '한 멤버의 데이터가 다른 멤버와 달라요. 그 멤버를 교체해야 해요.',
   },
 });

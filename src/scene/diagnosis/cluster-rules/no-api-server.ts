@@ -5,32 +5,32 @@ import { findBlockedWay, readControlPlane } from '../control-plane.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
 
 const texts = defineTexts('problem.no-api-server', {
-  title: { en: 'No API server works', ko: '작동하는 API 서버가 없어요' },
+  title: { en: 'No API server is available', ko: '작동하는 API 서버가 없어요' },
   headline: {
-    en: 'Nothing can be changed: no API server works',
+    en: 'Changes are blocked: no API server is available',
     ko: '아무것도 바꿀 수 없어요: 작동하는 API 서버가 없어요',
   },
   usual: {
-    en: 'Every change passes an API server, and none is ready. etcd still holds the objects.',
+    en: 'Every change goes through an API server, and none is ready. The objects are still in etcd.',
     ko: '모든 변경은 API 서버를 거치는데, 준비된 서버가 없어요. 오브젝트는 etcd에 그대로 있어요.',
   },
-  certificatesTitle: { en: 'The certificates are refused', ko: '인증서가 거부돼요' },
+  certificatesTitle: { en: 'Client certificates are rejected', ko: '인증서가 거부돼요' },
   certificatesHeadline: {
-    en: 'Nothing can be changed: the certificates are refused',
+    en: 'Changes are blocked: certificates are rejected',
     ko: '아무것도 바꿀 수 없어요: 인증서가 거부돼요',
   },
   certificates: {
-    en: 'The API server accepts no client certificate. By its clock they have expired or are not valid yet, or another authority has signed them.',
-    ko: 'API 서버가 클라이언트 인증서를 하나도 받지 않아요. 서버의 시계로 보면 만료됐거나 아직 유효하지 않거나, 다른 기관이 서명했어요.',
+    en: 'The API server rejects all client certificates. They’re expired or not yet valid according to its clock, or a different CA signed them.',
+    ko: 'API 서버가 모든 클라이언트 인증서를 거부해요. 서버 시계 기준으로 유효 기간을 벗어났거나 다른 CA가 서명한 인증서예요.',
   },
-  wayTitle: { en: 'The API servers are out of reach', ko: 'API 서버에 닿을 수 없어요' },
+  wayTitle: { en: 'The API server is unreachable', ko: 'API 서버에 연결할 수 없어요' },
   wayHeadline: {
-    en: 'Nothing can be changed: kubectl reaches no API server',
-    ko: '아무것도 바꿀 수 없어요: kubectl이 API 서버에 닿지 못해요',
+    en: 'Changes are blocked: kubectl can’t reach an API server',
+    ko: '아무것도 바꿀 수 없어요: kubectl이 API 서버에 연결하지 못해요',
   },
   way: {
-    en: 'An API server works, but the way from the laptop to it is blocked.',
-    ko: 'API 서버는 작동하지만 노트북에서 가는 길이 막혔어요.',
+    en: 'An API server is running, but the laptop can’t connect to it.',
+    ko: 'API 서버는 실행 중이지만 노트북에서 연결할 수 없어요.',
   },
 });
 

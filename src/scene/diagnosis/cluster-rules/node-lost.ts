@@ -12,13 +12,13 @@ import type { Outage } from '../infrastructure.ts';
 import { leadershipOf } from './no-leader.ts';
 
 const texts = defineTexts('problem.node-lost', {
-  title: { en: '{{name}} does not answer', ko: '{{name, 이}} 응답하지 않아요' },
+  title: { en: '{{name}} isn’t responding', ko: '{{name, 이}} 응답하지 않아요' },
   usual: {
     en: 'The kubelet on `{{name}}` has stopped reporting, and the node is NotReady.',
     ko: '`{{name}}`의 kubelet이 보고를 멈췄고, 노드는 NotReady 상태예요.',
   },
   unnoticed: {
-    en: 'The kubelet on `{{name}}` has stopped reporting. The API still calls the node Ready.',
+    en: 'The kubelet on `{{name}}` has stopped reporting. The node’s status still says Ready.',
     ko: '`{{name}}`의 kubelet이 보고를 멈췄어요. API에는 아직 Ready로 나와요.',
   },
   listed: {
@@ -26,7 +26,7 @@ const texts = defineTexts('problem.node-lost', {
     ko: '서비스가 아직 그 노드의 파드로 보내서 일부 요청이 실패해요',
   },
   listedForGood: {
-    en: 'Nobody can take its pods out of their Services, so some requests fail',
+    en: 'Its pods can’t be removed from their Services, so some requests fail',
     ko: '그 노드의 파드를 서비스에서 뺄 수 없어서 일부 요청이 실패해요',
   },
   evicted: {
@@ -37,10 +37,10 @@ const texts = defineTexts('problem.node-lost', {
     ko: '파드 {{count}}개가 트래픽을 받지 못하고, 기본 설정에서는 5분 뒤에 축출돼요',
   },
   held: {
-    en: '`{{name}}` does not replace its pod, because it cannot know that the pod has stopped',
+    en: 'StatefulSet `{{name}}` won’t replace its pod until the old one is confirmed stopped',
     ko: '`{{name}}` 스테이트풀셋은 파드가 정말 멈췄는지 알 수 없어서 교체하지 않아요',
   },
-  noNewPods: { en: 'No new pod goes there', ko: '새 파드는 그 노드에 배치되지 않아요' },
+  noNewPods: { en: 'New pods aren’t scheduled there', ko: '새 파드는 그 노드에 배치되지 않아요' },
 });
 
 /** The outages that silence this node's kubelet, apart from those that silence every kubelet. */

@@ -7,13 +7,13 @@ import { shortMachine } from '../../story/names.ts';
 const texts = defineTexts('problem.node-not-ready', {
   title: { en: '{{name}} is not ready', ko: '{{name, 이}} 준비되지 않았어요' },
   usual: {
-    en: 'The kubelet on `{{name}}` reports that it cannot run pods. No new pod goes there.',
+    en: 'The kubelet on `{{name}}` reports that it can’t run pods, so new pods aren’t scheduled there.',
     ko: '`{{name}}`의 kubelet이 파드를 실행할 수 없다고 보고해요. 새 파드는 그 노드에 배치되지 않아요.',
   },
-  DiskPressure: { en: '{{name}} is short of disk', ko: '{{name}}의 디스크가 부족해요' },
-  MemoryPressure: { en: '{{name}} is short of memory', ko: '{{name}}의 메모리가 부족해요' },
+  DiskPressure: { en: '{{name}} is low on disk space', ko: '{{name}}의 디스크가 부족해요' },
+  MemoryPressure: { en: '{{name}} is low on memory', ko: '{{name}}의 메모리가 부족해요' },
   pressure: {
-    en: 'The kubelet on `{{name}}` reports `{{type}}`. It evicts pods until there is room again.',
+    en: 'The kubelet on `{{name}}` reports `{{type}}`. It evicts pods until it has freed enough.',
     ko: '`{{name}}`의 kubelet이 `{{type}}` 상태를 보고해요. 여유가 생길 때까지 파드를 축출해요.',
   },
 });

@@ -10,29 +10,26 @@ import type { Outage } from '../infrastructure.ts';
 
 const texts = defineTexts('problem.outage', {
   spare: {
-    en: 'etcd has {{left}} of {{all}} members, which is a majority. It can lose {{spare}} more.',
-    ko: 'etcd 멤버는 {{all}}개 중 {{left}}개라서 과반수예요. {{spare}}개를 더 잃어도 돼요.',
+    en: 'etcd still has quorum with {{left}} of {{all}} members. It can lose {{spare}} more.',
+    ko: 'etcd는 멤버 {{all}}개 중 {{left}}개로 쿼럼을 유지해요. {{spare}}개를 더 잃어도 동작해요.',
   },
   last: {
-    en: 'etcd has {{left}} of {{all}} members, which is a majority. One more loss would stop every change.',
-    ko: 'etcd 멤버는 {{all}}개 중 {{left}}개라서 과반수예요. 하나만 더 잃으면 모든 변경이 멈춰요.',
+    en: 'etcd still has quorum with {{left}} of {{all}} members. Losing one more would block all changes.',
+    ko: 'etcd는 멤버 {{all}}개 중 {{left}}개로 쿼럼을 유지해요. 하나만 더 잃으면 모든 변경이 멈춰요.',
   },
   registry: {
-    en: 'A node cannot get an image that it does not have yet.',
+    en: 'Nodes can only run images they’ve already pulled.',
     ko: '노드는 아직 갖고 있지 않은 이미지를 받을 수 없어요.',
   },
   wire: {
-    en: 'Whatever passes this wire may be late, or fail.',
-    ko: '이 연결을 지나는 것은 늦어지거나 실패할 수 있어요.',
+    en: 'Requests over this connection may be slow or fail.',
+    ko: '이 연결을 지나는 요청은 느려지거나 실패할 수 있어요.',
   },
   clock: {
-    en: 'Certificates and tokens are judged by this clock, and may be refused.',
-    ko: '인증서와 토큰을 이 시계로 판단하기 때문에 거부될 수 있어요.',
+    en: 'Certificates and tokens are checked against this clock, so they may be rejected.',
+    ko: '인증서와 토큰의 유효 기간을 이 시계로 검사하므로 거부될 수 있어요.',
   },
-  usual: {
-    en: 'Its work is not done there until it is back.',
-    ko: '복구될 때까지 그곳의 일은 처리되지 않아요.',
-  },
+  usual: { en: 'It’s unavailable until it’s restored.', ko: '복구될 때까지 사용할 수 없어요.' },
 });
 
 function explain(app: Application, outage: Outage): { sentence: Sentence; subject?: Subject } {

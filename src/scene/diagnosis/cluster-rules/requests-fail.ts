@@ -4,17 +4,17 @@ import { partOfCluster, type Rule } from '../problem.ts';
 import { recentResults } from '../visitors.ts';
 
 const texts = defineTexts('problem.requests-fail', {
-  title: { en: 'Requests to {{target}} fail', ko: '{{target, 으로}} 가는 요청이 실패해요' },
+  title: { en: 'Requests to {{target}} are failing', ko: '{{target, 으로}} 가는 요청이 실패해요' },
   usual: {
-    en: 'No rule finds the cause. Follow one request to see where it ends.',
-    ko: '원인을 찾은 규칙이 없어요. 요청 하나를 따라가 보면 어디서 끝나는지 알 수 있어요.',
+    en: 'The cause is unknown. Follow a request to see where it stops.',
+    ko: '원인을 찾지 못했어요. 요청을 따라가며 어디서 멈추는지 확인하세요.',
   },
   unknown: {
     en: 'No Service has this name or address.',
     ko: '이 이름이나 주소를 가진 서비스가 없어요.',
   },
   empty: {
-    en: 'The Service `{{name}}` has no ready pod to send them to.',
+    en: 'Service `{{name}}` has no ready pods.',
     ko: '`{{name}}` 서비스에 요청을 받을 준비된 파드가 없어요.',
   },
 });

@@ -5,7 +5,7 @@ import { describe, type Rule } from '../problem.ts';
 const texts = defineTexts('problem.autoscaler-without-metrics', {
   title: { en: 'The autoscaler has no metrics', ko: '오토스케일러가 읽을 메트릭이 없어요' },
   usual: {
-    en: '`{{name}}` scales by CPU or memory, but this cluster has no metrics-server. It will not react to load.',
+    en: 'HorizontalPodAutoscaler `{{name}}` scales on CPU or memory, but metrics-server isn’t installed. It won’t react to load.',
     ko: '`{{name}}` 오토스케일러는 CPU나 메모리를 보는데, 이 클러스터에 metrics-server가 없어요. 부하에 반응하지 않아요.',
   },
 });

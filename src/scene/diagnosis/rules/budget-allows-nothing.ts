@@ -5,10 +5,10 @@ import { isSystemNamespace } from '../../apps/application.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.budget-allows-nothing', {
-  title: { en: 'The budget blocks every drain', ko: '버짓이 드레인을 막아요' },
+  title: { en: 'A PodDisruptionBudget blocks node drains', ko: 'PDB가 노드 드레인을 막아요' },
   usual: {
-    en: 'The budget `{{name}}` wants {{desired}} of {{count}} pods to stay. So none may be evicted, and a drain waits for ever.',
-    ko: '`{{name}}` 버짓은 파드 {{count}}개 중 {{desired}}개를 유지하라고 해요. 축출할 수 있는 파드가 없어서 드레인이 끝나지 않아요.',
+    en: 'PodDisruptionBudget `{{name}}` requires {{desired}} of {{count}} pods to stay available. None can be evicted, so a drain never finishes.',
+    ko: '`{{name}}` PDB에 따라 파드 {{count}}개 중 {{desired}}개를 유지해야 해요. 축출할 수 있는 파드가 없어서 드레인이 끝나지 않아요.',
   },
 });
 

@@ -12,13 +12,13 @@ import {
 } from '../problem.ts';
 
 const texts = defineTexts('problem.cannot-start', {
-  title: { en: '{{name}} cannot start', ko: '{{name, 을}} 시작할 수 없어요' },
+  title: { en: '{{name}} can’t start', ko: '{{name, 을}} 시작할 수 없어요' },
   usual: {
-    en: 'The container `{{container}}` of `{{name}}` does not start: `{{message}}`',
+    en: 'Container `{{container}}` in `{{name}}` can’t start: `{{message}}`',
     ko: '`{{name}}`의 `{{container}}` 컨테이너가 시작되지 않아요: `{{message}}`',
   },
   mode: {
-    en: 'The container `{{container}}` runs a file of a volume, and such files may not be run unless `defaultMode` allows it, as `0755` does.',
+    en: 'Container `{{container}}` runs a file from a volume, but the file isn’t executable. Set the volume’s `defaultMode` to `0755`.',
     ko: '`{{container}}` 컨테이너가 볼륨의 파일을 실행해요. 그런 파일은 `defaultMode`를 `0755`처럼 지정해야 실행할 수 있어요.',
   },
 });

@@ -13,19 +13,19 @@ import {
 } from '../problem.ts';
 
 const texts = defineTexts('problem.crash-loop', {
-  title: { en: '{{name}} keeps crashing', ko: '{{name, 이}} 자꾸 죽어요' },
+  title: { en: '{{name}} keeps crashing', ko: '{{name, 이}} 반복해서 종료돼요' },
   onceTitle: { en: '{{name}} has failed', ko: '{{name, 이}} 실패했어요' },
   usual: {
-    en: 'The container `{{container}}` of `{{name}}` has ended {{count}} times, last with exit code `{{code}}`.',
-    ko: '`{{name}}`의 `{{container}}` 컨테이너가 {{count}}번 끝났고, 마지막 종료 코드: `{{code}}`.',
+    en: 'Container `{{container}}` in `{{name}}` has exited {{count}} times, most recently with exit code `{{code}}`.',
+    ko: '`{{name}}`의 `{{container}}` 컨테이너가 {{count}}번 종료됐어요. 마지막 종료 코드: `{{code}}`.',
   },
   done: {
-    en: 'The container `{{container}}` of `{{name}}` ends without an error, and the kubelet starts it again. It needs a program that keeps running, or a Job.',
-    ko: '`{{name}}`의 `{{container}}` 컨테이너가 오류 없이 끝나고, kubelet이 다시 시작해요. 계속 실행되는 프로그램을 쓰거나 잡으로 만드세요.',
+    en: 'Container `{{container}}` in `{{name}}` exits successfully, so the kubelet restarts it. Use a command that keeps running in the foreground, or use a Job.',
+    ko: '`{{name}}`의 `{{container}}` 컨테이너가 정상 종료되어 kubelet이 계속 재시작해요. 포그라운드에서 계속 실행되는 명령을 쓰거나 잡으로 만드세요.',
   },
   once: {
-    en: 'The container `{{container}}` of `{{name}}` ended with exit code `{{code}}`.',
-    ko: '`{{name}}`의 `{{container}}` 컨테이너가 끝났고, 종료 코드: `{{code}}`.',
+    en: 'Container `{{container}}` in `{{name}}` exited with code `{{code}}`.',
+    ko: '`{{name}}`의 `{{container}}` 컨테이너가 종료됐어요. 종료 코드: `{{code}}`.',
   },
 });
 

@@ -8,9 +8,9 @@ import { policiesOf } from '../../apps/cards.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.dns-blocked', {
-  title: { en: 'The policy blocks DNS', ko: '정책이 DNS를 막아요' },
+  title: { en: 'A NetworkPolicy blocks DNS', ko: '네트워크 정책이 DNS를 차단해요' },
   usual: {
-    en: 'The policy `{{name}}` limits where `{{workloads}}` may go, and no policy allows port `53`. These pods cannot look up any name.',
+    en: 'NetworkPolicy `{{name}}` restricts egress from `{{workloads}}`, and no policy allows UDP port `53` to the cluster’s DNS. These pods can’t resolve names.',
     ko: '`{{name}}` 정책이 `{{workloads}}`의 나가는 트래픽을 제한하는데, `53` 포트를 허용하는 정책이 없어요. 이 파드들은 이름을 조회할 수 없어요.',
   },
 });

@@ -5,7 +5,7 @@ import { describe, type Rule } from '../problem.ts';
 const texts = defineTexts('problem.evicted', {
   title: { en: 'Pods were evicted', ko: '파드가 축출됐어요' },
   usual: {
-    en: 'The kubelet on `{{node}}` evicted pods of `{{name}}`: `{{message}}`',
+    en: 'The kubelet on `{{node}}` evicted `{{name}}` pods: `{{message}}`',
     ko: '`{{node}}`의 kubelet이 `{{name}}`의 파드를 축출했어요: `{{message}}`',
   },
 });

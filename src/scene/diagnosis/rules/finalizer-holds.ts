@@ -3,7 +3,10 @@ import { defineTexts } from '#actions/text.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.finalizer-holds', {
-  title: { en: 'A finalizer keeps {{name}}', ko: '파이널라이저 때문에 {{name, 이}} 남아 있어요' },
+  title: {
+    en: '{{name}} is stuck terminating',
+    ko: '파이널라이저 때문에 {{name, 이}} 남아 있어요',
+  },
   usual: {
     en: '{{kind}} `{{name}}` was deleted, but stays until a controller removes its finalizer `{{finalizer}}`.',
     ko: '`{{name}}` {{kind, kind, 은}} 삭제됐지만, 컨트롤러가 `{{finalizer}}` 파이널라이저를 지울 때까지 남아 있어요.',

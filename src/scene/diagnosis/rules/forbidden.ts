@@ -5,11 +5,11 @@ import { kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.forbidden', {
   title: {
-    en: '{{name}} may not {{verb}} {{resource}}',
+    en: '{{name}} isn’t allowed to {{verb}} {{resource}}',
     ko: '{{name}}에 {{resource}} {{verb}} 권한이 없어요',
   },
   usual: {
-    en: 'The API server answered Forbidden: `{{name}}` runs as the ServiceAccount `{{account}}`, and no role allows it to `{{verb}}` `{{resource}}` there.',
+    en: 'The API server returned Forbidden. `{{name}}` runs as ServiceAccount `{{account}}`, which has no RBAC permission to `{{verb}}` `{{resource}}` there.',
     ko: 'API 서버가 Forbidden으로 답했어요. `{{name}}`의 서비스 어카운트 `{{account}}`에 `{{resource}}` `{{verb}}` 권한을 주는 롤이 없어요.',
   },
 });

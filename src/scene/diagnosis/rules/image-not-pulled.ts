@@ -4,33 +4,33 @@ import { findMissingImage } from '#wire/missing-images.ts';
 import { closeUpOfPod, setField, containersWhere, describe, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.image-not-pulled', {
-  title: { en: 'The image of {{name}} cannot be pulled', ko: '{{name}}의 이미지를 받을 수 없어요' },
+  title: { en: 'Can’t pull the image for {{name}}', ko: '{{name}}의 이미지를 받을 수 없어요' },
   usual: {
-    en: '`{{name}}` needs the image `{{image}}`. Its registry does not answer.',
+    en: '`{{name}}` uses image `{{image}}`, but the registry isn’t responding.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 응답하지 않아요.',
   },
   meant: {
-    en: '`{{name}}` needs the image `{{image}}`. There is no such image. Did you mean `{{meant}}`?',
+    en: '`{{name}}` uses image `{{image}}`, which doesn’t exist. Did you mean `{{meant}}`?',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 그런 이미지는 없어요. 비슷한 이름: `{{meant}}`.',
   },
   missing: {
-    en: '`{{name}}` needs the image `{{image}}`. The registry has no such image.',
+    en: '`{{name}}` uses image `{{image}}`, which isn’t in the registry.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리에 그런 이미지가 없어요.',
   },
   denied: {
-    en: '`{{name}}` needs the image `{{image}}`. The registry denies access: it is private, or it does not exist.',
+    en: '`{{name}}` uses image `{{image}}`, but the registry denied access. The image is private or doesn’t exist.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 접근을 거부해요. 비공개이거나 없는 이미지예요.',
   },
   limit: {
-    en: '`{{name}}` needs the image `{{image}}`. The registry limits how often this address may pull.',
+    en: '`{{name}}` uses image `{{image}}`, but the registry is rate limiting pulls.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 레지스트리가 이미지 풀 횟수를 제한하고 있어요.',
   },
   invalid: {
-    en: '`{{name}}` needs the image `{{image}}`. That is not a valid image name.',
+    en: '`{{name}}` uses `{{image}}`, which is not a valid image name.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 올바른 이미지 이름이 아니에요.',
   },
   never: {
-    en: '`{{name}}` needs the image `{{image}}`. The node lacks it, and `imagePullPolicy: Never` forbids pulling.',
+    en: '`{{name}}` uses image `{{image}}`. It isn’t on the node, and `imagePullPolicy: Never` prevents pulling it.',
     ko: '`{{name}}`에는 `{{image}}` 이미지가 필요해요. 노드에 없는데 `imagePullPolicy: Never`라서 받지 않아요.',
   },
 });

@@ -5,17 +5,17 @@ import { isRouter } from '../../apps/application.ts';
 import { describe, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.ingress-without-controller', {
-  title: { en: 'Nothing reads the Ingress', ko: '인그레스를 읽는 컨트롤러가 없어요' },
+  title: { en: 'No controller handles the Ingress', ko: '인그레스를 처리할 컨트롤러가 없어요' },
   usual: {
-    en: 'The Ingress `{{name}}` is stored, but this cluster has no ingress controller. No request follows its rules.',
+    en: 'Ingress `{{name}}` has no effect, because this cluster has no ingress controller.',
     ko: '`{{name}}` 인그레스는 저장됐지만 이 클러스터에 인그레스 컨트롤러가 없어요. 규칙이 적용되지 않아요.',
   },
   classless: {
-    en: 'The Ingress `{{name}}` names no class, and none is the default. Set `ingressClassName` to `{{classes}}`.',
+    en: 'Ingress `{{name}}` has no class, and there’s no default IngressClass. Set `ingressClassName` to `{{classes}}`.',
     ko: '`{{name}}` 인그레스에 클래스가 없고, 기본 클래스도 없어요. `ingressClassName`을 지정하세요: `{{classes}}`.',
   },
   early: {
-    en: 'The Ingress `{{name}}` is older than the default class, and so has none. Set `ingressClassName` to `{{classes}}`.',
+    en: 'Ingress `{{name}}` was created before the default IngressClass, so it has no class. Set `ingressClassName` to `{{classes}}`.',
     ko: '`{{name}}` 인그레스는 기본 클래스보다 먼저 만들어져서 클래스가 없어요. `ingressClassName`을 지정하세요: `{{classes}}`.',
   },
 });

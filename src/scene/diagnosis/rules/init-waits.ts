@@ -6,11 +6,11 @@ import { closeUpOfPod, containersWhere, kubectl, type Rule } from '../problem.ts
 
 const texts = defineTexts('problem.init-waits', {
   title: {
-    en: '{{name}} waits for its init container',
+    en: '{{name}} is waiting for an init container',
     ko: '{{name, 이}} 초기화 컨테이너를 기다려요',
   },
   usual: {
-    en: 'The init container `{{container}}` of `{{name}}` still runs. The application starts only after it has ended.',
+    en: 'Init container `{{container}}` in `{{name}}` is still running. The app containers start only after it completes.',
     ko: '`{{name}}`의 `{{container}}` 초기화 컨테이너가 아직 실행 중이에요. 이것이 끝나야 애플리케이션이 시작돼요.',
   },
 });

@@ -4,10 +4,10 @@ import { findCondition } from '#api/meta/conditions.ts';
 import { describe, kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.job-failed', {
-  title: { en: 'The Job {{name}} has failed', ko: '{{name}} 잡이 실패했어요' },
+  title: { en: 'Job {{name}} failed', ko: '{{name}} 잡이 실패했어요' },
   usual: {
-    en: 'The Job `{{job}}` has given up: `{{message}}`',
-    ko: '`{{job}}` 잡이 포기했어요: `{{message}}`',
+    en: 'Job `{{job}}` failed and won’t be retried: `{{message}}`',
+    ko: '`{{job}}` 잡이 실패했고 더는 재시도하지 않아요: `{{message}}`',
   },
 });
 

@@ -4,9 +4,9 @@ import { containersOf } from '../../apps/application.ts';
 import { setField, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.memory-in-thousandths', {
-  title: { en: '{{name}} asks for less than a byte', ko: '{{name}}의 메모리가 1바이트도 안 돼요' },
+  title: { en: '{{name}} uses the wrong memory unit', ko: '{{name}}의 메모리 단위가 잘못됐어요' },
   usual: {
-    en: 'The memory of `{{container}}` is `{{amount}}`, and `m` means thousandths of a byte. Did you mean `{{meant}}`?',
+    en: 'Container `{{container}}` sets memory to `{{amount}}`, but `m` means thousandths of a byte. Did you mean `{{meant}}`?',
     ko: '`{{container}}`의 메모리 값은 `{{amount}}`인데, `m`은 1000분의 1바이트예요. 이렇게 쓰려던 것 같아요: `{{meant}}`.',
   },
 });

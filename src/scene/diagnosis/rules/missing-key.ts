@@ -5,13 +5,13 @@ import { setField, describe, type Rule } from '../problem.ts';
 import { referencesOf, valueAt } from '../../apps/relations.ts';
 
 const texts = defineTexts('problem.missing-key', {
-  title: { en: 'The key {{key}} is missing', ko: '{{key}} 키가 없어요' },
+  title: { en: 'Key {{key}} is missing', ko: '{{key}} 키가 없어요' },
   usual: {
-    en: '`{{name}}` asks the {{targetKind}} `{{target}}` for the key `{{key}}`. It has only `{{keys}}`.',
+    en: '`{{name}}` needs key `{{key}}` from {{targetKind}} `{{target}}`, which only has `{{keys}}`.',
     ko: '`{{name}}`에 필요한 `{{key}}` 키가 `{{target}}` {{targetKind, kind}}에 없어요. 있는 키: `{{keys}}`.',
   },
   empty: {
-    en: '`{{name}}` asks the {{targetKind}} `{{target}}` for the key `{{key}}`. It has no keys.',
+    en: '`{{name}}` needs key `{{key}}` from {{targetKind}} `{{target}}`, which is empty.',
     ko: '`{{name}}`에 필요한 `{{key}}` 키가 `{{target}}` {{targetKind, kind}}에 없어요. 키가 하나도 없어요.',
   },
 });

@@ -14,16 +14,16 @@ const texts = defineTexts('problem.missing-reference', {
     ko: '{{target}} {{targetKind, kind, 이}} 없어요',
   },
   usual: {
-    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`, which does not exist.',
-    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 이}} 없어요.',
+    en: '{{kind}} `{{name}}` refers to {{targetKind}} `{{target}}`, which doesn’t exist.',
+    ko: '`{{name}}` {{kind, kind, 이}} 참조하는 `{{target}}` {{targetKind, kind, 이}} 없어요.',
   },
   meant: {
-    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`, which does not exist. Did you mean `{{meant}}`?',
-    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 이}} 없어요. 비슷한 이름: `{{meant}}`.',
+    en: '{{kind}} `{{name}}` refers to {{targetKind}} `{{target}}`, which doesn’t exist. Did you mean `{{meant}}`?',
+    ko: '`{{name}}` {{kind, kind, 이}} 참조하는 `{{target}}` {{targetKind, kind, 이}} 없어요. 비슷한 이름: `{{meant}}`.',
   },
   elsewhere: {
-    en: '{{kind}} `{{name}}` names the {{targetKind}} `{{target}}`. That is in the namespace `{{elsewhere}}`, and must be in the same one.',
-    ko: '`{{name}}` {{kind, kind, 이}} 가리키는 `{{target}}` {{targetKind, kind, 은}} `{{elsewhere}}` 네임스페이스에 있어요. 같은 네임스페이스에 있어야 해요.',
+    en: '{{kind}} `{{name}}` refers to {{targetKind}} `{{target}}`, which is in namespace `{{elsewhere}}`. They must be in the same namespace.',
+    ko: '`{{name}}` {{kind, kind, 이}} 참조하는 `{{target}}` {{targetKind, kind, 은}} `{{elsewhere}}` 네임스페이스에 있어요. 같은 네임스페이스에 있어야 해요.',
   },
 });
 

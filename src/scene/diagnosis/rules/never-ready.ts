@@ -4,21 +4,24 @@ import { findProbeFailure, repairProbe } from '../probes.ts';
 import { closeUpOfPod, containersWhere, describe, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.never-ready', {
-  title: { en: 'The readiness probe of {{name}} fails', ko: '{{name}}의 준비성 프로브가 실패해요' },
+  title: {
+    en: '{{name}} is failing its readiness probe',
+    ko: '{{name}}의 준비성 프로브가 실패해요',
+  },
   usual: {
-    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. It fails: `{{answer}}`. So the pod gets no traffic.',
+    en: 'The readiness probe for `{{container}}` (`{{probe}}`) fails with `{{answer}}`, so the pod gets no traffic.',
     ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 실패 이유: `{{answer}}`. 그래서 파드가 트래픽을 받지 못해요.',
   },
   status: {
-    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. The answer is `{{answer}}`. So the pod gets no traffic.',
+    en: 'The readiness probe for `{{container}}` (`{{probe}}`) returns `{{answer}}`, so the pod gets no traffic.',
     ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 응답 코드: `{{answer}}`. 그래서 파드가 트래픽을 받지 못해요.',
   },
   closed: {
-    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. That port is closed: the program listens on `{{open}}`. So the pod gets no traffic.',
-    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 그 포트는 닫혀 있고, 프로그램은 `{{open}}` 포트에서 기다려요. 그래서 파드가 트래픽을 받지 못해요.',
+    en: 'The readiness probe for `{{container}}` checks `{{probe}}`, but the container listens on `{{open}}`. The pod gets no traffic.',
+    ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 그 포트는 닫혀 있고, 컨테이너는 `{{open}}` 포트에서 수신해요. 그래서 파드가 트래픽을 받지 못해요.',
   },
   silent: {
-    en: 'The readiness probe of `{{container}}` tries `{{probe}}`. The port was not open. So the pod gets no traffic.',
+    en: 'The readiness probe for `{{container}}` checks `{{probe}}`, but nothing is listening there. The pod gets no traffic.',
     ko: '`{{container}}`의 준비성 프로브는 `{{probe}}` 검사를 해요. 포트가 열려 있지 않았어요. 그래서 파드가 트래픽을 받지 못해요.',
   },
 });

@@ -3,10 +3,10 @@ import { defineTexts } from '#actions/text.ts';
 import { closeUpOfPod, describe, unschedulable, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.no-node-fits', {
-  title: { en: 'No node takes {{name}}', ko: '{{name, 을}} 받아 줄 노드가 없어요' },
+  title: { en: '{{name}} can’t be scheduled', ko: '{{name, 을}} 스케줄링할 수 없어요' },
   usual: {
-    en: 'A pod of `{{name}}` waits for a node. The scheduler says: `{{message}}`',
-    ko: '`{{name}}`의 파드가 노드를 기다려요. 스케줄러의 답: `{{message}}`',
+    en: 'A `{{name}}` pod is Pending. The scheduler reports: `{{message}}`',
+    ko: '`{{name}}`의 파드가 Pending 상태예요. 스케줄러 메시지: `{{message}}`',
   },
 });
 

@@ -9,7 +9,7 @@ const texts = defineTexts('problem.no-node-has-label', {
     ko: '{{name}}에 필요한 레이블이 붙은 노드가 없어요',
   },
   usual: {
-    en: 'The pods of `{{name}}` need a node labelled `{{selector}}`. There is none.',
+    en: 'The `nodeSelector` in `{{name}}` requires `{{selector}}`, but no node matches.',
     ko: '`{{name}}`의 파드에는 `{{selector}}` 레이블이 붙은 노드가 필요해요. 그런 노드가 없어요.',
   },
 });

@@ -5,12 +5,12 @@ import { containersWhere, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.not-judged', {
   title: {
-    en: 'A script of {{name}} is not judged',
-    ko: '{{name}}의 스크립트는 판단하지 않았어요',
+    en: 'Part of a script in {{name}} wasn’t simulated',
+    ko: '{{name}}의 스크립트 일부는 시뮬레이션하지 않았어요',
   },
   usual: {
-    en: 'The container `{{container}}` needs `{{subject}}`, which only its real image can tell. That step counted as a success.',
-    ko: '`{{container}}` 컨테이너에 필요한 `{{subject}}` 항목은 실제 이미지로만 알 수 있어요. 그 단계는 성공으로 쳤어요.',
+    en: 'Container `{{container}}` needs `{{subject}}` from its real image. Terrarium assumed that this step succeeds.',
+    ko: '`{{container}}` 컨테이너에는 실제 이미지의 `{{subject}}` 항목이 필요해요. 이 단계는 성공했다고 가정했어요.',
   },
 });
 

@@ -4,10 +4,10 @@ import { findCondition } from '#api/meta/conditions.ts';
 import { closeUpOfPod, describe, livePods, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.not-set-up', {
-  title: { en: 'A pod of {{name}} cannot be set up', ko: '{{name}}의 파드를 준비할 수 없어요' },
+  title: { en: 'Pod setup is failing for {{name}}', ko: '{{name}}의 파드를 준비할 수 없어요' },
   usual: {
-    en: 'A pod of `{{name}}` does not start. The kubelet says: `{{message}}`',
-    ko: '`{{name}}`의 파드가 시작되지 않아요. kubelet의 보고: `{{message}}`',
+    en: 'A `{{name}}` pod can’t start. Its events say: `{{message}}`',
+    ko: '`{{name}}`의 파드가 시작되지 않아요. 이벤트 메시지: `{{message}}`',
   },
 });
 

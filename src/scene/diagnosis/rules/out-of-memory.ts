@@ -12,33 +12,33 @@ import {
 
 const texts = defineTexts('problem.out-of-memory', {
   title: { en: '{{name}} exceeds its memory limit', ko: '{{name, 이}} 메모리 상한을 넘어요' },
-  unlimitedTitle: { en: 'The memory ran out', ko: '메모리가 바닥났어요' },
+  unlimitedTitle: { en: 'Out of memory', ko: '메모리가 부족해요' },
   usual: {
     en: {
-      one: 'The container `{{container}}` needs more memory than its limit of `{{limit}}`. Linux has killed it.',
+      one: 'Container `{{container}}` exceeded its memory limit of `{{limit}}` and was OOMKilled.',
       other:
-        'The container `{{container}}` needs more memory than its limit of `{{limit}}`. Linux has killed it, and it has ended {{count}} times.',
+        'Container `{{container}}` exceeded its memory limit of `{{limit}}` and was OOMKilled. It has exited {{count}} times.',
     },
     ko: {
-      one: '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 리눅스가 강제 종료했어요.',
+      one: '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 강제 종료(OOMKilled)됐어요.',
       other:
-        '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 리눅스가 강제 종료했고, 지금까지 {{count}}번 끝났어요.',
+        '`{{container}}` 컨테이너가 상한 `{{limit}}`보다 많은 메모리를 써요. 강제 종료(OOMKilled)됐고, 지금까지 {{count}}번 종료됐어요.',
     },
   },
   unlimited: {
-    en: 'The container `{{container}}` has no limit of its own, and the memory of its pod or node ran out. Linux has killed it.',
-    ko: '`{{container}}` 컨테이너에는 자체 상한이 없고, 파드나 노드의 메모리가 바닥났어요. 리눅스가 강제 종료했어요.',
+    en: 'Container `{{container}}` was OOMKilled. It has no memory limit, but its pod or node ran out of memory.',
+    ko: '`{{container}}` 컨테이너에는 자체 상한이 없고, 파드나 노드의 메모리가 바닥났어요. 강제 종료(OOMKilled)됐어요.',
   },
   used: {
     en: {
-      one: 'The container `{{container}}` wanted `{{used}}` of memory, and its limit is `{{limit}}`. Linux has killed it.',
+      one: 'Container `{{container}}` needed `{{used}}` of memory, over its limit of `{{limit}}`, and was OOMKilled.',
       other:
-        'The container `{{container}}` wanted `{{used}}` of memory, and its limit is `{{limit}}`. Linux has killed it, and it has ended {{count}} times.',
+        'Container `{{container}}` needed `{{used}}` of memory, over its limit of `{{limit}}`, and was OOMKilled. It has exited {{count}} times.',
     },
     ko: {
-      one: '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 리눅스가 강제 종료했어요.',
+      one: '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 강제 종료(OOMKilled)됐어요.',
       other:
-        '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 리눅스가 강제 종료했고, 지금까지 {{count}}번 끝났어요.',
+        '`{{container}}` 컨테이너가 메모리를 `{{used}}` 쓰려고 했는데, 상한은 `{{limit}}`예요. 강제 종료(OOMKilled)됐고, 지금까지 {{count}}번 종료됐어요.',
     },
   },
 });

@@ -4,9 +4,9 @@ import { defineTexts } from '#actions/text.ts';
 import { creationFailure, kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.pods-refused', {
-  title: { en: 'The pods of {{name}} are refused', ko: '{{name}}의 파드가 거부돼요' },
+  title: { en: '{{name}} can’t create pods', ko: '{{name}}의 파드가 거부돼요' },
   usual: {
-    en: '`{{name}}` is stored, but its pods are refused: `{{message}}`',
+    en: '{{kind}} `{{name}}` was created, but the API server rejects its pods: `{{message}}`',
     ko: '`{{name}}` {{kind, kind, 은}} 저장됐지만 파드가 거부돼요: `{{message}}`',
   },
 });

@@ -6,11 +6,11 @@ import { setField, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.policy-misses-port', {
   title: {
-    en: 'A policy allows the wrong port of {{callee}}',
-    ko: '정책이 {{callee}}의 엉뚱한 포트를 허용해요',
+    en: 'A NetworkPolicy allows the wrong port for {{callee}}',
+    ko: '네트워크 정책이 {{callee}}의 잘못된 포트를 허용해요',
   },
   usual: {
-    en: 'The policy `{{name}}` allows port `{{port}}`, which is that of the Service `{{service}}`. A policy sees the port of the pods, and that is `{{target}}`.',
+    en: 'NetworkPolicy `{{name}}` allows port `{{port}}`, the port of Service `{{service}}`. Policies apply to the pod’s port, which is `{{target}}`.',
     ko: '`{{name}}` 정책은 `{{service}}` 서비스의 포트인 `{{port}}`번을 허용해요. 정책은 파드의 포트를 보는데, 그것은 `{{target}}`번이에요.',
   },
 });

@@ -6,12 +6,12 @@ import { containersWhere, arePortsAssumed, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.probe-port-undeclared', {
   title: {
-    en: 'A probe of {{name}} may ask the wrong port',
+    en: 'A probe in {{name}} may check the wrong port',
     ko: '{{name}}의 프로브 포트가 틀렸을 수 있어요',
   },
   usual: {
-    en: 'The `{{probe}}` of `{{container}}` asks port `{{port}}`, and the pod declares only `{{declared}}`. It passes only if the program listens there too.',
-    ko: '`{{container}}`의 `{{probe}}`는 `{{port}}` 포트를 검사하는데, 파드가 선언한 포트는 `{{declared}}`뿐이에요. 프로그램이 그 포트도 열어야 통과해요.',
+    en: 'The `{{probe}}` for `{{container}}` checks port `{{port}}`, but the pod only declares `{{declared}}`. It passes only if the app listens there too.',
+    ko: '`{{container}}`의 `{{probe}}`는 `{{port}}` 포트를 검사하는데, 파드가 선언한 포트는 `{{declared}}`뿐이에요. 앱이 그 포트도 열어야 통과해요.',
   },
 });
 

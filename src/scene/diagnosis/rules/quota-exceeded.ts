@@ -4,14 +4,17 @@ import { containersOf } from '../../apps/application.ts';
 import { creationFailure, kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.quota-exceeded', {
-  title: { en: 'A quota refuses a pod of {{name}}', ko: '쿼터가 {{name}}의 파드를 거부해요' },
+  title: {
+    en: 'A ResourceQuota blocks pods for {{name}}',
+    ko: '쿼터가 {{name}}의 파드를 거부해요',
+  },
   usual: {
-    en: 'The quota `{{quota}}` allows `{{limited}}`, and `{{used}}` is used. The next pod of `{{name}}` needs `{{requested}}`.',
+    en: 'ResourceQuota `{{quota}}` allows `{{limited}}`, and `{{used}}` is in use. The next `{{name}}` pod needs `{{requested}}`.',
     ko: '`{{quota}}` 쿼터의 한도는 `{{limited}}`, 사용량은 `{{used}}`예요. `{{name}}`의 다음 파드에는 `{{requested}}`만큼 더 필요해요.',
   },
   unset: {
-    en: 'The quota `{{quota}}` counts resources that the pods of `{{name}}` do not state: `{{needs}}`.',
-    ko: '`{{quota}}` 쿼터가 세는 리소스를 `{{name}}`의 파드가 지정하지 않았어요: `{{needs}}`.',
+    en: 'ResourceQuota `{{quota}}` requires values that the `{{name}}` pods don’t set: `{{needs}}`.',
+    ko: '`{{quota}}` 리소스쿼터가 요구하는 값을 `{{name}}`의 파드가 지정하지 않았어요: `{{needs}}`.',
   },
 });
 

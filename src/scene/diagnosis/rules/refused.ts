@@ -4,10 +4,10 @@ import { parseRef } from '../../apps/catalog.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.refused', {
-  title: { en: 'The API server refused {{name}}', ko: 'API 서버가 {{name, 을}} 거부했어요' },
+  title: { en: 'The API server rejected {{name}}', ko: 'API 서버가 {{name, 을}} 거부했어요' },
   usual: {
-    en: '{{kind}} `{{name}}` is not stored as you wrote it. The server says: `{{message}}`',
-    ko: '`{{name}}` {{kind, kind, 은}} 작성한 대로 저장되지 않았어요. 서버의 답: `{{message}}`',
+    en: '{{kind}} `{{name}}` wasn’t applied: `{{message}}`',
+    ko: '`{{name}}` {{kind, kind, 이}} 적용되지 않았어요: `{{message}}`',
   },
 });
 

@@ -6,18 +6,18 @@ import { findNearMiss } from '../../apps/near-miss.ts';
 import { setField, describe, formatLabels, kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.selector-finds-nothing', {
-  title: { en: 'The Service {{name}} finds no pod', ko: '{{name}} 서비스가 파드를 찾지 못해요' },
+  title: { en: 'Service {{name}} has no endpoints', ko: '{{name}} 서비스에 엔드포인트가 없어요' },
   usual: {
-    en: 'The Service `{{name}}` looks for `{{selector}}`. No pod in its namespace has these labels.',
-    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블을 찾아요. 같은 네임스페이스에 이 레이블이 붙은 파드가 없어요.',
+    en: 'Service `{{name}}` selects `{{selector}}`, but no pods in its namespace match.',
+    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블로 파드를 선택해요. 같은 네임스페이스에 이 레이블이 붙은 파드가 없어요.',
   },
   meant: {
-    en: 'The Service `{{name}}` looks for `{{selector}}`. The pods of `{{meant}}` are labelled `{{labels}}`.',
-    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블을 찾아요. `{{meant}}`의 파드에는 `{{labels}}` 레이블이 붙어 있어요.',
+    en: 'Service `{{name}}` selects `{{selector}}`, but the `{{meant}}` pods have `{{labels}}`.',
+    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블로 파드를 선택해요. `{{meant}}`의 파드에는 `{{labels}}` 레이블이 붙어 있어요.',
   },
   elsewhere: {
-    en: 'The Service `{{name}}` looks for `{{selector}}`. Such pods are in the namespace `{{elsewhere}}`, and a Service sees only its own.',
-    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블을 찾아요. 그런 파드는 `{{elsewhere}}` 네임스페이스에 있고, 서비스는 자기 네임스페이스만 봐요.',
+    en: 'Service `{{name}}` selects `{{selector}}`, but the matching pods are in namespace `{{elsewhere}}`. A Service only selects pods in its own namespace.',
+    ko: '`{{name}}` 서비스는 `{{selector}}` 레이블로 파드를 선택해요. 그런 파드는 `{{elsewhere}}` 네임스페이스에 있고, 서비스는 같은 네임스페이스의 파드만 선택해요.',
   },
 });
 

@@ -4,10 +4,10 @@ import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { describe, kubectl, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.selects-no-pod', {
-  title: { en: '{{name}} selects no pod', ko: '{{name, 이}} 선택하는 파드가 없어요' },
+  title: { en: '{{name}} matches no pods', ko: '{{name, 이}} 선택하는 파드가 없어요' },
   usual: {
-    en: '{{kind}} `{{name}}` looks for `{{selector}}`. No pod in its namespace has these labels.',
-    ko: '`{{name}}` {{kind, kind, 은}} `{{selector}}` 레이블을 찾아요. 같은 네임스페이스에 그런 파드가 없어요.',
+    en: '{{kind}} `{{name}}` selects `{{selector}}`, but no pods in its namespace match.',
+    ko: '`{{name}}` {{kind, kind, 은}} `{{selector}}` 레이블로 파드를 선택해요. 같은 네임스페이스에 그런 파드가 없어요.',
   },
 });
 

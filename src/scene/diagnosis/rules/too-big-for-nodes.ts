@@ -6,13 +6,13 @@ import { containersOf, hasEnded } from '../../apps/application.ts';
 import { closeUpOfPod, setField, describe, unschedulable, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.too-big-for-nodes', {
-  title: { en: '{{name}} fits on no node', ko: '{{name, 이}} 들어갈 노드가 없어요' },
+  title: { en: '{{name}} doesn’t fit on any node', ko: '{{name, 이}} 들어갈 노드가 없어요' },
   cpu: {
-    en: 'A pod of `{{name}}` requests `{{asked}}` CPU. No node has more than `{{free}}` free.',
+    en: 'A `{{name}}` pod requests `{{asked}}` CPU, but no node has more than `{{free}}` available.',
     ko: '`{{name}}`의 파드는 CPU `{{asked}}`개를 요청해요. 가장 여유 있는 노드에도 `{{free}}`개만 남았어요.',
   },
   memory: {
-    en: 'A pod of `{{name}}` requests `{{asked}}` of memory. No node has more than `{{free}}` free.',
+    en: 'A `{{name}}` pod requests `{{asked}}` of memory, but no node has more than `{{free}}` available.',
     ko: '`{{name}}`의 파드는 메모리 `{{asked}}`를 요청해요. 가장 여유 있는 노드에도 `{{free}}`만 남았어요.',
   },
 });

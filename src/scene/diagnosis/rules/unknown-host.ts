@@ -8,11 +8,11 @@ import { kubectl, type Rule } from '../problem.ts';
 const texts = defineTexts('problem.unknown-host', {
   title: { en: 'No Service is named {{host}}', ko: '{{host}} 서비스가 없어요' },
   usual: {
-    en: 'The settings of `{{name}}` name the host `{{host}}`, and no Service has that name. That matters only if the program calls it.',
-    ko: '`{{name}}`의 설정에 `{{host}}` 호스트가 있는데, 그런 이름의 서비스가 없어요. 프로그램이 호출하지 않는다면 괜찮아요.',
+    en: '`{{name}}` is configured with host `{{host}}`, but no Service has that name. This only matters if the app connects to it.',
+    ko: '`{{name}}`의 설정에 `{{host}}` 호스트가 있는데, 그런 이름의 서비스가 없어요. 앱이 호출하지 않는다면 괜찮아요.',
   },
   meant: {
-    en: 'The settings of `{{name}}` name the host `{{host}}`, and no Service has that name. Did you mean `{{meant}}`?',
+    en: '`{{name}}` is configured with host `{{host}}`, but no Service has that name. Did you mean `{{meant}}`?',
     ko: '`{{name}}`의 설정에 `{{host}}` 호스트가 있는데, 그런 이름의 서비스가 없어요. 비슷한 이름: `{{meant}}`.',
   },
 });

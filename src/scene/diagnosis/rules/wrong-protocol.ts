@@ -6,11 +6,11 @@ import { arePortsAssumed, openPorts, setField, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.wrong-protocol', {
   title: {
-    en: 'The Service {{name}} has the wrong protocol',
+    en: 'Service {{name}} uses the wrong protocol',
     ko: '{{name}} 서비스의 프로토콜이 달라요',
   },
   usual: {
-    en: 'The Service `{{name}}` forwards only `{{protocol}}` to port `{{port}}`. The pods of `{{workload}}` speak `{{spoken}}` there.',
+    en: 'Service `{{name}}` only forwards `{{protocol}}` to port `{{port}}`, but the `{{workload}}` pods use `{{spoken}}` there.',
     ko: '`{{name}}` 서비스는 `{{port}}` 포트로 `{{protocol}}`만 전달해요. `{{workload}}`의 파드는 그 포트에서 `{{spoken}}`를 써요.',
   },
 });

@@ -23,28 +23,28 @@ import {
 
 const texts = defineTexts('problem.wrong-target-port', {
   title: {
-    en: 'The Service {{name}} uses a closed port',
+    en: 'Service {{name}} targets a closed port',
     ko: '{{name}} 서비스가 닫힌 포트로 보내요',
   },
   usual: {
-    en: 'The Service `{{name}}` sends to port `{{port}}`. The pods of `{{workload}}` listen on `{{open}}`.',
-    ko: '`{{name}}` 서비스는 `{{port}}` 포트로 보내요. `{{workload}}`의 파드는 `{{open}}` 포트에서 기다려요.',
+    en: 'Service `{{name}}` targets port `{{port}}`, but the `{{workload}}` pods listen on `{{open}}`.',
+    ko: '`{{name}}` 서비스는 `{{port}}` 포트로 보내요. `{{workload}}`의 파드는 `{{open}}` 포트에서 수신해요.',
   },
   named: {
-    en: 'The Service `{{name}}` sends to the port named `{{port}}`. The ports of `{{workload}}` are named `{{names}}`.',
+    en: 'Service `{{name}}` targets a port named `{{port}}`, but the ports in `{{workload}}` are named `{{names}}`.',
     ko: '`{{name}}` 서비스는 이름이 `{{port}}`인 포트로 보내요. `{{workload}}`에 있는 포트 이름: `{{names}}`.',
   },
   unnamed: {
-    en: 'The Service `{{name}}` sends to the port named `{{port}}`. No port of `{{workload}}` has a name.',
+    en: 'Service `{{name}}` targets a port named `{{port}}`, but `{{workload}}` has no named ports.',
     ko: '`{{name}}` 서비스는 이름이 `{{port}}`인 포트로 보내요. `{{workload}}`의 포트에는 이름이 없어요.',
   },
   declared: {
-    en: 'The Service `{{name}}` sends to port `{{port}}`. The containers of `{{workload}}` declare only `{{open}}`.',
+    en: 'Service `{{name}}` targets port `{{port}}`, but the containers in `{{workload}}` declare only `{{open}}`.',
     ko: '`{{name}}` 서비스는 `{{port}}` 포트로 보내요. `{{workload}}`의 컨테이너가 선언한 포트: `{{open}}`.',
   },
   loopback: {
-    en: 'The pods of `{{workload}}` listen on `127.0.0.1:{{port}}`, which only the pod itself can reach. They must listen on `0.0.0.0`.',
-    ko: '`{{workload}}`의 파드는 `127.0.0.1:{{port}}`에서 기다리는데, 이 주소는 파드 자신만 쓸 수 있어요. `0.0.0.0`에서 기다려야 해요.',
+    en: 'The `{{workload}}` pods listen on `127.0.0.1:{{port}}`, which is only reachable from inside the pod. Bind to `0.0.0.0` instead.',
+    ko: '`{{workload}}`의 파드는 `127.0.0.1:{{port}}`에서 수신해서 파드 안에서만 접속할 수 있어요. `0.0.0.0`에 바인딩하세요.',
   },
 });
 

@@ -93,7 +93,7 @@ export const askedErrors: readonly AskedError[] = [
     shows: [
       'superuser password is not specified',
       'POSTGRES_PASSWORD',
-      'The Service `web` has no pod',
+      'Service `web` has no endpoints',
       '`shop` depends',
     ],
   },
@@ -222,7 +222,7 @@ export const askedErrors: readonly AskedError[] = [
       .join(''),
     symptom: pods(/CreateContainerConfigError/),
     rule: 'missing-reference',
-    shows: ['Secret keys is missing', '`a` does not', '`f` does not'],
+    shows: ['Secret keys is missing', '`a` is affected', '`f` is affected'],
     fix: 'kubectl create secret generic keys --from-literal=a=b',
   },
   {
@@ -490,7 +490,7 @@ export const askedErrors: readonly AskedError[] = [
       }),
     symptom: pods(/Init:0\/1/),
     rule: 'image-not-pulled',
-    shows: ['reddis', '`web` waits for it'],
+    shows: ['reddis', '`web` is waiting for it'],
   },
   {
     name: 'quota',
@@ -560,7 +560,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: noAnswer,
     rule: 'etcd-without-majority',
     state: 'down',
-    line: /^Nothing can be changed: etcd has 1 of 3\. Your application still answers$/,
+    line: /^Changes are blocked: etcd has 1 of 3 members\. Your application still answers$/,
   },
   {
     name: 'a lost majority and a dead worker',
@@ -570,7 +570,7 @@ export const clusterErrors: readonly ClusterError[] = [
     rule: 'etcd-without-majority',
     others: ['node-lost'],
     state: 'down',
-    line: /etcd has 1 of 3\. Some requests fail$/,
+    line: /etcd has 1 of 3 members\. Some requests fail$/,
   },
   {
     name: 'one master of three',
@@ -579,7 +579,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: nodes(/m2-k8s +NotReady/),
     rule: 'outage',
     state: 'degraded',
-    line: /^m2 has no power\. Changes work, and your application answers$/,
+    line: /^m2 is powered off\. Changes work, and your application answers$/,
   },
   {
     name: 'a stopped API server',
@@ -588,7 +588,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: nodes(/refused/),
     rule: 'no-api-server',
     state: 'down',
-    line: /no API server works\. Your application still answers/,
+    line: /no API server is available\. Your application still answers/,
     fix: move('/tmp/kube-apiserver.yaml', manifests),
   },
   {
@@ -601,7 +601,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: ['kubectl get pod new', /Pending/],
     rule: 'no-leader',
     state: 'degraded',
-    line: /^No scheduler works/,
+    line: /^No scheduler is active/,
     fix: move('/tmp/kube-scheduler.yaml', manifests),
   },
   {
@@ -611,7 +611,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: nodes(/w1-k8s +NotReady/),
     rule: 'node-lost',
     state: 'degraded',
-    line: /^The kubelet on w1 does not run/,
+    line: /^The kubelet on w1 isn’t running/,
     fix: 'ssh w1-k8s systemctl start kubelet',
   },
   {
@@ -631,7 +631,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: ['kubectl exec deploy/web -- curl -m 2 web', /resolve|timed out/i],
     rule: 'dns-down',
     state: 'down',
-    line: /DNS does not answer\. All requests fail/,
+    line: /DNS is down\. All requests fail/,
     fix: 'kubectl scale deploy coredns -n kube-system --replicas=2',
   },
   {
@@ -654,7 +654,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: ['kubectl get endpointslices', /<unset>/],
     rule: 'requests-fail',
     state: 'down',
-    line: /^Requests to web fail$/,
+    line: /^Requests to web are failing$/,
     fix: 'kubectl scale deploy web --replicas=3',
   },
 ];
