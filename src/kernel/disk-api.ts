@@ -36,6 +36,11 @@ export interface Disk {
    * machine's fsync time.
    */
   sync(path: string): Task<void>;
+  /**
+   * Like a non-blocking flock: takes an exclusive lock until this process exits. Returns false if
+   * another process on the machine holds it.
+   */
+  tryLock(path: string): boolean;
   /** Like inotify: returns a mailbox that receives the path of each change under `folder`. */
   watch(folder: string): Mailbox<string>;
   /** The mode and owner of a file or folder. Empty if none were set (root, 0644 or 0755). */

@@ -289,6 +289,8 @@ const disk: Disk = {
   refusesWrite: unsupported,
   listFolders: () => [],
   mountPoints: [],
+  // Only simulated databases lock files, and they never run on the real disk.
+  tryLock: () => true,
   setAttributes: unsupported,
 };
 

@@ -124,6 +124,14 @@ export class DiskView implements Disk {
     return parts.length === 0 ? done : nowhere;
   }
 
+  tryLock(path: string): boolean {
+    const { locks } = this.disk;
+    for (const [locked, holder] of locks) if (holder.dead) locks.delete(locked);
+    const file = this.place(path).path;
+    if (!locks.has(file)) locks.set(file, this.owner);
+    return locks.get(file) === this.owner;
+  }
+
   ageMs(path: string): number {
     return this.disk.ageMs(this.place(path, false).path);
   }

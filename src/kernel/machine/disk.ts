@@ -91,6 +91,8 @@ export class MachineDisk {
   computed: ComputedFiles | undefined;
   /** Newest first. */
   tmpfs: readonly Tmpfs[] = [];
+  /** The process that last locked each path. A dead one no longer holds its lock. */
+  readonly locks = new Map<string, { readonly dead: boolean }>();
   private hasAllocations = false;
   private readonly files = new Map<string, File>();
   /** All paths, kept sorted so that listing a folder needs no sort. Built on first use. */
