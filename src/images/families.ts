@@ -28,8 +28,11 @@ const rows: Readonly<Record<string, { readonly family?: Family; readonly adds?: 
   'docker.io/library/python': {},
 };
 
+const shells = ['sh', 'ash', 'bash'];
+
 /** The usual tools that the image lacks; undefined if that is not known. */
 export function findMissingTools(repository: string, tag: string): readonly string[] | undefined {
+  if (repository.startsWith('gcr.io/distroless/') && !tag.includes('debug')) return shells;
   const row = Object.hasOwn(rows, repository) ? rows[repository] : undefined;
   const family = row !== undefined && tag.includes('alpine') ? 'alpine' : row?.family;
   // nginx's slim variant is the base of its Alpine one, which only then adds curl.
@@ -53,7 +56,7 @@ export const usualTools: ReadonlySet<string> = new Set(
 export const installedPackagesFile = '/var/lib/installed-packages';
 
 /**
- * A missing bash is refused, because that is a mistake that people must learn to read. Other tools
+ * A missing shell is refused, because that is a mistake that people must learn to read. Other tools
  * are lent, so that a learner can look around. `readInstalled` reads `installedPackagesFile`.
  */
 export function judgeTool(
@@ -63,7 +66,7 @@ export function judgeTool(
 ): 'held' | 'lent' | 'missing' {
   if (missingTools?.includes(name) !== true) return 'held';
   const installed = readInstalled();
-  if (name === 'bash') return installed?.split('\n').includes(name) ? 'held' : 'missing';
+  if (shells.includes(name)) return installed?.split('\n').includes(name) ? 'held' : 'missing';
   // Packages are not named after their tools, so any of them may have brought this one.
   return installed === undefined ? 'lent' : 'held';
 }

@@ -1,4 +1,5 @@
 // An image as registries serve it and nodes keep it: its entry point, programs and size.
+import { declaredVolumeOf, findDatabaseImage } from '#wire/database-images.ts';
 import { findMissingTools } from './families.ts';
 import { type KnownImage, type ServerDescription, versionOf } from './known/known-image.ts';
 import { systemFiles } from './system-files.ts';
@@ -34,6 +35,8 @@ export interface ImageContent {
   readonly env?: Readonly<Record<string, string>>;
   /** Its Dockerfile's EXPOSE. A stand-in listens there. */
   readonly exposedPorts?: readonly number[];
+  /** Its Dockerfile's VOLUME. */
+  readonly volume?: string;
   /** Its Dockerfile's WORKDIR. */
   readonly workingDir?: string;
   /** Number of the user that it runs as; root when absent. */
@@ -85,6 +88,8 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (Object.keys(held).length > 0) content.programs = held;
   const missingTools = findMissingTools(image.repository, tag);
   if (missingTools !== undefined) content.missingTools = missingTools;
+  const database = findDatabaseImage(`${image.repository}:${tag}`);
+  if (database !== undefined) content.volume = declaredVolumeOf(database);
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;

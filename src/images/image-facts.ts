@@ -18,6 +18,8 @@ export interface ImageFacts {
   readonly declaredBy?: { readonly podUid: string; readonly container: string } | undefined;
   /** The process is the container's command, or was started by it. */
   readonly isCommand?: boolean;
+  /** The program that the pod runs in place of the image's default command. */
+  readonly podCommand?: string;
   /** The files that the container's command removes, so that their absence is known. */
   readonly removedFiles?: readonly string[];
   /** A person started the program with exec, and waits for its result. */

@@ -6,6 +6,7 @@ import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { traceAssumed } from './guesses.ts';
 import { type AppPort, serveApp, signOwnCertificate } from './http-app.ts';
+import { otherFlags, reportIgnored } from './ignored-settings.ts';
 import { readImageFacts } from './image-facts.ts';
 import { type ServerDescription, versionOf } from './known/known-image.ts';
 import { findAddressesInFlags, inferPorts } from './listening-ports.ts';
@@ -31,6 +32,7 @@ export const imageServer: Program = {
     const ports = addresses.map(({ port }) => port);
     const known = { ...values, ports: ports.join(', '), port: `${ports[0] ?? ''}` };
     traceAssumed(host, 'memory', facts?.image ?? '');
+    reportIgnored(host, findIgnoredFlags(server, args));
     for (const line of server.log ?? []) host.output.write(`${fill(host, line, known)}\n`);
     if (server.exitCode !== undefined) return server.exitCode;
     const isConfigured =
@@ -50,6 +52,18 @@ export const imageServer: Program = {
     return yield* serve(host, server, all, known, true);
   },
 };
+
+/** A flag has an effect only if it sets the address, or the server's description uses it. */
+function findIgnoredFlags(server: ServerDescription, args: readonly string[]): readonly string[] {
+  const description = JSON.stringify(server);
+  const rest = args.filter((arg, at) => {
+    const value = args.slice(at + 1, at + 2).filter((next) => !next.startsWith('-'));
+    return findAddressesInFlags([arg, ...value], {}).length === 0;
+  });
+  return otherFlags(rest).filter(
+    (flag) => !description.includes(`{flag:${flag.replace(/^-+/, '')}`),
+  );
+}
 
 /** Every container has some mounts. The others are the pod's volumes. */
 const isVolume = (path: string): boolean =>

@@ -6,9 +6,10 @@ export interface AssumedEvent {
   readonly container: string;
   /**
    * memory: it is taken to fit its limit. ports: it listens on whichever ports its pod names, or on
-   * any. step: a step of its command, probe or hook counted as a success.
+   * any. step: a step of its command, probe or hook counted as a success. settings: the simulated
+   * program ignores some of its arguments or configuration.
    */
-  readonly what: 'memory' | 'ports' | 'step';
-  /** For a step, the file, variable, program or tool that it needed. Otherwise the image. */
+  readonly what: 'memory' | 'ports' | 'step' | 'settings';
+  /** What a step needed, or the names of the ignored settings. Otherwise the image. */
   readonly subject: string;
 }

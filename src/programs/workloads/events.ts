@@ -6,6 +6,8 @@
  */
 export interface WorkloadEvent {
   readonly type: 'workload.called';
+  /** Absent if a person ran the program. */
+  readonly podUid?: string | undefined;
   readonly host: string;
   readonly port: number;
   readonly outcome: 'ok' | 'failed';

@@ -5,6 +5,8 @@ import { formatTime } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveApp } from '#images/http-app.ts';
+import { reportIgnored } from '#images/ignored-settings.ts';
+import { readImageFacts } from '#images/image-facts.ts';
 import { readImageAttributes } from '#images/image-attributes.ts';
 import { DiskFull } from '#kernel/machine/disk-full.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -70,6 +72,8 @@ export const nginx: Program = {
         return say(`nginx: configuration file ${file} test is successful`);
       if (!args.includes('-s')) {
         requireWritableFolders(host, file, config);
+        if (daemonizes(host, args)) return 0;
+        reportIgnored(host, ignored);
         return yield* serve(host, config);
       }
       // `-s quit` is common in preStop hooks. The SIGTERM that follows the hook ends the server.
@@ -81,6 +85,20 @@ export const nginx: Program = {
     }
   },
 };
+
+/**
+ * The image's default command passes `daemon off;`. If the pod runs nginx without that, the first
+ * process forks and exits, which stops the container.
+ */
+function daemonizes({ env, disk }: Host, args: readonly string[]): boolean {
+  const { isCommand, podCommand = '' } = readImageFacts(env) ?? {};
+  if (isCommand !== true || !/(^|\/)nginx$/.test(podCommand) || !disk.exists(officialEntryPoint))
+    return false;
+  const files = [...disk.list('/etc/nginx'), ...args.filter((arg) => arg.startsWith('/'))];
+  return ![...args, ...files.map((path) => disk.readText(path) ?? '')].some((text) =>
+    /\bdaemon\s+off\b/.test(text),
+  );
+}
 
 const splitTarget = (url = '') => /^http:\/\/([^/$]+)(\/[^$]*)?/.exec(url)?.slice(1) ?? [];
 

@@ -1,4 +1,5 @@
 // Records each call that a workload makes to another server as one trace event.
+import { guessesOf } from '#images/guesses.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -17,24 +18,24 @@ export const findServerError = ({ status }: HttpResponse): string | undefined =>
  * is a failure too.
  */
 export function* traceCall<T>(
-  { trace }: Host,
+  caller: Host,
   { host, port }: Pick<WorkloadEvent, 'host' | 'port'>,
   call: Task<T>,
   findProblem?: (answer: T) => string | undefined,
 ): Task<T> {
-  const type = 'workload.called';
+  const { trace } = caller;
+  const podUid = guessesOf(caller)?.facts.declaredBy?.podUid;
+  const event = { type: 'workload.called', podUid, host, port } as const;
   try {
     const answer = yield* call;
     const reason = findProblem?.(answer);
     trace.emit<WorkloadEvent>(
-      reason === undefined
-        ? { type, host, port, outcome: 'ok' }
-        : { type, host, port, outcome: 'failed', reason },
+      reason === undefined ? { ...event, outcome: 'ok' } : { ...event, outcome: 'failed', reason },
     );
     return answer;
   } catch (error) {
     if (isUnreachable(error))
-      trace.emit<WorkloadEvent>({ type, host, port, outcome: 'failed', reason: error.message });
+      trace.emit<WorkloadEvent>({ ...event, outcome: 'failed', reason: error.message });
     throw error;
   }
 }

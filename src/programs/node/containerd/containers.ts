@@ -137,6 +137,7 @@ export class Containers {
       imageEnv: found.image.env ?? {},
       workingDir,
       imageFiles: found.image.files,
+      ...definedFields({ imageVolume: found.image.volume }),
       ...imageUserOf(found.image, config),
       ...imageGroupsOf(found.image, config),
       ...(isStandIn

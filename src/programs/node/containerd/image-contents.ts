@@ -65,6 +65,7 @@ export function computeImageFacts(
       isCommand: true,
       ...definedFields({
         declaredBy: isAttended ? undefined : { podUid, container: config.metadata.name },
+        podCommand: 'problem' in command ? undefined : command.argv0,
         isPartlyKnown: isAttended ? undefined : image.isPartlyKnown,
         removedFiles: removedFiles.length === 0 ? undefined : removedFiles,
         programs,

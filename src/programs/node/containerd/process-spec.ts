@@ -61,6 +61,14 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
       readOnly: mount.readonly,
       ...omitEmpty({ propagation: mount.propagation }),
     });
+  // An image's VOLUME gets a directory that lasts as long as the container, unless the pod mounts
+  // something at exactly that path. It hides that part of any volume mounted further up.
+  const { imageVolume } = record;
+  if (
+    imageVolume !== undefined &&
+    !mounts.some(({ path }) => path.replace(/\/+$/, '') === imageVolume)
+  )
+    mounts.push({ path: imageVolume, source: rootOf(record.id) + imageVolume });
   return {
     env,
     hostname: sandbox.config.hostname,

@@ -40,6 +40,8 @@ export interface ContainerRecord {
   readonly argv0?: string;
   readonly workingDir?: string | undefined;
   readonly imageEnv: Readonly<Record<string, string>>;
+  /** The path that its image declares as a VOLUME. */
+  readonly imageVolume?: string;
   /** Shared with the stored image, not copied. */
   readonly imageFiles?: Readonly<Record<string, string>> | undefined;
   /** Number of the image's own user, e.g. `1234`; root when absent. */

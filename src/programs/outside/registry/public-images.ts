@@ -3,6 +3,7 @@
 import { fakeDigest } from '#kernel/hash.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { catalog, type CatalogImage } from '#images/catalog.ts';
+import { findMissingTools } from '#images/families.ts';
 import { contentOf, type ImageContent, inventContent } from '#images/image-content.ts';
 import { findKnownImage } from '#images/known/known-images.ts';
 
@@ -18,7 +19,11 @@ export function publicImage(full: string, reference: string): ImageContent {
     };
   const tag = isDigest ? 'latest' : reference;
   const known = findKnownImage(full, tag);
-  return known === undefined ? inventContent(digest) : contentOf(known, tag, digest);
+  if (known !== undefined) return contentOf(known, tag, digest);
+  return {
+    ...inventContent(digest),
+    ...definedFields({ missingTools: findMissingTools(full, tag) }),
+  };
 }
 
 export function contentOfCatalogImage(entry: CatalogImage, tag: string): ImageContent {

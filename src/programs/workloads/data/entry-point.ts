@@ -77,3 +77,7 @@ export const unsimulatedTool = (name: string): Program => ({
     return 1;
   },
 });
+
+/** The value of a server's `--name=value` or `--name value`. */
+export const flagValue = (args: readonly string[], name: string): string | undefined =>
+  new RegExp(`--${name}[= ](\\S+)`).exec(args.join(' '))?.[1];

@@ -1,10 +1,11 @@
 // mongod: databases of documents, with ping, insert and find.
 import { formatMicroTime } from '#api/meta/time.ts';
+import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { imageProgram } from '#images/image-content.ts';
-import { readVariable, runInitScripts, asTool } from './entry-point.ts';
+import { flagValue, readVariable, runInitScripts, asTool } from './entry-point.ts';
 import type { Document, MongoStatement } from './mongo-statement.ts';
-import { serveSessions, type Session } from './session-server.ts';
+import { loopbackOnly, serveSessions, type Session } from './session-server.ts';
 
 export const protocol = 'mongodb';
 
@@ -89,11 +90,10 @@ class MongoServer {
 export const mongod: Program = asTool((_, version) => `db version v${version}`)({
   name: imageProgram('mongod'),
   *main(host, args) {
-    const flag = (name: string): string | undefined =>
-      new RegExp(`--${name}[= ](\\S+)`).exec(args.join(' '))?.[1];
+    reportIgnored(host, otherFlags(args, ['--port', '--dbpath', '--bind_ip', '--bind_ip_all']));
     const version = host.env['TERRARIUM_VERSION'] ?? '8.2.3';
-    const port = Number(flag('port') ?? 27017);
-    const folder = flag('dbpath') ?? '/data/db';
+    const port = Number(flagValue(args, 'port') ?? 27017);
+    const folder = flagValue(args, 'dbpath') ?? '/data/db';
     host.usage.memoryBytes = 90_000_000;
     const log = (component: string, id: number, msg: string, attr = ''): void => {
       const timestamp = formatMicroTime(host.clock.wallMs()).slice(0, 23);
@@ -108,6 +108,12 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
       `,"attr":{"pid":1,"port":${port},"dbPath":"${folder}","architecture":"64-bit","host":"${host.hostname}"}`,
     );
     log('CONTROL', 23403, 'Build Info', `,"attr":{"buildInfo":{"version":"${version}"}}`);
+    if (!host.disk.tryLock(`${folder}/mongod.lock`)) {
+      host.output.error(
+        `DBPathInUse: Unable to lock the lock file: ${folder}/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the ${folder} directory\n`,
+      );
+      return 100;
+    }
     yield* host.clock.sleep(600);
     log('NETWORK', 23016, 'Waiting for connections', `,"attr":{"port":${port},"ssl":"off"}`);
     const path = `${folder}/collections`;
@@ -125,6 +131,11 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
       );
     }
     const server = new MongoServer(host, path, data);
-    return yield* serveSessions(host, { protocol, port, open: () => server.open() });
+    return yield* serveSessions(host, {
+      protocol,
+      ip: loopbackOnly(flagValue(args, 'bind_ip')),
+      port,
+      open: () => server.open(),
+    });
   },
 });

@@ -2,6 +2,7 @@
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { formatMicroTime } from '#api/meta/time.ts';
+import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -9,12 +10,13 @@ import { DnsError } from '#wire/dns-resolver.ts';
 import { imageProgram } from '#images/image-content.ts';
 import {
   askPassword,
+  flagValue,
   readVariable,
   runInitScripts,
   asTool,
   unsimulatedTool,
 } from './entry-point.ts';
-import { SessionClient } from './session-server.ts';
+import { loopbackOnly, SessionClient } from './session-server.ts';
 import type { SqlError, SqlResult, StoredData } from './sql-engine.ts';
 import { isLoopback, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
 import type { Value } from './sql-syntax.ts';
@@ -44,6 +46,20 @@ function initialise(host: Host): StoredData | undefined {
   };
 }
 
+/** InnoDB retries once a second, this many times, before it gives up. */
+const lockAttempts = 100;
+
+function* lockData(host: Host, path: string): Task<boolean> {
+  for (let attempt = 0; attempt < lockAttempts; attempt++) {
+    if (host.disk.tryLock(path)) return true;
+    host.output.error(
+      `${formatMicroTime(host.clock.wallMs())} 1 [ERROR] [MY-012574] [InnoDB] Unable to lock ./ibdata1 error: 11\n`,
+    );
+    yield* host.clock.sleep(1000);
+  }
+  return false;
+}
+
 const serverNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
@@ -59,7 +75,12 @@ const serverNamed = (name: string): Program => ({
       );
     host.usage.memoryBytes = 380_000_000;
     note('Note', `Entrypoint script for ${product} Server ${version} started.`);
-    const path = `${/--datadir=(\S+)/.exec(args.join(' '))?.[1] ?? '/var/lib/mysql'}/ibdata1`;
+    reportIgnored(host, [
+      ...otherFlags(args, ['--datadir', '--server-id', '--bind-address']),
+      ...(configOf(host).match(/^[a-z][\w-]*/gm) ?? []).filter((key) => key !== 'server-id'),
+    ]);
+    const path = `${flagValue(args, 'datadir') ?? '/var/lib/mysql'}/ibdata1`;
+    if (!(yield* lockData(host, path))) return 1;
     let kept = host.disk.read(path) as StoredData | undefined;
     const isNew = kept === undefined;
     if (kept === undefined) {
@@ -102,6 +123,7 @@ const serverNamed = (name: string): Program => ({
     }
     return yield* serveSql(host, {
       protocol,
+      ip: loopbackOnly(flagValue(args, 'bind-address')),
       port: 3306,
       path,
       kept,

@@ -2,6 +2,7 @@
 import { saysNotSimulated } from '#api/limits/not-simulated.ts';
 import { type Options, readOptions, refuseOption } from '#client/options.ts';
 import { formatMicroTime } from '#api/meta/time.ts';
+import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -137,6 +138,9 @@ const postgres: Program = {
       host.output.write(
         '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
       );
+    // `-c name=value` is the same as `--name=value`.
+    const flags = args.map((arg, at) => (args[at - 1] === '-c' ? `--${arg}` : arg));
+    reportIgnored(host, otherFlags(flags, ['-p', '-c']));
     const portFlag = args.indexOf('-p');
     const port = Number(portFlag < 0 ? (host.env['PGPORT'] ?? 5432) : args[portFlag + 1]);
     log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`);

@@ -7,6 +7,7 @@ import type { Task } from '#kernel/task.ts';
 import { formatBody } from '#wire/http-text.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveApp } from '#images/http-app.ts';
+import { otherFlags, reportIgnored } from '#images/ignored-settings.ts';
 import { imageProgram } from '#images/image-content.ts';
 import { serveSessions, SessionClient } from './session-server.ts';
 
@@ -16,6 +17,7 @@ const memcached: Program = {
     const values = new Map<string, string>();
     const startedMs = host.clock.nowMs();
     host.usage.memoryBytes = 3_000_000;
+    reportIgnored(host, otherFlags(args, ['-p']));
     const port = Number(args[args.indexOf('-p') + 1]);
     return yield* serveSessions<string, string>(host, {
       protocol: 'memcached',

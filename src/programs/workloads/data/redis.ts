@@ -4,6 +4,7 @@ import { notSimulated } from '#api/limits/not-simulated.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { civilTime, formatMicroTime, months } from '#api/meta/time.ts';
 import { readOptions } from '#client/options.ts';
+import { reportIgnored } from '#images/ignored-settings.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -12,7 +13,13 @@ import { imageProgram } from '#images/image-content.ts';
 import { asTool } from './entry-point.ts';
 import { readingCommands, RedisStore, type Reply, type SavedKey } from './redis-store.ts';
 import { CommandReader, encodeReply, splitWords } from './resp.ts';
-import { serveSessions, type Session, type TextSession, SessionClient } from './session-server.ts';
+import {
+  loopbackOnly,
+  serveSessions,
+  type Session,
+  type TextSession,
+  SessionClient,
+} from './session-server.ts';
 
 const protocol = 'redis';
 type Question = readonly string[];
@@ -38,6 +45,10 @@ function readSettings(host: Host, args: readonly string[]): Map<string, string> 
   for (const flag of flags) apply(flag);
   return settings;
 }
+
+const simulatedSettings = new Set(
+  'appendonly bind dbfilename dir masterauth port replicaof requirepass save slaveof'.split(' '),
+);
 
 const noPasswordConfigured =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?';
@@ -102,11 +113,16 @@ class RedisServer {
       `1:C ${started} * Redis version=${version}, bits=64, commit=00000000, modified=0, pid=1, just started\n`,
     );
     this.log('*', `Running mode=standalone, port=${this.port}.`);
+    reportIgnored(
+      this.#host,
+      [...this.#settings.keys()].filter((name) => !simulatedSettings.has(name)),
+    );
     this.log('*', 'Server initialized');
     this.log('*', 'Ready to accept connections tcp');
     if (this.#master !== undefined) this.#host.tasks.spawn('replication', this.#follow());
     return yield* serveSessions<Question, Reply>(this.#host, {
       protocol,
+      ip: loopbackOnly(this.#settings.get('bind')),
       port: this.port,
       open: (remote) => this.#open(remote),
       openText: (remote) => this.#openText(remote),

@@ -1,6 +1,7 @@
 // The request-response protocol between simulated databases and their tools. Other clients are
 // disconnected.
 import { guessesOf } from '#images/guesses.ts';
+import { loopbackOf } from '#images/listening-ports.ts';
 import type { Connection, Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -20,6 +21,8 @@ export type TextSession = Session<string, string | { readonly lastWords: string 
 export interface ServerOptions<Q, A> {
   readonly protocol: string;
   readonly port: number;
+  /** The address to bind. By default, all of them. */
+  readonly ip?: string | undefined;
   readonly open: (remote: string) => Session<Q, A>;
   /** Answers a connection that sends text, as `nc` and real clients do. */
   readonly openText?: (remote: string) => TextSession;
@@ -27,13 +30,19 @@ export interface ServerOptions<Q, A> {
   readonly onTerminate?: () => void;
 }
 
+/** The loopback address, if a setting such as `127.0.0.1 -::1` lists nothing else. */
+export function loopbackOnly(addresses = ''): string | undefined {
+  const ips = addresses.split(/[\s,]+/).map((each) => loopbackOf(each.replace(/^-/, '')));
+  return ips.includes(undefined) ? undefined : ips[0];
+}
+
 /** Serves until SIGTERM; the exit code. */
 export function* serveSessions<Q, A>(
   host: Host,
-  { protocol, port, open, openText, onTerminate }: ServerOptions<Q, A>,
+  { protocol, ip = '', port, open, openText, onTerminate }: ServerOptions<Q, A>,
 ): Task<number> {
   const terminate = host.signals.catchTerminate();
-  const listener = host.network.listen(`:${port}`, { family: 'data' });
+  const listener = host.network.listen(`${ip}:${port}`, { family: 'data' });
   host.tasks.spawn(
     `port ${port}`,
     (function* (): Task<void> {

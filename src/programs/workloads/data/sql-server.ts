@@ -35,6 +35,7 @@ export interface SqlAnswer {
 
 export interface SqlServerOptions {
   readonly protocol: 'postgres' | 'mysql';
+  readonly ip?: string | undefined;
   readonly port: number;
   readonly path: string;
   readonly kept: StoredData;
@@ -59,6 +60,7 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
   };
   return yield* serveSessions<SqlQuestion, SqlAnswer>(host, {
     protocol: options.protocol,
+    ip: options.ip,
     port: options.port,
     onTerminate: options.onTerminate,
     open: (remote): Session<SqlQuestion, SqlAnswer> => {
