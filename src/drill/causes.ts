@@ -76,6 +76,26 @@ const texts = {
       ko: '매니페스트로는 막을 수 없어요. 클라이언트가 재시도하면 가려져요.',
     },
   }),
+  'data-locked': defineTexts('cause.data-locked', {
+    usual: {
+      en: 'The rolling update starts a new {{workload}} pod while the old one still locks {{directory}}.',
+      ko: '이전 파드가 {{directory}} 디렉터리를 잠그고 있는 동안 롤링 업데이트가 새 {{workload}} 파드를 시작해요.',
+    },
+    advice: {
+      en: 'Use the Recreate strategy, and plan for a short outage. With a readiness probe, a rolling update deadlocks on the lock.',
+      ko: 'Recreate 전략을 사용하고 짧은 중단에 대비하세요. 준비성 프로브가 있으면 롤링 업데이트가 잠금 때문에 교착 상태에 빠져요.',
+    },
+  }),
+  'data-lost': defineTexts('cause.data-lost', {
+    usual: {
+      en: 'The rollout erases the data in {{workload}}, because {{directory}} isn’t on a persistent volume.',
+      ko: '{{directory}} 디렉터리가 퍼시스턴트 볼륨에 있지 않아서 롤아웃하면 {{workload}}의 데이터가 사라져요.',
+    },
+    advice: {
+      en: 'Mount a PersistentVolumeClaim at the data directory.',
+      ko: '데이터 디렉터리에 PVC를 마운트하세요.',
+    },
+  }),
   'dead-node': defineTexts('cause.dead-node', {
     usual: {
       en: 'Requests went to the pod of {{workload}} on {{node}} until Kubernetes noticed the dead node.',

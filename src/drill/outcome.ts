@@ -26,7 +26,7 @@ export interface Outcome {
   readonly lostPerSecond: readonly number[];
   /** The most serious first. */
   readonly findings: readonly Finding[];
-  /** Why the rollout or the drain itself never ends. */
+  /** Why the rollout or the drain itself fails: it never ends, or it puts data at risk. */
   readonly obstacle?: Cause | undefined;
   /**
    * Virtual milliseconds from the fault to the last lost request or the end of the last outage.

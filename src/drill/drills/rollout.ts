@@ -3,6 +3,11 @@ import { defineTexts } from '#actions/text.ts';
 import type { Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Workload } from '#scene/apps/application.ts';
 import { wantedOf } from '#scene/apps/cards.ts';
+import {
+  findDatabaseStorage,
+  losesData,
+  rolloutContendsForLock,
+} from '#scene/apps/database-storage.ts';
 import { kubectl } from '#scene/diagnosis/problem.ts';
 import { makeCause, type Cause } from '../causes.ts';
 import { secondsOf, type Drill } from '../drill.ts';
@@ -42,6 +47,17 @@ export function findStuck(cluster: DrillCluster): Cause | undefined {
   return { ...cause, sentence: problem?.sentence ?? cause.sentence };
 }
 
+/** What a rollout does to a database's files. Counting lost requests wouldn't show it. */
+function findDataHazard(cluster: DrillCluster, workload: Workload): Cause | undefined {
+  const storage = findDatabaseStorage(cluster.app, workload);
+  if (storage === undefined) return undefined;
+  const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
+  const { directory } = storage;
+  if (rolloutContendsForLock(workload, storage))
+    return makeCause('data-locked', 'usual', blamed, { directory });
+  return losesData(storage) ? makeCause('data-lost', 'usual', blamed, { directory }) : undefined;
+}
+
 export const rollout: Drill = {
   dependsOnLuck: true,
   targets: (cluster) =>
@@ -56,7 +72,9 @@ export const rollout: Drill = {
     const tookMs = cluster.settle();
     return {
       remark: remarks.rollout({ count: wantedOf(workload), seconds: secondsOf(tookMs) }),
-      obstacle: tookMs === undefined ? findStuck(cluster) : undefined,
+      obstacle:
+        findDataHazard(cluster, workload) ??
+        (tookMs === undefined ? findStuck(cluster) : undefined),
     };
   },
 };

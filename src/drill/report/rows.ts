@@ -40,6 +40,8 @@ const badgeTexts = defineTexts('badge', {
   lost: { en: '{{lost}} lost', ko: '{{lost}}건 유실' },
   never: { en: 'no recovery', ko: '복구 안 됨' },
   stuck: { en: 'never ends', ko: '끝나지 않음' },
+  dataLost: { en: 'data lost', ko: '데이터 유실' },
+  dataLocked: { en: 'lock conflict', ko: '잠금 충돌' },
   unhealthy: { en: 'does not work', ko: '동작하지 않음' },
 });
 
@@ -189,6 +191,8 @@ export function rowsOf(report: Report): readonly Row[] {
 }
 
 function badgeOf(shown: Outcome, outcomes: readonly Outcome[]): Sentence {
+  if (shown.obstacle?.name === 'data-lost') return badgeTexts.dataLost();
+  if (shown.obstacle?.name === 'data-locked') return badgeTexts.dataLocked();
   if (shown.obstacle !== undefined) return badgeTexts.stuck();
   if (shown.recoveryMs === undefined) return badgeTexts.never();
   const [least, most] = [Math.min(...outcomes.map(lostOf)), Math.max(...outcomes.map(lostOf))];

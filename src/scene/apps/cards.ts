@@ -21,7 +21,7 @@ import {
   type Workload,
 } from './application.ts';
 import { append, parseRef, refOf, type Entry, type Ref } from './catalog.ts';
-import { dataChipOf } from './disks.ts';
+import { dataChipOf } from './database-storage.ts';
 import type { Card, Chip, Drawn, PolicyBoundary, Health, PodMark, PodSet } from './graph.ts';
 import { referencesOf, valueAt, type Reference } from './relations.ts';
 
@@ -256,7 +256,7 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
     .filter(({ object }) => matchesLabelSelector(object.spec?.selector, workload.labels));
   return [
     ...chips.values(),
-    ...[dataChipOf(workload) ?? []].flat(),
+    ...[dataChipOf(app, workload) ?? []].flat(),
     ...autoscalersOf(app, workload).map((entry) => ({
       ...drawn(entry),
       detail: describeAutoscaler(entry.object),

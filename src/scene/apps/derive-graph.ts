@@ -24,6 +24,8 @@ import {
   type Space,
   type Wire,
 } from './graph.ts';
+import { currentDrops } from '../diagnosis/policy-check.ts';
+import { isSetAside } from './demo.ts';
 import { disksOf } from './disks.ts';
 import { findNearMiss } from './near-miss.ts';
 import type { Rate } from './observations.ts';
@@ -123,7 +125,12 @@ class GraphBuilder {
           ({ name, isSystem, nodes, unused }) =>
             nodes.length > 0 || (!isSystem && (unused.length > 0 || name !== 'default')),
         )
-        .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || ascending(a.name, b.name)),
+        .sort(
+          (a, b) =>
+            Number(a.isSystem) - Number(b.isSystem) ||
+            Number(a.isDemo) - Number(b.isDemo) ||
+            ascending(a.name, b.name),
+        ),
       disks: disksOf(catalog),
       rates: Object.fromEntries(this.rates),
       dropped: Object.fromEntries(this.dropped),
@@ -181,7 +188,7 @@ class GraphBuilder {
     const nothing = `${service.ref}#pods`;
     drawing.add({ ref: nothing, id: '', kind: 'Pod', name: '', ...pill('missing', '', '') });
     drawing.wire(service.ref, nothing, 'broken');
-    const meant = findNearMiss(spec.selector ?? {}, app.workloadsIn(service.namespace));
+    const meant = findNearMiss(app, service);
     if (meant !== undefined) drawing.wire(nothing, meant.ref, 'near');
   }
 
@@ -244,7 +251,7 @@ class GraphBuilder {
   /** Draws the visitors and the calls that were traced, and counts the requests on each wire. */
   private addRequests(): void {
     const { app } = this;
-    const { visitors, calls, drops } = app.observed;
+    const { visitors, calls } = app.observed;
     for (const client of visitors) {
       const service = app.serviceNamed(client.target);
       const [name = '', namespace = 'default'] =
@@ -283,7 +290,7 @@ class GraphBuilder {
         : undefined;
       this.count(route?.id ?? this.wireTo(caller, service.ref, 'call'), call);
     }
-    for (const { source, target, transport, direction, policies } of drops) {
+    for (const { source, target, transport, direction, policies } of currentDrops(app)) {
       const service = transport === 'tcp' ? app.serviceAt(target) : undefined;
       const caller = app.workloadOf(app.podAt(source));
       const callee = app.workloadOf(app.podAt(target));
@@ -303,6 +310,7 @@ class GraphBuilder {
     return {
       name,
       isSystem,
+      isDemo: isSetAside(this.app, { namespace: name }),
       nodes: all,
       wires: [...wires.values()]
         .filter(({ from, to }) => nodes.has(from) && nodes.has(to))

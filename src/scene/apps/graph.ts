@@ -138,6 +138,8 @@ export interface Space {
   /** Empty for the custom resources that have no namespace. */
   readonly name: string;
   readonly isSystem: boolean;
+  /** It holds the demo shop, and the user has a workload of their own. It starts collapsed. */
+  readonly isDemo?: boolean;
   readonly nodes: readonly AppNode[];
   readonly wires: readonly Wire[];
   /** The objects that nothing uses. */

@@ -1,24 +1,38 @@
-// Finds the workload that a selector which matches nothing was probably meant for.
+// Finds the workload that a Service whose selector matches nothing was probably meant for.
+import type { Service } from '#api/generated/core-v1.ts';
 import { findMeant } from '#api/meta/distance.ts';
-import type { Labels } from '#api/meta/labels.ts';
-import type { Workload } from './application.ts';
+import { containersOf, type Application, type Workload } from './application.ts';
+import type { Entry } from './catalog.ts';
 
-/** The workload whose labels come closest to the selector. Undefined if two are equally close. */
-export function findNearMiss(
-  selector: Labels,
-  workloads: readonly Workload[],
-): Workload | undefined {
-  const score = ({ labels }: Workload): number =>
-    Object.entries(selector).reduce((sum, [key, value]) => {
-      if (labels[key] === value) return sum + 2;
-      const isSlip =
-        findMeant(
-          `${key}=${value}`,
-          Object.entries(labels).map((label) => label.join('=')),
-        ) !== undefined;
-      return sum + Number(isSlip || Object.values(labels).includes(value));
-    }, 0);
-  const [best, second] = workloads.toSorted((a, b) => score(b) - score(a));
-  if (best === undefined || second === undefined) return best;
-  return score(best) > score(second) ? best : undefined;
+/** The closest workload by labels, name and port. Undefined if none is close, or two are equally so. */
+export function findNearMiss(app: Application, service: Entry<Service>): Workload | undefined {
+  const { selector = {}, ports = [] } = service.object.spec ?? {};
+  const served = new Set(
+    app.catalog.list('Service', service.namespace).flatMap((each) => app.selectedBy(each)),
+  );
+  const score = (workload: Workload): number => {
+    const { labels, name } = workload;
+    const pairs = Object.entries(labels).map((label) => label.join('='));
+    const points = Object.entries(selector).map(([key, value]) => {
+      if (labels[key] === value) return 2;
+      const isTypo = Object.hasOwn(labels, key)
+        ? findMeant(value, [labels[key] ?? ''])
+        : findMeant(`${key}=${value}`, pairs);
+      return Number(isTypo !== undefined || Object.values(labels).includes(value));
+    });
+    // Another tier of the same app shares some labels, but has a Service of its own.
+    if (served.has(workload) && points.includes(0) && name !== service.name) return 0;
+    const sharesName = name.split('-')[0] === service.name.split('-')[0];
+    const sharesPort = containersOf(workload)
+      .flatMap(({ container }) => container.ports ?? [])
+      .some(({ containerPort }) => ports.some(({ targetPort }) => targetPort === containerPort));
+    return (
+      points.reduce((sum, each) => sum + each, 0) + (Number(sharesName) + Number(sharesPort)) / 2
+    );
+  };
+  const [best, second] = app
+    .workloadsIn(service.namespace)
+    .map((workload) => ({ workload, points: score(workload) }))
+    .sort((a, b) => b.points - a.points);
+  return best !== undefined && best.points > (second?.points ?? 0) ? best.workload : undefined;
 }

@@ -55,8 +55,21 @@ export interface ContainerFacts {
    * The part of an unknown image that a step of its script needed, and that was assumed to exist.
    */
   readonly assumedStep?: string;
+  /** The names of the arguments and settings that its simulated program ignores. */
+  readonly ignoredSettings?: string;
   /** The memory that it wanted when a limit last killed it. */
   readonly killedAtBytes?: number | undefined;
+}
+
+/** Requests from one client to one address that have failed, with no success since. */
+export interface Failure {
+  /** The client's IP address, or its pod's UID if the program itself reported the failure. */
+  readonly client: string;
+  /** `ip:port` as it was dialed, or `host:port` if the program reported it. */
+  readonly address: string;
+  readonly error: string;
+  /** The time from the first failure to the latest. */
+  readonly lastedMs: number;
 }
 
 /** The observations of one moment. Lists hold the latest first. */
@@ -71,6 +84,7 @@ export interface Observed {
   readonly calls: readonly (Omit<Connection, 'path'> & Rate)[];
   /** The drops since the last change of any NetworkPolicy. */
   readonly drops: readonly Drop[];
+  readonly failures: readonly Failure[];
   readonly refusals: readonly Refusal[];
   /** The denials since the last change of any role or binding. */
   readonly denials: readonly Denial[];
@@ -82,6 +96,7 @@ export const nothingObserved: Observed = {
   factsOf: () => undefined,
   calls: [],
   drops: [],
+  failures: [],
   refusals: [],
   denials: [],
   visitors: [],
@@ -106,6 +121,9 @@ const maxKeys = 3000;
 const rateSeconds = 3;
 /** A drop, a refusal or a call that nobody named is shown for this long. */
 const rememberedMs = 300_000;
+
+/** A failed request is forgotten if it isn't repeated within this time. */
+const failureMs = 30_000;
 
 /** Sets a key in a bounded map, and drops the oldest key if the map is full. */
 function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
@@ -146,6 +164,8 @@ export class Observations {
   private readonly listeners = new Logs<{ readonly addresses: readonly string[] }>(16);
   private readonly seconds = new Logs<{ sent: number; failed: number }>(400);
   private readonly drops = new Logs<Drop>(400);
+  /** An entry with an empty `error` marks a recovery. */
+  private readonly failures = new Logs<Failure>(400);
   private readonly ruleChanges = new Logs<object>(400);
   private readonly refusals = new Logs<{ readonly message: string }>(16);
   private readonly visitors = new Logs<Visitors>(4000);
@@ -176,7 +196,16 @@ export class Observations {
         // The address may have been another pod's.
         if (data.change === 'created') this.listeners.add(data.ip, atMs, { addresses: [] });
         return;
+      case 'workload.called':
+        if (data.podUid !== undefined)
+          this.noteResult(data.podUid, `${data.host}:${data.port}`, atMs, data.reason);
+        return;
       case 'net.opened':
+        // A connection that opens doesn't show that the server has stopped returning errors.
+        if (
+          this.failures.latest(`${data.source} ${data.remote}`)?.error.startsWith('HTTP') === false
+        )
+          this.noteResult(data.source, data.remote, atMs);
         if (data.family !== 'data') return;
         this.count(remember(this.connections, data.connection, { ...data, isNew: true }), atMs)
           .sent++;
@@ -188,6 +217,7 @@ export class Observations {
         const second = this.count(data, atMs);
         second.sent++;
         second.failed++;
+        this.noteResult(data.source, data.remote, atMs, data.code);
         return;
       }
       case 'net.dropped': {
@@ -246,6 +276,7 @@ export class Observations {
         this.updateFacts(`${data.podUid}/${data.name}`, atMs, {
           program: data.program,
           probes: {},
+          ignoredSettings: '',
         });
         return;
       case 'workload.assumed':
@@ -253,6 +284,10 @@ export class Observations {
           this.updateFacts(`${data.podUid}/${data.container}`, atMs, { isMemoryAssumed: true });
         if (data.what === 'ports')
           this.updateFacts(`${data.podUid}/${data.container}`, atMs, { arePortsAssumed: true });
+        if (data.what === 'settings')
+          this.updateFacts(`${data.podUid}/${data.container}`, atMs, {
+            ignoredSettings: data.subject,
+          });
         if (data.what === 'step')
           this.updateFacts(`${data.podUid}/${data.container}`, atMs, { assumedStep: data.subject });
         return;
@@ -305,11 +340,26 @@ export class Observations {
     const connection = this.connections.get(id);
     const frame = body as HttpFrame | null | undefined;
     if (connection === undefined) return;
-    if (frame?.kind === 'response' && frame.response.status >= 500)
-      this.count(connection, atMs).failed++;
+    if (frame?.kind === 'response') {
+      const { status } = frame.response;
+      const error = status >= 500 ? `HTTP status ${status}` : '';
+      if (error !== '') this.count(connection, atMs).failed++;
+      this.noteResult(connection.source, connection.remote, atMs, error);
+    }
     if (frame?.kind !== 'request') return;
     if (!connection.isNew) this.count(connection, atMs).sent++;
     connection.isNew = false;
+  }
+
+  /** Records the result of a request. Failures are sampled once a second. */
+  private noteResult(client: string, address: string, atMs: number, error = ''): void {
+    const key = `${client} ${address}`;
+    const last = this.failures.latest(key);
+    const isFailing = last !== undefined && last.error !== '' && atMs - last.atMs <= failureMs;
+    if (error === '' && !isFailing) return;
+    if (error !== '' && isFailing && atMs - last.atMs < 1000) return;
+    const lastedMs = isFailing ? last.lastedMs + atMs - last.atMs : 0;
+    this.failures.add(key, atMs, { client, address, error, lastedMs });
   }
 
   private noteStateChange({ machine, atMs }: TraceEvent, program: string): void {
@@ -377,6 +427,7 @@ export class Observations {
         return { source, remote, target, sent: mean('sent'), failed: mean('failed') };
       }),
       drops: recent(this.drops, afterChangeOf('policy')),
+      failures: recent(this.failures, atMs - failureMs).filter(({ error }) => error !== ''),
       denials: recent(this.denials, afterChangeOf('role')),
       refusals: recent(this.refusals).flatMap(({ key, message }) =>
         message === '' ? [] : [{ object: key, message }],

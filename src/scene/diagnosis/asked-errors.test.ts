@@ -56,14 +56,15 @@ describe('an application', () => {
     after = bench.apps().problems;
   }, 300_000);
 
-  it.each(askedErrors)('$name', ({ name, symptom, rule, shows, level = 'broken' }) => {
+  it.each(askedErrors)('$name', ({ name, symptom, rule, shows, leavesNote, level = 'broken' }) => {
     expect(printed.get(name)).toMatch(symptom[1]);
     const [first, ...others] = within(before, name);
     expect(first).toMatchObject({ rule, level });
     expect(others.filter((each) => each.level !== 'note').map(wordsOf)).toEqual([]);
     for (const words of shows) expect(first && wordsOf(first)).toContain(words);
     if (first !== undefined) expectWorded(first);
-    expect(within(after, name).map(wordsOf)).toEqual([]);
+    const left = within(after, name).map((each) => `${each.level} ${each.rule}`);
+    expect(left).toEqual(leavesNote === undefined ? [] : [`note ${leavesNote}`]);
   });
 });
 

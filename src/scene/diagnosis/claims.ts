@@ -1,8 +1,11 @@
-// Finds the claims that wait for a volume.
-import type { PersistentVolumeClaim } from '#api/generated/core-v1.ts';
+// Finds the claims that wait for a volume, and why each volume was ruled out.
+import { classNameOf, isReservedFor, mismatchOf } from '#api/core/volume-match.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from '#api/generated/core-v1.ts';
+import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import type { Application } from '../apps/application.ts';
 import { usesOf } from '../apps/cards.ts';
 import type { Entry, Ref } from '../apps/catalog.ts';
+import { formatLabels } from './problem.ts';
 
 /**
  * The claims that wait for a volume, each with the workloads that need it. If a workload waits for
@@ -22,4 +25,66 @@ export function* waitingClaims(
     if (!users.some((user) => told.has(user))) yield { claim, users };
     for (const user of users) told.add(user);
   }
+}
+
+/** The field that keeps a volume from binding to a claim, with its value on both sides. */
+interface Mismatch {
+  readonly field: string;
+  readonly offered: string;
+  readonly requested: string;
+}
+
+function findMismatch(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): Mismatch | undefined {
+  const {
+    spec,
+    metadata: { labels = {} },
+  } = volume;
+  const { selector, resources, volumeMode, accessModes } = claim.spec;
+  const differs = (field: string, offered = '', requested = '') => ({
+    field,
+    offered: offered || '""',
+    requested: requested || '""',
+  });
+  // This is the check that the binder itself makes.
+  switch (mismatchOf(volume, claim)) {
+    case 'requested PV is too small':
+      return differs('storage', spec.capacity?.['storage'], resources?.requests?.['storage']);
+    case 'storageClassName does not match':
+      return differs('storageClassName', classNameOf(volume), classNameOf(claim));
+    case 'incompatible volumeMode':
+      return differs('volumeMode', spec.volumeMode, volumeMode);
+    case 'incompatible accessMode':
+      return differs('accessModes', spec.accessModes?.join(', '), accessModes?.join(', '));
+    default:
+      if (selector === undefined || matchesLabelSelector(selector, labels)) return undefined;
+      return differs('labels', formatLabels(labels), formatLabelSelector(selector));
+  }
+}
+
+/**
+ * The volumes that a claim may have been meant for, closest first. One that neither has a mismatch
+ * nor is taken can be bound.
+ */
+export function candidateVolumes({ catalog }: Application, claim: PersistentVolumeClaim) {
+  const { volumeName } = claim.spec;
+  return catalog
+    .list('PersistentVolume')
+    .filter(({ name }) => !volumeName || name === volumeName)
+    .map((volume) => {
+      const { object } = volume;
+      const mismatch = findMismatch(object, claim);
+      const isTaken = object.spec.claimRef !== undefined && !isReservedFor(object, claim);
+      const objections = [
+        mismatch !== undefined,
+        isTaken,
+        classNameOf(object) !== classNameOf(claim),
+        isTaken && object.status?.phase === 'Bound',
+      ];
+      return { volume, mismatch, isTaken, distance: objections.filter(Boolean).length };
+    })
+    .filter(({ mismatch, isTaken }) => volumeName || !isTaken || mismatch === undefined)
+    .sort((a, b) => a.distance - b.distance);
 }

@@ -12,17 +12,22 @@ import { requestsFail } from './cluster-rules/requests-fail.ts';
 import { findConsequences, findDeadServices } from './consequences.ts';
 import { describeOutages } from './infrastructure.ts';
 import type { Application } from '../apps/application.ts';
-import type { Ref } from '../apps/catalog.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
+import { isSetAside } from '../apps/demo.ts';
 import { describe, type Finding, type Problem, type Rule } from './problem.ts';
 import { autoscalerWithoutMetrics } from './rules/autoscaler-without-metrics.ts';
 import { autoscalerWithoutRequests } from './rules/autoscaler-without-requests.ts';
 import { balancerWithoutAddress } from './rules/balancer-without-address.ts';
 import { budgetAllowsNothing } from './rules/budget-allows-nothing.ts';
 import { callDropped } from './rules/call-dropped.ts';
+import { callsFail } from './rules/calls-fail.ts';
 import { cannotStart } from './rules/cannot-start.ts';
 import { claimUnbound } from './rules/claim-unbound.ts';
 import { claimWithoutClass } from './rules/claim-without-class.ts';
+import { conditionFalse } from './rules/condition-false.ts';
 import { crashLoop } from './rules/crash-loop.ts';
+import { dataNotPersisted } from './rules/data-not-persisted.ts';
+import { dataShared } from './rules/data-shared.ts';
 import { dnsBlocked } from './rules/dns-blocked.ts';
 import { evicted } from './rules/evicted.ts';
 import { finalizerHolds } from './rules/finalizer-holds.ts';
@@ -35,12 +40,14 @@ import { memoryInThousandths } from './rules/memory-in-thousandths.ts';
 import { missingKey } from './rules/missing-key.ts';
 import { missingReference } from './rules/missing-reference.ts';
 import { neverReady } from './rules/never-ready.ts';
+import { noEndpoints } from './rules/no-endpoints.ts';
 import { noNodeFits } from './rules/no-node-fits.ts';
 import { noNodeHasLabel } from './rules/no-node-has-label.ts';
 import { notJudged } from './rules/not-judged.ts';
 import { notSetUp } from './rules/not-set-up.ts';
 import { notSimulated } from './rules/not-simulated.ts';
 import { outOfMemory } from './rules/out-of-memory.ts';
+import { podStuck } from './rules/pod-stuck.ts';
 import { podsRefused } from './rules/pods-refused.ts';
 import { policyMissesPort } from './rules/policy-misses-port.ts';
 import { policyNotEnforced } from './rules/policy-not-enforced.ts';
@@ -50,7 +57,9 @@ import { quotaExceeded } from './rules/quota-exceeded.ts';
 import { refused } from './rules/refused.ts';
 import { rolloutPaused } from './rules/rollout-paused.ts';
 import { selectorFindsNothing } from './rules/selector-finds-nothing.ts';
+import { selectorTooWide } from './rules/selector-too-wide.ts';
 import { selectsNoPod } from './rules/selects-no-pod.ts';
+import { settingsIgnored } from './rules/settings-ignored.ts';
 import { tooBigForNodes } from './rules/too-big-for-nodes.ts';
 import { unknownHost } from './rules/unknown-host.ts';
 import { wrongProtocol } from './rules/wrong-protocol.ts';
@@ -74,6 +83,7 @@ export const rules: readonly Rule[] = [
   missingReference,
   missingKey,
   selectorFindsNothing,
+  selectorTooWide,
   wrongProtocol,
   wrongTargetPort,
   wrongServicePort,
@@ -89,6 +99,7 @@ export const rules: readonly Rule[] = [
   dnsBlocked,
   policyMissesPort,
   callDropped,
+  dataShared,
   probeKills,
   cannotStart,
   crashLoop,
@@ -111,8 +122,16 @@ export const rules: readonly Rule[] = [
   unknownHost,
   notSimulated,
   notJudged,
+  settingsIgnored,
   otherOutages,
+  // These start from an observed failure, and report whatever the rules above left unexplained.
   requestsFail,
+  noEndpoints,
+  podStuck,
+  conditionFalse,
+  callsFail,
+  // This is a risk rather than a failure, so it must not count as the cause of one.
+  dataNotPersisted,
 ];
 
 const texts = defineTexts('consequence', {
@@ -220,6 +239,7 @@ function toProblem(app: Application, found: Found): Problem {
     rule: rule.name,
     level,
     certainty: found.certainty ?? 'known',
+    isObserved: found.isObserved,
     object: about.ref,
     title,
     headline: found.headline ?? title,
@@ -252,9 +272,10 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
     return rule !== refused && typeof created === 'string' && app.since(created) < youngMs;
   };
   const settled = found.filter((each) => !isYoung(each));
+  const isOfDemo = ({ object }: Problem) => Number(isSetAside(app, parseRef(object)));
   const problems = foldWaiting(app, mergeCauses(settled))
     .map((each) => toProblem(app, each))
-    .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level));
+    .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));
   return { problems, hasYoung: settled.length < found.length };
 }
 

@@ -3,6 +3,9 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isLasting, isOwn, isReady, type Application } from '../apps/application.ts';
 import { healthOf } from '../apps/cards.ts';
+import type { Entry } from '../apps/catalog.ts';
+import { isDemo, isSetAside } from '../apps/demo.ts';
+import { nameSome } from './consequences.ts';
 import { findOpenProbe } from './probes.ts';
 import type { Problem } from './problem.ts';
 import { elected } from '../closeups/subject.ts';
@@ -46,25 +49,35 @@ const texts = defineTexts('health', {
     ko: '확인 중: {{name}}의 프로브가 실패하고 있어요',
   },
   young: { en: 'Checking…', ko: '확인 중이에요' },
-  answers: { en: 'Your application still answers', ko: '애플리케이션은 계속 응답해요' },
-  both: {
-    en: 'Changes work, and your application answers',
-    ko: '변경할 수 있고, 애플리케이션도 응답해요',
-  },
   changes: { en: 'Changes still work', ko: '변경은 계속할 수 있어요' },
-  someFail: { en: 'Some requests fail', ko: '일부 요청이 실패해요' },
-  allFail: { en: 'All requests fail', ko: '모든 요청이 실패해요' },
   podsRun: {
     en: { one: 'One pod is still running', other: '{{count}} pods are still running' },
     ko: '파드 {{count}}개는 계속 실행돼요',
   },
-  podsAnswer: {
+});
+
+/** The keys are the values of `Answered`. */
+const serviceTexts = defineTexts('health.service', {
+  all: {
     en: {
-      one: 'One pod runs, and visitors reach it',
-      other: '{{count}} pods run, and visitors are answered',
+      one: 'Service {{names}} is still responding',
+      other: 'Services {{names}} are still responding',
     },
-    ko: '파드 {{count}}개가 실행 중이고, 방문자는 응답을 받아요',
+    ko: '{{names}} 서비스는 계속 응답해요',
   },
+  some: {
+    en: 'Some requests to {{names}} are failing',
+    ko: '{{names}} 서비스의 일부 요청이 실패해요',
+  },
+  none: {
+    en: 'All requests to {{names}} are failing',
+    ko: '{{names}} 서비스의 모든 요청이 실패해요',
+  },
+});
+const demoTexts = defineTexts('health.demo', {
+  all: { en: 'The demo shop is still responding', ko: '데모 쇼핑몰은 계속 응답해요' },
+  some: { en: 'Some demo shop requests are failing', ko: '데모 쇼핑몰의 일부 요청이 실패해요' },
+  none: { en: 'All demo shop requests are failing', ko: '데모 쇼핑몰의 모든 요청이 실패해요' },
 });
 
 /** The state of the whole cluster at one moment. It is plain data. */
@@ -122,24 +135,49 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
   return undefined;
 }
 
+const isUsers = (app: Application, entry: Entry): boolean =>
+  isOwn(entry) && !isSetAside(app, entry);
+
 /** The reader's pods that are ready, and whose machine has power. */
-function countRunningPods({ workloads, infrastructure }: Application): number {
+function countRunningPods(app: Application): number {
+  const { workloads, infrastructure } = app;
   return workloads
-    .flatMap((workload) => (isOwn(workload) ? workload.pods : []))
+    .flatMap((workload) => (isUsers(app, workload) ? workload.pods : []))
     .filter(isReady)
     .filter(({ object }) => infrastructure.outagesOf(object.spec?.nodeName ?? '', '').length === 0)
     .length;
 }
 
-function describeRest(app: Application, first: Problem): Sentence | undefined {
-  const answered = measureAnswers(app);
+/** How the visitors of the user's application fare, with a sentence that names what they visit. */
+function describeTraffic(app: Application): { answered: Answered; sentence?: Sentence } {
+  const visited = app.infrastructure.traffic
+    .map(({ target }) => ({
+      target,
+      service: app.serviceNamed(target),
+      answered: measureAnswers(app, (each) => each === target),
+    }))
+    .filter(
+      ({ service, answered }) =>
+        answered !== 'unmeasured' && !(service && isSetAside(app, service)),
+    );
+  const answered = measureAnswers(app, (target) => visited.some((each) => each.target === target));
+  if (answered === 'unmeasured') return { answered };
+  const subjects = visited.filter((each) => answered === 'all' || each.answered !== 'all');
+  if (subjects.every(({ service }) => service && isDemo(app, service)))
+    return { answered, sentence: demoTexts[answered]() };
+  const services = new Set(subjects.map(({ service, target }) => service ?? { name: target }));
+  return { answered, sentence: serviceTexts[answered](nameSome([...services])) };
+}
+
+function describeRest(
+  app: Application,
+  first: Problem,
+  traffic: Sentence | undefined,
+): Sentence | undefined {
   const isOfCluster = first.object.includes('//');
-  const saysChanges = isOfCluster && decideChanges(app.infrastructure) === 'work';
   if (first.rule === 'requests-fail') return undefined;
-  if (answered === 'none') return texts.allFail();
-  if (answered === 'some') return texts.someFail();
-  if (answered === 'all') return saysChanges ? texts.both() : texts.answers();
-  if (saysChanges) return texts.changes();
+  if (traffic !== undefined) return traffic;
+  if (isOfCluster && decideChanges(app.infrastructure) === 'work') return texts.changes();
   const count = countRunningPods(app);
   return isOfCluster && count > 0 ? texts.podsRun({ count }) : undefined;
 }
@@ -154,30 +192,33 @@ export function judgeHealth(
   hasYoung: boolean,
 ): ClusterHealth {
   const changes = decideChanges(app.infrastructure);
-  const answered = measureAnswers(app);
+  const { answered, sentence: traffic } = describeTraffic(app);
   const count = countRunningPods(app);
   const stillWorks: Sentence[] = [];
-  if (count > 0)
-    stillWorks.push((answered === 'all' ? texts.podsAnswer : texts.podsRun)({ count }));
+  if (count > 0) stillWorks.push(texts.podsRun({ count }));
+  if (traffic !== undefined && answered === 'all') stillWorks.push(traffic);
   if (changes === 'work') stillWorks.push(texts.changes());
   const facts = { changes, answered, stillWorks };
 
   const first = problems.find(({ level }) => level !== 'note');
   if (first !== undefined) {
-    const lasting = app.workloads.filter((each) => isOwn(each) && isLasting(each));
+    const lasting = app.workloads.filter((each) => isUsers(app, each) && isLasting(each));
     const isStopped = first.level === 'broken' && lasting.length > 0 && count === 0;
     const isBlocked = changes === 'fail' && first.level === 'broken';
     const state = isBlocked || isStopped || answered === 'none' ? 'down' : 'degraded';
-    const rest = describeRest(app, first);
+    const rest = describeRest(app, first, traffic);
     return { ...facts, state, line: rest ? [first.headline, rest] : [first.headline] };
   }
-  if (answered === 'none') return { ...facts, state: 'down', line: [texts.allFail()] };
-  if (answered === 'some') return { ...facts, state: 'degraded', line: [texts.someFail()] };
+  if (traffic !== undefined && answered !== 'all')
+    return { ...facts, state: answered === 'none' ? 'down' : 'degraded', line: [traffic] };
   const doubt =
     findUnsettledCluster(app) ??
     findUnsettledWorkload(app) ??
     (hasYoung ? texts.young() : undefined);
   if (doubt !== undefined) return { ...facts, state: 'looking', line: [doubt] };
+  // The map shows this traffic failing, so the line says so too, even if it may be intended.
+  const observed = problems.find(({ isObserved }) => isObserved);
+  if (observed !== undefined) return { ...facts, state: 'well', line: [observed.headline] };
   let allClear = problems.length > 0 ? texts.wellSoFar() : texts.well();
   if (app.infrastructure.machines.length === 0) allClear = texts.nothingSeen();
   return { ...facts, state: 'well', line: [allClear] };

@@ -6,10 +6,11 @@ import type {
   NetworkPolicyPort,
 } from '#api/generated/networking-v1.ts';
 import { findMeant } from '#api/meta/distance.ts';
-import { matchesLabelSelector } from '#api/meta/labels.ts';
+import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { containersOf, type Application, type Workload } from '../apps/application.ts';
 import { policiesOf } from '../apps/cards.ts';
 import type { Entry } from '../apps/catalog.ts';
+import type { Drop } from '../apps/observations.ts';
 import type { Field } from '../apps/relations.ts';
 
 type Direction = 'ingress' | 'egress';
@@ -20,6 +21,12 @@ export interface PolicyRule {
   readonly field: Field;
   readonly peers: readonly NetworkPolicyPeer[];
   readonly ports: readonly NetworkPolicyPort[];
+}
+
+/** One reason why a rule doesn't allow a call, and what the rule allows instead. */
+interface Objection {
+  readonly reason: 'ownNamespace' | 'otherNamespace' | 'noNamespace' | 'otherPods' | 'otherPort';
+  readonly allowed: string;
 }
 
 /** The policies that limit a workload in one direction, and all their rules for it. */
@@ -61,20 +68,51 @@ export function coversPort({ ports }: PolicyRule, callee: Workload, target: numb
   });
 }
 
-function coversPeer(app: Application, { policy, peers }: PolicyRule, other: Workload): boolean {
-  const namespaceLabels = app.catalog.get('Namespace', '', other.namespace)?.object.metadata.labels;
-  return (
-    peers.length === 0 ||
-    peers.some(({ ipBlock, namespaceSelector, podSelector = {} }) => {
-      // An IP range may contain a future pod's address, so it counts as allowing the call.
-      if (ipBlock !== undefined) return true;
-      const isInNamespace =
-        namespaceSelector === undefined
-          ? policy.namespace === other.namespace
-          : matchesLabelSelector(namespaceSelector, namespaceLabels);
-      return isInNamespace && matchesLabelSelector(podSelector, other.labels);
-    })
-  );
+/** The parts of a policy's peer that rule out a workload. Empty if the peer matches it. */
+function checkPeer(
+  app: Application,
+  { namespace }: Entry,
+  { ipBlock, namespaceSelector, podSelector = {} }: NetworkPolicyPeer,
+  other: Workload,
+): readonly Objection[] {
+  // An IP range may contain a future pod's address, so it counts as allowing the call.
+  if (ipBlock !== undefined) return [];
+  const objections: Objection[] = [];
+  if (namespaceSelector === undefined) {
+    if (namespace !== other.namespace)
+      objections.push({ reason: 'ownNamespace', allowed: namespace });
+  } else if (
+    !matchesLabelSelector(
+      namespaceSelector,
+      app.catalog.get('Namespace', '', other.namespace)?.object.metadata.labels,
+    )
+  ) {
+    const matchesAny = app.catalog
+      .list('Namespace')
+      .some(({ object }) => matchesLabelSelector(namespaceSelector, object.metadata.labels));
+    objections.push({
+      reason: matchesAny ? 'otherNamespace' : 'noNamespace',
+      allowed: formatLabelSelector(namespaceSelector),
+    });
+  }
+  if (!matchesLabelSelector(podSelector, other.labels))
+    objections.push({ reason: 'otherPods', allowed: formatLabelSelector(podSelector) });
+  return objections;
+}
+
+/** Each way in which a rule could allow a call, with what rules it out. */
+function candidatesOf(app: Application, rule: PolicyRule, other: Workload, isPortCovered: boolean) {
+  const { policy, field, peers, ports } = rule;
+  const allowed = ports
+    .map(
+      ({ port = '*', endPort, protocol = 'TCP' }) =>
+        `${endPort === undefined ? port : `${port}-${endPort}`}/${protocol}`,
+    )
+    .join(', ');
+  const ofPort: readonly Objection[] = isPortCovered ? [] : [{ reason: 'otherPort', allowed }];
+  const ofPeers =
+    peers.length === 0 ? [[]] : peers.map((peer) => checkPeer(app, policy, peer, other));
+  return ofPeers.map((ofPeer) => ({ policy, field, objections: [...ofPeer, ...ofPort] }));
 }
 
 /** Finds a label in the rules that is probably a typo for one of the labels of `other`. */
@@ -96,16 +134,34 @@ function findSlip(
   return undefined;
 }
 
+/** A rule for another port, such as the one for DNS, is less likely to be meant for this call. */
+const distanceOf = (objections: readonly Objection[]): number =>
+  objections.reduce((sum, { reason }) => sum + (reason === 'otherPort' ? 3 : 2), 0);
+
 /** Why the policies drop a call to this port of the callee's pods. Undefined if they let it pass. */
 export function findDrop(app: Application, caller: Workload, callee: Workload, port: number) {
   for (const direction of ['egress', 'ingress'] as const) {
     const [own, other] = direction === 'egress' ? [caller, callee] : [callee, caller];
     const { policies, rules } = limitsOf(app, own, direction);
     const [policy] = policies;
-    const forPeer = rules.filter((rule) => coversPeer(app, rule, other));
-    if (policy === undefined || forPeer.some((rule) => coversPort(rule, callee, port))) continue;
+    const [closest] = rules
+      .flatMap((rule) => candidatesOf(app, rule, other, coversPort(rule, callee, port)))
+      .sort((a, b) => distanceOf(a.objections) - distanceOf(b.objections));
+    if (policy === undefined || closest?.objections.length === 0) continue;
     const slip = findSlip(app, rules, direction === 'egress' ? 'to' : 'from', other);
-    return { direction, policy, slip };
+    return { direction, policy, slip, closest };
   }
   return undefined;
+}
+
+/** The observed drops, except those that a change of labels has fixed since. */
+export function currentDrops(app: Application): readonly Drop[] {
+  return app.observed.drops.filter(({ source, target, direction, transport }) => {
+    const [caller, callee] = [source, target].map((address) => app.workloadOf(app.podAt(address)));
+    if (caller === undefined || callee === undefined || transport !== 'tcp') return true;
+    // `findDrop` doesn't evaluate IP ranges, so the observation stands.
+    const { rules } = limitsOf(app, direction === 'egress' ? caller : callee, direction);
+    if (rules.some(({ peers }) => peers.some(({ ipBlock }) => ipBlock))) return true;
+    return findDrop(app, caller, callee, Number(target.split(':')[1])) !== undefined;
+  });
 }

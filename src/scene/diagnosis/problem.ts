@@ -43,6 +43,8 @@ export interface Problem {
   readonly level: 'broken' | 'warning' | 'note';
   /** `assumed` rests on a guess about a program. `not-judged` is beyond what Terrarium can know. */
   readonly certainty: 'known' | 'assumed' | 'not-judged';
+  /** Traffic was seen to fail. The health line mentions it, even if it's only a note. */
+  readonly isObserved?: boolean | undefined;
   /** A part of the cluster that is no API object has the kind `Cluster` or `Machine`. */
   readonly object: Ref;
   readonly title: Sentence;
@@ -78,7 +80,7 @@ export interface Problem {
  */
 export interface Finding
   extends
-    Pick<Problem, 'title' | 'sentence' | 'evidence' | 'why' | 'install' | 'repair'>,
+    Pick<Problem, 'title' | 'sentence' | 'evidence' | 'why' | 'install' | 'repair' | 'isObserved'>,
     Partial<
       Pick<
         Problem,

@@ -6,6 +6,7 @@ import { defineTexts } from '#actions/text.ts';
 import { findProblems, rules } from './find-problems.ts';
 import type { Rule } from './problem.ts';
 import { askedErrors, clusterErrors } from './testing/asked-errors.ts';
+import { ownApps } from './testing/own-apps.ts';
 import { laterTroubles } from '../apps/testing/later-troubles.ts';
 import { mistakes } from '../apps/testing/mistakes.ts';
 import { recordedApplication } from '../apps/testing/recorded.ts';
@@ -14,7 +15,7 @@ import { describeRules, expectWorded, wordsOf } from '../apps/testing/rule-tests
 describeRules(recordedApplication);
 
 it('leaves no rule untried', () => {
-  const tried = [...mistakes, ...laterTroubles, ...askedErrors, ...clusterErrors].map(
+  const tried = [...mistakes, ...laterTroubles, ...askedErrors, ...clusterErrors, ...ownApps].map(
     ({ rule }) => rule,
   );
   tried.push('policy-not-enforced');

@@ -7,7 +7,7 @@ import { Infrastructure } from '../../diagnosis/infrastructure.ts';
 import type { SceneRecord } from '../../records.ts';
 import { Application, containersOf } from '../application.ts';
 import { Catalog, type Warning } from '../catalog.ts';
-import type { ContainerFacts, Observed } from '../observations.ts';
+import { nothingObserved, type ContainerFacts, type Observed } from '../observations.ts';
 
 export type SituationName = 'mistakes' | 'later-troubles' | 'cloud-policy' | 'healthy';
 
@@ -63,6 +63,7 @@ export function recordedApplication(name: SituationName): Application {
   for (const { object, warnings } of recording.entries)
     for (const warning of warnings) catalog.warn(object.metadata.uid ?? '', warning);
   const observed: Observed = {
+    ...nothingObserved,
     ...recording,
     listenersOf: (ip) => recording.listeners[ip],
     factsOf: (uid, container) => recording.facts[`${uid}/${container}`],

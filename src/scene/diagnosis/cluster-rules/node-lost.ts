@@ -6,13 +6,14 @@ import { parseTime } from '#api/meta/time.ts';
 import { hasEnded, isAlive, isOwn, type Application } from '../../apps/application.ts';
 import type { Entry } from '../../apps/catalog.ts';
 import { describe, type Finding, type Rule } from '../problem.ts';
-import { shortMachine } from '../../story/names.ts';
+import { listOf, shortMachine } from '../../story/names.ts';
 import { findBlockedWay, readControlPlane, storesWrites } from '../control-plane.ts';
-import type { Outage } from '../infrastructure.ts';
+import { describeOutages, type Outage } from '../infrastructure.ts';
 import { leadershipOf } from './no-leader.ts';
 
 const texts = defineTexts('problem.node-lost', {
   title: { en: '{{name}} isn’t responding', ko: '{{name, 이}} 응답하지 않아요' },
+  several: { en: '{{names, and}} aren’t responding', ko: '{{names, and}} 노드가 응답하지 않아요' },
   usual: {
     en: 'The kubelet on `{{name}}` has stopped reporting, and the node is NotReady.',
     ko: '`{{name}}`의 kubelet이 보고를 멈췄고, 노드는 NotReady 상태예요.',
@@ -97,6 +98,16 @@ function describeLoss(app: Application, node: Entry<Node>, outages: readonly Out
   };
 }
 
+/** The health line shows one problem's headline, so that must name every lost node. */
+function nameAll(findings: readonly Finding[]): Sentence {
+  const off = findings.flatMap(({ outages = [] }) =>
+    outages.filter(({ kind }) => kind === 'power'),
+  );
+  const [poweredOff] = describeOutages(off);
+  if (poweredOff !== undefined && off.length === findings.length) return poweredOff;
+  return texts.several({ names: listOf(findings.map(({ about }) => shortMachine(about.name))) });
+}
+
 export const nodeLost: Rule = {
   name: 'node-lost',
   level: 'broken',
@@ -105,6 +116,7 @@ export const nodeLost: Rule = {
     const told = new Set(earlier.flatMap(({ outages = [] }) => outages));
     // If the way to every API server is blocked, all nodes fall silent for that one reason.
     const isAllSilent = earlier.some(({ about }) => about.name === 'kube-apiserver');
+    const findings: Finding[] = [];
     for (const node of app.catalog.list('Node')) {
       const outages = outagesOfNode(app, node.name);
       const isUnknown =
@@ -117,7 +129,9 @@ export const nodeLost: Rule = {
         .some(({ machine }) => machine === node.name);
       // A master that runs none of the user's pods is left to the rules for the control plane.
       const isLeftToOthers = isTold || (isMaster && outages.length > 0);
-      if (finding.level === 'broken' || !isLeftToOthers) yield finding;
+      if (finding.level === 'broken' || !isLeftToOthers) findings.push(finding);
     }
+    for (const finding of findings)
+      yield findings.length > 1 ? { ...finding, headline: nameAll(findings) } : finding;
   },
 };

@@ -1,6 +1,7 @@
 // The visitors' requests keep failing, and no other rule has found out why.
 import { defineTexts } from '#actions/text.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
+import { concerns, dependenciesOf, hasClusterFault } from '../routes.ts';
 import { recentResults } from '../visitors.ts';
 
 const texts = defineTexts('problem.requests-fail', {
@@ -26,10 +27,13 @@ export const requestsFail: Rule = {
   name: 'requests-fail',
   level: 'broken',
   *find(app, earlier) {
-    if (earlier.some(({ level, outages = [] }) => level === 'broken' || outages.length > 0)) return;
+    if (hasClusterFault(earlier)) return;
+    const causes = earlier.filter(({ level }) => level === 'broken');
     for (const { target, seconds } of recentResults(app, lastingMs)) {
       if (seconds.filter(({ failed }) => failed > 0).length < lastingMs / 1000 - 3) continue;
       const service = app.serviceNamed(target);
+      const path = service && dependenciesOf(app, service);
+      if (causes.some((cause) => path === undefined || concerns(cause, path))) continue;
       const error = app.observed.visitors.find((each) => each.target === target)?.error ?? '';
       let sentence = texts.usual();
       if (service === undefined) sentence = texts.unknown();

@@ -1,24 +1,58 @@
-// A NetworkPolicy drops a call that a workload's settings name, or the visitors' requests. A named
-// call is checked from the objects, so it is found before any request is made.
+// A NetworkPolicy blocks traffic. Declared routes are checked from the objects, so they're found
+// before any request is made. Any other dropped connection is a note, since it may be intended.
 import { defineTexts } from '#actions/text.ts';
-import { enforcesPolicies } from '../../apps/add-ons.ts';
-import type { Application, NamedCall, Workload } from '../../apps/application.ts';
-import { findDrop, targetPortOf } from '../policy-check.ts';
-import { arePortsAssumed, setField, type Finding, type Rule } from '../problem.ts';
+import type { Service } from '#api/generated/core-v1.ts';
+import { enforcesPolicies, servesIngresses } from '../../apps/add-ons.ts';
+import {
+  isLasting,
+  isOwn,
+  isRouter,
+  type Application,
+  type NamedCall,
+  type Workload,
+} from '../../apps/application.ts';
+import type { Entry } from '../../apps/catalog.ts';
+import type { Drop } from '../../apps/observations.ts';
+import { currentDrops, findDrop, targetPortOf } from '../policy-check.ts';
+import { arePortsAssumed, formatLabels, setField, type Finding, type Rule } from '../problem.ts';
+import { backendsOf, type Backend } from '../routes.ts';
 
 const texts = defineTexts('problem.call-dropped', {
-  title: { en: 'A policy drops the calls to {{callee}}', ko: '정책이 {{callee}} 호출을 버려요' },
-  usual: {
-    en: '`{{caller}}` calls `{{callee}}` on port `{{port}}`. The policy `{{name}}` applies to this call, and no policy allows it.',
-    ko: '`{{caller}}`에서 `{{callee}}`의 `{{port}}` 포트를 호출해요. 이 호출에는 `{{name}}` 정책이 적용되는데, 허용하는 정책이 없어요.',
+  title: {
+    en: 'A NetworkPolicy blocks traffic to {{callee}}',
+    ko: '네트워크 정책이 {{callee, 으로}} 가는 트래픽을 차단해요',
   },
-  slip: {
-    en: '`{{caller}}` calls `{{callee}}`. The policy `{{name}}` allows `{{key}}={{value}}`, and the pods are labelled `{{key}}={{meant}}`.',
-    ko: '`{{caller}}`에서 `{{callee}}` 쪽으로 호출해요. `{{name}}` 정책이 허용하는 레이블: `{{key}}={{value}}`. 파드의 레이블: `{{key}}={{meant}}`.',
+  blocked: {
+    en: '`{{caller}}` can’t reach `{{callee}}` on port `{{port}}`',
+    ko: '`{{caller}}`에서 `{{callee}}`의 `{{port}}` 포트에 접속할 수 없어요',
   },
   visitors: {
-    en: 'The visitors call `{{callee}}` on port `{{port}}`. The policy `{{name}}` selects its pods, and no policy lets them in.',
-    ko: '방문자가 `{{callee}}`의 `{{port}}` 포트를 호출해요. 그 파드에는 `{{name}}` 정책이 적용되는데, 들여보내는 정책이 없어요.',
+    en: 'Visitors can’t reach `{{callee}}` on port `{{port}}`',
+    ko: '방문자가 `{{callee}}`의 `{{port}}` 포트에 접속할 수 없어요',
+  },
+  usual: {
+    en: 'NetworkPolicy `{{name}}` restricts {{direction}}, and no rule allows this traffic.',
+    ko: '`{{name}}` 정책이 {{direction}} 트래픽을 제한하는데, 이 연결을 허용하는 규칙이 없어요.',
+  },
+  noNamespace: {
+    en: 'NetworkPolicy `{{name}}` allows namespaces labeled `{{allowed}}`, but no namespace has that label.',
+    ko: '`{{name}}` 정책은 `{{allowed}}` 레이블이 있는 네임스페이스를 허용하는데, 그런 네임스페이스가 없어요.',
+  },
+  otherNamespace: {
+    en: 'NetworkPolicy `{{name}}` allows namespaces labeled `{{allowed}}`, and `{{namespace}}` doesn’t match.',
+    ko: '`{{name}}` 정책은 `{{allowed}}` 레이블이 있는 네임스페이스를 허용하는데, `{{namespace}}` 네임스페이스는 해당하지 않아요.',
+  },
+  ownNamespace: {
+    en: 'The rule in NetworkPolicy `{{name}}` has no `namespaceSelector`, so it allows pods in `{{allowed}}` but not in `{{namespace}}`.',
+    ko: '`{{name}}` 정책의 규칙에 `namespaceSelector`가 없어서 `{{allowed}}`의 파드만 허용하고 `{{namespace}}`의 파드는 차단해요.',
+  },
+  otherPods: {
+    en: 'NetworkPolicy `{{name}}` allows pods labeled `{{allowed}}`, but the `{{peer}}` pods have `{{labels}}`.',
+    ko: '`{{name}}` 정책은 `{{allowed}}` 레이블이 있는 파드를 허용해요. `{{peer}}` 파드의 레이블: `{{labels}}`.',
+  },
+  otherPort: {
+    en: 'The closest rule in NetworkPolicy `{{name}}` only allows `{{allowed}}`.',
+    ko: '`{{name}}` 정책에서 가장 비슷한 규칙은 `{{allowed}}` 포트만 허용해요.',
   },
 });
 
@@ -36,51 +70,108 @@ const wasSeen = (app: Application, caller: Workload, callee: Workload): boolean 
     );
   });
 
-function checkCall(app: Application, caller: Workload, call: NamedCall): Finding | undefined {
-  const ports = call.service?.object.spec?.ports ?? [];
-  const servicePort = ports.find(({ port }) => port === call.port) ?? ports[0];
-  const [callee] = call.service === undefined ? [] : app.selectedBy(call.service);
-  const port = callee && servicePort && targetPortOf(callee, servicePort);
-  if (callee === undefined || port === undefined) return undefined;
+/** Names the rule that comes closest to allowing a connection. Undefined if one allows it. */
+function checkConnection(
+  app: Application,
+  caller: Workload,
+  callee: Workload,
+  port: number,
+): Finding | undefined {
   const drop = findDrop(app, caller, callee, port);
   if (drop === undefined) return undefined;
-  const isKnown = call.basis === 'declared' || wasSeen(app, caller, callee);
-  const { slip, direction } = drop;
-  if (!isKnown && call.basis === 'guessed' && slip === undefined) return undefined;
-  const policy = slip?.policy ?? drop.policy;
-  const params = { name: policy.name, caller: caller.name, callee: callee.name, port };
+  const { slip, closest, direction } = drop;
+  const { policy, field } = slip ?? closest ?? { policy: drop.policy, field: ['spec', direction] };
+  const objection =
+    slip === undefined
+      ? closest?.objections[0]
+      : { reason: 'otherPods' as const, allowed: `${slip.key}=${slip.value}` };
+  const peer = direction === 'ingress' ? caller : callee;
   return {
     about: policy,
-    certainty: isKnown ? 'known' : 'assumed',
-    field: slip?.field ?? ['spec', direction],
-    against: { object: caller.ref, field: call.field },
-    affects: [caller.ref],
+    field,
     cause: `${policy.ref} ${callee.ref}`,
     title: texts.title({ callee: callee.name }),
-    sentence:
-      slip === undefined
-        ? texts.usual(params)
-        : texts.slip({ ...params, key: slip.key, value: slip.value, meant: slip.meant }),
+    facts: [texts.blocked({ caller: caller.name, callee: callee.name, port })],
+    sentence: texts[objection?.reason ?? 'usual']({
+      name: policy.name,
+      direction,
+      allowed: objection?.allowed ?? '',
+      peer: peer.name,
+      namespace: peer.namespace,
+      labels: formatLabels(peer.labels) || '{}',
+    }),
     repair: slip && setField(policy, slip.field, slip.meant),
   };
 }
 
-function* findDroppedVisitors(app: Application): Iterable<Finding> {
-  for (const { target, from, transport, policies } of app.observed.drops) {
-    const callee = app.workloadOf(app.podAt(target));
-    const policy = app.catalog.find(`NetworkPolicy/${policies[0]}`);
-    if (transport !== 'tcp' || !from.process.startsWith('traffic/')) continue;
-    if (callee === undefined || policy === undefined) continue;
-    const port = target.split(':')[1] ?? '';
-    yield {
-      about: policy,
-      field: ['spec', 'ingress'],
-      affects: [callee.ref],
-      cause: `${policy.ref} ${callee.ref}`,
-      title: texts.title({ callee: callee.name }),
-      sentence: texts.visitors({ name: policy.name, callee: callee.name, port }),
-    };
-  }
+/** The workload and the pod port that a port of a Service leads to. */
+function destinationOf(app: Application, service: Entry<Service>, wanted: Backend['port']) {
+  const { ports = [] } = service.object.spec ?? {};
+  const servicePort =
+    ports.find(({ port, name = '' }) => port === wanted || name === wanted) ?? ports[0];
+  const [callee] = app.selectedBy(service);
+  const port = callee && servicePort && targetPortOf(callee, servicePort);
+  return callee === undefined || port === undefined ? undefined : { callee, port };
+}
+
+function checkCall(app: Application, caller: Workload, call: NamedCall): Finding | undefined {
+  const to = call.service && destinationOf(app, call.service, call.port);
+  const finding = to && checkConnection(app, caller, to.callee, to.port);
+  if (to === undefined || finding === undefined) return undefined;
+  const isKnown = call.basis === 'declared' || wasSeen(app, caller, to.callee);
+  if (!isKnown && call.basis === 'guessed' && finding.repair === undefined) return undefined;
+  return {
+    ...finding,
+    certainty: isKnown ? 'known' : 'assumed',
+    against: { object: caller.ref, field: call.field },
+    affects: [caller.ref],
+  };
+}
+
+/** We don't know which controller serves a route, so it's blocked only if all of them are. */
+function checkBackend(
+  app: Application,
+  { route, field, service, port }: Backend,
+): Finding | undefined {
+  const to = destinationOf(app, service, port);
+  if (to === undefined || servesIngresses(app)) return undefined;
+  const findings = app.workloads
+    .filter((each) => isRouter(each) && isLasting(each) && each !== to.callee)
+    .map((router) =>
+      router.spec.hostNetwork === true
+        ? undefined
+        : checkConnection(app, router, to.callee, to.port),
+    );
+  const [first] = findings;
+  if (first === undefined || findings.includes(undefined)) return undefined;
+  return { ...first, against: { object: route.ref, field }, affects: [route.ref, service.ref] };
+}
+
+function describeDrop(
+  app: Application,
+  { source, target, from, direction, policies }: Drop,
+): Finding | undefined {
+  const [caller, callee] = [source, target].map((address) => app.workloadOf(app.podAt(address)));
+  const isolated = direction === 'ingress' ? callee : caller;
+  const policy = app.catalog.find(`NetworkPolicy/${policies[0]}`);
+  if (policy === undefined || isolated === undefined) return undefined;
+  const [ip = '', port = ''] = target.split(':');
+  const params = { caller: caller?.name ?? source, callee: callee?.name ?? ip, port };
+  const isVisitor = from.process.startsWith('traffic/');
+  // Nobody means to block the cluster's DNS while allowing port 53 elsewhere.
+  const isDns = port === '53' && callee !== undefined && !isOwn(callee);
+  return {
+    about: policy,
+    field: ['spec', direction],
+    cause: `${policy.ref} ${callee?.ref ?? ip}`,
+    title: texts.title(params),
+    facts: [isVisitor ? texts.visitors(params) : texts.blocked(params)],
+    sentence: texts.usual({ name: policy.name, direction }),
+    ...(caller && callee && checkConnection(app, caller, callee, Number(port))),
+    level: isVisitor || isDns ? 'broken' : 'note',
+    isObserved: true,
+    affects: [isolated.ref],
+  };
 }
 
 export const callDropped: Rule = {
@@ -93,7 +184,16 @@ export const callDropped: Rule = {
     const named = app.workloads.flatMap((caller) =>
       app.callsOf(caller).flatMap((call) => checkCall(app, caller, call) ?? []),
     );
-    for (const finding of [...named, ...findDroppedVisitors(app)])
+    const declared = [
+      ...named,
+      ...backendsOf(app).flatMap((backend) => checkBackend(app, backend) ?? []),
+    ];
+    const observed = currentDrops(app)
+      .flatMap((drop) => describeDrop(app, drop) ?? [])
+      .filter(
+        ({ level, cause }) => level !== 'note' || !declared.some((each) => each.cause === cause),
+      );
+    for (const finding of [...declared, ...observed])
       if (!earlier.some(({ about }) => about === finding.about)) yield finding;
   },
 };

@@ -1,16 +1,16 @@
 // A claim waits, and the cluster has neither a StorageClass nor a free volume.
 import { defineTexts } from '#actions/text.ts';
-import { waitingClaims } from '../claims.ts';
+import { candidateVolumes, waitingClaims } from '../claims.ts';
 import { describe, type Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.claim-without-class', {
-  title: { en: 'Nothing makes volumes', ko: '볼륨을 만들어 주는 것이 없어요' },
+  title: { en: 'This cluster has no StorageClass', ko: '클러스터에 스토리지클래스가 없어요' },
   usual: {
-    en: 'The claim `{{name}}` waits for a volume. This cluster has no StorageClass that would make one, and no free volume.',
+    en: 'PersistentVolumeClaim `{{name}}` is Pending. There’s no StorageClass to provision a volume, and no PersistentVolume is available.',
     ko: '`{{name}}` 클레임이 볼륨을 기다려요. 이 클러스터에는 볼륨을 만들 스토리지클래스도, 남는 볼륨도 없어요.',
   },
   named: {
-    en: 'The claim `{{name}}` asks for the class `{{className}}`. This cluster has no StorageClass, and no free volume.',
+    en: 'PersistentVolumeClaim `{{name}}` requests StorageClass `{{className}}`, which doesn’t exist, and no PersistentVolume is available.',
     ko: '`{{name}}` 클레임은 `{{className}}` 클래스를 요청해요. 이 클러스터에는 스토리지클래스도, 남는 볼륨도 없어요.',
   },
 });
@@ -22,9 +22,14 @@ export const claimWithoutClass: Rule = {
   *find(app) {
     const { catalog } = app;
     if (!catalog.knows('StorageClass') || catalog.list('StorageClass').length > 0) return;
-    if (catalog.list('PersistentVolume').some(({ object }) => object.status?.phase === 'Available'))
-      return;
     for (const { claim, users } of waitingClaims(app)) {
+      // A volume that another claim uses doesn't change what a claim without a class needs.
+      const candidates = candidateVolumes(app, claim.object).filter(
+        ({ volume }) =>
+          claim.object.spec.storageClassName !== undefined ||
+          volume.object.status?.phase !== 'Bound',
+      );
+      if (candidates.length > 0) continue;
       const { name } = claim;
       const className = claim.object.spec?.storageClassName;
       yield {

@@ -2,8 +2,10 @@
 import { defineTexts } from '#actions/text.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { parseRef } from '../../apps/catalog.ts';
+import { isDemo } from '../../apps/demo.ts';
 import { findNearMiss } from '../../apps/near-miss.ts';
 import { setField, describe, formatLabels, kubectl, type Rule } from '../problem.ts';
+import { isRequested } from '../routes.ts';
 
 const texts = defineTexts('problem.selector-finds-nothing', {
   title: { en: 'Service {{name}} has no endpoints', ko: '{{name}} 서비스에 엔드포인트가 없어요' },
@@ -41,8 +43,10 @@ export const selectorFindsNothing: Rule = {
         app.observed.refusals.some(({ object }) => parseRef(object).namespace === service.namespace)
       )
         continue;
-      const meant = findNearMiss(selector, app.workloadsIn(service.namespace));
-      const elsewhere = app.workloads.find(({ labels }) => matchesMap(selector, labels))?.namespace;
+      const meant = findNearMiss(app, service);
+      const elsewhere = app.workloads.find(
+        (each) => !isDemo(app, each) && matchesMap(selector, each.labels),
+      )?.namespace;
       const sought = { name: service.name, selector: formatLabels(selector) };
       let sentence = texts.usual(sought);
       if (elsewhere !== undefined) sentence = texts.elsewhere({ ...sought, elsewhere });
@@ -52,8 +56,15 @@ export const selectorFindsNothing: Rule = {
           meant: meant.name,
           labels: formatLabels(meant.labels),
         });
+      // Tutorials often create a Service before its pods.
+      const isEarly =
+        meant === undefined &&
+        elsewhere === undefined &&
+        !isRequested(app, service) &&
+        app.callersOf(service).length === 0;
       yield {
         about: service,
+        level: isEarly ? 'note' : 'broken',
         field: ['spec', 'selector'],
         against: meant && { object: meant.ref, field: [...meant.template, 'metadata', 'labels'] },
         title: texts.title({ name: service.name }),

@@ -114,6 +114,7 @@ export const wrongTargetPort: Rule = {
   name: 'wrong-target-port',
   level: 'broken',
   lesson: 'expose',
+  isSymptom: true,
   *find(app) {
     for (const service of app.catalog.list('Service')) {
       // The callers of a headless Service dial the pods themselves, on any port.

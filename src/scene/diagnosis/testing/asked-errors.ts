@@ -12,6 +12,8 @@ export interface AskedError {
   /** Words of the first problem: its title, sentence, evidence and consequences. */
   readonly shows: readonly string[];
   readonly level?: 'warning' | 'note';
+  /** The rule of an unrelated note that remains after the repair. */
+  readonly leavesNote?: string;
   /** The repair as a shell line. Without it, the problem's own repair is applied. */
   readonly fix?: string;
 }
@@ -84,6 +86,7 @@ const remove = (field: string) =>
 export const askedErrors: readonly AskedError[] = [
   {
     name: 'no-password',
+    leavesNote: 'data-not-persisted',
     manifest:
       deployment('image: postgres:17') +
       service('port: 5432') +
@@ -99,6 +102,7 @@ export const askedErrors: readonly AskedError[] = [
   },
   {
     name: 'no-root-password',
+    leavesNote: 'data-not-persisted',
     manifest: deployment('image: mysql:8, env: [{name: A, value: b}]'),
     symptom: crashes,
     rule: 'crash-loop',
@@ -451,6 +455,7 @@ export const askedErrors: readonly AskedError[] = [
   },
   {
     name: 'probe-of-a-configured-server',
+    leavesNote: 'settings-ignored',
     manifest: deployment(
       "image: traefik, args: ['--ping'], ports: [{containerPort: 8000}], livenessProbe: {tcpSocket: {port: 8001}}",
     ),
@@ -560,7 +565,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: noAnswer,
     rule: 'etcd-without-majority',
     state: 'down',
-    line: /^Changes are blocked: etcd has 1 of 3 members\. Your application still answers$/,
+    line: /^Changes are blocked: etcd has 1 of 3 members\. Service web is still responding$/,
   },
   {
     name: 'a lost majority and a dead worker',
@@ -570,7 +575,7 @@ export const clusterErrors: readonly ClusterError[] = [
     rule: 'etcd-without-majority',
     others: ['node-lost'],
     state: 'down',
-    line: /etcd has 1 of 3 members\. Some requests fail$/,
+    line: /etcd has 1 of 3 members\. Some requests to web are failing$/,
   },
   {
     name: 'one master of three',
@@ -579,7 +584,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: nodes(/m2-k8s +NotReady/),
     rule: 'outage',
     state: 'degraded',
-    line: /^m2 is powered off\. Changes work, and your application answers$/,
+    line: /^m2 is powered off\. Service web is still responding$/,
   },
   {
     name: 'a stopped API server',
@@ -588,7 +593,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: nodes(/refused/),
     rule: 'no-api-server',
     state: 'down',
-    line: /no API server is available\. Your application still answers/,
+    line: /no API server is available\. Service web is still responding/,
     fix: move('/tmp/kube-apiserver.yaml', manifests),
   },
   {
@@ -631,7 +636,7 @@ export const clusterErrors: readonly ClusterError[] = [
     symptom: ['kubectl exec deploy/web -- curl -m 2 web', /resolve|timed out/i],
     rule: 'dns-down',
     state: 'down',
-    line: /DNS is down\. All requests fail/,
+    line: /DNS is down\. All requests to web are failing/,
     fix: 'kubectl scale deploy coredns -n kube-system --replicas=2',
   },
   {

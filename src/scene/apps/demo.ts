@@ -1,0 +1,31 @@
+// Recognizes the demo shop of the first visit (`ui/panels/editor/examples/shop.yaml`).
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { isOwn, type Application, type Workload } from './application.ts';
+import type { Entry } from './catalog.ts';
+
+const demoNamespace = 'shop';
+const demoWorkloads = ['web', 'catalog', 'cart'];
+const demoImagePrefix = 'example.com/shop/';
+
+/** A pod from `kubectl run -it` is a tool for looking around, and not an application. */
+const isInteractive = ({ kind, spec }: Workload): boolean =>
+  kind === 'Pod' && spec.containers.some(({ stdin }) => stdin === true);
+
+const stateOf = memoizeByIdentity((app: Application): 'absent' | 'alone' | 'set-aside' => {
+  const own = app.workloads.filter((each) => isOwn(each) && !isInteractive(each));
+  const shop = own.filter(({ namespace }) => namespace === demoNamespace);
+  const hasDemoImage = shop.some(({ spec }) =>
+    spec.containers[0]?.image?.startsWith(demoImagePrefix),
+  );
+  // Once the user adds a workload to the shop, it's their application.
+  if (!hasDemoImage || shop.some(({ name }) => !demoWorkloads.includes(name))) return 'absent';
+  return own.length > shop.length ? 'set-aside' : 'alone';
+});
+
+/** Whether an object belongs to the demo shop. */
+export const isDemo = (app: Application, { namespace }: Pick<Entry, 'namespace'>): boolean =>
+  namespace === demoNamespace && stateOf(app) !== 'absent';
+
+/** Whether an object belongs to the demo shop, and the user has moved on to their own workloads. */
+export const isSetAside = (app: Application, { namespace }: Pick<Entry, 'namespace'>): boolean =>
+  namespace === demoNamespace && stateOf(app) === 'set-aside';

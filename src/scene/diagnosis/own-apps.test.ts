@@ -1,0 +1,125 @@
+// The whole message for each of `ownApps`, which must go away once its cause is fixed.
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { Sentence } from '#actions/text.ts';
+import { printYaml } from '#api/yaml/print-yaml.ts';
+import { rowsOf } from '#drill/report/rows.ts';
+import { drillHere } from '#drill/testing/drill-here.ts';
+import { newRun } from '#session/opening.ts';
+import { editedObjects } from '#session/try-repair.ts';
+import { exampleManifest } from '#test/testing/applications.ts';
+import { parseRef } from '../apps/catalog.ts';
+import { expectWorded } from '../apps/testing/rule-tests.ts';
+import { Workbench } from '../apps/testing/workbench.ts';
+import { say } from '../story/testing/words.ts';
+import type { Problem } from './problem.ts';
+import { ownApps, readInput } from './testing/own-apps.ts';
+
+const english = (sentences: readonly Sentence[]) =>
+  sentences.map((each) => say('en', each)).join('. ');
+const messageOf = ({ level, title, facts, sentence }: Problem) =>
+  `${level}: ${english([title, ...facts, sentence])}`;
+const within = (problems: readonly Problem[], name: string) =>
+  problems.filter(({ object }) => parseRef(object).namespace === name);
+
+describe('an application', () => {
+  let before: readonly Problem[] = [];
+  let after: readonly Problem[] = [];
+  let lockLog = '';
+  const keepsTable: boolean[] = [];
+
+  beforeAll(() => {
+    const bench = new Workbench({ ...newRun('default'), equipped: true });
+    const runIn = (name: string, line: string, stdin?: string) =>
+      bench.run(
+        `mkdir -p ~/${name}; cd ~/${name}; kubectl config set-context --current --namespace=${name}; ${line}`,
+        stdin,
+      );
+    const replaceDatabasePod = () => {
+      const psql = 'kubectl exec deploy/db -- psql -U postgres -c';
+      runIn(
+        'postgres-parent-mount',
+        `${psql} 'create table t (a int)' && kubectl delete pod -l app=db && sleep 15 && ${psql} 'select 1'`,
+      );
+      keepsTable.push(bench.attempt(`${psql} 'select * from t'`).exitCode === 0);
+    };
+    bench.install('ingress');
+    bench.install('metrics');
+    for (const { name, manifest } of ownApps) {
+      bench.run(`kubectl create namespace ${name}`);
+      if (manifest !== undefined)
+        runIn(name, 'cat > app.yaml; kubectl apply -f app.yaml', manifest);
+    }
+    bench.wait(40);
+    for (const { name, trigger } of ownApps) if (trigger !== undefined) runIn(name, trigger);
+    bench.wait(150);
+    replaceDatabasePod();
+    lockLog = bench.attempt('kubectl logs -n two-mysql-one-claim -l app=db >&2').errors;
+    before = bench.apps().problems;
+    const { catalog } = bench.live.scene.applicationAt(bench.live.nowMs);
+    for (const { name, fix = 'kubectl replace -f -' } of ownApps) {
+      const { changed } = editedObjects(catalog, within(before, name)[0]?.repair ?? []);
+      runIn(name, fix, changed.map((each) => printYaml(each)).join('---\n'));
+    }
+    bench.wait(100);
+    replaceDatabasePod();
+    after = bench.apps().problems;
+  }, 300_000);
+
+  it.each(ownApps)('$name is found by $rule, until it is fixed', ({ name, rule }) => {
+    expect(within(before, name).map((each) => each.rule)).toEqual([rule]);
+    within(before, name).forEach(expectWorded);
+    expect(within(after, name).map(messageOf)).toEqual([]);
+  });
+
+  it('gets these messages', async () => {
+    const blocks = ownApps.map(
+      ({ name }) => `${name}\n${within(before, name).map(messageOf).join('\n')}\n`,
+    );
+    await expect(blocks.join('\n')).toMatchFileSnapshot('testdata/own-apps.txt');
+  });
+
+  it('really loses its table until the mount is fixed', () =>
+    expect(keepsTable).toEqual([false, true]));
+  it('really fails to lock shared files', () =>
+    expect(lockLog).toContain('Unable to lock ./ibdata1'));
+});
+
+it('names the subject of the health line', () => {
+  const bench = new Workbench();
+  const lineAfter = (seconds: number) => {
+    bench.wait(seconds);
+    return english(bench.apps().health.line);
+  };
+  bench.apply(exampleManifest('shop'));
+  bench.wait(20);
+  bench.live.perform({ do: 'traffic', name: 'shop', target: 'web.shop:80', ratePerSecond: 2 });
+  bench.attempt('kubectl exec -n shop deploy/web -- wget -T 1 catalog:81');
+  expect(lineAfter(5)).toBe('No problems found');
+  bench.run('kubectl create pdb cart -n shop --selector=app=cart --min-available=1');
+  expect(lineAfter(5)).toBe(
+    'A PodDisruptionBudget blocks node drains. The demo shop is still responding',
+  );
+  bench.run('kubectl run mine --image=ngnix');
+  expect(lineAfter(10)).toBe('Can’t pull the image for mine');
+  for (const machine of ['w1-k8s', 'w2-k8s'])
+    bench.live.perform({ do: 'power', machine, on: false });
+  expect(lineAfter(1)).toBe('w1 and w2 are powered off. Changes still work');
+});
+
+it.each([
+  [
+    'mysql-no-volume',
+    'The rollout erases the data in db, because /var/lib/mysql isn’t on a persistent volume.',
+    'Mount a PersistentVolumeClaim at the data directory.',
+  ],
+  [
+    'mysql-rollout',
+    'The rolling update starts a new db pod while the old one still locks /var/lib/mysql.',
+    'Use the Recreate strategy, and plan for a short outage. With a readiness probe, a rolling update deadlocks on the lock.',
+  ],
+])('fails the rollout drill for %s', async (name, cause, advice) => {
+  const rows = rowsOf(await drillHere(readInput(name), { only: ['rollout'] }));
+  expect(
+    rows.map((row) => [row.verdict, say('en', row.sentence), row.advice && say('en', row.advice)]),
+  ).toEqual([['fails', cause, advice]]);
+});

@@ -1,0 +1,78 @@
+// Who sends requests to a Service, and what those requests depend on.
+import type { Service } from '#api/generated/core-v1.ts';
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { isRouter, type Application } from '../apps/application.ts';
+import { parseRef, type Entry, type Ref } from '../apps/catalog.ts';
+import { referencesOf, type Field } from '../apps/relations.ts';
+import type { Finding } from './problem.ts';
+
+/** A Service that an Ingress or a Gateway API route sends requests to. */
+export interface Backend {
+  readonly route: Entry;
+  readonly field: Field;
+  readonly service: Entry<Service>;
+  readonly port: number | string | undefined;
+}
+
+export const backendsOf = memoizeByIdentity(({ catalog }: Application): readonly Backend[] =>
+  [...catalog.list('Ingress'), ...catalog.list('custom')].flatMap((route) =>
+    referencesOf(route.object).flatMap(({ field, target, beside: { port, weight } }) => {
+      const { kind, namespace, name } = parseRef(target);
+      const service = kind === 'Service' ? catalog.get(kind, namespace, name) : undefined;
+      if (service === undefined || weight === 0) return [];
+      return {
+        route,
+        field,
+        service,
+        port: typeof port === 'object' ? (port.number ?? port.name) : port,
+      };
+    }),
+  ),
+);
+
+/** Whether a route, the visitors or a recent failed request depends on the Service. */
+export function isRequested(app: Application, service: Entry<Service>): boolean {
+  const { visitors, failures } = app.observed;
+  return (
+    backendsOf(app).some((backend) => backend.service === service) ||
+    visitors.some(({ target }) => app.serviceNamed(target) === service) ||
+    failures.some(({ address }) => app.serviceAt(address) === service)
+  );
+}
+
+/** The Service, its workloads, and everything that they are configured or were seen to call. */
+export function dependenciesOf(app: Application, start: Entry<Service>): ReadonlySet<Ref> {
+  const refs = new Set<Ref>();
+  // A Set's loop also visits what is added during it.
+  const services = new Set<Entry<Service> | undefined>([start]);
+  for (const service of services) {
+    if (service === undefined) continue;
+    refs.add(service.ref);
+    for (const workload of app.selectedBy(service)) {
+      refs.add(workload.ref);
+      for (const call of app.callsOf(workload)) services.add(call.service);
+      for (const { source, remote } of app.observed.calls)
+        if (app.workloadOf(app.podAt(source)) === workload) services.add(app.serviceAt(remote));
+      if (!isRouter(workload)) continue;
+      for (const { ref } of app.catalog.list('Ingress')) refs.add(ref);
+      for (const backend of backendsOf(app)) {
+        refs.add(backend.route.ref);
+        services.add(backend.service);
+      }
+    }
+  }
+  return refs;
+}
+
+/** Whether the cluster itself has a fault, which can make any request or pod fail. */
+export const hasClusterFault = (findings: readonly Finding[]): boolean =>
+  findings.some(
+    ({ about, level, outages = [] }) =>
+      outages.length > 0 ||
+      (level === 'broken' &&
+        (about.kind === 'Node' || about.kind === 'Cluster' || about.namespace === 'kube-system')),
+  );
+
+/** Whether a finding is about one of these objects, or affects one. */
+export const concerns = ({ about, affects = [] }: Finding, refs: ReadonlySet<Ref>): boolean =>
+  [about.ref, ...affects].some((ref) => refs.has(ref));
