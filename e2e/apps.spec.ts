@@ -115,3 +115,16 @@ test('a call is added and removed by hand', async ({ terrarium, page }) => {
   await terrarium.panel('terminal');
   await expect(terrarium.terminal).toContainText('"stand-in.terrarium/calls":"catalog"');
 });
+
+test('the demo shop makes way for your own app, and one click removes it', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open('?view=apps');
+  await terrarium.type('kubectl create deployment mine --image=ngnix');
+  await expect(page.locator('[data-health]')).toHaveText('Can’t pull the image for mine');
+  await expect(terrarium.object('Namespace//shop')).toHaveAttribute('data-look', 'folded');
+  await page.locator('[data-remove-demo]').click();
+  await expect(terrarium.object('Namespace//shop')).toHaveCount(0);
+  await expect(page.locator('[data-health]')).toHaveText('Can’t pull the image for mine');
+});

@@ -119,16 +119,31 @@ function toldSpaceOf(
   return isOwn && others.length === 0 ? first : undefined;
 }
 
+/** The title of the first problem in each namespace. It keeps its identity until a title changes. */
+function useAlerts(): ReadonlyMap<string, string> {
+  const say = useSay();
+  const alerts = new Map(
+    useShownProblems()
+      .filter(({ level }) => level !== 'note')
+      .toReversed()
+      .map(({ object, title }) => [parseRef(object).namespace, say(title)]),
+  );
+  const [held, hold] = useState(alerts);
+  if (!shallow(held, alerts)) hold(alerts);
+  return held;
+}
+
 /** The layout, with the level of detail and the open namespaces that the reader chose. */
 function useAppsLayout(spaces: readonly Space[], room: Size, toldSpace: string | undefined) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const [detail, setDetail] = useState<Detail>();
   const [opened, setOpened] = useState<Readonly<Record<string, boolean>>>({});
+  const alerts = useAlerts();
   const layout = useMemo(() => {
     const isOpen = toldSpace === undefined ? opened : { ...opened, [toldSpace]: true };
-    return layOutApps({ t, measure }, spaces, { room, detail, isOpen });
-  }, [t, measure, spaces, room, detail, opened, toldSpace]);
+    return layOutApps({ t, measure }, spaces, { room, detail, isOpen, alerts });
+  }, [t, measure, spaces, room, detail, opened, toldSpace, alerts]);
   const nodes = useMemo(
     () => toNodes(layout, (name, isOpen) => setOpened((before) => ({ ...before, [name]: isOpen }))),
     [layout],
@@ -190,7 +205,7 @@ export function AppsCanvas({
     width: width - (hasNote ? noteWidth + 16 : 0),
     height: height + (hasStory ? 0 : below) - (hasPager ? pagerHeight : 0),
   };
-  const { view, moveTo, wanted, outside, show } = useCamera(layout, room, scale, marks);
+  const { view, moveTo, wanted, outside, show, fitAll } = useCamera(layout, room, scale, marks);
   const placedAt = (target: EventTarget) => {
     const id = (target as Element).closest('[data-id]')?.getAttribute('data-id');
     return layout.nodes.find(({ key }) => key === id);
@@ -258,6 +273,11 @@ export function AppsCanvas({
             {outside[0] !== undefined && (
               <Button onClick={() => show(outside[0] as Rect)} data-outside={outside.length}>
                 {t('outside', { count: outside.length })}
+              </Button>
+            )}
+            {outside.length > 0 && !quiet && !isPhone && (
+              <Button onClick={fitAll} data-fit-all>
+                {t('fitAll')}
               </Button>
             )}
             {!quiet && !isPhone && !isSimplified && layout.nodes.length > 0 && (

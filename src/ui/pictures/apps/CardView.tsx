@@ -10,7 +10,6 @@ import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from '../measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
 import {
-  badgesWidth,
   compactMarks,
   fitting,
   mark,
@@ -62,6 +61,13 @@ export function CardView({ detail, ...props }: CompactProps & { readonly detail:
       style={{ '--owner': `var(--${colour})` } as React.CSSProperties}
     >
       {card.fence !== undefined && <FenceView fence={card.fence} width={width} />}
+      {badges.length > 0 && (
+        <div className={css.badges}>
+          {badges.map((service) => (
+            <Badge key={service.ref} service={service} text={badgeWord(service, card, badges)} />
+          ))}
+        </div>
+      )}
       {detail === 'full' ? <Full {...props} /> : <Compact {...props} />}
     </div>
   );
@@ -83,11 +89,11 @@ function Name({ card }: Pick<CardProps, 'card'>) {
   );
 }
 
-function Full({ card, width, badges }: CardProps) {
+function Full({ card, width }: CardProps) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const { isTiles, slots, bars } = seatPods(card, width);
-  const tagRoom = width - 2 * pad - titleWidth(measure, card, badges) - 24;
+  const tagRoom = width - 2 * pad - titleWidth(measure, card) - 24;
   return (
     <>
       <div className={css.title}>
@@ -98,9 +104,6 @@ function Full({ card, width, badges }: CardProps) {
           {fitting(healthWords(t, card), tagRoom, (text) => measure(text, 'tag')) ||
             healthWords(t, card).at(-1)}
         </span>
-        {badges.map((service) => (
-          <Badge key={service.ref} service={service} />
-        ))}
       </div>
       {slots.map(({ pod, set, x, y, width: seat }, index) => {
         const style = { left: x, top: y, width: seat, height: isTiles ? tile.height : mark.size };
@@ -208,7 +211,7 @@ function roleOf({ kind, chips }: Card): string {
 }
 
 /** The marks show the first few pods, and those that are not ready before the others. */
-function Compact({ card, width, badges, callers }: CompactProps) {
+function Compact({ card, width, callers }: CompactProps) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const pods = card.sets.flatMap((set) => set.pods.map((pod) => ({ pod, set })));
@@ -223,7 +226,8 @@ function Compact({ card, width, badges, callers }: CompactProps) {
     width -
     2 * pad -
     (shown.length + card.runs.length) * (mark.size + mark.gap) -
-    badgesWidth(measure, badges) -
+    measure(card.kind, 'small') -
+    mark.gap -
     6;
   // If the pod marks already show the health in full, the text shows storage or callers instead.
   const isPlain = card.health === 'ready' && card.planned === undefined && shown === pods;
@@ -244,15 +248,13 @@ function Compact({ card, width, badges, callers }: CompactProps) {
             measure(text, isPlain ? 'small' : 'tag'),
           )}
         </small>
-        {badges.map((service) => (
-          <Badge key={service.ref} service={service} />
-        ))}
+        <small className={css.kind}>{card.kind}</small>
       </div>
     </>
   );
 }
 
-function Badge({ service }: { readonly service: Pill }) {
+function Badge({ service, text }: { readonly service: Pill; readonly text: string }) {
   const label = `${service.name} ${service.detail}`;
   return (
     <button
@@ -264,7 +266,7 @@ function Badge({ service }: { readonly service: Pill }) {
       aria-label={label}
       title={`${label}\n${useSpokenLinks(service.ref)}`}
     >
-      <small>{badgeWord(service)}</small>
+      {text}
     </button>
   );
 }

@@ -1,32 +1,40 @@
 // A namespace: a frame with its quota and, at the bottom, its unused objects. Folded, it is one
 // line with its health.
-import { use } from 'react';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { parseRef } from '#scene/apps/catalog.ts';
 import type { Space } from '#scene/apps/graph.ts';
+import { runLine, traffic } from '../../store/actions.ts';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 import { spaceWords, type Frame } from './layout.ts';
-import { MarksContext, useMarked } from './marks.ts';
+import { useMarked } from './marks.ts';
 import { ChipView } from './pieces.tsx';
 import { toneOf } from './words.ts';
 import css from './apps.module.css';
 
+/** Stops the visitors first, so that their requests don't show up as failures. */
+function removeDemo(page: Page, { name, nodes }: Space): void {
+  for (const node of nodes)
+    if (node.kind === 'Visitors') traffic(page, node.name, `web.${name}:80`, 0);
+  page.errors.catch(runLine(page, `kubectl delete namespace ${name} --wait=false`));
+}
+
 export function FrameView({
-  frame: { space, look, footHeight },
+  frame: { space, look, footHeight, alert },
   toggle,
 }: {
   readonly frame: Frame;
   readonly toggle: (name: string, isOpen: boolean) => void;
 }) {
   const { t } = useTranslation('apps');
-  const { trouble } = use(MarksContext);
+  const page = usePage();
   const isFolded = look === 'folded';
   const isUnwell = space.nodes.some(
     (node) => node.shape === 'card' && ['warn', 'bad'].includes(toneOf(node)),
   );
-  const hasProblem = [...trouble.keys()].some((ref) => parseRef(ref).namespace === space.name);
+  const hasProblem = alert !== undefined;
   const words = spaceWords(t, space);
-  const folded = hasProblem || isUnwell ? t('space.unwell') : words.folded;
+  const folded = alert ?? (isUnwell ? t('space.unwell') : words.folded);
   return (
     <div
       className={css.frame}
@@ -52,6 +60,16 @@ export function FrameView({
               {isFolded ? folded : words.open}
             </small>
           </button>
+          {isFolded && space.isDemo === true && page.can.runCommands && (
+            <button
+              type="button"
+              className={css.remove}
+              data-remove-demo
+              onClick={() => removeDemo(page, space)}
+            >
+              {t('space.remove')}
+            </button>
+          )}
           {!isFolded && space.quota !== undefined && <Quota quota={space.quota} />}
         </div>
       )}

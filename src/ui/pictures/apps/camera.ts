@@ -1,5 +1,5 @@
 // Computes the viewport of the application's picture. Text keeps its size, so a picture that does
-// not fit is panned, and never shrunk.
+// not fit is panned, and shrunk only on request.
 import type { Viewport } from '@xyflow/react';
 import type { Size } from '../../design/size.ts';
 import type { Rect } from './place-graph.ts';

@@ -14,6 +14,7 @@ import {
   type Rect,
 } from './place-graph.ts';
 import {
+  badgeRow,
   chipRow,
   chipWidth,
   compactSize,
@@ -46,6 +47,8 @@ export interface Frame extends Rect {
   /** `bare` is the only namespace, `default`, which needs no frame. */
   readonly look: 'open' | 'bare' | 'folded';
   readonly footHeight: number;
+  /** What a collapsed namespace says in place of its number of workloads. */
+  readonly alert?: string | undefined;
 }
 
 export interface AppsLayout extends Size {
@@ -63,6 +66,8 @@ export interface LayoutOptions {
   readonly detail: Detail | undefined;
   /** The namespaces that the reader has folded or unfolded. */
   readonly isOpen: Readonly<Record<string, boolean>>;
+  /** The title of each namespace's first problem. */
+  readonly alerts?: ReadonlyMap<string, string>;
 }
 
 interface Density {
@@ -132,7 +137,7 @@ function splitGraph(boxes: readonly Box[], links: readonly Link[]): readonly (re
 }
 
 /**
- * A Service with one workload behind it belongs to that workload's card. Only a picture in full
+ * A Service with one workload behind it is attached to the top of its card. Only a picture in full
  * detail draws it apart, to show how it spreads requests, which a headless Service does not do.
  */
 function findBadges({ nodes, wires }: Space, detail: Detail): ReadonlyMap<Ref, Ref> {
@@ -145,7 +150,13 @@ function findBadges({ nodes, wires }: Space, detail: Detail): ReadonlyMap<Ref, R
   return new Map(
     services.flatMap(({ ref }) => {
       const [wire, ...others] = wires.filter(({ from }) => from === ref);
-      return wire?.kind === 'endpoints' && others.length === 0 ? [[ref, wire.to] as const] : [];
+      if (wire?.kind !== 'endpoints' || others.length > 0) return [];
+      // It would be in the way of the wires from a Service that is drawn apart.
+      const isInTheWay = wires.some(
+        ({ from, to, kind }) =>
+          kind === 'endpoints' && to === wire.to && !services.some((each) => each.ref === from),
+      );
+      return isInTheWay ? [] : [[ref, wire.to] as const];
     }),
   );
 }
@@ -179,6 +190,14 @@ function shortestWay(from: Rect, to: Rect): readonly Point[] {
   ];
 }
 
+/** Labeled arrows arrive side by side, each under its label. A node must be this wide to meet them all. */
+function widthForArrows(incoming: readonly Link[]): number {
+  const widths = incoming.map(({ labelWidth }) => labelWidth).filter((width) => width > 0);
+  if (widths.length < 2) return 0;
+  const roundedEnds = 44;
+  return Math.ceil(widths.reduce((sum, width) => sum + width) - Math.min(...widths) + roundedEnds);
+}
+
 function layOutSpace(
   type: Typesetting,
   space: Space,
@@ -193,6 +212,7 @@ function layOutSpace(
     ({ wire, link }) => wire.kind === 'call' && (hubs.has(link.to) || hubs.has(link.from)),
   );
   const wires = all.filter((each) => !hubWires.includes(each));
+  const links = wires.map(({ link }) => link);
   const shapes = new Map(
     space.nodes.flatMap((node) => {
       if (cardOf.has(node.ref)) return [];
@@ -200,11 +220,14 @@ function layOutSpace(
       const callers = hubs.get(node.ref);
       const isFenced = node.shape === 'card' && node.fence !== undefined;
       const margin = isFenced ? { ...fenceGap, top: fenceGap.side } : { side: 0, top: 0, foot: 0 };
+      if (badges.length > 0) margin.top = badgeRow;
       const ownDetail = fullCards.includes(node.ref) ? 'full' : detail;
       let size: Size;
       if (node.shape === 'pill') size = pillSize(type, node);
       else if (ownDetail === 'compact') size = compactSize(type, node, badges, callers);
       else size = fullSize(type, node, badges, maxWidth - 2 * margin.side);
+      const incoming = links.filter(({ to }) => to === node.ref);
+      size = { ...size, width: Math.max(size.width, widthForArrows(incoming)) };
       return [[node.ref, { node, detail: ownDetail, badges, callers, margin, ...size }] as const];
     }),
   );
@@ -213,7 +236,6 @@ function layOutSpace(
     width: width + 2 * margin.side,
     height: height + margin.top + margin.foot,
   }));
-  const links = wires.map(({ link }) => link);
   const graphs = splitGraph(boxes, links).map((group) => {
     const own = links.filter(({ from }) => group.some(({ id }) => id === from));
     return placeOnce(JSON.stringify([group, own, maxWidth, isTight]));
@@ -257,10 +279,11 @@ function layOutSpace(
 const countWorkloads = ({ nodes }: Space): number =>
   nodes.filter(({ shape }) => shape === 'card').length;
 
-/** The words of a folded namespace take this much room, whatever its health. */
-function foldedWidth({ t, measure }: Typesetting, space: Space): number {
+function foldedWidth({ t, measure }: Typesetting, space: Space, alert: string | undefined): number {
   const { title, folded } = spaceWords(t, space);
-  return measure(title, 'chip') + measure(folded, 'small') + 54;
+  const status = Math.max(measure(folded, 'small'), measure(alert ?? t('space.unwell'), 'tag'));
+  const button = space.isDemo === true ? measure(t('space.remove'), 'tag') + 18 : 0;
+  return measure(title, 'chip') + status + button + 54;
 }
 
 /**
@@ -277,7 +300,7 @@ export function spaceWords(
       folded: t('space.custom', { count: space.nodes.length }),
     };
   return {
-    title: space.name,
+    title: space.isDemo === true ? t('space.demo', { name: space.name }) : space.name,
     open: t('space.namespace'),
     folded: t('space.well', { count: countWorkloads(space) }),
   };
@@ -286,14 +309,16 @@ export function spaceWords(
 function layOutAt(
   type: Typesetting,
   spaces: readonly Space[],
-  { room, isOpen }: LayoutOptions,
+  { room, isOpen, alerts }: LayoutOptions,
   density: Density,
 ): AppsLayout {
   let drawn = 0;
   const open = spaces.filter((space) => {
     const opens =
       isOpen[space.name] ??
-      (!space.isSystem && (drawn === 0 || drawn + countWorkloads(space) <= mostWorkloads));
+      (!space.isSystem &&
+        space.isDemo !== true &&
+        (drawn === 0 || drawn + countWorkloads(space) <= mostWorkloads));
     if (opens) drawn += countWorkloads(space);
     return opens;
   });
@@ -337,7 +362,12 @@ function layOutAt(
   const upper = pack(framed, room.width, frame.gap);
   const closed = spaces.filter((space) => !open.includes(space));
   const lower = pack(
-    closed.map((space) => ({ space, width: foldedWidth(type, space), height: frame.foldedHeight })),
+    closed.map((space) => ({
+      space,
+      alert: alerts?.get(space.name),
+      width: foldedWidth(type, space, alerts?.get(space.name)),
+      height: frame.foldedHeight,
+    })),
     room.width,
     8,
   );

@@ -59,12 +59,14 @@ export function pillSize(type: Typesetting, pill: Pill): Size {
 export const compactMarks = ({ places, kind }: Card): number =>
   kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5));
 
-export const badgesWidth = (measure: Measure, badges: readonly Pill[]): number =>
-  badges.reduce((sum, service) => sum + measure(badgeWord(service), 'small') + 21, 0);
+/** A card's own Services stand in a row of this height above it. */
+export const badgeRow = 26;
+export const badgesWidth = (measure: Measure, card: Card, badges: readonly Pill[]): number =>
+  badges.reduce((sum, service) => sum + measure(badgeWord(service, card, badges), 'tag') + 21, 0);
 
 /**
  * The size of a compact card without its fence. The first line has its name, and the second its
- * pods, a few words and its Services.
+ * pods, a few words and its kind.
  */
 export function compactSize(
   { t, measure }: Typesetting,
@@ -77,14 +79,15 @@ export function compactSize(
   const words = Math.max(36, measure(note ?? '', 'small') + 6);
   const inner = Math.max(
     26 + measure(card.name, 'title'),
-    compactMarks(card) * (mark.size + mark.gap) + words + badgesWidth(measure, badges),
+    compactMarks(card) * (mark.size + mark.gap) + words + measure(card.kind, 'small') + mark.gap,
+    badgesWidth(measure, card, badges),
   );
   return { width: 2 * pad + 3 + inner, height: 58 };
 }
 
 /** The first line of a full card, up to its health. */
-export const titleWidth = (measure: Measure, card: Card, badges: readonly Pill[]): number =>
-  26 + measure(card.name, 'name') + measure(card.kind, 'small') + 16 + badgesWidth(measure, badges);
+export const titleWidth = (measure: Measure, card: Card): number =>
+  26 + measure(card.name, 'name') + measure(card.kind, 'small') + 16;
 
 /**
  * The size of a full card without its fence. It is wider than `most` only if its text needs that.
@@ -98,7 +101,7 @@ export function fullSize(
   const { measure } = type;
   const tiles = Math.max(1, Math.min(mostTiles, card.places));
   const chips = card.chips.map((chip) => chipWidth(type, chip));
-  const title = titleWidth(measure, card, badges) + tagWidth;
+  const title = Math.max(titleWidth(measure, card) + tagWidth, badgesWidth(measure, card, badges));
   const wished = Math.max(
     tiles * (tile.width + tile.gap) - tile.gap,
     Math.min(380, chips.reduce((sum, width) => sum + width + 6, -6) / 2),

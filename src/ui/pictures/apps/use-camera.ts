@@ -15,10 +15,10 @@ const refsOf = ({ node, badges }: PlacedNode): readonly Ref[] => [
   ...badges.map(({ ref }) => ref),
 ];
 
-/** `room` is in pixels of the screen. Nothing is drawn smaller than `scale`. */
+/** `room` is in pixels of the screen. Nothing is drawn smaller than `scale`, except by `fitAll`. */
 export function useCamera(layout: AppsLayout, room: Rect, scale: number, marks: Marks) {
   const [moved, moveTo] = useState<Viewport>();
-  const { highlighted, selected, pointed } = marks;
+  const { highlighted, selected, pointed, trouble } = marks;
   // The legend needs a line below the picture.
   const fitting = Math.min(room.width / (layout.width + 24), room.height / (layout.height + 70));
   const zoom = Math.max(scale, Math.min(maxEnlargement, Math.floor(fitting * 10) / 10));
@@ -42,14 +42,20 @@ export function useCamera(layout: AppsLayout, room: Rect, scale: number, marks: 
     moveTo(moved && !fits(layout) ? reveal(moved, subject ?? middle, room) : undefined);
   }
   const resting = restingView(layout, room, zoom);
-  const view = moved ?? (subject === undefined ? resting : reveal(resting, subject, room));
-  const folded = layout.frames.filter(({ look, space }) => look === 'folded' && !space.isSystem);
+  // A picture that doesn't fit opens on a problem.
+  const focus =
+    subject ?? layout.nodes.find((each) => refsOf(each).some((ref) => trouble.has(ref)));
+  const view = moved ?? (focus === undefined ? resting : reveal(resting, focus, room));
+  const folded = layout.frames.filter(
+    ({ look, space }) => look === 'folded' && !space.isSystem && space.isDemo !== true,
+  );
   return {
     view,
     moveTo,
     /** The nodes that are highlighted, selected or pointed at. */
     wanted,
     outside: [...layout.nodes, ...folded].filter((each) => !isInView(view, each, room, 0.8)),
+    fitAll: () => moveTo(restingView(layout, room, Math.min(zoom, fitting))),
     show: (rect: Rect) => moveTo(reveal(view, rect, room)),
   };
 }

@@ -100,9 +100,15 @@ export function chipWord(t: Say, { kind, detail, isMissing }: Chip): string {
     .join(' · ');
 }
 
-/** A Service on its workload's card: its first port, or else what kind it is. */
-export const badgeWord = (service: Pill): string =>
-  isHeadless(service) ? 'headless' : (/:\d+/.exec(service.detail)?.[0] ?? service.detail);
+const longNameLength = 10;
+
+/** The label of one of a card's Services. It leaves out a name that would only widen the card. */
+export function badgeWord(service: Pill, card: Card, badges: readonly Pill[]): string {
+  const port = isHeadless(service) ? 'headless' : /:\d+/.exec(service.detail)?.[0];
+  const omitsName =
+    badges.length > 1 || (service.name === card.name && card.name.length > longNameLength);
+  return ['Service', omitsName ? '' : service.name, port].filter(Boolean).join(' ');
+}
 
 export const isHeadless = ({ detail }: Pill): boolean => detail.startsWith('headless');
 
@@ -115,7 +121,9 @@ export const holdsData = ({ kind }: Chip): boolean =>
 export function dataWords(t: Say, { chips }: Card): readonly string[] {
   const [first, ...others] = chips.filter(holdsData);
   if (first === undefined) return [];
-  if (first.kind === 'Data') return [t(`data.short.${first.detail as DataPlace}`)];
+  // A claim that doesn't hold the data must not look as if it did.
+  const data = chips.find(({ kind }) => kind === 'Data');
+  if (data !== undefined) return [t(`data.short.${data.detail as DataPlace}`)];
   const count = t('data.claims', { count: others.length + 1 });
   return others.length > 0 || first.isMissing ? [count] : [`PVC ${first.detail}`, count];
 }

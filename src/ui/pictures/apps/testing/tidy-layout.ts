@@ -19,7 +19,8 @@ export function expectTidyLayout(spaces: readonly Space[]): void {
     const { nodes, wires } = layOutApps(type, spaces, {
       room: { width: 1000, height: 700 },
       detail,
-      isOpen: {},
+      // The demo would start collapsed.
+      isOpen: { shop: true },
     });
     expect(nodes.length).toBeGreaterThan(1);
     expect(
