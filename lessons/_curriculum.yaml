@@ -24,7 +24,7 @@
         - {id: cka-self-healing, title: "Applications that heal themselves", lessons: [declare, probes]}
         - {id: cka-scheduling, title: "Admitting and placing pods", lessons: [placement, limits, admission]}
     - id: network
-      title: {en: Services and network, ko: 서비스와 네트워크}
+      title: {en: Services and networking, ko: 서비스와 네트워크}
       weight: 20
       items:
         - {id: cka-pod-network, title: "How pods reach each other", lessons: [pod-network]}
@@ -41,7 +41,7 @@
         - {id: cka-volume-modes, title: "Volume types, access modes, reclaiming", lessons: [volumes, persistent-volumes]}
         - {id: cka-claims, title: "Persistent volumes and claims", lessons: [volumes, persistent-volumes]}
     - id: trouble
-      title: {en: Finding faults, ko: 문제 해결}
+      title: {en: Troubleshooting, ko: 문제 해결}
       weight: 30
       items:
         - {id: cka-fix-nodes, title: "Broken nodes and clusters", lessons: [broken-kubelet, worker-dies]}
@@ -60,7 +60,7 @@
         - {id: ckad-multi-container, title: "Sidecars and init containers", lessons: [sidecar]}
         - {id: ckad-volumes, title: "Lasting and temporary volumes", lessons: [volumes, sidecar]}
     - id: deployment
-      title: {en: Releasing, ko: 배포}
+      title: {en: Deployment, ko: 배포}
       weight: 20
       items:
         - {id: ckad-strategies, title: "Blue/green and canary releases", lessons: [canary]}
@@ -68,7 +68,7 @@
         - {id: ckad-helm, title: "Installing charts with Helm", lessons: [helm]}
         - {id: ckad-kustomize, title: "Kustomize", lessons: [kustomize]}
     - id: observing
-      title: {en: Observing and maintaining, ko: 관찰과 유지 보수}
+      title: {en: Observability and maintenance, ko: 관찰과 유지 보수}
       weight: 15
       items:
         - {id: ckad-deprecations, title: "Retired API versions", lessons: [debugging]}
@@ -89,7 +89,7 @@
         - {id: ckad-accounts, title: "Service accounts", lessons: [least-privilege]}
         - {id: ckad-security, title: "Security contexts and capabilities", lessons: [security-context]}
     - id: network
-      title: {en: Services and network, ko: 서비스와 네트워크}
+      title: {en: Services and networking, ko: 서비스와 네트워크}
       weight: 20
       items:
         - {id: ckad-policies, title: "Network policies", lessons: [network-policies]}

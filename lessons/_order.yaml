@@ -3,76 +3,76 @@
 tracks:
   - id: use-it
     title: { en: Use it, ko: 사용하기 }
-    about: { en: For whoever deploys an application, ko: 애플리케이션을 배포하는 사람을 위한 과정 }
+    about: { en: For people who deploy applications, ko: 애플리케이션을 배포하는 사람을 위한 과정 }
     chapters:
       - id: from-zero
         title: { en: 'Start from zero', ko: '처음부터 시작하기' }
         outcome:
-          en: You run an application that goes on answering when a machine dies.
+          en: You can deploy an application that survives a node failure.
           ko: 머신이 꺼져도 계속 응답하는 애플리케이션을 띄울 수 있어요.
         picture: ['w1: web, web', 'w2: -web', 'w3: web, web']
         lessons: [first-pod, look-around, first-manifest, labels, declare, expose, one-computer]
       - id: ship
         title: { en: 'Ship a new version', ko: '새 버전 배포하기' }
         outcome:
-          en: You configure an application, and replace it while it serves.
+          en: You can configure an application and update it without downtime.
           ko: 애플리케이션을 설정하고, 서비스 중에 새 버전으로 바꿀 수 있어요.
         picture: ['v1: -web, web', 'v2: web, web']
         lessons: [configuration, probes, limits, images, rollout, canary]
       - id: data
-        title: { en: 'Data, jobs and an entrance', ko: '데이터, 잡, 입구' }
+        title: { en: 'Storage, Jobs and Ingress', ko: '스토리지, 잡, 인그레스' }
         outcome:
-          en: You keep data beyond a pod, and lead visitors to the right Service.
-          ko: 파드가 사라져도 데이터를 지키고, 방문자를 알맞은 서비스로 보낼 수 있어요.
+          en: You can persist data, run Jobs, and route traffic to the right Service.
+          ko: 파드가 사라져도 데이터를 지키고, 트래픽을 알맞은 서비스로 보낼 수 있어요.
         picture: ['Ingress: shop, blog', 'StatefulSet: db-0, db-1']
         lessons: [volumes, statefulset, sidecar, jobs, ingress, gateway]
       - id: teams
         title: { en: 'Many teams, one cluster', ko: '여러 팀이 함께 쓰기' }
         outcome:
-          en: You package an application for several namespaces, and find what is wrong with it.
+          en: You can package an application for several namespaces and troubleshoot it.
           ko: 애플리케이션을 여러 네임스페이스에 배포하고 문제를 찾을 수 있어요.
         picture: ['test: web', 'prod: web, web, web']
         lessons: [namespaces, security-context, kustomize, helm, debugging]
   - id: how-it-works
     title: { en: How it works, ko: 원리 이해하기 }
-    about: { en: For whoever wants to know what happens inside, ko: 안에서 무슨 일이 일어나는지 궁금한 사람을 위한 과정 }
+    about: { en: For people who want to understand the internals, ko: 안에서 무슨 일이 일어나는지 궁금한 사람을 위한 과정 }
     chapters:
       - id: control-plane
         title: { en: 'Inside the control plane', ko: '컨트롤 플레인 들여다보기' }
         outcome:
-          en: You follow one apply from your laptop to a running container.
+          en: You can trace kubectl apply from your laptop to a running container.
           ko: apply 한 번이 컨테이너가 되기까지를 따라갈 수 있어요.
         picture: ['laptop: kubectl', 'master: apiserver, etcd', 'w1: web']
         lessons: [who-does-what, only-api-server, refused, admission, apply-journey, inside-etcd]
       - id: majorities
-        title: { en: 'Majorities, networks and operators', ko: '과반수, 네트워크, 오퍼레이터' }
+        title: { en: 'High availability, networking and operators', ko: '고가용성, 네트워크, 오퍼레이터' }
         outcome:
-          en: You say which failures a cluster survives, and how a packet finds its pod.
+          en: You can explain which failures a cluster survives, and how a packet reaches a pod.
           ko: 클러스터가 어떤 장애를 견디는지, 패킷이 어떻게 파드를 찾는지 설명할 수 있어요.
         picture: ['m1: etcd', 'm2: etcd', 'm3: -etcd']
         lessons: [raft-leader, majority, no-split-brain, three-api-servers, one-scheduler, pod-network, services, dns, operators]
   - id: run-it
     title: { en: Run it, ko: 운영하기 }
-    about: { en: For whoever is on call, ko: 클러스터를 운영하고 장애에 대응하는 사람을 위한 과정 }
+    about: { en: For people who operate clusters, ko: 클러스터를 운영하고 장애에 대응하는 사람을 위한 과정 }
     chapters:
       - id: build
-        title: { en: 'Build a cluster and let it grow', ko: '클러스터 만들고 키우기' }
+        title: { en: 'Build and scale a cluster', ko: '클러스터 구축과 확장' }
         outcome:
-          en: You set a cluster up, place its pods, and let it follow the load.
+          en: You can set up a cluster, control scheduling, and configure autoscaling.
           ko: 클러스터를 만들고, 파드를 배치하고, 부하에 맞춰 늘릴 수 있어요.
         picture: ['w1: web, logs', 'w2: web, logs', 'w3: logs']
         lessons: [kubeadm, daemonsets, placement, persistent-volumes, more-pods, more-nodes]
       - id: protect
-        title: { en: 'Protect it', ko: '클러스터 지키기' }
+        title: { en: 'Security and failures', ko: '보안과 장애' }
         outcome:
-          en: You limit who may do what, and know what a dead machine costs.
+          en: You can control access and predict the impact of a node failure.
           ko: 누가 무엇을 할 수 있는지 제한하고, 머신 장애의 영향을 알 수 있어요.
         picture: ['NetworkPolicy: shop, -blog', 'Service: pay']
         lessons: [least-privilege, certificates, network-policies, worker-dies, all-masters-down]
       - id: repair
-        title: { en: 'Repair and upgrade it', ko: '고치고 업그레이드하기' }
+        title: { en: 'Troubleshooting and upgrades', ko: '고치고 업그레이드하기' }
         outcome:
-          en: You mend a node, restore a backup, and take your first night on call.
+          en: You can fix a node, restore a backup, and handle your first on-call shift.
           ko: 노드를 고치고, 백업을 복원하고, 첫 온콜을 맡을 수 있어요.
         picture: ['v1.35: -w1', 'v1.36: m1, w2']
         lessons: [broken-kubelet, snapshot, upgrade, hidden-masters, on-call]

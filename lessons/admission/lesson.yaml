@@ -3,7 +3,7 @@ id: admission
 k8s: '1.36'
 minutes: 9
 needs: [refused]
-covers: [admission, limit-range, admission-policy]
+covers: [admission, LimitRange, webhook]
 docs: reference/access-authn-authz/admission-controllers/
 setup:
   cluster: default

@@ -3,8 +3,8 @@ id: all-masters-down
 k8s: '1.36'
 minutes: 10
 needs: [worker-dies]
-covers: [control-plane, failure-domains]
-docs: concepts/architecture/nodes/
+covers: [control plane, data plane]
+docs: concepts/architecture/
 setup:
   cluster: ha
   seed: 23

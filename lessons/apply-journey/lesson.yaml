@@ -3,7 +3,7 @@ id: apply-journey
 k8s: '1.36'
 minutes: 9
 needs: [only-api-server]
-covers: [request-pipeline, controllers, scheduling, kubelet]
+covers: [ReplicaSet, scheduler, container runtime, nodeName]
 docs: concepts/architecture/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: broken-kubelet
 k8s: '1.36'
 minutes: 11
 needs: [kubeadm, worker-dies]
-covers: [kubelet, systemd, crictl, static-pods]
+covers: [kubelet, crictl, systemd, static pod]
 docs: tasks/debug/debug-cluster/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: canary
 k8s: '1.36'
 minutes: 7
 needs: [expose, rollout]
-covers: [canary, blue-green]
+covers: [canary, blue/green]
 docs: concepts/workloads/management/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: certificates
 k8s: '1.36'
 minutes: 9
 needs: [least-privilege]
-covers: [tls, certificates]
+covers: [TLS, certificate, certificate authority, authentication]
 docs: tasks/administer-cluster/kubeadm/kubeadm-certs/
 setup:
   cluster: default

@@ -2,7 +2,7 @@ format: 1
 id: daemonsets
 k8s: '1.36'
 minutes: 6
-covers: [daemonset]
+covers: [DaemonSet, nodeSelector]
 docs: concepts/workloads/controllers/daemonset/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: debugging
 k8s: '1.36'
 minutes: 13
 needs: [probes, limits, rollout, sidecar]
-covers: [troubleshooting, events, top, debug, api-versions]
+covers: [ImagePullBackOff, ephemeral container, metrics-server, deprecated]
 docs: tasks/debug/debug-application/debug-running-pod/
 setup:
   cluster: default

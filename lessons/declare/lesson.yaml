@@ -3,7 +3,7 @@ id: declare
 k8s: '1.36'
 minutes: 7
 needs: [labels]
-covers: [declarative, reconciliation]
+covers: [Deployment, ReplicaSet, replicas, controller, declarative, reconcile, control loop]
 docs: concepts/workloads/controllers/deployment/
 setup:
   cluster: default

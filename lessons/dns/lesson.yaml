@@ -3,7 +3,7 @@ id: dns
 k8s: '1.36'
 minutes: 9
 needs: [services]
-covers: [coredns, service, cluster-ip]
+covers: [service discovery, DNS, CoreDNS, ExternalName]
 docs: concepts/services-networking/dns-pod-service/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: first-manifest
 k8s: '1.36'
 minutes: 9
 needs: [look-around]
-covers: [manifest, explain]
+covers: [manifest, object, spec, imperative, dry run]
 docs: concepts/overview/working-with-objects/
 setup:
   cluster: default

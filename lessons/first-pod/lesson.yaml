@@ -2,7 +2,7 @@ format: 1
 id: first-pod
 k8s: '1.36'
 minutes: 6
-covers: [pod, container, cluster]
+covers: [pod, container, image, node, cluster, control plane, desired state, kubectl]
 docs: concepts/overview/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: gateway
 k8s: '1.36'
 minutes: 8
 needs: [ingress, canary]
-covers: [gateway]
+covers: [Gateway API, GatewayClass, HTTPRoute]
 docs: concepts/services-networking/gateway/
 setup:
   cluster: default

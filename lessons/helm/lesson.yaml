@@ -3,7 +3,7 @@ id: helm
 k8s: '1.36'
 minutes: 9
 needs: [namespaces, rollout]
-covers: [helm]
+covers: [Helm, chart, release, revision]
 docs: concepts/workloads/management/
 setup:
   cluster: default

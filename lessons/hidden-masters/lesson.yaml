@@ -3,7 +3,7 @@ id: hidden-masters
 k8s: '1.36'
 minutes: 11
 needs: [all-masters-down]
-covers: [managed-clusters, load-balancer]
+covers: [managed Kubernetes, cloud controller manager, LoadBalancer]
 docs: concepts/architecture/cloud-controller/
 setup:
   cluster: eks

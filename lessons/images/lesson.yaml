@@ -3,7 +3,7 @@ id: images
 k8s: '1.36'
 minutes: 10
 needs: [declare]
-covers: [image, registry, image-pull]
+covers: [image, Dockerfile, tag, registry, ImagePullBackOff, imagePullPolicy]
 docs: concepts/containers/images/
 setup:
   cluster: default

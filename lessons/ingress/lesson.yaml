@@ -3,7 +3,7 @@ id: ingress
 k8s: '1.36'
 minutes: 8
 needs: [expose]
-covers: [ingress]
+covers: [Ingress, ingress controller, IngressClass]
 docs: concepts/services-networking/ingress/
 setup:
   cluster: default

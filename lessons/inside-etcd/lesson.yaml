@@ -3,7 +3,7 @@ id: inside-etcd
 k8s: '1.36'
 minutes: 8
 needs: [refused]
-covers: [etcd, resource-version, optimistic-concurrency]
+covers: [etcd, resourceVersion, optimistic concurrency]
 docs: reference/using-api/api-concepts/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: jobs
 k8s: '1.36'
 minutes: 8
 needs: [declare]
-covers: [job, cronjob]
+covers: [Job, CronJob, backoffLimit, restartPolicy]
 docs: concepts/workloads/controllers/job/
 setup:
   cluster: default

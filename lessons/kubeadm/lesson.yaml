@@ -2,7 +2,7 @@ format: 1
 id: kubeadm
 k8s: '1.36'
 minutes: 12
-covers: [kubeadm, cni, high-availability]
+covers: [kubeadm, CRI, kubeconfig, context, CNI]
 docs: setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
 setup:
   cluster: bare

@@ -3,7 +3,7 @@ id: kustomize
 k8s: '1.36'
 minutes: 8
 needs: [namespaces, rollout]
-covers: [kustomize]
+covers: [Kustomize, overlay]
 docs: tasks/manage-kubernetes-objects/kustomization/
 setup:
   cluster: default

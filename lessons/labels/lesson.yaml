@@ -3,7 +3,7 @@ id: labels
 k8s: '1.36'
 minutes: 6
 needs: [first-manifest]
-covers: [labels, selectors]
+covers: [label, selector, annotation]
 docs: concepts/overview/working-with-objects/labels/
 setup:
   cluster: default

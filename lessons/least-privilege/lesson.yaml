@@ -2,7 +2,7 @@ format: 1
 id: least-privilege
 k8s: '1.36'
 minutes: 10
-covers: [rbac, service-account]
+covers: [RBAC, ServiceAccount, Role, ClusterRole, RoleBinding, ClusterRoleBinding, least privilege]
 docs: reference/access-authn-authz/rbac/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: limits
 k8s: '1.36'
 minutes: 8
 needs: [probes]
-covers: [requests, limits]
+covers: [resource request, limit, QoS class, OOMKilled, Pending, scheduler]
 docs: concepts/configuration/manage-resources-containers/
 setup:
   cluster: default

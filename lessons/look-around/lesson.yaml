@@ -3,7 +3,7 @@ id: look-around
 k8s: '1.36'
 minutes: 6
 needs: [first-pod]
-covers: [get, describe, logs, exec]
+covers: [namespace, kube-system, event, log, exec]
 docs: reference/kubectl/quick-reference/
 setup:
   cluster: default

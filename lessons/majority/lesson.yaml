@@ -3,7 +3,7 @@ id: majority
 k8s: '1.36'
 minutes: 9
 needs: [raft-leader]
-covers: [quorum, odd-members]
+covers: [quorum, majority]
 docs: tasks/administer-cluster/configure-upgrade-etcd/
 setup:
   cluster: ha

@@ -3,7 +3,7 @@ id: more-nodes
 k8s: '1.36'
 minutes: 10
 needs: [more-pods]
-covers: [cluster-autoscaler]
+covers: [cluster autoscaler, resource request]
 docs: concepts/cluster-administration/node-autoscaling/
 setup:
   cluster: gke

@@ -2,7 +2,7 @@ format: 1
 id: more-pods
 k8s: '1.36'
 minutes: 10
-covers: [hpa, metrics-server]
+covers: [HPA, metrics-server, stabilization window]
 docs: concepts/workloads/autoscaling/horizontal-pod-autoscale/
 setup:
   cluster: default

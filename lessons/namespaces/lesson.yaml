@@ -3,7 +3,7 @@ id: namespaces
 k8s: '1.36'
 minutes: 8
 needs: [expose, limits]
-covers: [namespaces, service-names, quota]
+covers: [namespace, ResourceQuota]
 docs: concepts/overview/working-with-objects/namespaces/
 setup:
   cluster: default

@@ -2,7 +2,7 @@ format: 1
 id: network-policies
 k8s: '1.36'
 minutes: 9
-covers: [network-policy]
+covers: [NetworkPolicy, egress, namespaceSelector]
 docs: concepts/services-networking/network-policies/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: no-split-brain
 k8s: '1.36'
 minutes: 8
 needs: [majority]
-covers: [partition, split-brain, raft]
+covers: [network partition, split brain, quorum]
 docs: tasks/administer-cluster/configure-upgrade-etcd/
 setup:
   cluster: ha

@@ -3,7 +3,7 @@ id: on-call
 k8s: '1.36'
 minutes: 9
 needs: [placement, broken-kubelet]
-covers: [troubleshooting]
+covers: [event, cordon, taint]
 docs: tasks/debug/debug-application/debug-pods/
 setup:
   cluster: default

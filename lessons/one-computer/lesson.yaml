@@ -3,8 +3,8 @@ id: one-computer
 k8s: '1.36'
 minutes: 8
 needs: [expose]
-covers: [cluster, scheduling, service]
-docs: concepts/overview/
+covers: [self-healing, workload, worker]
+docs: concepts/architecture/self-healing/
 setup:
   cluster: default
   seed: 1

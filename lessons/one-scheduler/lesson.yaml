@@ -3,7 +3,7 @@ id: one-scheduler
 k8s: '1.36'
 minutes: 7
 needs: [majority]
-covers: [lease, leader-election]
+covers: [lease, leader election, failover]
 docs: concepts/architecture/leases/
 setup:
   cluster: ha

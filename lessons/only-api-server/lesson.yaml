@@ -3,7 +3,7 @@ id: only-api-server
 k8s: '1.36'
 minutes: 7
 needs: [who-does-what]
-covers: [api-server, watch]
+covers: [API server, watch, etcd]
 docs: concepts/architecture/control-plane-node-communication/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: operators
 k8s: '1.36'
 minutes: 9
 needs: [apply-journey]
-covers: [crd, operator]
+covers: [CustomResourceDefinition, custom resource, operator]
 docs: concepts/extend-kubernetes/operator/
 setup:
   cluster: default

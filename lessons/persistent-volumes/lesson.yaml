@@ -3,7 +3,7 @@ id: persistent-volumes
 k8s: '1.36'
 minutes: 10
 needs: [placement]
-covers: [persistent-volume, reclaim-policy, storage-class]
+covers: [PersistentVolume, StorageClass, dynamic provisioning, reclaim policy, CSI]
 docs: concepts/storage/storage-classes/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: placement
 k8s: '1.36'
 minutes: 9
 needs: [daemonsets]
-covers: [affinity, taints, tolerations]
+covers: [taint, toleration, node affinity, anti-affinity, topology spread constraint]
 docs: concepts/scheduling-eviction/assign-pod-node/
 setup:
   cluster: default

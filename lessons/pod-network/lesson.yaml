@@ -2,7 +2,7 @@ format: 1
 id: pod-network
 k8s: '1.36'
 minutes: 9
-covers: [cni, routes]
+covers: [CNI, Calico, CIDR, hostNetwork]
 docs: concepts/cluster-administration/networking/
 setup:
   cluster: default

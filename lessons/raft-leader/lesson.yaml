@@ -3,7 +3,7 @@ id: raft-leader
 k8s: '1.36'
 minutes: 7
 needs: [inside-etcd]
-covers: [raft, leader-election, etcd]
+covers: [Raft, leader election, leader, member, heartbeat]
 docs: setup/production-environment/tools/kubeadm/ha-topology/
 setup:
   cluster: ha

@@ -3,7 +3,7 @@ id: refused
 k8s: '1.36'
 minutes: 8
 needs: [only-api-server]
-covers: [authentication, authorization, validation, defaulting]
+covers: [authentication, authorization, validation, token]
 docs: concepts/security/controlling-access/
 setup:
   cluster: default

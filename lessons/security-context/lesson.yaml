@@ -3,7 +3,7 @@ id: security-context
 k8s: '1.36'
 minutes: 10
 needs: [namespaces, rollout]
-covers: [security-context, capabilities, pod-security]
+covers: [security context, capabilities, Pod Security admission]
 docs: tasks/configure-pod-container/security-context/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: services
 k8s: '1.36'
 minutes: 10
 needs: [pod-network]
-covers: [service, kube-proxy, endpointslice]
+covers: [kube-proxy, virtual IP, iptables, EndpointSlice]
 docs: reference/networking/virtual-ips/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: sidecar
 k8s: '1.36'
 minutes: 11
 needs: [probes, volumes]
-covers: [pod, containers, init-containers, sidecars, empty-dir]
+covers: [init container, sidecar, emptyDir, CrashLoopBackOff]
 docs: concepts/workloads/pods/sidecar-containers/
 setup:
   cluster: default

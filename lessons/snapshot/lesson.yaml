@@ -3,7 +3,7 @@ id: snapshot
 k8s: '1.36'
 minutes: 12
 needs: [all-masters-down, broken-kubelet]
-covers: [snapshot, restore]
+covers: [snapshot, etcdctl, hostPath]
 docs: tasks/administer-cluster/configure-upgrade-etcd/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: statefulset
 k8s: '1.36'
 minutes: 9
 needs: [volumes, expose]
-covers: [statefulset, headless-service, dns]
+covers: [StatefulSet, stateless, headless Service]
 docs: concepts/workloads/controllers/statefulset/
 setup:
   cluster: default

@@ -3,7 +3,7 @@ id: three-api-servers
 k8s: '1.36'
 minutes: 8
 needs: [majority]
-covers: [api-server, load-balancer]
+covers: [high availability, load balancer, active-active]
 docs: setup/production-environment/tools/kubeadm/high-availability/
 setup:
   cluster: ha

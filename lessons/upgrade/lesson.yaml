@@ -3,7 +3,7 @@ id: upgrade
 k8s: '1.36'
 minutes: 15
 needs: [kubeadm, worker-dies, daemonsets]
-covers: [upgrade, drain, pdb]
+covers: [version skew, drain, cordon, PodDisruptionBudget]
 docs: tasks/administer-cluster/kubeadm/kubeadm-upgrade/
 setup:
   cluster: upgrade

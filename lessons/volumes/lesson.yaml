@@ -3,7 +3,7 @@ id: volumes
 k8s: '1.36'
 minutes: 12
 needs: [configuration]
-covers: [volume, pvc, storage-class]
+covers: [volume, PersistentVolumeClaim, PersistentVolume, access mode, StorageClass]
 docs: concepts/storage/persistent-volumes/
 setup:
   cluster: default

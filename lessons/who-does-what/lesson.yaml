@@ -2,7 +2,7 @@ format: 1
 id: who-does-what
 k8s: '1.36'
 minutes: 9
-covers: [scheduler, controller-manager]
+covers: [control plane, API server, etcd, scheduler, controller manager, kubelet]
 docs: concepts/overview/components/
 setup:
   cluster: default

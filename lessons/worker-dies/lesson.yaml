@@ -3,7 +3,7 @@ id: worker-dies
 k8s: '1.36'
 minutes: 11
 needs: [placement]
-covers: [node-lifecycle, eviction]
+covers: [node controller, heartbeat, NotReady, eviction, toleration]
 docs: concepts/scheduling-eviction/taint-and-toleration/
 setup:
   cluster: default

@@ -81,11 +81,11 @@ describe.each(lessonIds)('lesson %s', (id) => {
       }
   });
 
-  it('says in Korean what each goal requires, not what has happened', () => {
+  it('words each Korean goal as a checklist item, which fits before and after it is met', () => {
     for (const { id: step, checks } of lesson.steps)
       for (const check of checks)
         expect(lesson.prose['ko']?.steps[step]?.texts[check.id]?.at(-1), check.id).toMatchObject({
-          text: expect.stringMatching(/야 해요(\(\w+\))?$/) as string,
+          text: expect.not.stringMatching(/[요다]\.?(\(\w+\))?$/) as string,
         });
   });
 

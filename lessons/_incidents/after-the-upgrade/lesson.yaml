@@ -3,7 +3,6 @@ id: after-the-upgrade
 k8s: "1.36"
 minutes: 10
 needs: [pod-network, daemonsets]
-covers: [cni, labels]
 incident:
   level: 5
   source: 'Reddit Engineering, "You Broke Reddit: The Pi-Day Outage", 2023'

@@ -3,7 +3,6 @@ id: all-green
 k8s: "1.36"
 minutes: 6
 needs: [network-policies, dns]
-covers: [network-policy, coredns]
 incident:
   level: 2
   source: 'nine, postmortem "Network Policies block DNS resolution", 2021'

@@ -3,7 +3,6 @@ id: cluster-fills-up
 k8s: "1.36"
 minutes: 6
 needs: [jobs, limits]
-covers: [cronjob]
 incident:
   level: 2
   source: 'Zalando, talk "Kubernetes Failure Stories", 2019'

@@ -3,7 +3,6 @@ id: deleted-again
 k8s: "1.36"
 minutes: 6
 needs: [declare]
-covers: [gitops]
 incident:
   level: 2
   source: 'Skyscanner Engineering, "How a couple of characters brought down our site", 2021'

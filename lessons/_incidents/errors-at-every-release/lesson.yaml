@@ -3,7 +3,6 @@ id: errors-at-every-release
 k8s: "1.36"
 minutes: 7
 needs: [services, rollout]
-covers: [graceful-shutdown]
 incident:
   level: 3
   source: "Ravelin, \"Kubernetes' dirty endpoint secret and Ingress\", 2019"

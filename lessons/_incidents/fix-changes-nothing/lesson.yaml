@@ -3,7 +3,6 @@ id: fix-changes-nothing
 k8s: "1.36"
 minutes: 5
 needs: [images]
-covers: [image-tags]
 incident:
   level: 1
   source: "\"How a Single Docker Tag Cost Us 51 Minutes\", an administrator's blog"

@@ -3,7 +3,6 @@ id: happy-birthday
 k8s: "1.36"
 minutes: 9
 needs: [certificates]
-covers: [certificates]
 incident:
   level: 4
   source: 'kOps, issue 8959, "etcd-manager certificate rotation", 2020'

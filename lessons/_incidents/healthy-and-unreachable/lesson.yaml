@@ -3,7 +3,6 @@ id: healthy-and-unreachable
 k8s: "1.36"
 minutes: 6
 needs: [dns, limits]
-covers: [coredns, memory-limit]
 incident:
   level: 2
   source: 'Zalando, postmortem "Total DNS outage", January 2019'

@@ -3,7 +3,6 @@ id: locked-out
 k8s: "1.36"
 minutes: 8
 needs: [refused, admission]
-covers: [admission-webhook]
 incident:
   level: 4
   source: 'Jetstack, "How a simple admission webhook lead to a cluster outage", 2019'

@@ -3,7 +3,6 @@ id: new-pods-fail
 k8s: "1.36"
 minutes: 6
 needs: [images, configuration]
-covers: [registry, secret]
 incident:
   level: 1
   source: "UK Ministry of Justice, Cloud Platform incident log, 2023-01-11"

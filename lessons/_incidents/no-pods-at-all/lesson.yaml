@@ -3,7 +3,6 @@ id: no-pods-at-all
 k8s: "1.36"
 minutes: 5
 needs: [limits, namespaces]
-covers: [quota]
 incident:
   level: 1
   source: 'mybinder.org, incident report "Pod limit reached", 2022-06-02'

@@ -3,7 +3,6 @@ id: nothing-happens
 k8s: "1.36"
 minutes: 8
 needs: [one-scheduler]
-covers: [lease]
 incident:
   level: 4
   source: "Kubernetes issue 82960, controller manager stops working after a failed lease update, 2019"

@@ -3,7 +3,6 @@ id: old-file
 k8s: "1.36"
 minutes: 5
 needs: [debugging, refused]
-covers: [api-versions]
 incident:
   level: 1
   source: 'Mailu Helm charts, issue 134, "Ingress deprecated APIs", 2022'

@@ -3,7 +3,6 @@ id: pods-come-and-go
 k8s: "1.36"
 minutes: 6
 needs: [more-pods]
-covers: [hpa, apply]
 incident:
   level: 2
   source: 'Kubernetes issue 25238, "Deployment replicas with HPA during update"'

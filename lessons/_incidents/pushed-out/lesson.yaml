@@ -3,7 +3,6 @@ id: pushed-out
 k8s: "1.36"
 minutes: 7
 needs: [limits]
-covers: [priority, preemption]
 incident:
   level: 3
   source: 'Grafana Labs, "How a Production Outage Was Caused Using Kubernetes Pod Priorities", 2019'

@@ -3,7 +3,6 @@ id: read-only
 k8s: "1.36"
 minutes: 9
 needs: [inside-etcd]
-covers: [etcd-quota]
 incident:
   level: 4
   source: "Kyverno, issue 8974, admission reports piled up, 2023"

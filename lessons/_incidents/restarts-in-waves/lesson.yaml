@@ -3,7 +3,6 @@ id: restarts-in-waves
 k8s: "1.36"
 minutes: 6
 needs: [probes]
-covers: [liveness]
 incident:
   level: 2
   source: 'Sefaria, pull request 3661, "Stop the kubelet killing slow-but-alive web pods"'

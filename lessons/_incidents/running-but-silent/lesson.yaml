@@ -3,7 +3,6 @@ id: running-but-silent
 k8s: "1.36"
 minutes: 5
 needs: [probes]
-covers: [readiness]
 incident:
   level: 2
   source: 'Civitai, pull request 2921, "Make sysRedis check non-critical"'

@@ -3,7 +3,6 @@ id: terminating-forever
 k8s: "1.36"
 minutes: 7
 needs: [statefulset, worker-dies]
-covers: [statefulset, fencing]
 incident:
   level: 3
   source: 'mybinder.org, incident report "PVC for hub is locked", 2018-03-13'

@@ -3,7 +3,6 @@ id: three-copies-down
 k8s: "1.36"
 minutes: 6
 needs: [placement, worker-dies]
-covers: [spreading]
 incident:
   level: 2
   source: 'Moonlight, "Outage post-mortem", 2019'

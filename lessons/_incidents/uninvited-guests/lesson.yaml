@@ -3,7 +3,6 @@ id: uninvited-guests
 k8s: "1.36"
 minutes: 7
 needs: [least-privilege]
-covers: [rbac]
 incident:
   level: 3
   source: "CoinDesk, \"Tesla's Cloud Hit By Crypto Mining Malware\", 2018-02-21"

@@ -7,7 +7,7 @@ vary:
   cause:
     - break: kubectl label nodes -l kubernetes.io/hostname!=<node> network=calico; kubectl patch daemonset calico-node -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"network":"calico"}}}}}'
       mend: kubectl label node <node> network=calico
-      en: Calico's DaemonSet selects a label that <node> lacked, so nobody wrote the plugin's configuration there.
+      en: Calico's DaemonSet selects a label that <node> lacked, so nothing wrote the plugin's configuration there.
       ko: Calico 데몬셋이 선택하는 레이블이 <node>에 없어서 플러그인 설정이 만들어지지 않았어요.
     - break: ssh <node> cp -r /etc/cni/net.d /etc/cni/net.d.old
       mend: ssh <node> cp /etc/cni/net.d.old/10-calico.conflist /etc/cni/net.d/

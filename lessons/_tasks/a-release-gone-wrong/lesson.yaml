@@ -5,8 +5,8 @@ needs: [helm]
 task: {kind: repair, items: [cka-packages, ckad-helm]}
 vary:
   cause:
-    - {set: image.repository=ngnix, en: The last upgrade named an image that does not exist., ko: 마지막 업그레이드에 존재하지 않는 이미지가 적혀 있었어요.}
-    - {set: nodeSelector.pool=edge, en: The last upgrade asked for nodes that do not exist., ko: 마지막 업그레이드가 존재하지 않는 노드를 요구했어요.}
+    - {set: image.repository=ngnix, en: The last upgrade referenced an image that does not exist., ko: 마지막 업그레이드에 존재하지 않는 이미지가 적혀 있었어요.}
+    - {set: nodeSelector.pool=edge, en: The last upgrade selected nodes that do not exist., ko: 마지막 업그레이드가 존재하지 않는 노드를 요구했어요.}
     - {set: resources.requests.memory=64Gi, en: The last upgrade requested more memory than any node has., ko: 마지막 업그레이드가 어느 노드보다도 큰 메모리를 요청했어요.}
   count: [2, 3]
   ns: [bakery, station, school, arena]

@@ -11,7 +11,7 @@ vary:
       ko: 클러스터롤바인딩이 이 계정을 클러스터 전체의 관리자로 만들고 있었어요.
     - grant: rolebinding team -n <ns> --clusterrole=edit --group=system:serviceaccounts:<ns>
       binding: rolebinding team -n <ns>
-      en: A RoleBinding let every account of the namespace edit it.
+      en: A RoleBinding let every account in the namespace edit its resources.
       ko: 롤바인딩이 네임스페이스의 모든 서비스어카운트에 편집 권한을 주고 있었어요.
     - grant: clusterrolebinding dashboards --clusterrole=view --serviceaccount=<ns>:<app>
       binding: clusterrolebinding dashboards

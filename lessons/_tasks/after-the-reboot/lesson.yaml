@@ -7,11 +7,11 @@ vary:
   cause:
     - break: systemctl disable kubelet
       mend: systemctl enable kubelet
-      en: The kubelet ran, but was not enabled, so nothing would have started it.
+      en: The kubelet was running but not enabled, so nothing would have started it.
       ko: kubelet이 실행 중이었지만 enable되어 있지 않아서 부팅 때 시작되지 않았을 거예요.
     - break: systemctl disable containerd
       mend: systemctl enable containerd
-      en: containerd ran, but was not enabled.
+      en: containerd was running but not enabled.
       ko: containerd가 실행 중이었지만 enable되어 있지 않았어요.
     - break: echo KUBELET_EXTRA_ARGS=--max-pod=80 > /etc/default/kubelet
       mend: sed -i s/max-pod=/max-pods=/ /etc/default/kubelet && systemctl restart kubelet

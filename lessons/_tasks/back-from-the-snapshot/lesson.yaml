@@ -7,11 +7,11 @@ vary:
   cause:
     - good: wednesday
       damage: 'true'
-      en: wednesday.db had the Secret's last content. The older snapshots had an earlier one.
+      en: wednesday.db had the Secret's latest data. The older snapshots had outdated data.
       ko: 시크릿의 마지막 내용은 wednesday.db에 있었어요. 더 오래된 스냅샷에는 그 전의 내용이 있었어요.
     - good: tuesday
       damage: head -c 4096 tuesday.db > wednesday.db
-      en: wednesday.db was cut off, so tuesday.db was the newest sound snapshot.
+      en: wednesday.db was truncated, so tuesday.db was the newest intact snapshot.
       ko: wednesday.db는 중간에 잘려 있어서, 온전한 스냅샷 중에는 tuesday.db가 가장 새것이었어요.
   folder: [/var/backups, /root/nightly, /opt/snapshots]
   code: 100000..999999

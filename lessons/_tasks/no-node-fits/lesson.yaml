@@ -21,7 +21,7 @@ vary:
       cpu: <cpu>m
       team: nobody
       mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","value":"<ns>","effect":"NoSchedule"}]}}}}'
-      en: The toleration had another value than the nodes' taint.
+      en: The toleration had a different value from the nodes' taint.
       ko: 톨러레이션의 값이 노드의 테인트와 달랐어요.
   cpu: [150, 200, 250, 300]
   ns: [cinema, hotel, library, harbor]

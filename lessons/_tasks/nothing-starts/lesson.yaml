@@ -7,11 +7,11 @@ vary:
   cause:
     - break: sed -i 's/- kube-scheduler$/- kube-schedule/' kube-scheduler.yaml
       mend: sed -i 's/- kube-schedule$/- kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml
-      en: The scheduler's manifest named a program that its image does not have.
+      en: The scheduler's manifest ran a command that is not in its image.
       ko: 스케줄러의 매니페스트에 이미지에 없는 프로그램 이름이 적혀 있었어요.
     - break: sed -i 's/--leader-elect=/--leader-election=/' kube-controller-manager.yaml
       mend: sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-controller-manager.yaml
-      en: The controller manager had a flag that it does not know, so nobody created pods.
+      en: The controller manager had an unknown flag, so nothing created pods.
       ko: 컨트롤러 매니저에 알 수 없는 플래그가 있어서 파드가 만들어지지 않았어요.
     - break: mv kube-scheduler.yaml ..
       mend: mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/
@@ -19,7 +19,7 @@ vary:
       ko: 스케줄러의 매니페스트가 kubelet이 읽는 폴더에 없었어요.
     - break: sed -i 's,--kubeconfig=/etc/kubernetes/controller-manager,--kubeconfig=/etc/kubernetes/controllers,' kube-controller-manager.yaml
       mend: sed -i s/controllers.conf/controller-manager.conf/ /etc/kubernetes/manifests/kube-controller-manager.yaml
-      en: The controller manager looked for its kubeconfig under a wrong name.
+      en: The controller manager looked for its kubeconfig under the wrong name.
       ko: 컨트롤러 매니저가 kubeconfig를 잘못된 이름으로 찾고 있었어요.
   ns: [studio, bakery, station, school]
   app: [invoices, coupons, gallery]

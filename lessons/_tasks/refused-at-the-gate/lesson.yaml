@@ -24,7 +24,7 @@ vary:
       escalate: false
       drop: ALL
       mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"runAsNonRoot":true}}]}}}}'
-      en: The container did not promise to run as another user than root.
+      en: The container did not set runAsNonRoot.
       ko: 컨테이너에 root로 실행하지 않겠다는 설정이 없었어요.
   ns: [museum, theater, ferry, market]
   app: [catalog, ledger, menu]

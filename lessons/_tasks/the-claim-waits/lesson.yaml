@@ -7,7 +7,7 @@ vary:
   cause:
     - {class: archive, mode: ReadWriteOnce, size: 20, en: The claim asked for more than the volume has., ko: 클레임이 볼륨의 용량보다 큰 크기를 요청했어요.}
     - {class: archive, mode: ReadWriteMany, size: <size>, en: The claim asked for an access mode that the volume does not offer., ko: 클레임이 볼륨에 없는 접근 모드를 요청했어요.}
-    - {class: archives, mode: ReadWriteOnce, size: <size>, en: The claim named another class than the volume., ko: 클레임과 볼륨의 클래스가 달랐어요.}
+    - {class: archives, mode: ReadWriteOnce, size: <size>, en: The claim used a different class from the volume., ko: 클레임과 볼륨의 클래스가 달랐어요.}
   node: [w1-k8s, w2-k8s, w3-k8s]
   size: 2..9
   ns: [theater, ferry, market, garden]

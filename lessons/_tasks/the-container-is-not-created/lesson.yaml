@@ -15,13 +15,13 @@ vary:
       key: region
       secret: <app>-login
       mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"volumes":[{"name":"login","secret":{"secretName":"login"}}]}}}}'
-      en: The volume named a Secret that does not exist.
+      en: The volume referenced a Secret that does not exist.
       ko: 볼륨이 존재하지 않는 시크릿을 가리켰어요.
     - map: <app>-settings
       key: region
       secret: login
       mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"name":"settings"}}}]}]}}}}'
-      en: The variable named a ConfigMap that does not exist.
+      en: The variable referenced a ConfigMap that does not exist.
       ko: 환경 변수가 존재하지 않는 컨피그맵을 가리켰어요.
   region: [north, south, coast]
   ns: [bakery, station, school, arena]

@@ -10,7 +10,7 @@ vary:
       domain: example
       port: 80
       mend: kubectl label namespace <ns> access=public --overwrite
-      en: The Gateway takes routes only from namespaces with the label access=public.
+      en: The Gateway accepts routes only from namespaces with the label access=public.
       ko: 게이트웨이는 access=public 레이블이 있는 네임스페이스의 라우트만 받아요.
     - label: public
       parent: <ns>
@@ -24,14 +24,14 @@ vary:
       domain: exmaple
       port: 80
       mend: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"hostnames":["<ns>.example"]}}'
-      en: The route's host name was misspelled, and did not fit the listener's.
+      en: The route's host name was misspelled, and did not match the listener's.
       ko: 라우트의 호스트 이름에 오타가 있어서 리스너와 맞지 않았어요.
     - label: public
       parent: edge
       domain: example
       port: 5678
       mend: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"rules":[{"backendRefs":[{"name":"<app>","port":80}]}]}}'
-      en: The route named the pods' port instead of the Service's.
+      en: The route referenced the pods' port instead of the Service's.
       ko: 라우트에 서비스의 포트가 아닌 파드의 포트가 적혀 있었어요.
   ns: [museum, theater, ferry, market]
   app: [ledger, menu, orders]
