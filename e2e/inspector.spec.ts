@@ -99,7 +99,7 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
 
   await terrarium.choose('Service/default/web');
   await expect(card).toContainText(
-    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP leads to pod port 80\.The line/,
+    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP forwards to pod port 80\.The line/,
   );
   await terrarium.type('kubectl label pod web run-');
   await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');

@@ -38,7 +38,7 @@ it('tells of its own changes, and not of those that controllers made', () => {
     { kind: 'Lease', name: 'w1-k8s', what: 'changed', fields: {} },
   ];
   expect(say(body, 'summer', changes)).toBe(
-    'I changed the ConfigMap `mode` to `winter`. I had pods replaced. I tested it from inside a pod. I expected `winter`. I saw:',
+    'I changed the ConfigMap `mode` to `winter`. I replaced the pods. I tested it from inside a pod. I expected `winter`. I saw:',
   );
   expect(say(body, 'summer', changes, 'ko')).toBe(
     '`mode` 컨피그맵을 `winter` 값으로 바꿨어요. 파드가 교체되게 했어요. 파드 안에서 확인했어요. 기대한 결과: `winter` 실제 결과:',

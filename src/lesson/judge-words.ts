@@ -21,11 +21,11 @@ const texts = defineTexts('judge', {
     en: 'I deleted the {{kind}} `{{name}}`.',
     ko: '`{{name}}` {{kind, kind, 을}} 삭제했어요.',
   },
-  replaced: { en: 'I had pods replaced.', ko: '파드가 교체되게 했어요.' },
+  replaced: { en: 'I replaced the pods.', ko: '파드가 교체되게 했어요.' },
   request: { en: 'I tested it with a request.', ko: '요청을 보내서 확인했어요.' },
-  lookup: { en: 'I tested it by looking a name up.', ko: '이름을 조회해서 확인했어요.' },
+  lookup: { en: 'I tested it with a DNS lookup.', ko: '이름을 조회해서 확인했어요.' },
   permission: {
-    en: 'I tested it by asking for a permission.',
+    en: 'I tested it with a permission check.',
     ko: '권한이 있는지 물어서 확인했어요.',
   },
   inside: { en: 'I tested it from inside a pod.', ko: '파드 안에서 확인했어요.' },
@@ -39,7 +39,7 @@ const texts = defineTexts('judge', {
   expectedFailure: { en: 'I expected that to fail.', ko: '실패해야 했어요.' },
   saw: { en: 'I saw:', ko: '실제 결과:' },
   sawNothing: { en: 'I saw no output.', ko: '아무것도 출력되지 않았어요.' },
-  late: { en: 'It did not end in time.', ko: '제시간에 끝나지 않았어요.' },
+  late: { en: 'It timed out.', ko: '제시간에 끝나지 않았어요.' },
 });
 
 /** How a script looks at the cluster. The first pattern that it matches decides. */

@@ -43,7 +43,7 @@ test('two selectors in one peer both apply, and two peers are alternatives', () 
 
 test('a headless Service has no address, and an alias has no endpoints to miss', () => {
   expect(service({ clusterIP: 'None' }, 1)).toBe(
-    'It has no address of its own: DNS returns those of its pods. 1 endpoint is ready.',
+    "It's headless, so DNS returns its pods' addresses. 1 endpoint is ready.",
   );
   expect(service({ type: 'ExternalName', externalName: 'db.example' }, 0)).toBe(
     'It is a DNS alias for db.example.',

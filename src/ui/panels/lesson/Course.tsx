@@ -24,7 +24,7 @@ const texts = defineTexts('course', {
     ko: '수업 {{all}}개 중 {{done}}개 완료 · {{minutes}}분',
   },
   tasks: {
-    en: 'Tasks on the way: {{done}} of {{all}}',
+    en: 'Practice tasks: {{done}} of {{all}}',
     ko: '함께 풀 실습: {{all}}개 중 {{done}}개',
   },
 });
