@@ -12,7 +12,7 @@ export interface Lesson {
   readonly minutes: number;
   /** Ids of the lessons that this one builds on. */
   readonly needs: readonly string[];
-  /** The topics that it teaches. */
+  /** The glossary terms that it teaches, by their English names. */
   readonly covers: readonly string[];
   /**
    * The page about its subject, as a path below https://kubernetes.io/docs/; '' if it names none.
@@ -231,6 +231,10 @@ export interface Term {
   readonly en: string;
   readonly ko: string;
   readonly means: { readonly en: string; readonly ko: string };
+  /** Other names that find its lessons in the search, such as abbreviations. */
+  readonly aliases?: readonly string[];
+  /** It's also an everyday word, so it's only explained at the end of a lesson that teaches it. */
+  readonly ambiguous?: boolean;
   /** Korean spellings that no lesson may use. */
   readonly avoid?: readonly string[];
 }

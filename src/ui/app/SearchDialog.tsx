@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { Command } from 'cmdk';
 import { t } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import { keywordsOf } from '#lesson/glossary.ts';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import type { MenuItems } from '../design/Menu.tsx';
 import { continueLesson } from '../panels/lesson/lesson-store.ts';
@@ -86,6 +87,7 @@ async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
     ...lessons.map((lesson) => ({
       title: proseOf(lesson, page.settings.state.language).title,
       about: t('search.lesson', { ns: 'desk' }),
+      labels: keywordsOf(lesson, library.terms),
       run: () => page.errors.catch(continueLesson(page, lesson.id)),
     })),
   ];

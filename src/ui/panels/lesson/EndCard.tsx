@@ -1,4 +1,4 @@
-// The end of a lesson: the idea in a sentence or two, and one thing to try in the same cluster.
+// The end of a lesson: a summary, one thing to try in the same cluster, and the key terms.
 import { useTranslation } from 'react-i18next';
 import type { Lesson, LessonProse } from '#lesson/lesson.ts';
 import { resultOf } from '#lesson/marks.ts';
@@ -10,7 +10,7 @@ import { leaveLesson, startLesson } from './lesson-store.ts';
 import { lessonAfter } from '../../store/lesson-library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from './Prose.tsx';
-import { Terms } from './Terms.tsx';
+import { KeyTerms, Terms } from './Terms.tsx';
 import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 
 export function EndCard({
@@ -68,6 +68,7 @@ export function EndCard({
           </div>
         )}
         <Printed />
+        <KeyTerms lesson={lesson} />
         {lesson.docs !== '' && (
           <a
             className={css.link}

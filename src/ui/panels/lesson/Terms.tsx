@@ -1,13 +1,11 @@
 // Explains the terms that a screen uses, for readers who skipped the lesson that taught them, or
 // took it a week ago.
 import { useTranslation } from 'react-i18next';
-import type { Block, Inline } from '#lesson/lesson.ts';
+import { termsTaught, termsUsed } from '#lesson/glossary.ts';
+import type { Block, Inline, Lesson } from '#lesson/lesson.ts';
 import css from './lesson.module.css';
 import { plainText, scrollTo } from './Prose.tsx';
 import { useSettings, useLesson } from '../../store/use-page.ts';
-
-/** A particle may follow a Korean noun, but 리스너 (listener) must not match 리스 (lease). */
-const wordEnd = '(?:(?![a-z가-힣])|[이가은는을를과와의에로으도만인예였들처부까나라보마끼])';
 
 export function Terms({
   blocks,
@@ -25,10 +23,7 @@ export function Terms({
   ]
     .map(plainText)
     .join(' ');
-  // The glossary begins with the basic terms, and the rarer ones matter more here.
-  const used = terms
-    .filter((term) => new RegExp(`(?<![a-z가-힣])${term[language]}s?${wordEnd}`, 'i').test(text))
-    .toReversed();
+  const used = termsUsed(text, language, terms);
   if (used.length === 0) return null;
   return (
     <details
@@ -43,5 +38,27 @@ export function Terms({
         </p>
       ))}
     </details>
+  );
+}
+
+/** The recap at the end of a lesson. Translated terms also show their English names. */
+export function KeyTerms({ lesson }: { readonly lesson: Lesson }) {
+  const { t } = useTranslation('lesson');
+  const language = useSettings((settings) => settings.language);
+  const glossary = useLesson((state) => state.library?.terms) ?? [];
+  const terms = termsTaught(lesson, glossary);
+  if (terms.length === 0) return null;
+  return (
+    <section className={css.keyTerms} data-key-terms>
+      <h3>{t('keyTerms')}</h3>
+      <dl>
+        {terms.map((term) => (
+          <div key={term.en}>
+            <dt>{term[language] === term.en ? term.en : `${term[language]}(${term.en})`}</dt>
+            <dd>{term.means[language]}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
   );
 }
