@@ -91,6 +91,7 @@ test.describe('played', { tag: '@lessons' }, () => {
       if (!course.includes(id))
         await expect(shared.page.locator('[data-result]')).toContainText(/\d/);
       if (id === course[0]) {
+        await expect(shared.page.locator('[data-key-terms]')).toContainText('desired state');
         await shared.disaster('worker-dies');
         await expect(
           taken(shared.page, id),
