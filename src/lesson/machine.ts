@@ -294,9 +294,10 @@ export class LessonMachine {
     const { memory, turns } = judge;
     const isListening = !this.attemptState.isShowing && this.attemptState.rebuildsTo === undefined;
     // After an Undo, the judge's memory is that of the old run until the session reports again.
-    if (isListening && run !== undefined && memory !== undefined && view.watched !== undefined)
+    const isCurrent = run !== undefined && memory !== undefined && view.watched !== undefined;
+    if (isListening && isCurrent)
       tutor?.update({ state, turns, memory, now: { run, atMs: this.endMs } });
-    const advice = (isListening && !state.done && tutor?.advice) || noAdvice;
+    const advice = (isListening && (isCurrent || !state.done) && tutor?.advice) || noAdvice;
     const hasActed = view.inputs > start.run.inputs.length;
     // In an outage nobody says whether waiting will help. Whoever has changed something may wait.
     const mayWait =

@@ -9,6 +9,7 @@ import type { LiveRun } from './live-run.ts';
 import type { LearnerCommand, Watch, Watched } from './protocol.ts';
 import { shellName } from './terminals.ts';
 import { findWrongIndent } from './wrong-indent.ts';
+import { checkYaml } from './yaml-check.ts';
 
 /** The page gets only the last this many characters of a command's output. */
 const maxOutput = 2000;
@@ -160,7 +161,8 @@ export class GoalWatch {
     this.seenChanges = -1;
     const manifest = this.manifestOf(turn.command);
     const wrongIndent = exitCode === 1 ? findWrongIndent(manifest ?? '') : undefined;
-    const ended = { ...turn, isRunning: false, exitCode, manifest, wrongIndent };
+    const wrongType = exitCode === 1 ? findWrongType(manifest ?? '') : undefined;
+    const ended = { ...turn, isRunning: false, exitCode, manifest, wrongIndent, wrongType };
     this.turns = this.turns.map((each) => (each.id === turn.id ? ended : each));
     this.keep();
   }
@@ -172,4 +174,10 @@ export class GoalWatch {
     const text = this.live.world.machine(command.machine).readFile(`${home}/${name}`);
     return typeof text === 'string' ? text : undefined;
   }
+}
+
+/** When a patch has a value of the wrong type, the API server's error doesn't say which field. */
+function findWrongType(manifest: string): LearnerCommand['wrongType'] {
+  const params = checkYaml(manifest).problems.find(({ key }) => key === 'yaml.wrong-type')?.params;
+  return params && { field: String(params['field']), type: String(params['type']) };
 }

@@ -93,6 +93,8 @@ export interface LearnerCommand {
   readonly manifest?: string | undefined;
   /** Set if the line has failed, and one indentation in its manifest is to blame. */
   readonly wrongIndent?: WrongIndent | undefined;
+  /** Set if the line has failed, and a value in its manifest has the wrong type. */
+  readonly wrongType?: { readonly field: string; readonly type: string } | undefined;
 }
 
 /** The one line of a manifest whose indentation makes the manifest invalid. */

@@ -9,7 +9,7 @@ import { isSlipOf, mentions, type WordDifference } from './words.ts';
 const texts = defineTexts('tutor', {
   replicas: { en: 'You asked for {{value}}.', ko: '{{value}}개를 요청했어요.' },
   value: {
-    en: '`{{field}}` of the {{kind}} `{{name}}` is now `{{value}}`.',
+    en: 'The `{{name}}` {{kind}} now has `{{field}}` set to `{{value}}`.',
     ko: '`{{name}}` {{kind, kind}}의 `{{field}}` 값이 지금은 이래요: `{{value}}`',
   },
   label: {
@@ -17,7 +17,7 @@ const texts = defineTexts('tutor', {
     ko: '`{{name}}` {{kind, kind}}에 `{{label}}` 레이블이 붙었어요.',
   },
   lacks: {
-    en: 'The {{kind}} `{{name}}` has no `{{field}}` so far.',
+    en: 'The `{{name}}` {{kind}} doesn’t set `{{field}}` yet.',
     ko: '`{{name}}` {{kind, kind}}에 아직 `{{field}}` 설정이 없어요.',
   },
   created: {
@@ -37,13 +37,13 @@ const texts = defineTexts('tutor', {
     ko: '`{{namespace}}` 네임스페이스에 적용됐어요.',
   },
   labelledAll: {
-    en: '`--all` labelled all {{count, word}} of them.',
+    en: '`--all` labeled all {{count, word}} of them.',
     ko: '`--all` 옵션 때문에 {{count}}개 모두에 레이블이 붙었어요.',
   },
-  labelledMore: { en: 'You also labelled {{names, and}}.', ko: '{{names}}에도 레이블을 붙였어요.' },
+  labelledMore: { en: 'You also labeled {{names, and}}.', ko: '{{names}}에도 레이블을 붙였어요.' },
   deletedMany: { en: 'You deleted {{names, and}}.', ko: '{{names}} 모두 삭제했어요.' },
   removeLabel: {
-    en: 'A minus takes a label away again: `{{key}}-`',
+    en: 'To remove the label, use `{{key}}-`.',
     ko: '값 없이 키 뒤에 `-` 기호만 붙이면 레이블을 떼요: `{{key}}-`',
   },
   haveItToo: {
@@ -52,9 +52,9 @@ const texts = defineTexts('tutor', {
   },
   asksFor: { en: 'The step asks for `{{wanted}}`.', ko: '이 단계에서 필요한 것: `{{wanted}}`' },
   asksForKind: { en: 'The step needs a {{kind}}.', ko: '이 단계에는 {{kind, kind, 이}} 필요해요.' },
-  notEnough: { en: 'With that, the goal is not met.', ko: '그것으로는 목표를 이룰 수 없어요.' },
+  notEnough: { en: 'That doesn’t meet the goal.', ko: '그것으로는 목표를 이룰 수 없어요.' },
   wrote: { en: 'You wrote `{{word}}`.', ko: '이렇게 입력했어요: `{{word}}`' },
-  leftOut: { en: 'Your command has no `{{word}}`.', ko: '명령에 `{{word}}` 부분이 없어요.' },
+  leftOut: { en: 'Your command is missing `{{word}}`.', ko: '명령에 `{{word}}` 부분이 없어요.' },
 });
 
 /** The learner's changes beside those of the solution. */
@@ -243,6 +243,9 @@ export function describeWords(
   const [word, wanted] = [extra.join(' '), missing.join(' ')];
   if (isSlipOf(word, wanted))
     return { sentence: failureTexts.typo({ word, meant: wanted }), isCertain: true };
+  // An extra flag, such as a timeout, is no evidence of a mistake.
+  if (wanted === '' && word.startsWith('-') && !/^(-n|--namespace|--dry-run)\b/.test(word))
+    return undefined;
   if (word !== '') return against(texts.wrote({ word }), wanted, visible);
   return mentions(visible, wanted)
     ? { sentence: texts.leftOut({ word: wanted }), isCertain: true }

@@ -22,29 +22,29 @@ export const failureTexts = defineTexts('tutor', {
     ko: '입력한 것은 `{{word}}`인데, 혹시 `{{meant}}` 아닌가요?',
   },
   spaces: {
-    en: 'Mind the spaces: you typed `{{word}}` for `{{meant}}`.',
+    en: 'Check the spaces: you typed `{{word}}` instead of `{{meant}}`.',
     ko: '띄어쓰기가 달라요. 입력한 것: `{{word}}`, 맞는 형태: `{{meant}}`',
   },
   order: {
-    en: 'The words are right, but their order is `{{line}}`.',
+    en: 'The arguments are out of order. Try `{{line}}`.',
     ko: '단어는 맞지만 순서가 달라요: `{{line}}`',
   },
-  part: { en: 'That is only a part of the command.', ko: '명령의 일부만 입력했어요.' },
+  part: { en: 'That’s only part of the command.', ko: '명령의 일부만 입력했어요.' },
   oneLine: { en: 'Type it as one line: `{{line}}`', ko: '한 줄로 입력하세요: `{{line}}`' },
   blank: {
-    en: '`...` marks a gap. Put the missing word in its place.',
+    en: '`...` is a blank. Replace it with the missing text.',
     ko: '`...` 부분은 빈칸이에요. 그 자리에 알맞은 말을 넣으세요.',
   },
   typographic: {
-    en: 'The line has the sign `{{word}}`. A terminal knows only plain dashes and quotes.',
+    en: 'The command contains `{{word}}`. Use plain hyphens and straight quotes.',
     ko: '`{{word}}` 기호가 들어 있어요. 터미널에서는 일반 대시와 따옴표만 쓸 수 있어요.',
   },
   prompt: {
-    en: 'Leave out the `$`. It only marks where a command begins.',
+    en: 'Leave out the `$`. It’s the shell prompt, not part of the command.',
     ko: '`$` 기호는 빼고 입력하세요. 명령이 시작되는 자리를 나타낼 뿐이에요.',
   },
   keyboard: {
-    en: 'The keyboard is typing Korean. Switch it to English for commands.',
+    en: 'Your keyboard is set to Korean. Switch to English to type commands.',
     ko: '한글로 입력됐어요. 한/영 키를 눌러 영문으로 바꾼 뒤 다시 입력하세요.',
   },
   letter: { en: 'It is a letter, not a digit.', ko: '숫자가 아니라 영문자예요.' },
@@ -53,29 +53,32 @@ export const failureTexts = defineTexts('tutor', {
     ko: '파드 안이 아니라 내 노트북에서 실행됐어요.',
   },
   throughExec: {
-    en: 'A command for a pod follows `kubectl exec NAME --`.',
+    en: 'To run it in a pod, put `kubectl exec NAME --` in front.',
     ko: '파드에서 실행할 명령은 `kubectl exec 이름 --` 뒤에 써요.',
   },
   notOnNode: {
-    en: 'That ran on your laptop, not on a machine of the cluster.',
+    en: 'That ran on your laptop, not on a node.',
     ko: '클러스터의 머신이 아니라 내 노트북에서 실행됐어요.',
   },
   throughSsh: {
-    en: 'A command for a machine follows `ssh NAME`.',
+    en: 'To run it on a node, put `ssh NAME` in front.',
     ko: '머신에서 실행할 명령은 `ssh 이름` 뒤에 써요.',
   },
-  noProgram: { en: 'There is no program `{{word}}`.', ko: '이런 프로그램은 없어요: `{{word}}`' },
+  noProgram: {
+    en: 'The command `{{word}}` wasn’t found.',
+    ko: '이런 프로그램은 없어요: `{{word}}`',
+  },
   needsKubectl: {
-    en: '`{{word}}` is a command of kubectl, so the line must begin with `kubectl`.',
+    en: '`{{word}}` is a kubectl subcommand, so start with `kubectl`.',
     ko: '`{{word}}` 명령은 kubectl의 명령이에요. 줄 맨 앞에 `kubectl`을 쓰세요.',
   },
-  noCommand: { en: 'There is no command `{{word}}`.', ko: '`{{word}}` 명령은 없어요.' },
+  noCommand: { en: '`{{word}}` isn’t a valid subcommand.', ko: '`{{word}}` 명령은 없어요.' },
   noOption: {
-    en: 'This command has no option `{{word}}`.',
+    en: 'This command has no `{{word}}` flag.',
     ko: '이 명령에는 `{{word}}` 옵션이 없어요.',
   },
   needsOption: {
-    en: 'This command needs the option `--{{word}}`.',
+    en: 'This command needs the `--{{word}}` flag.',
     ko: '이 명령에는 `--{{word}}` 옵션이 필요해요.',
   },
   needsValue: { en: '`{{word}}` needs a value after it.', ko: '`{{word}}` 뒤에 값이 필요해요.' },
@@ -84,31 +87,31 @@ export const failureTexts = defineTexts('tutor', {
     ko: '이 명령에는 오브젝트의 이름이 정확히 하나 필요해요.',
   },
   badOption: {
-    en: '`{{word}}` is no value for `{{option}}`.',
+    en: '`{{word}}` isn’t a valid value for `{{option}}`.',
     ko: '`{{option}}` 옵션에는 `{{word}}` 값을 쓸 수 없어요.',
   },
   noKind: {
-    en: '`{{word}}` is no kind of object.',
-    ko: '이런 종류의 오브젝트는 없어요: `{{word}}`',
+    en: '`{{word}}` isn’t a resource type.',
+    ko: '이런 리소스 타입은 없어요: `{{word}}`',
   },
   kindFirst: {
-    en: 'The kind comes first, and then the name: `{{kind}} {{word}}`.',
-    ko: '종류를 먼저 쓰고 이름을 써요: `{{kind}} {{word}}`',
+    en: 'Put the resource type before the name: `{{kind}} {{word}}`.',
+    ko: '리소스 타입을 먼저 쓰고 이름을 써요: `{{kind}} {{word}}`',
   },
   noObject: {
     en: 'There is no {{kind}} `{{word}}`.',
     ko: '이름이 `{{word}}`인 {{kind, kind, 은}} 없어요.',
   },
   nameOnly: {
-    en: 'This command takes the name alone, without the kind.',
-    ko: '이 명령에는 종류를 빼고 이름만 써요.',
+    en: 'This command takes just the name, without the resource type.',
+    ko: '이 명령에는 리소스 타입을 빼고 이름만 써요.',
   },
   elsewhere: {
     en: 'The {{kind}} `{{word}}` is in the namespace `{{namespace}}`, not in `{{searched}}`.',
     ko: '`{{word}}` {{kind, kind, 은}} `{{searched}}` 말고 `{{namespace}}` 네임스페이스에 있어요.',
   },
   fullName: {
-    en: 'The picture shortens names. The full one is `{{name}}`.',
+    en: 'The picture shortens names. The full name is `{{name}}`.',
     ko: '그림에는 이름이 줄어서 나와요. 전체 이름: `{{name}}`',
   },
   chooseNamespace: {
@@ -119,25 +122,25 @@ export const failureTexts = defineTexts('tutor', {
     en: '`{{word}}` is a {{other}}, not a {{kind}}.',
     ko: '`{{word}}`의 종류는 {{kind, kind, 이}} 아니라 {{other, kind, 이에요}}.',
   },
-  exists: { en: '`{{word}}` exists already.', ko: '`{{word}}` 이름은 이미 쓰이고 있어요.' },
+  exists: { en: '`{{word}}` already exists.', ko: '`{{word}}` 이름은 이미 쓰이고 있어요.' },
   deleteFirst: {
-    en: 'To make it anew, delete it first: `{{line}}`',
+    en: 'To recreate it, delete it first: `{{line}}`',
     ko: '새로 만들려면 먼저 지우세요: `{{line}}`',
   },
   otherName: {
-    en: 'Change the one that is there, or give the new one another name.',
+    en: 'Edit the existing one, or choose a different name.',
     ko: '있는 것을 고치거나, 새것에 다른 이름을 붙이세요.',
   },
   noFileYet: {
-    en: 'An earlier command of this step writes it.',
+    en: 'An earlier command in this step creates it.',
     ko: '이 단계의 앞 명령을 실행하면 생겨요.',
   },
   noManifest: {
-    en: '`{{word}}` holds no manifest.',
+    en: '`{{word}}` doesn’t contain a manifest.',
     ko: '`{{word}}` 파일의 내용은 매니페스트가 아니에요.',
   },
   noManifestDetail: {
-    en: '`cat {{word}}` shows what is in it. A draft needs `-o yaml`.',
+    en: 'Check it with `cat {{word}}`. To generate a manifest, add `-o yaml`.',
     ko: '내용은 `cat {{word}}` 명령으로 볼 수 있어요. 초안을 만들 때는 `-o yaml` 옵션이 필요해요.',
   },
   noFile: { en: 'There is no file `{{word}}`.', ko: '`{{word}}` 파일이 없어요.' },
@@ -146,47 +149,47 @@ export const failureTexts = defineTexts('tutor', {
     ko: '파드에 `{{word}}` 컨테이너가 없어요.',
   },
   noHost: {
-    en: 'No address was found for the name `{{word}}`.',
+    en: 'The name `{{word}}` couldn’t be resolved.',
     ko: '이 이름의 주소를 찾지 못했어요: `{{word}}`',
   },
   insideOnly: {
-    en: 'The name of a Service works only inside the cluster.',
+    en: 'Service names only resolve inside the cluster.',
     ko: '서비스의 이름은 클러스터 안에서만 통해요.',
   },
   noAnswer: {
-    en: 'Nothing answers on port {{port}} of `{{word}}`.',
+    en: 'The connection to `{{word}}` on port {{port}} failed.',
     ko: '`{{word}}`의 {{port}}번 포트에서 응답이 없어요.',
   },
   needsDashes: {
-    en: 'Two dashes must stand between the pod and its command: `--`.',
+    en: 'Put `--` between the pod name and the command.',
     ko: '파드와 그 안에서 실행할 명령 사이에 대시 두 개를 쓰세요: `--`',
   },
   needsCommand: {
-    en: 'The command for the pod is missing. It follows `--`, in the same line.',
+    en: 'Add the command to run after `--`, on the same line.',
     ko: '파드 안에서 실행할 명령이 빠졌어요. 같은 줄의 `--` 뒤에 쓰세요.',
   },
   needsFileOption: {
-    en: 'A file needs `-f` before its name.',
+    en: 'Put `-f` before the file name.',
     ko: '파일 이름 앞에는 `-f` 옵션이 필요해요.',
   },
   hasLabel: {
-    en: 'The label `{{word}}` has a value already.',
+    en: 'The `{{word}}` label already has a value.',
     ko: '`{{word}}` 레이블에는 이미 값이 있어요.',
   },
   overwrite: {
-    en: '`--overwrite` replaces it.',
+    en: 'Add `--overwrite` to replace it.',
     ko: '`--overwrite` 옵션을 붙이면 바꿀 수 있어요.',
   },
   labelForm: {
-    en: 'The label to set is missing. It comes last, as `key=value`, with no option before it.',
+    en: 'Add the label at the end as `key=value`, with no flag before it.',
     ko: '붙일 레이블이 빠졌어요. 맨 뒤에 옵션 없이 `키=값` 형태로 쓰세요.',
   },
   badSelector: {
-    en: 'The selector cannot be read. It compares keys and values of labels, as in `app=web`.',
+    en: 'That selector isn’t valid. Use a label’s key and value, such as `app=web`.',
     ko: '셀렉터를 읽을 수 없어요. `app=web`처럼 레이블의 실제 키와 값을 쓰세요.',
   },
   labelRemoval: {
-    en: 'To take a label away, write only its key and a minus: `{{key}}-`',
+    en: 'To remove a label, write its key followed by a minus sign: `{{key}}-`',
     ko: '레이블을 뗄 때는 키와 빼기 기호만 써요: `{{key}}-`',
   },
   indent: {
@@ -212,15 +215,15 @@ export const failureTexts = defineTexts('tutor', {
     ko: '왼쪽으로 {{count}}칸 옮기세요.',
   },
   notYaml: {
-    en: 'kubectl cannot read the YAML near line {{line}}.',
+    en: 'kubectl can’t parse the YAML near line {{line}}.',
     ko: 'kubectl이 {{line}}번째 줄 근처의 YAML을 읽지 못해요.',
   },
   notYamlDetail: {
-    en: 'Look for a missing line, a wrong indentation, or a colon without its space.',
+    en: 'Check for a missing line, incorrect indentation, or a missing space after a colon.',
     ko: '빠진 줄, 틀린 들여쓰기, 뒤에 공백이 없는 콜론이 있는지 보세요.',
   },
   noField: {
-    en: 'There is no field `{{word}}` at that place.',
+    en: '`{{word}}` isn’t a valid field here.',
     ko: '그 자리에는 `{{word}}` 필드가 없어요.',
   },
   noFieldIn: {
@@ -228,54 +231,61 @@ export const failureTexts = defineTexts('tutor', {
     ko: '`{{parent}}` 안에는 `{{word}}` 필드가 없어요.',
   },
   needsField: {
-    en: 'The manifest lacks `{{word}}`.',
+    en: 'The manifest is missing `{{word}}`.',
     ko: '매니페스트에 `{{word}}` 필드가 빠졌어요.',
   },
   wrongShape: {
-    en: 'The value of `{{word}}` has the wrong form.',
+    en: 'The value of `{{word}}` has the wrong type.',
     ko: '`{{word}}` 값의 형태가 맞지 않아요.',
   },
   needsList: {
-    en: 'It is a list: each item begins with a dash.',
+    en: 'It must be a list, with a dash before each item.',
     ko: '목록이라서 항목마다 대시로 시작해요.',
   },
-  needsQuotes: { en: 'It is a text: put it in quotes.', ko: '문자열이라서 따옴표로 감싸야 해요.' },
+  needsQuotes: {
+    en: 'It must be a string, so put it in quotes.',
+    ko: '문자열이라서 따옴표로 감싸야 해요.',
+  },
+  needsInteger: {
+    en: 'It must be an integer, without quotes.',
+    ko: '따옴표 없이 정수로 적어야 해요.',
+  },
+  needsBoolean: {
+    en: 'It must be `true` or `false`, without quotes.',
+    ko: '따옴표 없이 `true`나 `false`로 적어야 해요.',
+  },
+  needsQuantity: {
+    en: 'It must be a quantity, such as `250m` or `128Mi`.',
+    ko: '`250m`, `128Mi` 같은 형식으로 적어야 해요.',
+  },
   noVersion: {
-    en: 'The cluster has no kind `{{word}}` in the version `{{version}}`.',
+    en: 'There’s no `{{word}}` kind in API version `{{version}}`.',
     ko: '클러스터의 `{{version}}` 버전에는 `{{word}}` 종류가 없어요.',
   },
   fixed: {
-    en: '`{{word}}` cannot be changed like this once the object exists.',
+    en: 'You can’t make this change to `{{word}}` on an existing object.',
     ko: '이미 만든 뒤에는 `{{word}}` 필드를 이렇게 바꿀 수 없어요.',
   },
-  fixedDetail: { en: 'Delete the object, and create it again.', ko: '삭제한 뒤 다시 만드세요.' },
+  fixedDetail: { en: 'Delete the object and recreate it.', ko: '삭제한 뒤 다시 만드세요.' },
   invalid: {
-    en: 'The API server refused the value of `{{word}}`.',
+    en: 'The API server rejected the value of `{{word}}`.',
     ko: 'API 서버가 `{{word}}` 값을 거부했어요.',
   },
   notAllowed: {
-    en: '`{{word}}` does not fit the other fields. The terminal says which.',
+    en: '`{{word}}` conflicts with another field. See the terminal for details.',
     ko: '`{{word}}` 필드가 다른 필드와 맞지 않아요. 어느 필드인지는 터미널에 나와요.',
   },
   badPatch: {
-    en: 'The API server could not fit the change into the object. Check the indentation and the dashes.',
-    ko: 'API 서버가 바뀐 내용을 오브젝트에 합치지 못했어요. 들여쓰기와 대시를 확인하세요.',
+    en: 'The API server couldn’t merge this change. Check the value types and indentation.',
+    ko: 'API 서버가 바뀐 내용을 오브젝트에 합치지 못했어요. 값의 타입과 들여쓰기를 확인하세요.',
   },
   forbidden: {
-    en: '`{{user}}` has no permission to `{{verb}}` `{{word}}`.',
+    en: '`{{user}}` doesn’t have permission to `{{verb}}` `{{word}}`.',
     ko: '`{{user}}`에게 `{{word}}` `{{verb}}` 권한이 없어요.',
   },
   noServer: {
-    en: 'kubectl got no answer from the API server.',
+    en: 'kubectl couldn’t reach the API server.',
     ko: 'kubectl이 API 서버의 응답을 받지 못했어요.',
-  },
-  failedAt: {
-    en: 'The command failed. Look at `{{word}}`.',
-    ko: '명령이 실패했어요. `{{word}}` 부분을 보세요.',
-  },
-  failed: {
-    en: 'The command failed. The terminal shows the reason.',
-    ko: '명령이 실패했어요. 이유는 터미널에 있어요.',
   },
 });
 const texts = failureTexts;
@@ -375,7 +385,8 @@ const noHost: Reader = ([word = ''], context) => {
   );
   if (isService && !context.line.includes('kubectl'))
     return { sentence, detail: texts.insideOnly() };
-  return unknown(texts.noHost)([word], context);
+  const remark = unknown(texts.noHost)([word], context);
+  return { ...remark, isSymptom: remark.sentence.key === sentence.key };
 };
 
 const unsupported: Reader = ([path = '', word = '', supported = '']) =>
@@ -457,7 +468,7 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   [/Could not resolve host(?:name|:) ([\w.-]+)/, noHost],
   [
     /Failed to connect to (\S+) port (\d+)/,
-    ([word = '', port = '']) => ({ sentence: texts.noAnswer({ word, port }) }),
+    ([word = '', port = '']) => ({ sentence: texts.noAnswer({ word, port }), isSymptom: true }),
   ],
   [/Use exec \[POD] -- /, saying(texts.needsDashes)],
   [/must specify at least one command/, saying(texts.needsCommand)],
@@ -505,6 +516,13 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     saying(texts.noServer),
   ],
 ];
+
+/** By the type names that the manifest checker reports. */
+const typeHints: Readonly<Record<string, Sentence>> = {
+  integer: texts.needsInteger(),
+  boolean: texts.needsBoolean(),
+  quantity: texts.needsQuantity(),
+};
 
 function describeIndent({ line, key, shift, under }: WrongIndent): Remark {
   const move = (shift > 0 ? texts.moveRight : texts.moveLeft)({ count: Math.abs(shift) });
@@ -559,7 +577,7 @@ export function describePart(
  * code is only an answer, as that of `grep` or `kubectl auth can-i`.
  */
 export function readFailure(turn: LearnerCommand, context: FailureContext): Remark | undefined {
-  const { command, output, exitCode = 0, wrongIndent } = turn;
+  const { command, output, exitCode = 0, wrongIndent, wrongType } = turn;
   const isInterrupted = exitCode > 128;
   if (command.do !== 'run' || exitCode === 0 || isInterrupted) return undefined;
   if (wrongIndent !== undefined) return describeIndent(wrongIndent);
@@ -571,13 +589,14 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
   const isVerb = verbs.test(wordsOf(command.line)[0] ?? '');
   const part = isVerb ? undefined : describePart(command.line, context);
   if (part !== undefined) return part;
+  const detail = wrongType && typeHints[wrongType.type];
+  if (wrongType !== undefined && detail !== undefined)
+    return { sentence: texts.wrongShape({ word: lastOf(wrongType.field) }), detail };
   for (const [pattern, read] of readers) {
     const match = pattern.exec(output);
     if (match !== null) return read(match.slice(1), { ...context, line: command.line });
   }
-  const { extra = [] } = compareWords(command.line, context.wanted) ?? {};
-  if (extra.length > 0) return { sentence: texts.failedAt({ word: extra.join(' ') }) };
-  return /error|invalid|usage/i.test(output) ? { sentence: texts.failed() } : undefined;
+  return undefined;
 }
 
 /** The words of these texts, and those of kubectl that every learner uses. */

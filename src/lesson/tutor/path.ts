@@ -70,7 +70,7 @@ function isSameCommand(a: Command | undefined, b: Command): boolean {
 const refusedAtOnce =
   /command not found|unknown (command|flag|shorthand)|doesn't have a resource type|required flag|does not exist|error parsing|strict decoding|NotFound|already exists|is invalid|Could not resolve/;
 /** How kubectl reports each object that it has written. */
-const reportsWrite = /^\S+\/\S+ \w+ed$|" deleted/m;
+export const reportsWrite = /^\S+\/\S+ \w+ed$|" deleted/m;
 
 /** Whether a turn is known to have left the cluster and the files as they were. */
 export function isHarmless({ command, output, exitCode }: LearnerCommand): boolean {

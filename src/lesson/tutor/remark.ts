@@ -7,6 +7,8 @@ export interface Remark {
   readonly sentence: Sentence;
   /** What the step asks for instead, or the syntax that takes the mistake back. */
   readonly detail?: Sentence | undefined;
+  /** The command itself may be fine, so a cause found in the cluster takes precedence. */
+  readonly isSymptom?: boolean;
 }
 
 /** Everything that the card shows of the tutor. */

@@ -139,14 +139,14 @@ it('names a stray space, half a command and an open gap, and takes none for the 
     return readCard(learner);
   });
   const part =
-    'That is only a part of the command. Type it as one line: `kubectl run cache --image=redis:7`';
+    'That’s only part of the command. Type it as one line: `kubectl run cache --image=redis:7`';
   expect(answers).toEqual([
-    'Mind the spaces: you typed `--image= redis:7` for `--image=redis:7`.',
+    'Check the spaces: you typed `--image= redis:7` instead of `--image=redis:7`.',
     part,
     part,
-    'The line has the sign `—`. A terminal knows only plain dashes and quotes.',
-    '`...` marks a gap. Put the missing word in its place.',
-    '`image` of the Pod `cache` is now `redis`. The step asks for `redis:7`.',
+    'The command contains `—`. Use plain hyphens and straight quotes.',
+    '`...` is a blank. Replace it with the missing text.',
+    'The `cache` Pod now has `image` set to `redis`. The step asks for `redis:7`.',
   ]);
 });
 
@@ -161,46 +161,46 @@ it.each([
   ['look-around/exec', ['ls /usr/share/nginx/html'], 'That ran on your laptop, not inside a pod.'],
   ['look-around/namespace', ['kubectl get pods -n kube system'], 'Did you mean `kube-system`?'],
   ['look-around/wide', ['kubectl get pods -0 wide'], 'Did you mean `-o`? It is a letter'],
-  ['look-around/logs', ['kubectl logs pod report'], 'the name alone, without the kind'],
-  ['look-around/get', ['ㅏㅕㅠㄷㅊ시 get pods'], 'The keyboard is typing Korean.'],
-  ['first-manifest/generate', ['kubectl apply -f cache.yaml'], 'An earlier command of this step'],
+  ['look-around/logs', ['kubectl logs pod report'], 'just the name, without the resource type'],
+  ['look-around/get', ['ㅏㅕㅠㄷㅊ시 get pods'], 'Your keyboard is set to Korean.'],
+  ['first-manifest/generate', ['kubectl apply -f cache.yaml'], 'An earlier command in this step'],
   [
     'first-manifest/generate',
     [
       'kubectl run cache --image=redis:7 --dry-run=client > cache.yaml',
       'kubectl apply -f cache.yaml',
     ],
-    '`cache.yaml` holds no manifest.',
+    '`cache.yaml` doesn’t contain a manifest.',
   ],
   [
     'first-pod/run',
     ['kubectl run cache --image=redis:6', 'kubectl run cache --image=redis:7'],
     'delete it first: `kubectl delete pods cache`',
   ],
-  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'give the new one another name'],
+  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'choose a different name'],
   ['look-around/logs', ['kubectl logs report -n kube-system'], '`default`, not in `kube-system`'],
   ['first-pod/run', ['kubectl run cache --image=redis;7'], 'Did you mean `--image=redis:7`?'],
-  ['first-pod/where', ['kubectl nodes get'], 'their order is `kubectl get nodes`'],
+  ['first-pod/where', ['kubectl nodes get'], 'out of order. Try `kubectl get nodes`'],
   ['look-around/get', ['kubectl get pods -'], 'There is no Pod `-`.'],
-  ['labels/select', ['kubectl get pods -l 키=prod'], 'The selector cannot be read.'],
-  ['expose/create', ['curl w1:30080'], 'The full one is `w1-k8s`.'],
+  ['labels/select', ['kubectl get pods -l 키=prod'], 'That selector isn’t valid.'],
+  ['expose/create', ['curl w1:30080'], 'The full name is `w1-k8s`.'],
   [
     'expose/wrong',
     ['kubectl exec deploy/client -- curl -sS api'],
-    'the name `api`. That is a right command, but something must happen before it.',
+    '`api` couldn’t be resolved. That’s the right command, but there’s something to do first.',
   ],
-  ['labels/now-you', ['kubectl label pod ant owner=ann-'], 'only its key and a minus: `owner-`'],
+  ['labels/now-you', ['kubectl label pod ant owner=ann-'], 'followed by a minus sign: `owner-`'],
   ['declare/now-you', ['kubectl create deployment --image=httpd:2.4'], 'exactly one name'],
   ['declare/now-you', ['kubectl apply -f'], '`-f` needs a value'],
   [
     'declare/now-you',
     ['kubectl create deployment blog --image=httpd:2.4'],
-    '`replicas` of the Deployment `blog` is now `1`. The step asks for `3`.',
+    'The `blog` Deployment now has `replicas` set to `1`. The step asks for `3`.',
   ],
   [
     'declare/now-you',
     ['kubectl create deployment blog --image=httpd:2.4', 'kubectl scale deploy web --replicas=4'],
-    '`replicas` of the Deployment `web` is now `4`.',
+    'The `web` Deployment now has `replicas` set to `4`.',
   ],
   [
     'expose/create',
@@ -213,7 +213,17 @@ it.each([
       'kubectl apply -f cache.yaml',
       'kubectl run cache --image=redis:7 --dry-run=client -o yaml > cache.yaml',
     ],
-    '`kubectl apply -f cache.yaml` is right, but it came too early.',
+    '`kubectl apply -f cache.yaml` is right, but you ran it too early.',
+  ],
+  [
+    'declare/less',
+    ["sed -i 's/replicas: 3/replicas: two/' web.yaml; kubectl apply -f web.yaml"],
+    '`replicas` has the wrong type. It must be an integer',
+  ],
+  [
+    'declare/less',
+    ["sed -i 's/replicas: 3/replicas: 4/' web.yaml; kubectl apply -f web.yaml"],
+    'You asked for 4.',
   ],
 ])('in %s, answers %j', (place, lines, expected) => {
   const [id = '', stepId = ''] = place.split('/');
@@ -229,7 +239,7 @@ it('gives the full name of a pod that the picture has shortened', () => {
   );
   const name = pod?.table === 'pod' ? pod.name : '';
   learner.type(`kubectl delete pod web-${name.slice(-5)}`);
-  expect(readCard(learner)).toContain(`The full one is \`${name}\`.`);
+  expect(readCard(learner)).toContain(`The full name is \`${name}\`.`);
 });
 
 /** The lesson at one of its steps, with the earlier ones solved. */
@@ -251,11 +261,13 @@ it('names an unapplied file and a wrong field, also while the right command fail
   learner.type("sed -i 's/- port: 80/- port: 8080/' api-service.yaml");
   learner.type(call);
   expect(readCard(learner)).toContain('`api-service.yaml` is saved');
+  learner.type(`${call} -m 2`);
+  expect(readCard(learner)).toContain('`api-service.yaml` is saved');
   learner.type('kubectl apply -f api-service.yaml');
-  expect(readCard(learner)).toBe('`port` of the Service `api` is now `8080`.');
+  expect(readCard(learner)).toBe('The `api` Service now has `port` set to `8080`.');
   learner.send({ do: 'run', machine: 'laptop', line: call });
   learner.pass(5000);
-  expect(readCard(learner)).toBe('`port` of the Service `api` is now `8080`.');
+  expect(readCard(learner)).toBe('The `api` Service now has `port` set to `8080`.');
 });
 
 it('says which plug was pulled', () => {
@@ -266,4 +278,28 @@ it('says which plug was pulled', () => {
     remark: { sentence: { params: { machine: expect.stringMatching(/^m/) } } },
     deadEnd: 'blocked',
   });
+});
+
+it('reports the diagnosis when the learner uses another object than the solution', () => {
+  const learner = reach('expose', 'now-you');
+  const diagnosis = {
+    key: expect.stringContaining('wrong-target-port'),
+    params: { name: 'public' },
+  };
+  learner.type(
+    "sed -i 's/app: web/app: api/; s/30080/30090/' public.yaml; kubectl apply -f public.yaml",
+  );
+  learner.pass(5000);
+  expect(learner.machine.state.advice.remark?.sentence).toMatchObject(diagnosis);
+  learner.type('curl -m 2 w1-k8s:30090');
+  expect(learner.machine.state.advice.remark?.sentence).toMatchObject(diagnosis);
+});
+
+it('warns about overlapping selectors even though the goals are met', () => {
+  const learner = reach('declare', 'now-you');
+  learner.type(
+    "sed 's/name: web/name: blog/; s/nginx:1.27/httpd:2.4/; s/replicas: 2/replicas: 3/' web.yaml | kubectl apply -f -",
+  );
+  learner.pass(40_000, () => learner.machine.state.step?.done === true);
+  expect(readCard(learner)).toContain('The `blog` and `web` pods have the same labels');
 });

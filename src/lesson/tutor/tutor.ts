@@ -1,9 +1,8 @@
-// The tutor of one step. After each command it compares what has happened with what the step wants.
-// It does not guess whether waiting or the solution would still meet the goals: it tries both on a
-// copy of the run (decision 781).
+// The tutor for one step. After each command it gathers evidence for the rules in `rules.ts`. To
+// find out whether waiting or the solution would still meet the goals, it tries both on a copy of
+// the run (decision 781).
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import { defineTexts } from '#actions/text.ts';
 import type { Problem } from '#scene/diagnosis/problem.ts';
 import { isPrintedBy, type GoalMemory } from '#scene/goals/tracker.ts';
 import type { Rehearsed, Trial, TrialOutcome, LearnerCommand } from '#session/protocol.ts';
@@ -11,54 +10,22 @@ import type { TimedRun } from '../actions.ts';
 import { graceMs, longestWaitMs, longWaitMs } from '../help.ts';
 import type { LessonView, StepState } from '../judge.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';
-import { actionsBetween } from '../on-call.ts';
 import { nowYou } from '../staging.ts';
 import { isTried, trialOf, verdictOf } from '../trial.ts';
-import { describeSurplus, describeWords, findDifference, type Difference } from './differences.ts';
+import { describeSurplus, describeWords, findDifference } from './differences.ts';
 import { describePart, readFailure, vocabularyOf } from './failures.ts';
+import { findOverlap } from './overlap.ts';
 import {
   followPath,
   isHarmless,
   lineOf,
   movesOf,
-  splitCommand,
   type SolutionCommand,
   type Progress,
 } from './path.ts';
 import { noAdvice, visibleText, type Advice, type Remark } from './remark.ts';
+import { findRemark, ruleTexts as texts, type Review } from './rules.ts';
 import { commandsOf, compareWords, mentions, normalize } from './words.ts';
-
-const texts = defineTexts('tutor', {
-  unsaved: {
-    en: 'The command read the saved `{{name}}`, without your latest changes.',
-    ko: '명령이 읽은 것은 저장된 `{{name}}` 파일이에요. 방금 고친 내용은 아직 저장되지 않았어요.',
-  },
-  unapplied: {
-    en: '`{{name}}` is saved, but the cluster does not know that yet.',
-    ko: '`{{name}}` 파일은 저장됐지만 클러스터는 아직 몰라요.',
-  },
-  apply: {
-    en: '`kubectl apply -f` sends a file to it.',
-    ko: '파일은 `kubectl apply -f` 명령으로 보내요.',
-  },
-  unchanged: {
-    en: 'Nothing changed: the cluster already has what the file says.',
-    ko: '바뀐 것이 없어요. 파일의 내용이 클러스터에 있는 것과 같아요.',
-  },
-  otherReading: {
-    en: 'That worked, but it does not show what this step asks for.',
-    ko: '명령은 잘 실행됐지만, 이 단계에서 찾는 내용은 나오지 않아요.',
-  },
-  skipped: {
-    en: 'That is a right command, but something must happen before it.',
-    ko: '맞는 명령이지만, 그보다 먼저 해야 할 일이 있어요.',
-  },
-  again: {
-    en: '`{{line}}` is right, but it came too early. Run it again.',
-    ko: '맞는 명령이지만 너무 일렀어요. 지금 다시 실행하세요: `{{line}}`',
-  },
-  ran: { en: 'You ran `{{line}}`.', ko: '이 명령을 실행했어요: `{{line}}`' },
-});
 
 /** A step and its run, at the moment when the tutor looks. */
 export interface Situation {
@@ -73,17 +40,6 @@ export interface TutorDependencies {
   trial(trial: Trial, then: (outcome: TrialOutcome | undefined) => void): void;
   /** Called when a rehearsal has ended, so that `advice` may have changed. */
   onNews(): void;
-}
-
-/** What the rehearsals have found since the learner's last change. It fills up as they end. */
-interface Review {
-  readonly key: string;
-  shouldWait?: boolean;
-  /** Waiting does not meet the goals. */
-  waitingFails?: boolean;
-  difference?: Difference | undefined;
-  /** The ids of the goals that the solution no longer meets. */
-  unreachable?: readonly string[];
 }
 
 interface Result extends Rehearsed {
@@ -164,7 +120,8 @@ export class Tutor {
     if (this.path?.turns !== turns) this.path = { turns, progress: followPath(this.moves, turns) };
     const { progress } = this.path;
     this.hasDeviated ||= progress.deviations.length > 0 || progress.hasSkipped;
-    if (state.done || state.checks.length === 0) this.advice = noAdvice;
+    if (state.checks.length === 0) this.advice = noAdvice;
+    else if (state.done) this.advice = { ...noAdvice, remark: this.remarkOnResult(progress) };
     // In a task only a failed command gets a remark. Anything more would be a hint.
     else if (this.lesson.task !== undefined)
       this.advice = { ...noAdvice, remark: this.remarkOnLastTurn(situation, progress) };
@@ -185,15 +142,24 @@ export class Tutor {
     const spoiltIds = broken.length > 0 ? broken.map(({ id }) => id) : unreachable;
     const deadEnd =
       (broken.length > 0 && 'lost') || (unreachable.length > 0 && 'blocked') || undefined;
-    const onTurn = this.remarkOnLastTurn(situation, progress);
-    const unapplied =
-      review.waitingFails === true ? remarkOnSaving(situation, progress) : undefined;
-    const onWork =
-      review.waitingFails === true ? this.remarkOnWork(situation, progress) : undefined;
-    const isLastMove = progress.last === situation.turns.at(-1);
+    const { state, turns } = situation;
+    const remark = findRemark({
+      turns,
+      progress,
+      review,
+      moments: this.dependencies.view.moments,
+      lastCommand: this.remarkOnLastTurn(situation, progress),
+      newProblems: this.findNewProblems(),
+      isDeadEnd: deadEnd !== undefined,
+      isReadOnlyStep: awaitsText(state) && this.reference?.changes.length === 0,
+      wanted: this.wanted,
+      solutionLength: this.moves.length,
+      visible: this.visible,
+      readFailure: (turn) => this.readFailure(turn, turns),
+    });
     const culprit = progress.deviations.at(-1) ?? progress.last;
     const mayUndo =
-      deadEnd !== undefined || (onTurn === undefined && difference?.isCertain === true);
+      deadEnd !== undefined || (remark === difference && difference?.isCertain === true);
     const surplus = difference?.surplus && describeSurplus(difference.surplus);
     const hasTooMany = (id: string) => {
       const now = situation.state.checks.find((check) => check.id === id)?.now;
@@ -202,10 +168,7 @@ export class Tutor {
       );
     };
     return {
-      remark:
-        (isLastMove ? (unapplied ?? onTurn) : (onTurn ?? unapplied)) ??
-        onWork ??
-        (deadEnd && quote(progress.deviations.at(-1))),
+      remark,
       shouldWait: deadEnd === undefined && review.shouldWait === true,
       deadEnd,
       undoCount:
@@ -216,6 +179,12 @@ export class Tutor {
         spoiltIds.map((id) => [id, hasTooMany(id) === true ? surplus : undefined]),
       ),
     };
+  }
+
+  /** A solution of the learner's own can meet the goals and still deserve a warning. */
+  private remarkOnResult({ deviations }: Progress): Remark | undefined {
+    if (deviations.length === 0) return undefined;
+    return findOverlap(this.dependencies.view, this.start.atMs);
   }
 
   /** The remark that needs no rehearsal. It is made once, against the cluster of that moment. */
@@ -271,63 +240,13 @@ export class Tutor {
     return readFailure(turn, { wanted, visible, vocabulary, printed, records });
   }
 
-  /** The remark on work that waiting will not complete. Undefined if it is only unfinished. */
-  private remarkOnWork({ state, turns }: Situation, progress: Progress): Remark | undefined {
-    const { difference, unreachable } = this.review;
-    const { last, remaining, deviations } = progress;
-    const cause = this.findNewProblem()?.sentence;
-    if (difference?.isCertain === true) return difference;
-    if (last === undefined) return cause && { sentence: cause };
-    if (last.exitCode === 0 && /^(\S+ unchanged\n)+$/.test(last.output))
-      return { sentence: texts.unchanged() };
-    const near = commandsOf(lineOf(last.command) ?? '').flatMap(
-      (each) => compareWords(each, this.wanted) ?? [],
-    );
-    const words =
-      near[0] && deviations.includes(last) ? describeWords(near[0], this.visible) : undefined;
-    if (words?.isCertain === true) return words;
-    const { wanted, visible } = this;
-    const part = describePart(lineOf(last.command) ?? '', { wanted, visible });
-    if (part !== undefined) return part;
-    // A beginner knows which button they pressed, but perhaps not the parts that a diagnosis names.
-    const fault = last.command.do === 'run' ? undefined : this.describeFault(deviations);
-    if (cause !== undefined) return fault ?? { sentence: cause };
-    // Until the learner has done as much as the solution, another value may be part of another way.
-    const done = turns
-      .filter((turn) => !isHarmless(turn))
-      .flatMap(({ command }) => splitCommand(command));
-    const isComplete =
-      deviations.length > 0 && (done.length >= this.moves.length || remaining.length <= 1);
-    if (isComplete || (unreachable?.length ?? 0) > 0) {
-      const found = difference ?? words ?? this.describeFault(deviations);
-      if (found !== undefined) return found;
-    }
-    if (deviations.length > 0) {
-      const isReading = isComplete && awaitsText(state) && this.reference?.changes.length === 0;
-      return isReading && last.exitCode === 0 ? { sentence: texts.otherReading() } : undefined;
-    }
-    if (progress.hasSkipped && remaining.length > 0) return { sentence: texts.skipped() };
-    if (unreachable === undefined || remaining.length > 0) return undefined;
-    if (unreachable.length > 0) return this.readFailure(last, turns);
-    const line = lineOf(progress.early ?? last.command);
-    return line === undefined ? undefined : { sentence: texts.again({ line: firstLine(line) }) };
-  }
-
-  /** The last press of a button in the timeline's words, such as "You powered off w2." */
-  private describeFault(deviations: readonly LearnerCommand[]): Remark | undefined {
-    const atMs = deviations.findLast(({ command }) => command.do !== 'run')?.atMs;
-    if (atMs === undefined) return undefined;
-    const [moment] = actionsBetween(this.dependencies.view.moments, atMs, atMs);
-    return moment && { sentence: moment.sentence };
-  }
-
   /** What the diagnosis finds now, and finds neither before nor after the solution. */
-  private findNewProblem(): Problem | undefined {
+  private findNewProblems(): readonly Problem[] {
     const known = this.reference?.problems;
     const isKnown = ({ rule, object }: Problem) =>
       known?.some((each) => each.rule === rule && each.object === object);
-    if (known === undefined) return undefined;
-    return this.dependencies.view.problems?.find(
+    if (known === undefined) return [];
+    return (this.dependencies.view.problems ?? []).filter(
       (problem) => problem.level !== 'note' && !isKnown(problem),
     );
   }
@@ -409,6 +328,7 @@ export class Tutor {
       review.unreachable = reference.openGoals;
       return;
     }
+    review.changes = waited.changesBefore;
     review.difference = findDifference({
       mine: waited.changesBefore,
       theirs: reference.changes,
@@ -485,32 +405,4 @@ function awaitsText({ step, checks }: StepState): boolean {
 function textOf({ command, manifest = '' }: LearnerCommand): string {
   if (command.do === 'edit') return command.text ?? '';
   return `${lineOf(command) ?? ''}\n${manifest}`;
-}
-
-const firstLine = (text: string): string => text.replace(/\n[^]*/, ' …');
-
-/** When nothing better is known about a dead end: the command that Undo would take back. */
-function quote(turn: LearnerCommand | undefined): Remark | undefined {
-  const line = lineOf(turn?.command);
-  return line === undefined ? undefined : { sentence: texts.ran({ line: firstLine(line) }) };
-}
-
-/**
- * The learner's last change is a manifest that is only saved. That also explains why a command of
- * the solution fails after it.
- */
-function remarkOnSaving({ turns }: Situation, { deviations }: Progress): Remark | undefined {
-  const saving = deviations.at(-1);
-  const name = saving && savedManifest(saving);
-  if (saving === undefined || name === undefined) return undefined;
-  const later = turns.slice(turns.indexOf(saving) + 1);
-  if (later.some(({ command }) => lineOf(command)?.includes(name))) return undefined;
-  return { sentence: texts.unapplied({ name }), detail: texts.apply() };
-}
-
-/** The manifest that a turn has written to the disk, and has not applied. */
-function savedManifest({ command, exitCode }: LearnerCommand): string | undefined {
-  if (command.do === 'save') return command.files.find(({ name }) => name.endsWith('.yaml'))?.name;
-  const line = exitCode === 0 ? (commandsOf(lineOf(command) ?? '').at(-1) ?? '') : '';
-  return /^(?:sed -i .*|vim?|nano) (\S+\.yaml)$/.exec(line)?.[1];
 }

@@ -74,12 +74,12 @@ export function findWhole(line: string, commands: readonly string[]): string | u
   return commands.find((each) => each.startsWith(`${part} `) || each.endsWith(` ${part}`));
 }
 
-/** The commands of a line that joins them with `&&`. A here-document stays whole. */
-export function commandsOf(line: string): readonly string[] {
+/** Splits a line into commands at unquoted separators. A here-document stays whole. */
+export function commandsOf(line: string, separators = ['&&']): readonly string[] {
   if (line.includes('<<')) return [line];
   const commands = [''];
   for (const [piece] of line.matchAll(/'[^']*'|"(?:[^"\\]|\\.)*"|&&|[^]/g))
-    commands.push(piece === '&&' ? '' : commands.pop() + piece);
+    commands.push(separators.includes(piece) ? '' : commands.pop() + piece);
   return commands.map((command) => command.trim());
 }
 

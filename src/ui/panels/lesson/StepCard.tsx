@@ -48,6 +48,7 @@ export function StepCard({
   const hasActed = useLesson((state) => state.hasActed);
   const isForeign = useLesson((state) => state.isForeign);
   const canSkip = useLesson((state) => state.canSkip);
+  const hasRemark = useLesson((state) => state.advice.remark !== undefined);
   const isBlind = useLesson(isWithoutPicture);
   const outcome = useRef<HTMLDivElement>(null);
   const isDone = step?.done === true;
@@ -125,6 +126,8 @@ export function StepCard({
             )}
             {hintsOf(step.step)
               .slice(0, mayNeedHint(step) ? hints : 0)
+              // The generic hint would push the tutor's more specific remark out of view.
+              .filter(({ id }) => id !== '' || !hasRemark)
               .map((hint) => (
                 <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
                   {hint.id === '' ? (

@@ -13,15 +13,15 @@ import { plainText, scrollTo } from './Prose.tsx';
 
 const texts = defineTexts('tutorBox', {
   lost: {
-    en: '“{{goal}}” had to hold all the time, so this step can no longer be won.',
+    en: 'This goal had to stay true for the whole step: “{{goal}}”. Go back and try again.',
     ko: '내내 지켜야 하는 목표가 깨져서 이대로는 끝낼 수 없어요: “{{goal}}”',
   },
   blocked: {
-    en: 'As things stand, the step’s own way would not reach the goal. Undo or mend that first.',
+    en: 'This change blocks the step. Undo it or fix it.',
     ko: '이대로는 안내대로 해도 이 단계를 끝낼 수 없어요. 먼저 되돌리거나 고치세요.',
   },
   changed: {
-    en: 'The cluster is no longer as this step needs it.',
+    en: 'The cluster is no longer in the state this step needs.',
     ko: '클러스터가 이 단계에 필요한 상태와 달라졌어요.',
   },
   elsewhere: {
@@ -29,8 +29,8 @@ const texts = defineTexts('tutorBox', {
     ko: '다른 클러스터로 옮겼거나 앞 단계의 일을 되돌렸어요.',
   },
   undo: { en: 'Undo that', ko: '되돌리기' },
-  mend: { en: 'I will mend it', ko: '직접 고치기' },
-  putBack: { en: 'Put the cluster back', ko: '클러스터 되돌리기' },
+  mend: { en: 'I’ll fix it', ko: '직접 고치기' },
+  putBack: { en: 'Reset the cluster', ko: '클러스터 되돌리기' },
   goBack: { en: 'Back to the lesson’s cluster', ko: '수업 클러스터로 돌아가기' },
 });
 

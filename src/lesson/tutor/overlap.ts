@@ -1,0 +1,38 @@
+// Warns about a copied manifest whose labels weren't changed. It can meet a step's goals, because
+// each controller only manages the pods that it owns.
+import { defineTexts } from '#actions/text.ts';
+import { sameData } from '#scene/diff.ts';
+import type { Records } from '#scene/goals/measure.ts';
+import type { Remark } from './remark.ts';
+
+const texts = defineTexts('tutor', {
+  overlap: {
+    en: 'The `{{name}}` and `{{other}}` pods have the same labels, so their selectors overlap.',
+    ko: '`{{name}}` 파드와 `{{other}}` 파드의 레이블이 같아서 셀렉터가 겹쳐요.',
+  },
+  overlapDetail: {
+    en: 'A Service for one would also send traffic to the other.',
+    ko: '한쪽에 서비스를 만들면 다른 쪽에도 트래픽이 가요.',
+  },
+});
+
+/** Compares the Deployment pods created since `sinceMs` with those of other Deployments. */
+export function findOverlap(view: Records, sinceMs: number): Remark | undefined {
+  const pods = [...view.records()].flatMap((pod) => {
+    if (pod.table !== 'pod' || pod.owner?.kind !== 'ReplicaSet' || pod.mark === 'terminating')
+      return [];
+    const { 'pod-template-hash': hash, ...labels } = pod.labels;
+    return { ...pod, labels, workload: pod.owner.name.replace(`-${hash}`, '') };
+  });
+  // Creation timestamps are rounded down to the second.
+  const created = pods.filter((pod) => pod.createdMs > sinceMs - 1000);
+  for (const { namespace, labels, workload } of created) {
+    const other = pods.find(
+      (pod) =>
+        pod.namespace === namespace && pod.workload !== workload && sameData(pod.labels, labels),
+    )?.workload;
+    if (other !== undefined)
+      return { sentence: texts.overlap({ name: workload, other }), detail: texts.overlapDetail() };
+  }
+  return undefined;
+}
