@@ -3,30 +3,12 @@ import { goToStep } from '../../../store/go-to-step.ts';
 import type { Page } from '../../../store/page.ts';
 import { nextStep, settledStory } from '../../../store/telling.ts';
 import { readingMs } from '../../story/reading-time.ts';
+import { copyStyles } from './copy-styles.ts';
 import type { Film, Frame } from './film.ts';
 import { hexColour, traceShapes } from './trace.ts';
 
 /** The longest transition in the picture: a deleted pod fades out. */
 const settleMs = 700;
-
-/**
- * Gives the preview those of the page's style sheets that it lacks, and waits until they have
- * loaded. The page gains sheets as its lazy parts load.
- */
-export async function copyStyles(preview: Document): Promise<void> {
-  const sheets = 'style, link[rel="stylesheet"]';
-  const present = [...preview.querySelectorAll(sheets)];
-  const missing = [...document.head.querySelectorAll(sheets)].filter(
-    (sheet) => !present.some((each) => each.isEqualNode(sheet)),
-  );
-  const copy = (sheet: Element) =>
-    new Promise((resolve) => {
-      const twin = preview.head.appendChild(preview.importNode(sheet, true));
-      if (twin.localName === 'style') resolve(undefined);
-      for (const end of ['load', 'error']) twin.addEventListener(end, resolve);
-    });
-  await Promise.all(missing.map(copy));
-}
 
 function rootOf(preview: Document): Element {
   const root = preview.querySelector('[data-close-up]');
