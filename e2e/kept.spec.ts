@@ -40,6 +40,33 @@ async function newTab({ page }: Terrarium): Promise<Terrarium> {
   return tab;
 }
 
+test('when storage hangs or is denied, the page works, says so and leaves saved work alone', async ({
+  terrarium,
+}) => {
+  const { page } = terrarium;
+  await page.addInitScript(() => {
+    const fault = new URLSearchParams(location.search).get('storage');
+    if (fault === null) return;
+    indexedDB.open = () => {
+      if (fault === 'denied') throw new DOMException('denied', 'SecurityError');
+      return new EventTarget() as IDBOpenDBRequest;
+    };
+  });
+  await terrarium.open('?preset=single');
+  await make(terrarium, 'mine');
+  const { hash } = new URL(page.url());
+  page.on('dialog', (leaving) => void leaving.accept());
+  for (const fault of ['hung', 'denied']) {
+    await page.goto(`/?storage=${fault}${hash}`);
+    await expect(page.getByText(terrarium.t('clusters:unavailable')).first()).toBeVisible();
+    await make(terrarium, fault);
+    await expect(page.locator('[data-kept="unsaved"]')).toBeVisible();
+  }
+  await terrarium.open(hash);
+  await expectWork(terrarium, 'mine');
+  await expect(terrarium.terminal).not.toContainText(/ns (hung|denied)/);
+});
+
 test('no address, link, story, lesson or second tab takes work away, and My clusters lists it', async ({
   terrarium,
 }) => {

@@ -104,6 +104,8 @@ export class Terrarium {
   }
   /** Opens a tool: from the dock, or on a phone by its tab. */
   async panel(name: 'terminal' | 'files' | 'browser' | 'etcd'): Promise<void> {
+    // Playwright would type into a page that is still waiting for its saved work.
+    await expect(this.page.locator('body:not([inert]) [data-run]').first()).toBeAttached();
     if (this.phone && (name === 'terminal' || name === 'files')) return this.tab(name);
     if (this.phone) await this.tab('more');
     const button = this.page.getByRole('button', {

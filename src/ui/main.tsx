@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { App } from './app/App.tsx';
 import { findAttachTag } from './app/attach/attach-tag.ts';
 import { preloadTerminal } from './app/Dock.tsx';
-import { startPage } from './app/start-page.ts';
+import { hasWorkToRestore, startPage } from './app/start-page.ts';
 import { startTexts } from './i18n/i18n.ts';
 import { Page, type PageOptions } from './store/page.ts';
 import { PageContext } from './store/use-page.ts';
@@ -14,6 +14,8 @@ import { isLoadError } from './design/load-error.ts';
 import { Failure } from './design/Part.tsx';
 
 const preloadAfterMs = 1500;
+/** Saved work usually arrives within this time, which avoids a flash of an empty cluster. */
+const restoreGraceMs = 500;
 
 /** A script in the page's head has applied the stored settings to this element. */
 const html = document.documentElement;
@@ -32,11 +34,13 @@ const browser: Omit<PageOptions, 'openPort'> = {
 const startTextsOf = (page: Page): Promise<void> =>
   startTexts(page.settings.state.language, () => page.run.state.run?.runtime);
 
+const container = document.getElementById('root');
+if (container === null) throw new Error('index.html has no #root');
+const root = createRoot(container);
+
 function mount(content: ReactNode): void {
-  const root = document.getElementById('root');
-  if (root === null) throw new Error('index.html has no #root');
   // In a transition React renders in short slices.
-  startTransition(() => createRoot(root).render(content));
+  startTransition(() => root.render(content));
 }
 
 function render(page: Page, content: ReactNode): void {
@@ -45,13 +49,33 @@ function render(page: Page, content: ReactNode): void {
   page.firstPaint.done.then(() => import('./design/fonts.ts')).catch(() => undefined);
 }
 
+/**
+ * Renders the page if storage is slow. It takes no input until its cluster is chosen, which the
+ * database's timeout limits to a few seconds.
+ */
+async function renderWhileRestoring(
+  page: Page,
+  starting: Promise<unknown>,
+  texts: Promise<void>,
+): Promise<void> {
+  const grace = new Promise((resolve) => setTimeout(resolve, restoreGraceMs));
+  const slow = Promise.allSettled([grace, texts]).then(() => 'slow');
+  if ((await Promise.race([starting, slow])) !== 'slow') return;
+  document.body.inert = true;
+  render(page, <App />);
+  await starting;
+  document.body.inert = false;
+}
+
 async function showSimulation(): Promise<void> {
   const page = new Page({ ...browser, openPort: workerPort });
   const texts = startTextsOf(page);
   setTimeout(preloadTerminal, preloadAfterMs);
   // An embed starts itself when it comes into view.
   const startsNow = page.address.embed === undefined;
-  const [started] = await Promise.allSettled([startsNow && startPage(page, texts), texts]);
+  const starting = Promise.allSettled([startsNow && startPage(page, texts), texts]);
+  if (hasWorkToRestore(page)) await renderWhileRestoring(page, starting, texts);
+  const [started] = await starting;
   if (started.status === 'rejected') {
     if (isLoadError(started.reason)) throw started.reason;
     // After any other failure the reader can still start another cluster.

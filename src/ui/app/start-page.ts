@@ -42,6 +42,10 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   return started;
 }
 
+/** Whether the start has to read the database. */
+export const hasWorkToRestore = (page: Page): boolean =>
+  page.keeper.hasSavedWork || page.lesson.state.progress.current !== '';
+
 const isReload = (): boolean =>
   performance
     .getEntriesByType('navigation')
@@ -90,10 +94,7 @@ async function openFirstCluster(
   const opening = openingRun(page);
   // A first visit shows the recorded cluster, and a starting worker would only compete with that
   // paint.
-  const isFirstVisit =
-    !page.address.namesCluster &&
-    !page.keeper.hasSavedWork &&
-    page.lesson.state.progress.current === '';
+  const isFirstVisit = !page.address.namesCluster && !hasWorkToRestore(page);
   try {
     page.connect(isFirstVisit ? page.firstPaint.done : undefined);
   } catch {

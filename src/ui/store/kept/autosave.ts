@@ -48,6 +48,14 @@ export function startAutosave(page: Page): void {
   page.keeper.setVisible(!document.hidden);
   document.addEventListener('visibilitychange', () => page.keeper.setVisible(!document.hidden));
   addEventListener('pagehide', () => page.keeper.setVisible(false));
+  // WebKit takes the locks from a page in its back/forward cache, so another page may have changed
+  // the record since. A reload reads it again, unless that would lose unsaved work.
+  addEventListener('pageshow', ({ persisted }) => {
+    const { recordId, unsaved } = page.keeper.state;
+    if (!persisted || recordId === undefined || unsaved.size > 0) return;
+    page.keeper.stopWriting();
+    location.reload();
+  });
   addEventListener('beforeunload', (event) => {
     if (page.keeper.state.unsaved.size > 0) event.preventDefault();
   });

@@ -1,13 +1,30 @@
-// The saved clusters of this browser, in IndexedDB. A call rejects if the browser refuses. Only the
-// keeper writes here.
-import { createStore, del, entries, get, set } from 'idb-keyval';
+// The saved clusters of this browser, in IndexedDB. A call rejects if the browser refuses or doesn't
+// answer. Only the keeper writes here.
+import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
 import { pinnedFolderOf } from '../pinned.ts';
 import type { SavedCluster, Snapshot } from './saved-cluster.ts';
+import { StorageTimeout } from './storage-timeout.ts';
+
+const timeout = new StorageTimeout(5000);
+
+function openStore(databaseName: string, storeName: string): UseStore {
+  const inTransaction = createStore(databaseName, storeName);
+  return (mode, makeRequests) =>
+    timeout.run(() =>
+      inTransaction(mode, (store) => {
+        const result = makeRequests(store);
+        // An automatic commit needs the page to keep running. WebKit freezes a page on navigation,
+        // and its open transaction would then block the database for every later visit.
+        store.transaction.commit();
+        return result;
+      }),
+    );
+}
 
 // The databases belong to the browser, so all pages share them. Each opens at its first use.
 const pinnedFolder = pinnedFolderOf(globalThis.location?.pathname ?? '');
-const clusters = createStore(`terrarium.clusters${pinnedFolder}`, 'clusters');
-const snapshots = createStore(`terrarium.snapshots${pinnedFolder}`, 'snapshots');
+const clusters = openStore(`terrarium.clusters${pinnedFolder}`, 'clusters');
+const snapshots = openStore(`terrarium.snapshots${pinnedFolder}`, 'snapshots');
 
 /** The schemas need every preset, so they load on first use. */
 export const loadSchemas = () => import('./read-saved.ts');

@@ -27,6 +27,34 @@ async function cleanUp(): Promise<void> {
 afterEach(cleanUp);
 
 describe('the keeper', () => {
+  test('neither forgets nor overwrites a record while storage is unreadable', async () => {
+    const browser = new Browser();
+    const first = await browser.visit();
+    first.enter('mine');
+    browser.close(first);
+    await settle();
+    const id = first.keeper.sourceRecord ?? '';
+    const stale = { ...savedCluster({ run: link, atMs: 0 }), savedAt: 1 };
+    browser.device.write('terrarium.stash', JSON.stringify({ [id]: stale }));
+
+    const read = vi.spyOn(database, 'read').mockRejectedValue(new Error('denied'));
+    const second = await browser.visit();
+    expect(await second.keeper.open(id)).toBe('unavailable');
+    browser.close(second);
+    read.mockRestore();
+    expect((await browser.visit()).lines).toEqual(['mine']);
+  });
+
+  test('does not let a page from the back/forward cache overwrite newer work', async () => {
+    const browser = new Browser();
+    const frozen = await browser.visit();
+    frozen.enter('old');
+    (await browser.reload(frozen)).enter('new');
+    frozen.keeper.stopWriting();
+    browser.close(frozen);
+    expect(await shelved()).toEqual(['old,new']);
+  });
+
   test('gives no record to a link or a disaster, and one to the first input of the person', async () => {
     const tab = await new Browser().visit({ link });
     tab.start(link, 'practice');

@@ -192,12 +192,13 @@ export class Keeper extends Store<KeptState> {
 
   /**
    * Switches to a cluster. Resolves with `missing` or `damaged` if its record is gone or cannot be
-   * read, and with `overtaken` if the person has chosen another cluster meanwhile.
+   * parsed, with `unavailable` if storage fails, and with `overtaken` if the person has chosen
+   * another cluster meanwhile.
    */
   async open(
     target: ClusterTarget,
     purpose: ClusterPurpose = 'own',
-  ): Promise<OpenedCluster | 'missing' | 'damaged' | 'overtaken'> {
+  ): Promise<OpenedCluster | 'missing' | 'damaged' | 'unavailable' | 'overtaken'> {
     if (typeof target !== 'string') {
       this.begin(target, purpose);
       return { place: target };
@@ -206,16 +207,17 @@ export class Keeper extends Store<KeptState> {
     await this.writer.unstash();
     const mayWrite = this.claims.areExclusive || this.ownIds.has(target);
     const isHeld = mayWrite && (await this.claims.take(target));
-    const { cluster: stored, stored: raw } = await database
-      .read(target)
-      .catch(() => ({ cluster: undefined, stored: undefined }));
+    const record = await database.read(target).catch(() => undefined);
     const cluster =
-      target === this.state.recordId ? this.currentWork() : (this.writer.newest(target) ?? stored);
+      target === this.state.recordId
+        ? this.currentWork()
+        : (this.writer.newest(target) ?? record?.cluster);
     if (cluster === undefined || turn !== this.generation) {
       if (isHeld) this.claims.drop(target);
       if (turn !== this.generation) return 'overtaken';
+      if (record === undefined) return 'unavailable';
       this.forgetRecord(target);
-      return raw === undefined ? 'missing' : 'damaged';
+      return record.stored === undefined ? 'missing' : 'damaged';
     }
     const place = { run: cluster.run, atMs: cluster.atMs, landmark: cluster.landmark };
     this.switchTo(target, place, purpose);
@@ -432,6 +434,11 @@ export class Keeper extends Store<KeptState> {
     const work = this.currentWork();
     if (recordId !== undefined && work !== undefined)
       this.dependencies.errors.catch(this.writer.write(recordId, work));
+  }
+
+  /** Call when this page's copy of its record may be out of date. It can't be undone. */
+  stopWriting(): void {
+    this.writer.close();
   }
 
   /** Tries again what the browser has refused. */

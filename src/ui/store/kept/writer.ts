@@ -22,6 +22,7 @@ export class Writer {
   private readonly report: (unsaved: Unsaved) => void;
   private readonly pending = new Map<string, SavedCluster>();
   private readonly refused = new Map<string, SavedCluster>();
+  private isClosed = false;
 
   /** `report` gets the records that the browser has refused, whenever they change. */
   constructor(claims: Claims, device: WebStorage, report: (unsaved: Unsaved) => void) {
@@ -37,6 +38,7 @@ export class Writer {
 
   /** The record must be new, or claimed by the caller. */
   async write(id: string, cluster: SavedCluster): Promise<void> {
+    if (this.isClosed) return;
     if (!this.pending.has(id)) this.claims.add(id);
     this.pending.set(id, cluster);
     const isStored = await database.write(id, cluster).then(
@@ -46,6 +48,12 @@ export class Writer {
     if (this.pending.get(id) !== cluster) return;
     if (isStored) this.dropPending(id);
     else this.report(new Map(this.refused.set(id, cluster)));
+  }
+
+  /** Ignores all further writes. Stashed records stay for the next page. */
+  close(): void {
+    this.isClosed = true;
+    this.pending.clear();
   }
 
   /** Writes again what the browser has refused. */
@@ -81,10 +89,13 @@ export class Writer {
       if (this.pending.has(id) || !(await this.claims.take(id))) continue;
       const stashed = (await loadSchemas()).readCluster(value);
       const inDatabase = await database.read(id).catch(() => undefined);
-      if (stashed === undefined) this.device.setAside(stashKey);
-      if (stashed !== undefined && stashed.savedAt >= (inDatabase?.cluster?.savedAt ?? 0))
-        await this.write(id, stashed);
-      else this.dropPending(id);
+      // If the database can't be read, it may hold newer work. The stash then waits for later.
+      if (inDatabase !== undefined) {
+        if (stashed === undefined) this.device.setAside(stashKey);
+        if (stashed !== undefined && stashed.savedAt >= (inDatabase.cluster?.savedAt ?? 0))
+          await this.write(id, stashed);
+        else this.dropPending(id);
+      }
       this.claims.drop(id);
     }
   }
