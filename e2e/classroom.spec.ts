@@ -18,19 +18,21 @@ async function openDialog(terrarium: Terrarium): Promise<void> {
   await terrarium.page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
 }
 
-test("after one visit a teacher's link opens offline, and a handed-in file is listed", async ({
+async function saveForOffline(terrarium: Terrarium): Promise<void> {
+  await openDialog(terrarium);
+  await terrarium.page.locator('[data-offline] button').click();
+  await expect(terrarium.page.locator('[data-offline="true"]')).toBeVisible({ timeout: 90_000 });
+}
+
+test("once saved, a teacher's link opens offline, and a handed-in file is listed", async ({
   terrarium,
 }) => {
   const { page } = terrarium;
   const server = spawn('node', ['dist/serve.mjs', '--port', '0', '--host', '127.0.0.1']);
   const url = await addressOf(server);
   try {
-    // The page itself waits some seconds before it registers; the long test covers that.
-    await page.goto(`${url}favicon.svg`);
-    await page.evaluate(async () => {
-      await navigator.serviceWorker.register('sw.js');
-      await navigator.serviceWorker.ready;
-    });
+    await page.goto(`${url}?preset=single`);
+    await saveForOffline(terrarium);
   } finally {
     server.kill();
   }
@@ -62,7 +64,7 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
   try {
     const url = `${await addressOf(server)}?preset=single`;
     await page.goto(url);
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await saveForOffline(terrarium);
     await page.reload();
     await terrarium.panel('files');
     await page.locator('.monaco-editor').first().click();
@@ -93,8 +95,14 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   const server = spawn('node', [join(stick, 'serve.mjs'), '--port', '0', '--host', '127.0.0.1']);
   try {
     await page.goto(`${await addressOf(server)}course/`);
+    // A failed download can be retried.
+    rmSync(join(stick, 'course/article.css'));
     await openDialog(terrarium);
-    await expect(page.locator('[data-offline="true"]')).toBeVisible({ timeout: 90_000 });
+    await page.locator('[data-offline] button').click();
+    await expect(page.locator('[data-offline]')).toContainText('try again');
+    await page.keyboard.press('Escape');
+    cpSync('dist/article.css', join(stick, 'course/article.css'));
+    await saveForOffline(terrarium);
     appendFileSync(join(stick, 'course/sw.js'), '\n// a newer build');
     await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
     await page.keyboard.press('Escape');

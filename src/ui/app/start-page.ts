@@ -5,7 +5,7 @@ import { isWide } from '../design/wide.ts';
 import { loadPhoneShop, shop, startsEmpty } from '../store/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
 import { linkedRun, openingRun } from '../store/opening.ts';
-import { installServiceWorker } from '../store/offline.ts';
+import { OfflineCopy } from '../store/offline.ts';
 import { pauseWhenUnattended } from '../store/unattended.ts';
 import { startRun } from '../store/boot.ts';
 import { showFirstScene, showOpening } from '../store/first-scene.ts';
@@ -38,7 +38,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   openDroppedFiles(page);
   showHandedInReport(page);
   addEventListener('storage', ({ key }) => page.lesson.storageChanged(key));
-  page.errors.catch(installServiceWorker(page));
+  page.errors.catch(page.part(OfflineCopy).resume());
   return started;
 }
 

@@ -57,8 +57,6 @@ export interface NoticeState {
   readonly copyOffer: CopyOffer | undefined;
   /** Switches to a newer build and reloads. Undefined while none is waiting. */
   readonly update: (() => void) | undefined;
-  /** Every file is cached: the page works without a network. */
-  readonly worksOffline: boolean;
   /** The page has paused the cluster because nobody is there. */
   readonly isUnattended: boolean;
 }
@@ -77,7 +75,6 @@ export class NoticeStore extends Store<NoticeState> {
       link: undefined,
       copyOffer: undefined,
       update: undefined,
-      worksOffline: false,
       isUnattended: false,
     });
     this.address = address;
@@ -157,10 +154,6 @@ export class NoticeStore extends Store<NoticeState> {
 
   postponeUpdate(): void {
     this.setState({ update: undefined });
-  }
-
-  showWorksOffline(): void {
-    this.setState({ worksOffline: true });
   }
 
   setUnattended(isUnattended: boolean): void {

@@ -1,32 +1,62 @@
-// Installs the service worker that keeps the whole build on this device, and reports when a newer
-// build is waiting.
+// Full offline use, which the reader has to ask for: a service worker then saves the whole build on
+// this device (decision 830).
 import type { Page } from './page.ts';
+import { Store } from './store.ts';
 
-/**
- * On a first visit the download waits this long after the cluster runs, so that the first command
- * has the network to itself.
- */
-const headStartMs = 8000;
+export type OfflineStatus = 'unsupported' | 'unsaved' | 'saving' | 'saved' | 'failed';
 
-/** Never rejects. Does nothing in development and on a pinned page. */
-export async function installServiceWorker(page: Page): Promise<void> {
-  try {
-    if (import.meta.env.DEV || page.address.isPinned) return;
-    if (navigator.serviceWorker.controller === null) {
-      await page.run.waitFor(({ phase, isRecorded }) => phase === 'live' && !isRecorded);
-      await new Promise((resolve) => setTimeout(resolve, headStartMs));
+/** `page.part(OfflineCopy)`. */
+export class OfflineCopy extends Store<{ readonly status: OfflineStatus }> {
+  private readonly page: Page;
+
+  constructor(page: Page) {
+    const isSupported = hasServiceWorkers() && !import.meta.env.DEV && !page.address.isPinned;
+    super({ status: isSupported ? 'unsaved' : 'unsupported' });
+    this.page = page;
+  }
+
+  /** If an earlier visit saved a copy, looks for a newer build. */
+  async resume(): Promise<void> {
+    if (this.state.status === 'unsaved' && navigator.serviceWorker.controller !== null)
+      await this.save();
+  }
+
+  /** Starts the download. Never rejects: `status` has the outcome. */
+  async save(): Promise<void> {
+    this.setState({ status: 'saving' });
+    try {
+      await this.register();
+      this.setState({ status: 'saved' });
+    } catch {
+      // A failed update leaves the earlier copy in place.
+      this.setState({ status: navigator.serviceWorker.controller === null ? 'failed' : 'saved' });
     }
+  }
+
+  private async register(): Promise<void> {
     const { Workbox } = await import('workbox-window');
     const workbox = new Workbox('./sw.js');
     workbox.addEventListener('waiting', () => {
       // Every open tab reloads, because the old build's lazy chunks are deleted.
       workbox.addEventListener('controlling', () => location.reload());
-      page.notices.offerUpdate(() => workbox.messageSkipWaiting());
+      this.page.notices.offerUpdate(() => workbox.messageSkipWaiting());
     });
-    await workbox.register();
-    await navigator.serviceWorker.ready;
-    page.notices.showWorksOffline();
+    await new Promise((resolve, reject) => {
+      // The browser discards a service worker whose download fails.
+      workbox.addEventListener('redundant', reject);
+      workbox
+        .register()
+        .then(() => navigator.serviceWorker.ready)
+        .then(resolve, reject);
+    });
+  }
+}
+
+/** Plain HTTP and some private windows have none, and in a sandboxed frame even asking throws. */
+function hasServiceWorkers(): boolean {
+  try {
+    return navigator.serviceWorker !== undefined;
   } catch {
-    // Plain HTTP and some private windows have no service workers. The page then works online only.
+    return false;
   }
 }

@@ -12,15 +12,15 @@ import { hideable } from '../../store/address.ts';
 import { download } from '../download.ts';
 import { lessonIds, randomSeed, tasksOf } from '../../store/lesson-library.ts';
 import { Copyable } from '../share/Copyable.tsx';
+import { OfflineChoice } from './OfflineChoice.tsx';
 import { encodeReport, findReports, type Report } from './report.ts';
-import { useLesson, useNotices, usePage, useSettings } from '../../store/use-page.ts';
+import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import css from './class.module.css';
 
 export function ClassDialog() {
   const page = usePage();
   const { t } = useTranslation('panels');
   const library = useLesson((state) => state.library);
-  const isReady = useNotices((state) => state.worksOffline);
   useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
   const lessons =
     library === undefined ? [] : lessonIds(library).flatMap((id) => library.lessons[id] ?? []);
@@ -41,9 +41,7 @@ export function ClassDialog() {
           { title: t('class.collect'), body: <Collect lessons={lessons} /> },
         ]}
       />
-      <p className={css.offline} data-offline={isReady}>
-        {t(isReady ? 'offline.ready' : 'offline.notReady')}
-      </p>
+      <OfflineChoice />
     </DialogFrame>
   );
 }
