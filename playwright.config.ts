@@ -42,7 +42,7 @@ export default defineConfig({
         },
       ],
     },
-    // Precaching the whole build in every test would only cost time. classroom.spec.ts allows it.
+    // A service worker would bypass the tests' routes. classroom.spec.ts allows it.
     serviceWorkers: 'block',
     launchOptions: {
       ...(chromium === undefined ? {} : { executablePath: chromium }),
@@ -76,7 +76,7 @@ export default defineConfig({
     })),
   ],
   webServer: {
-    command: `node scripts/run.mjs scripts/serve-static.ts --port ${port}`,
+    command: `node dist/serve.mjs --port ${port}`,
     url: `http://127.0.0.1:${port}/`,
     // A server that is already there may serve another build.
     reuseExistingServer: false,

@@ -7,6 +7,7 @@ import { firstChunks } from './scripts/first-chunks.ts';
 import { collectBundledFiles, writeLicenses } from './scripts/licenses-plugin.ts';
 import { linkPreviews } from './scripts/link-previews.ts';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
+import { precompress } from './scripts/precompress.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
 
 /**
@@ -37,6 +38,7 @@ export default defineConfig({
     collectBundledFiles(),
     writeLicenses(),
     offlinePlugin(),
+    precompress(),
   ],
   worker: {
     format: 'es',

@@ -57,13 +57,9 @@ export async function startCpuWatch(browser: Browser): Promise<() => Promise<num
 /** On a port of its own, so that no other server of a page is measured by mistake. */
 export function serve(): Promise<{ readonly server: ChildProcess; readonly url: string }> {
   return new Promise((resolve, reject) => {
-    const server = spawn(
-      process.execPath,
-      ['scripts/run.mjs', 'scripts/serve-static.ts', '--port', '0'],
-      {
-        stdio: ['ignore', 'pipe', 'inherit'],
-      },
-    );
+    const server = spawn(process.execPath, ['dist/serve.mjs', '--port', '0'], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     server.stdout.once('data', (text: Buffer) => {
       const port = /:(\d+)\//.exec(text.toString())?.[1];
       if (port === undefined) reject(new Error(`the page's server says ${text.toString()}`));

@@ -4,6 +4,7 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { pageServer } from './static-page.ts';
 
@@ -15,6 +16,8 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'secret.txt'), 'secret');
   writeFileSync(join(folder, 'dist/index.html'), 'the page');
   writeFileSync(join(folder, 'dist/assets/a.js'), 'let a;');
+  writeFileSync(join(folder, 'dist/assets/a.js.br'), brotliCompressSync('let a;'));
+  writeFileSync(join(folder, 'dist/assets/a.js.gz'), gzipSync('let a;'));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
 afterAll(() => {
@@ -67,4 +70,25 @@ it.each([
   expect(answer).not.toContain('secret');
   expect(answer).toMatch(/^(404 |200 .* the page)/);
   expect(await get('/')).toContain('the page');
+});
+
+const urlOf = (path: string) => `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
+
+it.each([
+  ['gzip, deflate, br', 'br'],
+  ['gzip', 'gzip'],
+  ['identity', null],
+])('answers Accept-Encoding: %s with %s', async (accepted, encoding) => {
+  const response = await fetch(urlOf('/assets/a.js'), { headers: { 'accept-encoding': accepted } });
+  expect(response.headers.get('content-encoding')).toBe(encoding);
+  expect(response.headers.get('vary')).toBe('Accept-Encoding');
+  expect(await response.text()).toBe('let a;');
+});
+
+it.each([
+  ['/assets/a.js', 'public, max-age=31536000, immutable'],
+  ['/', 'no-cache'],
+  ['/assets/missing.js', null],
+])('serves %s with Cache-Control: %s', async (path, expected) => {
+  expect((await fetch(urlOf(path))).headers.get('cache-control')).toBe(expected);
 });

@@ -8,7 +8,14 @@ export function pageServer(folder: string): RequestListener {
   const serve = sirv(folder, {
     dev: true,
     etag: true,
-    setHeaders: (response) => response.setHeader('referrer-policy', 'no-referrer'),
+    brotli: true,
+    gzip: true,
+    setHeaders(response, path) {
+      response.setHeader('referrer-policy', 'no-referrer');
+      // An asset's name contains a hash of its content.
+      if (/\/assets\/[^/]+$/.test(path))
+        response.setHeader('cache-control', 'public, max-age=31536000, immutable');
+    },
   });
   return (incoming, outgoing) => {
     if (incoming.method !== 'GET' && incoming.method !== 'HEAD') {
