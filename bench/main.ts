@@ -35,10 +35,16 @@ function isChosen({ name, figures, isUsual = false }: Measurement): boolean {
   return only.some((word) => [name, ...figures].some((each) => each.startsWith(word)));
 }
 const chosen = measurements.filter(isChosen);
-if (chosen.length === 0 || args.includes('--help')) {
-  console.error(`there is no measurement ${JSON.stringify(only.join(','))}; there are:`);
-  for (const { name, figures } of measurements)
-    console.error(`  ${name.padEnd(10)} ${figures.join(', ')}`);
+const usage = [
+  'usage: npm run bench -- [--only NAME,... | --all]',
+  ...measurements.map(({ name, what }) => `  ${name.padEnd(18)} ${what}`),
+].join('\n');
+if (args.includes('--help')) {
+  console.log(usage);
+  process.exit(0);
+}
+if (chosen.length === 0) {
+  console.error(`there is no measurement ${JSON.stringify(only.join(','))}\n${usage}`);
   process.exit(2);
 }
 

@@ -15,7 +15,7 @@ import { measureRaft } from './raft.ts';
 import { measureRecovery } from './recovery.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
-import { measureSlowStart, measureStart } from './start.ts';
+import { measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
 import { measureLargeTab } from './large-tab.ts';
 import { measurePageMemory, measureServerMemory, measureUndo } from './way-back.ts';
@@ -246,6 +246,12 @@ export const measurements: readonly Measurement[] = [
     figures: startFigures(['SlowMs', 'ScriptKilobytes', 'WeakMs']),
     isUsual: true,
     measure: measureSlowStart,
+  },
+  {
+    name: 'download',
+    what: 'what a first visit downloads in an idle minute at 1.6 Mbit/s',
+    figures: ['firstMinuteKilobytes'],
+    measure: measureIdleDownload,
   },
   {
     name: 'page',

@@ -1,8 +1,8 @@
-// Serves the built page compressed over a slow connection.
-import { createServer, type ServerResponse } from 'node:http';
+// A slow connection to the page's server. Headers and bodies pass through unchanged.
+import { createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
-import { gzipSync } from 'node:zlib';
+import { buffer } from 'node:stream/consumers';
 
 const bytesPerMs = 1_600_000 / 8 / 1000;
 const roundTripMs = 150;
@@ -10,8 +10,10 @@ const sliceBytes = 4096;
 
 export interface SlowLine {
   readonly url: string;
-  /** The compressed size of the scripts that were sent whole so far. Stored starts are scripts. */
+  /** The transferred size of the scripts that were sent whole so far. Stored starts are scripts. */
   scriptBytes(): number;
+  /** The size of all bodies so far, including a service worker's. */
+  totalBytes(): number;
   close(): void;
 }
 
@@ -19,33 +21,36 @@ export interface SlowLine {
 export async function slowLine(origin: string): Promise<SlowLine> {
   let freeAt = 0;
   let scriptBytes = 0;
-  const pass = async (path: string, outgoing: ServerResponse): Promise<void> => {
-    const answer = await fetch(new URL(path, origin));
-    const body = gzipSync(await answer.arrayBuffer());
+  let totalBytes = 0;
+  const pass = async (
+    { url: path = '/', headers }: IncomingMessage,
+    outgoing: ServerResponse,
+  ): Promise<void> => {
+    const answer = await new Promise<IncomingMessage>((resolve, reject) =>
+      get(new URL(path, origin), { headers }, resolve).on('error', reject),
+    );
+    const body = await buffer(answer);
     await wait(roundTripMs);
-    outgoing.writeHead(answer.status, {
-      'content-type': answer.headers.get('content-type') ?? 'text/plain',
-      'content-encoding': 'gzip',
-      'content-length': body.length,
-    });
+    outgoing.writeHead(answer.statusCode ?? 502, answer.headers);
     for (let at = 0; at < body.length && !outgoing.destroyed; at += sliceBytes) {
       const slice = body.subarray(at, at + sliceBytes);
       // A busy machine wakes late, so allow catching up by 250 ms.
       freeAt = Math.max(freeAt, performance.now() - 250) + slice.length / bytesPerMs;
       await wait(Math.max(0, freeAt - performance.now()));
       outgoing.write(slice);
+      totalBytes += slice.length;
     }
     if (path.endsWith('.js')) scriptBytes += body.length;
     outgoing.end();
   };
   const server = createServer(
-    (incoming, outgoing) =>
-      void pass(incoming.url ?? '/', outgoing).catch(() => outgoing.destroy()),
+    (incoming, outgoing) => void pass(incoming, outgoing).catch(() => outgoing.destroy()),
   );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
     scriptBytes: () => scriptBytes,
+    totalBytes: () => totalBytes,
     close: () => server.close(),
   };
 }
