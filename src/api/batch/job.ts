@@ -1,5 +1,6 @@
 // Job: pods that run to their end, so many times.
 import type { Job, JobSpec } from '../generated/batch-v1.ts';
+import type { Container } from '../generated/core-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame, withoutFields } from '../kind.ts';
 import { sameJson } from '../meta/equality.ts';
 import { formatLabelSelector, matchesLabelSelector } from '../meta/labels.ts';
@@ -197,23 +198,40 @@ function validateJob(job: Job): FieldErrors {
   return errors;
 }
 
-/** The scheduling fields of a suspended Job that never started may still change. */
-function comparableTemplate(job: Job, old: Job): unknown {
-  const free = old.spec.suspend === true && old.status?.startTime === undefined;
-  if (!free) return job.spec.template;
-  const {
-    nodeSelector: _a,
-    tolerations: _b,
-    affinity: _c,
-    schedulingGates: _d,
-    ...spec
-  } = job.spec.template.spec ?? ({} as NonNullable<typeof job.spec.template.spec>);
-  const {
-    labels: _l,
-    annotations: _n,
-    ...metadata
-  } = job.spec.template.metadata ?? ({} as NonNullable<typeof job.spec.template.metadata>);
-  return { metadata, spec };
+/**
+ * Whether the scheduling fields and container resources may change: the feature gates
+ * MutableSchedulingDirectivesForSuspendedJobs and MutablePodResourcesForSuspendedJobs.
+ */
+const isFullySuspended = (job: Job): boolean =>
+  job.spec.suspend === true &&
+  (job.status?.active ?? 0) === 0 &&
+  (job.status?.startTime === undefined || conditionTrue(job, 'Suspended'));
+
+/** The part of the pod spec that is immutable even in a suspended Job. */
+function fixedPodFields(job: Job): object {
+  const spec = job.spec.template.spec ?? { containers: [] };
+  const withoutResources = (containers: readonly Container[] = []) =>
+    containers.map((container) => withoutFields(container, 'resources'));
+  return {
+    ...withoutFields(spec, 'nodeSelector', 'tolerations', 'schedulingGates'),
+    affinity: withoutFields(spec.affinity ?? {}, 'nodeAffinity'),
+    containers: withoutResources(spec.containers),
+    initContainers: withoutResources(spec.initContainers),
+  };
+}
+
+function validateTemplateUpdate(errors: FieldErrors, next: Job, old: Job): void {
+  const { template } = next.spec;
+  if (sameJson(template, old.spec.template)) return;
+  if (!isFullySuspended(old))
+    errors.push({
+      ...invalid('spec.template', null, 'field is immutable'),
+      valueText: goTemplateText(template),
+    });
+  else if (!sameJson(fixedPodFields(next), fixedPodFields(old)))
+    errors.push(
+      invalidGoStruct('spec.template.spec', 'PodSpec', template.spec, 'field is immutable'),
+    );
 }
 
 const conditionTrue = (job: Job, type: string): boolean =>
@@ -261,11 +279,7 @@ const declared = declareKind<Job>({
         errors.push(invalidGoStruct(`spec.${name}`, struct, next.spec[name], 'field is immutable'));
     };
     immutableField(errors, next.spec.selector, old.spec.selector, 'spec.selector');
-    if (!sameJson(comparableTemplate(next, old), comparableTemplate(old, old)))
-      errors.push({
-        ...invalid('spec.template', null, 'field is immutable'),
-        valueText: goTemplateText(next.spec.template),
-      });
+    validateTemplateUpdate(errors, next, old);
     immutableField(
       errors,
       next.spec.completionMode,
