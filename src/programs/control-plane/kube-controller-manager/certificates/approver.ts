@@ -1,17 +1,10 @@
 // Approves kubelet client certificate requests from authorized requesters: a bootstrap token for a
 // node, or a node for itself.
-import { parseSigningRequest } from '#api/certificates/request-facts.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import {
-  condition,
-  hasCondition,
-  kubeletClientProblem,
-  kubeletClientSigner,
-  putStatus,
-  type SigningRequest,
-} from './request.ts';
+import { approvalSubresource } from './decide.ts';
+import { condition, putStatus, type SigningRequest } from './request.ts';
 
 const name = 'certificatesigningrequest-approving-controller';
 
@@ -25,21 +18,10 @@ export function startCertificateApprover(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     const request = requests.get(key);
-    if (
-      request === undefined ||
-      hasCondition(request, 'Approved') ||
-      hasCondition(request, 'Denied') ||
-      request.spec.signerName !== kubeletClientSigner
-    )
-      return;
-    const facts = parseSigningRequest(request.spec.request);
-    if (
-      typeof facts === 'string' ||
-      kubeletClientProblem(facts, request.spec.usages ?? []) !== undefined
-    )
-      return;
-    const own = request.spec.username === facts.commonName;
-    const subresource = own ? 'selfnodeclient' : 'nodeclient';
+    if (request === undefined) return;
+    const subresource = approvalSubresource(request);
+    if (subresource === undefined) return;
+    const own = subresource === 'selfnodeclient';
     if (!(yield* mayAsk(request, subresource))) {
       context.decided(name, key, 'left', {
         says: 'message',

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { RequestFacts } from '#api/certificates/request-facts.ts';
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
+import { encodeBase64 } from '#api/meta/base64.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { deletionReason } from './cleaner.ts';
-import { signerProblem, type SigningRequest } from './request.ts';
+import { approvalSubresource, decideSigning } from './decide.ts';
+import { kubeletClientSigner, type SigningRequest } from './request.ts';
 
 const facts = (parts: Partial<RequestFacts> = {}): RequestFacts => ({
   commonName: 'system:node:n1',
@@ -25,7 +27,56 @@ const request = (signerName: string, ...usages: string[]): SigningRequest => ({
 const client = ['client auth', 'digital signature', 'key encipherment'];
 const server = ['server auth', 'digital signature'];
 
+/** A node's request for its client certificate, with these conditions and changes. */
+function nodeRequest(
+  types: readonly string[],
+  spec: object = {},
+  subject: Partial<RequestFacts> = {},
+): SigningRequest {
+  const base = request(kubeletClientSigner, ...client);
+  const body = encodeBase64(JSON.stringify(facts(subject)));
+  const pem = `-----BEGIN CERTIFICATE REQUEST-----\n${body}\n-----END CERTIFICATE REQUEST-----`;
+  return {
+    ...base,
+    spec: { ...base.spec, request: encodeBase64(pem), ...spec },
+    status: { conditions: types.map((type) => ({ type, status: 'True' })) },
+  };
+}
+
+describe('automatic approval', () => {
+  it.each([
+    ['system:node:n1', 'selfnodeclient'],
+    ['system:node:n2', 'nodeclient'],
+    ['system:bootstrap:abcdef', 'nodeclient'],
+  ])("requires that %s, who asks for n1's certificate, may create %s", (username, subresource) =>
+    expect(approvalSubresource(nodeRequest([], { username }))).toBe(subresource),
+  );
+
+  it.each([
+    ['an approved request', nodeRequest(['Approved'])],
+    ['a denied request', nodeRequest(['Denied'])],
+    ['another signer', nodeRequest([], { signerName: 'kubernetes.io/kube-apiserver-client' })],
+    ['a malformed request', nodeRequest([], { request: 'eA==' })],
+    ['an extra usage', nodeRequest([], { usages: [...client, 'server auth'] })],
+    ['a missing usage', nodeRequest([], { usages: ['client auth'] })],
+    ['an extra group', nodeRequest([], {}, { organizations: ['system:nodes', 'system:masters'] })],
+    ['an IP address', nodeRequest([], {}, { ipAddresses: ['10.0.0.1'] })],
+    ['an email address', nodeRequest([], {}, { emailAddresses: ['a@example.com'] })],
+    ['a URI', nodeRequest([], {}, { uris: ['spiffe://a'] })],
+  ])('is not given to %s', (_, csr) => expect(approvalSubresource(csr)).toBeUndefined());
+});
+
 describe('signers', () => {
+  const approved = nodeRequest(['Approved']);
+  it.each([
+    ['a pending request', nodeRequest([])],
+    ['a denied request', nodeRequest(['Approved', 'Denied'])],
+    ['a failed request', nodeRequest(['Approved', 'Failed'])],
+    ['a signed request', { ...approved, status: { ...approved.status, certificate: 'eA==' } }],
+    ['a malformed request', nodeRequest(['Approved'], { request: 'eA==' })],
+    ['a custom signer', nodeRequest(['Approved'], { signerName: 'example.com/mine' })],
+  ])('skip %s', (_, csr) => expect(decideSigning(csr)).toEqual({ action: 'skip' }));
+
   it.each([
     ['kubernetes.io/kube-apiserver-client', ['client auth'], {}, undefined],
     [
@@ -68,9 +119,10 @@ describe('signers', () => {
     ['kubernetes.io/kubelet-serving', server, { ipAddresses: ['10.0.0.1'] }, undefined],
     ['kubernetes.io/kubelet-serving', server, {}, 'DNS or IP subjectAltName is required'],
     ['kubernetes.io/legacy-unknown', [], { organizations: [] }, undefined],
-    ['example.com/mine', ['client auth'], {}, false],
-  ] as const)('%s for %j of %j: %s', (signer, usages, parts, problem) =>
-    expect(signerProblem(request(signer, ...usages), facts(parts))).toBe(problem),
+  ] as const)('%s for %j of %j: %s', (signerName, usages, parts, reason) =>
+    expect(decideSigning(nodeRequest(['Approved'], { signerName, usages }, parts))).toMatchObject(
+      reason === undefined ? { action: 'sign' } : { action: 'reject', reason },
+    ),
   );
 });
 

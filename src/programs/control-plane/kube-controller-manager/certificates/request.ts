@@ -64,27 +64,16 @@ export function* putStatus(
   }
 }
 
-/**
- * The signer's reason to reject a request. undefined means valid; false means an unknown signer.
- */
-export function signerProblem(
-  request: SigningRequest,
-  facts: RequestFacts,
-): string | undefined | false {
-  const usages = request.spec.usages ?? [];
-  switch (request.spec.signerName) {
-    case kubeletServingSigner:
-      return servingProblem(facts, usages);
-    case kubeletClientSigner:
-      return kubeletClientProblem(facts, usages);
-    case clientSigner:
-      return clientProblem(usages);
-    case legacySigner:
-      return undefined;
-    default:
-      return false;
-  }
-}
+/** Returns the reason to reject a request, or undefined. */
+type SignerRule = (facts: RequestFacts, usages: readonly string[]) => string | undefined;
+
+/** The built-in signers, by name. */
+export const signerRules: ReadonlyMap<string, SignerRule> = new Map<string, SignerRule>([
+  [kubeletServingSigner, servingProblem],
+  [kubeletClientSigner, kubeletClientProblem],
+  [clientSigner, (_facts, usages) => clientProblem(usages)],
+  [legacySigner, () => undefined],
+]);
 
 const isInNodesGroup = ({ organizations }: RequestFacts): boolean =>
   organizations.length === 1 && organizations[0] === 'system:nodes';

@@ -1,19 +1,14 @@
 // Approved requests to the signers of kubernetes.io get their certificate from the cluster's
 // authority, or the reason why they get none.
 import { encodeBase64 } from '#api/meta/base64.ts';
-import { parseSigningRequest, type RequestFacts } from '#api/certificates/request-facts.ts';
+import type { RequestFacts } from '#api/certificates/request-facts.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { encodeCertificate, issueCertificate, loadKeyPair } from '#wire/tls-handshake.ts';
 import type { KeyPair } from '#wire/tls.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import {
-  condition,
-  hasCondition,
-  putStatus,
-  signerProblem,
-  type SigningRequest,
-} from './request.ts';
+import { decideSigning } from './decide.ts';
+import { condition, putStatus, type SigningRequest } from './request.ts';
 
 const name = 'certificatesigningrequest-signing-controller';
 const minuteMs = 60_000;
@@ -35,29 +30,21 @@ export function startCertificateSigner(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     const request = requests.get(key);
-    if (
-      request === undefined ||
-      !hasCondition(request, 'Approved') ||
-      hasCondition(request, 'Denied') ||
-      hasCondition(request, 'Failed') ||
-      (request.status?.certificate ?? '') !== ''
-    )
-      return;
-    const facts = parseSigningRequest(request.spec.request);
-    if (typeof facts === 'string') return;
-    const problem = signerProblem(request, facts);
-    if (problem === false) return;
-    if (problem !== undefined) {
+    if (request === undefined) return;
+    const decision = decideSigning(request);
+    if (decision.action === 'skip') return;
+    if (decision.action === 'reject') {
       yield* putStatus(client, request, 'status', {
         ...request.status,
         conditions: [
           ...(request.status?.conditions ?? []),
-          condition('Failed', 'SignerValidationFailure', problem, context.now()),
+          condition('Failed', 'SignerValidationFailure', decision.reason, context.now()),
         ],
       });
-      context.decided(name, key, 'failed', { says: 'message', message: problem });
+      context.decided(name, key, 'failed', { says: 'message', message: decision.reason });
       return;
     }
+    const { facts } = decision;
     const authority = readAuthority();
     if (authority === undefined) return;
     yield* putStatus(client, request, 'status', {
