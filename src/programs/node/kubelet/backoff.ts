@@ -5,7 +5,7 @@ interface Entry {
   lastUpdateMs: number;
 }
 
-export class Backoff {
+class Backoff {
   readonly #initialMs: number;
   readonly #maxMs: number;
   readonly #entries = new Map<string, Entry>();
@@ -52,6 +52,9 @@ export class Backoff {
     return atMs - entry.lastUpdateMs > this.#maxMs * 2;
   }
 }
+
+/** The kubelet's delays for CrashLoopBackOff and ImagePullBackOff. */
+export const createBackoff = (): Backoff => new Backoff(10_000, 300_000);
 
 /** `10s`, `1m20s`, `5m0s`, as Go prints the delay. */
 export function backoffText(ms: number): string {

@@ -6,7 +6,7 @@ import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerStatus, ImageRecord } from '#wire/cri.ts';
-import { Backoff, backoffText } from './backoff.ts';
+import { createBackoff, backoffText } from './backoff.ts';
 import { computeExpectedProgram } from './expected-program.ts';
 import {
   makeContainerConfig,
@@ -35,7 +35,7 @@ export class ContainerStarter {
   readonly #kubelet: Dependencies;
   readonly #host: PrivilegedHost;
   readonly #owner: PodOwner;
-  readonly #crashes = new Backoff(10_000, 300_000);
+  readonly #crashes = createBackoff();
 
   constructor(kubelet: Dependencies, owner: PodOwner) {
     this.#kubelet = kubelet;

@@ -5,7 +5,7 @@ import type { Service, Container, Pod, PodStatus } from '#api/generated/core-v1.
 import type { ContainerStatus, PodSandboxStatus } from '#wire/cri.ts';
 import { computePodActions, hashContainer } from './actions.ts';
 import { decideAdmission } from './admission.ts';
-import { Backoff } from './backoff.ts';
+import { createBackoff } from './backoff.ts';
 import { computeEnv } from './env.ts';
 import { findCredentials } from './images.ts';
 import { noRuntime, type PodRuntime } from './pod-runtime.ts';
@@ -431,7 +431,7 @@ describe('patches of a status', () => {
 });
 
 it('backs off, doubling, and forgets', () => {
-  const backoff = new Backoff(10_000, 300_000);
+  const backoff = createBackoff();
   const delays: number[] = [];
   for (let round = 0; round < 7; round++) {
     backoff.next('k', round * 1000);

@@ -7,7 +7,7 @@ import { formatDuration } from '#api/meta/time.ts';
 import { decodeBase64 } from '#api/meta/base64.ts';
 import type { ImageRecord, PullImageRequest } from '#wire/cri.ts';
 import { parseImageName } from '#wire/image-name.ts';
-import { Backoff } from './backoff.ts';
+import { createBackoff } from './backoff.ts';
 import type { KubeletEvent } from './events.ts';
 import type { KubeletContext } from './context.ts';
 import { RuntimeFailure } from './runtime-client.ts';
@@ -31,7 +31,7 @@ export class Images {
   known: readonly ImageRecord[] = [];
   readonly #kubelet: KubeletContext;
   readonly #host: PrivilegedHost;
-  readonly #backoff = new Backoff(10_000, 300_000);
+  readonly #backoff = createBackoff();
   readonly #present = new Set<string>();
   /** Pods that wait for their turn to pull; undefined while no pull is running. */
   #turns: Latch[] | undefined;
