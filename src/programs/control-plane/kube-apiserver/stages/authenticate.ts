@@ -29,6 +29,9 @@ export type Authentication =
   | { readonly user: User; readonly audiences?: readonly string[] }
   | { readonly problem: string };
 
+/** Without this limit, a bootstrap token could name system:masters as an extra group. */
+const bootstrapGroup = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
+
 export class Authenticator {
   private readonly clientCas: readonly Certificate[];
   readonly publicKeys: readonly string[];
@@ -199,16 +202,21 @@ export class Authenticator {
     if (
       secret === undefined ||
       secret.metadata.deletionTimestamp !== undefined ||
+      secret['type'] !== 'bootstrap.kubernetes.io/token' ||
+      field('token-id') !== id ||
       field('token-secret') !== secretPart ||
       field('usage-bootstrap-authentication') !== 'true'
     )
       return { problem: 'invalid bearer token' };
-    const expiration = parseTime(field('expiration'));
-    if (expiration !== undefined && expiration < this.host.clock.wallMs())
+    // A malformed expiration counts as expired.
+    const expiration = field('expiration');
+    if (expiration !== '' && (parseTime(expiration) ?? 0) < this.host.clock.wallMs())
       return { problem: 'invalid bearer token' };
     const groups = field('auth-extra-groups')
       .split(',')
       .filter((group) => group !== '');
+    if (!groups.every((group) => bootstrapGroup.test(group)))
+      return { problem: 'invalid bearer token' };
     return {
       user: {
         name: `system:bootstrap:${id}`,
