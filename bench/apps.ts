@@ -1,13 +1,12 @@
 // Whether the application's picture stutters: under traffic, and with very many workloads.
-import { existsSync, readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
 import type { Run } from '#actions/run.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { newRun } from '#session/opening.ts';
 import { buildOnce, launch, serve } from './browser.ts';
 import { open, watchBlocks, type Seen } from './page.ts';
-
-const boutique = '../shared/manifests/online-boutique.yaml';
+import { publishedManifest } from '#test/testing/applications.ts';
+import { manifestsFolder } from '#test/testing/external-files.ts';
 
 export async function measureApps(): Promise<Record<string, number>> {
   buildOnce();
@@ -15,7 +14,7 @@ export async function measureApps(): Promise<Record<string, number>> {
   const { server, url } = await serve();
   try {
     return {
-      ...(existsSync(boutique) ? await underTraffic(browser, url) : {}),
+      ...(manifestsFolder !== undefined ? await underTraffic(browser, url) : {}),
       ...(await manyWorkloads(browser, url)),
     };
   } finally {
@@ -53,7 +52,7 @@ async function underTraffic(browser: Browser, url: string): Promise<Record<strin
   } as const;
   const run: Run = {
     ...newRun('default'),
-    inputs: [applying(readFileSync(boutique, 'utf8')), { atMs: 100_000, command: visitors }],
+    inputs: [applying(publishedManifest('online-boutique')), { atMs: 100_000, command: visitors }],
   };
   const page = await open(
     browser,

@@ -5,8 +5,7 @@ import { readFileSync } from 'node:fs';
 import { printFile } from '#drill/set-up.ts';
 import { server } from '#drill/testing/pairs.ts';
 import { buildPackageOnce } from './cluster-start.ts';
-
-const boutique = '../shared/manifests/online-boutique.yaml';
+import { publishedManifest } from '#test/testing/applications.ts';
 
 /** web calls api and search, and api calls a cache and a database that have one pod each. */
 const five = [
@@ -52,5 +51,5 @@ export function measureDrills(): Promise<Record<string, number>> {
 
 export function measureBoutiqueDrills(): Promise<Record<string, number>> {
   buildPackageOnce();
-  return measure('Boutique', readFileSync(boutique, 'utf8'));
+  return measure('Boutique', publishedManifest('online-boutique'));
 }

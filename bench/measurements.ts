@@ -99,7 +99,7 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'boutique-drills',
-    what: 'the same for Online Boutique (needs ../shared)',
+    what: 'the same for Online Boutique (needs TERRARIUM_MANIFESTS)',
     figures: ['drillsBoutiqueMs', 'drillsBoutiqueCpuMs', 'drillsBoutiqueFirstMs'],
     measure: measureBoutiqueDrills,
   },
@@ -272,7 +272,7 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'apps',
-    what: 'Apps in Chromium: Online Boutique under 50 requests a second (needs ../shared), then 200 workloads with 3,000 pods',
+    what: 'Apps in Chromium: Online Boutique under 50 requests a second (needs TERRARIUM_MANIFESTS), then 200 workloads with 3,000 pods',
     figures: [
       'boutiquePaintsPerSecond',
       'boutiqueBlockMs',

@@ -1,16 +1,15 @@
 // Other people's applications in Apps, at three sizes, in both languages and themes, with and
 // without panels; and in Machines. `LONG_TESTS=1 SCREENSHOTS=1 npx playwright test manifests
 // --project desktop-en` saves each screen in .cache/screenshots.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { encodeLink } from '#session/encode-link.ts';
 import { newRun } from '#session/opening.ts';
 import { collisions, cutWords, overlappingLabels, smallTexts } from './legible.ts';
 import { expect, test } from './page.ts';
+import { manifestsFolder } from '#test/testing/external-files.ts';
 
-const folder = '../shared/manifests';
-const names = existsSync(folder)
-  ? readdirSync(folder).filter((name) => name.endsWith('.yaml'))
-  : [];
+const folder = manifestsFolder ?? '';
+const names = folder === '' ? [] : readdirSync(folder).filter((name) => name.endsWith('.yaml'));
 const sizes = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -38,6 +37,11 @@ function linkTo(name: string): string {
     view: 'apps',
   });
 }
+
+test('there are published manifests to draw @long', () => {
+  test.skip(manifestsFolder === undefined, 'TERRARIUM_MANIFESTS is not set');
+  expect(names).not.toEqual([]);
+});
 
 for (const name of names)
   test(`${name} is legible @long`, async ({ terrarium, page }) => {

@@ -27,6 +27,8 @@ import { server as workload } from '#drill/testing/pairs.ts';
 import { issue, makeAuthority } from '#server/certificate.ts';
 import type * as Library from '#server/library/index.ts';
 import { decodeLink } from '#session/link.ts';
+import { publishedManifest } from '#test/testing/applications.ts';
+import { manifestsFolder } from '#test/testing/external-files.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'terrarium-user-'));
 const exec = (command: string, ...args: string[]) =>
@@ -165,11 +167,10 @@ describe('the library', () => {
     await expect(same.heal()).rejects.toThrow('has been stopped');
   });
 
-  const metallb = '../shared/manifests/metallb.yaml';
-  it.skipIf(!existsSync(metallb))(
-    "installs MetalLB's manifest and serves its custom resources (skipped without ../shared)",
+  it.skipIf(manifestsFolder === undefined)(
+    "installs MetalLB's manifest and serves its custom resources (skipped without TERRARIUM_MANIFESTS)",
     async () => {
-      await cluster.apply(readFileSync(metallb, 'utf8'));
+      await cluster.apply(publishedManifest('metallb'));
       await cluster.run('kubectl -n metallb-system rollout status daemonset speaker');
       const config = new KubeConfig();
       config.loadFromFile(cluster.kubeconfig);

@@ -63,7 +63,7 @@ describe('OpenAPI', () => {
   });
 
   describe.skipIf(!hasDefinitions)(
-    'equals that of v1.36 in structure (skipped without ../shared)',
+    'equals that of v1.36 in structure (skipped without TERRARIUM_OPENAPI)',
     () => {
       const reference = readDefinitions<Node>();
 

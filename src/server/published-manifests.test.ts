@@ -1,17 +1,18 @@
-// Applies every file of ../shared/manifests with a real kubectl (`KUBECTL`, or the one on the PATH)
+// Applies every file of TERRARIUM_MANIFESTS with a real kubectl (`KUBECTL`, or the one on the PATH)
 // to the cluster of `npm run serve`.
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Deployment, DaemonSet } from '#api/generated/apps-v1.ts';
 import { serveCluster } from './serve-cluster.ts';
+import { manifestsFolder } from '#test/testing/external-files.ts';
 
-const folder = '../shared/manifests';
+const folder = manifestsFolder ?? '';
 const binary = process.env['KUBECTL'] ?? 'kubectl';
 const canRun =
   process.env['LONG_TESTS'] === '1' &&
-  existsSync(folder) &&
+  folder !== '' &&
   spawnSync(binary, ['version', '--client']).status === 0;
 const files = canRun ? readdirSync(folder).filter((name) => name.endsWith('.yaml')) : ['none'];
 
@@ -30,7 +31,7 @@ function isReady({ kind, spec, status }: Deployment & DaemonSet): boolean {
 }
 
 describe.runIf(canRun)(
-  'with a real kubectl (only in test:long, with kubectl and ../shared)',
+  'with a real kubectl (only in test:long, with kubectl and TERRARIUM_MANIFESTS)',
   () => {
     it.each(files)('%s comes up whole', async (file) => {
       const crashes: unknown[] = [];

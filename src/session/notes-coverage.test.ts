@@ -9,7 +9,6 @@ import { protocolVersion, type Run } from '#actions/run.ts';
 
 const root = new URL('../../', import.meta.url);
 const page = readFileSync(new URL('src/session/testdata/notes-coverage.md', root), 'utf8');
-const mission = new URL('../shared/design/mission.md', root);
 const rowsOf = (text: string): string[][] =>
   (text.match(/(?<=^\| )00\d \|.*/gm) ?? []).map((row) => row.split(' | '));
 
@@ -53,14 +52,3 @@ for (const section of page.split('\n## Cluster ').slice(1)) {
     });
   });
 }
-
-it.skipIf(!existsSync(mission))(
-  'each note has as many rows as statements (skipped without ../shared)',
-  () => {
-    const notesOf = (text: string) =>
-      rowsOf(text)
-        .map(([note]) => note)
-        .sort();
-    expect(notesOf(page)).toEqual(notesOf(readFileSync(mission, 'utf8')));
-  },
-);

@@ -1,17 +1,19 @@
 // The manifests of whole applications that tests apply: our own in test/applications/, and in
-// `npm run test:long` also other people's, where ../shared/manifests is beside the clone.
-import { existsSync, readFileSync } from 'node:fs';
-
-const publishedFolder = '../shared/manifests';
+// `npm run test:long` also other people's, if TERRARIUM_MANIFESTS is set.
+import { readFileSync } from 'node:fs';
+import { manifestsFolder } from './external-files.ts';
 
 /** Whether this run tries the published manifests. They are not in this repository. */
-export const triesPublished = process.env['LONG_TESTS'] === '1' && existsSync(publishedFolder);
+export const triesPublished = process.env['LONG_TESTS'] === '1' && manifestsFolder !== undefined;
 
 export const ownManifest = (name: string): string =>
   readFileSync(`test/applications/${name}.yaml`, 'utf8');
 
-export const publishedManifest = (name: string): string =>
-  readFileSync(`${publishedFolder}/${name}.yaml`, 'utf8');
+export function publishedManifest(name: string): string {
+  if (manifestsFolder === undefined)
+    throw new Error(`set TERRARIUM_MANIFESTS to a folder that contains ${name}.yaml`);
+  return readFileSync(`${manifestsFolder}/${name}.yaml`, 'utf8');
+}
 
 /** One of the examples that the page offers. */
 export const exampleManifest = (name: string): string =>

@@ -7,7 +7,7 @@ import { run, sh } from './commands.ts';
 
 /** As `describe`, for tests of other people's manifests. */
 export function describePublished(name: string, tests: () => void): void {
-  describe.runIf(triesPublished)(`${name} (only in test:long, with ../shared)`, tests);
+  describe.runIf(triesPublished)(`${name} (only in test:long, with TERRARIUM_MANIFESTS)`, tests);
 }
 
 export function startCluster(options: Partial<ClusterOptions> = {}): World {

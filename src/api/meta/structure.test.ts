@@ -59,7 +59,7 @@ function ourShape(shape: Shape): string {
 }
 
 describe.skipIf(!hasDefinitions)(
-  'the structure against a real server’s definitions (skipped without ../shared)',
+  'the structure against a real server’s definitions (skipped without TERRARIUM_OPENAPI)',
   () => {
     const reference = readDefinitions<ReferenceDefinition>();
     it('has every definition', () => {

@@ -1,5 +1,6 @@
 // The answers of a real v1.36 cluster, for tests to compare with.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { openApiFile } from '#test/testing/external-files.ts';
 
 const folder = 'test/recordings';
 
@@ -17,13 +18,12 @@ export function discoveryRecordings(pattern: RegExp): string[] {
 
 // The OpenAPI definitions hold upstream's sentences, so they stay outside the repository
 // (test/README.md).
-const definitionsFile = '../shared/reference/definitions.json';
-export const hasDefinitions = existsSync(definitionsFile);
+export const hasDefinitions = openApiFile !== undefined;
 
 /** A real server's OpenAPI v2 definitions by name; none where the file is absent. */
 export function readDefinitions<T>(): Readonly<Record<string, T>> {
-  return hasDefinitions
-    ? (JSON.parse(readFileSync(definitionsFile, 'utf8')) as { definitions: Record<string, T> })
+  return openApiFile !== undefined
+    ? (JSON.parse(readFileSync(openApiFile, 'utf8')) as { definitions: Record<string, T> })
         .definitions
     : {};
 }

@@ -56,7 +56,7 @@ it('does not end in success where the network of a cloud ignores a policy', () =
 });
 
 it.runIf(triesPublished).each(['online-boutique', 'guestbook', 'voting-app', 'podinfo'])(
-  'shows no problem in the published %s (only in test:long, with ../shared)',
+  'shows no problem in the published %s (only in test:long, with TERRARIUM_MANIFESTS)',
   (name) => {
     const namespace = name === 'podinfo' ? 'dev' : name;
     const { problems, spaces } = runHealthy({ [namespace]: publishedManifest(name) }).apps();
