@@ -1,18 +1,20 @@
 // `terrarium drill` reads what people give it, and names the place of bad input.
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { printFile } from '#drill/set-up.ts';
 import { server } from '#drill/testing/pairs.ts';
 import { newRun } from '#session/opening.ts';
 import { drill } from './command.ts';
 import { locateRefusal, readApplication, readInputs } from './read-application.ts';
 
+const root = mkdtempSync(join(tmpdir(), 'drill-'));
+afterAll(() => rmSync(root, { recursive: true }));
 afterEach(() => void vi.restoreAllMocks());
 
 function folderWith(files: Readonly<Record<string, string>>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'drill-'));
+  const folder = mkdtempSync(join(root, 'app-'));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
