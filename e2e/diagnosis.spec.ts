@@ -1,5 +1,7 @@
 // The health line, the causes on the card, and a repair that was tried.
-import { expect, test } from './page.ts';
+import { expect, onlyOn, test } from './page.ts';
+
+onlyOn('desktop-en');
 
 test('a lost majority is one cause, and says what still works', async ({ terrarium, page }) => {
   await terrarium.open('?preset=ha');
