@@ -12,6 +12,8 @@ import { presetNames, type PresetName } from '#actions/run.ts';
 import { shrinkFaults } from '../shrink.ts';
 import { simulate, type SimulationOptions, type SimulationResult } from '../simulate.ts';
 import { plantedBugs } from '../planted/planted-bugs.ts';
+import { isCaught } from '../planted/verdict.ts';
+import { AssertionFailure } from '#kernel/assert.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { simulatedRun } from '../simulated-run.ts';
 
@@ -27,7 +29,7 @@ interface Job {
 
 type Outcome = { readonly seed: number; readonly wallMs: number } & (
   | { readonly result: SimulationResult }
-  | { readonly crash: string }
+  | { readonly crash: string; readonly isAssertion?: boolean }
 );
 
 function optionsOf({ bug, ...job }: Job): SimulationOptions {
@@ -56,6 +58,7 @@ function runOne(job: Job, whole = false): Outcome {
       seed: job.seed,
       wallMs: performance.now() - began,
       crash: error instanceof Error ? (error.stack ?? error.message) : String(error),
+      isAssertion: error instanceof AssertionFailure,
     };
   }
 }
@@ -347,20 +350,22 @@ async function runPlanted(
     }));
     let seeds = 0;
     let found: string | undefined;
+    let isBroken = false;
     await runAll(jobs, threads, (_, outcome) => {
       seeds++;
       if (countOf(outcome) === 0) return 'go-on';
+      isBroken = !isCaught('crash' in outcome ? outcome : outcome.result);
       found =
         'crash' in outcome
           ? `crash: ${outcome.crash.split('\n')[0]}`
           : `${outcome.result.violations[0]?.checker}: ${outcome.result.violations[0]?.text}`;
       return 'stop';
     });
-    if (found !== undefined) caught++;
+    if (found !== undefined && !isBroken) caught++;
     console.log(
       found === undefined
         ? `${bug.name}: NOT CAUGHT in ${seeds} seeds`
-        : `${bug.name}: caught by seed ${first + seeds - 1} (${seeds} tried): ${found.slice(0, 240)}`,
+        : `${bug.name}: ${isBroken ? 'BROKEN INJECTION in' : 'caught by'} seed ${first + seeds - 1} (${seeds} tried): ${found.slice(0, 240)}`,
     );
   }
   console.log(`${caught} of ${bugs.length} planted bugs caught`);
