@@ -15,8 +15,11 @@ jobs:
   long:
     uses: ./.github/workflows/long.yml
 
+  audit:
+    uses: ./.github/workflows/audit.yml
+
   publish:
-    needs: [test, long]
+    needs: [test, long, audit]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -28,8 +31,8 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
       - name: Every text has its Korean
-        run: npm run texts -- --complete
-      - run: npm pack && tar -czf page.tar.gz -C dist .
+        run: node scripts/run.mjs scripts/count-texts.ts --complete
+      - run: npm pack && tar -czf page.tar.gz --exclude='*.br' --exclude='*.gz' -C dist .
       - run: npm publish ./kube-terrarium-*.tgz
         env:
           NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}

@@ -12,11 +12,16 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest version that package.json allows, and the current LTS.
+        node: ['20', 'lts/*']
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: '${{ matrix.node }}', cache: npm }
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
       - uses: azure/setup-kubectl@v4
         id: kubectl
@@ -26,4 +31,4 @@ jobs:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
       - uses: actions/upload-artifact@v4
         if: failure()
-        with: { name: test-results, path: test-results }
+        with: { name: 'test-results-${{ strategy.job-index }}', path: test-results }

@@ -1,0 +1,21 @@
+# Checks the dependencies for known vulnerabilities. It includes devDependencies, because the page and the package bundle them.
+name: Audit
+
+on:
+  schedule:
+    - cron: '43 3 * * 1'
+  pull_request:
+    paths: [package-lock.json]
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  audit:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 'lts/*' }
+      - run: npm audit --audit-level=high
