@@ -1,7 +1,6 @@
 // How long the packed `terrarium drill` takes, from its start to its first result and to its end.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { printFile } from '#drill/set-up.ts';
 import { server } from '#drill/testing/pairs.ts';
 import { buildPackageOnce } from './cluster-start.ts';

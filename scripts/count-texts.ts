@@ -1,4 +1,4 @@
-// `npm run texts` lists the texts that have no Korean. With `--complete`, as before a release, it
+// `node scripts/run.mjs scripts/count-texts.ts` lists the texts that have no Korean. With `--complete`, as before a release, it
 // fails if there are any.
 import { findTexts, withoutKorean } from './find-texts.ts';
 

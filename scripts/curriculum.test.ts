@@ -1,5 +1,5 @@
 // Keeps docs/curriculum.md equal to what lessons/_curriculum.yaml and the tasks say.
-// `npm run curriculum` writes it.
+// `npm run update:docs` writes it.
 import { expect, it } from 'vitest';
 import type { CurriculumItem, Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
@@ -22,7 +22,7 @@ it('names only items and lessons that exist, with weights that add up', () => {
     expect(domains.reduce((sum, { weight }) => sum + weight, 0)).toBe(100);
 });
 
-it('docs/curriculum.md is up to date (npm run curriculum)', async () => {
+it('docs/curriculum.md is up to date (npm run update:docs)', async () => {
   const links = (ids: readonly string[], folder: string) =>
     ids.map((id) => `[${id}](../lessons/${folder}${id})`).join(', ') || '**none**';
   const row = (item: CurriculumItem) =>
@@ -39,7 +39,7 @@ it('docs/curriculum.md is up to date (npm run curriculum)', async () => {
   const covered = items.filter((item) => item.lessons.length > 0 && tasksOf(item).length > 0);
   const head = `# The CKA and CKAD curricula
 
-<!-- Written by \`npm run curriculum\` from lessons/_curriculum.yaml and the tasks. Do not edit. -->
+<!-- Written by \`npm run update:docs\` from lessons/_curriculum.yaml and the tasks. Do not edit. -->
 
 The items of both curricula (v1.35) in our own words. ${covered.length} of ${items.length} have a lesson and a task.
 Terrarium is practice. It is not affiliated with the CNCF, the Linux Foundation or their exams, and uses none of their questions.`;

@@ -1,4 +1,4 @@
-// Checks that the tables of docs/limits.md agree with the code. `npm run limits` writes them anew.
+// Checks that the tables of docs/limits.md agree with the code. `npm run update:docs` writes them anew.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { gatedFields, unsimulatedFields } from '#api/limits/unsimulated-fields.ts';
@@ -19,7 +19,7 @@ import { proxyFile, proxyFlags } from '#programs/node/kube-proxy/known-settings.
 import { kubeletFile, kubeletFlags } from '#programs/node/kubelet/known-settings.ts';
 import { clusterFile, initFile, kubeadmFlags } from '#programs/tools/kubeadm/known-settings.ts';
 
-const marker = '<!-- `npm run limits` writes everything below this line. -->';
+const marker = '<!-- `npm run update:docs` writes everything below this line. -->';
 
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 const table = (...rows: (readonly (string | number)[])[]): string =>

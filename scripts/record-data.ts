@@ -1,4 +1,4 @@
-// `npm run record:data [WORD]` records the clusters on which rules, layouts and blame are tested.
+// `npm run update:fixtures [WORD]` records the clusters on which rules, layouts and blame are tested.
 // With a word, it records only those that have it in their name (decision 720).
 import { recordDrill } from '#drill/testing/record-drill.ts';
 import { blamedPairs, recordingPathOf } from '#drill/testing/recorded-drill.ts';

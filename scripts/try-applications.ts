@@ -1,6 +1,6 @@
 // Applies each manifest of a folder to a new default cluster with the usual add-ons, and prints what
 // the page's list of problems and the drills' first check say. It exits with 1 if either is red.
-// `npm run applications -- FOLDER [NAME...] [--logs] [--all] [--mistake SEED]`
+// `node scripts/run.mjs scripts/try-applications.ts FOLDER [NAME...] [--logs] [--all] [--mistake SEED]`
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -27,7 +27,9 @@ const { values, positionals } = parseArgs({
 });
 const [folder, ...names] = positionals;
 if (folder === undefined) {
-  console.error('usage: npm run applications -- FOLDER [NAME...] [--logs] [--all]');
+  console.error(
+    'usage: node scripts/run.mjs scripts/try-applications.ts FOLDER [NAME...] [--logs] [--all]',
+  );
   process.exit(2);
 }
 

@@ -44,13 +44,13 @@ it('an overtaken decision names the one that has overtaken it', () => {
   }
 });
 
-it('the index lists every decision (`npm run decisions` renews it)', async () => {
+it('the index lists every decision (`npm run update:docs` renews it)', async () => {
   const rows = decisions.map(
     ({ file, number, title, overtaken }) => `| ${number} | [${title}](${file}) | ${overtaken} |\n`,
   );
   await expect(`# Decisions
 
-Each page says what was decided, and why. One that no longer holds begins with "*Overtaken by decision N*", or "in part". \`npm run decisions\` writes this index.
+Each page says what was decided, and why. One that no longer holds begins with "*Overtaken by decision N*", or "in part". \`npm run update:docs\` writes this index.
 
 | | decision | |
 |---|---|---|

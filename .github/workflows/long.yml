@@ -12,26 +12,13 @@ permissions:
 
 jobs:
   long:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # A job may take six hours at most, so each part of `npm run test:long` gets its own.
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        part:
-          [
-            cluster,
-            stories,
-            health,
-            browser,
-            course,
-            tutor,
-            presets,
-            seeds-a,
-            seeds-b,
-            seeds-stored,
-            planted,
-          ]
+        part: [cluster, stories, health, engines, browser, course, tutor, seeds, presets, planted]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -39,12 +26,15 @@ jobs:
       - uses: azure/setup-kubectl@v4
         id: kubectl
         with: { version: v1.36.2 }
-      - run: npm ci && npm run build
-      - if: matrix.part == 'browser'
-        run: npx playwright install --with-deps && sudo apt-get install -y fonts-noto-cjk
-      - run: npm run test:long:${{ matrix.part }}
+      - run: npm ci
+      - if: matrix.part == 'browser' || matrix.part == 'engines'
+        run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk
+      # The runner's image has Chrome, Firefox and geckodriver.
+      - if: matrix.part == 'engines'
+        run: sudo apt-get install -y webkit2gtk-driver xvfb xauth
+      - run: npm run test:long -- ${{ matrix.part }} --scale 40
         env:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
       - uses: actions/upload-artifact@v4
-        if: failure() && matrix.part == 'browser'
-        with: { name: long-test-results, path: test-results }
+        if: failure() && (matrix.part == 'browser' || matrix.part == 'engines')
+        with: { name: 'long-results-${{ matrix.part }}', path: test-results }

@@ -1,4 +1,4 @@
-// `npm run links` renews the outcomes in links.json. A link of an older release, or one without a
+// `npm run update:links` renews the outcomes in links.json. A link of an older release, or one without a
 // digest, never changes. A link of the release that is being worked on is made again, with the same
 // run and moment.
 import { writeFileSync } from 'node:fs';

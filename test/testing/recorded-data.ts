@@ -10,6 +10,6 @@ export function writeRecording(path: string, data: unknown): void {
 }
 
 export function readRecording<T>(path: string): T {
-  if (!existsSync(path)) throw new Error(`${path} is missing: run npm run record:data`);
+  if (!existsSync(path)) throw new Error(`${path} is missing: run npm run update:fixtures`);
   return JSON.parse(gunzipSync(readFileSync(path)).toString()) as T;
 }

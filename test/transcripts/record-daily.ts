@@ -1,4 +1,4 @@
-// `npm run record:daily -- [FILE...]` types the daily lines into bash, with the real kubectl and a
+// `node scripts/run.mjs test/transcripts/record-daily.ts [FILE...]` types the daily lines into bash, with the real kubectl and a
 // served cluster, and writes what the terminal showed into the files. It needs util-linux's
 // `script`, which provides the terminal. See README.md.
 import { spawn } from 'node:child_process';

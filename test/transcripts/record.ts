@@ -1,4 +1,4 @@
-// `npm run record -- PROGRAMS [FILE...]` runs the commands of transcripts on a real control plane
+// `node scripts/run.mjs test/transcripts/record.ts PROGRAMS [FILE...]` runs the commands of transcripts on a real control plane
 // and writes its answers into the files. PROGRAMS is the folder of Kubernetes' and etcd's binaries.
 // Without files, it records all of v1.34/. See README.md.
 import { writeFileSync } from 'node:fs';
@@ -13,7 +13,8 @@ const settleMs = 600;
 const clustersAtOnce = 3;
 
 const [programs, ...named] = process.argv.slice(2);
-if (programs === undefined) throw new Error('usage: npm run record -- PROGRAMS [FILE...]');
+if (programs === undefined)
+  throw new Error('usage: node scripts/run.mjs test/transcripts/record.ts PROGRAMS [FILE...]');
 const kubectl = findRealKubectl();
 if (kubectl === undefined) throw new Error('there is no real kubectl: set KUBECTL to its path');
 

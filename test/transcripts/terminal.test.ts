@@ -28,7 +28,7 @@ async function expectRecordedAnswers(
     differences.push(printDifference(step, actual));
   }
   if (differences.length === 0) return;
-  // A known difference must stay what it is. `npm run differences` renews these files.
+  // A known difference must stay what it is. `npx vitest run transcripts/terminal transcripts/daily --update` renews these files.
   const file = `differences/${basename(path, '.transcript')}.txt`;
   const text = differences.join('\n');
   if (open === openCluster) return expect(text).toMatchFileSnapshot(file);

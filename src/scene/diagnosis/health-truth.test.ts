@@ -7,8 +7,9 @@ import { createRandom } from '#kernel/random.ts';
 import type { Workbench } from '../apps/testing/workbench.ts';
 import { say } from '../story/testing/words.ts';
 import { visitedCluster } from './testing/visited-cluster.ts';
+import { seedsFrom } from '#test/testing/seeds.ts';
 
-const seeds = Array.from({ length: Number(process.env['HEALTH_SEEDS'] ?? 4) }, (_, at) => at + 1);
+const seeds = seedsFrom('HEALTH_SEEDS', 4);
 const presets: readonly PresetName[] = ['ha', 'ha', 'default'];
 const programs =
   /^(etcd|kubelet|kube-apiserver|kube-scheduler|kube-controller-manager|load-balancer)$/;

@@ -41,7 +41,7 @@ export function describeRules(load: (name: SituationName) => Application): void 
     it.each(mistakes)('$rule finds its mistake, and shows $shows', (mistake) => {
       const namespace = namespaceOf(mistake);
       const stored = app.catalog.get('Namespace', '', namespace);
-      expect(stored, 'a new mistake needs npm run record:data').toBeDefined();
+      expect(stored, 'a new mistake needs npm run update:fixtures').toBeDefined();
       const found = problemsIn(namespace);
       expect(found.map(({ rule }) => rule)).toContain(mistake.rule);
       const problem = found.find(({ rule }) => rule === mistake.rule) as Problem;

@@ -1,4 +1,4 @@
-// Clusters in which the rules have something to find, or must find nothing. `npm run record:data`
+// Clusters in which the rules have something to find, or must find nothing. `npm run update:fixtures`
 // records each of them, and problems.test.ts plays them live.
 import { newRun } from '#session/opening.ts';
 import { exampleManifest, ownManifest } from '#test/testing/applications.ts';

@@ -1,0 +1,50 @@
+// The commands of `npm run test:long`, for a day and a scale.
+
+/** At this scale, nothing is sampled any more. The nightly workflow uses it. */
+export const fullScale = 40;
+
+export interface LongRun {
+  /** Days since 1970. It chooses the seeds and the samples. */
+  readonly day: number;
+  /** From 1 to `fullScale`. */
+  readonly scale: number;
+  readonly lessons: readonly string[];
+  readonly tasks: readonly string[];
+}
+
+/** Shell commands by the name of their part. */
+export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<string, string[]> {
+  // A day uses at most 10,000 seeds, so no two days share one.
+  const firstSeed = day * 10_000;
+  const seeds = (count: number) => `--seeds ${firstSeed}..${firstSeed + count - 1}`;
+  // Consecutive days take consecutive shards, so everything gets its turn.
+  const shards = Math.ceil(12 / scale);
+  const shard = day % shards;
+  const sample = (ids: readonly string[]) => ids.filter((_, at) => at % shards === shard).join(' ');
+  const simulate = 'npm run -s simulate --';
+  const playwright = 'LONG_TESTS=1 npx playwright test';
+  return {
+    cluster: [
+      'LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts drill',
+    ],
+    stories: [`FIRST_SEED=${firstSeed} STORY_SEEDS=${25 * scale} npx vitest run story/truth`],
+    health: [`FIRST_SEED=${firstSeed} HEALTH_SEEDS=${25 * scale} npx vitest run health-truth`],
+    engines: [`${playwright} --project firefox --project webkit --workers 1`],
+    browser: [
+      `${playwright} --project 'desktop-*' --project 'phone-*' --fully-parallel --shard ${shard + 1}/${shards}`,
+    ],
+    course: [
+      `npm run -s lessons -- --thorough ${sample(lessons)}`,
+      `npm run -s tasks -- --thorough --seeds ${day}..${day + Math.ceil(scale / 8) - 1} ${sample(tasks)}`,
+    ],
+    tutor: [`npm run -s tutor -- --seed ${day} --percent ${Math.min(100, 10 * scale)}`],
+    seeds: [`${simulate} --mixed ${seeds(250 * scale)}`],
+    presets: [
+      `${simulate} --mixed --stored ${seeds(25 * scale)}`,
+      `${simulate} --preset ha ${seeds(5 * scale)}`,
+      `${simulate} --preset gke ${seeds(scale)}`,
+    ],
+    // These keep their seeds: a rare bug might not show in another day's.
+    planted: [`${simulate} --planted`, `${simulate} --planted --stored`],
+  };
+}

@@ -1,0 +1,31 @@
+// `node scripts/test.mjs SUITE...` runs test suites against the existing build. A failure doesn't
+// stop the later suites; the summary repeats it.
+import { spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+
+const vitest = 'npx vitest run --reporter=default --reporter=json --outputFile="$REPORT"';
+const playwright = 'PLAYWRIGHT_JSON_OUTPUT_FILE="$REPORT" npx playwright test --reporter list,json';
+const suites = {
+  unit: `${vitest} --project checks --project unit`,
+  walk: `${playwright} --project desktop-en --grep @walk`,
+  cluster: `${vitest} --project child-processes --project cluster`,
+  browser: `${playwright} --grep-invert "desktop-en.*@walk"`,
+};
+
+function run(command, variables) {
+  const env = { ...process.env, ...variables };
+  if (spawnSync(command, { shell: true, stdio: 'inherit', env }).status !== 0) process.exitCode = 1;
+}
+
+const names = process.argv.slice(2);
+if (names.length === 0 || !names.every((name) => Object.hasOwn(suites, name))) {
+  console.error(`usage: node scripts/test.mjs ${Object.keys(suites).join('|')}...`);
+  console.error('For a single file, use `npx vitest run FILE` or `npx playwright test FILE`.');
+  process.exit(2);
+}
+for (const name of names) {
+  const report = `.cache/reports/${name}.json`;
+  rmSync(report, { force: true });
+  run(suites[name], { REPORT: report });
+}
+run(`node scripts/summary.mjs ${names.join(' ')}`);
