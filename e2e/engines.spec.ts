@@ -4,6 +4,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect as baseExpect, test } from '@playwright/test';
+import labels from '#ui/i18n/en/page.json' with { type: 'json' };
+import panels from '#ui/i18n/en/panels.json' with { type: 'json' };
 import { hashInBrowser, hashInNode, historyOf } from './history-hash.ts';
 
 const expect = baseExpect.configure({ timeout: 90_000 });
@@ -15,6 +17,8 @@ const prefs = {
   'network.proxy.socks_port': 9,
   'network.proxy.failover_direct': false,
   'network.proxy.allow_bypass': false,
+  // Headless Firefox reports no mouse, and would get the phone's editor.
+  'ui.primaryPointerCapabilities': 6,
 };
 const engines = {
   firefox: {
@@ -52,12 +56,50 @@ const eventually = (expression: string) => expect.poll(() => evaluate(expression
 const find = async (value: string) =>
   `/element/${Object.values(await call<object>('/element', { using: 'css selector', value }))[0]}`;
 const click = async (selector: string) => call(`${await find(selector)}/click`, {});
+const press = (label: string) =>
+  call<object>('/element', {
+    using: 'xpath',
+    value: `//*[self::button or @role="menuitem"][normalize-space()="${label}"]`,
+  }).then((element) => call(`/element/${Object.values(element)[0]}/click`, {}));
+const textOf = (selector: string) =>
+  eventually(`document.querySelector('${selector}')?.innerText ?? ''`);
+
+/** Waits for the cluster, and opens the terminal if it is closed. */
+async function openTerminal(): Promise<void> {
+  await find('[data-run="live"]');
+  const isOpen = await evaluate(
+    `[...document.querySelectorAll('[aria-pressed="true"]')].some((each) => each.innerText.trim() === 'Terminal')`,
+  );
+  if (!isOpen) await press('Terminal');
+}
+
+async function createConfigMap(name: string): Promise<void> {
+  await openTerminal();
+  await call(`${await find('#terminal-line')}/value`, { text: `kubectl create cm ${name}\uE007` });
+  await textOf('[data-terminal]').toContain(`configmap/${name} created`);
+}
+
+async function expectConfigMap(name: string): Promise<void> {
+  await openTerminal();
+  await textOf('[data-terminal]').toContain(`configmap/${name} created`);
+}
+
+/** Opens `address` as a returning visitor, whose requests go through the service worker. */
+async function returnTo(address: string): Promise<void> {
+  await call('/url', { url: new URL('?preset=single', address).href });
+  await click('[data-more]');
+  await press(panels.class.title);
+  await click('[data-offline] button');
+  await find('[data-offline="true"]');
+  await eventually('navigator.serviceWorker.controller !== null').toBe(true);
+  await call('/url', { url: address });
+}
 
 test.beforeEach(async () => {
   url = `http://127.0.0.1:${port}`;
   const { needs, driver, options } = engines[test.info().project.name as keyof typeof engines];
   for (const program of needs)
-    test.skip(spawnSync('which', [program]).status !== 0, `${program} is not installed`);
+    expect(spawnSync('which', [program]).status, `${program} must be installed`).toBe(0);
   driverPid = spawn(`${driver} --port=${port}`, {
     shell: true,
     detached: true,
@@ -77,6 +119,7 @@ test.afterEach(async () => {
     await fetch(url, { method: 'DELETE' });
   } finally {
     process.kill(-driverPid);
+    driverPid = undefined;
   }
 });
 
@@ -92,6 +135,56 @@ test('the terminal answers', async ({ baseURL }) => {
   await call('/url', { url: `${baseURL}/?embed=v1&controls=terminal` });
   await call(`${await find('#terminal-line')}/value`, { text: 'kubectl get nodes\uE007' });
   await eventually('document.querySelector("[data-terminal]").innerText').toMatch(/w3-k8s +Ready/);
+});
+
+test('saved work survives a visit to another site, Back and Forward', async ({ baseURL }) => {
+  const otherSite = `${baseURL?.replace('127.0.0.1', 'localhost')}/licenses.txt`;
+  await call('/url', { url: `${baseURL}/?preset=single` });
+  await createConfigMap('first');
+  await call('/url', { url: otherSite });
+  await call('/url', { url: baseURL });
+  await expectConfigMap('first');
+
+  await createConfigMap('second');
+  await call('/back', {});
+  await call('/forward', {});
+  await expectConfigMap('second');
+
+  await createConfigMap('third');
+  await call('/refresh', {});
+  await expectConfigMap('third');
+});
+
+test('a returning visitor exports a story as a styled PNG', async ({ baseURL }, info) => {
+  await returnTo(`${baseURL}/?story=worker-dies&step=2`);
+  await find('[data-subtitle][data-at="2"]');
+  // WebDriver can't read downloads, so catch the file on its way there.
+  await evaluate(`void (HTMLAnchorElement.prototype.click = function () {
+    window.exported = Object.assign(new Image(), { src: this.href });
+  })`);
+  await click('[data-share]');
+  await press(panels.share.picture);
+  await click('[data-save="png"]:enabled');
+  await eventually('window.exported?.naturalWidth ?? 0').toBeGreaterThan(0);
+  const { png, ...image } = (await evaluate(`(() => {
+    const { width, height } = exported;
+    const canvas = Object.assign(document.createElement('canvas'), { width, height });
+    const context = canvas.getContext('2d');
+    context.drawImage(exported, 0, 0);
+    const [red, , , alpha] = context.getImageData(8, height / 2, 1, 1).data;
+    return { width, hasBackground: alpha === 255 && red > 200, png: canvas.toDataURL().split(',')[1] };
+  })()`)) as { png: string };
+  writeFileSync(info.outputPath('export.png'), png, 'base64');
+  expect(image).toEqual({ width: 1400, hasBackground: true });
+});
+
+test('a returning visitor opens a lesson and the editor', async ({ baseURL }) => {
+  await returnTo(`${baseURL}/?lesson=declare&step=2`);
+  await find('[data-lesson-phase] i:nth-child(2)[data-current="true"]');
+  await call('/url', { url: `${baseURL}/?preset=single` });
+  await find('[data-run="live"]');
+  await press(labels.dock.files);
+  await find('.monaco-editor .view-line');
 });
 
 test('three scenes in an article play, pause off-screen, and leave its focus and scroll alone', async ({
