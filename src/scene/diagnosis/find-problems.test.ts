@@ -1,0 +1,50 @@
+// The order of problems, and a rule's parameters, on literal objects.
+import { expect, it } from 'vitest';
+import type { ApiObject } from '#api/meta/object.ts';
+import { Application } from '../apps/application.ts';
+import { Catalog } from '../apps/catalog.ts';
+import { recordedApplication } from '../apps/testing/recorded.ts';
+import { findProblems } from './find-problems.ts';
+import type { Rule } from './problem.ts';
+import { quotaExceeded } from './rules/quota-exceeded.ts';
+
+/** A healthy cluster that has only these StatefulSets. Each one's uid is its name. */
+function withWorkloads(...names: string[]): Application {
+  const { observed, nowMs, infrastructure } = recordedApplication('healthy');
+  const spec = { replicas: 1, template: { spec: { containers: [{ name: 'main' }] } } };
+  const catalog = new Catalog(
+    names.map((name) => {
+      const metadata = { name, namespace: 'shop', uid: name };
+      return [name, { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec } as ApiObject];
+    }),
+  );
+  return new Application(catalog, observed, nowMs, infrastructure);
+}
+
+it('lists the worst problem first', () => {
+  const levels = ['warning', 'note', 'broken'] as const;
+  const sentence = { key: 'any', text: { en: 'Any.' }, params: {} };
+  const rules = levels.map((level): Rule => ({
+    name: level,
+    level,
+    find: ({ workloads }) =>
+      workloads
+        .filter(({ name }) => name === level)
+        .map((about) => ({ about, title: sentence, sentence })),
+  }));
+  const problems = findProblems(withWorkloads(...levels), 0, rules);
+  expect(problems.map(({ level }) => level)).toEqual(['broken', 'warning', 'note']);
+});
+
+it("tells a quota's limit from its usage and from the request", () => {
+  const app = withWorkloads('db');
+  app.catalog.warn('db', {
+    reason: 'FailedCreate',
+    message:
+      'pods "db-0" is forbidden: exceeded quota: team, requested: cpu=2, used: cpu=3, limited: cpu=4',
+    atMs: app.nowMs,
+  });
+  expect(
+    findProblems(app, 0, [quotaExceeded]).map(({ sentence }) => sentence.params),
+  ).toMatchObject([{ quota: 'team', requested: 'cpu=2', used: 'cpu=3', limited: 'cpu=4' }]);
+});
