@@ -46,6 +46,10 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
 export const hasWorkToRestore = (page: Page): boolean =>
   page.keeper.hasSavedWork || page.lesson.state.progress.current !== '';
 
+/** Whether one of the page's first files took more than a second to download. */
+const isConnectionSlow = (): boolean =>
+  performance.getEntriesByType('resource').some(({ duration }) => duration > 1000);
+
 const isReload = (): boolean =>
   performance
     .getEntriesByType('navigation')
@@ -93,10 +97,10 @@ async function openFirstCluster(
 ): Promise<void> {
   const opening = openingRun(page);
   // A first visit shows the recorded cluster, and a starting worker would only compete with that
-  // paint.
+  // paint. On a slow connection the worker's download outlasts the paint, so it starts right away.
   const isFirstVisit = !page.address.namesCluster && !hasWorkToRestore(page);
   try {
-    page.connect(isFirstVisit ? page.firstPaint.done : undefined);
+    page.connect(isFirstVisit && !isConnectionSlow() ? page.firstPaint.done : undefined);
   } catch {
     page.run.markUnsupported();
     return;
