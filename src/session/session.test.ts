@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { PodRecord } from '#scene/records.ts';
 import { openCluster } from './open-cluster.ts';
 import type { PacketPath } from './packet-path.ts';
-import type { Hop } from '#scene/flow/hop-list.ts';
+import type { Story } from '#scene/story/story.ts';
 import type { Run } from '#actions/run.ts';
 import { protocolVersion } from '#actions/run.ts';
 import { Driver } from './testing/drive.ts';
@@ -105,30 +105,17 @@ describe('a session', () => {
     expect(driver.terminal.some((output) => output.kind === 'exit' && output.exitCode === 0)).toBe(
       true,
     );
-    const stages = new Set(
-      (driver.query({ query: 'flow', root }) as readonly Hop[]).map((hop) => hop.stage),
-    );
-    for (const stage of [
-      'client',
-      'authenticate',
-      'authorize',
-      'validate',
-      'propose',
-      'commit',
-      'respond',
-      'watch',
-      'controller',
-      'schedule',
-      'bind',
+    driver.pass(1000);
+    const { steps } = driver.query({ query: 'story', root }) as Story;
+    expect([...new Set(steps.map(({ beat }) => beat))]).toEqual([
+      'request',
+      'etcd',
+      'controllers',
+      'scheduler',
       'kubelet',
-      'sandbox',
-      'cni',
-      'pull',
-      'start',
-      'status',
-      'done',
-    ] as const)
-      expect(stages).toContain(stage);
+      'ready',
+      'service',
+    ]);
     const why = driver.query({ query: 'why', of: (pods(driver)[0] as PodRecord).id }) as readonly {
       readonly sentence: { readonly key: string };
     }[];

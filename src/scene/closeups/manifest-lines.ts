@@ -27,7 +27,7 @@ type Path = readonly (string | number)[];
 type Line = Omit<ManifestLine, 'isRefused' | 'isKey'>;
 
 /** Objects with more lines are folded to those that matter. */
-const maxUnfolded = 15;
+const maxUnfolded = 14;
 const maxLines = 400;
 const maxValueLength = 60;
 const maxKeyAdditions = 3;

@@ -21,7 +21,7 @@ const texts = defineTexts('path', {
     ko: 'CoreDNS에 `{{name}}`의 주소가 없어요.',
   },
   rewrites: {
-    en: "{{node}} rewrites the address of Service {{service}} to an endpoint's.",
+    en: '{{node}} rewrites the IP of Service {{service}} to the IP of an endpoint.',
     ko: '{{node, 이}} {{service}} 서비스의 주소를 엔드포인트 주소로 바꿔요.',
   },
   noEndpoints: {

@@ -10,6 +10,8 @@ export interface RequestModel {
   readonly name: 'request';
   readonly client: string;
   readonly verb: string;
+  /** The path with its query, decoded. */
+  readonly url: string;
   readonly resource: string;
   readonly kind: string;
   /** '' for a list. */
@@ -45,6 +47,7 @@ const gateOfStage = {
 const gatesOfVerb: Readonly<Record<string, readonly Gate[]>> = {
   get: ['authenticate', 'authorize', 'store'],
   list: ['authenticate', 'authorize', 'store'],
+  watch: ['authenticate', 'authorize', 'store'],
   delete: ['authenticate', 'authorize', 'admit', 'store'],
 };
 
@@ -92,11 +95,13 @@ export function requestModel(
     request.kind === 'Secret',
   );
   const user = ofType(events, 'apiserver.authenticated').at(-1)?.data;
+  const query = request.query.map((pair) => pair.join('=')).join('&');
   const verdict = ofType(events, 'apiserver.authorized').at(-1)?.data;
   return {
     name: 'request',
     client: request.client,
     verb: request.verb,
+    url: query === '' ? request.path : `${request.path}?${query}`,
     resource: request.resource,
     kind: request.kind,
     objectName: spokenName(request.kind, request.name),

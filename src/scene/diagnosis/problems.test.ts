@@ -73,8 +73,8 @@ it('the offered load balancer carries a request from the laptop to a pod', () =>
   );
   bench.install('load-balancer');
   bench.wait(30);
-  expect(bench.story(bench.run('curl -m 5 192.168.1.240'))?.end?.sentence).toMatchObject({
-    key: 'end.request',
+  expect(bench.story(bench.run('curl -m 5 192.168.1.240'))?.steps.at(-1)?.sentence).toMatchObject({
+    key: 'path.responds',
     params: { status: 200 },
   });
 });

@@ -10,11 +10,11 @@ const manifest = (value: string) => ({
   text: `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: ${value}}}`,
 });
 const commands = [
-  [{ line: 'kubectl apply -f a.yaml', file: manifest('old') }, 'end.stored-plain.ConfigMap'],
-  [{ line: 'kubectl apply -f a.yaml', file: manifest('new') }, 'end.stored-plain.ConfigMap'],
-  [{ line: 'kubectl create configmap a' }, 'end.refused-409'],
-  [{ line: 'kubectl get configmaps' }, 'end.read'],
-  [{ line: 'kubectl delete configmap a' }, 'end.deleted-plain'],
+  [{ line: 'kubectl apply -f a.yaml', file: manifest('old') }, 'explain.api-write.create'],
+  [{ line: 'kubectl apply -f a.yaml', file: manifest('new') }, 'explain.api-write.update'],
+  [{ line: 'kubectl create configmap a' }, 'explain.rejection.exists'],
+  [{ line: 'kubectl get configmaps' }, 'explain.api-read.list'],
+  [{ line: 'kubectl delete configmap a' }, 'explain.api-write.delete'],
 ] as const;
 
 it.each(['default', 'ha'] as const)(
@@ -30,14 +30,19 @@ it.each(['default', 'ha'] as const)(
       program: 'bash',
       args: ['-c', 'for i in $(seq 99999); do kubectl annotate --overwrite ns default n=$i; done'],
     });
-    for (const [command, end] of Array.from({ length: 30 }, () => commands).flat()) {
-      const { event } = live.perform({ do: 'run', machine: 'laptop', ...command });
-      const { linesDone } = live;
-      live.advance(live.nowMs + 5000, () => live.linesDone > linesDone);
-      const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key) ?? [];
-      const what = `${command.line} at ${live.nowMs} ms: ${keys.join()}`;
-      expect(scene.story(event)?.end?.sentence.key, what).toBe(end);
-      expect(new Set(keys).size, what).toBe(keys.length);
+    const sent = Array.from({ length: 30 }, () => commands)
+      .flat()
+      .map(([command, first]) => {
+        const { event } = live.perform({ do: 'run', machine: 'laptop', ...command });
+        const { linesDone } = live;
+        live.advance(live.nowMs + 5000, () => live.linesDone > linesDone);
+        return { event, first };
+      });
+    live.advance(live.nowMs + 300);
+    for (const { event, first } of sent) {
+      const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key);
+      const second = /create|update/.test(first) ? ['explain.configuration.unused'] : [];
+      expect(keys, `event ${event}`).toEqual([first, ...second]);
     }
   },
 );

@@ -6,12 +6,45 @@ import { Workbench } from '../apps/testing/workbench.ts';
 import { findFalseClaims } from './testing/false-claims.ts';
 import { say } from './testing/words.ts';
 import { findFalseLiveValues } from './testing/false-live-values.ts';
+import { findGaps, openShop } from './testing/coverage.ts';
 
 const seeds = Array.from({ length: Number(process.env['STORY_SEEDS'] ?? 6) }, (_, at) => at + 1);
 
 it.each(seeds)('the stories of seed %i say nothing false', (seed) =>
   expect([...findFalseClaims(seed)]).toEqual([]),
 );
+
+it.each(seeds)('the story of seed %i covers what its input caused, and nothing else', (seed) =>
+  expect(findGaps(seed)).toEqual([]),
+);
+
+it('tells the same story for each spelling of a command', () => {
+  const [first, ...others] = [
+    'kubectl delete pods -l app=cart -n shop',
+    'kubectl -n shop get pods -o name | grep cart | xargs kubectl delete',
+    'true && kubectl --selector app=cart delete po',
+  ].map((line) => {
+    const bench = openShop('default', 1);
+    return bench
+      .story(bench.run(line))
+      ?.steps.map(({ id }) => id)
+      .sort();
+  });
+  expect(first).toContain('traffic:failing#0');
+  expect(others).toEqual([first, first]);
+});
+
+it('tells the same story while it happens and half an hour later', () => {
+  const [early, late] = [0, 1800].map((seconds) => {
+    const bench = openShop('default', 1);
+    const root = bench.run('kubectl taint node w1-k8s repair=yes:NoExecute');
+    bench.wait(seconds);
+    const { steps, end } = bench.story(root) ?? {};
+    return { steps, rows: end?.summary?.rows };
+  });
+  expect(early?.steps?.length).toBeGreaterThan(5);
+  expect(late).toEqual(early);
+});
 
 it.each(seeds.filter((seed) => seed % 5 === 1))(
   'the live close-ups of seed %i equal kubectl',
@@ -28,14 +61,14 @@ it('offers power only to the master that has none, although another is cut off',
   bench.wait(10);
   const { remedy } =
     bench.story(bench.live.perform({ do: 'power', machine: 'm1-k8s', on: false }).event) ?? {};
-  expect(remedy && say('en', remedy.label)).toBe('Give m1 power again');
+  expect(remedy && say('en', remedy.label)).toBe('Power on m1');
 });
 
 it('tells a line that runs kubectl under another name', () => {
   const bench = new Workbench();
   bench.run('alias kc=kubectl');
   const root = bench.run('kc create deployment web --image=nginx');
-  expect(bench.story(root)?.steps.map(({ beat }) => beat)).toContain('record');
+  expect(bench.story(root)?.steps.map(({ beat }) => beat)).toContain('etcd');
 });
 
 it('follows the Deployment of a file that begins with its Service', () => {
@@ -44,7 +77,14 @@ it('follows the Deployment of a file that begins with its Service', () => {
   const service = documents.filter((text) => /kind: Service\b/.test(text));
   const others = documents.filter((text) => !service.includes(text));
   const beats = bench.story(bench.apply([...service, ...others].join('---\n')))?.beats;
-  expect(beats?.slice(3)).toEqual(['create', 'choose', 'run', 'report', 'behind', 'rules']);
+  expect(beats?.slice(2)).toEqual([
+    'controllers',
+    'scheduler',
+    'kubelet',
+    'ready',
+    'service',
+    'summary',
+  ]);
 });
 
 it('tells the download of the followed pod, although its node pulls another image first', () => {
@@ -54,7 +94,7 @@ it('tells the download of the followed pod, although its node pulls another imag
   );
   const { objectStories = [] } = bench.story(bench.apply(file)) ?? {};
   const downloads = objectStories.map(({ root }) =>
-    bench.story(root)?.steps.find(({ sentence }) => sentence.key === 'run.pulled'),
+    bench.story(root)?.steps.find(({ sentence }) => sentence.key === 'explain.pod-start.pulls'),
   );
   expect(downloads.map((step) => step?.sentence.params['image'])).toEqual(['postgres', 'nginx']);
 });

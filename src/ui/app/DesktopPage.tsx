@@ -93,7 +93,7 @@ function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
   const mapWidth = mapWidthOf(room);
   const closeUp = { left: left + mapWidth + 16, top: top + 24, bottom: innerHeight - 112 };
   // The arrows between members of etcd pass above the masters.
-  return { left, top: top + 40, right: width - mapWidth + 20, bottom: bottom + 16, closeUp };
+  return { left, top: top + 24, right: width - mapWidth + 20, bottom, closeUp };
 }
 
 /** Each layout has its own id, so that the device remembers a height for each. */

@@ -305,13 +305,23 @@ export class FigurePlayer {
     }
     if (told.story.steps.length === story.steps) return;
     story.steps = told.story.steps.length;
-    const next = () => this.control({ control: 'next-step' });
-    if (told.closeUp?.name === this.figure.subject(this.state).name) {
+    const details = (step.details ?? []).map(({ sentence }, at) => ({
+      caption: sentence,
+      model: told.detailCloseUps?.[at],
+    }));
+    const slides = [...details, { caption: step.sentence, model: told.closeUp }].filter(
+      ({ model }) => model?.name === this.figure.subject(this.state).name,
+    );
+    const showNext = (): void => {
+      const slide = slides.shift();
+      if (slide === undefined) return this.control({ control: 'next-step' });
       story.shownMs = step.atMs;
-      this.store.setState({ model: told.closeUp, caption: step.sentence });
-      story.cancel = this.options.afterReading(next);
-    } else if (step.atMs > (story.shownMs ?? Infinity) + maxDetourMs) this.leaveStory();
-    else next();
+      this.store.setState(slide);
+      story.cancel = this.options.afterReading(showNext);
+    };
+    const isDetour = step.atMs > (story.shownMs ?? Infinity) + maxDetourMs;
+    if (slides.length === 0 && isDetour) this.leaveStory();
+    else showNext();
   }
 
   private leaveStory(): void {

@@ -5,7 +5,7 @@ import type { Run } from '#actions/run.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
 import type { PodTile } from '#scene/closeups/pod-tile.ts';
-import type { CloseUpName, SubjectOf } from '#scene/closeups/subject.ts';
+import type { Subject } from '#scene/closeups/subject.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import type { Manifest } from './manifests.ts';
 import type { SettingName } from './setting-names.ts';
@@ -52,6 +52,7 @@ export interface FigureButton<Model> {
   act(state: FigureState, model: Model): Act | undefined;
 }
 
+type CloseUpName = CloseUp['name'];
 type ModelOf<Name extends CloseUpName> = Extract<CloseUp, { readonly name: Name }>;
 
 export interface Figure<Name extends CloseUpName = CloseUpName> {
@@ -63,7 +64,7 @@ export interface Figure<Name extends CloseUpName = CloseUpName> {
   readonly kinds?: readonly string[];
   /** The commands before the reader comes, each with the seconds that pass after it. */
   setUp(state: FigureState): readonly (readonly [Command, number])[];
-  subject(state: FigureState): SubjectOf<Name>;
+  subject(state: FigureState): Extract<Subject, { readonly name: Name }>;
   /** Simulated seconds for each real one. */
   readonly speed: number;
   /** The simulation rests this many simulated seconds after the reader's last act. */

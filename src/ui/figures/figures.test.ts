@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
 import type { PodTile } from '#scene/closeups/pod-tile.ts';
-import type { CloseUpName } from '#scene/closeups/subject.ts';
+import type { FigureName } from './figure-names.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { Session } from '#session/session.ts';
@@ -12,7 +12,7 @@ import { figureNamed } from './figures.ts';
 import { parseObjects } from './own-objects.ts';
 
 /** A reader who is infinitely patient: after each act, time passes until the figure rests. */
-class Reader<Name extends CloseUpName> {
+class Reader<Name extends FigureName> {
   readonly player: FigurePlayer;
   /** The keys of the sentences, and the pictures, that the last act has shown. */
   captions: string[] = [];

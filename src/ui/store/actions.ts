@@ -172,6 +172,8 @@ export async function applyYaml(
 
 /** Switches a machine on or off for its power button. Unlike `power`, it only offers the story. */
 export function switchPower(page: Page, machine: string, on: boolean): void {
+  // A reader who is following a story wants to see what this does, too.
+  if (page.story.state.openStory !== undefined) return power(page, machine, on);
   const offer = (accepted: Accepted | undefined) =>
     accepted && page.story.offerStory({ root: accepted.event, line: '' });
   page.errors.catch(send(page, { do: 'power', machine, on }).then(offer));

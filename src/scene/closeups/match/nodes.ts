@@ -41,6 +41,10 @@ export function formatTaint({ key, value, effect }: Taint | Toleration): string 
   return `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`;
 }
 
+/** Without the prefix of Kubernetes' own keys. */
+export const shortTaint = (taint: Taint | Toleration): string =>
+  formatTaint(taint).replace(/^[\w.-]*kubernetes\.io\//, '');
+
 export const isUsersPod = ({ metadata }: Pod): boolean =>
   !isSystemNamespace(metadata.namespace ?? '');
 
@@ -66,7 +70,7 @@ export function judgeTaints(taints: readonly Taint[], pod: Pod): Omit<Candidate,
   const taint = taints.find((each) => !tolerates(tolerations, each)) ?? taints[0];
   const matching = taint && tolerations.find((each) => toleratesTaint(each, taint));
   const closest = matching ?? tolerations.find(({ key }) => key === taint?.key);
-  const values = closest === undefined ? [] : [formatTaint(closest)];
+  const values = closest === undefined ? [] : [shortTaint(closest)];
   let note: Sentence | undefined;
   if (closest === undefined) note = taint && texts.none();
   else if (matching === undefined)
@@ -112,7 +116,7 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
     if (taint === undefined) return { ...row, verdict: 'good', result: texts.eligible() };
     return {
       ...row,
-      values: [formatTaint(taint)],
+      values: [shortTaint(taint)],
       verdict: 'neutral',
       result: texts.untolerated(),
     };

@@ -13,8 +13,8 @@ const texts = defineTexts('explain.configuration', {
     ko: '{{kind, kind}} {{name, 을}} 환경 변수나 파일로 읽는 파드는 없어요.',
   },
   stale: {
-    en: '{{pod}} keeps running, and still sees the old value.',
-    ko: '{{pod, 은}} 계속 실행 중이고, 아직 이전 값을 보고 있어요.',
+    en: '{{pod}} keeps running, and does not see the change yet.',
+    ko: '{{pod, 은}} 계속 실행 중이고, 아직 변경이 반영되지 않았어요.',
   },
   unaffected: {
     en: "The values that {{pod}} reads haven't changed.",

@@ -111,7 +111,7 @@ const texts = defineTexts('explain.pod-start', {
   ready: {
     en: {
       one: 'The kubelet reports that {{names}} is Ready.',
-      other: "{{names, and}} are Ready, and each pod's kubelet reports that.",
+      other: '{{names, and}} become Ready.',
     },
     ko: 'kubelet이 {{names, and}}의 Ready 상태를 보고해요.',
   },

@@ -7,7 +7,14 @@ import { parseRef } from '../../apps/catalog.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { serviceTable } from '../../closeups/match/selectors.ts';
 import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, keyOf, lastOf, nameOf, type StoryContext } from '../explainer.ts';
+import {
+  changeOf,
+  defineExplainer,
+  keyOf,
+  lastOf,
+  nameOf,
+  type StoryContext,
+} from '../explainer.ts';
 import { shortAddress, shortList, shortPod } from '../names.ts';
 import { kindTerms } from './kinds.ts';
 

@@ -3,7 +3,13 @@ import { defineTexts } from '#actions/text.ts';
 import { isActive } from '#api/core/pod-state.ts';
 import type { Node, Taint } from '#api/generated/core-v1.ts';
 import { refOf } from '../../apps/catalog.ts';
-import { formatTaint, isUsersPod, podsOn, stayMsOf } from '../../closeups/match/nodes.ts';
+import {
+  formatTaint,
+  shortTaint,
+  isUsersPod,
+  podsOn,
+  stayMsOf,
+} from '../../closeups/match/nodes.ts';
 import { isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../names.ts';
@@ -100,8 +106,6 @@ function taintChange(effect: Effect<'write'>) {
     removed: without(old, now).find((taint) => !isHealthTaint(taint)),
   };
 }
-
-const shortTaint = (taint: Taint) => formatTaint(taint).replace('node.kubernetes.io/', '');
 
 export const taints = defineExplainer({
   name: 'taints',

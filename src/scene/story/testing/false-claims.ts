@@ -3,7 +3,7 @@
 import type { Command } from '#actions/command.ts';
 import { createRandom } from '#kernel/random.ts';
 import { newRun } from '#session/opening.ts';
-import { isReady, isSystemNamespace } from '../../apps/application.ts';
+import { isReady } from '../../apps/application.ts';
 import { application, mistakes } from '../../apps/testing/mistakes.ts';
 import { Workbench } from '../../apps/testing/workbench.ts';
 import { shortImage, shortMachine, shortPod } from '../names.ts';
@@ -17,7 +17,7 @@ interface Fault {
   readonly atMs: number;
 }
 
-class Witness {
+export class Witness {
   readonly faults: Fault[] = [];
   private readonly bench: Workbench;
   private readonly masters: readonly string[];
@@ -32,19 +32,21 @@ class Witness {
   }
 
   *findFalse(story: Story): Iterable<string> {
-    const { title, steps, end } = story;
+    const { title, steps, end, errors = [] } = story;
+    yield* errors;
     for (const sentence of [
       title,
-      ...steps.map((step) => step.sentence),
+      ...steps.flatMap(({ sentence, about }) => (about ? [sentence, about] : [sentence])),
+      ...(end?.summary?.rows ?? []).map((row) => row.sentence),
       ...(end === undefined ? [] : [end.sentence]),
     ])
       yield* [say('en', sentence), say('ko', sentence)].filter((words) =>
         /^!|\{\{|undefined|NaN|``/.test(words),
       );
     for (const step of steps) {
-      const counted = this.count(step, story);
-      if (counted !== undefined && counted !== step.sentence.params['count'])
-        yield `${say('en', step.sentence)} (it is ${counted})`;
+      for (const [name, value] of Object.entries(this.numbersOf(step, story)))
+        if (step.sentence.params[name] !== value)
+          yield `${say('en', step.sentence)} (${name} is ${value})`;
       if (!this.namesRightly(step)) yield say('en', step.sentence);
       for (const claim of this.findFalseInCloseUp(step)) yield `${step.sentence.key}: ${claim}`;
     }
@@ -84,39 +86,54 @@ class Witness {
     );
   }
 
-  /** The number that a step must say. Undefined if it says none that is known here. */
-  private count({ atMs, sentence }: StoryStep, { subjects = [] }: Story): number | undefined {
+  /** The numbers that a step must say, as far as they can be counted here. */
+  private numbersOf(
+    { atMs, sentence }: StoryStep,
+    { subjects = [] }: Story,
+  ): Readonly<Record<string, number | undefined>> {
     const faults = this.faults.filter((fault) => fault.atMs <= atMs);
-    const isOff = (name: string | undefined) =>
-      faults.some(({ machine, isOff }) => isOff && machine === name);
-    const ownPods = () =>
-      this.catalogAt(atMs)
-        .list('Pod')
-        .filter(({ namespace }) => !isSystemNamespace(namespace));
+    const isOff = (name: string) => faults.some(({ machine, isOff }) => isOff && machine === name);
+    const catalog = this.catalogAt(atMs + 0.01);
+    const { name, service } = sentence.params;
     switch (sentence.key) {
-      case 'file.stored':
-      case 'file.some':
-        return subjects.filter((ref) => this.catalogAt(atMs).find(ref) !== undefined).length;
-      case 'file.pods':
-        return ownPods().length;
-      case 'file.placed':
-      case 'file.some-placed':
-        return ownPods().filter(({ object }) => object.spec?.nodeName !== undefined).length;
-      case 'report.all':
-        return ownPods().filter(isReady).length;
-      case 'masters.dark':
-        return this.masters.filter(isOff).length;
-      case 'quorum.gone':
-        // A member that is cut off still runs, as a group of one.
-        return Math.max(
-          this.masters.filter((name) => !faults.some(({ machine }) => machine === name)).length,
-          Number(!this.masters.every(isOff)),
+      case 'explain.api-write.many':
+        return { count: subjects.length };
+      case 'explain.faults.quorumKept':
+      case 'explain.faults.quorumLost':
+      case 'explain.faults.leaderLost': {
+        const unharmed = this.masters.filter(
+          (each) => !faults.some(({ machine }) => machine === each),
         );
-      case 'quorum.pods':
-      case 'masters.kubelet':
-        return ownPods().filter((pod) => isReady(pod) && !isOff(pod.object.spec?.nodeName)).length;
+        // A member that is cut off still runs, as a group of one.
+        const left = Math.max(unharmed.length, Number(!this.masters.every(isOff)));
+        return { left, members: this.masters.length };
+      }
+      case 'explain.scheduling.filters':
+        return { total: catalog.list('Node').length };
+      case 'explain.rollout.complete':
+        return {
+          count: catalog.list('Deployment').find(({ ref }) => subjects.includes(ref))?.object.spec
+            .replicas,
+        };
+      case 'explain.jobs.complete':
+        return { count: catalog.get('Job', 'shop', String(name))?.object.status?.succeeded };
+      case 'explain.traffic.someOff':
+      case 'explain.traffic.onlyOff': {
+        const pods = catalog
+          .list('Pod')
+          .filter(
+            (pod) =>
+              pod.name.startsWith(service === 'kube-dns' ? 'coredns-' : `${service}-`) &&
+              isReady(pod) &&
+              pod.object.metadata.ownerReferences,
+          );
+        const dead = pods.filter(({ object }) =>
+          faults.some(({ machine }) => machine === object.spec.nodeName),
+        );
+        return { dead: dead.length, total: pods.length };
+      }
       default:
-        return undefined;
+        return {};
     }
   }
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { defineTexts } from '#actions/text.ts';
-import type { CloseUpName } from '#scene/closeups/subject.ts';
+import { figureNames, type FigureName } from '../../figures/figure-names.ts';
 import { subjectOf } from '#scene/closeups/subject-of.ts';
 import { Button } from '../../design/Button.tsx';
 import { release } from '#session/release.ts';
@@ -66,11 +66,12 @@ function AsFile({ run, momentMs }: Shared) {
   );
 }
 
-/** The name of the close-up that is shown: in a story, enlarged, or in the inspector. */
-function openCloseUp({ story, apps, view, scene }: Page): CloseUpName | undefined {
+/** The figure of the close-up that is shown: in a story, enlarged, or in the inspector. */
+function openCloseUp({ story, apps, view, scene }: Page): FigureName | undefined {
   const record = view.state.selected && recordOf(scene.state, view.state.selected);
   const ofSelection = record ? subjectOf(record) : undefined;
-  return (story.state.openStory?.closeUp ?? apps.state.closeUp ?? ofSelection)?.name;
+  const shown = (story.state.openStory?.closeUp ?? apps.state.closeUp ?? ofSelection)?.name;
+  return figureNames.find((name) => name === shown);
 }
 
 function Ways({ packed, momentMs }: Shared) {

@@ -93,7 +93,7 @@ export function Request({ model }: { readonly model: RequestModel }) {
   const { gates, refusal, verb, kind, objectName } = model;
   const at = gates.findIndex(({ state }) => state === 'here' || state === 'refused');
   const finding = refusal === undefined ? findingOf(gates[at]?.gate, model) : undefined;
-  const isRead = verb === 'get' || verb === 'list';
+  const isRead = ['get', 'list', 'watch'].includes(verb);
   const reached = `${(100 * (at + 0.5)) / gates.length}%`;
   const share = Math.max(0, at) / (gates.length - 1);
   return (
@@ -122,6 +122,11 @@ export function Request({ model }: { readonly model: RequestModel }) {
         </m.p>
       </div>
       {model.lines.length > 0 && <Manifest lines={model.lines} />}
+      {isRead && (
+        <code className={parts.well}>
+          <Breakable text={`GET ${model.url}`} />
+        </code>
+      )}
       {refusal !== undefined && <p className={parts.failure}>{refusal.message}</p>}
     </div>
   );

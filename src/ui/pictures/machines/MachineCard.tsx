@@ -79,6 +79,7 @@ function NodeCard({ machine, box, light }: CardProps & { readonly light: string 
   );
   const showsAddress = useView((view) => view.layers.addresses) && box.w >= 170;
   const hasStory = useStory((story) => story.openStory !== undefined);
+  const isScheduling = useStory((state) => state.openStory?.closeUp?.name === 'choice');
   const title = titleOf(name, box.w);
   const stateWord = tag === undefined || !on ? t(`machine.${state}`) : say(tag.text);
   const hasRole =
@@ -123,7 +124,7 @@ function NodeCard({ machine, box, light }: CardProps & { readonly light: string 
       ) : (
         <Dark box={box} note={tag && say(tag.text)} />
       )}
-      {hasStory ? <FilterMark name={name} /> : <PowerButton machine={machine} box={box} />}
+      {isScheduling ? <FilterMark name={name} /> : <PowerButton machine={machine} box={box} />}
       {on && box.face === 'node' && <Foot machine={machine} box={box} />}
     </div>
   );

@@ -70,7 +70,11 @@ export const PartTile = memo(function PartTile({ machine, part, isAlone, x, y, w
       {hasPictogram && <Pictogram of={part} size={18} />}
       <b>{name}</b>
       {(shape === 'roomy' || hasOnlyReason) && <span>{say(text)}</span>}
-      {hasBadge && <i>{shape === 'flat' && w < 130 ? '★' : word('leads')}</i>}
+      {hasBadge && (
+        <i data-corner={shape === 'flat' && w < 96}>
+          {shape === 'flat' && w < 130 ? '★' : word('leads')}
+        </i>
+      )}
     </button>
   );
 });
