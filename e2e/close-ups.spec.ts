@@ -35,7 +35,6 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
   await page.emulateMedia({ colorScheme: language === 'ko' ? 'dark' : 'light' });
   const seen: string[] = [];
   await terrarium.readStory(async () => {
-    if ((await page.locator('[data-story][data-size="large"]').count()) === 0) return;
     const closeUp = (await page.locator('[data-closeup]').getAttribute('data-closeup')) ?? '';
     // A change of size is slow, so a close-up gets all four at its first step, and later one each.
     const isNew = !seen.includes(closeUp);
@@ -49,11 +48,11 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
 }
 
 const stories = [
-  ['apply&preset=ha', '@looks', ['request', 'write', 'loop', 'choice', 'start', 'service']],
-  ['worker-dies', '@looks', ['clocks', 'loop', 'choice']],
-  ['master-cut-off', '', ['election', 'lease']],
-  ['bad-image', '@long', ['request', 'write', 'loop', 'rollout', 'choice', 'start']],
-  ['majority-lost', '@long', ['election', 'request', 'lease']],
+  ['apply&preset=ha', '@looks', ['match', 'request', 'write', 'loop', 'choice', 'start', 'service']],
+  ['worker-dies', '@looks', ['match', 'clocks', 'service', 'loop', 'choice', 'start']],
+  ['master-cut-off', '', ['match', 'election', 'request', 'lease', 'clocks']],
+  ['bad-image', '@long', ['change', 'rollout', 'loop', 'choice', 'life', 'service', 'start']],
+  ['majority-lost', '@long', ['match', 'election', 'request', 'lease']],
 ] as const;
 
 for (const [story, tag, closeUps] of stories)

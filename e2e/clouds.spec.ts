@@ -47,7 +47,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
     page.locator('[data-problem="NetworkPolicy/default/deny"][data-rule="policy-not-enforced"]'),
   ).toBeAttached();
   await terrarium.menu(terrarium.t('page:play.done'), /echo/);
-  await expect(page.locator('[data-story]')).toContainText('A NetworkPolicy says');
+  await expect(page.locator('[data-story]')).toContainText('NetworkPolicy');
   await terrarium.leaveStory();
 
   // The Service has no pods, so every request fails.

@@ -38,7 +38,7 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await terrarium.machine('m-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item(/slow/i).click();
-  await expect(page.locator('[data-remedy]')).toHaveText('Repair it');
+  await expect(page.locator('[data-remedy]')).toHaveText('Undo the fault');
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-story]')).toHaveCount(0);
   await page.locator('[data-skip]').click();

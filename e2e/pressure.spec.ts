@@ -29,7 +29,7 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await item('Disk').click();
   await item('Nearly fill it').click();
   expect(await terrarium.readStory()).toContain(
-    'w1-k8s reports DiskPressure. Its kubelet evicts pods to make room.',
+    'The kubelet on w1 reports DiskPressure.',
   );
   await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
 });

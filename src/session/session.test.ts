@@ -170,13 +170,26 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
   });
 
-  it('skips no time for a line that has no story', () => {
+  it('tells a line that does nothing in one step, and skips no time for it', () => {
     const driver = started();
     const beforeMs = driver.frame.nowMs;
     driver.command({ do: 'run', machine: 'laptop', line: 'sleep 1' }, true);
-    expect(driver.frames.findLast((frame) => frame.story !== undefined)?.story).toBeNull();
+    driver.control({ control: 'next-step' });
+    const told = driver.frames.findLast((frame) => frame.story)?.story;
+    expect(told).toMatchObject({ isAtEnd: true, story: { steps: [{ id: 'local-command:#0' }] } });
     expect(driver.frame.nowMs - beforeMs).toBeLessThan(5000);
     expect(driver.frame.playing).toBe(true);
+  });
+
+  it('keeps later inputs when a command is run during the review of an earlier one', () => {
+    const driver = started();
+    const root = apply(driver);
+    driver.pass(2000);
+    driver.command({ do: 'run', machine: 'laptop', line: 'kubectl create configmap later' });
+    driver.control({ control: 'tell', root });
+    expect(driver.frame.nowMs).toBeLessThan(driver.frame.endMs - 1000);
+    driver.command({ do: 'run', machine: 'laptop', line: 'kubectl get configmap later -o name' });
+    expect(driver.terminal.map(({ text }) => text)).toContain('configmap/later\n');
   });
 
   it('answers a line that is typed while time stands still', () => {

@@ -22,13 +22,16 @@ function makeAgain(name: string, link: string): string {
   const linked = readLink(link);
   if (linked.release !== release || linked.landmark?.digest === undefined) return link;
   const live = new LiveRun(openCluster, linked.run);
-  live.advance(linked.momentMs ?? 0);
+  const { momentMs = 0 } = linked;
+  // A step is known only once its burst of effects has settled.
+  live.advance(momentMs + 1500);
   const place = linked.landmark.story;
   const root = place && live.rootOf(place.input, place.line);
+  const steps = live.scene.story(root ?? 0)?.steps.filter(({ atMs }) => atMs <= momentMs);
   const landmark = makeLandmark(
     live,
-    live.nowMs,
-    root === undefined ? undefined : { root, step: Infinity },
+    momentMs,
+    root === undefined ? undefined : { root, step: steps?.length || 1 },
   );
   if (place !== undefined && landmark.story === undefined)
     throw new Error(`${name}: its story is gone`);

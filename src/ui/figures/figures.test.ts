@@ -111,11 +111,7 @@ test('a request is shown gate by gate, and a refusal stops at its own gate', () 
   const reader = new Reader('request');
   expect(gateOf(reader.presses('send'))).toBeUndefined();
   expect(reader.captions).toEqual([
-    'ask.create',
-    'check.who-certificate',
-    'check.may-admin',
-    'check.defaults',
-    'check.fields',
+    'explain.api-write.sends', 'explain.api-write.authorizes', 'explain.api-write.validates',
   ]);
   expect(gateOf(reader.presses('stranger'))).toBe('authorize');
   const { lines } = reader.presses('wrong-field');

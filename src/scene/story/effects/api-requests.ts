@@ -97,7 +97,7 @@ export class ApiRequests {
         return undefined;
       const login = findCause(trace, event.id, 'apiserver.authenticated');
       const earlier = login !== undefined && login.id > arrival.id ? [login] : [];
-      requests.follow(request, arrival.atMs, data.code >= 500, [...earlier, event]);
+      requests.follow(request, arrival.atMs, false, [...earlier, event]);
     } else if (isWrite(arrival.data) && request.verb !== 'delete' && data.code !== 409) {
       const loaded = this.findLoaded(request);
       if (loaded !== undefined) observations.refuse(loaded, data.message, event.atMs);

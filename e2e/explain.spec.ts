@@ -1,0 +1,41 @@
+// The user's own commands, explained from the terminal's link.
+import { findIllegible } from './legible.ts';
+import { expect, test } from './page.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const commands = [
+  ['kubectl create rolebinding ci --clusterrole=view --serviceaccount=default:ci', 'access'],
+  ['kubectl create configmap look --from-literal=color=green', 'config'],
+  ['kubectl exec deploy/web -- curl -sI web', 'path'],
+  ['kubectl taint node w2-k8s repair=yes:NoExecute', 'match'],
+] as const;
+
+test('each command gets its close-up, in a panel that stays in place @everywhere', async ({ terrarium }) => {
+  const { page } = terrarium;
+  if (!terrarium.phone) await page.setViewportSize({ width: 1280, height: 720 });
+  await terrarium.open();
+  await terrarium.type(
+    'kubectl create deploy web --image=nginx --replicas=3 && kubectl expose deploy web --port=80 && kubectl rollout status deploy web && sleep 2 && echo up-$?',
+  );
+  await expect(terrarium.terminal).toContainText('up-0');
+  const closeUp = page.locator('[data-story] [data-closeup]');
+  for (const [index, [line, expected]] of commands.entries()) {
+    await terrarium.type(line);
+    await page.locator('[data-explain]').nth(index + 1).click();
+    const shown: (string | null)[] = [];
+    const places = new Set<string>();
+    await terrarium.readStory(async (sentence) => {
+      shown.push(await closeUp.getAttribute('data-closeup'));
+      if (shown.at(-1) === expected) expect.soft(await page.evaluate(findIllegible), sentence).toEqual([]);
+      const { x, width } = (await page.locator('[data-story]').boundingBox()) ?? {};
+      places.add(`${x} ${width}`);
+    });
+    expect(shown, line).toContain(expected);
+    expect(places.size, line).toBe(1);
+    await expect(closeUp).toHaveAttribute('data-closeup', 'summary');
+    await closeUp.getByRole('button').first().click();
+    await expect(page.locator('[data-subtitle]')).toHaveAttribute('data-at', '1');
+    await terrarium.leaveStory();
+  }
+});
