@@ -48,7 +48,11 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
 }
 
 const stories = [
-  ['apply&preset=ha', '@looks', ['match', 'request', 'write', 'loop', 'choice', 'start', 'service']],
+  [
+    'apply&preset=ha',
+    '@looks',
+    ['match', 'request', 'write', 'loop', 'choice', 'start', 'service'],
+  ],
   ['worker-dies', '@looks', ['match', 'clocks', 'service', 'loop', 'choice', 'start']],
   ['master-cut-off', '', ['match', 'election', 'request', 'lease', 'clocks']],
   ['bad-image', '@long', ['change', 'rollout', 'loop', 'choice', 'life', 'service', 'start']],

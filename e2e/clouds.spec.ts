@@ -23,8 +23,8 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
 
   await terrarium.applyText(service);
   expect((await terrarium.readStory()).slice(-2)).toEqual([
-    'The cloud has built a load balancer for it, at 203.0.113.10.',
-    expect.stringContaining('but no pods in its namespace match.'),
+    'No ready pod matches the selector of Service web, so it has no endpoints.',
+    'Service web gets the external address 203.0.113.10.',
   ]);
   await expect(page.getByText('kubectl apply -f my.yaml').first()).toBeVisible();
   await page.keyboard.press('Escape');

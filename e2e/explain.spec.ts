@@ -11,7 +11,9 @@ const commands = [
   ['kubectl taint node w2-k8s repair=yes:NoExecute', 'match'],
 ] as const;
 
-test('each command gets its close-up, in a panel that stays in place @everywhere', async ({ terrarium }) => {
+test('each command gets its close-up, in a panel that stays in place @everywhere', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   if (!terrarium.phone) await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open();
@@ -22,12 +24,16 @@ test('each command gets its close-up, in a panel that stays in place @everywhere
   const closeUp = page.locator('[data-story] [data-closeup]');
   for (const [index, [line, expected]] of commands.entries()) {
     await terrarium.type(line);
-    await page.locator('[data-explain]').nth(index + 1).click();
+    await page
+      .locator('[data-explain]')
+      .nth(index + 1)
+      .click();
     const shown: (string | null)[] = [];
     const places = new Set<string>();
     await terrarium.readStory(async (sentence) => {
       shown.push(await closeUp.getAttribute('data-closeup'));
-      if (shown.at(-1) === expected) expect.soft(await page.evaluate(findIllegible), sentence).toEqual([]);
+      if (shown.at(-1) === expected)
+        expect.soft(await page.evaluate(findIllegible), sentence).toEqual([]);
       const { x, width } = (await page.locator('[data-story]').boundingBox()) ?? {};
       places.add(`${x} ${width}`);
     });

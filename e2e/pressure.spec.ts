@@ -28,8 +28,6 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item('Nearly fill it').click();
-  expect(await terrarium.readStory()).toContain(
-    'The kubelet on w1 reports DiskPressure.',
-  );
+  expect(await terrarium.readStory()).toContain('The kubelet on w1 reports DiskPressure.');
   await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
 });

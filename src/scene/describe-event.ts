@@ -54,38 +54,6 @@ export type TracedEvent =
   | TrafficEvent
   | WorkloadEvent;
 
-/** The stages of a flow, in the order in which they are taught. */
-export type Stage =
-  | 'client'
-  | 'load-balancer'
-  | 'authenticate'
-  | 'authorize'
-  | 'mutate'
-  | 'validate'
-  | 'propose'
-  | 'replicate'
-  | 'commit'
-  | 'respond'
-  | 'watch'
-  | 'controller'
-  | 'schedule'
-  | 'bind'
-  | 'kubelet'
-  | 'sandbox'
-  | 'cni'
-  | 'pull'
-  | 'start'
-  | 'probe'
-  | 'status'
-  | 'endpoints'
-  | 'proxy'
-  | 'done';
-
-export interface EventDescription {
-  readonly stage: Stage;
-  readonly sentence: Sentence;
-}
-
 const shellTexts = defineTexts('shell', {
   line: { en: 'You ran on {{machine}}: {{line}}', ko: '{{machine}}에서 실행했어요: {{line}}' },
 });
@@ -259,7 +227,7 @@ const decidedTexts = defineTexts('decided', {
   },
 });
 
-/** What a component does to an object, for flows and for "why". */
+/** What a component does to an object, for "why". */
 export const writeTexts = defineTexts('write', {
   create: {
     en: '{{who}} creates {{kind}} {{name}}.',
@@ -563,267 +531,144 @@ function decisionSentence(controller: string, key: string, decision: Decision): 
   }
 }
 
-export function describeEvent(event: TraceEvent): EventDescription | undefined {
+export function describeEvent(event: TraceEvent): Sentence | undefined {
   const data = event.data as TracedEvent;
   const { machine } = event;
   switch (data.type) {
     case 'shell.line':
-      return { stage: 'client', sentence: shellTexts.line({ line: data.line, machine }) };
+      return shellTexts.line({ line: data.line, machine });
     case 'gateway.request':
-      return {
-        stage: 'client',
-        sentence: (data.command === undefined ? gatewayTexts.request : gatewayTexts.command)({
-          command: data.command ?? '',
-          verb: data.method,
-          path: data.path,
-        }),
-      };
+      return (data.command === undefined ? gatewayTexts.request : gatewayTexts.command)({
+        command: data.command ?? '',
+        verb: data.method,
+        path: data.path,
+      });
     case 'kubectl.request':
-      return {
-        stage: 'client',
-        sentence: kubectlTexts.request({ verb: data.verb, path: data.path.replace(/\?.*$/, '') }),
-      };
+      return kubectlTexts.request({ verb: data.verb, path: data.path.replace(/\?.*$/, '') });
     case 'lb.forwarded':
-      return {
-        stage: 'load-balancer',
-        sentence: lbTexts.forwarded({ backend: data.backend }),
-      };
+      return lbTexts.forwarded({ backend: data.backend });
     case 'apiserver.received':
-      return {
-        stage: 'authenticate',
-        sentence: apiserverTexts.received({
-          method: data.method,
-          path: data.path.replace(/\?.*$/, ''),
-          server: machine,
-        }),
-      };
+      return apiserverTexts.received({
+        method: data.method,
+        path: data.path.replace(/\?.*$/, ''),
+        server: machine,
+      });
     case 'apiserver.authenticated':
-      return {
-        stage: 'authenticate',
-        sentence: apiserverTexts.authenticated({ user: data.user, method: data.method }),
-      };
+      return apiserverTexts.authenticated({ user: data.user, method: data.method });
     case 'apiserver.queued':
-      return {
-        stage: 'authorize',
-        sentence: apiserverTexts.queued({ level: data.priorityLevel, seats: data.seats }),
-      };
+      return apiserverTexts.queued({ level: data.priorityLevel, seats: data.seats });
     case 'apiserver.authorized': {
       const asked = { user: data.user, verb: data.verb, resource: data.resource };
       const rule = data.allowed ? allowedBy(data.reason) : undefined;
-      if (rule !== undefined)
-        return {
-          stage: 'authorize',
-          sentence: apiserverTexts['authorized-by']({ ...asked, rule }),
-        };
-      return {
-        stage: 'authorize',
-        sentence: (data.allowed ? apiserverTexts.authorized : apiserverTexts.forbidden)(asked),
-      };
+      if (rule !== undefined) return apiserverTexts['authorized-by']({ ...asked, rule });
+      return (data.allowed ? apiserverTexts.authorized : apiserverTexts.forbidden)(asked);
     }
     case 'apiserver.mutated':
-      return {
-        stage: 'mutate',
-        sentence: apiserverTexts.mutated({ plugin: data.plugin, detail: shortList(data.changes) }),
-      };
+      return apiserverTexts.mutated({ plugin: data.plugin, detail: shortList(data.changes) });
     case 'apiserver.policy': {
       const failure = data.failures[0];
-      return {
-        stage: 'validate',
-        sentence:
-          failure === undefined
-            ? apiserverTexts.policy({ policy: data.policy })
-            : apiserverTexts['policy-failed']({ policy: data.policy, failure }),
-      };
+      return failure === undefined
+        ? apiserverTexts.policy({ policy: data.policy })
+        : apiserverTexts['policy-failed']({ policy: data.policy, failure });
     }
     case 'apiserver.webhook':
-      return {
-        stage: data.mutating ? 'mutate' : 'validate',
-        sentence: apiserverTexts.webhook({ webhook: data.webhook, answer: data.answer }),
-      };
+      return apiserverTexts.webhook({ webhook: data.webhook, answer: data.answer });
     case 'apiserver.validated':
-      return { stage: 'validate', sentence: apiserverTexts.validated({ kind: data.kind }) };
+      return apiserverTexts.validated({ kind: data.kind });
     case 'apiserver.refused':
-      return {
-        stage:
-          data.stage === 'authenticate' || data.stage === 'authorize' || data.stage === 'mutate'
-            ? data.stage
-            : 'validate',
-        sentence: apiserverTexts.refused({ code: data.code, message: data.message }),
-      };
+      return apiserverTexts.refused({ code: data.code, message: data.message });
     case 'apiserver.stored': {
       const { kind, name } = objectOfKey(data.key);
-      return {
-        stage: 'commit',
-        sentence: storeTexts[data.change]({ kind, name, revision: data.revision }),
-      };
+      return storeTexts[data.change]({ kind, name, revision: data.revision });
     }
     case 'apiserver.responded':
-      return { stage: 'respond', sentence: apiserverTexts.responded({ code: data.code }) };
+      return apiserverTexts.responded({ code: data.code });
     case 'apiserver.watch-sent': {
       const { kind, name } = objectOfKey(data.key);
-      return {
-        stage: 'watch',
-        sentence: watchTexts.sent({ kind, name, watchers: data.watchers }),
-      };
+      return watchTexts.sent({ kind, name, watchers: data.watchers });
     }
     case 'etcd.proposed':
-      return {
-        stage: 'propose',
-        sentence: etcdTexts.proposed({ member: data.member, key: data.key ?? data.request }),
-      };
+      return etcdTexts.proposed({ member: data.member, key: data.key ?? data.request });
     case 'etcd.appended':
-      return {
-        stage: 'replicate',
-        sentence:
-          data.from === data.member
-            ? etcdTexts['appended-self']({ member: data.member })
-            : etcdTexts.appended({ member: data.member, from: data.from }),
-      };
+      return data.from === data.member
+        ? etcdTexts['appended-self']({ member: data.member })
+        : etcdTexts.appended({ member: data.member, from: data.from });
     case 'etcd.committed':
-      return {
-        stage: 'commit',
-        sentence: etcdTexts.committed({ index: data.index }),
-      };
+      return etcdTexts.committed({ index: data.index });
     case 'controller.reconcile':
-      return {
-        stage: 'controller',
-        sentence: controllerTexts.reconcile({ controller: data.controller, key: data.key }),
-      };
+      return controllerTexts.reconcile({ controller: data.controller, key: data.key });
     case 'controller.decided':
-      return {
-        stage: 'controller',
-        sentence: decisionSentence(data.controller, data.key, data.decision),
-      };
+      return decisionSentence(data.controller, data.key, data.decision);
     case 'scheduler.decided': {
       if (data.node === '')
-        return {
-          stage: 'schedule',
-          sentence: schedulerTexts.unschedulable({ pod: data.pod, message: data.message }),
-        };
+        return schedulerTexts.unschedulable({ pod: data.pod, message: data.message });
       const candidates = data.feasibleCount;
-      return {
-        stage: 'schedule',
-        sentence:
-          candidates < 2
-            ? schedulerTexts.only({ pod: data.pod, node: data.node })
-            : schedulerTexts.decided({ pod: data.pod, node: data.node, candidates }),
-      };
+      return candidates < 2
+        ? schedulerTexts.only({ pod: data.pod, node: data.node })
+        : schedulerTexts.decided({ pod: data.pod, node: data.node, candidates });
     }
     case 'scheduler.bound':
-      return {
-        stage: 'bind',
-        sentence: schedulerTexts.bound({ pod: data.pod, node: data.node }),
-      };
+      return schedulerTexts.bound({ pod: data.pod, node: data.node });
     case 'scheduler.preempting':
-      return {
-        stage: 'schedule',
-        sentence: schedulerTexts.preempting({
-          pod: data.pod,
-          node: data.node,
-          victims: data.victims.length,
-        }),
-      };
+      return schedulerTexts.preempting({
+        pod: data.pod,
+        node: data.node,
+        victims: data.victims.length,
+      });
     case 'kube-proxy.rules':
-      return {
-        stage: 'proxy',
-        sentence: kubeProxyTexts.rules({
-          node: data.node,
-          mode: data.mode,
-          services: data.changes.length,
-        }),
-      };
+      return kubeProxyTexts.rules({
+        node: data.node,
+        mode: data.mode,
+        services: data.changes.length,
+      });
     case 'calico.address':
       return data.change === 'assigned'
-        ? {
-            stage: 'cni',
-            sentence: calicoTexts.address({ pod: data.pod, address: data.address }),
-          }
+        ? calicoTexts.address({ pod: data.pod, address: data.address })
         : undefined;
     case 'containerd.sandbox':
       return data.change === 'created'
-        ? {
-            stage: 'sandbox',
-            sentence: containerdTexts.sandbox({ pod: data.pod, node: machine }),
-          }
+        ? containerdTexts.sandbox({ pod: data.pod, node: machine })
         : undefined;
     case 'containerd.sandbox-failed':
-      return {
-        stage: 'sandbox',
-        sentence: containerdTexts['sandbox-failed']({ pod: data.pod, message: data.message }),
-      };
+      return containerdTexts['sandbox-failed']({ pod: data.pod, message: data.message });
     case 'containerd.container-started':
-      return {
-        stage: 'start',
-        sentence: containerdTexts['container-started']({ container: data.name, node: machine }),
-      };
+      return containerdTexts['container-started']({ container: data.name, node: machine });
     case 'containerd.pull-started':
-      return {
-        stage: 'pull',
-        sentence: containerdTexts['pull-started']({ image: data.image, registry: data.registry }),
-      };
+      return containerdTexts['pull-started']({ image: data.image, registry: data.registry });
     case 'containerd.pulled':
-      return {
-        stage: 'pull',
-        sentence: containerdTexts.pulled({
-          image: data.image,
-          megabytes: tenths(data.sizeBytes / 1e6),
-          seconds: tenths(data.tookMs / 1000),
-        }),
-      };
+      return containerdTexts.pulled({
+        image: data.image,
+        megabytes: tenths(data.sizeBytes / 1e6),
+        seconds: tenths(data.tookMs / 1000),
+      });
     case 'containerd.pull-failed':
-      return {
-        stage: 'pull',
-        sentence: containerdTexts['pull-failed']({ image: data.image, message: data.message }),
-      };
+      return containerdTexts['pull-failed']({ image: data.image, message: data.message });
     case 'machine.on':
-      return { stage: 'client', sentence: machineTexts.on({ machine: data.name }) };
+      return machineTexts.on({ machine: data.name });
     case 'machine.off':
-      return { stage: 'client', sentence: machineTexts.off({ machine: data.name }) };
+      return machineTexts.off({ machine: data.name });
     case 'process.exited':
-      return {
-        stage: 'client',
-        sentence:
-          data.signal === 'SIGKILL'
-            ? processTexts.killed({ process: data.name, machine })
-            : processTexts.exited({ process: data.name, machine, code: data.code }),
-      };
+      return data.signal === 'SIGKILL'
+        ? processTexts.killed({ process: data.name, machine })
+        : processTexts.exited({ process: data.name, machine, code: data.code });
     case 'process.frozen':
-      return {
-        stage: 'client',
-        sentence: processTexts.frozen({ process: data.name, machine }),
-      };
+      return processTexts.frozen({ process: data.name, machine });
     case 'process.thawed':
-      return {
-        stage: 'client',
-        sentence: processTexts.thawed({ process: data.name, machine }),
-      };
+      return processTexts.thawed({ process: data.name, machine });
     case 'fault.added':
-      return { stage: 'client', sentence: faultTexts.added() };
+      return faultTexts.added();
     case 'fault.removed':
-      return { stage: 'client', sentence: faultTexts.removed() };
+      return faultTexts.removed();
     case 'lease.acquired':
-      return {
-        stage: 'controller',
-        sentence: sharedMomentTexts['lease-acquired']({ lease: data.lease, holder: data.identity }),
-      };
+      return sharedMomentTexts['lease-acquired']({ lease: data.lease, holder: data.identity });
     case 'lease.lost':
-      return {
-        stage: 'controller',
-        sentence: sharedMomentTexts['lease-lost']({ lease: data.lease, holder: data.identity }),
-      };
+      return sharedMomentTexts['lease-lost']({ lease: data.lease, holder: data.identity });
     case 'controller.node-silent':
-      return {
-        stage: 'controller',
-        sentence: sharedMomentTexts['node-silent']({ node: data.node }),
-      };
+      return sharedMomentTexts['node-silent']({ node: data.node });
     case 'traffic.started':
-      return {
-        stage: 'client',
-        sentence: withDetails(
-          trafficTexts.traffic({ target: data.target, rate: data.ratePerSecond }),
-          { name: data.name },
-        ),
-      };
+      return withDetails(trafficTexts.traffic({ target: data.target, rate: data.ratePerSecond }), {
+        name: data.name,
+      });
     default:
       return data.type.startsWith('kubelet.')
         ? describeKubeletEvent(event, data as KubeletEvent)
@@ -831,123 +676,73 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
   }
 }
 
-function describeKubeletEvent(
-  { machine }: TraceEvent,
-  data: KubeletEvent,
-): EventDescription | undefined {
+function describeKubeletEvent({ machine }: TraceEvent, data: KubeletEvent): Sentence | undefined {
   switch (data.type) {
     case 'kubelet.pod-seen':
       if (data.source === 'file') return undefined;
-      if (data.change === 'add')
-        return {
-          stage: 'kubelet',
-          sentence: kubeletTexts['pod-seen']({ pod: data.pod, node: machine }),
-        };
+      if (data.change === 'add') return kubeletTexts['pod-seen']({ pod: data.pod, node: machine });
       return data.change === 'delete'
-        ? {
-            stage: 'kubelet',
-            sentence: kubeletTexts.deleting({ pod: data.pod, node: machine }),
-          }
+        ? kubeletTexts.deleting({ pod: data.pod, node: machine })
         : undefined;
     case 'kubelet.rejected':
-      return {
-        stage: 'kubelet',
-        sentence: kubeletTexts.rejected({ pod: data.pod, reason: data.reason }),
-      };
+      return kubeletTexts.rejected({ pod: data.pod, reason: data.reason });
     case 'kubelet.volumes-mounted':
       return data.volumes.length === 0
         ? undefined
-        : {
-            stage: 'kubelet',
-            sentence: kubeletTexts['volumes-mounted']({
-              pod: data.pod,
-              count: data.volumes.length,
-            }),
-          };
+        : kubeletTexts['volumes-mounted']({
+            pod: data.pod,
+            count: data.volumes.length,
+          });
     case 'kubelet.mount-failed':
-      return {
-        stage: 'kubelet',
-        sentence: kubeletTexts['mount-failed']({ pod: data.pod, message: data.message }),
-      };
+      return kubeletTexts['mount-failed']({ pod: data.pod, message: data.message });
     case 'kubelet.pulling':
-      return {
-        stage: 'pull',
-        sentence: kubeletTexts.pulling({ pod: data.pod, image: data.image }),
-      };
+      return kubeletTexts.pulling({ pod: data.pod, image: data.image });
     case 'kubelet.container-started':
-      return {
-        stage: 'start',
-        sentence:
-          data.restart > 0
-            ? kubeletTexts['container-restarted']({
-                container: data.container,
-                pod: data.pod,
-                restart: data.restart,
-              })
-            : kubeletTexts['container-started']({ container: data.container, pod: data.pod }),
-      };
+      return data.restart > 0
+        ? kubeletTexts['container-restarted']({
+            container: data.container,
+            pod: data.pod,
+            restart: data.restart,
+          })
+        : kubeletTexts['container-started']({ container: data.container, pod: data.pod });
     case 'kubelet.container-failed':
-      return {
-        stage: 'start',
-        sentence: kubeletTexts['container-failed']({
-          container: data.container,
-          pod: data.pod,
-          reason: data.reason,
-        }),
-      };
+      return kubeletTexts['container-failed']({
+        container: data.container,
+        pod: data.pod,
+        reason: data.reason,
+      });
     case 'kubelet.container-died':
-      return {
-        stage: 'status',
-        sentence: kubeletTexts['container-died']({
-          container: data.container,
-          pod: data.pod,
-          code: data.exitCode,
-        }),
-      };
+      return kubeletTexts['container-died']({
+        container: data.container,
+        pod: data.pod,
+        code: data.exitCode,
+      });
     case 'kubelet.container-killing':
-      return {
-        stage: 'kubelet',
-        sentence: kubeletTexts.killing({ container: data.container, pod: data.pod }),
-      };
+      return kubeletTexts.killing({ container: data.container, pod: data.pod });
     case 'kubelet.backoff':
-      return {
-        stage: 'start',
-        sentence: kubeletTexts.backoff({
-          container: data.container,
-          pod: data.pod,
-          seconds: Math.round(data.delayMs / 1000),
-        }),
-      };
+      return kubeletTexts.backoff({
+        container: data.container,
+        pod: data.pod,
+        seconds: Math.round(data.delayMs / 1000),
+      });
     case 'kubelet.probe':
       if (!data.changed) return undefined;
-      return {
-        stage: 'probe',
-        sentence: (data.success ? kubeletTexts['probe-passed'] : kubeletTexts['probe-failed'])({
-          probe: data.probe,
-          container: data.container,
-          pod: data.pod,
-        }),
-      };
+      return (data.success ? kubeletTexts['probe-passed'] : kubeletTexts['probe-failed'])({
+        probe: data.probe,
+        container: data.container,
+        pod: data.pod,
+      });
     case 'kubelet.status':
-      return {
-        stage: 'status',
-        sentence: (data.ready ? kubeletTexts['status-ready'] : kubeletTexts.status)({
-          pod: data.pod,
-          phase: data.phase,
-        }),
-      };
+      return (data.ready ? kubeletTexts['status-ready'] : kubeletTexts.status)({
+        pod: data.pod,
+        phase: data.phase,
+      });
     case 'kubelet.pod-removed':
-      return {
-        stage: 'done',
-        sentence: kubeletTexts['pod-removed']({ pod: data.pod, node: machine }),
-      };
+      return kubeletTexts['pod-removed']({ pod: data.pod, node: machine });
     case 'kubelet.node-status':
-      return {
-        stage: 'status',
-        sentence: data.ready
-          ? kubeletTexts['node-ready']({ node: data.node })
-          : kubeletTexts['node-not-ready']({ node: data.node, reason: data.reason }),
-      };
+      return data.ready
+        ? kubeletTexts['node-ready']({ node: data.node })
+        : kubeletTexts['node-not-ready']({ node: data.node, reason: data.reason });
     default:
       return undefined;
   }

@@ -484,7 +484,7 @@ export class Moments {
   /** Records a line that the user ran in a shell. */
   line(event: TraceEvent): void {
     const told = describeEvent(event);
-    if (told !== undefined) this.add(event, 'input', 'info', told.sentence);
+    if (told !== undefined) this.add(event, 'input', 'info', told);
   }
 }
 

@@ -1,4 +1,4 @@
-// Folds, causes and flows on hand-made traces: what the scene makes of events, without a cluster.
+// Folds and causes on hand-made traces: what the scene makes of events, without a cluster.
 import { describe, expect, it } from 'vitest';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { TraceEvent } from '#kernel/world.ts';

@@ -127,7 +127,7 @@ function describeWrite(
 function describeStep(event: TraceEvent, user: string): Sentence | undefined {
   const data = event.data as TracedEvent;
   if (data.type === 'apiserver.stored') return describeWrite(user, data.key, data.change);
-  if (data.type !== 'etcd.revision') return describeEvent(event)?.sentence;
+  if (data.type !== 'etcd.revision') return describeEvent(event);
   const change = data.changes[0];
   if (change === undefined) return undefined;
   const write = change.prev === null ? 'create' : 'update';

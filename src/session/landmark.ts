@@ -12,9 +12,9 @@ export function makeLandmark(live: LiveRun, atMs: number, told: ToldStep | undef
   const step = steps.at(-1);
   if (origin === undefined || step === undefined) return { digest: computeDigest(live, atMs) };
   const tells = step.sentence.key;
-  const teller = story?.partOf === undefined ? {} : { object: story.subjects?.[0] };
+  const part = story?.partOf === undefined ? {} : { object: story.subjects?.[0] };
   return {
-    story: { ...origin, ...teller, tells, repeat: stepsThatTell(steps, tells).length - 1 },
+    story: { ...origin, ...part, tells, repeat: stepsThatTell(steps, tells).length - 1 },
     digest: computeDigest(live, step.atMs),
   };
 }
@@ -44,8 +44,8 @@ export function findLandmark(
       isStepAhead: root === undefined,
       differs: differsAt(atMs),
     };
-  const teller = whole?.objectStories?.find(({ object }) => object === place.object);
-  const story = place.object === undefined ? whole : teller && live.scene.story(teller.root);
+  const part = whole?.objectStories?.find(({ object }) => object === place.object);
+  const story = place.object === undefined ? whole : part && live.scene.story(part.root);
   if (story === undefined)
     return {
       told: undefined,

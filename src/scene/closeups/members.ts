@@ -1,7 +1,7 @@
 // The members of etcd at one moment, for the close-ups of a write and of an election.
 import { ascending } from '#api/meta/order.ts';
 import type { EtcdRole } from '#programs/control-plane/etcd/events.ts';
-import { cutsRaft, quorumOf } from '../etcd-group.ts';
+import { cutsRaft, etcdAfter, quorumOf, type EtcdGroup } from '../etcd-group.ts';
 import { shortMachine } from '../story/names.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 
@@ -60,3 +60,7 @@ export const leaderOf = (members: readonly Member[]): Member | undefined =>
 /** The size of a quorum. Learners do not vote, so they do not count. */
 export const majorityOf = (members: readonly Member[]): number =>
   quorumOf(members.filter(({ role }) => role !== 'learner').length);
+
+/** Which members are connected, and whether they are a quorum. */
+export const etcdGroupOf = (snapshot: Snapshot): EtcdGroup =>
+  etcdAfter([...snapshot.records('process'), ...snapshot.records('fault')], {});

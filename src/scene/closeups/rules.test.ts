@@ -24,14 +24,26 @@ it.each<[Toleration[], string, string | undefined]>([
 });
 
 it('change: shows what differs below its parents, without bookkeeping', () => {
-  const version = (resourceVersion: string, image: string) => ({ metadata: { resourceVersion }, spec: { replicas: 2, containers: [{ image, name: 'a' }] } });
+  const version = (resourceVersion: string, image: string) => ({
+    metadata: { resourceVersion },
+    spec: { replicas: 2, containers: [{ image, name: 'a' }] },
+  });
   const lines = diffFields(version('1', 'old'), version('2', 'new'));
-  expect(lines.map(({ sign, text }) => `${sign}|${text}`)).toEqual(['|spec:', '|  containers:', '-|  - image: old', '+|    image: new']);
+  expect(lines.map(({ sign, text }) => `${sign}|${text}`)).toEqual([
+    '|spec:',
+    '|  containers:',
+    '-|  - image: old',
+    '+|    image: new',
+  ]);
 });
 
 it("change: shows a Secret's values nowhere", () => {
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': 'aHVudGVy' };
-  const lines = diffFields(undefined, { metadata: { annotations }, data: { word: 'aHVudGVy' } }, true);
+  const lines = diffFields(
+    undefined,
+    { metadata: { annotations }, data: { word: 'aHVudGVy' } },
+    true,
+  );
   expect(lines.map(({ text }) => text)).toEqual(['data:', '  word: ••••••']);
 });
 
@@ -40,11 +52,21 @@ it('config: finds each way in which a container reads a key', () => {
     name: 'main',
     env: [{ name: 'OTHER', valueFrom: { secretKeyRef: { name: 'look', key: 'color' } } }],
     envFrom: [{ prefix: 'UI_', configMapRef: { name: 'look' } }],
-    volumeMounts: [{ name: 'v', mountPath: '/etc/look/' }, { name: 'v', mountPath: '/color.txt', subPath: 'color' }],
+    volumeMounts: [
+      { name: 'v', mountPath: '/etc/look/' },
+      { name: 'v', mountPath: '/color.txt', subPath: 'color' },
+    ],
   };
-  const pod = podWith({ containers: [container], volumes: [{ name: 'v', configMap: { name: 'look' } }] });
+  const pod = podWith({
+    containers: [container],
+    volumes: [{ name: 'v', configMap: { name: 'look' } }],
+  });
   const uses = [...usesOf(pod, 'ConfigMap', 'look', ['color'])];
-  expect(uses.map(({ how, target }) => `${how} ${target}`)).toEqual(['file /etc/look/color', 'subPath /color.txt', 'env UI_color']);
+  expect(uses.map(({ how, target }) => `${how} ${target}`)).toEqual([
+    'file /etc/look/color',
+    'subPath /color.txt',
+    'env UI_color',
+  ]);
 });
 
 it('access: tells a permission for named objects from one for all', () => {
@@ -52,14 +74,30 @@ it('access: tells a permission for named objects from one for all', () => {
     { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
     { apiGroups: [''], resources: ['secrets'], verbs: ['delete'], resourceNames: ['one'] },
   ];
-  const cells = permissionRows(rules, rules, { user: 'jane', groups: [], namespace: 'shop' }).shown.flatMap((row) => row.cells);
-  expect(cells.filter((cell) => cell.isAllowed).map((cell) => cell.command)).toEqual(['kubectl auth can-i get pods --subresource=log -n shop --as=jane']);
-  expect(cells.filter((cell) => cell.isLimited).map((cell) => cell.command)).toEqual(['kubectl auth can-i delete secrets -n shop --as=jane']);
+  const cells = permissionRows(rules, rules, {
+    user: 'jane',
+    groups: [],
+    namespace: 'shop',
+  }).shown.flatMap((row) => row.cells);
+  expect(cells.filter((cell) => cell.isAllowed).map((cell) => cell.command)).toEqual([
+    'kubectl auth can-i get pods --subresource=log -n shop --as=jane',
+  ]);
+  expect(cells.filter((cell) => cell.isLimited).map((cell) => cell.command)).toEqual([
+    'kubectl auth can-i delete secrets -n shop --as=jane',
+  ]);
 });
 
 it("path: lists a policy's peers in one direction", () => {
-  const from = [{ podSelector: { matchLabels: { app: 'web' } } }, { ipBlock: { cidr: '10.0.0.0/8' } }];
-  const policy: NetworkPolicy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'a' }, spec: { ingress: [{ from, ports: [{ port: 80 }] }], egress: [{}] } };
+  const from = [
+    { podSelector: { matchLabels: { app: 'web' } } },
+    { ipBlock: { cidr: '10.0.0.0/8' } },
+  ];
+  const policy: NetworkPolicy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'a' },
+    spec: { ingress: [{ from, ports: [{ port: 80 }] }], egress: [{}] },
+  };
   expect(allowedBy(policy, 'ingress')).toEqual(['pods{app=web} :80', '10.0.0.0/8 :80']);
   expect(allowedBy(policy, 'egress')).toEqual(['*']);
 });

@@ -14,18 +14,43 @@ import { patienceMs } from './pending.ts';
 import { say } from './testing/words.ts';
 
 const place = { machine: 'm1', process: 'operator' };
-const traced = (id: number, machine: string, data: object) => ({ id, atMs: 0, machine, process: '', cause: 0, data }) as TraceEvent;
-const objectOf = (kind: string, name: string, rest: object = {}) => ({ apiVersion: 'v1', kind, metadata: { name, namespace: 'a' }, ...rest }) as ApiObject;
+const traced = (id: number, machine: string, data: object) =>
+  ({ id, atMs: 0, machine, process: '', cause: 0, data }) as TraceEvent;
+const objectOf = (kind: string, name: string, rest: object = {}) =>
+  ({ apiVersion: 'v1', kind, metadata: { name, namespace: 'a' }, ...rest }) as ApiObject;
 
 function write(atMs: number, object: ApiObject, before?: ApiObject): Effect<'write'> {
-  const data: Write = { type: 'write', action: before ? 'update' : 'create', key: '', revision: 1, before, object, isGone: false, subresource: '', arrival: 0, server: 'm1' };
-  return { event: 10 + atMs, atMs, actor: 'operator', place, object: `${object.kind}/a/${object.metadata.name}`, data };
+  const data: Write = {
+    type: 'write',
+    action: before ? 'update' : 'create',
+    key: '',
+    revision: 1,
+    before,
+    object,
+    isGone: false,
+    subresource: '',
+    arrival: 0,
+    server: 'm1',
+  };
+  return {
+    event: 10 + atMs,
+    atMs,
+    actor: 'operator',
+    place,
+    object: `${object.kind}/a/${object.metadata.name}`,
+    data,
+  };
 }
 
 describe('a burst', () => {
-  const burstOf = (...times: number[]) => findBurst(times.map((atMs) => ({ atMs })), 0);
+  const burstOf = (...times: number[]) =>
+    findBurst(
+      times.map((atMs) => ({ atMs })),
+      0,
+    );
   it('ends at a pause', () => expect(burstOf(0, 200, 450)).toEqual({ end: 2, settledMs: 450 }));
-  it('ends after a second without one', () => expect(burstOf(0, 200, 400, 600, 800, 1000)).toEqual({ end: 5, settledMs: 1000 }));
+  it('ends after a second without one', () =>
+    expect(burstOf(0, 200, 400, 600, 800, 1000)).toEqual({ end: 5, settledMs: 1000 }));
 });
 
 describe('the narrator', () => {
@@ -34,17 +59,23 @@ describe('the narrator', () => {
   function tell(own: readonly Explainer[], nowMs: number) {
     const root = traced(1, 'laptop', { type: 'shell.line', line: 'anything' });
     const at = () => expect.unreachable();
-    const story = new Narrator({ root, effects, isIncomplete: false }, { explainers: own, at, causeOf: () => 0 }).tell(nowMs);
+    const story = new Narrator(
+      { root, effects, isIncomplete: false },
+      { explainers: own, at, causeOf: () => 0 },
+    ).tell(nowMs);
     return { ...story, sentences: story.steps.map(({ sentence }) => say('en', sentence)) };
   }
   const counting = defineExplainer({
     name: 'widgets',
     on: ['write'],
     beat: 'controllers',
-    explain: (group) => [{ sentence: verbatim(`${objectsOf(group).count} widgets`), closeUp: undefined }],
+    explain: (group) => [
+      { sentence: verbatim(`${objectsOf(group).count} widgets`), closeUp: undefined },
+    ],
   });
 
-  it('tells nothing until the burst has settled', () => expect(tell([counting], 252).steps).toEqual([]));
+  it('tells nothing until the burst has settled', () =>
+    expect(tell([counting], 252).steps).toEqual([]));
 
   it('tells siblings together, and does not repeat a mechanism', () => {
     expect(tell([counting], 253).sentences).toEqual(['4 widgets']);
@@ -61,38 +92,66 @@ describe('the narrator', () => {
     const explain = () => {
       throw new Error('bug');
     };
-    expect(tell([{ ...counting, explain }], 300)).toMatchObject({ sentences: ['The operator creates Widget a.'], errors: ['widgets: Error: bug'] });
+    expect(tell([{ ...counting, explain }], 300)).toMatchObject({
+      sentences: ['The operator creates Widget a.'],
+      errors: ['widgets: Error: bug'],
+    });
   });
 });
 
-it('gives every explainer its own name', () => expect(new Set(explainers.map(({ name }) => name)).size).toBe(explainers.length));
+it('gives every explainer its own name', () =>
+  expect(new Set(explainers.map(({ name }) => name)).size).toBe(explainers.length));
 
 it('links a silent node to the fault on that node, not to the latest fault', () => {
   const timeouts = new Timeouts({ get: () => undefined });
   timeouts.disturb(1, traced(1, 'w1', { type: 'machine.off', name: 'w1' }));
   timeouts.disturb(2, traced(2, 'w2', { type: 'process.frozen', pid: 7, name: 'kubelet' }));
   timeouts.disturb(3, traced(3, 'w2', { type: 'process.frozen', pid: 8, name: 'nginx/web' }));
-  const rootOf = (node: string) => timeouts.ofNode({ event: 9, atMs: 0, actor: '', place, data: { type: 'controller.node-silent', node } });
+  const rootOf = (node: string) =>
+    timeouts.ofNode({
+      event: 9,
+      atMs: 0,
+      actor: '',
+      place,
+      data: { type: 'controller.node-silent', node },
+    });
   expect(['w1', 'w2', 'w3'].map(rootOf)).toEqual([1, 2, 0]);
 });
 
 it('blames failed requests on the input that removed an endpoint', () => {
   const watch = new TrafficWatch();
-  const second = { type: 'traffic.second', name: 'c', target: 'web', ratePerSecond: 1, ok: 1, failed: 0, meanMs: 1 } as const;
+  const second = {
+    type: 'traffic.second',
+    name: 'c',
+    target: 'web',
+    ratePerSecond: 1,
+    ok: 1,
+    failed: 0,
+    meanMs: 1,
+  } as const;
   const failure = { type: 'traffic.failed', name: 'c', error: 'refused' } as const;
-  const slice = (...ips: string[]) => objectOf('EndpointSlice', 'web', { endpoints: ips.map((ip) => ({ addresses: [ip] })) });
+  const slice = (...ips: string[]) =>
+    objectOf('EndpointSlice', 'web', { endpoints: ips.map((ip) => ({ addresses: [ip] })) });
   expect([...watch.see(0, second)]).toEqual([]);
   watch.note(1, write(100, slice(), slice('10.0.0.1')));
   watch.note(2, write(200, objectOf('Service', 'unrelated')));
-  expect([...watch.see(1000, failure), ...watch.see(3000, failure)]).toMatchObject([[1, { state: 'failing' }]]);
+  expect([...watch.see(1000, failure), ...watch.see(3000, failure)]).toMatchObject([
+    [1, { state: 'failing' }],
+  ]);
   watch.note(3, write(3100, slice('10.0.0.2'), slice()));
   expect([...watch.see(5000, second)]).toEqual([]);
-  expect([...watch.see(6000, second)]).toMatchObject([[1, { state: 'recovered', outageMs: 2000 }], [3, { state: 'recovered' }]]);
+  expect([...watch.see(6000, second)]).toMatchObject([
+    [1, { state: 'recovered', outageMs: 2000 }],
+    [3, { state: 'recovered' }],
+  ]);
 });
 
 it('waits for a ready pod until its liveness probe could have failed', () => {
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-  const podWith = (container: object) => objectOf('Pod', 'web', { status, spec: { restartPolicy: 'Always', containers: [container] } });
+  const podWith = (container: object) =>
+    objectOf('Pod', 'web', { status, spec: { restartPolicy: 'Always', containers: [container] } });
   expect(patienceMs(podWith({}))).toBe(3000);
-  expect(patienceMs(podWith({ livenessProbe: { initialDelaySeconds: 7, periodSeconds: 4 } }))).toBe(64_000);
+  expect(patienceMs(podWith({ livenessProbe: { initialDelaySeconds: 7, periodSeconds: 4 } }))).toBe(
+    64_000,
+  );
 });

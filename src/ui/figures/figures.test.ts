@@ -111,7 +111,9 @@ test('a request is shown gate by gate, and a refusal stops at its own gate', () 
   const reader = new Reader('request');
   expect(gateOf(reader.presses('send'))).toBeUndefined();
   expect(reader.captions).toEqual([
-    'explain.api-write.sends', 'explain.api-write.authorizes', 'explain.api-write.validates',
+    'explain.api-write.sends',
+    'explain.api-write.authorizes',
+    'explain.api-write.validates',
   ]);
   expect(gateOf(reader.presses('stranger'))).toBe('authorize');
   const { lines } = reader.presses('wrong-field');

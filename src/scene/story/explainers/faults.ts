@@ -7,7 +7,7 @@ import { leaseModel } from '../../closeups/lease.ts';
 import { isUsersPod, podsOn, outageOf, replicaNodesOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../closeups/snapshot.ts';
 import { elected, type Subject } from '../../closeups/subject.ts';
-import { etcdAfter, firstSideOf } from '../../etcd-group.ts';
+import { firstSideOf } from '../../etcd-group.ts';
 import { forecastOutside } from '../../impact.ts';
 import { hasType, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
@@ -15,6 +15,7 @@ import { machinesOf, processOf } from '../effects/timeouts.ts';
 import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../names.ts';
 import { machineThing, partThing } from '../story.ts';
+import { etcdGroupOf } from '../../closeups/members.ts';
 
 const texts = defineTexts('explain.faults', {
   off: {
@@ -140,8 +141,6 @@ const machineView = (machine: string): Subject => ({
   name: 'match',
   ref: refOf('Machine', '', machine),
 });
-const etcdOf = (snapshot: Snapshot) =>
-  etcdAfter([...snapshot.records('process'), ...snapshot.records('fault')], {});
 
 function aboutLoss(process: string): Sentence | undefined {
   const agent = agents.find((name) => name === programOf(process));
@@ -174,8 +173,8 @@ function aboutFault(
 }
 
 function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
-  const { together: had, leader } = etcdOf(earlier);
-  const { together, members, needed } = etcdOf(now);
+  const { together: had, leader } = etcdGroupOf(earlier);
+  const { together, members, needed } = etcdGroupOf(now);
   if (together.length >= had.length) return;
   const params = {
     left: together.length,
@@ -203,7 +202,7 @@ function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft
     .filter((name) => isReady(now.get<Node>('Node', '', name)));
   const [node] = ready;
   if (node === undefined) return;
-  const { together, needed } = etcdOf(now);
+  const { together, needed } = etcdGroupOf(now);
   const text = together.length < needed ? texts.unwatched : texts.unnoticed;
   yield {
     sentence: text({ nodes: shortList(ready.map(shortMachine)) }),

@@ -1,12 +1,11 @@
 // etcd's members elect a leader.
 import { defineTexts } from '#actions/text.ts';
-import type { Snapshot } from '../../closeups/snapshot.ts';
-import { etcdAfter } from '../../etcd-group.ts';
 import type { Effect } from '../effects/effect.ts';
 import { justBefore, defineExplainer, type StoryContext } from '../explainer.ts';
 import { shortMachine } from '../names.ts';
 import { actorThing, arrow } from '../step.ts';
 import { partThing } from '../story.ts';
+import { etcdGroupOf } from '../../closeups/members.ts';
 
 const texts = defineTexts('explain.raft', {
   preVote: {
@@ -75,19 +74,16 @@ const messages = {
   wins: 'heartbeat',
 };
 
-const groupOf = (snapshot: Snapshot) =>
-  etcdAfter([...snapshot.records('process'), ...snapshot.records('fault')], {});
-
 function phaseOf(effect: Effect<'etcd.role'>, story: StoryContext): keyof typeof terms | undefined {
   const { role, leader } = effect.data;
   const { machine } = effect.place;
-  const { together, needed, members } = groupOf(story.at(effect));
+  const { together, needed, members } = etcdGroupOf(story.at(effect));
   if (members.length < 2) return undefined;
   if (role === 'leader') return 'wins';
   if (role === 'candidate') return 'campaigns';
   const hasQuorum = together.length >= needed && together.includes(machine);
   if (role === 'pre-candidate') return hasQuorum ? 'preVote' : 'isolated';
-  const earlier = groupOf(story.at(justBefore(story.root)));
+  const earlier = etcdGroupOf(story.at(justBefore(story.root)));
   if (leader === '') return earlier.leader === machine && !hasQuorum ? 'stepsDown' : undefined;
   return !earlier.together.includes(machine) || story.root.machine === machine
     ? 'follows'
@@ -103,7 +99,7 @@ export const election = defineExplainer({
     const phase = phaseOf(effect, story);
     if (phase === undefined) return;
     const { machine } = effect.place;
-    const { members, together } = groupOf(story.at(effect));
+    const { members, together } = etcdGroupOf(story.at(effect));
     const params = {
       member: shortMachine(machine),
       leader: shortMachine(effect.data.leader),

@@ -10,6 +10,7 @@ import { shortList, shortMachine } from '../names.ts';
 import { thingOf } from '../step.ts';
 import { machineThing } from '../story.ts';
 import { kindTerms } from './kinds.ts';
+import { dependenciesOf } from '../../diagnosis/routes.ts';
 
 const texts = defineTexts('explain.traffic', {
   onlyOff: {
@@ -56,20 +57,21 @@ const texts = defineTexts('explain.traffic', {
   didRecover: { en: 'Requests to {{names, and}} recovered', ko: '{{names, and}} 요청 복구' },
 });
 
-/** The Services that a visitor's request depends on: its target, what that calls, and DNS. */
-function dependenciesOf(app: Application, target: string): readonly Entry<Service>[] {
-  const calls = app.observed.calls.flatMap(({ source, remote }) => {
-    const service = app.serviceAt(remote);
-    return service ? [{ caller: app.workloadOf(app.podAt(source)), service }] : [];
-  });
-  const named = app.serviceNamed(target);
-  const external = calls.filter(({ caller }) => caller === undefined).map(({ service }) => service);
-  const services = new Set(named ? [named] : external);
-  for (const known of services)
-    for (const { caller, service } of calls)
-      if (caller && app.selectedBy(known).includes(caller)) services.add(service);
-  const dns = app.catalog.get('Service', 'kube-system', 'kube-dns');
-  return dns && services.size > 1 ? [...services, dns] : [...services];
+/** The working Services that a visitor's request depends on: its target, what that calls, and DNS. */
+function servicesBehind(app: Application, target: string): readonly Entry<Service>[] {
+  const fromOutside = app.observed.calls.filter(
+    ({ source, sent }) => sent > 0 && !app.podAt(source),
+  );
+  const entrance =
+    app.serviceNamed(target) ??
+    fromOutside.map(({ remote }) => app.serviceAt(remote)).find(Boolean);
+  if (entrance === undefined) return [];
+  const refs = dependenciesOf(app, entrance);
+  const called = app.catalog
+    .list('Service')
+    .filter((each) => each !== entrance && refs.has(each.ref) && app.endpointsOf(each).length > 0);
+  const dns = called.length > 0 ? app.catalog.get('Service', 'kube-system', 'kube-dns') : undefined;
+  return dns ? [entrance, ...called, dns] : [entrance, ...called];
 }
 
 function findCause(snapshot: Snapshot, services: readonly Entry<Service>[]): Draft | undefined {
@@ -121,7 +123,7 @@ export const traffic = defineExplainer({
   key: ({ data }) => data.state,
   *explain([effect], story) {
     const { state, target, error } = effect.data;
-    const services = dependenciesOf(story.at(justBefore(story.root)).application(), target);
+    const services = servicesBehind(story.at(justBefore(story.root)).application(), target);
     const closeUp = services[0] && ({ name: 'match', ref: services[0].ref } as const);
     if (state === 'failing') {
       const cause = findCause(story.at(effect), services) ?? {
