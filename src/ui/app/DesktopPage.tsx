@@ -179,7 +179,11 @@ function Desk() {
     (useHasThreeColumns() || !isCardNeeded) && drawers.includes('files') && !isEditing;
   const mayHaveCard = cardName !== undefined && (isCardNeeded || !hasFilesAside);
   const hasCard = mayHaveCard && !folded;
-  const tools = drawers.filter((name) => name !== 'files' || !(hasFilesAside || isEditing));
+  // Input stays in one column, editor above terminal, so that the picture has the full height.
+  const hasTerminalAside = hasFilesAside && drawers.includes('terminal');
+  const isElsewhere = (name: Drawer) =>
+    name === 'files' ? hasFilesAside || isEditing : name === 'terminal' && hasTerminalAside;
+  const tools = drawers.filter((name) => !isElsewhere(name));
   const hasTools = tools.length > 0;
   // A story's controls stand in the bar too.
   const hasBar = controls === undefined || controls.has('time') || panel !== undefined;
@@ -236,13 +240,22 @@ function Desk() {
       ),
     },
   ];
+  const input = [
+    { id: 'editor', minSize: 200, content: <Tool name="files" /> },
+    hasTerminalAside && {
+      id: 'editor-terminal',
+      defaultSize: '36%',
+      minSize: 120,
+      content: <Tool name="terminal" />,
+    },
+  ];
   const columns = [
     hasCard && { id: 'card', defaultSize: cardWidth, ...aside, content: card },
     hasFilesAside && {
       id: 'files-aside',
       defaultSize: hasCard ? '31%' : '35%',
       ...aside,
-      content: <Tool name="files" />,
+      content: <Split id="input" orientation="vertical" panes={input} />,
     },
     {
       id: 'stage',
