@@ -69,7 +69,10 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
     await page.locator('#manifest').evaluate((scene: TerrariumScene) => scene.goto(-1));
     await expect(output).toHaveText(/^Error: step: /);
     await expect(page.locator('#scale')).toBeFocused();
-    await page.locator('#manifest').evaluate((scene) => scene.setAttribute('story', 'nope'));
+    await page.locator('#manifest').evaluate((scene) => {
+      scene.replaceChildren();
+      scene.setAttribute('story', 'nope');
+    });
     await page.locator('#next').click();
     await expect(output).toHaveText(/^Error: .*nope.*worker-dies/);
   });
