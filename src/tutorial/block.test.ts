@@ -27,6 +27,11 @@ describe('commands', () => {
       '$ kubectl run a \\ \n>   --image=b\npod/a created',
       ['kubectl run a \\\n  --image=b'],
     ],
+    [
+      'the prompt of a pod',
+      'kubectl exec -it a -- sh\n/ # ls\nbin\nexit',
+      ['kubectl exec -it a -- sh', 'ls', 'exit'],
+    ],
     ['line numbers', '1  ls\n2  pwd', ['ls', 'pwd']],
     ['invisible characters', 'ls\u00a0-l\u0003\r\n', ['ls -l']],
   ])('with %s', (_, text, commands) => {
@@ -59,6 +64,7 @@ test.each<[string, BlockSource]>([
   ['printed variables', { text: 'HOME=/root\nTERM=xterm' }],
   ['another language', { text: 'for a in b:\n  pass', language: 'python' }],
   ['a fragment', { text: 'spec:\n  replicas: 2', intro: 'Change this in web.yaml:' }],
+  ['a workload without containers', { text: manifest.replace('Namespace', 'Deployment') }],
   ['an excerpt', { text: `${manifest}  ...\n`, caption: 'ns.yaml' }],
   ['a stored object', { text: `${manifest}  resourceVersion: "12"\n` }],
   ['announced output', { text: manifest, intro: 'The output looks like this:' }],

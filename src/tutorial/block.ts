@@ -56,6 +56,10 @@ function onlyFileIn(text = ''): string | undefined {
 export function isManifest(text: string): boolean {
   if (text.startsWith('{'))
     return ['apiVersion', 'kind', 'metadata'].every((key) => text.includes(`"${key}"`));
+  const isWorkload = /^kind: *(Pod|Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job) *$/m.test(
+    text,
+  );
+  if (isWorkload && !text.includes('containers')) return false;
   return [/^apiVersion:/m, /^kind:/m, /^(metadata|items):/m].every((key) => key.test(text));
 }
 

@@ -7,7 +7,7 @@ const knownPrograms = new Set(
   brew apt apt-get yum dnf apk sudo systemctl journalctl ssh scp curl wget nslookup dig ping nc ip
   openssl base64 jq yq cat echo printf printenv env export unset alias source cd pwd ls mkdir rm cp
   mv touch chmod tar tee grep sed awk head tail ps id df kill hostname watch sleep vi vim nano sh
-  bash exit for while until if`.split(/\s+/),
+  telnet redis-cli psql chown ln whoami uname bash exit for while until if`.split(/\s+/),
 );
 
 /** `$`, `%`, `user@host:~$`, `[root@host ~]#`, `master $` and busybox's `/ #`. */
@@ -119,13 +119,15 @@ export function findCommands(text: string, isShell: boolean): string[] {
   const commands: string[] = [];
   let isInOutput = false;
   for (let line = rest.shift(); line !== undefined; line = rest.shift()) {
-    if (prompt !== undefined) {
-      const command = afterPrompt(line, prompt);
-      if (command !== undefined) commands.push(takeCommand(command, rest, true));
-      continue;
+    // A block without prompts may still show those of a shell that it opens in a pod.
+    const prompted = afterPrompt(line, prompt ?? shellPrompt);
+    if (prompted !== undefined) {
+      commands.push(takeCommand(prompted, rest, true));
+      isInOutput = true;
     }
-    if (isBlankOrComment(line)) continue;
-    const isKnown: boolean = (!isInOutput || /^\S+ \S/.test(line)) && startsWithKnownProgram(line);
+    if (prompt !== undefined || prompted !== undefined || isBlankOrComment(line)) continue;
+    const isKnown: boolean =
+      (!isInOutput || /^(\S+ \S|exit$)/.test(line)) && startsWithKnownProgram(line);
     const isPlausible = isShell ? looksLikeCommand(line) : /^\w+=["'$`]/.test(line);
     isInOutput = !isKnown && (isInOutput || !isPlausible);
     if (!isInOutput) commands.push(takeCommand(line.trim(), rest, false));

@@ -12,7 +12,7 @@ export interface Placeholder {
 
 const marked = new RegExp(
   [
-    /(?<!<)<\p{L}(?:[\p{L}\w .-]*[\p{L}\w])?>/u,
+    /(?<!<)<\p{L}(?:[\p{L}\w ./|-]*[\p{L}\w])?>/u,
     /(?<=[ /=])[[{][\p{L}\w -]*(?:[Nn]ame|NAME|IP|이름|명)[\]}]/u,
     /(?<=^(?:kubectl|k) [^'"|]*(?<! -- .*)[ /])(?:[A-Z]+[_-])+NAME(?= |$)/u,
   ]
