@@ -192,7 +192,8 @@ export function AppsCanvas({
     x,
     spaces,
   );
-  const { layout, nodes, setDetail } = useAppsLayout(shown, held, toldSpaceOf(spaces, marks));
+  const expanded = focus?.space.isDemo === true ? focus.space.name : toldSpaceOf(spaces, marks);
+  const { layout, nodes, setDetail } = useAppsLayout(shown, held, expanded);
 
   const hasNote =
     explains &&

@@ -60,7 +60,7 @@ export function FrameView({
               {isFolded ? folded : words.open}
             </small>
           </button>
-          {isFolded && space.isDemo === true && page.can.runCommands && (
+          {space.isDemo === true && page.can.runCommands && (
             <button
               type="button"
               className={css.remove}

@@ -49,3 +49,24 @@ it('gives the room that is left to the card that has the most to show', () => {
   // Both addresses are put together from another variable.
   expect(wires).toHaveLength(2);
 });
+
+it('ends arrows with long labels on their Service', () => {
+  const bench = new Workbench();
+  bench.run('kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80');
+  for (const name of ['orders', 'customers', 'invoices'])
+    bench.run(`kubectl create ingress ${name} --rule=/api/v1/internal/${name}=web:80`);
+  for (const detail of ['full', 'compact'] as const) {
+    const { wires } = layOutApps(type, bench.apps().spaces, {
+      room: { width: 1200, height: 600 },
+      detail,
+      isOpen: {},
+    });
+    const hits = wires
+      .filter(({ wire }) => wire.kind === 'route')
+      .map(({ points, target }) => {
+        const x = points.at(-1)?.x ?? 0;
+        return x > target.x && x < target.x + target.width;
+      });
+    expect(hits).toEqual([true, true, true]);
+  }
+});

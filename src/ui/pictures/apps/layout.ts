@@ -279,11 +279,13 @@ function layOutSpace(
 const countWorkloads = ({ nodes }: Space): number =>
   nodes.filter(({ shape }) => shape === 'card').length;
 
+const removeButtonWidth = ({ t, measure }: Typesetting, { isDemo }: Space): number =>
+  isDemo === true ? measure(t('space.remove'), 'tag') + 18 : 0;
+
 function foldedWidth({ t, measure }: Typesetting, space: Space, alert: string | undefined): number {
   const { title, folded } = spaceWords(t, space);
   const status = Math.max(measure(folded, 'small'), measure(alert ?? t('space.unwell'), 'tag'));
-  const button = space.isDemo === true ? measure(t('space.remove'), 'tag') + 18 : 0;
-  return measure(title, 'chip') + status + button + 54;
+  return measure(title, 'chip') + status + removeButtonWidth({ t, measure }, space) + 54;
 }
 
 /**
@@ -331,6 +333,7 @@ function layOutAt(
       ? 0
       : type.measure(spaceWords(type.t, space).title, 'title') +
         110 +
+        removeButtonWidth(type, space) +
         (space.quota === undefined ? 0 : 290);
     const inner = Math.max(
       content.width,
@@ -345,7 +348,10 @@ function layOutAt(
     // The first row may rise into the head, where that leaves the namespace's name free.
     const isClear = content
       .at({ x: (inner - content.width) / 2, y: 0 })
-      .nodes.every(({ x, y }) => y > frame.head || (x > headWidth && space.quota === undefined));
+      .nodes.every(
+        ({ x, y }) =>
+          y > frame.head || (x > headWidth && space.quota === undefined && space.isDemo !== true),
+      );
     const headOfFrame = isClear && content.height > 0 ? 12 : frame.head + 6;
     const head = isBare ? 0 : headOfFrame;
     const look = isBare ? 'bare' : 'open';
