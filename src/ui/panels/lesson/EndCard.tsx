@@ -32,10 +32,9 @@ export function EndCard({
   const endedChapter = chapters.find(({ lessons }) => lessons.at(-1) === lesson.id);
   const nextChapter = chapters.find(({ lessons }) => lessons[0] === after?.id);
   const next = isShared ? lesson : after;
-  const onward =
-    nextChapter === undefined
-      ? t('nextLesson', { title: after?.prose[language]?.title })
-      : t('nextChapter');
+  // The button only has room for the subject, without the subtitle after the colon.
+  const title = after?.prose[language]?.title.split(': ')[0];
+  const onward = nextChapter === undefined ? t('nextLesson', { title }) : t('nextChapter');
   return (
     <>
       <div className={css.body}>
