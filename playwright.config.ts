@@ -2,7 +2,7 @@
 // mean.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findChromium } from './scripts/chromium.ts';
+import { findChromium, withoutToolbar } from './scripts/chromium.ts';
 
 const chromium = findChromium();
 const port = Number(process.env['E2E_PORT'] ?? 4199);
@@ -54,6 +54,7 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        withoutToolbar,
       ],
     },
   },

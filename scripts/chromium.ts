@@ -11,6 +11,34 @@ const usual = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
 ];
 
+/** Chromium renders its own toolbar as web pages, at about 1.5 s of CPU for each test's window. */
+const toolbarFeatures = [
+  'InitialWebUI',
+  'PreloadTopChromeWebUI',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  'WebUIReloadButton',
+  'WebUIToolbar',
+];
+/** Only the last `--disable-features` counts, so ours repeats that of Playwright 1.65. */
+const playwrightFeatures = [
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'ThirdPartyStoragePartitioning',
+];
+export const withoutToolbar = `--disable-features=${[...playwrightFeatures, ...toolbarFeatures].join()}`;
+
 /** Undefined means Playwright's own download. */
 export function findChromium(): string | undefined {
   return process.env['CHROMIUM_PATH'] || usual.find((path) => existsSync(path));
