@@ -3,6 +3,8 @@
 
 /** After a reload the old page may hold its locks a moment longer. */
 const lockTimeoutMs = 500;
+/** A browser that hasn't answered a request by then is treated as refusing it. */
+const answerTimeoutMs = 5000;
 
 const lockName = (id: string): string => `terrarium.cluster.${id}`;
 
@@ -24,21 +26,29 @@ export class Claims {
   }
 
   /** Claims a record. Resolves with false if another tab still has it after `lockTimeoutMs`. */
-  take(id: string): Promise<boolean> {
+  async take(id: string): Promise<boolean> {
     const { locks } = this;
     if (locks === undefined || this.claimed.has(id)) {
       this.add(id);
-      return Promise.resolve(true);
+      return true;
     }
+    // On a busy page the short timeout can fire before even a free lock is granted.
+    if (await this.request(locks, id, { ifAvailable: true })) return true;
+    return this.request(locks, id, { signal: AbortSignal.timeout(lockTimeoutMs) });
+  }
+
+  private request(locks: LockManager, id: string, options: LockOptions): Promise<boolean> {
     return new Promise((resolve) => {
-      const hold = (): Promise<void> =>
-        new Promise((release) => {
+      const deadline = AbortSignal.timeout(answerTimeoutMs);
+      deadline.addEventListener('abort', () => resolve(false));
+      const hold = async (lock: Lock | null): Promise<void> => {
+        if (lock === null || deadline.aborted) return resolve(false);
+        await new Promise<void>((release) => {
           this.claimed.set(id, { count: 1, release });
           resolve(true);
         });
-      locks
-        .request(lockName(id), { signal: AbortSignal.timeout(lockTimeoutMs) }, hold)
-        .catch(() => resolve(false));
+      };
+      locks.request(lockName(id), options, hold).catch(() => resolve(false));
     });
   }
 
