@@ -50,7 +50,8 @@ export function startAutosave(page: Page): void {
   addEventListener('pagehide', () => page.keeper.setVisible(false));
   // WebKit takes the locks from a page in its back/forward cache, so another page may have changed
   // the record since. A reload reads it again, unless that would lose unsaved work.
-  window.addEventListener('pageshow', ({ persisted }) => {
+  addEventListener('pageshow', (event) => {
+    const { persisted } = event as PageTransitionEvent;
     const { recordId, unsaved } = page.keeper.state;
     if (!persisted || recordId === undefined || unsaved.size > 0) return;
     page.keeper.stopWriting();
