@@ -137,11 +137,14 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
     { timeout: 60_000 },
   );
   await expect(page.locator('[data-lessons]')).toHaveCSS('display', 'none');
-  await terrarium.panel('files');
-  await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });
 
   await openDialog(terrarium);
   await page.getByRole('textbox', { name: 'Name' }).fill('민지 <b>');
   await page.goto(await page.locator('[data-share-text="report"]').inputValue());
   await expect(page.getByRole('row', { name: /민지 <b> Done/ })).toBeVisible();
+
+  // The lesson hides the editor, so open it on a plain cluster.
+  await page.goto(new URL('?preset=single', page.url()).href);
+  await terrarium.panel('files');
+  await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });
 });
