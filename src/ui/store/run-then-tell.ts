@@ -1,5 +1,6 @@
 // Runs a scripted command so that its output appears before its story pauses the cluster.
 import type { HomeFile } from '#actions/command.ts';
+import { splitScript } from '#tutorial/commands.ts';
 import type { Page } from './page.ts';
 import { leaveStory, tell } from './telling.ts';
 import type { EventId } from './types.ts';
@@ -27,6 +28,9 @@ export async function runToEnd(page: Page, line: string, file?: HomeFile): Promi
   return event;
 }
 
-export async function runThenTell(page: Page, line: string): Promise<void> {
-  tell(page, await runToEnd(page, line));
+/** Runs the commands of a script in order, and opens the story of the last one. */
+export async function runThenTell(page: Page, script: string): Promise<void> {
+  let root: EventId | undefined;
+  for (const line of splitScript(script)) root = await runToEnd(page, line);
+  if (root !== undefined) tell(page, root);
 }
