@@ -10,22 +10,22 @@ import parts from './parts.module.css';
 
 const texts = defineTexts('choice', {
   asksBoth: {
-    en: 'asks for {{cpu}} CPU and {{memory}} of memory',
+    en: 'requests {{cpu}} CPU and {{memory}} of memory',
     ko: 'CPU {{cpu}}, 메모리 {{memory}} 요청',
   },
-  asksCpu: { en: 'asks for {{cpu}} CPU', ko: 'CPU {{cpu}} 요청' },
-  asksMemory: { en: 'asks for {{memory}} of memory', ko: '메모리 {{memory}} 요청' },
-  asksNothing: { en: 'asks for no CPU or memory', ko: 'CPU와 메모리 요청 없음' },
+  asksCpu: { en: 'requests {{cpu}} CPU', ko: 'CPU {{cpu}} 요청' },
+  asksMemory: { en: 'requests {{memory}} of memory', ko: '메모리 {{memory}} 요청' },
+  asksNothing: { en: 'requests no CPU or memory', ko: 'CPU와 메모리 요청 없음' },
   node: { en: 'Node', ko: '노드' },
-  fits: { en: 'Does it fit?', ko: '들어갈 수 있나?' },
-  best: { en: 'Which is best?', ko: '어디가 가장 좋은가?' },
+  fits: { en: 'Filtering', ko: '들어갈 수 있나?' },
+  best: { en: 'Scoring', ko: '어디가 가장 좋은가?' },
   freeCpu: { en: '{{free}} of {{all}} CPUs free', ko: 'CPU {{all}}개 중 {{free}}개 남음' },
   freeMemory: { en: '{{free}} of {{all}} free', ko: '메모리 {{all}} 중 {{free}} 남음' },
-  controlPlane: { en: 'tainted: kept for the control plane', ko: '테인트: 컨트롤 플레인 전용' },
-  unreachable: { en: 'tainted: it does not answer', ko: '테인트: 응답 없음' },
+  controlPlane: { en: 'tainted: control plane only', ko: '테인트: 컨트롤 플레인 전용' },
+  unreachable: { en: 'tainted: unreachable', ko: '테인트: 응답 없음' },
   tainted: { en: 'tainted: {{taint}}', ko: '테인트: {{taint}}' },
   chosen: { en: 'chosen', ko: '선택' },
-  drawn: { en: 'drawn by lot', ko: '추첨으로 선택' },
+  drawn: { en: 'won the tie', ko: '추첨으로 선택' },
   only: { en: 'the only one that fits', ko: '들어갈 수 있는 유일한 노드' },
   moreFit: {
     en: '{{count}} more fit, and none scores higher.',
@@ -53,12 +53,12 @@ const texts = defineTexts('choice', {
 });
 
 const pluginTexts = defineTexts('choice.plugin', {
-  NodeResourcesFit: { en: 'free room', ko: '남은 자리' },
+  NodeResourcesFit: { en: 'free resources', ko: '남은 자리' },
   NodeResourcesBalancedAllocation: { en: 'balance', ko: '균형' },
-  PodTopologySpread: { en: 'spreads the pods', ko: '파드 분산' },
+  PodTopologySpread: { en: 'topology spread', ko: '파드 분산' },
   ImageLocality: { en: 'has the image', ko: '이미지 보유' },
-  NodeAffinity: { en: 'preferred node', ko: '선호하는 노드' },
-  InterPodAffinity: { en: 'preferred neighbours', ko: '선호하는 이웃' },
+  NodeAffinity: { en: 'node affinity', ko: '선호하는 노드' },
+  InterPodAffinity: { en: 'pod affinity', ko: '선호하는 이웃' },
   TaintToleration: { en: 'no soft taint', ko: '약한 테인트 없음' },
 });
 

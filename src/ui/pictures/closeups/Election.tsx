@@ -21,7 +21,7 @@ import parts from './parts.module.css';
 const roles = defineTexts('election.role', {
   leader: { en: 'leader', ko: '리더' },
   follower: { en: 'follower', ko: '팔로워' },
-  'pre-candidate': { en: 'asks around', ko: '미리 물어보는 중' },
+  'pre-candidate': { en: 'pre-candidate', ko: '미리 물어보는 중' },
   candidate: { en: 'candidate', ko: '후보' },
   learner: { en: 'learner', ko: '러너' },
 });
@@ -34,7 +34,7 @@ const texts = defineTexts('election', {
   voteForMe: { en: 'Vote for me', ko: '뽑아 주세요' },
   yes: { en: 'Yes', ko: '좋아요' },
   no: { en: 'No', ko: '안 돼요' },
-  heartbeat: { en: 'I lead', ko: '내가 리더' },
+  heartbeat: { en: 'Heartbeat', ko: '내가 리더' },
   preVotes: { en: 'Could {{name}} win?', ko: '{{name, 이}} 이길 수 있을까?' },
   votes: { en: 'Votes for {{name}}', ko: '{{name, 이}} 받은 표' },
   together: { en: 'With the leader', ko: '리더와 함께' },
@@ -49,7 +49,7 @@ const texts = defineTexts('election', {
     ko: '{{total}} 중 {{count}} 실행 중. 리더가 되려면 {{needed}}표',
   },
   logs: { en: 'The end of each log', ko: '각 로그의 끝' },
-  unread: { en: 'out of reach', ko: '알 수 없음' },
+  unread: { en: 'unreachable', ko: '알 수 없음' },
   behind: { en: '{{count}} behind', ko: '{{count}}개 뒤처짐' },
 });
 

@@ -21,7 +21,7 @@ const texts = defineTexts('lease', {
   holder: { en: 'held by {{holder}}', ko: '{{holder, 이}} 보유' },
   free: { en: 'held by nobody', ko: '보유자 없음' },
   expired: {
-    en: 'not renewed in time: anybody may take it',
+    en: 'expired: any instance can take it',
     ko: '제때 갱신되지 않아 누구나 가져갈 수 있어요',
   },
   lasts: {

@@ -11,7 +11,7 @@ const kindTexts = defineTexts('rollout.kind', {
   ready: { en: 'new, ready', ko: '새 버전, 준비됨' },
   oldUnready: { en: 'old, not ready', ko: '이전 버전, 준비 안 됨' },
   starting: { en: 'new, starting', ko: '새 버전, 시작 중' },
-  planned: { en: 'new, asked for', ko: '새 버전, 요청됨' },
+  planned: { en: 'new, requested', ko: '새 버전, 요청됨' },
   leaving: { en: 'old, to be removed', ko: '이전 버전, 삭제 예정' },
   failing: { en: 'new, failing', ko: '새 버전, 실패' },
 });
