@@ -26,6 +26,8 @@ const maxSteps = 26;
 const maxGroupsOfMechanism = 5;
 /** How long a command that is still running may be silent. Its next request reopens the story. */
 const commandPatienceMs = 35_000;
+/** These name no workload, but the story of each workload needs them. */
+const sharedByWorkloads = ['controller.decided', 'containerd.pulled', 'shell.done'];
 const creationBeats = ['request', 'etcd', 'controllers', 'scheduler', 'kubelet', 'ready'];
 
 const createsWorkload = ({ actor, data }: Effect): boolean =>
@@ -95,8 +97,8 @@ export class Narrator {
   /** Adds the effect to the story's context. Returns false if it is not this story's subject. */
   private take(effect: Effect): boolean {
     const { actor, object = '', workload, data } = effect;
-    if (this.part !== undefined && workload !== this.part.object)
-      if (data.type !== 'controller.decided' && data.type !== 'shell.done') return false;
+    const isOthers = this.part !== undefined && workload !== this.part.object;
+    if (isOthers && !sharedByWorkloads.includes(data.type)) return false;
     const { namespace } = parseRef(object);
     if (actor === 'user') this.namespaces.add(namespace);
     const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
@@ -145,8 +147,7 @@ export class Narrator {
     const drafts = this.explain(siblings);
     if (drafts.length > 0) this.told.set(id, { ...siblings, step: this.steps.length + 1 });
     for (const [index, draft] of drafts.entries()) {
-      const earliestMs = this.steps.at(-1)?.atMs ?? 0;
-      const step = toStep(`${id}#${index}`, explainer.beat, draft, group, earliestMs);
+      const step = toStep(`${id}#${index}`, explainer.beat, draft, group);
       this.steps.push(step);
       this.drafts.push(draft);
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));

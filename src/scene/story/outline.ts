@@ -7,6 +7,9 @@ export const pauseMs = 250;
 /** A large rollout has no pauses, and its first step shouldn't wait for its end. */
 const longestBurstMs = 1000;
 
+/** After a longer gap, the same effect is the next round of a rollout, and not a sibling. */
+const siblingGapMs = 150;
+
 /** Where the burst that starts at index `from` ends, and the time at which that is certain. */
 export function findBurst(effects: readonly Pick<Effect, 'atMs'>[], from: number) {
   const limitMs = (effects[from]?.atMs ?? 0) + longestBurstMs;
@@ -34,16 +37,22 @@ export function groupSiblings(
   fallback: Explainer,
   story: StoryContext,
 ): readonly Siblings[] {
-  const found = new Map<string, Siblings & { readonly group: [Effect, ...Effect[]] }>();
+  const all: Siblings[] = [];
+  const latest = new Map<string, [Effect, ...Effect[]]>();
   for (const effect of burst) {
     const accepts = (each: Explainer) =>
       each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);
     const matching = explainers.filter(accepts);
     for (const explainer of matching.length > 0 ? matching : [fallback].filter(accepts)) {
       const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}`;
-      const known = found.get(id);
-      if (known === undefined) found.set(id, { id, explainer, group: [effect] });
-      else known.group.push(effect);
+      const known = latest.get(id);
+      if (known !== undefined && effect.atMs - lastOf(known).atMs < siblingGapMs) {
+        known.push(effect);
+        continue;
+      }
+      const group: [Effect] = [effect];
+      latest.set(id, group);
+      all.push({ id, explainer, group });
     }
   }
   // kubectl is still sending objects while the controllers work on the first. Telling that in strict
@@ -57,5 +66,5 @@ export function groupSiblings(
     const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));
     return (explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0])).event;
   };
-  return [...found.values()].sort((a, b) => rankOf(a) - rankOf(b) || positionOf(a) - positionOf(b));
+  return all.sort((a, b) => rankOf(a) - rankOf(b) || positionOf(a) - positionOf(b));
 }

@@ -49,13 +49,12 @@ function arrowsOf(effect: Effect): readonly Letter[] {
   return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
 }
 
-/** Steps never go back in time, so none is shown before `earliestMs`. */
+/** The map and the close-up both show the step's own moment. Concurrent steps may be a few ms out of order. */
 export function toStep(
   id: string,
   beat: string,
   draft: Draft,
   group: Group,
-  earliestMs: number,
 ): StoryStep {
   const { sentence, about, closeUp, at = lastOf(group), letters = arrowsOf(group[0]) } = draft;
   const involved = group.slice(0, maxHighlighted).flatMap((effect) => {
@@ -66,13 +65,13 @@ export function toStep(
   return {
     id,
     event: at.event,
-    atMs: Math.max(at.atMs, earliestMs),
+    atMs: at.atMs,
     beat: draft.beat ?? beat,
     sentence,
     about,
     closeUp,
     highlighted: [...new Set([...(draft.highlighted ?? involved), ...ends])],
     letters,
-    details: draft.details?.map((each, index) => toStep(`${id}.${index}`, beat, each, group, 0)),
+    details: draft.details?.map((each, index) => toStep(`${id}.${index}`, beat, each, group)),
   };
 }

@@ -22,7 +22,7 @@ it('tells the same story for each spelling of a command', () => {
   const [first, ...others] = [
     'kubectl delete pods -l app=cart -n shop',
     'kubectl -n shop get pods -o name | grep cart | xargs kubectl delete',
-    'true && kubectl --selector app=cart delete po',
+    'true && kubectl delete --selector app=cart po',
   ].map((line) => {
     const bench = openShop('default', 1);
     return bench

@@ -160,6 +160,7 @@ export class EffectLog {
       case 'kubelet.container-started':
       case 'kubelet.mount-failed':
       case 'kubelet.pull-failed':
+      case 'kubelet.pulling':
       case 'kubelet.rejected':
       case 'kubelet.sandbox-created':
       case 'kubelet.sandbox-failed':

@@ -59,13 +59,12 @@ export function plainEffect(event: TraceEvent, data = event.data as EffectData):
 }
 
 /** As `plainEffect`, with the pod that the event is about, if any. */
-export function tracedEffect({ trace, keys }: Sources, event: TraceEvent): Effect {
-  const named =
-    event.data.type === 'containerd.pulled' ? findCause(trace, event.id, 'kubelet.pulling') : event;
-  if (named === undefined || !('pod' in named.data)) return plainEffect(event);
-  const pod = lastStored(keys, `/registry/pods/${named.data.pod}`) as Pod | undefined;
+export function tracedEffect({ keys }: Sources, event: TraceEvent): Effect {
+  const { data } = event;
+  if (!('pod' in data)) return plainEffect(event);
+  const pod = lastStored(keys, `/registry/pods/${data.pod}`) as Pod | undefined;
   if (pod?.metadata === undefined) return plainEffect(event);
-  const object = `Pod/${named.data.pod}`;
+  const object = `Pod/${data.pod}`;
   return { ...plainEffect(event), object, pod, workload: workloadOf(keys, pod) };
 }
 

@@ -16,7 +16,7 @@ import { replicaCount, statefulPods, daemonPods, ownership } from './replicas.ts
 import { jobProgress, jobEnd, cronSchedule, cronRun } from './jobs.ts';
 import { newClaim, provisioning, binding, volumePhase } from './storage.ts';
 import { scheduling, unschedulable, preemption, nodeScaleUp } from './scheduling.ts';
-import { podSetup, containerStart, podReady, startFailure } from './pod-start.ts';
+import { podSetup, imagePull, containerStart, podReady, startFailure } from './pod-start.ts';
 import { configChange, volumeRefresh, configInjection } from './configuration.ts';
 import {
   probeFailure,
@@ -85,6 +85,7 @@ export const explainers: readonly Explainer[] = [
   preemption,
   nodeScaleUp,
   podSetup,
+  imagePull,
   containerStart,
   podReady,
   startFailure,

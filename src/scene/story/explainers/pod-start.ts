@@ -13,11 +13,12 @@ import {
   keyOf,
   nameOf,
   objectsOf,
-  offerKubectl,
+  offerKubectl, type StoryContext,
 } from '../explainer.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
 import { actorThing, apiServerThing, arrow } from '../step.ts';
 import { machineThing, partThing, podThing } from '../story.ts';
+import { isSameImage } from '#wire/image-name.ts';
 
 const texts = defineTexts('explain.pod-start', {
   sees: {
@@ -160,9 +161,7 @@ export const podSetup = defineExplainer({
   on: [
     'kubelet.pod-seen',
     'kubelet.volumes-mounted',
-    'kubelet.sandbox-created',
-    'containerd.pulled',
-  ],
+    'kubelet.sandbox-created'],
   beat: 'kubelet',
   matches: isFollowed,
   key: ({ data }) => data.type,
@@ -205,16 +204,32 @@ export const podSetup = defineExplainer({
         about: texts.aboutSandbox(),
         highlighted: [...inRuntime(effect), partThing(place.machine, 'calico-node')],
       };
-    } else if (!data.isCached) {
-      const image = shortImage(data.image);
-      const letters = [arrow(machineThing(data.registry), actorThing(effect), image)];
-      yield {
-        ...step,
-        letters,
-        sentence: texts.pulls({ image, registry: data.registry }),
-        about: texts.aboutImage(),
-      };
     }
+  },
+});
+
+/** The runtime doesn't know which pod an image is for, so this looks for the kubelet's request. */
+const findPullRequest = ({ data, place }: Effect<'containerd.pulled'>, story: StoryContext) =>
+  effectsOf(story.effects, 'kubelet.pulling').find(
+    (each) => isFollowed(each, story) && each.place.machine === place.machine && isSameImage(each.data.image, data.image),
+  );
+
+export const imagePull = defineExplainer({
+  name: 'image-pull',
+  on: ['containerd.pulled'],
+  beat: 'kubelet',
+  matches: (effect, story) => !effect.data.isCached && findPullRequest(effect, story) !== undefined,
+  *explain([effect], story) {
+    const request = findPullRequest(effect, story) ?? effect;
+    const { registry } = effect.data;
+    const image = shortImage(effect.data.image);
+    yield {
+      sentence: texts.pulls({ image, registry }),
+      about: texts.aboutImage(),
+      closeUp: startOf(request),
+      highlighted: inRuntime(request),
+      letters: [arrow(machineThing(registry), actorThing(effect), image)],
+    };
   },
 });
 

@@ -154,6 +154,10 @@ const isEmptied = (effect: Effect<'write'>) =>
     ({ conditions }) => conditions?.ready === false,
   );
 
+/** A faster sibling's endpoint shouldn't interrupt the followed pod's start. */
+const isStillStarting = ({ event }: Effect, { followed, effects }: StoryContext): boolean =>
+  followed.pod !== undefined && !effects.some((each) => each.object === followed.pod && each.event < event && isReady(each.pod));
+
 const endsOutage = ({ object, event }: Effect, { effects }: StoryContext): boolean =>
   effectsOf(effects, 'write').some(
     (each) =>
@@ -177,10 +181,7 @@ const endpoints = (change: 'added' | 'removed') =>
       const { pod } = story.followed;
       const podsOf = (effect: Effect<'write'>) => endpointChange(effect)[change].map(shortPod);
       const followed = group.find((each) => podsOf(each).includes(nameOf(pod)));
-      const isStarting =
-        pod !== undefined &&
-        !story.effects.some((each) => each.object === pod && isReady(each.pod));
-      if (change === 'added' && isStarting) return;
+      if (change === 'added' && isStillStarting(lastOf(group), story)) return;
       const emptied = group.find(isEmptied);
       const shown = followed ?? emptied ?? group[0];
       const { workload: ref = '' } = shown;
@@ -217,12 +218,7 @@ export const proxyRules = defineExplainer({
   isToldAtEnd: true,
   beat: 'service',
   *explain(group, story) {
-    const { pod } = story.followed;
-    if (
-      pod !== undefined &&
-      !story.effects.some((each) => each.object === pod && isReady(each.pod))
-    )
-      return;
+    if (isStillStarting(lastOf(group), story)) return;
     const routed = group
       .flatMap(({ data }) => Object.entries(data.backends))
       .filter(([, backends]) => backends.length > 0);

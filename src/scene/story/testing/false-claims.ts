@@ -58,6 +58,8 @@ export class Witness {
     if (model === undefined) return [`its close-up ${closeUp.name} is empty`];
     const faults = this.faults.filter((fault) => fault.atMs <= atMs);
     return findFalseValues(model, {
+      keys: this.bench.live.scene.keys,
+      users: ['kubernetes-admin', 'jane'],
       before: this.catalogAt(atMs - 1),
       now: this.catalogAt(atMs),
       soon: this.catalogAt(atMs + 300),

@@ -8,11 +8,15 @@ import { valueAt } from '../../apps/relations.ts';
 import type { CloseUp } from '../../closeups/close-up.ts';
 import type { PodTile } from '../../closeups/pod-tile.ts';
 import { shortMachine, shortPod } from '../names.ts';
+import type { KeyStore } from '../../key-store.ts';
 
 export interface Truth {
   /** The stored objects at the step, and a moment later, when its own write has been committed. */
   readonly now: Catalog;
   readonly soon: Catalog;
+  readonly keys: KeyStore;
+  /** Those as whom the command may have run. */
+  readonly users: readonly string[];
   /** A millisecond earlier. `now` also holds the writes that follow the step in its millisecond. */
   readonly before: Catalog;
   readonly off: readonly string[];
@@ -46,10 +50,10 @@ const leaderTerms = ({ members }: ElectionModel) =>
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iterable<Claim> {
+function* claimsOf(model: CloseUp, { before, now, soon, off, cut, keys, users }: Truth): Iterable<Claim> {
   const both = <T>(read: (catalog: Catalog) => T) => [read(now), read(soon)];
   const stored = (catalog: Catalog, kind: string, name: string) =>
-    catalog.find(`${kind}/default/${name}`)?.object;
+    catalog.list(kind).find((each) => each.name === name)?.object;
   for (const { key, name, node, state } of tilesIn(model)) {
     const pods = both((catalog) => podOf(catalog, key));
     yield [`name of ${key}`, name, ...pods.map((pod) => pod && shortPod(pod.metadata.name ?? ''))];
@@ -65,8 +69,8 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iter
   }
   switch (model.name) {
     case 'request':
-      if (model.user !== undefined) yield ['user', model.user.name, 'kubernetes-admin'];
-      if (model.refusal !== undefined && model.verb === 'create')
+      if (model.user !== undefined && model.client === 'kubectl') yield ['user', model.user.name, ...users];
+      if (model.refusal !== undefined && model.refusal.code < 500 && model.refusal.code !== 409 && model.verb === 'create')
         yield ['a refused object', stored(soon, model.kind, model.objectName), undefined];
       if (model.refusal !== undefined || model.verb !== 'create') return;
       for (const { path, field, text } of model.lines) {
@@ -81,7 +85,7 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iter
       const owner = model.owners.find(({ kind }) => kind === model.controller);
       if (model.controller === 'Deployment' && model.unit === 'replicas') {
         const replicas = (catalog: Catalog) =>
-          catalog.get('Deployment', 'default', owner?.name ?? '')?.object.spec.replicas;
+          catalog.list('Deployment').find(({ name }) => name === owner?.name)?.object.spec.replicas;
         yield ['wanted', model.wanted, ...both(replicas)];
       }
       if (model.controller !== 'ReplicaSet' || owner === undefined) return;
@@ -154,7 +158,7 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iter
       const service = now.list('Service').find(({ name }) => name === model.service);
       yield [
         'cluster IP',
-        model.clusterIP,
+        model.clusterIP ?? 'None',
         (service?.object as Service | undefined)?.spec?.clusterIP,
       ];
       const { ports = [], selector = {} } = service?.object.spec ?? {};
@@ -170,7 +174,8 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iter
           .map((pair) => pair.join('='))
           .join(),
       ];
-      yield ['nodes', model.rules.ofNodes, now.list('Node').length];
+      if (model.focus === 'rules' && off.length + cut.length === 0)
+        yield ['nodes', model.rules.ofNodes, now.list('Node').length];
       for (const { pod, endpoint } of model.selected.shown) {
         if (endpoint === undefined) continue;
         yield [pod.key, endpoint.address, podOf(now, pod.key)?.status?.podIP];
@@ -192,14 +197,9 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut }: Truth): Iter
         model.revision !== undefined &&
         model.entry?.kind === 'Deployment'
       ) {
-        const { kind, name } = model.entry;
-        const version = Number(stored(soon, kind, name)?.metadata.resourceVersion);
-        yield [
-          `revision ${model.revision} of ${name}, now at ${version}`,
-          model.revision <= version,
-          true,
-        ];
-        yield ['key', model.entry.key, `/registry/deployments/default/${name}`];
+        const { kind, name, key } = model.entry;
+        yield [`revision of ${name}`, model.revision, ...keys.versions(key).map(({ revision }) => revision)];
+        yield ['key', key, `/registry/deployments/${stored(soon, kind, name)?.metadata.namespace}/${name}`];
       }
       if (model.name === 'write' && model.isCommitted) {
         const copies = model.members.filter(({ hasEntry }) => hasEntry).length;
