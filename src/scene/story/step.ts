@@ -50,12 +50,7 @@ function arrowsOf(effect: Effect): readonly Letter[] {
 }
 
 /** The map and the close-up both show the step's own moment. Concurrent steps may be a few ms out of order. */
-export function toStep(
-  id: string,
-  beat: string,
-  draft: Draft,
-  group: Group,
-): StoryStep {
+export function toStep(id: string, beat: string, draft: Draft, group: Group): StoryStep {
   const { sentence, about, closeUp, at = lastOf(group), letters = arrowsOf(group[0]) } = draft;
   const involved = group.slice(0, maxHighlighted).flatMap((effect) => {
     const refs = [effect.object, effect.workload].filter((ref) => ref !== undefined);

@@ -13,7 +13,8 @@ import {
   keyOf,
   nameOf,
   objectsOf,
-  offerKubectl, type StoryContext,
+  offerKubectl,
+  type StoryContext,
 } from '../explainer.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
 import { actorThing, apiServerThing, arrow } from '../step.ts';
@@ -158,10 +159,7 @@ const inRuntime = (effect: Effect) => [
 
 export const podSetup = defineExplainer({
   name: 'pod-setup',
-  on: [
-    'kubelet.pod-seen',
-    'kubelet.volumes-mounted',
-    'kubelet.sandbox-created'],
+  on: ['kubelet.pod-seen', 'kubelet.volumes-mounted', 'kubelet.sandbox-created'],
   beat: 'kubelet',
   matches: isFollowed,
   key: ({ data }) => data.type,
@@ -211,7 +209,10 @@ export const podSetup = defineExplainer({
 /** The runtime doesn't know which pod an image is for, so this looks for the kubelet's request. */
 const findPullRequest = ({ data, place }: Effect<'containerd.pulled'>, story: StoryContext) =>
   effectsOf(story.effects, 'kubelet.pulling').find(
-    (each) => isFollowed(each, story) && each.place.machine === place.machine && isSameImage(each.data.image, data.image),
+    (each) =>
+      isFollowed(each, story) &&
+      each.place.machine === place.machine &&
+      isSameImage(each.data.image, data.image),
   );
 
 export const imagePull = defineExplainer({

@@ -156,7 +156,8 @@ const isEmptied = (effect: Effect<'write'>) =>
 
 /** A faster sibling's endpoint shouldn't interrupt the followed pod's start. */
 const isStillStarting = ({ event }: Effect, { followed, effects }: StoryContext): boolean =>
-  followed.pod !== undefined && !effects.some((each) => each.object === followed.pod && each.event < event && isReady(each.pod));
+  followed.pod !== undefined &&
+  !effects.some((each) => each.object === followed.pod && each.event < event && isReady(each.pod));
 
 const endsOutage = ({ object, event }: Effect, { effects }: StoryContext): boolean =>
   effectsOf(effects, 'write').some(

@@ -50,7 +50,10 @@ const leaderTerms = ({ members }: ElectionModel) =>
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-function* claimsOf(model: CloseUp, { before, now, soon, off, cut, keys, users }: Truth): Iterable<Claim> {
+function* claimsOf(
+  model: CloseUp,
+  { before, now, soon, off, cut, keys, users }: Truth,
+): Iterable<Claim> {
   const both = <T>(read: (catalog: Catalog) => T) => [read(now), read(soon)];
   const stored = (catalog: Catalog, kind: string, name: string) =>
     catalog.list(kind).find((each) => each.name === name)?.object;
@@ -69,14 +72,21 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut, keys, users }:
   }
   switch (model.name) {
     case 'request':
-      if (model.user !== undefined && model.client === 'kubectl') yield ['user', model.user.name, ...users];
-      if (model.refusal !== undefined && model.refusal.code < 500 && model.refusal.code !== 409 && model.verb === 'create')
+      if (model.user !== undefined && model.client === 'kubectl')
+        yield ['user', model.user.name, ...users];
+      if (
+        model.refusal !== undefined &&
+        model.refusal.code < 500 &&
+        model.refusal.code !== 409 &&
+        model.verb === 'create'
+      )
         yield ['a refused object', stored(soon, model.kind, model.objectName), undefined];
       if (model.refusal !== undefined || model.verb !== 'create') return;
       for (const { path, field, text } of model.lines) {
         const steps = path.split(/[.[\]]+/).filter(Boolean);
         const value = valueAt(stored(soon, model.kind, model.objectName), steps);
-        const drawn = text.slice(text.indexOf(`${field}:`) + field.length + 2);
+        const drawn = text.replace(/^- /, '').replace(`${field}: `, '');
+        if (drawn.endsWith('…')) continue;
         if (typeof value === 'number' || typeof value === 'string')
           yield [path, drawn, String(value), JSON.stringify(value)];
       }
@@ -198,8 +208,16 @@ function* claimsOf(model: CloseUp, { before, now, soon, off, cut, keys, users }:
         model.entry?.kind === 'Deployment'
       ) {
         const { kind, name, key } = model.entry;
-        yield [`revision of ${name}`, model.revision, ...keys.versions(key).map(({ revision }) => revision)];
-        yield ['key', key, `/registry/deployments/${stored(soon, kind, name)?.metadata.namespace}/${name}`];
+        yield [
+          `revision of ${name}`,
+          model.revision,
+          ...keys.versions(key).map(({ revision }) => revision),
+        ];
+        yield [
+          'key',
+          key,
+          `/registry/deployments/${stored(soon, kind, name)?.metadata.namespace}/${name}`,
+        ];
       }
       if (model.name === 'write' && model.isCommitted) {
         const copies = model.members.filter(({ hasEntry }) => hasEntry).length;
