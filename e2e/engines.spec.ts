@@ -66,7 +66,9 @@ const textOf = (selector: string) =>
 
 /** Waits for the cluster, and opens the terminal if it is closed. */
 async function openTerminal(): Promise<void> {
-  await find('[data-run="live"]');
+  // A page from the back/forward cache is inert until it has reloaded, which can interrupt a script.
+  const isReady = `document.querySelector('body:not([inert]) [data-run="live"]') !== null`;
+  await expect.poll(() => evaluate(isReady).catch(() => false)).toBe(true);
   const isOpen = await evaluate(
     `[...document.querySelectorAll('[aria-pressed="true"]')].some((each) => each.innerText.trim() === 'Terminal')`,
   );

@@ -55,6 +55,7 @@ export function startAutosave(page: Page): void {
     const { recordId, unsaved } = page.keeper.state;
     if (!persisted || recordId === undefined || unsaved.size > 0) return;
     page.keeper.stopWriting();
+    document.body.inert = true;
     location.reload();
   });
   addEventListener('beforeunload', (event) => {
