@@ -1,12 +1,8 @@
 // The visitors' requests over time, for the close-ups that draw them.
 import { ofType, type Snapshot } from './snapshot.ts';
+import type { VisitorBucket } from './visitor-bucket.ts';
 
-/** The requests that ended in the `widthMs` from `fromMs` on. */
-export interface VisitorBucket {
-  readonly fromMs: number;
-  readonly ok: number;
-  readonly failed: number;
-}
+export type { VisitorBucket };
 
 /** Buckets without a request are left out. */
 export function visitorBuckets(

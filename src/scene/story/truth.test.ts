@@ -7,8 +7,9 @@ import { findFalseClaims } from './testing/false-claims.ts';
 import { say } from './testing/words.ts';
 import { findFalseLiveValues } from './testing/false-live-values.ts';
 import { findGaps, openShop } from './testing/coverage.ts';
+import { seedsFrom } from '#test/testing/seeds.ts';
 
-const seeds = Array.from({ length: Number(process.env['STORY_SEEDS'] ?? 6) }, (_, at) => at + 1);
+const seeds = seedsFrom('STORY_SEEDS', 6);
 
 it.each(seeds)('the stories of seed %i say nothing false', (seed) =>
   expect([...findFalseClaims(seed)]).toEqual([]),
