@@ -431,6 +431,9 @@ function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
     case 'net.opened':
     case 'net.closed':
     case 'net.failed':
+    case 'net.unanswered':
+    case 'kubectl.parsed':
+    case 'output.redirected':
     case 'net.listening':
     case 'kubelet.usage':
     case 'workload.called':

@@ -20,7 +20,7 @@ export function makeLandmark(live: LiveRun, atMs: number, told: ToldStep | undef
 }
 
 export interface Arrival {
-  /** Where the story opens: at the named step, or at its first if that step did not come. */
+  /** Where the story opens: at the named step, or else at the last one before the link's moment. */
   readonly told: ToldStep | undefined;
   /** The run has not come to the named step, but it still may. */
   readonly isStepAhead: boolean;
@@ -53,8 +53,15 @@ export function findLandmark(
       differs: true,
     };
   const step = stepsThatTell(story.steps, place.tells)[place.repeat];
-  if (step === undefined)
-    return { told: { root: story.root, step: 1 }, isStepAhead: !story.isOver, differs: true };
+  if (step === undefined) {
+    // Another release may tell the same run in other steps. The link's moment still holds.
+    const reached = story.steps.findLastIndex((each) => each.atMs <= atMs) + 1;
+    return {
+      told: { root: story.root, step: Math.max(1, reached) },
+      isStepAhead: !story.isOver,
+      differs: differsAt(atMs),
+    };
+  }
   return {
     told: { root: story.root, step: story.steps.indexOf(step) + 1 },
     isStepAhead: false,

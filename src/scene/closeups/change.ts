@@ -83,9 +83,22 @@ export function diffFields(
       isList && at === 0 ? { ...line, text: `-${line.text.slice(1)}` } : line,
     );
   });
+  if (key === 'emptyDir' && lines.length === 0)
+    return [{ sign: after ? '+' : '-', path, text: 'emptyDir: {}' }];
   if (key === undefined || lines.length === 0) return lines;
   const indented = lines.map((line) => ({ ...line, text: `${isList ? '' : '  '}${line.text}` }));
   return [{ sign: '', path, text: `${key}:` }, ...indented];
+}
+
+/** The lines within a field, moved to the left margin. */
+function linesOfField(lines: readonly DiffLine[], field: string): readonly DiffLine[] {
+  let margin = 0;
+  return lines
+    .filter(({ path }) => path.includes(field))
+    .map((line) => {
+      if (line.path.at(-1) === field) margin = line.text.indexOf(field);
+      return { ...line, text: line.text.slice(margin) };
+    });
 }
 
 function relationsOf(
@@ -114,7 +127,7 @@ function relationsOf(
 
 export function changeModel(
   now: Snapshot,
-  { key, event, actor }: SubjectOf<'change'>,
+  { key, event, actor, field }: SubjectOf<'change'>,
 ): ChangeModel {
   const snapshot = now.at(Infinity, event);
   const versions = snapshot.versionsOf<ApiObject>(key);
@@ -135,8 +148,9 @@ export function changeModel(
       before: shortList(was[relation]),
       after: shortList(is[relation]),
     }))
-    .filter((each) => each.before !== '' || each.after !== '');
-  const lines = diffFields(before, after, kind === 'Secret');
+    .filter((each) => each.before !== each.after && field === undefined);
+  const all = diffFields(before, after, kind === 'Secret');
+  const lines = field === undefined ? all : linesOfField(all, field);
   const isContent = ({ path }: DiffLine) => path[0] !== 'metadata' && path[0] !== 'status';
   return {
     name: 'change',

@@ -293,6 +293,14 @@ function latestPath(snapshot: Snapshot, ref: Ref) {
 function partsOf(snapshot: Snapshot, subject: SubjectOf<'path'>) {
   if ('call' in subject) return callPath(snapshot, subject.call);
   if ('ref' in subject) return latestPath(snapshot, subject.ref);
+  if ('through' in subject) {
+    const machine = shortMachine(subject.machine);
+    return {
+      lookups: [],
+      hops: [],
+      stops: subject.through.map((title) => ({ machine, title, detail: '', hop: -1 })),
+    };
+  }
   const pod = snapshot.pod(subject.pod)?.pod;
   const stream = streams.find((each) => each === subject.stream);
   return pod && stream && streamPath(snapshot, stream, pod, subject.server);

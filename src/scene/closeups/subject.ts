@@ -100,6 +100,8 @@ export type Subject =
       readonly server: string;
       readonly hop?: number;
     }
+  /** Programs and files on one machine. */
+  | { readonly name: 'path'; readonly machine: string; readonly through: readonly string[] }
   | { readonly name: 'access'; readonly ref: Ref }
   | { readonly name: 'access'; readonly requester: Requester }
   | { readonly name: 'config'; readonly ref: Ref; readonly pod?: string }
@@ -109,6 +111,8 @@ export type Subject =
       readonly key: string;
       readonly event: EventId;
       readonly actor: string;
+      /** Shows only the lines of the field with this name. */
+      readonly field?: string;
     };
 
 export type CloseUpName = Subject['name'];

@@ -6,4 +6,3 @@ export interface VisitorBucket {
   readonly ok: number;
   readonly failed: number;
 }
-

@@ -105,7 +105,7 @@ export class CauseTree {
       const branch = this.byEvent.get(id);
       if (branch !== undefined) return branch;
     }
-    return this.top.find(({ actor }) => actor === 'user');
+    return this.top.findLast(({ actor }) => actor === 'user');
   }
 
   /** Depth first. */

@@ -7,7 +7,7 @@ import type { TracedEvent } from '../describe-event.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import type { Problem } from '../diagnosis/problem.ts';
 import { effectsOf, isAction, type Effect } from './effects/effect.ts';
-import { nameOf, type Draft, type StoryContext } from './explainer.ts';
+import { nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
 import { shortList, shortMachine } from './names.ts';
 import type { Offer, Row, Story, StoryStep } from './story.ts';
 import { problemsOf, rowOf, thingsOf, type Judged } from './verdict.ts';
@@ -26,12 +26,16 @@ const texts = defineTexts('end', {
   },
   unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
   waiting: {
-    en: { one: "{{names}} isn't ready yet.", other: "{{names, and}} aren't ready yet." },
-    ko: '{{names, and, 은}} 아직 준비되지 않았어요.',
+    en: { one: "{{names}} isn't healthy yet.", other: "{{names, and}} aren't healthy yet." },
+    ko: '{{names, and, 은}} 아직 정상이 아니에요.',
   },
   ready: {
     en: { one: '{{names}} is ready.', other: '{{names, and}} are ready.' },
     ko: '{{names, and, 이}} 준비됐어요.',
+  },
+  restarting: {
+    en: 'The kubelet had to restart {{names, and}}, and the cause is still there.',
+    ko: 'kubelet이 {{names, and, 을}} 재시작했지만 원인은 그대로예요.',
   },
   done: { en: '{{names, and}} ran to completion.', ko: '{{names, and, 이}} 실행을 마쳤어요.' },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
@@ -40,7 +44,7 @@ const texts = defineTexts('end', {
     ko: '클러스터에서 바뀐 오브젝트는 없어요.',
   },
   stored: {
-    en: 'Your change is stored. No pod was created or deleted.',
+    en: 'Your change is stored. It did not create or delete any pods.',
     ko: '변경이 저장됐어요. 생성되거나 삭제된 파드는 없어요.',
   },
   created: {
@@ -167,7 +171,11 @@ function failureOf(effects: readonly Effect[], { drafts }: Outcome, rows: readon
   const code = effectsOf(effects, 'shell.done')[0]?.data.exitCode ?? 0;
   if (code !== 0) return texts.failed({ code });
   if (drafts.some(({ isFailure }) => isFailure)) return texts.unsuccessful();
+  const restarts = effectsOf(effects, 'kubelet.container-started').filter(
+    ({ data }) => data.restart > 0,
+  );
   const waiting = namesIn(rows, 'waiting');
+  if (waiting.count > 0 && restarts.length > 0) return texts.restarting(objectsOf(restarts));
   return waiting.count > 0 ? texts.waiting(waiting) : undefined;
 }
 
@@ -212,12 +220,13 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     own.length > 0 ? texts.problems({ count: own.length }) : failureOf(effects, outcome, rows);
   const open = judged.problems.filter(({ level }) => level !== 'note');
   const bucketMs = 1000 * Math.ceil((endMs - root.atMs + 1) / 1000 / trafficBuckets);
+  const hasCalled = effects.some(({ data }) => data.type.startsWith('net.'));
   const hasImpact = isFault || touched.length > 0;
   const summary: SummaryModel = {
     name: 'summary',
     rows: outcome.rows,
     visitors: hasImpact ? visitorBuckets(snapshot, root.atMs, bucketMs) : [],
-    problems: (isFault || failure !== undefined ? [...new Set([...own, ...open])] : [])
+    problems: (isFault || (failure !== undefined && touched.length === 0 && hasCalled) ? open : own)
       .slice(0, maxProblems)
       .map(({ headline }) => headline),
     isIncomplete: outcome.isIncomplete,

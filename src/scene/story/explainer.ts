@@ -71,6 +71,8 @@ export interface Explainer<Type extends EffectType = EffectType> {
   summarize?(effect: Effect<NoInfer<Type>>): SummaryEntry | undefined;
   /** A group is normally told where its first effect is. This tells it at its last. */
   readonly isToldAtEnd?: true;
+  /** Its steps only accompany others, so they don't keep a last resort from being told. */
+  readonly isAside?: true;
   /** Told only if the story has no other step. Of several such explainers, the first listed wins. */
   readonly isLastResort?: true;
 }

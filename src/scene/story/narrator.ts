@@ -15,6 +15,7 @@ import { findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
 import { patienceMs } from './pending.ts';
 import { toStep } from './step.ts';
 import type { Story, StoryStep } from './story.ts';
+import { isUsersPod } from '../closeups/match/nodes.ts';
 
 export interface NarratorSources extends Pick<StoryContext, 'at'> {
   readonly explainers: readonly Explainer[];
@@ -54,6 +55,8 @@ export class Narrator {
   private readonly seen = new Set<string>();
   private readonly objects = new Map<Ref, ApiObject>();
   private readonly namespaces = new Set<string>();
+  /** System pods are a distraction, unless they are all that a command affects. */
+  private hidesSystemPods: boolean;
   private isRunning: boolean;
   private consumed = 0;
   private nextBurstMs = 0;
@@ -70,6 +73,7 @@ export class Narrator {
     this.context = { root, effects: this.effects, followed: this.followed, at: sources.at };
     this.tree = new CauseTree(root, sources.causeOf);
     this.isRunning = root.data.type === 'shell.line';
+    this.hidesSystemPods = recording.effects[0]?.data.type === 'fault';
     this.latestNewsMs = root.atMs;
     this.endMs = root.atMs + commandPatienceMs;
   }
@@ -86,7 +90,9 @@ export class Narrator {
       const { end, settledMs } = findBurst(effects, this.consumed);
       this.nextBurstMs = settledMs;
       if (nowMs < settledMs) break;
-      this.tellBurst(effects.slice(this.consumed, end).filter((each) => this.take(each)));
+      const burst = effects.slice(this.consumed, end);
+      this.hidesSystemPods ||= burst.some(({ pod }) => pod !== undefined && isUsersPod(pod));
+      this.tellBurst(burst.filter((each) => this.take(each)));
       this.consumed = end;
     }
     const isOver = this.consumed >= effects.length && nowMs > this.endMs;
@@ -103,7 +109,8 @@ export class Narrator {
     if (actor === 'user') this.namespaces.add(namespace);
     const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
     const isTarget = this.recording.root.process.endsWith(`/${effect.pod?.metadata.name}`);
-    if (isSystems && !isTarget && data.type !== 'rejection') return false;
+    const isShownPod = effect.pod !== undefined && (isTarget || !this.hidesSystemPods);
+    if (isSystems && !isShownPod && data.type !== 'rejection') return false;
     this.effects.push(effect);
     if (data.type === 'shell.done') this.isRunning = false;
     if (createsWorkload(effect)) this.followed.workload ??= object;
@@ -136,7 +143,8 @@ export class Narrator {
   }
 
   private hasRoomFor({ id, explainer }: Siblings): boolean {
-    if (explainer.isLastResort) return this.steps.length === 0;
+    if (explainer.isLastResort)
+      return [...this.told.values()].every((each) => each.explainer.isAside);
     if (this.told.has(id) || this.steps.length >= maxSteps) return false;
     const earlier = [...this.told.values()].filter((each) => each.explainer === explainer);
     return earlier.length < maxGroupsOfMechanism;

@@ -60,7 +60,10 @@ export function groupSiblings(
   const startsWithUser = burst[0]?.actor === 'user';
   const rankOf = ({ explainer, group }: Siblings): number => {
     if (explainer.isLastResort) return 2 + explainers.indexOf(explainer);
-    return startsWithUser && group[0].actor === 'user' ? 0 : 1;
+    if (explainer.isAside && explainer.isToldAtEnd) return 2 + explainers.length;
+    // An attach waits for the new pod, so it comes where it happened.
+    const isAttach = group[0].data.type === 'answer' && story.followed.workload !== undefined;
+    return startsWithUser && group[0].actor === 'user' && !isAttach ? 0 : 1;
   };
   const positionOf = ({ explainer, group }: Siblings): number => {
     const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));

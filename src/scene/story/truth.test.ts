@@ -78,7 +78,7 @@ it('follows the Deployment of a file that begins with its Service', () => {
   const service = documents.filter((text) => /kind: Service\b/.test(text));
   const others = documents.filter((text) => !service.includes(text));
   const beats = bench.story(bench.apply([...service, ...others].join('---\n')))?.beats;
-  expect(beats?.slice(2)).toEqual([
+  expect(beats?.slice(-6)).toEqual([
     'controllers',
     'scheduler',
     'kubelet',

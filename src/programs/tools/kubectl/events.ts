@@ -31,4 +31,15 @@ export interface KubectlLoaded {
   readonly unreadable: number;
 }
 
-export type KubectlEvent = KubectlRequest | KubectlReported | KubectlLoaded;
+/** kubectl has parsed its arguments. Of its flags only the names are traced: values may be secret. */
+export interface KubectlParsed {
+  readonly type: 'kubectl.parsed';
+  /** Such as `rollout undo`. */
+  readonly command: string;
+  readonly flags: readonly string[];
+  /** The values of `--output` and `--dry-run`, or ''. */
+  readonly output: string;
+  readonly dryRun: string;
+}
+
+export type KubectlEvent = KubectlParsed | KubectlRequest | KubectlReported | KubectlLoaded;

@@ -14,6 +14,7 @@ import { Kubectl } from './kubectl.ts';
 import type { Connect, HostCapabilities } from './kubectl.ts';
 import { suggestionsFor } from './suggest.ts';
 import { globalFlags } from './global-flags.ts';
+import type { KubectlParsed } from './events.ts';
 
 const helpFlag = flag.bool('help', 'Print this help.', { short: 'h' });
 
@@ -148,6 +149,7 @@ export function* runKubectl(
       .sort();
     if (missing.length > 0)
       throw new CommandError(`required flag(s) ${missing.join(', ')} not set`);
+    traceParsed(host, command, path, flags);
     k = new Kubectl(host, flags, path, connect, outside);
     const code = yield* command.run(k, flags);
     if (k.warningCount > 0 && flags.bool('warnings-as-errors'))
@@ -161,6 +163,18 @@ export function* runKubectl(
     if (text !== '') host.output.error(text.endsWith('\n') ? text : text + '\n');
     return error instanceof SilentExit ? error.exitCode : code;
   }
+}
+
+function traceParsed(host: Host, command: Command, path: string, flags: ParsedFlags): void {
+  const given = (command.flags ?? []).map(({ name }) => name).filter((name) => flags.changed(name));
+  const valueOf = (name: string) => (given.includes(name) ? flags.string(name) : '');
+  host.trace.emit<KubectlParsed>({
+    type: 'kubectl.parsed',
+    command: path.replace(/^kubectl /, ''),
+    flags: given,
+    output: valueOf('output'),
+    dryRun: valueOf('dry-run'),
+  });
 }
 
 /** A bug in Terrarium is not a kubectl error: it ends the process with its message. */

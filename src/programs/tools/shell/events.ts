@@ -33,4 +33,10 @@ export interface ShellFetch {
   readonly url: string;
 }
 
-export type ShellEvent = ShellLine | ShellDone | ShellMore | ShellFetch;
+/** Output that would have gone to a terminal goes to this file. */
+export interface OutputRedirected {
+  readonly type: 'output.redirected';
+  readonly path: string;
+}
+
+export type ShellEvent = OutputRedirected | ShellLine | ShellDone | ShellMore | ShellFetch;

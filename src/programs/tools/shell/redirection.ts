@@ -16,6 +16,7 @@ import { checkSize } from './limits.ts';
 import type { Streams } from './streams.ts';
 import type { Redirect } from './syntax.ts';
 import type { Shell } from './shell-api.ts';
+import type { OutputRedirected } from './events.ts';
 
 const discard = (): void => undefined;
 
@@ -79,6 +80,8 @@ export function* redirect(
     if (write === undefined) return undefined;
     if (fd === 2) err = write;
     else out = write;
+    if (fd === 1 && streams.isTerminal === true && !path.startsWith('/dev/'))
+      host.trace.emit<OutputRedirected>({ type: 'output.redirected', path: target });
   }
   const isTerminal = streams.isTerminal === true && redirects.every(({ fd }) => fd !== 1);
   return { input, isTerminal, out, err };

@@ -108,8 +108,11 @@ export class EffectLog {
       case 'kubelet.volume-updated':
         return this.attribute(root, tracedEffect(this.stores, event));
       default: {
-        const input = this.inputs.get(root);
-        if (input !== undefined) this.add(root, this.read(input, event, data));
+        // A retry timer may be what finally starts a pod, and that has no input.
+        const creator = root === 0 && 'pod' in data ? this.unstarted.find(`Pod/${data.pod}`) : 0;
+        if (creator !== 0) this.stores.trace.setRoot(event.id, creator);
+        const input = this.inputs.get(creator || root);
+        if (input !== undefined) this.add(creator || root, this.read(input, event, data));
       }
     }
   }
@@ -126,6 +129,11 @@ export class EffectLog {
       case 'helm.rendered':
         requests.load(data);
         return { ...plainEffect(event), actor: 'user' };
+      case 'kubectl.parsed':
+      case 'output.redirected':
+        return event.machine === input.root.machine
+          ? { ...plainEffect(event), actor: 'user' }
+          : undefined;
       case 'shell.done':
       case 'kubectl.reported':
         if (!requests.isRunning) return undefined;

@@ -8,6 +8,11 @@ import { hasType, versionsOf, type Effect } from './effect.ts';
 export class Unstarted {
   private readonly creators = new Map<Ref, EventId>();
 
+  /** The input that created an object which has yet to start, or 0. */
+  find(object: Ref): EventId {
+    return this.creators.get(object) ?? 0;
+  }
+
   /** Takes every effect. Returns the input that created its object, if that has yet to start. */
   creatorOf(root: EventId, effect: Effect): EventId | undefined {
     const { object = '', pod, actor } = effect;

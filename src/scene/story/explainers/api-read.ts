@@ -7,6 +7,7 @@ import { defineExplainer, objectsOf } from '../explainer.ts';
 import { shortList } from '../names.ts';
 import type { Request } from '../request.ts';
 import { aboutKind, kindTerms } from './kinds.ts';
+import { isToldByClient } from './client.ts';
 
 const texts = defineTexts('explain.api-read', {
   list: {
@@ -88,18 +89,6 @@ const texts = defineTexts('explain.api-read', {
   etcdctl: {
     en: 'etcdctl sends `{{command}}` straight to etcd, bypassing the API server.',
     ko: 'etcdctl이 API 서버를 거치지 않고 etcd에 직접 `{{command}}` 요청을 보내요.',
-  },
-  local: {
-    en: 'The command ends without getting anything from the API server.',
-    ko: '명령이 API 서버의 응답을 받지 않고 끝나요.',
-  },
-  aboutLocal: {
-    en: 'Shell commands, `kubectl config` and **client-side** dry runs work without the cluster.',
-    ko: '셸 명령, `kubectl config`, **클라이언트 측** 드라이 런은 클러스터 없이도 동작해요.',
-  },
-  failed: {
-    en: 'The command fails without an answer from the API server. The terminal shows why.',
-    ko: '명령이 API 서버의 응답 없이 실패해요. 이유는 터미널에 나와요.',
   },
   didRead: { en: 'Read {{names, and}}', ko: '{{names, and}} 조회' },
   didSend: {
@@ -203,6 +192,9 @@ export const discovery = defineExplainer({
   on: ['answer'],
   beat: 'request',
   isLastResort: true,
+  matches: (_, story) =>
+    !isToldByClient(story) &&
+    !story.effects.some(({ data }) => data.type === 'shell.done' && data.exitCode !== 0),
   *explain([first]) {
     const { client, path } = first.data.request;
     yield {
@@ -220,16 +212,5 @@ export const etcdctl = defineExplainer({
   beat: 'etcd',
   *explain([{ data }]) {
     yield { sentence: texts.etcdctl({ command: data.command }), closeUp: { name: 'election' } };
-  },
-});
-
-export const localCommand = defineExplainer({
-  name: 'local-command',
-  on: ['shell.done'],
-  beat: 'command',
-  isLastResort: true,
-  *explain([{ data }]) {
-    if (data.exitCode !== 0) yield { sentence: texts.failed(), closeUp: undefined };
-    else yield { sentence: texts.local(), about: texts.aboutLocal(), closeUp: undefined };
   },
 });

@@ -2,10 +2,18 @@
 import { defineTexts } from '#actions/text.ts';
 import { referencesOf } from '../../apps/relations.ts';
 import { configModel } from '../../closeups/config.ts';
-import { defineExplainer, isFollowed, nameOf } from '../explainer.ts';
+import {
+  defineExplainer,
+  isFollowed,
+  keyOf,
+  nameOf,
+  type Draft,
+  type StoryContext,
+} from '../explainer.ts';
 import { podThing } from '../story.ts';
 import { aboutKind } from './kinds.ts';
-import { isHelmRecord } from '../effects/effect.ts';
+import { isHelmRecord, type Effect } from '../effects/effect.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
 
 const texts = defineTexts('explain.configuration', {
   unused: {
@@ -106,22 +114,29 @@ export const configInjection = defineExplainer({
   beat: 'kubelet',
   matches: (effect, story) =>
     isFollowed(effect, story) && effect.pod?.spec.containers.at(-1)?.name === effect.data.container,
-  *explain([effect], story) {
-    const refs = new Set((effect.pod ? referencesOf(effect.pod) : []).map(({ target }) => target));
-    const sources = [...refs].filter(
-      (ref) => /^(ConfigMap|Secret)\//.test(ref) && !ref.endsWith('/kube-root-ca.crt'),
-    );
-    for (const ref of sources.slice(0, 2)) {
-      const closeUp = { name: 'config', ref, pod: effect.data.pod } as const;
-      const model = configModel(story.at(effect), closeUp);
-      const target = model?.uses.shown.map((use) => use.target).join('`, `');
-      if (model && target)
-        yield {
-          at: effect,
-          sentence: texts.injects({ target, kind: model.kind, name: model.source }),
-          about: aboutKind(model.kind),
-          closeUp,
-        };
-    }
-  },
+  explain: ([effect], story) => configSteps(effect.pod, effect, story),
 });
+
+/** Where the values in a pod's containers come from. */
+export function* configSteps(
+  pod: Pod | undefined,
+  effect: Effect,
+  story: StoryContext,
+): Iterable<Draft> {
+  const refs = new Set((pod ? referencesOf(pod) : []).map(({ target }) => target));
+  const sources = [...refs].filter(
+    (ref) => /^(ConfigMap|Secret)\//.test(ref) && !ref.endsWith('/kube-root-ca.crt'),
+  );
+  for (const ref of sources.slice(0, 2)) {
+    const closeUp = { name: 'config', ref, pod: keyOf(effect) } as const;
+    const model = configModel(story.at(effect), closeUp);
+    const target = model?.uses.shown.map((use) => use.target).join('`, `');
+    if (model && target)
+      yield {
+        at: effect,
+        sentence: texts.injects({ target, kind: model.kind, name: model.source }),
+        about: aboutKind(model.kind),
+        closeUp,
+      };
+  }
+}

@@ -102,6 +102,7 @@ const texts = defineTexts('explain.container-life', {
     en: "Pods never move. One that was **evicted** doesn't come back with its node.",
     ko: '파드는 이동하지 않아요. **축출**된 파드는 노드가 돌아와도 되살아나지 않아요.',
   },
+  didProbe: { en: 'Saw a probe fail in {{names, and}}', ko: '{{names, and}}의 프로브 실패 확인' },
   didExit: {
     en: 'Saw a container exit in {{names, and}}',
     ko: '{{names, and}}의 컨테이너 종료 확인',
@@ -150,6 +151,8 @@ export const probeFailure = defineExplainer({
       waitMs: 35_000,
     };
   },
+  summarize: ({ data, pod }) =>
+    data.probe === 'liveness' || isReady(pod) ? { text: texts.didProbe } : undefined,
 });
 
 export const containerKill = defineExplainer({

@@ -4,7 +4,7 @@ import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { refOf } from '../../apps/catalog.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, keyOf, lastOf, objectsOf } from '../explainer.ts';
+import { changeOf, defineExplainer, keyOf, lastOf, objectsOf, offerKubectl } from '../explainer.ts';
 import { shortMachine } from '../names.ts';
 import { kindTerms } from './kinds.ts';
 
@@ -30,6 +30,7 @@ const texts = defineTexts('explain.evictions', {
     ko: '**노드 압박 축출**은 PDB를 따르지 않아요.',
   },
   did: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
+  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
   didBlock: { en: 'Refused to evict {{names, and}}', ko: '{{names, and}} 축출 거부' },
 });
 
@@ -43,10 +44,12 @@ export const apiEviction = defineExplainer({
       ? 'retry'
       : '',
   *explain(group) {
+    const node = group[0].pod?.spec.nodeName ?? '';
     yield {
       sentence: texts.evicts(objectsOf(group)),
       about: texts.about(),
       closeUp: changeOf(group[0]),
+      next: offerKubectl(texts.uncordon({ node: shortMachine(node) }), `uncordon ${node}`),
     };
   },
   summarize: () => ({ text: texts.did }),

@@ -51,10 +51,16 @@ import { fault, componentProcess } from './faults.ts';
 import { nodeStatus, massOutage } from './node-status.ts';
 import { election, etcdAlarm } from './raft.ts';
 import { leaderLease, balancerHealth } from './failover.ts';
-import { apiRead, unstoredWrite, unchanged, discovery, etcdctl, localCommand } from './api-read.ts';
+import { apiRead, unstoredWrite, unchanged, discovery, etcdctl } from './api-read.ts';
+import { clientOutput, clientWork, localCommand } from './client.ts';
+import { notableFields } from './fields.ts';
+import { removal } from './removal.ts';
 
 export const explainers: readonly Explainer[] = [
+  clientWork,
+  clientOutput,
   apiWrite,
+  notableFields,
   rejection,
   permissions,
   accessReview,
@@ -129,6 +135,7 @@ export const explainers: readonly Explainer[] = [
   leaderLease,
   balancerHealth,
   etcdctl,
+  removal,
   // The last resorts, from the most to the least telling.
   unstoredWrite,
   unchanged,

@@ -130,6 +130,10 @@ export const kindTerms = defineTexts('kind', {
     en: 'A **PriorityClass** ranks pods for scheduling and preemption.',
     ko: '**프라이어리티클래스(PriorityClass)**는 스케줄링과 선점에 쓰는 파드의 우선순위를 정해요.',
   },
+  ResourceClaim: {
+    en: 'A **ResourceClaim** requests a device. One is allocated only while a pod uses the claim.',
+    ko: '**리소스클레임(ResourceClaim)**은 장치 요청이에요. 파드가 사용하는 동안에만 장치가 할당돼요.',
+  },
   RuntimeClass: {
     en: 'A **RuntimeClass** selects the container runtime configuration for pods that name it.',
     ko: '**런타임클래스(RuntimeClass)**는 파드가 사용할 컨테이너 런타임 설정을 골라요.',

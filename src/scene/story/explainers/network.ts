@@ -8,6 +8,7 @@ import { programOf } from '../effects/read-effect.ts';
 import { defineExplainer, keyOf, lastOf, type Draft, type StoryContext } from '../explainer.ts';
 import { actorThing, apiServerThing, arrow } from '../step.ts';
 import { machineThing, partThing, podThing } from '../story.ts';
+import { configSteps } from './configuration.ts';
 
 const texts = defineTexts('explain.network', {
   dns: {
@@ -45,6 +46,10 @@ const texts = defineTexts('explain.network', {
   container: {
     en: 'The data is **streamed** from the node. None of it is stored in etcd.',
     ko: '데이터는 노드에서 **스트리밍**되고 etcd에는 저장되지 않아요.',
+  },
+  exec: {
+    en: "The new process shares the container's files, network and **environment**: the variables of its image, its `env` and the Services.",
+    ko: '새 프로세스는 컨테이너의 파일, 네트워크, **환경 변수**(이미지, `env`, 서비스에서 온 값)를 그대로 써요.',
   },
   didConnect: { en: 'Connected to {{names, and}}', ko: '{{names, and}} 연결' },
   didFail: { en: "Couldn't reach {{names, and}}", ko: '{{names, and}} 연결 실패' },
@@ -206,7 +211,7 @@ export const podStream = defineExplainer({
         at: effect,
         beat: beats[kind],
         sentence,
-        about: texts[kind](),
+        about: kind === 'container' && stream === 'exec' ? texts.exec() : texts[kind](),
         closeUp: { ...subject, hop },
         highlighted: stops.slice(hop, hop + 2),
         letters: hop < 2 ? [arrow(stops[hop] ?? '', stops[hop + 1] ?? '', stream)] : [],
@@ -215,7 +220,12 @@ export const podStream = defineExplainer({
     const isOnlyTransport = story.effects.some(
       (each) => isDial(each) || hasType(each, 'write') || hasType(each, 'coredns.answered'),
     );
-    if (!isOnlyTransport) return yield* steps;
+    if (!isOnlyTransport) {
+      yield* steps;
+      if (stream === 'exec')
+        yield* configSteps(story.at(effect).pod(subject.pod)?.pod, effect, story);
+      return;
+    }
     for (const last of steps.slice(-1)) yield { ...last, details: steps.slice(0, -1) };
   },
   summarize: () => ({ text: texts.didStream }),

@@ -2,7 +2,6 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Container } from '#api/generated/core-v1.ts';
-import { labelTexts } from '../../closeups/match/table.ts';
 import type { Subject } from '../../closeups/subject.ts';
 import { describeProbe } from '../../diagnosis/probes.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
@@ -82,29 +81,13 @@ const texts = defineTexts('explain.pod-start', {
     en: 'An **ephemeral container** joins a running pod for debugging, and is never restarted.',
     ko: '**임시(ephemeral) 컨테이너**는 디버깅을 위해 실행 중인 파드에 추가되고, 재시작되지 않아요.',
   },
-  aboutLimits: {
-    en: "The kernel enforces its **limits**, `{{limits}}`. The pod's QoS class is {{qos}}.",
-    ko: '**리밋** `{{limits}}`은 커널이 강제해요. 파드의 QoS 클래스는 {{qos, 이에요}}.',
-  },
-  aboutUser: {
-    en: 'Its **security context** makes it run as user {{user}}.',
-    ko: '**시큐리티 컨텍스트**에 따라 사용자 {{user, 으로}} 실행돼요.',
+  aboutQos: {
+    en: "The pod's requests and limits give it the **QoS class** {{qos}}.",
+    ko: '요청과 리밋에 따라 파드의 **QoS 클래스**는 {{qos, 이에요}}.',
   },
   aboutDownward: {
     en: "The **downward API** passes it the pod's own fields, such as `{{field}}`.",
     ko: '**다운워드 API**가 `{{field}}` 같은 파드 자신의 필드를 전달해요.',
-  },
-  aboutHook: {
-    en: 'Its **postStart hook** runs right away, and must finish before the container counts as running.',
-    ko: '**postStart 훅**이 바로 실행되고, 훅이 끝나야 컨테이너가 실행 중 상태가 돼요.',
-  },
-  aboutEnv: {
-    en: 'Its **environment** includes {{names, and}}.',
-    ko: '**환경 변수**로 {{names, and, 이}} 설정돼요.',
-  },
-  aboutCommand: {
-    en: "Its **command** replaces the image's entrypoint.",
-    ko: '**command**가 이미지의 엔트리포인트를 대신해요.',
   },
   aboutContainer: {
     en: 'A **container** runs for as long as its main process does.',
@@ -234,21 +217,14 @@ export const imagePull = defineExplainer({
   },
 });
 
-/** The most unusual thing in a container's spec. */
-function aboutContainer({ spec, status }: Pod, container: Container): Sentence {
-  const { env = [], resources, lifecycle, command, securityContext } = container;
-  const user = securityContext?.runAsUser ?? spec.securityContext?.runAsUser;
-  const files = (spec.volumes ?? []).flatMap(({ downwardAPI }) => downwardAPI?.items ?? []);
-  const [field] = [...env.map(({ valueFrom }) => valueFrom), ...files].flatMap(
-    (source) => source?.fieldRef?.fieldPath ?? source?.resourceFieldRef?.resource ?? [],
+function aboutContainer({ status }: Pod, { env = [], resources }: Container): Sentence {
+  const [field] = env.flatMap(
+    ({ valueFrom }) =>
+      valueFrom?.fieldRef?.fieldPath ?? valueFrom?.resourceFieldRef?.resource ?? [],
   );
-  const limits = labelTexts(resources?.limits).join(', ');
-  if (lifecycle?.postStart !== undefined) return texts.aboutHook();
   if (field !== undefined) return texts.aboutDownward({ field });
-  if (user !== undefined) return texts.aboutUser({ user });
-  if (limits !== '') return texts.aboutLimits({ limits, qos: status?.qosClass ?? '' });
-  if (env.length > 0) return texts.aboutEnv({ names: shortList(env.map(({ name }) => name)) });
-  return command === undefined ? texts.aboutContainer() : texts.aboutCommand();
+  const hasResources = (resources?.requests ?? resources?.limits) !== undefined;
+  return hasResources ? texts.aboutQos({ qos: status?.qosClass ?? '' }) : texts.aboutContainer();
 }
 
 export const containerStart = defineExplainer({

@@ -10,7 +10,7 @@ import {
   podsOn,
   stayMsOf,
 } from '../../closeups/match/nodes.ts';
-import { isAction, versionsOf, type Effect } from '../effects/effect.ts';
+import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../names.ts';
 import { kindTerms } from './kinds.ts';
@@ -131,6 +131,12 @@ export const taints = defineExplainer({
         };
       return;
     }
+    // A drain has already said that it cordons the node, and its pods don't stay.
+    if (
+      added.key === cordon &&
+      effectsOf(story.effects, 'kubectl.parsed').some(({ data }) => data.command === 'drain')
+    )
+      return;
     const params = { node, taint: shortTaint(added) };
     if (added.effect !== 'NoExecute') {
       const next =

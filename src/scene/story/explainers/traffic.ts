@@ -54,7 +54,10 @@ const texts = defineTexts('explain.traffic', {
     ko: '트래픽에는 파드와 노드의 규칙만 있으면 돼요. **컨트롤 플레인**은 거치지 않아요.',
   },
   didFail: { en: 'Requests to {{names, and}} failed', ko: '{{names, and}} 요청 실패' },
-  didRecover: { en: 'Requests to {{names, and}} recovered', ko: '{{names, and}} 요청 복구' },
+  didRecover: {
+    en: 'No failure at {{names, and}} for 3 s',
+    ko: '{{names, and}} 요청이 3초간 모두 성공',
+  },
 });
 
 /** The working Services that a visitor's request depends on: its target, what that calls, and DNS. */

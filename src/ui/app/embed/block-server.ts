@@ -133,10 +133,11 @@ export class BlockServer {
     });
   }
 
-  /** Explain opens the block's first command that has a story. */
+  /** Explain opens the block's first command that did more than read, or else its last. */
   private async offerStory(id: number, { events }: BlockRun): Promise<void> {
     for (const root of events) {
-      if ((await this.page.session.query({ query: 'has-story', root })) !== true) continue;
+      const isEventful = await this.page.session.query({ query: 'has-story', root });
+      if (isEventful !== true && root !== events.at(-1)) continue;
       this.stories.set(id, root);
       return post({ type: 'has-story', id });
     }

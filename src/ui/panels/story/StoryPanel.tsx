@@ -28,6 +28,8 @@ const texts = defineTexts('story', {
   collapse: { en: 'Hide stages', ko: '세부 단계 접기' },
 });
 
+/** In characters. A longer sentence is set smaller, so that its close-up keeps its room. */
+const longSentence = 110;
 /** A gap of at least this length between two steps is reported as a skipped wait. */
 const longWaitMs = 5000;
 
@@ -151,7 +153,7 @@ function Sentence({
   const gap = hasGap && t(isLong ? 'story.skipped' : 'story.after', { span: span(sinceMs) });
   return (
     <div className={css.words} role="status" data-story-end={isAtEnd ? '' : undefined}>
-      <p className={css.sentence} data-sentence>
+      <p className={css.sentence} data-long={text.length > longSentence} data-sentence>
         <Marked text={text} />
       </p>
       <p className={css.about}>

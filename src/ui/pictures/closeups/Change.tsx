@@ -48,11 +48,7 @@ export function Change({ model }: { readonly model: ChangeModel }) {
             <span className={parts.faint}>{say(texts[relation]())}</span>
             <span>{before || say(texts.nothing())}</span>
             <span className={parts.faint}>→</span>
-            {before === after ? (
-              <span>{after}</span>
-            ) : (
-              <b className={parts.accent}>{after || say(texts.nothing())}</b>
-            )}
+            <b className={parts.accent}>{after || say(texts.nothing())}</b>
           </li>
         ))}
       </ul>

@@ -10,7 +10,7 @@ import css from './summary.module.css';
 import parts from './parts.module.css';
 
 const texts = defineTexts('summary', {
-  requests: { en: 'Requests', ko: '요청' },
+  requests: { en: "Visitors' requests", ko: '방문자 요청' },
   failed: { en: '{{failed}} of {{total}} failed', ko: '{{total}}개 중 {{failed}}개 실패' },
   succeeded: { en: 'All {{total}} succeeded', ko: '{{total}}개 모두 성공' },
   showAll: { en: 'Show all {{count}} rows', ko: '{{count}}줄 모두 보기' },

@@ -1,0 +1,66 @@
+// What stops applying when the user deletes an object that controls no pods.
+import { defineTexts } from '#actions/text.ts';
+import { changeOf, defineExplainer } from '../explainer.ts';
+import { isHelmRecord } from '../effects/effect.ts';
+
+const texts = defineTexts('explain.removal', {
+  HorizontalPodAutoscaler: {
+    en: 'Autoscaling stops. The workload keeps its current number of replicas.',
+    ko: '오토스케일링이 멈춰요. 워크로드는 현재 레플리카 수를 유지해요.',
+  },
+  Service: {
+    en: "The Service's name and address stop working. Deleting a Service doesn't stop its pods.",
+    ko: '서비스의 이름과 주소를 더는 쓸 수 없어요. 서비스를 삭제해도 파드는 멈추지 않아요.',
+  },
+  Ingress: {
+    en: 'Its hosts and paths are no longer routed.',
+    ko: '이 인그레스의 호스트와 경로는 더 이상 라우팅되지 않아요.',
+  },
+  NetworkPolicy: {
+    en: 'Its rules no longer apply. A pod that no policy selects allows all traffic.',
+    ko: '규칙이 더는 적용되지 않아요. 어떤 정책도 선택하지 않는 파드는 모든 트래픽을 허용해요.',
+  },
+  ConfigMap: {
+    en: "Running containers keep the values they have. A new pod that requires it can't start.",
+    ko: '실행 중인 컨테이너는 기존 값을 유지해요. 이 값이 꼭 필요한 새 파드는 시작하지 못해요.',
+  },
+  ResourceQuota: {
+    en: 'New objects in the namespace are no longer checked against these limits.',
+    ko: '이 네임스페이스의 새 오브젝트는 더 이상 이 한도의 검사를 받지 않아요.',
+  },
+  PodDisruptionBudget: {
+    en: 'This budget no longer holds back evictions.',
+    ko: '이 PDB는 더 이상 축출을 막지 않아요.',
+  },
+  ServiceAccount: {
+    en: "Its tokens stop working, and new pods can't use it.",
+    ko: '이 계정의 토큰은 무효가 되고, 새 파드도 이 계정을 쓸 수 없어요.',
+  },
+  CronJob: { en: 'No more Jobs are scheduled.', ko: '더 이상 잡이 예약 실행되지 않아요.' },
+  Pod: {
+    en: 'No controller owns this pod, so nothing will replace it.',
+    ko: '이 파드를 관리하는 컨트롤러가 없어서 다시 만들어지지 않아요.',
+  },
+});
+
+const byKind = new Map(
+  Object.entries({ ...texts, Secret: texts.ConfigMap, LimitRange: texts.ResourceQuota }),
+);
+
+export const removal = defineExplainer({
+  name: 'removal',
+  on: ['write'],
+  beat: 'deletion',
+  matches: ({ actor, object, workload, data }) =>
+    actor === 'user' &&
+    data.action === 'delete' &&
+    object === workload &&
+    byKind.has(data.object.kind) &&
+    data.object.metadata.name !== 'default',
+  key: ({ data }) => data.object.kind,
+  *explain([effect]) {
+    const text = byKind.get(effect.data.object.kind);
+    if (text !== undefined && !isHelmRecord(effect))
+      yield { at: effect, sentence: text(), closeUp: changeOf(effect), letters: [] };
+  },
+});
