@@ -1,5 +1,6 @@
 // A node cannot get a container's image.
 import { defineTexts } from '#actions/text.ts';
+import { parseImageName } from '#wire/image-name.ts';
 import { findMissingImage } from '#wire/missing-images.ts';
 import { closeUpOfPod, setField, containersWhere, describe, type Rule } from '../problem.ts';
 
@@ -61,6 +62,8 @@ export const imageNotPulled: Rule = {
       const cause = causes.find(([, pattern]) => pattern.test(message))?.[0] ?? 'usual';
       const isMisspelt = meant !== undefined && (cause === 'missing' || cause === 'denied');
       const { name } = workload;
+      const parsed = parseImageName(image);
+      const registry = 'registry' in parsed ? parsed.registry : '';
       yield {
         about: workload,
         field: [...field, 'image'],
@@ -68,7 +71,7 @@ export const imageNotPulled: Rule = {
         sentence: isMisspelt ? texts.meant({ name, image, meant }) : texts[cause]({ name, image }),
         commands: [describe(pod)],
         cause: cause === 'usual' || cause === 'limit' ? cause : image,
-        outages: cause === 'usual' ? app.infrastructure.outagesOf('registry', 'registry') : [],
+        outages: cause === 'usual' ? app.infrastructure.outagesOf(registry, 'registry') : [],
         repair: isMisspelt ? setField(workload, [...field, 'image'], meant) : undefined,
         why: closeUpOfPod('start', pod),
       };
