@@ -19,7 +19,13 @@ const stepsPerClockCheck = 128;
  * exceeds `count`, and abandoned at `untilMs`. It is unrelated to a lesson's goals.
  */
 type SeekTarget =
-  | { readonly kind: 'story'; readonly count: number; readonly untilMs: number }
+  | {
+      readonly kind: 'story';
+      readonly count: number;
+      readonly untilMs: number;
+      /** Shows the cluster as it was just before the step. */
+      readonly stopsBefore?: boolean;
+    }
   /** Runs until a line that was typed during a pause has finished. */
   | { readonly kind: 'answer'; readonly count: number; readonly untilMs: number }
   | { readonly kind: 'message'; readonly count: number; readonly untilMs: number }
@@ -152,9 +158,12 @@ export class Player {
 
   private showBeforeStory(): void {
     const first = this.cursor.next(this.findStory);
-    if (first === undefined) return this.nextStep();
-    this.pause();
-    this.seek(first.atMs - 1);
+    if (first !== undefined) {
+      this.pause();
+      return this.seek(first.atMs - 1);
+    }
+    this.nextStep();
+    if (this.goal?.kind === 'story') this.goal = { ...this.goal, stopsBefore: true };
   }
 
   /**
@@ -341,8 +350,9 @@ export class Player {
     const searchedMs = live.nowMs - (goal.untilMs - searchLimitMs);
     if (goal.kind === 'moment') this.skippedMs = searchedMs;
     if (goal.kind === 'story') {
-      if (isMet()) this.nextStep();
-      else this.endStory(searchedMs);
+      if (!isMet()) this.endStory(searchedMs);
+      else if (goal.stopsBefore === true) this.showBeforeStory();
+      else this.nextStep();
     }
     return true;
   }
