@@ -179,9 +179,9 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   await follow(encodeLink({ run: webRun, momentMs: 36_000, release: undefined }));
   await expect(notice).toHaveText(terrarium.t('notice.link.unchecked'));
 
-  const committedEmbed = /\?embed=v1#run=[\w-]+/.exec(
-    readFileSync('test/links/links.json', 'utf8'),
-  )?.[0];
+  const committedEmbed = readFileSync('test/links/links.json', 'utf8')
+    .match(/\?embed=v1#run=[\w-]+/g)
+    ?.at(-1);
   await terrarium.open(committedEmbed);
   await expect(subtitle).toHaveAttribute('data-at', /^[1-9]/, { timeout: 60_000 });
   await expect(notice).toHaveCount(0);

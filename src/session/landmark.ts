@@ -54,12 +54,13 @@ export function findLandmark(
     };
   const step = stepsThatTell(story.steps, place.tells)[place.repeat];
   if (step === undefined) {
-    // Another release may tell the same run in other steps. The link's moment still holds.
-    const reached = story.steps.findLastIndex((each) => each.atMs <= atMs) + 1;
+    // Another release may tell the same run in other steps. One of them may show the same cluster.
+    const reached = story.steps.findLastIndex((each) => each.atMs <= atMs);
+    const same = story.steps.findLastIndex((each) => each.atMs <= atMs && !differsAt(each.atMs));
     return {
-      told: { root: story.root, step: Math.max(1, reached) },
+      told: { root: story.root, step: 1 + Math.max(0, same === -1 ? reached : same) },
       isStepAhead: !story.isOver,
-      differs: differsAt(atMs),
+      differs: same === -1 && differsAt(atMs),
     };
   }
   return {
