@@ -28,8 +28,9 @@ export async function sendFile(
   const line = commandOf(project, how === 'diff' ? 'diff' : 'apply', isAtHome);
   const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'tell') {
-    await runAndTell(page, line, file);
+    // Before the story opens, so that Problems, not the editor, is in view when it ends.
     showPanel(page, 'story');
+    await runAndTell(page, line, file);
     const told = await settledStory(page);
     const hasAdded = told !== undefined && (await addUsualAddOns(page));
     // Installing them has moved the picture to the present.
