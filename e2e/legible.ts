@@ -40,7 +40,7 @@ export function smallTexts(least: number): string[] {
 
 /** Pairs of labels of the picture of which one covers the other. */
 export function overlappingLabels(): string[] {
-  const labels: { readonly text: string; readonly box: DOMRect }[] = [];
+  const labels: { readonly text: string; readonly node: Node; readonly box: DOMRect }[] = [];
   const walker = document.createTreeWalker(
     document.querySelector('#cluster') ?? document.body,
     NodeFilter.SHOW_TEXT,
@@ -68,14 +68,15 @@ export function overlappingLabels(): string[] {
       top.closest('.react-flow__renderer') === null
     )
       continue;
-    labels.push({ text, box });
+    // One box per line: the bounds of wrapped text also enclose the words before it.
+    for (const line of range.getClientRects()) labels.push({ text, node, box: line });
   }
   const found: string[] = [];
   labels.forEach((a, at) => {
     for (const b of labels.slice(at + 1)) {
       const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
       const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
-      if (across > 2 && down > 3) found.push(`"${a.text}" and "${b.text}"`);
+      if (a.node !== b.node && across > 2 && down > 3) found.push(`"${a.text}" and "${b.text}"`);
     }
   });
   return found;
