@@ -57,9 +57,10 @@ it('ends the Korean of hops and moments as a sentence, with a noun before each p
 });
 
 it('keeps the sentences of stories short, and ends the Korean ones as they should', () => {
+  // `did` is a row of the summary's tree.
+  const label = /^(letter|offer|beat|title|did)\.|\.did([A-Z]\w*)?$/;
   const told = texts.filter(
-    ({ file, key }) =>
-      /^src\/scene\/(story|reason|impact)/.test(file) && !/^(letter|offer|beat|title)\./.test(key),
+    ({ file, key }) => /^src\/scene\/(story|reason|impact)/.test(file) && !label.test(key),
   );
   expect(told.length).toBeGreaterThan(400);
   for (const { key, en, ko } of told) {
@@ -68,6 +69,8 @@ it('keeps the sentences of stories short, and ends the Korean ones as they shoul
       : formsOf(en).flatMap((form) => form.split(/[.:?] /));
     for (const sentence of sentences)
       expect(sentence.split(' ').length, key).toBeLessThanOrEqual(16);
-    for (const form of formsOf(ko)) expect(form, key).toMatch(/([요죠]|이에요\}\})[.?]?$/);
+    // A program's own message may be quoted after the sentence.
+    for (const form of formsOf(ko))
+      expect(form, key).toMatch(/([요죠]|이에요\}\})(: `[^`]+`)?[.?]?$/);
   }
 });

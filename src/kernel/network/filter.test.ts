@@ -141,6 +141,12 @@ it('lets old connections and the machine itself through, drops new ones, and say
   ]);
   expect(drops.map(({ machine, data }) => ({ machine, ...data }))).toEqual(
     [1, 2].map(() => ({
+      dial: {
+        remote: '10.1.0.2:80',
+        path: ['route', 'link', 'dropped'].map((kind): unknown =>
+          expect.objectContaining({ kind }),
+        ),
+      },
       machine: 'node',
       type: 'net.dropped',
       from: { machine: 'far', process: 'client' },

@@ -15,7 +15,6 @@ import type { Command } from '#actions/command.ts';
 import type { Snapshot } from '../closeups/snapshot.ts';
 
 const texts = defineTexts('end', {
-  title: { en: 'What this command did', ko: '이 명령이 한 일' },
   problems: {
     en: { one: 'One problem needs attention.', other: '{{count}} problems need attention.' },
     ko: '확인이 필요한 문제가 {{count}}개 있어요.',
@@ -73,6 +72,11 @@ const texts = defineTexts('end', {
   },
   failing: { en: 'Requests are still failing.', ko: '요청이 아직 실패하고 있어요.' },
   unaffected: { en: 'No visitor request failed.', ko: '방문자 요청은 하나도 실패하지 않았어요.' },
+});
+const titles = defineTexts('title.command', {
+  title: { en: 'What this command did', ko: '이 명령이 한 일' },
+});
+const offers = defineTexts('offer.fault', {
   powerOn: { en: 'Power on {{nodes, and}}', ko: '{{nodes, and}} 전원 켜기' },
   reconnect: { en: 'Restore the network', ko: '네트워크 복구하기' },
   undo: { en: 'Undo the fault', ko: '장애 되돌리기' },
@@ -93,7 +97,7 @@ export type Conclusion = Pick<Story, 'steps' | 'end' | 'hasFailed' | 'rows'>;
 
 export function titleOf({ root, effects }: StoryContext): Pick<Story, 'title' | 'line'> {
   const data = root.data as TracedEvent;
-  const title = effectsOf(effects, 'fault')[0]?.data.sentence ?? texts.title();
+  const title = effectsOf(effects, 'fault')[0]?.data.sentence ?? titles.title();
   if (data.type === 'gateway.request') return { title, line: data.command ?? '' };
   return { title, line: data.type === 'shell.line' ? data.line : '' };
 }
@@ -113,8 +117,9 @@ export function remedyOf({ effects, at }: StoryContext, atMs: number): Offer | u
   const [command, ...then] = commands;
   if (command === undefined) return undefined;
   const nodes = commands.flatMap((each) => (each.do === 'power' ? shortMachine(each.machine) : []));
-  if (nodes.length > 0) return { label: texts.powerOn({ nodes: shortList(nodes) }), command, then };
-  return { label: command.do === 'heal' ? texts.reconnect() : texts.undo(), command, then };
+  if (nodes.length > 0)
+    return { label: offers.powerOn({ nodes: shortList(nodes) }), command, then };
+  return { label: command.do === 'heal' ? offers.reconnect() : offers.undo(), command, then };
 }
 
 /** The objects that the user wanted to exist, and whether the command changed each. */

@@ -46,7 +46,7 @@ const texts = defineTexts('explain.client', {
     ko: 'kubectl이 로컬 포트에서 요청을 받아 사용자의 자격 증명으로 API 서버에 전달해요.',
   },
   'port-forward': {
-    en: 'kubectl listens on a local port, and tunnels each connection to one pod through the API server.',
+    en: 'kubectl listens on a local port. It tunnels each connection to one pod through the API server.',
     ko: 'kubectl이 로컬 포트의 연결을 API 서버를 거쳐 파드 하나로 터널링해요.',
   },
   drain: {

@@ -30,8 +30,10 @@ const texts = defineTexts('explain.evictions', {
     ko: '**노드 압박 축출**은 PDB를 따르지 않아요.',
   },
   did: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
-  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
   didBlock: { en: 'Refused to evict {{names, and}}', ko: '{{names, and}} 축출 거부' },
+});
+const offers = defineTexts('offer.evictions', {
+  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
 });
 
 export const apiEviction = defineExplainer({
@@ -49,7 +51,7 @@ export const apiEviction = defineExplainer({
       sentence: texts.evicts(objectsOf(group)),
       about: texts.about(),
       closeUp: changeOf(group[0]),
-      next: offerKubectl(texts.uncordon({ node: shortMachine(node) }), `uncordon ${node}`),
+      next: offerKubectl(offers.uncordon({ node: shortMachine(node) }), `uncordon ${node}`),
     };
   },
   summarize: () => ({ text: texts.did }),

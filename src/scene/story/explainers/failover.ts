@@ -20,7 +20,7 @@ const texts = defineTexts('explain.failover', {
     ko: '{{node}}의 {{program, part, 이}} 리스를 갱신하지 못해 스스로 종료해요.',
   },
   aboutExit: {
-    en: "In **leader election**, a leader that is in doubt stops, so that two don't work at once.",
+    en: "In **leader election**, a leader in doubt stops, so that two don't work at once.",
     ko: '**리더 선출**에서는 둘이 동시에 일하지 않도록, 자격이 불확실한 리더가 스스로 멈춰요.',
   },
   standsBy: {

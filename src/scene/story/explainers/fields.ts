@@ -95,11 +95,11 @@ const texts = defineTexts('explain.fields', {
     ko: '`subPath`는 볼륨 전체 대신 파일이나 디렉터리 하나만 마운트해요.',
   },
   emptyDir: {
-    en: 'An `emptyDir` starts empty, is shared by the containers that mount it, and is deleted with the pod.',
+    en: 'An `emptyDir` starts empty and is deleted with the pod. The containers that mount it share it.',
     ko: '`emptyDir`은 빈 상태로 시작해 컨테이너끼리 공유하고, 파드와 함께 삭제돼요.',
   },
   hostPath: {
-    en: 'A `hostPath` is a path on the node itself, so its data stays on that one node.',
+    en: 'A `hostPath` is a path on the node itself, so its data stays on that node.',
     ko: '`hostPath`는 노드 자체의 경로라서 데이터가 그 노드에만 남아요.',
   },
   projected: {
@@ -135,7 +135,7 @@ const texts = defineTexts('explain.fields', {
     ko: '`parallelism`은 동시에 실행할 수 있는 파드의 수예요.',
   },
   completionMode: {
-    en: 'In the Indexed `completionMode`, each pod gets its own index to pick its share of the work.',
+    en: 'In the Indexed `completionMode`, each pod gets an index to pick its share of the work.',
     ko: '`completionMode`가 Indexed이면 파드마다 맡을 작업을 고르는 인덱스를 받아요.',
   },
   podFailurePolicy: {
@@ -171,7 +171,7 @@ const texts = defineTexts('explain.fields', {
     ko: '클레임을 삭제하면 `Retain`은 볼륨과 데이터를 남기고, `Delete`는 둘 다 지워요.',
   },
   externalTrafficPolicy: {
-    en: "With `Local`, a node sends external traffic only to its own pods, and keeps the client's IP.",
+    en: "With `Local`, a node sends external traffic only to its own pods. This preserves the client's IP.",
     ko: '`Local`이면 노드가 외부 트래픽을 자기 파드로만 보내고 클라이언트 IP를 유지해요.',
   },
   sessionAffinity: {

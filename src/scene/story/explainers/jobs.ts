@@ -46,9 +46,11 @@ const texts = defineTexts('explain.jobs', {
     en: 'The schedule is due, so the CronJob controller creates Job {{name}}.',
     ko: '예약한 시각이 되어 크론잡 컨트롤러가 잡 {{name, 을}} 만들어요.',
   },
-  runNow: { en: 'Run it now', ko: '지금 실행하기' },
   didComplete: { en: 'Marked {{names, and}} complete', ko: '{{names, and}} 완료 처리' },
   didFail: { en: 'Marked {{names, and}} failed', ko: '{{names, and}} 실패 처리' },
+});
+const offers = defineTexts('offer.jobs', {
+  runNow: { en: 'Run it now', ko: '지금 실행하기' },
 });
 
 const longestWaitMs = 310_000;
@@ -137,7 +139,11 @@ export const cronSchedule = defineExplainer({
         waitMs: leftMs + 2000,
       };
     const name = nameOf(ref);
-    const next = offerKubectl(texts.runNow(), `create job ${name}-now --from=cronjob/${name}`, ref);
+    const next = offerKubectl(
+      offers.runNow(),
+      `create job ${name}-now --from=cronjob/${name}`,
+      ref,
+    );
     yield {
       ...step,
       sentence: texts.later({ schedule, minutes: Math.round(leftMs / 60_000) }),

@@ -3,7 +3,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 
 export const kindTerms = defineTexts('kind', {
   Pod: {
-    en: 'A **Pod** is one or more containers that share an IP address and run on one node.',
+    en: 'A **Pod** is one or more containers that share an IP address and a node.',
     ko: '**파드(Pod)**는 IP 주소를 공유하며 한 노드에서 실행되는 컨테이너 묶음이에요.',
   },
   Deployment: {

@@ -129,9 +129,11 @@ const texts = defineTexts('explain.pod-start', {
     en: 'The kubelet keeps **retrying**. The pod stays on this node in the meantime.',
     ko: 'kubelet은 계속 **재시도**해요. 그동안 파드는 이 노드에 그대로 있어요.',
   },
-  delete: { en: 'Delete {{pod}}', ko: '{{pod}} 삭제하기' },
   did: { en: 'Reported {{names, and}} Ready', ko: '{{names, and}} Ready 보고' },
   didFail: { en: "Couldn't start {{names, and}}", ko: '{{names, and}} 시작 실패' },
+});
+const offers = defineTexts('offer.pod-start', {
+  delete: { en: 'Delete {{pod}}', ko: '{{pod}} 삭제하기' },
 });
 
 const startOf = (effect: Effect): Subject => ({ name: 'start', pod: keyOf(effect) });
@@ -283,7 +285,7 @@ export const podReady = defineExplainer({
       letters: [arrow(actorThing(shown), apiServerThing(shown.data.server), 'Ready')],
       next:
         followed && followed.workload !== followed.object
-          ? offerKubectl(texts.delete({ pod: shortPod(name) }), `delete pod ${name}`, shown.object)
+          ? offerKubectl(offers.delete({ pod: shortPod(name) }), `delete pod ${name}`, shown.object)
           : undefined,
     };
   },

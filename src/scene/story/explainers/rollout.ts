@@ -60,11 +60,13 @@ const texts = defineTexts('explain.rollout', {
     ko: 'HPA 컨트롤러가 {{name}}의 레플리카를 {{from}}개에서 {{to}}개로 조정해요.',
   },
   watches: {
-    en: 'Every 15 seconds, the HPA controller works out how many replicas {{name}} needs, from {{min}} to {{max}}.',
+    en: 'Every 15 seconds, the HPA controller calculates how many replicas {{name}} needs, from {{min}} to {{max}}.',
     ko: 'HPA 컨트롤러가 15초마다 {{name}}에 필요한 레플리카 수를 {{min}}~{{max}}개 범위에서 계산해요.',
   },
-  undo: { en: 'Roll back {{name}}', ko: '{{name}} 롤백하기' },
   did: { en: 'Scaled {{names, and}}', ko: '{{names, and}} 스케일 조정' },
+});
+const offers = defineTexts('offer.rollout', {
+  undo: { en: 'Roll back {{name}}', ko: '{{name}} 롤백하기' },
 });
 
 const replicasOf = (object: ApiObject | undefined) => Number(valueAt(object, ['spec', 'replicas']));
@@ -119,7 +121,7 @@ export const replicaSets = defineExplainer({
       sentence: isNew ? texts.another() : scales,
       about: strategy?.type === 'Recreate' ? texts.aboutRecreate() : texts.aboutRolling(),
       closeUp: { name: 'rollout', ref },
-      next: offerKubectl(texts.undo({ name }), `rollout undo deployment/${name}`, ref),
+      next: offerKubectl(offers.undo({ name }), `rollout undo deployment/${name}`, ref),
     };
   },
   summarize: ({ data }) => (data.action === 'update' ? { text: texts.did } : undefined),

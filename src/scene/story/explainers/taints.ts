@@ -81,10 +81,12 @@ const texts = defineTexts('explain.taints', {
     en: 'A **StatefulSet** never runs two pods with the same identity.',
     ko: '**스테이트풀셋**은 식별자가 같은 파드를 동시에 둘 실행하지 않아요.',
   },
-  untaint: { en: 'Remove the taint', ko: '테인트 제거하기' },
-  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
   didTaint: { en: 'Changed the taints of {{names, and}}', ko: '{{names, and}}의 테인트 변경' },
   didEvict: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
+});
+const offers = defineTexts('offer.taints', {
+  untaint: { en: 'Remove the taint', ko: '테인트 제거하기' },
+  uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
 });
 
 const cordon = 'node.kubernetes.io/unschedulable';
@@ -141,7 +143,7 @@ export const taints = defineExplainer({
     if (added.effect !== 'NoExecute') {
       const next =
         added.key === cordon
-          ? offerKubectl(texts.uncordon({ node }), `uncordon ${name}`)
+          ? offerKubectl(offers.uncordon({ node }), `uncordon ${name}`)
           : untaint(name, added);
       const sentence = added.effect === 'NoSchedule' ? texts.blocks(params) : texts.avoids(params);
       return yield { ...step, beat: 'scheduler', sentence, about: texts.aboutNoSchedule(), next };
@@ -173,7 +175,7 @@ export const taints = defineExplainer({
 const untaint = (node: string, taint: Taint) =>
   isHealthTaint(taint)
     ? undefined
-    : offerKubectl(texts.untaint(), `taint node ${node} ${taint.key}:${taint.effect}-`);
+    : offerKubectl(offers.untaint(), `taint node ${node} ${taint.key}:${taint.effect}-`);
 
 function evictionOf(effect: Effect<'write'>, story: StoryContext) {
   const node = effect.pod?.spec.nodeName ?? '';
