@@ -43,7 +43,10 @@ export function EmbedApp({
   const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
   // An author who names a picture gets that picture at every step.
   const mayHaveCloseUp = hasWords && page.apps.pinnedPicture === undefined;
-  const hasCloseUp = usePanelSize() === 'large' && mayHaveCloseUp && failure === undefined;
+  // Before the first step, the map has the whole frame.
+  const hasBegun = useStory((state) => (state.openStory?.story.steps.length ?? 0) > 0);
+  const hasCloseUp =
+    usePanelSize() === 'large' && hasBegun && mayHaveCloseUp && failure === undefined;
   const hasNoApplication = useApps(
     ({ picture, spaces }) => picture === 'apps' && spaces.every(({ isSystem }) => isSystem),
   );
