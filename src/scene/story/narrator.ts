@@ -25,8 +25,11 @@ export interface NarratorSources extends Pick<StoryContext, 'at'> {
 /** Beyond these, effects appear only in the summary. */
 const maxSteps = 26;
 const maxGroupsOfMechanism = 5;
-/** How long a command that is still running may be silent. Its next request reopens the story. */
-const commandPatienceMs = 35_000;
+/**
+ * How long a command that is still running may be silent: just over the API server's request
+ * timeout. Its next request reopens the story.
+ */
+const commandPatienceMs = 65_000;
 /** These name no workload, but the story of each workload needs them. */
 const sharedByWorkloads = ['controller.decided', 'containerd.pulled', 'shell.done'];
 const creationBeats = ['request', 'etcd', 'controllers', 'scheduler', 'kubelet', 'ready'];
