@@ -186,6 +186,7 @@ describe('a session', () => {
     const root = apply(driver);
     driver.pass(2000);
     driver.command({ do: 'run', machine: 'laptop', line: 'kubectl create configmap later' });
+    driver.pass(500);
     driver.control({ control: 'tell', root });
     expect(driver.frame.nowMs).toBeLessThan(driver.frame.endMs - 1000);
     driver.command({ do: 'run', machine: 'laptop', line: 'kubectl get configmap later -o name' });
