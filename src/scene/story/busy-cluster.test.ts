@@ -41,7 +41,8 @@ it.each(['default', 'ha'] as const)(
     live.advance(live.nowMs + 300);
     for (const { event, first } of sent) {
       const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key);
-      const second = /create|update/.test(first) ? ['explain.configuration.unused'] : [];
+      const second = first.endsWith('.delete') ? ['explain.removal.ConfigMap'] : [];
+      if (/create|update/.test(first)) second.push('explain.configuration.unused');
       expect(keys, `event ${event}`).toEqual([first, ...second]);
     }
   },

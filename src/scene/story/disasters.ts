@@ -36,7 +36,7 @@ export interface Disaster {
   readonly atMs: number;
   /** The fault, from the scene at `atMs`: all commands at once, in this order. */
   readonly faults: (scene: Iterable<SceneRecord>) => readonly Command[];
-  /** The index of the command in `faults` whose story is told. */
+  /** The index of the command in `faults` whose story is told. Faults share the first one's story. */
   readonly tells: number;
 }
 
@@ -91,13 +91,8 @@ export const disasters: readonly Disaster[] = [
   disaster('scheduler-freezes', 'ha', (records) => [
     { do: 'freeze', machine: leader(records, 'kube-scheduler'), process: 'kube-scheduler' },
   ]),
-  disaster(
-    'majority-lost',
-    'ha',
-    (records) => followersOf(records, 'etcd').slice(0, 2).map(off),
-    1,
-  ),
-  disaster('all-masters-die', 'ha', () => ['m1-k8s', 'm2-k8s', 'm3-k8s'].map(off), 2),
+  disaster('majority-lost', 'ha', (records) => followersOf(records, 'etcd').slice(0, 2).map(off)),
+  disaster('all-masters-die', 'ha', () => ['m1-k8s', 'm2-k8s', 'm3-k8s'].map(off)),
   disaster('bad-image', 'default', () => [
     line('kubectl set image deployment/web nginx=nginx:9.99'),
   ]),
