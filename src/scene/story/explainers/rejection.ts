@@ -7,6 +7,7 @@ import { ofType } from '../../closeups/snapshot.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import {
   defineExplainer,
+  keyOf,
   nameOf,
   type Draft,
   type Group,
@@ -92,6 +93,15 @@ const texts = defineTexts('explain.rejection', {
     en: 'The API server keeps no state of its own. Every write needs a working **etcd**.',
     ko: 'API 서버는 상태를 직접 보관하지 않아요. 모든 쓰기에는 정상적인 **etcd**가 필요해요.',
   },
+  stream: {
+    en: "The API server allows the `{{subresource}}` request, but can't open a stream to {{what}}.",
+    ko: 'API 서버가 `{{subresource}}` 요청을 허용하지만 {{what}}에 스트림을 열지 못해요.',
+  },
+  aboutStream: { en: 'The error is `{{message}}`.', ko: '오류는 다음과 같아요: `{{message}}`.' },
+  didNotStream: {
+    en: "Couldn't open a stream to {{names, and}}",
+    ko: '{{names, and}} 스트림 연결 실패',
+  },
   other: {
     en: 'The API server rejects the request for {{what}} with code {{code}}.',
     ko: 'API 서버가 {{what}} 요청을 코드 {{code, 으로}} 거부해요.',
@@ -110,6 +120,10 @@ function subjectOf({ object = '', workload = '', data }: Rejected): string {
 
 const isOutage = ({ data }: Rejected) =>
   data.code === 401 || (data.code >= 500 && data.stage === 'store');
+
+/** These requests go on to the kubelet, so their failure says nothing about etcd. */
+const isFailedStream = ({ data: { code, request } }: Rejected) =>
+  code >= 500 && ['attach', 'exec', 'log', 'portforward'].includes(request.subresource);
 
 function aboutMissing(effect: Rejected, story: StoryContext): Sentence {
   const { kind, namespace, name } = effect.data.request;
@@ -151,6 +165,16 @@ function describe(effect: Rejected, story: StoryContext): Pick<Draft, 'sentence'
 
 function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<Draft> {
   const { request, stage, plugin, message } = effect.data;
+  if (isFailedStream(effect)) {
+    yield {
+      at: effect,
+      sentence: texts.stream({ subresource: request.subresource, what: subjectOf(effect) }),
+      about: texts.aboutStream({ message }),
+      closeUp: { name: 'life', pod: keyOf(effect) },
+      isFailure: story.root.data.type === 'gateway.request',
+    };
+    return;
+  }
   const snapshot = story.at(effect);
   const step = { at: effect, closeUp: { name: 'request', arrival: request.id } } as const;
   const login = ofType(snapshot.request(request.id)?.events ?? [], 'apiserver.authenticated').at(
@@ -218,10 +242,12 @@ function isWorthTelling(effect: Rejected, story: StoryContext): boolean {
     : request.verb === 'create' && request.subresource === '';
 }
 
-const summarize = (effect: Rejected) =>
-  isOutage(effect)
-    ? { text: texts.didFail, name: String(effect.data.code), actor: 'kube-apiserver' }
-    : { text: texts.did, name: subjectOf(effect), actor: 'kube-apiserver' };
+function summarize(effect: Rejected) {
+  const row = { name: subjectOf(effect), actor: 'kube-apiserver' };
+  if (isFailedStream(effect)) return { ...row, text: texts.didNotStream };
+  if (isOutage(effect)) return { ...row, text: texts.didFail, name: String(effect.data.code) };
+  return { ...row, text: texts.did };
+}
 
 export const rejection = defineExplainer({
   name: 'rejection',
