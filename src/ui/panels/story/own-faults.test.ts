@@ -5,14 +5,17 @@ import { newRun } from '#session/opening.ts';
 import { ownFaults } from './own-faults.ts';
 
 test.each([
-  ['ha', 'leader', 'end.member-lost'],
-  ['ha', 'cut', 'end.member-cut'],
-  ['ha', 'majority', 'end.quorum'],
-  ['ha', 'freeze', 'end.lease'],
-  ['default', 'master', 'end.masters'],
-] as const)('%s: %s', (preset, id, ending) => {
+  ['ha', 'leader', 'raft.wins', 'outage.power'],
+  ['ha', 'cut', 'raft.isolated', 'outage.cutOff'],
+  ['ha', 'majority', 'faults.quorumLost', 'etcd-without-majority'],
+  ['ha', 'freeze', 'failover.acquires', 'outage.frozen'],
+  ['default', 'master', 'faults.quorumLost', 'etcd-without-majority'],
+] as const)('%s: %s', (preset, id, step, problem) => {
   const bench = new Workbench(newRun(preset));
   const fault = ownFaults([...bench.live.scene.store.records()]).find((each) => each.id === id);
   const root = fault?.commands.map((command) => bench.live.perform(command).event).at(-1);
-  expect(bench.story(root ?? 0)?.end?.sentence.key).toContain(ending);
+  const story = bench.story(root ?? 0);
+  expect(story?.steps.map(({ sentence }) => sentence.key)).toContain(`explain.${step}`);
+  expect(story?.end?.summary.problems[0]?.key).toContain(problem);
+  expect(story?.end?.next).toBeDefined();
 });
