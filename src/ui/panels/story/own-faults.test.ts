@@ -16,6 +16,6 @@ test.each([
   const root = fault?.commands.map((command) => bench.live.perform(command).event).at(-1);
   const story = bench.story(root ?? 0);
   expect(story?.steps.map(({ sentence }) => sentence.key)).toContain(`explain.${step}`);
-  expect(story?.end?.summary.problems[0]?.key).toContain(problem);
+  expect(story?.end?.summary?.problems[0]?.key).toContain(problem);
   expect(story?.end?.next).toBeDefined();
 });
