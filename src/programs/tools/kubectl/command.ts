@@ -72,7 +72,7 @@ export const allNamespacesFlag = flag.bool('all-namespaces', 'Look in every name
   short: 'A',
 });
 export const fieldManagerFlag = (value: string): FlagSpec =>
-  flag.string('field-manager', 'The name under which the server notes who set each field.', {
+  flag.string('field-manager', 'The name that the server records as the owner of each field.', {
     value,
   });
 export const validateFlag = flag.string(
@@ -85,16 +85,16 @@ export const validateFlag = flag.string(
 );
 export const saveConfigFlag = flag.bool(
   'save-config',
-  'Note the configuration on the object, so that a later apply can compare with it.',
+  'Save the configuration in an annotation, for a later apply to compare with.',
 );
 export const recordFlag = flag.bool(
   'record',
-  'Note this command line on the object as the cause of its change.',
+  'Record this command on the object as its change cause.',
   {
     deprecated: '--record will be removed in the future',
   },
 );
-export const containerFlag = flag.string('container', 'Which container of the pod.', {
+export const containerFlag = flag.string('container', 'The container to use.', {
   short: 'c',
 });
 export const podTimeoutFlag = flag.duration(

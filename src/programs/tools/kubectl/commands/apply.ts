@@ -59,7 +59,7 @@ export const applyCommand: Command = {
     selectorFlag,
     dryRunFlag,
     validateFlag,
-    flag.bool('all', 'Every object of these kinds in the namespace.'),
+    flag.bool('all', 'With --prune, consider every object, whatever its labels.'),
     flag.string(
       'cascade',
       'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.',
@@ -68,12 +68,12 @@ export const applyCommand: Command = {
         bare: 'background',
       },
     ),
-    flag.string('field-manager', 'The name under which the server notes who set each field.', {
+    flag.string('field-manager', 'The name that the server records as the owner of each field.', {
       value: clientManager,
     }),
-    flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
+    flag.bool('force', 'If the patch is rejected, delete the object and create it again.'),
     flag.bool('force-conflicts', 'With --server-side, take over fields that another manager owns.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+    flag.int('grace-period', 'Seconds that a pod gets to shut down; -1 uses its own setting.', {
       value: '-1',
     }),
     flag.bool('openapi-patch', "Compute the patch from the server's OpenAPI schema.", {

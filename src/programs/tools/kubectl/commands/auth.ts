@@ -48,7 +48,7 @@ const canI: Command = {
     allNamespacesFlag,
     flag.bool('list', 'List everything that you may do.'),
     flag.bool('no-headers', 'Leave out the header line.'),
-    flag.bool('quiet', 'Print nothing; the exit status answers.', { short: 'q' }),
+    flag.bool('quiet', 'Print nothing; the exit code is the answer.', { short: 'q' }),
     flag.string('subresource', 'Ask about a subresource, such as log or scale.'),
   ],
   *run(k, flags) {
@@ -153,7 +153,7 @@ function* listRules(k: Kubectl): Task<void> {
 const whoami: Command = {
   name: 'whoami',
   use: 'auth whoami [options]',
-  short: 'Show who the server takes you for',
+  short: 'Show the identity that the server authenticates you as',
   flags: outputFlags,
   *run(k) {
     const review: SelfSubjectReview = yield* k.call(
@@ -252,7 +252,7 @@ export const certificateCommand: Command = {
   use: 'certificate SUBCOMMAND [options]',
   short: 'Approve or deny certificate requests',
   commands: [
-    approvalCommand('approve', 'approved', 'Let a requested certificate be signed'),
-    approvalCommand('deny', 'denied', 'Refuse a requested certificate'),
+    approvalCommand('approve', 'approved', 'Approve a certificate signing request'),
+    approvalCommand('deny', 'denied', 'Deny a certificate signing request'),
   ],
 };

@@ -50,7 +50,7 @@ export const cpCommand: Command = {
   flags: [
     containerFlag,
     flag.bool('no-preserve', 'Do not keep owners and modes.'),
-    flag.int('retries', 'How often to try again after an interruption.', { value: '0' }),
+    flag.int('retries', 'How many times to retry after an interruption.', { value: '0' }),
   ],
   *run(k, flags) {
     if (flags.args.length !== 2) throw new CommandError('source and destination are required');

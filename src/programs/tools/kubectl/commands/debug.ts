@@ -27,7 +27,7 @@ const profiles = ['legacy', 'general', 'baseline', 'netadmin', 'restricted', 'sy
 export const debugCommand: Command = {
   name: 'debug',
   use: 'debug (POD | TYPE[[.VERSION].GROUP]/NAME) [ -- COMMAND [args...] ] [options]',
-  short: 'Look into a pod or a node with tools of your choice',
+  short: 'Debug a pod or a node with an image of your choice',
   long:
     'Look into a running workload or a node.\n\n  *  A pod: an ephemeral container with your tools joins it, without a restart.\n' +
     '  *  A pod with --copy-to: a copy of it starts, with another image, another command or one more container.\n' +
@@ -42,7 +42,7 @@ export const debugCommand: Command = {
     flag.bool('arguments-only', "The words after -- are arguments for the image's own command."),
     flag.bool('attach', 'Attach to the container once it runs.'),
     flag.string('copy-to', 'Work on a copy of the pod, which gets this name.'),
-    flag.string('custom', 'A file with container fields to lay over the profile.'),
+    flag.string('custom', 'A file with container fields that override the profile.'),
     flag.array('env', 'Variables for the container, as NAME=value.'),
     flag.string('image', 'The image that has your tools.'),
     flag.string('image-pull-policy', 'When to pull the image: Always, IfNotPresent or Never.'),

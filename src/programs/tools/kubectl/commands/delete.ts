@@ -55,7 +55,7 @@ function gracePeriodOf(flags: ParsedFlags): number {
 export const deleteCommand: Command = {
   name: 'delete',
   use: 'delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
-  short: 'Delete objects by name, by label or as files list them',
+  short: 'Delete objects by name, by label or from files',
   long:
     'Delete objects by name, by label or as files list them.\n\n' +
     'The command waits until the objects are gone (--wait=false does not). A pod gets its grace period to end;\n' +
@@ -69,7 +69,7 @@ export const deleteCommand: Command = {
     fieldSelectorFlag,
     allNamespacesFlag,
     dryRunFlag,
-    flag.bool('all', 'Every object of these kinds in the namespace.'),
+    flag.bool('all', 'Select every object of this type.'),
     flag.string(
       'cascade',
       'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.',
@@ -79,12 +79,12 @@ export const deleteCommand: Command = {
       },
     ),
     flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+    flag.int('grace-period', 'Seconds that a pod gets to shut down; -1 uses its own setting.', {
       value: '-1',
     }),
-    flag.bool('ignore-not-found', 'A missing object is no error.'),
+    flag.bool('ignore-not-found', 'Ignore objects that do not exist.'),
     flag.bool('interactive', 'Ask before deleting.', { short: 'i' }),
-    flag.bool('now', 'Give pods one second to end.'),
+    flag.bool('now', 'Give pods one second to shut down.'),
     flag.string('output', 'With "name", print only kind/name.', { short: 'o' }),
     flag.string('raw', 'Send a DELETE to this path.'),
     flag.duration('timeout', 'How long to wait for a deletion.', { value: '0s' }),

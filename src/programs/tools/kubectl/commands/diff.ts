@@ -26,7 +26,7 @@ export const diffCommand: Command = {
   flags: [
     ...fileFlags,
     selectorFlag,
-    flag.string('field-manager', 'The name under which the server notes who set each field.', {
+    flag.string('field-manager', 'The name that the server records as the owner of each field.', {
       value: 'kubectl-client-side-apply',
     }),
     flag.bool('force-conflicts', 'With --server-side, take over fields that another manager owns.'),

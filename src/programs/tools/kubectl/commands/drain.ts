@@ -95,7 +95,7 @@ function cordonLike(name: 'cordon' | 'uncordon', short: string): Command {
 }
 
 export const cordonCommand = cordonLike('cordon', 'Keep new pods off a node');
-export const uncordonCommand = cordonLike('uncordon', 'Let a node take new pods again');
+export const uncordonCommand = cordonLike('uncordon', 'Make a node schedulable again');
 
 export const drainCommand: Command = {
   name: 'drain',
@@ -117,7 +117,7 @@ export const drainCommand: Command = {
       'Delete the pods instead of evicting them, which ignores PodDisruptionBudgets.',
     ),
     flag.bool('force', 'Also evict pods that no controller will replace.'),
-    flag.int('grace-period', 'Seconds that each pod gets to end; -1 is its own setting.', {
+    flag.int('grace-period', 'Seconds that each pod gets to shut down; -1 uses its own setting.', {
       value: '-1',
     }),
     flag.bool('ignore-daemonsets', 'Leave the pods of DaemonSets where they are.'),
@@ -129,7 +129,7 @@ export const drainCommand: Command = {
         value: '0',
       },
     ),
-    flag.duration('timeout', 'How long to wait; 0 is for ever.', { value: '0s' }),
+    flag.duration('timeout', 'How long to wait; 0 is forever.', { value: '0s' }),
   ],
   *run(k) {
     const dryRun = dryRunOf(k);

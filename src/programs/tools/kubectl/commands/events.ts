@@ -16,7 +16,7 @@ import type { WatchEvent } from '#client/contract.ts';
 export const eventsCommand: Command = {
   name: 'events',
   use: 'events [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file] [--for TYPE/NAME] [--watch] [--types=Normal,Warning] [options]',
-  short: 'List what has happened lately',
+  short: 'List recent Events',
   flags: [
     ...outputFlags,
     allNamespacesFlag,
@@ -26,7 +26,7 @@ export const eventsCommand: Command = {
     flag.string('for', 'Only the events of this object, as kind/name.'),
     flag.bool('no-headers', 'Leave out the header line.'),
     flag.strings('types', 'Only these types: Normal, Warning.'),
-    flag.bool('watch', 'Go on printing changes as they come.', { short: 'w' }),
+    flag.bool('watch', 'Keep printing changes as they happen.', { short: 'w' }),
   ],
   *run(k, flags) {
     const types = flags

@@ -190,7 +190,7 @@ function* feed(k: Kubectl, stream: ApiStream): Task<void> {
 export const portForwardCommand: Command = {
   name: 'port-forward',
   use: 'port-forward TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
-  short: "Reach a pod's port through a port of this computer",
+  short: 'Forward a local port to a pod',
   examples: '  # localhost:8080 to port 80 of a pod\n  kubectl port-forward pod/web 8080:80',
   flags: [
     flag.strings('address', 'Listen on these addresses, separated by commas.', {

@@ -54,7 +54,7 @@ export const exposeCommand: Command = {
     flag.string('override-type', 'How --overrides is applied: json, merge or strategic.', {
       value: 'merge',
     }),
-    flag.string('overrides', 'JSON to lay over the new object.'),
+    flag.string('overrides', 'JSON to merge into the new object.'),
     flag.string('port', "The Service's port; by default the ports of the source."),
     flag.string('protocol', 'TCP (the default), UDP or SCTP.'),
     flag.string('selector', "The labels of the pods to serve; by default the source's selector."),

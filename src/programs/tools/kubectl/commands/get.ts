@@ -24,7 +24,7 @@ import { watch } from './get-watch.ts';
 export const getCommand: Command = {
   name: 'get',
   use: 'get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
-  short: 'List objects, or print them whole',
+  short: 'List objects, or print them in full',
   long:
     'List objects, or print them whole.\n\nPrints a table of the most important fields. Narrow the list with a label selector (-l), a field selector, or names;\n' +
     'without -n the namespace of the current context is used, with -A all of them.\n\n' +
@@ -54,7 +54,7 @@ export const getCommand: Command = {
     flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', {
       value: '500',
     }),
-    flag.bool('ignore-not-found', 'A missing object is no error.'),
+    flag.bool('ignore-not-found', 'Ignore objects that do not exist.'),
     flag.strings('label-columns', 'Show these labels as columns.', { short: 'L' }),
     flag.bool('no-headers', 'Leave out the header line.'),
     flag.bool(
@@ -67,8 +67,8 @@ export const getCommand: Command = {
     flag.bool('show-labels', 'Add a column with all labels.'),
     flag.string('sort-by', 'Sort by this JSONPath, such as .metadata.name.'),
     flag.string('subresource', 'Work on this subresource, such as status or scale.'),
-    flag.bool('watch', 'Go on printing changes as they come.', { short: 'w' }),
-    flag.bool('watch-only', 'Print only changes, not the present state.'),
+    flag.bool('watch', 'Keep printing changes as they happen.', { short: 'w' }),
+    flag.bool('watch-only', 'Print only changes, not the current state.'),
   ],
   *run(k, flags) {
     if (flags.string('raw') !== '') {

@@ -21,12 +21,12 @@ import { TabWriter } from '../printers/tab-writer.ts';
 export const apiResourcesCommand: Command = {
   name: 'api-resources',
   use: 'api-resources [flags] [options]',
-  short: 'List the kinds that the server has',
+  short: 'List the resource types that the server supports',
   flags: [
     flag.string('api-group', 'Only those of this API group.'),
     flag.bool('cached', 'Use the list that was fetched earlier, if there is one.'),
     flag.strings('categories', 'Only those in these categories.'),
-    flag.bool('namespaced', 'Only kinds that live in a namespace, or with false only the others.', {
+    flag.bool('namespaced', 'Only namespaced types. With false, only cluster-scoped ones.', {
       value: 'true',
     }),
     flag.bool('no-headers', 'Leave out the header line.'),
@@ -155,7 +155,7 @@ export const versionCommand: Command = {
   use: 'version [flags] [options]',
   short: 'Show the versions of kubectl and the server',
   flags: [
-    flag.bool('client', 'Do not ask the server.'),
+    flag.bool('client', 'Print only the client version.'),
     flag.string('output', 'How to print: json or yaml.', { short: 'o' }),
   ],
   *run(k, flags) {

@@ -32,9 +32,9 @@ const commonFlags = [
   fieldSelectorFlag,
   allNamespacesFlag,
   dryRunFlag,
-  flag.bool('all', 'Every object of these kinds in the namespace.'),
-  flag.bool('list', 'Print the present ones.'),
-  flag.bool('local', 'Work on the files alone, without the server.'),
+  flag.bool('all', 'Select every object of this type.'),
+  flag.bool('list', 'Print the current ones.'),
+  flag.bool('local', 'Change only the local copy, without contacting the server.'),
   flag.bool('overwrite', 'Replace values that are already set.'),
   flag.string('resource-version', 'Fail unless the object still has this resourceVersion.'),
 ];

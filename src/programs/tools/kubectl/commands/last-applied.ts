@@ -37,11 +37,11 @@ function configurationOf(info: Info): string {
 export const viewLastApplied: Command = {
   name: 'view-last-applied',
   use: 'apply view-last-applied (TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME) [options]',
-  short: 'Show the configuration that the last apply left on an object',
+  short: "Show an object's last-applied configuration",
   flags: [
     ...fileFlags,
     selectorFlag,
-    flag.bool('all', 'Every object of these kinds in the namespace.'),
+    flag.bool('all', 'Select every object of this type.'),
     flag.string('output', 'How to print: json or yaml.', { short: 'o', value: 'yaml' }),
   ],
   *run(k, flags) {
@@ -71,7 +71,7 @@ function annotationPatch(object: ApiObject) {
 export const setLastApplied: Command = {
   name: 'set-last-applied',
   use: 'apply set-last-applied -f FILENAME [options]',
-  short: 'Replace that configuration with a file, and change nothing else',
+  short: "Replace an object's last-applied configuration, and nothing else",
   flags: [
     ...fileFlags,
     ...outputFlags,
@@ -122,7 +122,7 @@ export const setLastApplied: Command = {
 export const editLastApplied: Command = {
   name: 'edit-last-applied',
   use: 'apply edit-last-applied (RESOURCE/NAME | -f FILENAME) [options]',
-  short: 'Change that configuration in your editor',
+  short: "Edit an object's last-applied configuration",
   flags: [...fileFlags, ...outputFlags, fieldManagerFlag('kubectl-client-side-apply')],
   *run(k, flags) {
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);

@@ -18,7 +18,7 @@ export const logsCommand: Command = {
   name: 'logs',
   aliases: ['log'],
   use: 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]',
-  short: 'Print what a container has written',
+  short: "Print a container's logs",
   examples:
     '  # What a pod has printed\n  kubectl logs web\n\n  # Go on as it prints\n  kubectl logs -f web\n\n' +
     '  # Of the container before its last restart\n  kubectl logs web --previous\n\n' +
@@ -27,10 +27,10 @@ export const logsCommand: Command = {
     containerFlag,
     podTimeoutFlag,
     selectorFlag,
-    flag.bool('all-containers', 'Of every container of the pod.'),
-    flag.bool('all-pods', 'Of every pod of the workload, with --prefix.'),
-    flag.bool('follow', 'Go on printing new lines.', { short: 'f' }),
-    flag.bool('ignore-errors', 'Go on when one of the logs fails.'),
+    flag.bool('all-containers', 'Print the logs of every container in the pod.'),
+    flag.bool('all-pods', 'Print the logs of every pod of the workload, with --prefix.'),
+    flag.bool('follow', 'Keep printing new lines.', { short: 'f' }),
+    flag.bool('ignore-errors', 'Continue if one of the streams fails.'),
     flag.bool(
       'insecure-skip-tls-verify-backend',
       "The API server does not check the kubelet's certificate.",
@@ -38,10 +38,10 @@ export const logsCommand: Command = {
     flag.int('limit-bytes', 'Stop after this many bytes.', { value: '0' }),
     flag.int('max-log-requests', 'How many logs to follow at once.', { value: '5' }),
     flag.bool('prefix', 'Begin each line with its pod and container.'),
-    flag.bool('previous', 'Of the run before the last restart.', { short: 'p' }),
-    flag.duration('since', 'Only lines of the last while, such as 30s or 2h.', { value: '0s' }),
+    flag.bool('previous', 'Print the logs from before the last restart.', { short: 'p' }),
+    flag.duration('since', 'Only lines newer than this, such as 30s or 2h.', { value: '0s' }),
     flag.string('since-time', 'Only lines after this time, such as 2026-01-01T09:00:00Z.'),
-    flag.int('tail', 'Only so many last lines. By default all, or 10 with a selector.', {
+    flag.int('tail', 'Only the last N lines. By default all, or 10 with a selector.', {
       value: '-1',
     }),
     flag.bool('timestamps', 'Begin each line with its time.'),

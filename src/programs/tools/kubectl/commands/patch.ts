@@ -44,7 +44,7 @@ export const patchCommand: Command = {
     ...outputFlags,
     dryRunFlag,
     fieldManagerFlag('kubectl-patch'),
-    flag.bool('local', 'Work on the files alone, without the server.'),
+    flag.bool('local', 'Change only the local copy, without contacting the server.'),
     flag.string('patch', 'The patch.', { short: 'p' }),
     flag.string('patch-file', 'A file with the patch.'),
     flag.string('subresource', 'Work on this subresource, such as status or scale.'),
@@ -187,8 +187,8 @@ export const replaceCommand: Command = {
         bare: 'background',
       },
     ),
-    flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+    flag.bool('force', 'Delete the object and create it again, instead of updating it.'),
+    flag.int('grace-period', 'Seconds that a pod gets to shut down; -1 uses its own setting.', {
       value: '-1',
     }),
     flag.string('raw', 'Send a PUT to this path.'),

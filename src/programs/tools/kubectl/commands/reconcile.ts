@@ -48,7 +48,7 @@ const subjectText = (subject: Subject): string =>
 export const reconcileCommand: Command = {
   name: 'reconcile',
   use: 'auth reconcile -f FILENAME [options]',
-  short: 'Add what roles and bindings lack, compared with files',
+  short: 'Add missing rules and subjects to roles and bindings, from files',
   long:
     'Brings roles and bindings to what a file says. Missing objects are created, missing rules and subjects added; what is there beyond that is\n' +
     'removed only with --remove-extra-permissions and --remove-extra-subjects. A binding to another role is deleted and made again.',

@@ -63,9 +63,9 @@ export const runCommand: Command = {
     flag.string('override-type', 'How --overrides is applied: json, merge or strategic.', {
       value: 'merge',
     }),
-    flag.string('overrides', 'JSON to lay over the new object.'),
+    flag.string('overrides', 'JSON to merge into the new object.'),
     flag.string('port', 'The port on which the container listens.'),
-    flag.bool('privileged', 'Give the container all rights on its node.'),
+    flag.bool('privileged', 'Run the container in privileged mode, with full access to its node.'),
     flag.bool('quiet', 'Print only what the container prints.', { short: 'q' }),
     flag.string('restart', 'When to restart the container: Always, OnFailure or Never.', {
       value: 'Always',

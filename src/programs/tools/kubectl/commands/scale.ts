@@ -43,11 +43,18 @@ export const scaleCommand: Command = {
     ...outputFlags,
     selectorFlag,
     dryRunFlag,
-    flag.bool('all', 'Every object of these kinds in the namespace.'),
-    flag.int('current-replicas', 'Fail unless it has this many now.', { value: '-1' }),
-    flag.int('replicas', 'How many it shall have. Required.', { value: '0', required: true }),
+    flag.bool('all', 'Select every object of this type.'),
+    flag.int('current-replicas', 'Fail unless it currently has this many replicas.', {
+      value: '-1',
+    }),
+    flag.int('replicas', 'The desired number of replicas. Required.', {
+      value: '0',
+      required: true,
+    }),
     flag.string('resource-version', 'Fail unless the object still has this resourceVersion.'),
-    flag.duration('timeout', 'How long to wait for that many; 0 does not wait.', { value: '0s' }),
+    flag.duration('timeout', 'How long to wait for the new size; 0 does not wait.', {
+      value: '0s',
+    }),
   ],
   *run(k, flags) {
     const replicas = flags.int('replicas');
@@ -127,7 +134,7 @@ function* scaleOne(k: Kubectl, info: Info, replicas: number, dryRun: boolean): T
 export const autoscaleCommand: Command = {
   name: 'autoscale',
   use: 'autoscale (-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [options]',
-  short: "Let the number of a workload's pods follow their load",
+  short: 'Create a HorizontalPodAutoscaler for a workload',
   examples:
     '  # Between 2 and 10 pods, by CPU\n  kubectl autoscale deployment web --min=2 --max=10 --cpu=80%',
   flags: [
@@ -139,9 +146,9 @@ export const autoscaleCommand: Command = {
     fieldManagerFlag('kubectl-autoscale'),
     flag.string(
       'cpu',
-      'The CPU that a pod should use: a share of its request (80%) or an amount (500m).',
+      'Target average CPU per pod: a share of its request (80%) or an amount (500m).',
     ),
-    flag.int('cpu-percent', 'The CPU that a pod should use, in percent of its request.', {
+    flag.int('cpu-percent', 'Target average CPU per pod, as a percentage of its request.', {
       value: '-1',
       deprecated:
         "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
@@ -149,7 +156,7 @@ export const autoscaleCommand: Command = {
     flag.int('max', 'At most this many pods. Required.', { value: '-1', required: true }),
     flag.string(
       'memory',
-      'The memory that a pod should use: a share of its request (60%) or an amount (200Mi).',
+      'Target average memory per pod: a share of its request (60%) or an amount (200Mi).',
     ),
     flag.int('min', 'At least this many pods.', { value: '-1' }),
     flag.string('name', "The new object's name; by default that of its source."),

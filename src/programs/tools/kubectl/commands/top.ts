@@ -55,7 +55,7 @@ const byName = (a = '', b = ''): number => ascending(a, b);
 
 const topFlags = [
   flag.bool('no-headers', 'Leave out the header line.'),
-  flag.bool('use-protocol-buffers', 'Ask for the figures in protobuf.', { value: 'true' }),
+  flag.bool('use-protocol-buffers', 'Request the metrics as protobuf.', { value: 'true' }),
 ];
 
 /** Throws kubectl's errors for invalid arguments. */
@@ -238,6 +238,6 @@ const topNodes: Command = {
 export const topCommand: Command = {
   name: 'top',
   use: 'top [flags] [options]',
-  short: 'Show what uses CPU and memory',
+  short: 'Show CPU and memory usage',
   commands: [topNodes, topPods],
 };

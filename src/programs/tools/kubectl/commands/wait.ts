@@ -96,12 +96,12 @@ export const waitCommand: Command = {
     selectorFlag,
     fieldSelectorFlag,
     allNamespacesFlag,
-    flag.bool('all', 'Every object of these kinds in the namespace.'),
+    flag.bool('all', 'Select every object of this type.'),
     flag.array(
       'for',
       "What to wait for: create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE].",
     ),
-    flag.bool('local', 'Work on the files alone, without the server.'),
+    flag.bool('local', 'Change only the local copy, without contacting the server.'),
     flag.duration('timeout', 'How long to wait.', { value: '30s' }),
   ],
   *run(k, flags) {

@@ -52,7 +52,7 @@ const view: Command = {
   short: 'Print the kubeconfig',
   flags: [
     ...outputFlags,
-    flag.bool('flatten', 'Put the files that it names into the output.'),
+    flag.bool('flatten', 'Embed the files that the kubeconfig refers to.'),
     flag.bool('merge', 'Combine all files of KUBECONFIG.', { value: 'true' }),
     flag.bool('minify', 'Only the current context, with its cluster and user.'),
     flag.bool('raw', 'Show keys and tokens too.'),
@@ -235,7 +235,7 @@ function deleter(
 const renameContext: Command = {
   name: 'rename-context',
   use: 'config rename-context CONTEXT_NAME NEW_NAME [options]',
-  short: 'Give a context another name',
+  short: 'Rename a context',
   *run(k, flags) {
     checkArgs(k, renameContext, flags.args.length === 2);
     const [from = '', to = ''] = flags.args;

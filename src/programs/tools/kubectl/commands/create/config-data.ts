@@ -239,7 +239,7 @@ const secretRegistry: Command = {
       value: 'https://index.docker.io/v1/',
     }),
     flag.string('docker-username', "The account's name."),
-    flag.array('from-file', 'A file that holds the configuration, and the key it is to have.'),
+    flag.array('from-file', 'A Docker configuration file, as path or key=path.'),
   ],
   *run(k, flags) {
     const name = oneName(k);

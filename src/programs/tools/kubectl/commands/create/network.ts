@@ -89,7 +89,11 @@ const nodePort: Command = {
   name: 'nodeport',
   use: 'create service nodeport NAME [--tcp=port:targetPort] [--dry-run=server|client|none] [options]',
   short: 'Create a Service with a port on every node',
-  flags: [...createFlags, tcpFlag, flag.int('node-port', 'That port; by default a free one.')],
+  flags: [
+    ...createFlags,
+    tcpFlag,
+    flag.int('node-port', 'The port to open on every node; by default a free one.'),
+  ],
   *run(k, flags) {
     oneName(k);
     if (flags.list('tcp').length === 0)
@@ -112,7 +116,7 @@ const loadBalancer: Command = {
 const externalName: Command = {
   name: 'externalname',
   use: 'create service externalname NAME --external-name external.name [--dry-run=server|client|none] [options]',
-  short: 'Create a Service that is another name for a host',
+  short: 'Create a Service that is a DNS alias for a host',
   flags: [
     ...createFlags,
     tcpFlag,

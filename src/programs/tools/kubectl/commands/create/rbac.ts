@@ -163,7 +163,7 @@ export const createClusterRole: Command = {
     ...createFlags,
     ...ruleFlags,
     flag.array('aggregation-rule', 'Collect the rules of the ClusterRoles with these labels.'),
-    flag.strings('non-resource-url', 'A path that is no resource, such as /healthz.'),
+    flag.strings('non-resource-url', 'A non-resource path, such as /healthz.'),
   ],
   *run(k, flags) {
     const name = oneName(k);

@@ -112,7 +112,7 @@ export const createPriorityClass: Command = {
     flag.bool('global-default', 'Pods without a class get this one.'),
     flag.string(
       'preemption-policy',
-      'Whether its pods may push others out: PreemptLowerPriority or Never.',
+      'Whether its pods may preempt others: PreemptLowerPriority or Never.',
       {
         value: 'PreemptLowerPriority',
       },
@@ -240,9 +240,12 @@ export const createToken: Command = {
   flags: [
     ...outputFlags,
     flag.array('audience', 'Who should accept the token.'),
-    flag.string('bound-object-kind', 'The token ends with an object of this kind.'),
-    flag.string('bound-object-name', "That object's name."),
-    flag.string('bound-object-uid', "That object's uid."),
+    flag.string(
+      'bound-object-kind',
+      'Bind the token to an object of this kind. Deleting it invalidates the token.',
+    ),
+    flag.string('bound-object-name', 'The name of the object that the token is bound to.'),
+    flag.string('bound-object-uid', 'The UID of the object that the token is bound to.'),
     flag.duration('duration', 'How long the token should last.', { value: '0s' }),
   ],
   *run(k, flags) {

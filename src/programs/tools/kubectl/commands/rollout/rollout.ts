@@ -191,7 +191,7 @@ const undo: Command = {
   short: 'Go back to an earlier revision',
   flags: [
     ...targetFlags,
-    flag.int('to-revision', 'Which revision; 0 is the one before the present.', { value: '0' }),
+    flag.int('to-revision', 'The revision to restore; 0 is the previous one.', { value: '0' }),
   ],
   *run(k, flags) {
     requireTarget(k);
@@ -329,7 +329,7 @@ const resourceText = (info: Info): string =>
 
 const pause = changeCommand(
   'pause',
-  'Hold back the updates of a Deployment',
+  "Pause a Deployment's rollouts",
   'paused',
   ['Deployment'],
   (_, info) => {
@@ -340,7 +340,7 @@ const pause = changeCommand(
 );
 const resume = changeCommand(
   'resume',
-  'Let its updates go on',
+  'Resume a paused Deployment',
   'resumed',
   ['Deployment'],
   (_, info) => {
@@ -378,7 +378,7 @@ export const rolloutCommand: Command = {
   name: 'rollout',
   helpOnStdout: 'exit 1',
   use: 'rollout SUBCOMMAND [options]',
-  short: 'Follow and steer the update of a workload',
+  short: "Manage a workload's rollout",
   long: 'Follow and steer the update of a Deployment, a DaemonSet or a StatefulSet.',
   examples:
     '  # Roll back to the previous revision\n  kubectl rollout undo deployment/web\n\n  # Wait for a rollout\n' +

@@ -16,14 +16,14 @@ interface Progress {
 export const rolloutStatus: Command = {
   name: 'status',
   use: 'rollout status (TYPE NAME | TYPE/NAME) [flags] [options]',
-  short: 'Follow an update until it is done',
+  short: 'Watch a rollout until it finishes',
   examples: '  # Wait until a Deployment is rolled out\n  kubectl rollout status deployment/web',
   flags: [
     ...fileFlags,
     selectorFlag,
     flag.int('revision', 'Fail if the update is not to this revision.', { value: '0' }),
-    flag.duration('timeout', 'How long to wait; 0 is for ever.', { value: '0s' }),
-    flag.bool('watch', 'With false, print the present state and return.', {
+    flag.duration('timeout', 'How long to wait; 0 is forever.', { value: '0s' }),
+    flag.bool('watch', 'With false, print the current status and return.', {
       short: 'w',
       value: 'true',
     }),

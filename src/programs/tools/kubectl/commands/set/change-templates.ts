@@ -36,8 +36,8 @@ export const shared = [
   dryRunFlag,
   allNamespacesFlag,
   fieldManagerFlag('kubectl-set'),
-  flag.bool('all', 'Every object of these kinds in the namespace.'),
-  flag.bool('local', 'Work on the files alone, without the server.'),
+  flag.bool('all', 'Select every object of this type.'),
+  flag.bool('local', 'Change only the local copy, without contacting the server.'),
 ];
 
 /** The arguments before the first `key=value` (or `key-`) are resources. */

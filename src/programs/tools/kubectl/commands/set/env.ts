@@ -25,7 +25,7 @@ export const env: Command = {
   short: "Set or remove the containers' variables",
   flags: [
     ...shared,
-    flag.string('containers', 'Only containers of this name; it may end in *.', {
+    flag.string('containers', 'Only containers with this name; it may end in *.', {
       short: 'c',
       value: '*',
     }),

@@ -82,7 +82,7 @@ const resources: Command = {
   flags: [
     recordFlag,
     ...shared,
-    flag.string('containers', 'Only containers of this name; it may end in *.', {
+    flag.string('containers', 'Only containers with this name; it may end in *.', {
       short: 'c',
       value: '*',
     }),
