@@ -464,6 +464,7 @@ function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
     case 'kubectl.parsed':
     case 'output.redirected':
     case 'command.started':
+    case 'command.ended':
     case 'net.listening':
     case 'kubelet.usage':
     case 'workload.called':

@@ -25,7 +25,7 @@ import { paginate, sectionsOf } from './reference/sections.ts';
 import type { ObjectState } from './states/state.ts';
 import { elementIdOf } from './step.ts';
 import { stateOf } from './states/states.ts';
-import { errorOf, failureCodeOf, outputOf, wasStopped } from './printed.ts';
+import { errorOf, failureCodeOf, hasEnded, outputOf, wasStopped } from './printed.ts';
 
 const texts = defineTexts('end', {
   problems: {
@@ -241,9 +241,9 @@ function namesIn(rows: readonly Row[], wanted: Row['state']) {
   return { names: shortList(names), count: names.length };
 }
 
-function failureOf(effects: readonly Effect[], { drafts }: Outcome, rows: readonly Row[]) {
-  const code = failureCodeOf(effects);
-  const error = errorOf(effects);
+function failureOf({ effects, command }: StoryContext, { drafts }: Outcome, rows: readonly Row[]) {
+  const code = failureCodeOf(command);
+  const error = errorOf(command);
   // Without an error message, an exit code may be the answer, as that of `kubectl auth can-i` is.
   const isAnswer = error === '' && drafts.some(({ outcome }) => outcome !== undefined);
   if (code !== 0 && !isAnswer)
@@ -258,7 +258,7 @@ function failureOf(effects: readonly Effect[], { drafts }: Outcome, rows: readon
 }
 
 function successOf(
-  { root, effects }: StoryContext,
+  { root, effects, command }: StoryContext,
   rows: readonly Row[],
   summary: SummaryModel,
   end: Snapshot,
@@ -266,8 +266,8 @@ function successOf(
 ): Sentence {
   const has = (type: string) => effects.some(({ data }) => data.type === type);
   if (has('fault')) return summary.problems[0] ?? texts.healthy();
-  if (root.data.type === 'shell.line' && !has('shell.done')) return texts.running();
-  if (!has('write') && wasStopped(effects)) return texts.interrupted();
+  if (root.data.type === 'shell.line' && !hasEnded(command)) return texts.running();
+  if (!has('write') && wasStopped(command)) return texts.interrupted();
   const started = new Set(
     effectsOf(effects, 'kubelet.container-started').map(({ workload }) => workload),
   );
@@ -368,7 +368,9 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
   const state = others.length === 0 ? stateOf(only, end) : undefined;
   if (state !== undefined) return state.sentence;
   if (result.request.verb === 'list') {
-    const lists = effectsOf(effects, 'result').map(({ data }) => data.request.resource);
+    const lists = effectsOf(effects, 'result').flatMap(({ data: { request } }) =>
+      request.verb === 'list' ? request.resource : [],
+    );
     return texts.listed({ resources: shortList(lists) });
   }
   return texts.read({ names: shortList(refsIn(result).map(kindAndName)) });
@@ -435,7 +437,7 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const failure =
     own.length > 1
       ? texts.problems({ count: own.length })
-      : (own[0]?.headline ?? failureOf(effects, outcome, rows));
+      : (own[0]?.headline ?? failureOf(story, outcome, rows));
   const open = diagnosed.problems.filter(({ level }) => level !== 'note');
   const bucketMs = 1000 * Math.ceil((endMs - root.atMs + 1) / 1000 / trafficBuckets);
   const hasCalled = effects.some(({ data }) => data.type.startsWith('net.'));

@@ -23,6 +23,10 @@ export interface StoryContext {
   readonly root: TraceEvent;
   /** The story's effects up to the end of the current burst. */
   readonly effects: readonly Effect[];
+  /** Those of one command, in a line with several. The summary gets the last command's. */
+  readonly command: readonly Effect[];
+  /** Other commands of the line are told more briefly. */
+  readonly isMainCommand: boolean;
   /** The new workload whose creation is narrated in full, and its first pod. */
   readonly followed: { readonly workload?: Ref | undefined; readonly pod?: Ref | undefined };
   at(instant: Instant): Snapshot;
@@ -68,7 +72,7 @@ export interface Explainer<Type extends EffectType = EffectType> {
   readonly beat: Beat;
   /** Whether the effect belongs to this mechanism. By default, every effect of its types does. */
   matches?(effect: Effect<NoInfer<Type>>, story: StoryContext): boolean;
-  /** Effects with the same key are siblings, and a story narrates each key once. Defaults to ''. */
+  /** Effects with the same key are siblings, and each key is told once per command. Defaults to ''. */
   key?(effect: Effect<NoInfer<Type>>, story: StoryContext): string;
   /** Yields nothing if the group isn't worth a step. The summary still counts its effects. */
   explain(group: Group<NoInfer<Type>>, story: StoryContext): Iterable<Draft>;
@@ -79,7 +83,7 @@ export interface Explainer<Type extends EffectType = EffectType> {
   /** Its steps only supplement others, so they don't suppress a last-resort explainer. */
   readonly isAside?: true;
   /**
-   * Used only if the story has no other steps. If several such explainers match, the first one
+   * Used only if the command has no other steps. If several such explainers match, the first one
    * listed wins.
    */
   readonly isLastResort?: true;

@@ -6,6 +6,7 @@ import { isSystemNamespace } from '../apps/application.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { templateFields } from '../apps/relations.ts';
 import { CauseTree } from './cause-tree.ts';
+import { Commands, isClients, type LineCommand } from './commands.ts';
 import { conclude, remedyOf, titleOf, type Conclusion } from './conclusion.ts';
 import { longestStoryMs } from './effects/effect-log.ts';
 import { hasType, type Effect, type Recording } from './effects/effect.ts';
@@ -32,7 +33,7 @@ const maxGroupsOfMechanism = 5;
  */
 const commandPatienceMs = 65_000;
 /** These don't refer to a workload, but every workload's story needs them. */
-const sharedByWorkloads = ['controller.decided', 'containerd.pulled', 'shell.done'];
+const sharedByWorkloads = ['controller.decided', 'containerd.pulled', 'exit'];
 const creationBeats = ['request', 'etcd', 'controllers', 'scheduler', 'kubelet', 'ready'];
 
 const createsWorkload = ({ actor, data }: Effect): boolean =>
@@ -54,7 +55,7 @@ export class Narrator {
   private readonly part: Effect | undefined;
   private readonly effects: Effect[] = [];
   private readonly followed: { workload?: Ref | undefined; pod?: Ref | undefined } = {};
-  private readonly context: StoryContext;
+  private readonly commands = new Commands();
   private readonly tree: CauseTree;
   private readonly steps: StoryStep[] = [];
   private readonly drafts: Draft[] = [];
@@ -82,7 +83,6 @@ export class Narrator {
     this.recording = recording;
     this.sources = sources;
     this.part = part;
-    this.context = { root, effects: this.effects, followed: this.followed, at: sources.at };
     this.tree = new CauseTree(root, sources.causeOf);
     this.isRunning = root.data.type === 'shell.line';
     this.hidesSystemPods = recording.effects[0]?.data.type === 'fault';
@@ -112,6 +112,12 @@ export class Narrator {
     return this.story;
   }
 
+  private readonly contextOf = (command: LineCommand): StoryContext => {
+    const { recording, effects, followed, sources } = this;
+    const own = { command: command.effects, isMainCommand: this.commands.isMain(command) };
+    return { ...own, root: recording.root, effects, followed, at: sources.at };
+  };
+
   /** Adds the effect to the story's context. Returns false if it isn't relevant to this story. */
   private take(effect: Effect): boolean {
     const { actor, object = '', workload, data } = effect;
@@ -124,7 +130,8 @@ export class Narrator {
     const isShownPod = effect.pod !== undefined && (isTarget || !this.hidesSystemPods);
     if (isSystems && !isShownPod && data.type !== 'rejection') return false;
     this.effects.push(effect);
-    if (data.type === 'shell.done') this.isRunning = false;
+    this.commands.add(effect);
+    if (data.type === 'exit' && data.isLast) this.isRunning = false;
     if (createsWorkload(effect)) this.followed.workload ??= workload;
     if (effect.pod !== undefined && workload === this.followed.workload)
       this.followed.pod ??= object;
@@ -138,7 +145,8 @@ export class Narrator {
   private tellBurst(burst: readonly Effect[]): void {
     const last = burst.at(-1);
     if (last === undefined) return;
-    const groups = groupSiblings(burst, this.sources.explainers, anyChange, this.context);
+    const { explainers } = this.sources;
+    const groups = groupSiblings(burst, explainers, anyChange, this.commands, this.contextOf);
     const known = this.seen.size;
     for (const siblings of groups) {
       for (const { object } of siblings.group) this.seen.add(`${siblings.id} ${object}`);
@@ -156,12 +164,12 @@ export class Narrator {
     this.story = undefined;
   }
 
-  private hasRoomFor({ id, explainer }: Siblings): boolean {
-    if (explainer.isLastResort)
-      return [...this.told.values()].every((each) => each.explainer.isAside);
+  private hasRoomFor({ id, explainer, command }: Siblings): boolean {
     if (this.told.has(id) || this.steps.length >= maxSteps) return false;
-    const earlier = [...this.told.values()].filter((each) => each.explainer === explainer);
-    return earlier.length < maxGroupsOfMechanism;
+    const told = [...this.told.values()];
+    if (explainer.isLastResort)
+      return told.every((each) => each.explainer.isAside || each.command !== command);
+    return told.filter((each) => each.explainer === explainer).length < maxGroupsOfMechanism;
   }
 
   private tellGroup(siblings: Siblings): void {
@@ -171,23 +179,31 @@ export class Narrator {
     for (const [index, draft] of drafts.entries()) {
       const step = toStep(`${id}#${index}`, explainer.beat, draft, group);
       this.steps.push(step);
-      this.drafts.push(draft);
+      this.drafts.push({ ...draft, outcome: this.outcomeOf(draft, siblings) });
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
     }
   }
 
+  /** Only the main command's result can head the summary of a line with several. */
+  private outcomeOf({ outcome }: Draft, { group: [first], command }: Siblings): Draft['outcome'] {
+    if (!isClients(first)) return outcome;
+    return outcome && ((end) => (this.commands.isMain(command) ? outcome(end) : undefined));
+  }
+
   /** A bug in one explainer must not break the whole story. Tests check `Story.errors`. */
-  private explain({ explainer, group }: Siblings): readonly Draft[] {
+  private explain({ explainer, group, command }: Siblings): readonly Draft[] {
+    const context = this.contextOf(command);
     try {
-      return [...explainer.explain(group, this.context)];
+      return [...explainer.explain(group, context)];
     } catch (error) {
       this.errors.push(`${explainer.name}: ${String(error)}`);
-      return hasType(group[0], 'write') ? [...anyChange.explain([group[0]], this.context)] : [];
+      return hasType(group[0], 'write') ? [...anyChange.explain([group[0]], context)] : [];
     }
   }
 
   private assemble(isOver: boolean): Story {
-    const { context, part, recording, drafts, endMs } = this;
+    const context = this.contextOf(this.commands.latest);
+    const { part, recording, drafts, endMs } = this;
     const outcome = { drafts, endMs, rows: this.tree.rows(), isIncomplete: recording.isIncomplete };
     const end: Conclusion | undefined = isOver ? conclude(context, outcome) : undefined;
     const steps = [...this.steps, ...(end?.steps ?? [])];

@@ -1,4 +1,5 @@
 // Stage 2 of a story: splits effects into bursts, and each burst into groups of siblings.
+import { isClients, type Commands, type LineCommand } from './commands.ts';
 import type { Effect } from './effects/effect.ts';
 import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
 
@@ -28,6 +29,7 @@ export interface Siblings {
   readonly id: string;
   readonly explainer: Explainer;
   readonly group: Group;
+  readonly command: LineCommand;
 }
 
 /**
@@ -38,16 +40,21 @@ export function groupSiblings(
   burst: readonly Effect[],
   explainers: readonly Explainer[],
   fallback: Explainer,
-  story: StoryContext,
+  commands: Commands,
+  contextOf: (command: LineCommand) => StoryContext,
 ): readonly Siblings[] {
   const all: Siblings[] = [];
   const latest = new Map<string, [Effect, ...Effect[]]>();
   for (const effect of burst) {
+    const command = commands.ownerOf(effect);
+    if (isClients(effect) && commands.isMinor(command)) continue;
+    const story = contextOf(command);
+    const suffix = isClients(effect) && command.index > 0 ? `@${command.index}` : '';
     const accepts = (each: Explainer) =>
       each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);
     const matching = explainers.filter(accepts);
     for (const explainer of matching.length > 0 ? matching : [fallback].filter(accepts)) {
-      const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}`;
+      const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}${suffix}`;
       const known = latest.get(id);
       if (known !== undefined && effect.atMs - lastOf(known).atMs < siblingGapMs) {
         known.push(effect);
@@ -55,30 +62,34 @@ export function groupSiblings(
       }
       const group: [Effect] = [effect];
       latest.set(id, group);
-      all.push({ id, explainer, group });
+      all.push({ id, explainer, group, command });
     }
   }
   // kubectl is still sending objects while the controllers handle the first one. Narrating that in
   // strict order would interleave the mechanisms.
   const startsWithUser = burst[0]?.actor === 'user';
-  const firstWrite = story.effects.find(({ data }) => data.type === 'write')?.event;
-  const rankOf = ({ explainer, group }: Siblings): number => {
+  const story = contextOf(commands.latest);
+  const rankOf = ({ explainer, group, command }: Siblings): number => {
     if (explainer.isLastResort) return 2 + explainers.indexOf(explainer);
     if (explainer.isAside && explainer.isToldAtEnd) return 2 + explainers.length;
     const [{ actor, event, object, data }] = group;
+    const firstWrite = command.effects.find((each) => each.data.type === 'write')?.event;
     let isSent = actor === 'user' || explainer.beat === 'command';
     // `kubectl run --rm` deletes its pod only after the pod has run.
     if (data.type === 'write' && data.action === 'delete' && story.followed.pod === object)
       isSent = false;
     // A stream to a container that the command has just added waits for it, so it comes where it happened.
     if (data.type === 'answer') isSent = event < (firstWrite ?? Infinity);
-    // In `kubectl logs x; kubectl delete x`, the output belongs before the deletion.
-    if (data.type === 'printed') isSent = event < (firstWrite ?? 0);
     return startsWithUser && isSent ? 0 : 1;
   };
-  const positionOf = ({ explainer, group }: Siblings): number => {
+  const anchorOf = ({ explainer, group }: Siblings): Effect => {
     const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));
-    return (explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0])).event;
+    return explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0]);
   };
-  return all.sort((a, b) => rankOf(a) - rankOf(b) || positionOf(a) - positionOf(b));
+  return all.sort(
+    (a, b) =>
+      commands.turnOf(anchorOf(a)) - commands.turnOf(anchorOf(b)) ||
+      rankOf(a) - rankOf(b) ||
+      anchorOf(a).event - anchorOf(b).event,
+  );
 }

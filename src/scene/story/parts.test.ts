@@ -130,7 +130,9 @@ describe("a command's output", () => {
 
   it("isn't a failure after Ctrl+C or a timeout", () =>
     expect(
-      [0, 2, 124, 130].map((exitCode) => failureCodeOf([effect({ type: 'shell.done', exitCode })])),
+      [0, 2, 124, 130].map((exitCode) =>
+        failureCodeOf([effect({ type: 'exit', exitCode, isLast: true })]),
+      ),
     ).toEqual([0, 2, 0, 0]));
 });
 

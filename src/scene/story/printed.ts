@@ -47,11 +47,14 @@ export function errorOf(effects: readonly Effect[]): string {
   return shorten(error ?? '', 140);
 }
 
+export const hasEnded = (effects: readonly Effect[]): boolean =>
+  effects.some(({ data }) => data.type === 'exit');
+
 /** Whether Ctrl+C or `timeout` ended the command, which is the normal way to end a watch or a proxy. */
 export const wasStopped = (effects: readonly Effect[]): boolean =>
-  [124, 130].includes(effectsOf(effects, 'shell.done')[0]?.data.exitCode ?? 0);
+  [124, 130].includes(effectsOf(effects, 'exit')[0]?.data.exitCode ?? 0);
 
 /** The command's exit code if it failed, and otherwise 0. */
 export function failureCodeOf(effects: readonly Effect[]): number {
-  return wasStopped(effects) ? 0 : (effectsOf(effects, 'shell.done')[0]?.data.exitCode ?? 0);
+  return wasStopped(effects) ? 0 : (effectsOf(effects, 'exit')[0]?.data.exitCode ?? 0);
 }

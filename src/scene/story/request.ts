@@ -38,6 +38,9 @@ export function namesField({ body }: Request, field: string): boolean {
   return [`"${field}"`, `/${field}"`, `/${field}/`].some((form) => text.includes(form));
 }
 
+export const isFromCli = ({ userAgent }: Received): boolean =>
+  /^(kubectl|Helm|curl)/.test(userAgent);
+
 /** Reviews and streams use POST but change nothing. */
 const asksOnly = /reviews(\.|$)|\/(exec|attach|portforward|proxy|log|token)$/;
 

@@ -48,7 +48,14 @@ export interface CommandStarted {
   readonly words: readonly string[];
 }
 
+/** In a line such as `a; b && c`, one command has ended and the next is about to start. */
+export interface CommandEnded {
+  readonly type: 'command.ended';
+  readonly exitCode: number;
+}
+
 export type ShellEvent =
+  | CommandEnded
   | CommandStarted
   | OutputRedirected
   | ShellLine

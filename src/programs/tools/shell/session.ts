@@ -166,6 +166,7 @@ class Session {
     this.lastOutput = undefined;
     const fetcher = (this.fetcher = this.canFetch ? new PageFetcher(this.host, text) : undefined);
     shell.beforeProgram = fetcher?.fetchFor.bind(fetcher);
+    shell.beforeCommand = this.commandReporter();
     // Typed-ahead text is this command's input until it exits.
     for (const ahead of this.lines.splice(0)) this.feed(ahead);
     try {
@@ -186,6 +187,19 @@ class Session {
       rest += chunk;
     }
     for (const line of rest.split('\n').slice(0, -1)) this.take(`${line}\n`);
+  }
+
+  /** Traces where each command of the current line ends. `shell.done` covers the last one. */
+  private commandReporter(): () => void {
+    const { host, shell } = this;
+    const lastJob = shell.jobs.at(-1);
+    let started = 0;
+    return () => {
+      // A job's output mixes with that of later commands, so the rest of the line counts as one.
+      if (started++ === 0 || shell.jobs.at(-1) !== lastJob) return;
+      host.trace.follow(this.lineEvent);
+      host.trace.emit<ShellEvent>({ type: 'command.ended', exitCode: shell.lastCode });
+    };
   }
 
   private *nextLine(): Task<string | undefined> {

@@ -62,6 +62,7 @@ export interface Shell {
   args: readonly string[];
   cwd: string;
   lastCode: number;
+  /** The program that this shell started last, so that `timeout` can stop it. */
   lastPid: number;
   interrupted: boolean;
   get(name: string): string | undefined;

@@ -337,6 +337,7 @@ it.each([
   ['exec; echo on; exec echo last; echo never', 'on\nlast\n'],
   ['sleep 0.2 & jobs; wait; jobs', '[1]+  Running                 sleep 0.2 &\n'],
   ['(sleep 0.1; exit 6) & wait $!; echo $?', '6\n'],
+  ['(sleep 0.1; exit 6) & job=$!; sleep 0; test $! = $job && echo same', 'same\n'],
   ['fg 2>/dev/null; echo $?', '1\n'],
   ['set -m; sleep 0.2 & fg; echo $?', 'sleep 0.2\n0\n'],
   ['history -c; history; history many 2>/dev/null; echo $?', '1\n'],

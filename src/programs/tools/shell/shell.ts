@@ -59,6 +59,8 @@ export class Interpreter implements Shell {
   replacement: { process?: { signal(signal: 'SIGTERM'): void } } = {};
   terminal: Mailbox<string> | undefined;
   beforeProgram: Shell['beforeProgram'];
+  /** Runs before each top-level pipeline or job. Subshells don't inherit it. */
+  beforeCommand: (() => void) | undefined;
   readonly traps = new Map<string, string>();
   readonly jobs: Job[] = [];
   history: string[] = [];
@@ -108,7 +110,7 @@ export class Interpreter implements Shell {
       case '$':
         return String(this.host.proc.pid);
       case '!':
-        return this.lastPid === 0 ? undefined : String(this.lastPid);
+        return this.jobs.at(-1)?.pid.toString();
       case '@':
       case '*':
         return this.args.join(' ');
@@ -239,6 +241,7 @@ export class Interpreter implements Shell {
       for (const item of list) {
         if (loadOf(this.host).needsPause(this.host.clock.nowMs())) yield* this.host.clock.sleep(1);
         if (this.interrupted) return (this.lastCode = 130);
+        if (this.depth === 1) this.beforeCommand?.();
         if (item.background) yield* this.startJob(item, streams);
         else yield* this.runItem(item, streams);
       }
@@ -262,6 +265,7 @@ export class Interpreter implements Shell {
       }
       if ((join === '&&' && this.lastCode !== 0) || (join === '||' && this.lastCode === 0))
         continue;
+      if (join !== '' && this.depth === 1) this.beforeCommand?.();
       const wasTesting = this.testing;
       const isTested =
         wasTesting || pipeline.negated || item.pipelines.at(-1)?.pipeline !== pipeline;
@@ -342,7 +346,6 @@ export class Interpreter implements Shell {
       finished.set();
     };
     this.jobs.push(job);
-    this.lastPid = job.pid;
     this.lastCode = 0;
   }
 

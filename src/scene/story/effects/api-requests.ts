@@ -6,7 +6,7 @@ import { refOf, type Ref } from '../../apps/catalog.ts';
 import type { Observations } from '../../apps/observations.ts';
 import type { RequestLog } from '../../closeups/request-log.ts';
 import type { SceneStore } from '../../scene-store.ts';
-import { isWrite, requestOf, type Request } from '../request.ts';
+import { isFromCli, isWrite, requestOf, type Request } from '../request.ts';
 import type { Effect, Traced } from './effect.ts';
 import { actorOf, findCause, plainEffect, senderOf, workloadOf } from './read-effect.ts';
 import type { Sources } from './read-effect.ts';
@@ -44,6 +44,12 @@ export class ApiRequests {
 
   readonly isUsers = (arrival: EventId): boolean => this.sent.has(arrival);
 
+  /** Each command of a line may read as much as a single one. */
+  endCommand(isLast: boolean): void {
+    this.isRunning = !isLast;
+    if (!isLast) this.reads = 0;
+  }
+
   load({ objects }: Traced<'kubectl.loaded' | 'helm.rendered'>): void {
     for (const { kind, resource, namespace, name } of objects)
       if (name !== '')
@@ -65,8 +71,8 @@ export class ApiRequests {
     this.stores.requests.follow(request, event.atMs, isMain);
   }
 
-  private isFromCommand(event: TraceEvent, { userAgent }: Traced<'apiserver.received'>): boolean {
-    if (!/^(kubectl|Helm|curl)/.test(userAgent)) return false;
+  private isFromCommand(event: TraceEvent, data: Traced<'apiserver.received'>): boolean {
+    if (!isFromCli(data)) return false;
     // Once the prompt returns, only a background job counts, not a kubectl running in a pod.
     return this.isRunning || senderOf(this.stores.trace, event).machine === this.root.machine;
   }

@@ -12,6 +12,7 @@ import { plainEffect, tracedEffect, writeEffect } from './read-effect.ts';
 import { isComponent, Timeouts } from './timeouts.ts';
 import { TrafficWatch } from './traffic-watch.ts';
 import { Unstarted } from './unstarted.ts';
+import { Watches } from './watches.ts';
 
 interface Input extends Recording {
   readonly requests: ApiRequests;
@@ -44,6 +45,7 @@ export class EffectLog {
   private readonly timeouts: Timeouts;
   private readonly traffic = new TrafficWatch();
   private readonly unstarted = new Unstarted();
+  private readonly watches: Watches;
   private latestFault: Input | undefined;
   /** The root of each terminal's latest command, by `machine/process`. */
   private readonly commands = new Map<string, EventId>();
@@ -54,6 +56,7 @@ export class EffectLog {
   constructor(stores: Stores) {
     this.stores = stores;
     this.timeouts = new Timeouts(stores.store);
+    this.watches = new Watches(stores.trace);
   }
 
   /** The recording of the input with this root. */
@@ -166,11 +169,17 @@ export class EffectLog {
         return event.machine === input.root.machine
           ? { ...plainEffect(event), actor: 'user' }
           : undefined;
-      case 'shell.done':
       case 'kubectl.reported':
+        return requests.isRunning ? { ...plainEffect(event), actor: 'user' } : undefined;
+      case 'command.ended':
+      case 'shell.done': {
         if (!requests.isRunning) return undefined;
-        requests.isRunning = data.type !== 'shell.done';
-        return { ...plainEffect(event), actor: 'user' };
+        const isLast = data.type === 'shell.done';
+        requests.endCommand(isLast);
+        input.printedLength = 0;
+        const exit = { type: 'exit', exitCode: data.exitCode, isLast } as const;
+        return { ...plainEffect(event, exit), actor: 'user' };
+      }
       case 'process.started':
       case 'process.exited':
         if (!isComponent(data.name)) return undefined;
@@ -232,11 +241,15 @@ export class EffectLog {
   }
 
   /** Handles messages that may be the API server's response to the user. */
-  seeResponse(event: TraceEvent, { body }: MessageEvent): void {
-    const { answered } = this;
+  seeResponse(event: TraceEvent, message: MessageEvent): void {
+    const { answered, watches } = this;
+    const watched = watches.read(event, message);
+    if (watched !== undefined) return this.append(watched.root, watched.effect);
     if (answered?.event !== event.cause) return;
-    const frame = body as HttpFrame | undefined;
+    const frame = message.body as HttpFrame | undefined;
     const { request } = answered.data;
+    if (request.verb === 'watch' && frame?.kind === 'response')
+      watches.begin(`${message.connection}/${frame.stream}`, request);
     const isRead = request.verb === 'get' || request.verb === 'list';
     const data = isRead && frame?.kind === 'response' && readResult(request, frame.response.body);
     if (data) this.append(this.stores.trace.root(event.id), { ...answered, event: event.id, data });

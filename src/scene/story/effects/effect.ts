@@ -85,7 +85,24 @@ export interface Printed {
   readonly text: string;
 }
 
+/** One command of the line has ended. After the last one, the prompt returns. */
+export interface Exit {
+  readonly type: 'exit';
+  readonly exitCode: number;
+  readonly isLast: boolean;
+}
+
+/** A change that the API server streams to one of the user's watches. */
+export interface Watched {
+  readonly type: 'watched';
+  /** `ADDED`, `MODIFIED` or `DELETED`. */
+  readonly change: string;
+  readonly row: ApiResult;
+}
+
 export type EffectData =
+  | Watched
+  | Exit
   | ApiResult
   | Printed
   | Write

@@ -174,6 +174,7 @@ export const apiRead = defineExplainer({
   isLastResort: true,
   matches: ({ data: { request } }) => request.resource !== '' && readVerbs.includes(request.verb),
   *explain(group, story) {
+    if (!story.isMainCommand && isToldByClient(story)) return;
     const [first] = group;
     const { request } = first.data;
     const step = { at: first, closeUp: closeUpOf(first) };
@@ -204,14 +205,14 @@ export const apiRead = defineExplainer({
     const others = group.filter(({ data }) => data.request.resource !== request.resource);
     const resources = shortList(others.map(({ data }) => data.request.resource));
     // These commands read related objects on their own, which isn't worth a step.
-    const { command = '' } = effectsOf(story.effects, 'kubectl.parsed').at(-1)?.data ?? {};
+    const { command = '' } = effectsOf(story.command, 'kubectl.parsed').at(-1)?.data ?? {};
     for (const other of /^(describe|rollout)/.test(command) ? [] : others.slice(0, 1))
       yield {
         sentence: texts.also({ client: request.client, resources }),
         about: texts.aboutRead(),
         closeUp: closeUpOf(other),
       };
-    const results = effectsOf(story.effects, 'result');
+    const results = effectsOf(story.command, 'result');
     yield* request.client === 'Helm' ? releaseSteps(results) : resultSteps(results, story);
     const watch = group.find(({ data }) => data.request.verb === 'watch');
     if (watch !== undefined)
@@ -226,7 +227,7 @@ export const selection = defineExplainer({
   on: ['answer'],
   beat: 'request',
   isAside: true,
-  matches: ({ data: { request } }, { effects }) =>
+  matches: ({ data: { request } }, { command: effects }) =>
     request.verb === 'list' &&
     request.kind === 'Pod' &&
     parameter(request, 'labelSelector') !== undefined &&
@@ -284,7 +285,7 @@ export const discovery = defineExplainer({
   isLastResort: true,
   matches: (_, story) =>
     !isToldByClient(story) &&
-    !story.effects.some(({ data }) => data.type === 'shell.done' && data.exitCode !== 0),
+    !story.command.some(({ data }) => data.type === 'exit' && data.exitCode !== 0),
   *explain([first]) {
     const { client, path } = first.data.request;
     yield {

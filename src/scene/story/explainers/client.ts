@@ -344,7 +344,7 @@ export const clientWork = defineExplainer({
   beat: 'command',
   isAside: true,
   key: ({ data }) => data.command,
-  *explain([effect], { effects }) {
+  *explain([effect], { command: effects, effects: all }) {
     // A command that failed immediately never did any work.
     const hasFailed = failureCodeOf(effects) !== 0 && errorOf(effects) !== '';
     if (hasFailed && !hasWritten(effects) && !/^(diff|top )/.test(effect.data.command)) return;
@@ -355,7 +355,9 @@ export const clientWork = defineExplainer({
     const isImperative =
       !['get', 'exec', 'logs'].includes(command) &&
       !flags.some(({ name }) => name === 'filename' || name === 'kustomize');
-    if (step.closeUp.lines.length > 1 && command !== 'get' && hasWritten(effects))
+    const isFirst =
+      effectsOf(all, 'kubectl.parsed').find(({ data }) => data.command === command) === effect;
+    if (isFirst && step.closeUp.lines.length > 1 && command !== 'get' && hasWritten(effects))
       yield {
         ...step,
         sentence: (isImperative ? texts.builds : texts.options)({ program: `kubectl ${command}` }),
@@ -422,7 +424,7 @@ function describeOutput(
     (parsed.command === 'get' && format !== 'name')
   )
     return undefined;
-  // The output of several commands is recorded as one text, so it can't be credited to the last.
+  // A loop may run several kubectl commands, and their output is recorded as one text.
   const isOnly = effectsOf(effects, 'kubectl.parsed').length === 1;
   const program = isOnly ? `kubectl ${parsed.command}` : 'kubectl';
   return { sentence: result ?? texts.formats({ program }), outcome };
@@ -430,12 +432,12 @@ function describeOutput(
 
 export const clientOutput = defineExplainer({
   name: 'client-output',
-  on: ['shell.done'],
+  on: ['exit'],
   beat: 'response',
   isAside: true,
   isToldAtEnd: true,
-  matches: (_, { effects }) => !hasWritten(effects),
-  *explain(_, { effects }) {
+  matches: (_, { command: effects }) => !hasWritten(effects),
+  *explain(_, { command: effects }) {
     const saved = effectsOf(effects, 'output.redirected').map((each) => each.data);
     const path = saved.at(-1)?.path;
     if (path !== undefined) {
@@ -470,7 +472,7 @@ export const clientWarning = defineExplainer({
   beat: 'response',
   isAside: true,
   isToldAtEnd: true,
-  matches: ({ data }, { effects }) =>
+  matches: ({ data }, { command: effects }) =>
     data.stream === 'stderr' && data.text.startsWith('Warning: ') && !effects.some(isStream),
   *explain(group) {
     const lines = group.map(({ data }) => ({ text: shorten(data.text, 400) }));
@@ -486,11 +488,11 @@ export const clientWarning = defineExplainer({
 /** An error of the client itself, after it has written something. A rejection has its own step. */
 export const clientFailure = defineExplainer({
   name: 'client-failure',
-  on: ['shell.done'],
+  on: ['exit'],
   beat: 'response',
   isAside: true,
   isToldAtEnd: true,
-  matches: (_, { effects }) =>
+  matches: (_, { command: effects }) =>
     failureCodeOf(effects) !== 0 &&
     hasWritten(effects) &&
     errorOf(effects) !== '' &&
@@ -498,7 +500,7 @@ export const clientFailure = defineExplainer({
     !effectsOf(effects, 'rejection').some(
       ({ actor, data }) => actor === 'user' && data.request.verb !== 'get',
     ),
-  *explain(_, { effects }) {
+  *explain(_, { command: effects }) {
     yield {
       sentence: texts.stops(),
       about: texts.aboutStops(),
@@ -508,13 +510,13 @@ export const clientFailure = defineExplainer({
 });
 
 /** Whether the client's own steps fully explain the command without an API request. */
-export const isToldByClient = ({ effects }: StoryContext): boolean =>
+export const isToldByClient = ({ command: effects }: StoryContext): boolean =>
   effectsOf(effects, 'kubectl.parsed').some((each) => describeCommand(each, effects)) ||
   effects.some(({ data }) => ['output.redirected', 'kubectl.configured'].includes(data.type));
 
 /** In a pipeline, the exit code is the last program's, so it says little about kubectl. */
 function hasFailedLocally(story: StoryContext): boolean {
-  const { effects } = story;
+  const { command: effects } = story;
   if (!isToldByClient(story)) return failureCodeOf(effects) !== 0;
   if (errorOf(effects) === '') return false;
   const isPiped = otherPrograms(effects).length > 0;
@@ -535,11 +537,11 @@ function syntaxStep({ command, syntax, examples }: Effect<'kubectl.refused'>['da
 
 export const localCommand = defineExplainer({
   name: 'local-command',
-  on: ['shell.done'],
+  on: ['exit'],
   beat: 'command',
   isLastResort: true,
   *explain(_, story) {
-    const { effects } = story;
+    const { command: effects } = story;
     if (!hasFailedLocally(story)) {
       if (!isToldByClient(story))
         yield { sentence: texts.local(), closeUp: commandCloseUp(effects) };

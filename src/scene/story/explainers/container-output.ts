@@ -4,7 +4,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { shorten } from '../../closeups/annotated.ts';
 import { effectsOf } from '../effects/effect.ts';
 import { defineExplainer, keyOf, nameOf, objectsOf } from '../explainer.ts';
-import { duringStream, findStream, printedBy } from '../printed.ts';
+import { duringStream, findStream, hasEnded, printedBy } from '../printed.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
 import { stateOf } from '../states/states.ts';
 import { elementIdOf } from '../step.ts';
@@ -95,13 +95,13 @@ function aboutExec(command: string, isInteractive: boolean) {
 
 export const containerOutput = defineExplainer({
   name: 'container-output',
-  on: ['printed', 'shell.done'],
+  on: ['printed', 'exit'],
   beat: 'response',
   isToldAtEnd: true,
-  matches: (effect, { effects }) =>
+  matches: (effect, { command: effects }) =>
     findStream(effects) !== undefined && duringStream(effects).includes(effect),
   *explain(_, story) {
-    const { effects } = story;
+    const { command: effects } = story;
     const stream = findStream(effects);
     const pod = stream && story.at(stream).pod(keyOf(stream))?.pod;
     if (stream === undefined || pod === undefined) return;
@@ -110,7 +110,7 @@ export const containerOutput = defineExplainer({
     const words = valuesOf('command');
     const command = quoteWords(words);
     const container = valuesOf('container')[0] ?? pod.spec.containers[0]?.name ?? '';
-    const isDone = effectsOf(effects, 'shell.done').length > 0;
+    const isDone = hasEnded(effects);
     const label = printedBy(duringStream(effects), 'stdout') === '' && isDone ? 'stderr' : 'stdout';
     const text = printedBy(duringStream(effects), label);
     const params = { container, pod: nameOf(stream.object), command: shorten(command, 50) };

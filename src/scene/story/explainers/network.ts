@@ -291,7 +291,7 @@ export const localPort = defineExplainer({
   beat: 'command',
   isAside: true,
   matches: isToKubectl,
-  *explain([dial], { effects }) {
+  *explain([dial], { command: effects }) {
     const stream = effectsOf(effects, 'answer').find(
       ({ data }) => data.request.subresource === 'portforward',
     );
@@ -311,7 +311,7 @@ export const tunnelEnd = defineExplainer({
   beat: 'response',
   isToldAtEnd: true,
   matches: isTunnelEnd,
-  *explain([{ data }], { effects }) {
+  *explain([{ data }], { command: effects }) {
     const stream = effectsOf(effects, 'answer').find(
       (each) => each.data.request.subresource === 'portforward',
     );
@@ -385,9 +385,11 @@ export const podStream = defineExplainer({
         arrows: hop < 2 ? [arrow(stops[hop] ?? '', stops[hop + 1] ?? '', stream)] : [],
       }),
     );
-    const isOnlyTransport = story.effects.some(
-      (each) => isDial(each) || hasType(each, 'write') || hasType(each, 'coredns.answered'),
-    );
+    const isOnlyTransport =
+      !story.isMainCommand ||
+      story.effects.some(
+        (each) => isDial(each) || hasType(each, 'write') || hasType(each, 'coredns.answered'),
+      );
     if (!isOnlyTransport || stream === 'portforward') return yield* steps;
     for (const last of steps.slice(-1)) yield { ...last, details: steps.slice(0, -1) };
   },
@@ -399,7 +401,7 @@ export const portForward = defineExplainer({
   on: ['kubectl.forwarding'],
   beat: 'routing',
   key: ({ data }) => String(data.local),
-  *explain([effect], { effects }) {
+  *explain([effect], { command: effects }) {
     const { pod, target, local, remote } = effect.data;
     const server = effectsOf(effects, 'answer').at(-1)?.data.request.server ?? '';
     const isPicked = /^(?!(po|pods?)\/).*\//.test(target);

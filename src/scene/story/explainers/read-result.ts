@@ -5,6 +5,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { isSystemNamespace } from '../../apps/application.ts';
 import { refOf, type Ref } from '../../apps/catalog.ts';
 import { fitLines, shorten } from '../../closeups/annotated.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
 import type { ApiResult } from '../effects/api-result.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
@@ -232,13 +233,14 @@ function eventTableStep(result: ApiResult): Draft {
 }
 
 /** What the object does, which its fields and columns only hint at. */
-function* stateSteps(ref: Ref | undefined, story: StoryContext): Iterable<Draft> {
-  const state = stateOf(ref ?? '', story.at(story.root));
+function* stateSteps(ref: Ref | undefined, snapshot: Snapshot): Iterable<Draft> {
+  const state = stateOf(ref ?? '', snapshot);
   if (state?.closeUp !== undefined) yield { ...state, highlighted: [elementIdOf(ref ?? '')] };
 }
 
-function* stepsOf(result: ApiResult, isMain: boolean, story: StoryContext): Iterable<Draft> {
-  const { effects } = story;
+function* stepsOf(read: Effect<'result'>, isMain: boolean, story: StoryContext): Iterable<Draft> {
+  const result = read.data;
+  const { command: effects } = story;
   const {
     request,
     objects: [first],
@@ -260,7 +262,7 @@ function* stepsOf(result: ApiResult, isMain: boolean, story: StoryContext): Iter
     yield tableStep(result, output === 'wide');
     // After a pipe, the example row may not be among those that the user sees.
     if (isMain && (result.count === 1 || otherPrograms(effects).length === 0))
-      yield* stateSteps(refsIn(result)[exampleRow(result)], story);
+      yield* stateSteps(refsIn(result)[exampleRow(result)], story.at(read));
   } else if (request.kind === 'Event') {
     const filter = otherPrograms(effects).flatMap(([, ...words]) => words);
     if (filter.length === 0 || filter.some((word) => /\bEvents\b/i.test(word)))
@@ -279,7 +281,7 @@ function* stepsOf(result: ApiResult, isMain: boolean, story: StoryContext): Iter
     const filter = [template, ...otherPrograms(effects).flat()].join(' ').trim();
     const asked = askedSteps(first, filter);
     if (asked.length > 0) return yield* asked;
-    if (template === '') yield* stateSteps(refsIn(result)[0], story);
+    if (template === '') yield* stateSteps(refsIn(result)[0], story.at(read));
     if (filter === '') yield* objectSteps(first);
   }
 }
@@ -297,7 +299,7 @@ export function* resultSteps(
   );
   for (const result of distinct) {
     const highlighted = refsIn(result.data).slice(0, 12).map(elementIdOf);
-    for (const step of stepsOf(result.data, result === results[0], story))
+    for (const step of stepsOf(result, result === results[0], story))
       yield { highlighted, ...step, beat: 'response', arrows: [] };
   }
 }

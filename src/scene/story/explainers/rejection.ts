@@ -142,7 +142,7 @@ const isFailedStream = ({ data: { code, request } }: Rejected) =>
   code >= 500 && ['attach', 'exec', 'log', 'portforward'].includes(request.subresource);
 
 function aboutMissing(effect: Rejected, story: StoryContext): Sentence {
-  const flags = effectsOf(story.effects, 'kubectl.parsed').flatMap(({ data }) => data.flags);
+  const flags = effectsOf(story.command, 'kubectl.parsed').flatMap(({ data }) => data.flags);
   if (flags.some((flag) => flag.name === 'ignore-not-found')) return texts.aboutIgnored();
   const { kind, namespace, name } = effect.data.request;
   if (namespace !== '' && story.at(effect).get('Namespace', '', namespace) === undefined)
@@ -242,13 +242,16 @@ const isLookup = ({ data }: Rejected) =>
   data.code === 404 && ['get', 'list'].includes(data.request.verb);
 
 /** kubectl retries a conflict, and ignores that the garbage collector was faster to delete. */
-function isHandledByClient({ object, data }: Rejected, { effects }: StoryContext): boolean {
+function isHandledByClient(
+  { object, data }: Rejected,
+  { effects, command }: StoryContext,
+): boolean {
   const writes = effectsOf(effects, 'write').filter((each) => each.object === object);
   if (data.code === 404) return writes.some((each) => each.data.isGone);
   return (
     data.reason === 'Conflict' &&
     writes.some(({ actor }) => actor === 'user') &&
-    errorOf(effects) === ''
+    errorOf(command) === ''
   );
 }
 
@@ -299,8 +302,8 @@ export const failedLookup = defineExplainer({
   // A command may succeed despite a 404, as curl does. That matters only if nothing else happened.
   matches: (effect, story) =>
     isLookup(effect) &&
-    (!effectsOf(story.effects, 'shell.done').some(({ data }) => data.exitCode === 0) ||
-      (effectsOf(story.effects, 'result').length === 0 && !isToldByClient(story))),
+    (!effectsOf(story.command, 'exit').some(({ data }) => data.exitCode === 0) ||
+      (effectsOf(story.command, 'result').length === 0 && !isToldByClient(story))),
   explain,
   summarize,
 });

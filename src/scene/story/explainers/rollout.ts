@@ -59,7 +59,10 @@ const texts = defineTexts('explain.rollout', {
     ko: '**Recreate** 전략은 이전 파드를 모두 종료한 뒤에 새 파드를 시작해요.',
   },
   complete: {
-    en: 'The rollout is complete: {{count}} of {{count}} pods are up to date and available.',
+    en: {
+      one: 'The rollout is complete: the pod is up to date and available.',
+      other: 'The rollout is complete: {{count}} of {{count}} pods are up to date and available.',
+    },
     ko: '롤아웃이 끝났어요. 파드 {{count}}개가 모두 최신이고 사용 가능해요.',
   },
   aboutHistory: {

@@ -147,7 +147,7 @@ export const taints = defineExplainer({
     // A drain's story has already mentioned cordoning the node, and its pods don't stay.
     if (
       added.key === cordon &&
-      effectsOf(story.effects, 'kubectl.parsed').some(({ data }) => data.command === 'drain')
+      effectsOf(story.command, 'kubectl.parsed').some(({ data }) => data.command === 'drain')
     )
       return;
     const params = { node, taint: shortTaint(added) };

@@ -1,10 +1,11 @@
 // The rows that `kubectl get --watch` prints after its first table.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import { fitLines } from '../../closeups/annotated.ts';
-import { effectsOf, type Effect } from '../effects/effect.ts';
-import { defineExplainer, type StoryContext } from '../explainer.ts';
+import type { Effect } from '../effects/effect.ts';
+import { defineExplainer } from '../explainer.ts';
 import { spokenName } from '../names.ts';
-import { cellLines } from './read-result.ts';
+import { elementIdOf } from '../step.ts';
+import { cellLines, refsIn } from './read-result.ts';
 
 const texts = defineTexts('explain.watch', {
   changed: {
@@ -15,50 +16,66 @@ const texts = defineTexts('explain.watch', {
     en: 'The watch prints another row: {{kind}} {{name}} now shows `{{status}}`.',
     ko: '새 행이 출력돼요. 이제 {{kind, kind}} {{name}}의 상태는 다음과 같아요: `{{status}}`.',
   },
-  aboutRow: {
-    en: 'Each row is a **watch event**. It shows the object right after one change.',
-    ko: '각 행은 **감시 이벤트**예요. 한 번 바뀐 직후의 오브젝트를 보여 줘요.',
+  event: {
+    en: 'The watch prints an Event for `{{object}}`, with the reason `{{reason}}`.',
+    ko: '`{{object}}`의 `{{reason}}` 이벤트가 새 행에 출력돼요.',
+  },
+  removed: {
+    en: '{{kind}} {{name}} is no longer in the list. The watch prints its last state.',
+    ko: '{{kind, kind}} {{name, 이}} 목록에서 빠지고, 마지막 상태가 출력돼요.',
+  },
+  byComponent: {
+    en: 'Each row is a **watch event**. This one comes from a write by the {{actor, part}}.',
+    ko: '각 행은 **감시 이벤트**예요. 이번에는 {{actor, part, 이}} 오브젝트를 기록했어요.',
+  },
+  byUser: {
+    en: 'Each row is a **watch event**. This one comes from another command.',
+    ko: '각 행은 **감시 이벤트**예요. 이번에는 다른 명령이 오브젝트를 기록했어요.',
   },
 });
 
-/** The printed row's cells by column. Undefined for other output, such as a background job's. */
-function readRow({ event, data }: Effect<'printed'>, { effects }: StoryContext) {
-  const watch = effectsOf(effects, 'answer').find((each) => each.data.request.verb === 'watch');
-  const table = effectsOf(effects, 'result').find((each) => each.data.columns.length > 0)?.data;
-  if (table === undefined || watch === undefined || event <= watch.event) return undefined;
-  const line = data.text.split('\n').find((each) => !each.startsWith('NAME')) ?? '';
-  const values = line.trim().split(/\s{2,}/);
-  // With `--all-namespaces`, kubectl adds a first column.
-  const { kind, namespace } = table.request;
-  const hasNamespace = namespace === '' && table.objects[0]?.metadata.namespace !== undefined;
-  if (hasNamespace) values.shift();
-  const columns = table.columns.filter(({ isWide }) => !isWide);
-  // An empty cell, or another column from a flag, would shift the values.
-  if (columns[0]?.name !== 'Name' || values.length !== columns.length) return undefined;
-  return { kind, cells: new Map(columns.map(({ name }, at) => [name, values[at] ?? ''])) };
+const cellsOf = ({ data }: Effect<'watched'>) =>
+  new Map(
+    data.row.columns
+      .filter(({ isWide }) => !isWide)
+      .map(({ name, values: [value = ''] }) => [name, value]),
+  );
+
+function describe(effect: Effect<'watched'>, name: string): Sentence {
+  const { kind } = effect.data.row.request;
+  const {
+    Status: status,
+    Reason: reason = '',
+    Object: object = '',
+  } = Object.fromEntries(cellsOf(effect));
+  if (effect.data.change === 'DELETED') return texts.removed({ kind, name });
+  if (kind === 'Event') return texts.event({ object, reason });
+  return status ? texts.status({ kind, name, status }) : texts.changed({ kind, name });
 }
 
 export const watchedChange = defineExplainer({
   name: 'watched-change',
-  on: ['printed'],
+  on: ['watched'],
   beat: 'response',
   isAside: true,
-  matches: (effect, story) => readRow(effect, story) !== undefined,
-  // Only a new status or readiness is worth a step.
-  key(effect, story) {
-    const cells = readRow(effect, story)?.cells;
-    return `${cells?.get('Status') ?? ''} ${cells?.get('Ready') ?? ''}`;
+  // Only `kubectl get` asks for a table. Other commands watch without printing each change.
+  matches: ({ data }) => data.row.columns.length > 0,
+  // A row is worth a step if it differs from the earlier ones in more than its name and age.
+  key(effect) {
+    const lines = cellLines(effect.data.row.request.kind, cellsOf(effect));
+    return effect.data.change === 'DELETED' ? 'removed' : lines.map(({ text }) => text).join();
   },
-  *explain([effect], story) {
-    const row = readRow(effect, story);
-    if (row === undefined) return;
-    const { kind, cells } = row;
-    const [name, status] = [spokenName(kind, cells.get('Name') ?? ''), cells.get('Status')];
+  *explain([effect]) {
+    const { actor, data } = effect;
+    const { kind } = data.row.request;
+    const name = spokenName(kind, data.row.objects[0]?.metadata.name ?? '');
+    const lines = cellLines(kind, cellsOf(effect));
     yield {
       at: effect,
-      sentence: status ? texts.status({ kind, name, status }) : texts.changed({ kind, name }),
-      about: texts.aboutRow(),
-      closeUp: { name: 'annotated', title: { kind, name }, ...fitLines(cellLines(kind, cells)) },
+      sentence: describe(effect, name),
+      about: actor === '' ? texts.byUser() : texts.byComponent({ actor }),
+      closeUp: { name: 'annotated', title: { kind, name }, ...fitLines(lines) },
+      highlighted: refsIn(data.row).map(elementIdOf),
     };
   },
 });
