@@ -163,3 +163,9 @@ it("answers a node port at a node's localhost, and not at a pod's", () => {
   until('ssh m-k8s curl -sI localhost:30099', /^HTTP\/1.1 200 OK/);
   expect(ask('kubectl exec web -- curl -sS localhost:30099')).toContain('Failed to connect');
 });
+
+it('deletes nothing when a name comes from an unset variable', () => {
+  sh('kubectl create configmap precious');
+  expect(ask('kubectl delete configmap "$UNSET"')).toContain('resource name may not be empty');
+  expect(sh('kubectl get configmap precious -o name')).toBe('configmap/precious\n');
+});

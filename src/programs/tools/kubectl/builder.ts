@@ -98,6 +98,8 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
     return { kind: 'lists', items, single: false };
   }
   if (selecting) throw new CommandError('name cannot be provided when a selector is specified');
+  // An empty name, often from an unset variable, must not address the whole collection.
+  if (names.includes('')) throw new CommandError('resource name may not be empty');
   const items: { mapping: Mapping; name: string }[] = [];
   for (const type of types) {
     const mapping = yield* k.discovery.find(type);
