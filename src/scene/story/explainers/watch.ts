@@ -1,8 +1,9 @@
 // The rows that `kubectl get --watch` prints after its first table.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { fitLines } from '../../closeups/annotated.ts';
-import type { Effect } from '../effects/effect.ts';
-import { defineExplainer } from '../explainer.ts';
+import { fitLines, shorten } from '../../closeups/annotated.ts';
+import type { ApiResult } from '../effects/api-result.ts';
+import { hasType, type Effect } from '../effects/effect.ts';
+import { defineExplainer, type StoryContext } from '../explainer.ts';
 import { spokenName } from '../names.ts';
 import { elementIdOf } from '../step.ts';
 import { cellLines, refsIn } from './read-result.ts';
@@ -12,9 +13,13 @@ const texts = defineTexts('explain.watch', {
     en: '{{kind}} {{name}} changes, so the watch prints another row.',
     ko: '{{kind, kind}} {{name, 이}} 바뀌어서 새 행이 출력돼요.',
   },
-  status: {
-    en: 'The watch prints another row: {{kind}} {{name}} now shows `{{status}}`.',
-    ko: '새 행이 출력돼요. 이제 {{kind, kind}} {{name}}의 상태는 다음과 같아요: `{{status}}`.',
+  column: {
+    en: 'The watch prints another row: {{kind}} {{name}} now shows {{column}} `{{value}}`.',
+    ko: '새 행이 출력돼요. {{kind, kind}} {{name}}의 {{column}} 값이 바뀌었어요: `{{value}}`.',
+  },
+  added: {
+    en: '{{kind}} {{name}} appears, so the watch prints a row for it.',
+    ko: '{{kind, kind}} {{name, 이}} 나타나서 새 행이 출력돼요.',
   },
   event: {
     en: 'The watch prints an Event for `{{object}}`, with the reason `{{reason}}`.',
@@ -34,23 +39,38 @@ const texts = defineTexts('explain.watch', {
   },
 });
 
-const cellsOf = ({ data }: Effect<'watched'>) =>
-  new Map(
-    data.row.columns
-      .filter(({ isWide }) => !isWide)
-      .map(({ name, values: [value = ''] }) => [name, value]),
-  );
+function cellsOf({ columns }: ApiResult, row = 0): ReadonlyMap<string, string> {
+  const shown = columns.filter(({ isWide }) => !isWide);
+  return new Map(shown.map(({ name, values }) => [name, values[row] ?? '']));
+}
 
-function describe(effect: Effect<'watched'>, name: string): Sentence {
-  const { kind } = effect.data.row.request;
-  const {
-    Status: status,
-    Reason: reason = '',
-    Object: object = '',
-  } = Object.fromEntries(cellsOf(effect));
-  if (effect.data.change === 'DELETED') return texts.removed({ kind, name });
-  if (kind === 'Event') return texts.event({ object, reason });
-  return status ? texts.status({ kind, name, status }) : texts.changed({ kind, name });
+/** The object's previous row, in the first table or from an earlier change. */
+function previousCells({ event, data }: Effect<'watched'>, { command }: StoryContext) {
+  const [ref = ''] = refsIn(data.row);
+  const tables = command.flatMap((each) => {
+    if (hasType(each, 'watched')) return each.event < event ? each.data.row : [];
+    return hasType(each, 'result') ? each.data : [];
+  });
+  const table = tables.findLast((each) => refsIn(each).includes(ref));
+  return table && cellsOf(table, refsIn(table).indexOf(ref));
+}
+
+function describe(effect: Effect<'watched'>, name: string, story: StoryContext): Sentence {
+  const { change, row } = effect.data;
+  const { kind } = row.request;
+  const cells = cellsOf(row);
+  if (change === 'DELETED') return texts.removed({ kind, name });
+  if (kind === 'Event')
+    return texts.event({ object: cells.get('Object') ?? '', reason: cells.get('Reason') ?? '' });
+  if (change === 'ADDED') return texts.added({ kind, name });
+  const previous = previousCells(effect, story) ?? cells;
+  const changed = [...cells.keys()].filter(
+    (column) => column !== 'Age' && cells.get(column) !== previous.get(column),
+  );
+  const column = changed.includes('Status') ? 'Status' : changed[0];
+  if (column === undefined) return texts.changed({ kind, name });
+  const value = shorten(cells.get(column) ?? '', 40);
+  return texts.column({ kind, name, column: column.toUpperCase(), value });
 }
 
 export const watchedChange = defineExplainer({
@@ -62,17 +82,17 @@ export const watchedChange = defineExplainer({
   matches: ({ data }) => data.row.columns.length > 0,
   // A row is worth a step if it differs from the earlier ones in more than its name and age.
   key(effect) {
-    const lines = cellLines(effect.data.row.request.kind, cellsOf(effect));
+    const lines = cellLines(effect.data.row.request.kind, cellsOf(effect.data.row));
     return effect.data.change === 'DELETED' ? 'removed' : lines.map(({ text }) => text).join();
   },
-  *explain([effect]) {
+  *explain([effect], story) {
     const { actor, data } = effect;
     const { kind } = data.row.request;
     const name = spokenName(kind, data.row.objects[0]?.metadata.name ?? '');
-    const lines = cellLines(kind, cellsOf(effect));
+    const lines = cellLines(kind, cellsOf(effect.data.row));
     yield {
       at: effect,
-      sentence: describe(effect, name),
+      sentence: describe(effect, name, story),
       about: actor === '' ? texts.byUser() : texts.byComponent({ actor }),
       closeUp: { name: 'annotated', title: { kind, name }, ...fitLines(lines) },
       highlighted: refsIn(data.row).map(elementIdOf),
