@@ -46,11 +46,17 @@ const texts = defineTexts('path', {
     ko: '{{from, 이}} 패킷을 {{to, 으로}} 라우팅해요.',
   },
   ingress: {
-    en: 'NetworkPolicy {{policies, and}} drops the packet before it reaches {{name}}.',
+    en: {
+      one: 'NetworkPolicy {{policies}} drops the packet before it reaches {{name}}.',
+      other: 'NetworkPolicies {{policies, and}} drop the packet before it reaches {{name}}.',
+    },
     ko: '네트워크폴리시 {{policies, and, 이}} {{name}}에 들어오는 패킷을 버려요.',
   },
   egress: {
-    en: 'NetworkPolicy {{policies, and}} drops the packet as it leaves {{name}}.',
+    en: {
+      one: 'NetworkPolicy {{policies}} drops the packet as it leaves {{name}}.',
+      other: 'NetworkPolicies {{policies, and}} drop the packet as it leaves {{name}}.',
+    },
     ko: '네트워크폴리시 {{policies, and, 이}} {{name}}에서 나가는 패킷을 버려요.',
   },
   closed: {
@@ -189,7 +195,8 @@ function lastHop({ remote, target, error, drop, status }: Call, from: Stop, to: 
   if (drop !== undefined) {
     const policies = shortList(drop.policies.map((policy) => policy.replace(/.*\//, '')));
     const name = (drop.direction === 'ingress' ? to : from).title;
-    return { ...hop, kind: 'policy', sentence: texts[drop.direction]({ policies, name }) };
+    const sentence = texts[drop.direction]({ policies, name, count: drop.policies.length });
+    return { ...hop, kind: 'policy', sentence };
   }
   if (error !== undefined && error !== 'ECONNREFUSED')
     return { ...hop, sentence: texts.lost({ address: hop.address }) };

@@ -174,7 +174,8 @@ export const dataAfterDeletion = defineExplainer({
     const { deletionTimestamp, ownerReferences } = claim?.object.metadata ?? {};
     const isDeletedToo = story.effects.some(({ object }) => object === ref);
     const scratch = pod?.spec.volumes?.find(({ emptyDir }) => emptyDir);
-    if (claim !== undefined && !deletionTimestamp && !ownerReferences && !isDeletedToo)
+    const isBound = valueAt(claim?.object, ['status', 'phase']) === 'Bound';
+    if (claim !== undefined && isBound && !deletionTimestamp && !ownerReferences && !isDeletedToo)
       yield {
         at: effect,
         sentence: texts.claimStays({ name: claim.name }),
