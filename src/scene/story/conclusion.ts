@@ -25,7 +25,7 @@ import { paginate, sectionsOf } from './reference/sections.ts';
 import type { ObjectState } from './states/state.ts';
 import { elementIdOf } from './step.ts';
 import { stateOf } from './states/states.ts';
-import { errorOf, failureCodeOf, hasEnded, outputOf, wasStopped } from './printed.ts';
+import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
 
 const texts = defineTexts('end', {
   problems: {
@@ -33,8 +33,8 @@ const texts = defineTexts('end', {
     ko: '확인이 필요한 문제가 {{count}}개 있어요.',
   },
   failed: {
-    en: 'The command ended with exit code {{code}}, and no error message.',
-    ko: '명령이 오류 메시지 없이 종료 코드 {{code, 으로}} 끝났어요.',
+    en: 'The command ended with exit code {{code}}.',
+    ko: '명령이 종료 코드 {{code, 으로}} 끝났어요.',
   },
   unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
   waiting: {
@@ -246,7 +246,7 @@ function failureOf({ effects, command }: StoryContext, { drafts }: Outcome, rows
   const error = errorOf(command);
   // Without an error message, an exit code may be the answer, as that of `kubectl auth can-i` is.
   const isAnswer = error === '' && drafts.some(({ outcome }) => outcome !== undefined);
-  if (code !== 0 && !isAnswer)
+  if (hasFailed(command) && !isAnswer)
     return error === '' ? texts.failed({ code }) : texts.error({ error });
   if (drafts.some(({ isFailure }) => isFailure)) return texts.unsuccessful();
   const restarts = effectsOf(effects, 'kubelet.container-started').filter(
@@ -359,7 +359,13 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
   }
   const result = mainResult(effects);
   const isApply = effectsOf(effects, 'kubectl.reported').length > 0;
-  if (isApply || result === undefined) return texts.unchanged();
+  const commands = effectsOf(effects, 'kubectl.parsed').map(({ data }) => data.command);
+  // `delete -l` and `cluster-info` list objects too, but that isn't what the user asked for.
+  const isLookup =
+    result?.request.verb === 'list' &&
+    commands.length > 0 &&
+    !commands.some((command) => /^(get|describe|events|top)\b/.test(command));
+  if (isApply || isLookup || result === undefined) return texts.unchanged();
   const [only = '', ...others] = new Set(
     effectsOf(effects, 'result')
       .filter(({ data }) => data === result || data.columns.length > 0)

@@ -58,3 +58,10 @@ export const wasStopped = (effects: readonly Effect[]): boolean =>
 export function failureCodeOf(effects: readonly Effect[]): number {
   return wasStopped(effects) ? 0 : (effectsOf(effects, 'exit')[0]?.data.exitCode ?? 0);
 }
+
+/** A pipeline exits with its last program's code, so an error with no output also counts. */
+export const hasFailed = (effects: readonly Effect[]): boolean =>
+  failureCodeOf(effects) !== 0 ||
+  (effectsOf(effects, 'command.started').length > 1 &&
+    /^error\b/i.test(errorOf(effects)) &&
+    printedBy(effects, 'stdout') === '');

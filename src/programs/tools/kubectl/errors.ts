@@ -12,8 +12,11 @@ export class CommandError extends Error {
   }
 }
 
+/** The arguments are valid, but a file that they name is missing or malformed. */
+export class InputError extends CommandError {}
+
 /** Printed without the `error: ` prefix, as kubectl does for nested aggregates. */
-export class BareError extends CommandError {}
+export class BareError extends InputError {}
 
 /** cmdutil.UsageErrorf. */
 export function usageError(command: string, message: string): CommandError {
@@ -41,10 +44,11 @@ export class ManyErrors extends Error {
 /** The kubeconfig is inconsistent. */
 export class ConfigError extends Error {}
 
-export class NoResourceMatch extends Error {
+/** The server's discovery has no such type. `resource` is a resource name, or a kind with its version. */
+export class NoResourceMatch extends CommandError {
   readonly resource: string;
-  constructor(resource: string) {
-    super(`the server doesn't have a resource type "${resource}"`);
+  constructor(resource: string, message = `the server doesn't have a resource type "${resource}"`) {
+    super(message);
     this.resource = resource;
   }
 }
@@ -117,7 +121,6 @@ export function explainError(error: unknown): { readonly text: string; readonly 
     return { text: invalidText(error.status), code: 1 };
   if (error instanceof ConfigError)
     return { text: `Error in configuration: ${error.message}`, code: 1 };
-  if (error instanceof NoResourceMatch) return { text: `error: ${error.message}`, code: 1 };
   const standard = standardMessage(error);
   if (standard !== undefined) return { text: standard, code: 1 };
   const message = messageOf(error);

@@ -62,6 +62,9 @@ export interface KubectlRefused {
   readonly type: 'kubectl.refused';
   /** For example, `rollout undo`. For an unknown command, it's `kubectl`. */
   readonly command: string;
+  readonly reason: 'usage' | 'input' | 'unknown-type';
+  /** For `unknown-type`, such as `widgets` or `example.com/v1 Widget`. */
+  readonly unknownType: string;
   /** The Usage line and the examples of `--help`. */
   readonly syntax: string;
   readonly examples: string;

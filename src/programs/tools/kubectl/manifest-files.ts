@@ -9,7 +9,7 @@ import { parseYaml, splitDocuments, YamlError } from '#api/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Info } from './builder.ts';
 import type { Mapping } from './discovery.ts';
-import { CommandError, throwAll } from './errors.ts';
+import { CommandError, InputError, NoResourceMatch, throwAll } from './errors.ts';
 import { goJson, quote } from '#api/meta/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import { isObject, isList } from '#api/meta/patch/values.ts';
@@ -65,7 +65,7 @@ export function* readFiles(
   for (const name of options.filenames) {
     if (name === '-' || isUrl(name)) continue;
     const matches = matchingPaths(k, name);
-    if (matches.length === 0) missing.push(new CommandError(`the path "${name}" does not exist`));
+    if (matches.length === 0) missing.push(new InputError(`the path "${name}" does not exist`));
     else paths.set(name, matches);
   }
   // If any path is missing, read nothing.
@@ -123,7 +123,7 @@ function downloaded(k: Kubectl, url: string): string {
   const text = readDownload(k.host.disk, url);
   if (text !== undefined) return text;
   const site = url.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
-  throw new CommandError(
+  throw new InputError(
     `Get "${url}": dial tcp: lookup ${site}: no such host\n${explainUnreachable(k.host.disk, site)}`.trimEnd(),
   );
 }
@@ -147,7 +147,7 @@ export function kustomizationOf(k: Kubectl, folder: string): ApiObject[] {
   } catch (error) {
     // The error shows the folder as the user typed it.
     throw error instanceof CommandError
-      ? new CommandError(error.message.replace(`on '${full}'`, `on '${folder}'`))
+      ? new InputError(error.message.replace(`on '${full}'`, `on '${folder}'`))
       : error;
   }
 }
@@ -211,7 +211,7 @@ function filesAt(
         (recursive || !path.slice(prefix.length).includes('/')),
     );
   if (files.length === 0)
-    throw new CommandError(
+    throw new InputError(
       `error reading [${shown}]: recognized file extensions are [.json .yaml .yml]`,
     );
   return files.map((path) => ({
@@ -237,7 +237,7 @@ function readStream(text: string, source: string, raws: Raw[]): void {
         return;
       }
       if (jsonProblem(trimmed) === 'unexpected end of JSON input')
-        throw new CommandError(`error parsing ${source}: unexpected EOF`);
+        throw new InputError(`error parsing ${source}: unexpected EOF`);
       // It's flow-style YAML or malformed, so leave it to the YAML parser.
     }
   }
@@ -247,7 +247,7 @@ function readStream(text: string, source: string, raws: Raw[]): void {
       value = parseYaml(part.text);
     } catch (error) {
       if (error instanceof YamlError)
-        throw new CommandError(
+        throw new InputError(
           `error parsing ${source}: error converting YAML to JSON: ${error.message}`,
         );
       throw error;
@@ -296,11 +296,11 @@ const textOf = (value: Json | undefined): string => (typeof value === 'string' ?
 function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions): Task<Info> {
   const validates = options.validate === 'strict' || options.validate === 'warn';
   const invalid = (problem: string) =>
-    new CommandError(
+    new InputError(
       `error validating "${source}": error validating data: ${problem}; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
   const undecodable = (problem: string) =>
-    new CommandError(`unable to decode ${quote(source)}: ${problem}`);
+    new InputError(`unable to decode ${quote(source)}: ${problem}`);
   if (!isObject(value)) {
     if (validates) throw invalid('invalid object to validate');
     throw undecodable(
@@ -333,7 +333,8 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
       ? guessMapping(apiVersion, kind)
       : yield* k.discovery.forKind(apiVersion, kind);
   if (mapping === undefined) {
-    throw new CommandError(
+    throw new NoResourceMatch(
+      `${apiVersion} ${kind}`,
       `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
     );
   }
@@ -362,7 +363,7 @@ function withNamespace(k: Kubectl, info: Info): Info {
     };
   }
   if (k.target.namespaceGiven && info.namespace !== k.namespace) {
-    throw new CommandError(
+    throw new InputError(
       `the namespace from the provided object "${info.namespace}" does not match the namespace "${k.namespace}". You must pass '--namespace=${info.namespace}' to perform this operation.`,
     );
   }

@@ -6,7 +6,14 @@ import type { ExitCode, Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Command } from './command.ts';
 import { findSubcommand, rootCommand } from './commands/root.ts';
-import { CommandError, explainError, SilentExit } from './errors.ts';
+import {
+  CommandError,
+  InputError,
+  ManyErrors,
+  NoResourceMatch,
+  explainError,
+  SilentExit,
+} from './errors.ts';
 import { flag, parseFlags } from '#client/pflag.ts';
 import type { FlagSpec, ParsedFlags } from '#client/pflag.ts';
 import { helpText } from './help.ts';
@@ -155,8 +162,9 @@ export function* runKubectl(
     return typeof code === 'number' ? code : 0;
   } catch (error) {
     if (isBug(error)) throw error;
-    if (error instanceof CommandError && !saysNotSimulated(error.message))
-      traceRefused(host, command, path);
+    const [first] = error instanceof ManyErrors ? error.errors : [error];
+    if (first instanceof CommandError && !saysNotSimulated(first.message))
+      traceRefused(host, command, path, first);
     const { text, code } = explainError(error);
     if (text !== '') host.output.error(text.endsWith('\n') ? text : text + '\n');
     return error instanceof SilentExit ? error.exitCode : code;
@@ -176,10 +184,19 @@ function traceParsed(host: Host, command: Command, path: string, flags: ParsedFl
   });
 }
 
-function traceRefused(host: Host, { use, examples = '' }: Command, path: string): void {
+function traceRefused(
+  host: Host,
+  { use, examples = '' }: Command,
+  path: string,
+  error: CommandError,
+): void {
+  const unknownType = error instanceof NoResourceMatch ? error.resource : '';
+  const reason = error instanceof InputError ? 'input' : 'usage';
   host.trace.emit<KubectlRefused>({
     type: 'kubectl.refused',
     command: path.replace(/^kubectl /, ''),
+    reason: unknownType === '' ? reason : 'unknown-type',
+    unknownType,
     syntax: `kubectl ${use}`,
     examples,
   });

@@ -3,7 +3,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { valueAt } from '../../apps/relations.ts';
 import { fitLines } from '../../closeups/annotated.ts';
 import type { Subject } from '../../closeups/subject.ts';
-import { findStream } from '../printed.ts';
+import { findStream, hasFailed, wasStopped } from '../printed.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, type Draft } from '../explainer.ts';
 import { shortList } from '../names.ts';
@@ -284,8 +284,7 @@ export const discovery = defineExplainer({
   beat: 'request',
   isLastResort: true,
   matches: (_, story) =>
-    !isToldByClient(story) &&
-    !story.command.some(({ data }) => data.type === 'exit' && data.exitCode !== 0),
+    !isToldByClient(story) && !hasFailed(story.command) && !wasStopped(story.command),
   *explain([first]) {
     const { client, path } = first.data.request;
     yield {

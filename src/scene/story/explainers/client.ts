@@ -9,7 +9,7 @@ import {
   type AnnotatedModel,
 } from '../../closeups/annotated.ts';
 import { shortList } from '../names.ts';
-import { errorOf, failureCodeOf, findStream, outputOf, printedBy } from '../printed.ts';
+import { errorOf, failureCodeOf, findStream, hasFailed, outputOf, printedBy } from '../printed.ts';
 import { describeTool } from '../reference/tools.ts';
 import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
 import { defineExplainer, type Draft, type StoryContext } from '../explainer.ts';
@@ -211,6 +211,22 @@ const texts = defineTexts('explain.client', {
     en: 'kubectl itself rejects the command. No request reaches the API server.',
     ko: 'kubectl이 직접 명령을 거부해요. API 서버에는 요청이 가지 않아요.',
   },
+  unreadable: {
+    en: "kubectl can't use one of its input files.",
+    ko: 'kubectl이 입력 파일을 처리하지 못해요.',
+  },
+  aboutInput: {
+    en: 'kubectl reads **files** on your machine. The API server only receives the objects in them.',
+    ko: '**파일**은 kubectl이 로컬에서 읽어요. API 서버는 그 안의 오브젝트만 받아요.',
+  },
+  unknownType: {
+    en: "kubectl looks for `{{type}}` in the API server's list of resource types. It isn't there.",
+    ko: 'kubectl이 API 서버의 리소스 타입 목록에서 `{{type}}` 타입을 찾지 못해요.',
+  },
+  aboutUnknownType: {
+    en: 'A **resource type** may be misspelled, from a removed API version, or need a CRD to be installed.',
+    ko: '**리소스 타입**의 철자가 틀렸거나, 제거된 API 버전이거나, CRD를 먼저 설치해야 할 수 있어요.',
+  },
   syntax: {
     en: 'This is how to write `kubectl {{command}}`.',
     ko: '`kubectl {{command}}` 명령은 이렇게 작성해요.',
@@ -346,8 +362,8 @@ export const clientWork = defineExplainer({
   key: ({ data }) => data.command,
   *explain([effect], { command: effects, effects: all }) {
     // A command that failed immediately never did any work.
-    const hasFailed = failureCodeOf(effects) !== 0 && errorOf(effects) !== '';
-    if (hasFailed && !hasWritten(effects) && !/^(diff|top )/.test(effect.data.command)) return;
+    const isError = hasFailed(effects) && errorOf(effects) !== '';
+    if (isError && !hasWritten(effects) && !/^(diff|top )/.test(effect.data.command)) return;
     const step = { at: effect, closeUp: commandCloseUp([effect]) };
     const words = describeCommand(effect, effects);
     if (words !== undefined) return yield { ...step, ...words };
@@ -375,7 +391,9 @@ function describeOutput(
   const template = shorten(rest.join('='), 60);
   const others = otherPrograms(effects).map(([name]) => `\`${name}\``);
   const isShort = /^.{1,90}$/.test(text.trim());
-  const result = isShort ? texts.prints({ text: shorten(text, 90).replace(/\.$/, '') }) : undefined;
+  const result = isShort
+    ? texts.prints({ text: shorten(text, 90).replace(/\.+$/, '') })
+    : undefined;
   const isEmptyAnswer = effects.some(
     ({ data }) =>
       (data.type === 'result' && data.count === 0) ||
@@ -459,7 +477,7 @@ export const clientOutput = defineExplainer({
       otherPrograms(effects).length > 0 && effectsOf(effects, 'kubectl.parsed').length > 0;
     const isSilent =
       effectsOf(effects, 'kubectl.forwarding').length > 0 ||
-      (text === '' && (errorOf(effects) !== '' || !isPipeline));
+      (errorOf(effects) === '' ? text === '' && !isPipeline : text === '' || hasFailed(effects));
     if (effects.some(isStream) || isPlainTable || isSilent) return;
     const words = describeOutput(effects, text);
     if (words !== undefined) yield { ...words, closeUp };
@@ -514,15 +532,6 @@ export const isToldByClient = ({ command: effects }: StoryContext): boolean =>
   effectsOf(effects, 'kubectl.parsed').some((each) => describeCommand(each, effects)) ||
   effects.some(({ data }) => ['output.redirected', 'kubectl.configured'].includes(data.type));
 
-/** In a pipeline, the exit code is the last program's, so it says little about kubectl. */
-function hasFailedLocally(story: StoryContext): boolean {
-  const { command: effects } = story;
-  if (!isToldByClient(story)) return failureCodeOf(effects) !== 0;
-  if (errorOf(effects) === '') return false;
-  const isPiped = otherPrograms(effects).length > 0;
-  return failureCodeOf(effects) !== 0 || (isPiped && printedBy(effects, 'stdout') === '');
-}
-
 function syntaxStep({ command, syntax, examples }: Effect<'kubectl.refused'>['data']): Draft {
   const lines = [...examples.matchAll(/# (.*)\n\s*(\S.*)/g)].map(([, note = '', text = '']) => ({
     text,
@@ -542,16 +551,23 @@ export const localCommand = defineExplainer({
   isLastResort: true,
   *explain(_, story) {
     const { command: effects } = story;
-    if (!hasFailedLocally(story)) {
+    // Without an error message, the exit code of `kubectl diff` is its answer.
+    if (!hasFailed(effects) || (isToldByClient(story) && errorOf(effects) === '')) {
       if (!isToldByClient(story))
         yield { sentence: texts.local(), closeUp: commandCloseUp(effects) };
       return;
     }
     const closeUp = commandCloseUp(effects, 'stderr', printedBy(effects, 'stderr'));
-    const refusal = effectsOf(effects, 'kubectl.refused').at(-1);
+    const refusal = effectsOf(effects, 'kubectl.refused').at(-1)?.data;
+    if (refusal?.reason === 'unknown-type') {
+      const sentence = texts.unknownType({ type: refusal.unknownType });
+      return yield { sentence, about: texts.aboutUnknownType(), closeUp };
+    }
     const hasSent = effects.some(({ data }) => /^(answer|rejection|net\.)/.test(data.type));
+    if (refusal?.reason === 'input')
+      return yield { sentence: texts.unreadable(), about: texts.aboutInput(), closeUp };
     if (refusal === undefined || hasSent) return yield { sentence: texts.failed(), closeUp };
     yield { sentence: texts.refused(), closeUp };
-    if (refusal.data.command !== 'kubectl') yield syntaxStep(refusal.data);
+    if (refusal.command !== 'kubectl') yield syntaxStep(refusal);
   },
 });

@@ -139,7 +139,8 @@ const isOutage = ({ data }: Rejected) =>
 
 /** These requests are forwarded to the kubelet, so their failure implies nothing about etcd. */
 const isFailedStream = ({ data: { code, request } }: Rejected) =>
-  code >= 500 && ['attach', 'exec', 'log', 'portforward'].includes(request.subresource);
+  (code >= 500 || code === 400) &&
+  ['attach', 'exec', 'log', 'portforward'].includes(request.subresource);
 
 function aboutMissing(effect: Rejected, story: StoryContext): Sentence {
   const flags = effectsOf(story.command, 'kubectl.parsed').flatMap(({ data }) => data.flags);

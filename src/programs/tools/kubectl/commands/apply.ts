@@ -20,6 +20,7 @@ import { kindName, type Mapping } from '../discovery.ts';
 import {
   addSource,
   CommandError,
+  InputError,
   messageOf,
   throwAll,
   usageError,
@@ -145,7 +146,7 @@ export const applyCommand: Command = {
       }
     }
     if (chosen.length === 0 && errors.length === 0)
-      throw new CommandError('no objects passed to apply');
+      throw new InputError('no objects passed to apply');
     throwAll(errors);
     // Full objects are printed together at the end, if everything succeeded.
     const [only] = later;

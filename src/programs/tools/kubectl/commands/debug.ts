@@ -13,7 +13,7 @@ import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import { containerFlag, fileFlags, type Command } from '../command.ts';
-import { CommandError, throwAll } from '../errors.ts';
+import { CommandError, InputError, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { absolute, filesGiven } from '../manifest-files.ts';
@@ -177,7 +177,7 @@ function customized(k: Kubectl, container: Container): Container {
   if (path === '') return container;
   const text = k.host.disk.readText(absolute(k, path));
   if (text === undefined)
-    throw new CommandError(
+    throw new InputError(
       `must pass a container spec json file for custom profile: open ${path}: no such file or directory`,
     );
   return { ...container, ...(parseYaml(text) as object), name: container.name };

@@ -15,7 +15,7 @@ import {
   type Command,
 } from '../command.ts';
 import { resolveWanted, type Info, type Place } from '../builder.ts';
-import { addSource, CommandError, throwAll, usageError } from '../errors.ts';
+import { addSource, CommandError, InputError, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { goJson } from '#api/meta/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
@@ -66,7 +66,7 @@ export const patchCommand: Command = {
     if (text === '') {
       const content = k.host.disk.readText(absolute(k, flags.string('patch-file')));
       if (content === undefined)
-        throw new CommandError(
+        throw new InputError(
           `unable to read patch file: open ${flags.string('patch-file')}: no such file or directory`,
         );
       text = content;
@@ -252,7 +252,7 @@ export const replaceCommand: Command = {
       }
     }
     throwAll(errors);
-    if (infos.length === 0) throw new CommandError('no objects passed to replace');
+    if (infos.length === 0) throw new InputError('no objects passed to replace');
   },
 };
 

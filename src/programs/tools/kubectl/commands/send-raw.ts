@@ -2,7 +2,7 @@
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { usageError, CommandError } from '../errors.ts';
+import { InputError, usageError } from '../errors.ts';
 import { readStdin, absolute } from '../manifest-files.ts';
 
 /** `--raw URI -f FILE`: sends a file unchanged to any path on the server. */
@@ -12,7 +12,7 @@ export function* sendRaw(k: Kubectl, method: 'POST' | 'PUT' | 'DELETE', uri: str
     throw usageError(k.commandPath, '--raw can only use a single local file or stdin');
   const name = filenames[0] as string;
   const text = name === '-' ? yield* readStdin(k) : k.host.disk.readText(absolute(k, name));
-  if (text === undefined) throw new CommandError(`open ${name}: no such file or directory`);
+  if (text === undefined) throw new InputError(`open ${name}: no such file or directory`);
   const body: unknown = yield* k.call(method, uri, { body: parseYaml(text) });
   k.out(typeof body === 'string' ? body : `${JSON.stringify(body)}\n`);
 }

@@ -2,7 +2,7 @@
 import { set } from '#api/meta/patch/values.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
-import { CommandError } from '../errors.ts';
+import { InputError } from '../errors.ts';
 import { type Read, join } from './kustomization-file.ts';
 import type { Generator, Resource } from './kustomization.ts';
 
@@ -18,14 +18,14 @@ export function withGenerated(
   const id = `id resid.ResId{Gvk:resid.Gvk{Group:"", Version:"v1", Kind:"${made.object.kind}", isClusterScoped:false}, Name:"${made.declared}", Namespace:""}`;
   if (behavior !== 'merge' && behavior !== 'replace') {
     if (at >= 0) {
-      throw new CommandError(
+      throw new InputError(
         `merging from generator ${made.declared}: ${id} exists; can not use behavior: '${behavior}', behavior must be merge or replace`,
       );
     }
     return [...resources, made];
   }
   if (at < 0)
-    throw new CommandError(
+    throw new InputError(
       `merging from generator ${made.declared}: ${id} does not exist; cannot merge or replace`,
     );
   const old = resources[at] as Resource;
@@ -63,7 +63,7 @@ export function generate(
       : [file.replace(/^.*\//, ''), file];
     const content = read(join(root, path));
     if (content === undefined)
-      throw new CommandError(
+      throw new InputError(
         `loading KV pairs: file sources: [${file}]: evalsymlink failure on '${join(root, path)}' : lstat ${join(root, path)}: no such file or directory`,
       );
     put(key, content);

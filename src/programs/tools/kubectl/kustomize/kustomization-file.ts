@@ -5,7 +5,7 @@ import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import { jsonKindOf } from '#api/meta/go-value.ts';
 import type { Json } from '#api/meta/object.ts';
 import { isObject } from '#api/meta/patch/values.ts';
-import { CommandError, messageOf } from '../errors.ts';
+import { InputError, messageOf } from '../errors.ts';
 import { kustomization, type Kustomization } from './kustomization.ts';
 
 export const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -44,7 +44,7 @@ const known = [
 function fieldNamed(key: string): string {
   const field = known.find((each) => each.toLowerCase() === key.toLowerCase());
   if (field === undefined)
-    throw new CommandError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
+    throw new InputError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
   return field;
 }
 
@@ -70,7 +70,7 @@ export function decode<Schema extends v.GenericSchema>(
     'Kustomization',
     ...path.filter((step) => step.type !== 'array').map((step) => step.key),
   ].join('.');
-  throw new CommandError(
+  throw new InputError(
     `invalid Kustomization: json: cannot unmarshal ${jsonKindOf(input ?? null)} into Go struct field ${field} of type ${goTypes[type] ?? 'map'}`,
   );
 }
@@ -91,7 +91,7 @@ export function readKustomization(
 ): Kustomization {
   const text = fileNames.map((name) => read(`${root}/${name}`)).find((each) => each !== undefined);
   if (text === undefined)
-    throw new CommandError(
+    throw new InputError(
       exists
         ? `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root}'`
         : noFolder(root),
@@ -100,16 +100,16 @@ export function readKustomization(
   try {
     parsed = parseYaml(text);
   } catch (error) {
-    throw new CommandError(`invalid Kustomization: ${messageOf(error)}`);
+    throw new InputError(`invalid Kustomization: ${messageOf(error)}`);
   }
   if (!isObject(parsed) || Object.keys(parsed).length === 0)
-    throw new CommandError('kustomization.yaml is empty');
+    throw new InputError('kustomization.yaml is empty');
   const k = Object.fromEntries(
     Object.entries(parsed).map(([key, value]) => [fieldNamed(key), value]),
   );
   const gap = unsimulated.find((field) => Object.keys(k[field] ?? {}).length > 0);
   if (gap !== undefined)
-    throw new CommandError(
+    throw new InputError(
       notSimulated(
         `the field ${gap} of a kustomization`,
         gap === 'vars' ? 'Use replacements.' : undefined,

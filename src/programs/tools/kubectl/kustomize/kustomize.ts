@@ -4,7 +4,7 @@ import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
 import { generatedNameHash } from '#api/meta/sha256.ts';
 import type { ApiObject, Json, ObjectMeta } from '#api/meta/object.ts';
 import { isObject, isList } from '#api/meta/patch/values.ts';
-import { CommandError } from '../errors.ts';
+import { InputError } from '../errors.ts';
 import { withGenerated, generate } from './generators.ts';
 import {
   fileNames,
@@ -96,7 +96,7 @@ function buildLevel(
     const full = join(root, path);
     const source = patch ?? read(full);
     if (source === undefined)
-      throw new CommandError(
+      throw new InputError(
         `trouble configuring builtin PatchTransformer with config: \`\npath: ${path}\n\`: failed to get the patch file from path(${path}): evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`,
       );
     for (const part of splitDocuments(source))
@@ -155,7 +155,7 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
   const content = read(path);
   if (content === undefined) {
     if (!isFolder(read, path) && fileNames.every((name) => read(`${path}/${name}`) === undefined)) {
-      throw new CommandError(
+      throw new InputError(
         `accumulating resources: accumulation err='accumulating resources from '${entry}': evalsymlink failure on '${path}' : lstat ${path}: no such file or directory': ${noFolder(path)}`,
       );
     }

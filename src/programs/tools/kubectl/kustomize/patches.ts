@@ -12,7 +12,7 @@ import {
 } from '#api/meta/patch/values.ts';
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import type { Json, ObjectMeta } from '#api/meta/object.ts';
-import { CommandError } from '../errors.ts';
+import { InputError } from '../errors.ts';
 import type { Resource, Selector } from './kustomization.ts';
 import { asJson, asObject } from '../objects.ts';
 
@@ -25,7 +25,7 @@ export function applyPatch(
   const { kind, metadata } = asObject(patch);
   const wanted = target ?? { kind, name: metadata?.name };
   if (target === undefined && !resources.some((each) => matchesTarget(wanted, each)))
-    throw new CommandError(
+    throw new InputError(
       `no resource matches strategic merge patch "${kind}.[noGrp]/${metadata?.name}.[noNs]": no matches for Id ${kind}/${metadata?.name}; failed to find unique target for patch`,
     );
   return resources.flatMap((resource) => {
@@ -41,7 +41,7 @@ const isDeletion = (patch: Json): boolean => isObject(patch) && patch['$patch'] 
 function patched(object: JsonObject, patch: Json): Json {
   if (!isObject(patch)) {
     const result = applyJsonPatch(object, patch);
-    if ('problem' in result) throw new CommandError(result.problem);
+    if ('problem' in result) throw new InputError(result.problem);
     return result.value;
   }
   // The patch's name selects its target; it does not rename it.
@@ -53,7 +53,7 @@ function patched(object: JsonObject, patch: Json): Json {
 function matchesWhole(pattern: string | undefined, text: string): boolean {
   if (pattern === undefined) return true;
   const regex = compileRegex(`^(?:${pattern})$`);
-  if ('problem' in regex) throw new CommandError(regex.problem);
+  if ('problem' in regex) throw new InputError(regex.problem);
   return regex.test(text);
 }
 

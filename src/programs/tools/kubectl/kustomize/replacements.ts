@@ -1,7 +1,7 @@
 // kustomize's replacements, which copy a field of one object into fields of others.
 import type { Json } from '#api/meta/object.ts';
 import { isObject, isList } from '#api/meta/patch/values.ts';
-import { CommandError } from '../errors.ts';
+import { InputError } from '../errors.ts';
 import type { FieldOptions, Replacement, Resource } from './kustomization.ts';
 import { matchesTarget } from './patches.ts';
 import { asJson, asObject } from '../objects.ts';
@@ -54,7 +54,7 @@ function replaced(now: Field, parts: readonly string[], value: Json, options: Fi
     );
   if (!isObject(now)) return now;
   if (now[part] === undefined && options.create !== true)
-    throw new CommandError(`unable to find field "${parts.join('.')}" in replacement target`);
+    throw new InputError(`unable to find field "${parts.join('.')}" in replacement target`);
   return { ...now, [part]: replaced(now[part], rest, value, options) };
 }
 
@@ -67,14 +67,14 @@ export function withReplacements(
     const id = `${source.kind ?? ''}.[noVer].[noGrp]/${source.name ?? ''}.[noNs]`;
     const from = result.find((each) => matchesTarget(source, each));
     if (from === undefined)
-      throw new CommandError(`nothing selected by ${id}:${source.fieldPath ?? ''}`);
+      throw new InputError(`nothing selected by ${id}:${source.fieldPath ?? ''}`);
     const value = readField(
       asJson(from.object),
       source.fieldPath ?? 'metadata.name',
       source.options,
     );
     if (value === undefined)
-      throw new CommandError(
+      throw new InputError(
         `fieldPath \`${source.fieldPath}\` is missing for replacement source ${id}`,
       );
     for (const { select, reject, fieldPaths, options } of targets) {

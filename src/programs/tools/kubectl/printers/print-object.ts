@@ -2,7 +2,7 @@
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { goValue } from '#api/meta/go-value.ts';
 import { ExecError } from '#api/template/template.ts';
-import { CommandError, messageOf } from '../errors.ts';
+import { CommandError, InputError, messageOf } from '../errors.ts';
 import { inStructOrder } from '../go-order.ts';
 import { goJson, goJsonIndent, goSyntax, quote } from '#api/meta/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -68,7 +68,7 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
         'jsonpath-file': 'jsonpath',
         'custom-columns-file': 'template',
       };
-      throw new CommandError(
+      throw new InputError(
         `error reading ${sources[kind] ?? '--template'} ${template}, open ${template}: no such file or directory`,
       );
     }

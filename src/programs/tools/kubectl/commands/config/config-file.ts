@@ -1,6 +1,6 @@
 // Reads and edits the kubeconfig file for the subcommands of `kubectl config`.
 import type { Command } from '../../command.ts';
-import { CommandError } from '../../errors.ts';
+import { CommandError, InputError } from '../../errors.ts';
 import type { KubeconfigOutline, KubectlConfigured } from '../../events.ts';
 import { helpText } from '../../help.ts';
 import { readKubeconfig, writeKubeconfig, entriesOf, type Fields } from '../../kubeconfig.ts';
@@ -49,7 +49,7 @@ export function checkArgs(k: Kubectl, command: Command, fits: boolean): void {
 export function existing(k: Kubectl, field: string): string {
   const path = k.flags.string(field);
   if (path !== '' && k.host.disk.readText(absolute(k, path)) === undefined)
-    throw new CommandError(
+    throw new InputError(
       `could not stat ${field} file ${path}: stat ${path}: no such file or directory`,
     );
   return path;

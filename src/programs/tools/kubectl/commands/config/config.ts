@@ -1,7 +1,7 @@
 // kubectl config: the kubeconfig file.
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { type Command, outputFlags } from '../../command.ts';
-import { CommandError, ManyErrors, SilentExit, usageError } from '../../errors.ts';
+import { CommandError, InputError, ManyErrors, SilentExit, usageError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import {
@@ -111,8 +111,7 @@ function flattened(k: Kubectl, file: KubeconfigFile, document: Fields): Fields {
           ? path
           : folderOf(file, list, String(entry['name'])) + path;
         const content = k.host.disk.readText(full);
-        if (content === undefined)
-          throw new CommandError(`open ${full}: no such file or directory`);
+        if (content === undefined) throw new InputError(`open ${full}: no such file or directory`);
         fields[`${field}-data`] = encodeBase64(content);
         delete fields[field];
       }

@@ -3,7 +3,7 @@ import { bytesOf, encodeBase64, encodeBase64Bytes } from '#api/meta/base64.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 import { isConfigMapKey, isEnvVarName } from '#api/meta/names.ts';
 import type { Command } from '../../command.ts';
-import { CommandError } from '../../errors.ts';
+import { CommandError, InputError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { quote } from '#api/meta/go-text.ts';
 import type { Kubectl } from '../../kubectl.ts';
@@ -82,8 +82,7 @@ function addFiles(k: Kubectl, source: string, defaultKey: string | undefined, ad
   const inside = k.host.disk
     .list(full)
     .filter((file) => file.startsWith(`${full}/`) && !file.slice(full.length + 1).includes('/'));
-  if (inside.length === 0)
-    throw new CommandError(`error reading ${path}: no such file or directory`);
+  if (inside.length === 0) throw new InputError(`error reading ${path}: no such file or directory`);
   if (equals >= 0) throw new CommandError('cannot give a key name for a directory path');
   for (const file of inside) add(file.slice(full.length + 1), k.host.disk.readText(file) ?? '');
 }
@@ -96,7 +95,7 @@ function readFile({ host }: Kubectl, path: string): string | undefined {
 function addEnvFile(k: Kubectl, path: string, add: AddKey): void {
   const content = readFile(k, absolute(k, path));
   if (content === undefined)
-    throw new CommandError(`error reading ${path}: no such file or directory`);
+    throw new InputError(`error reading ${path}: no such file or directory`);
   for (const raw of content.split('\n')) {
     const line = raw.replace(/^\s+/, '');
     if (line === '' || line.startsWith('#')) continue;
@@ -207,7 +206,7 @@ const secretTls: Command = {
     const read = (path: string): string => {
       const text = k.host.disk.readText(absolute(k, path));
       if (text === undefined)
-        throw new CommandError(`Cannot read file ${path}, open ${path}: no such file or directory`);
+        throw new InputError(`Cannot read file ${path}, open ${path}: no such file or directory`);
       return text;
     };
     const [cert, key] = [read(flags.string('cert')), read(flags.string('key'))];

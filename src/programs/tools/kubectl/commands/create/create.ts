@@ -10,7 +10,7 @@ import {
   validateFlag,
   type Command,
 } from '../../command.ts';
-import { addSource, CommandError, throwAll, usageError } from '../../errors.ts';
+import { addSource, CommandError, InputError, throwAll, usageError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { filesGiven, readFiles } from '../../manifest-files.ts';
 import { ResultPrinter } from '../../printers/print-object.ts';
@@ -118,6 +118,6 @@ export const createCommand: Command = {
       }
     }
     throwAll(errors);
-    if (infos.length === 0) throw new CommandError('no objects passed to create');
+    if (infos.length === 0) throw new InputError('no objects passed to create');
   },
 };
