@@ -239,7 +239,8 @@ function* rollBack(
     throw new CommandError('no last revision to roll back to');
   }
   if ('revision' in chosen.object) {
-    if (goJson(chosen.template.spec) === goJson(object.spec.template.spec))
+    const { metadata, spec } = object.spec.template;
+    if (goJson([chosen.template.metadata, chosen.template.spec]) === goJson([metadata, spec]))
       return `skipped rollback (current template already matches revision ${chosen.number})`;
     if (dryRun !== 'client')
       yield* patchObject(k, info, 'strategic', chosen.object.data, {
