@@ -86,6 +86,18 @@ const texts = defineTexts('end', {
     en: { one: '{{names}} is gone.', other: '{{names, and}} are gone.' },
     ko: '{{names, and, 이}} 삭제됐어요.',
   },
+  removed: { en: 'You deleted {{names, and}}.', ko: '{{names, and, 을}} 삭제했어요.' },
+  recreated: {
+    en: {
+      one: '{{names}} was deleted, and then created again.',
+      other: '{{names, and}} were deleted, and then created again.',
+    },
+    ko: '{{names, and, 이}} 삭제된 뒤 다시 생성됐어요.',
+  },
+  affected: {
+    en: 'As a result, {{names, and}} changed.',
+    ko: '그 결과 {{names, and, 이}} 바뀌었어요.',
+  },
   terminating: {
     en: { one: '{{names}} is still Terminating.', other: '{{names, and}} are still Terminating.' },
     ko: '{{names, and, 은}} 아직 Terminating 상태예요.',
@@ -290,8 +302,11 @@ function successOf(
     const left = removed.filter(
       ({ object }) => !writes.some((each) => each.object === object && each.data.isGone),
     );
-    return left.length > 0
-      ? texts.terminating(kindsAndNames(left))
+    if (left.length > 0) return texts.terminating(kindsAndNames(left));
+    // A controller's routine writes aren't recorded, so only the cluster can tell what is back.
+    const back = removed.filter(({ data }) => end.versionsOf(data.key).at(-1)?.object);
+    return back.length > 0
+      ? texts.recreated(kindsAndNames(back))
       : texts.gone(kindsAndNames(removed));
   }
   if (deleted > 0)
@@ -301,9 +316,10 @@ function successOf(
   const added = own.filter(({ data }) => data.action === 'create');
   if (added.length > 0) return texts.create(kindsAndNames(added));
   if (writes.length === 0) return readOnlyOutcome(effects, end);
-  const updated = own.length > 0 ? own : writes;
-  const concernsPods = updated.some(({ data }) => podInputs.includes(data.object.kind));
-  return (concernsPods ? texts.updateInPlace : texts.update)(kindsAndNames(updated));
+  if (own.length === 0) return texts.affected(kindsAndNames(writes));
+  if (removed.length > 0) return texts.removed(kindsAndNames(removed));
+  const concernsPods = own.some(({ data }) => podInputs.includes(data.object.kind));
+  return (concernsPods ? texts.updateInPlace : texts.update)(kindsAndNames(own));
 }
 
 /**
@@ -360,11 +376,9 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
   const result = mainResult(effects);
   const isApply = effectsOf(effects, 'kubectl.reported').length > 0;
   const commands = effectsOf(effects, 'kubectl.parsed').map(({ data }) => data.command);
-  // `delete -l` and `cluster-info` list objects too, but that isn't what the user asked for.
-  const isLookup =
-    result?.request.verb === 'list' &&
-    commands.length > 0 &&
-    !commands.some((command) => /^(get|describe|events|top)\b/.test(command));
+  // `delete -l`, `cluster-info` and kubeadm read objects too, but the user didn't ask for those.
+  const isAskedFor = commands.some((command) => /^(get|describe|events|top)\b/.test(command));
+  const isLookup = !isAskedFor && (commands.length === 0 || result?.request.verb === 'list');
   if (isApply || isLookup || result === undefined) return texts.unchanged();
   const [only = '', ...others] = new Set(
     effectsOf(effects, 'result')

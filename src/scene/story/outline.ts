@@ -77,7 +77,7 @@ export function groupSiblings(
     let isSent = actor === 'user' || explainer.beat === 'command';
     // `kubectl run --rm` deletes its pod only after the pod has run.
     if (data.type === 'write' && data.action === 'delete' && story.followed.pod === object)
-      isSent = false;
+      isSent = event === firstWrite;
     // A stream to a container that the command has just added waits for it, so it comes where it happened.
     if (data.type === 'answer') isSent = event < (firstWrite ?? Infinity);
     return startsWithUser && isSent ? 0 : 1;

@@ -43,7 +43,9 @@ export function outputOf(label: string, text: string, rows: number): Output | un
 /** The first line of the command's error, or ''. Warnings and notes come before it. */
 export function errorOf(effects: readonly Effect[]): string {
   const lines = printedBy(duringStream(effects), 'stderr').split('\n');
-  const error = lines.find((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
+  const error =
+    lines.find((line) => /^error\b/i.test(line)) ??
+    lines.find((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
   return shorten(error ?? '', 140);
 }
 

@@ -39,7 +39,7 @@ export function namesField({ body }: Request, field: string): boolean {
 }
 
 export const isFromCli = ({ userAgent }: Received): boolean =>
-  /^(kubectl|Helm|curl)/.test(userAgent);
+  /^(kubectl|kubeadm|Helm|curl|Wget)/.test(userAgent);
 
 /** Reviews and streams use POST but change nothing. */
 const asksOnly = /reviews(\.|$)|\/(exec|attach|portforward|proxy|log|token)$/;

@@ -1,7 +1,7 @@
 // Trace events of Helm.
 
 /** Helm has rendered a release revision, but hasn't sent any of its objects yet. */
-export interface HelmEvent {
+interface HelmRendered {
   readonly type: 'helm.rendered';
   readonly release: string;
   readonly revision: number;
@@ -12,3 +12,13 @@ export interface HelmEvent {
     readonly name: string;
   }[];
 }
+
+/** Helm has parsed its arguments. */
+interface HelmParsed {
+  readonly type: 'helm.parsed';
+  /** For example, `repo add`. */
+  readonly command: string;
+  readonly isDryRun: boolean;
+}
+
+export type HelmEvent = HelmParsed | HelmRendered;

@@ -12,6 +12,7 @@ import { deployCommands } from './commands/deploy.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { repositoryCommands } from './commands/repositories.ts';
 import { HelmError, isExpected } from './errors.ts';
+import type { HelmEvent } from './events.ts';
 
 const version: Command = {
   use: 'version',
@@ -164,6 +165,11 @@ function* run(host: Host, args: readonly string[]): Task<void> {
       `invalid argument "${flags.string('output')}" for "-o, --output" flag: invalid format type`,
     );
   checkArguments(command, path, flags.args.length);
+  host.trace.emit<HelmEvent>({
+    type: 'helm.parsed',
+    command: path.replace('helm ', ''),
+    isDryRun: !['', 'none', 'false'].includes(flags.string('dry-run')),
+  });
   const task = command.run(new Helm(host, flags), ...flags.args);
   if (task !== undefined) yield* task;
 }

@@ -161,6 +161,7 @@ export class EffectLog {
       case 'helm.rendered':
         requests.load(data);
         return { ...plainEffect(event), actor: 'user' };
+      case 'helm.parsed':
       case 'kubectl.configured':
       case 'kubectl.forwarding':
       case 'kubectl.kustomized':
@@ -287,6 +288,8 @@ export class EffectLog {
       requests?.isUsers ?? (() => false),
     );
     if (effect.actor !== 'user' && bookkeeping.includes(resource)) return;
+    // Each controller gets its ServiceAccount when it first has work to do.
+    if (effect.actor === 'kube-controller-manager' && resource === 'serviceaccounts') return;
     requests?.store(effect);
     this.timeouts.noteWrite(root, effect);
     this.attribute(root, effect);

@@ -319,7 +319,9 @@ function changedLines(write: Effect<'write'>, story: StoryContext): readonly Dif
     ({ sign }) => sign !== '',
   );
   const asked = all.filter(
-    ({ sign, path }) => sign === '-' || (request && namesField(request, path.at(-1) ?? '')),
+    ({ sign, path }) =>
+      (sign === '-' && request?.verb !== 'patch') ||
+      (request && namesField(request, path.at(-1) ?? '')),
   );
   return asked.some(({ sign }) => sign === '+') ? asked : all;
 }

@@ -402,7 +402,8 @@ function describeOutput(
   const outcome = () => (isEmptyAnswer ? undefined : result);
   if (parsed === undefined || others.length > 0) {
     const about = parsed && texts.aboutPipe();
-    const last = effectsOf(effects, 'command.started').at(-1)?.data.words ?? [];
+    const words = effectsOf(effects, 'command.started').at(-1)?.data.words ?? [];
+    const last = words[0] === 'sudo' && !words[1]?.startsWith('-') ? words.slice(1) : words;
     const [program = ''] = last;
     if (program.endsWith('=') || program === 'export') {
       const name = (program === 'export' ? (last[1] ?? '') : program).replace(/=.*/s, '');
@@ -503,7 +504,7 @@ export const clientWarning = defineExplainer({
   },
 });
 
-/** An error of the client itself, after it has written something. A rejection has its own step. */
+/** An error of the client itself, after it has read or written something. A rejection has its own step. */
 export const clientFailure = defineExplainer({
   name: 'client-failure',
   on: ['exit'],
@@ -512,7 +513,7 @@ export const clientFailure = defineExplainer({
   isToldAtEnd: true,
   matches: (_, { command: effects }) =>
     failureCodeOf(effects) !== 0 &&
-    hasWritten(effects) &&
+    (hasWritten(effects) || effectsOf(effects, 'result').length > 0) &&
     errorOf(effects) !== '' &&
     findStream(effects) === undefined &&
     !effectsOf(effects, 'rejection').some(
@@ -521,7 +522,7 @@ export const clientFailure = defineExplainer({
   *explain(_, { command: effects }) {
     yield {
       sentence: texts.stops(),
-      about: texts.aboutStops(),
+      about: hasWritten(effects) ? texts.aboutStops() : undefined,
       closeUp: commandCloseUp(effects, 'stderr', printedBy(effects, 'stderr')),
     };
   },
@@ -530,7 +531,9 @@ export const clientFailure = defineExplainer({
 /** Whether the client's own steps fully explain the command without an API request. */
 export const isToldByClient = ({ command: effects }: StoryContext): boolean =>
   effectsOf(effects, 'kubectl.parsed').some((each) => describeCommand(each, effects)) ||
-  effects.some(({ data }) => ['output.redirected', 'kubectl.configured'].includes(data.type));
+  effects.some(({ data }) =>
+    ['output.redirected', 'kubectl.configured', 'helm.parsed'].includes(data.type),
+  );
 
 function syntaxStep({ command, syntax, examples }: Effect<'kubectl.refused'>['data']): Draft {
   const lines = [...examples.matchAll(/# (.*)\n\s*(\S.*)/g)].map(([, note = '', text = '']) => ({

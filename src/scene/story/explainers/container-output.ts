@@ -169,7 +169,7 @@ export const containerOutput = defineExplainer({
     if (subresource === 'log') shown.push('command', 'args');
     const sections = own.filter(({ field }) => shown.includes(field));
     const steps = sectionSteps(pod as ApiObject, sections, (fields) => ({
-      sentence: (text === '' ? texts.uses : texts.related)({ fields }),
+      sentence: (text === '' && subresource === 'exec' ? texts.uses : texts.related)({ fields }),
     }));
     for (const step of steps.slice(0, 2)) yield { ...step, beat: 'config', highlighted };
     const mount = main?.volumeMounts?.find(({ mountPath }) => ran.join(' ').includes(mountPath));

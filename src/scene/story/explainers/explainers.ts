@@ -62,15 +62,17 @@ import { leaderLease, balancerHealth } from './failover.ts';
 import { apiRead, selection, unstoredWrite, unchanged, discovery, etcdctl } from './api-read.ts';
 import { clientFailure, clientOutput, clientWarning, clientWork, localCommand } from './client.ts';
 import { notableFields } from './fields.ts';
-import { removal } from './removal.ts';
+import { mirrorPod, removal } from './removal.ts';
 import { containerOutput } from './container-output.ts';
 import { labelChange } from './labels.ts';
 import { kubeconfigEdit } from './kubeconfig.ts';
 import { kustomization } from './kustomize.ts';
+import { helmWork } from './helm.ts';
 import { watchedChange } from './watch.ts';
 
 export const explainers: readonly Explainer[] = [
   clientWork,
+  helmWork,
   kubeconfigEdit,
   kustomization,
   portForward,
@@ -163,6 +165,7 @@ export const explainers: readonly Explainer[] = [
   balancerHealth,
   etcdctl,
   removal,
+  mirrorPod,
   labelChange,
   // The last-resort explainers, from most to least informative.
   unstoredWrite,

@@ -54,8 +54,8 @@ const texts = defineTexts('explain.jobs', {
     ko: '`{{schedule}}` 스케줄의 다음 실행은 {{minutes}}분 뒤예요.',
   },
   due: {
-    en: 'At the scheduled time, the CronJob controller creates Job {{name}}.',
-    ko: '예약한 시각이 되어 크론잡 컨트롤러가 잡 {{name, 을}} 만들어요.',
+    en: 'A scheduled run is due, so the CronJob controller creates Job {{name}}.',
+    ko: '예약된 실행 차례가 되어 크론잡 컨트롤러가 잡 {{name, 을}} 만들어요.',
   },
   didComplete: { en: 'Marked {{names, and}} complete', ko: '{{names, and}} 완료 처리' },
   didFail: { en: 'Marked {{names, and}} failed', ko: '{{names, and}} 실패 처리' },

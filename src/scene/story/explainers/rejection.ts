@@ -242,13 +242,13 @@ function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<D
 const isLookup = ({ data }: Rejected) =>
   data.code === 404 && ['get', 'list'].includes(data.request.verb);
 
-/** kubectl retries a conflict, and ignores that the garbage collector was faster to delete. */
+/** kubectl retries a conflict, and a client ignores that an object was already gone. */
 function isHandledByClient(
   { object, data }: Rejected,
   { effects, command }: StoryContext,
 ): boolean {
   const writes = effectsOf(effects, 'write').filter((each) => each.object === object);
-  if (data.code === 404) return writes.some((each) => each.data.isGone);
+  if (data.code === 404) return writes.length > 0;
   return (
     data.reason === 'Conflict' &&
     writes.some(({ actor }) => actor === 'user') &&

@@ -66,7 +66,7 @@ const texts = defineTexts('explain.replicas', {
     ko: '**롤링 업데이트**는 maxUnavailable이 허용하는 범위에서 노드별로 파드를 교체해요.',
   },
   daemons: {
-    en: '{{eligible}} of {{total}} nodes are eligible. The DaemonSet controller creates {{names, and}}.',
+    en: 'The DaemonSet covers {{eligible}} of {{total}} nodes, and its controller creates {{names, and}}.',
     ko: '노드 {{total}}개 중 {{eligible}}개가 대상이에요. 데몬셋 컨트롤러가 {{names, and, 을}} 만들어요.',
   },
   released: {

@@ -26,6 +26,10 @@ const texts = defineTexts('explain.rollout', {
     en: 'The Deployment controller sees the new Deployment and creates a ReplicaSet.',
     ko: '디플로이먼트 컨트롤러가 새 디플로이먼트를 감지하고 레플리카셋을 만들어요.',
   },
+  missing: {
+    en: 'No ReplicaSet has the current pod template, so the Deployment controller creates one.',
+    ko: '현재 파드 템플릿에 맞는 레플리카셋이 없어서 디플로이먼트 컨트롤러가 새로 만들어요.',
+  },
   another: {
     en: 'The pod template changed, so the Deployment controller creates a new ReplicaSet.',
     ko: '파드 템플릿이 바뀌어 디플로이먼트 컨트롤러가 새 레플리카셋을 만들어요.',
@@ -51,8 +55,8 @@ const texts = defineTexts('explain.rollout', {
     ko: '이제 {{name}} 디플로이먼트는 `{{image}}` 이미지를 실행해요.',
   },
   replaced: {
-    en: 'Every pod in Deployment {{name}} has been replaced.',
-    ko: '{{name}} 디플로이먼트의 파드가 모두 교체됐어요.',
+    en: 'Every pod in Deployment {{name}} now has the current template.',
+    ko: '{{name}} 디플로이먼트의 모든 파드가 현재 템플릿으로 실행돼요.',
   },
   aboutRecreate: {
     en: 'The **Recreate** strategy stops all old pods before it starts a new one.',
@@ -136,9 +140,13 @@ export const replicaSets = defineExplainer({
       const decided = effectsOf(story.effects, 'controller.decided').find(
         (each) => each.event > effect.event && each.data.key === `${namespace}/${name}`,
       );
+      const isFirst = effectsOf(story.effects, 'write').some(
+        (each) => each.object === ref && each.data.action === 'create',
+      );
+      const creates = isFirst ? texts.first() : texts.missing();
       return yield {
         at: decided ?? effect,
-        sentence: isNew ? texts.first() : scales,
+        sentence: isNew ? creates : scales,
         about: kindTerms.ReplicaSet(),
         closeUp: { name: 'loop', ref },
         outcome: isNew ? undefined : stateOutcome(ref),

@@ -152,6 +152,11 @@ export const claimMount = defineExplainer({
   },
 });
 
+function scalesDown(effect: Effect<'write'>): boolean {
+  const { before, after } = versionsOf(effect, 'StatefulSet');
+  return (after?.spec.replicas ?? 0) < (before?.spec.replicas ?? 0);
+}
+
 /** What deleting a pod, or a workload with it, means for the pod's data. */
 export const dataAfterDeletion = defineExplainer({
   name: 'data-after-deletion',
@@ -161,10 +166,10 @@ export const dataAfterDeletion = defineExplainer({
     isAction(effect, 'delete', 'Pod') &&
     // A namespace takes its claims with it, and a rollout is about something else.
     effectsOf(effects, 'write').some(
-      ({ actor, data, object }) =>
-        actor === 'user' &&
-        data.action === 'delete' &&
-        (object === effect.object || object === effect.workload),
+      (each) =>
+        each.actor === 'user' &&
+        (each.data.action === 'delete' || scalesDown(each)) &&
+        (each.object === effect.object || each.object === effect.workload),
     ) &&
     effect.pod?.spec.volumes?.some((each) => each.emptyDir ?? each.persistentVolumeClaim) === true,
   *explain([effect], story) {

@@ -74,7 +74,7 @@ const texts = defineTexts('state.workloads', {
     ko: '디플로이먼트는 **리비전**마다 레플리카셋을 하나씩 둬요. 이전 것은 롤백에 쓰려고 빈 채로 남겨요.',
   },
   daemons: {
-    en: '{{eligible}} of {{total}} nodes are eligible for DaemonSet {{name}}, and {{ready}} have a ready pod.',
+    en: 'DaemonSet {{name}} covers {{eligible}} of {{total}} nodes, and has a ready pod on {{ready}}.',
     ko: '노드 {{total}}개 중 {{eligible}}개가 {{name}} 데몬셋의 대상이고, {{ready}}개에 준비된 파드가 있어요.',
   },
   job: {

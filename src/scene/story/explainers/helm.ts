@@ -1,0 +1,84 @@
+// What a Helm command does, if it doesn't change a release. The others are told by their writes.
+import { defineTexts } from '#actions/text.ts';
+import { defineExplainer } from '../explainer.ts';
+import { hasFailed } from '../printed.ts';
+import { commandCloseUp } from './client.ts';
+
+const texts = defineTexts('explain.helm', {
+  repo: {
+    en: "Helm keeps a list of chart repositories, and a copy of each one's index, on your machine.",
+    ko: 'Helm은 차트 저장소 목록과 각 저장소의 인덱스 사본을 로컬에 보관해요.',
+  },
+  search: {
+    en: 'Helm searches its local copies of the indexes. `helm repo update` refreshes them.',
+    ko: 'Helm이 로컬에 있는 인덱스 사본에서 검색해요. 사본은 `helm repo update`로 갱신해요.',
+  },
+  show: {
+    en: 'Helm prints part of the chart itself, such as its default values. No release is involved.',
+    ko: 'Helm이 기본값 같은 차트 자체의 내용을 출력해요. 릴리스와는 관계없어요.',
+  },
+  pull: {
+    en: "Helm downloads the chart to your machine, but doesn't install it.",
+    ko: 'Helm이 차트를 로컬에 내려받기만 하고 설치하지는 않아요.',
+  },
+  create: {
+    en: 'Helm writes a starter chart to a new folder: `Chart.yaml`, `values.yaml` and `templates`.',
+    ko: 'Helm이 새 폴더에 기본 차트를 만들어요. `Chart.yaml`, `values.yaml`, `templates`로 구성돼요.',
+  },
+  lint: {
+    en: "Helm checks the chart's metadata and renders its templates, without asking the cluster.",
+    ko: 'Helm이 클러스터에 요청하지 않고 차트의 메타데이터와 템플릿 렌더링 결과를 검사해요.',
+  },
+  template: {
+    en: "Helm fills in the chart's templates with its values and prints the result. Nothing is installed.",
+    ko: 'Helm이 차트의 템플릿에 값을 채워 결과를 출력해요. 아무것도 설치하지 않아요.',
+  },
+  package: {
+    en: "Helm packs the chart's folder into a versioned archive, which a repository can serve.",
+    ko: 'Helm이 차트 폴더를 버전이 붙은 아카이브로 묶어요. 저장소는 이 파일을 배포해요.',
+  },
+  dependency: {
+    en: '`Chart.yaml` lists the subcharts, and Helm keeps their archives in the `charts` folder.',
+    ko: '서브차트 목록은 `Chart.yaml`에 있고, Helm은 그 아카이브를 `charts` 폴더에 보관해요.',
+  },
+  list: {
+    en: 'Helm lists the releases, each with its latest revision and status.',
+    ko: 'Helm이 릴리스와 각각의 최신 리비전, 상태를 나열해요.',
+  },
+  history: {
+    en: 'Helm lists the revisions of the release. `helm rollback` can restore any of them.',
+    ko: 'Helm이 릴리스의 리비전을 나열해요. `helm rollback`으로 원하는 리비전을 복원할 수 있어요.',
+  },
+  status: {
+    en: "Helm reports how the release's latest operation ended, and looks up its objects.",
+    ko: 'Helm이 릴리스의 마지막 작업 결과를 보여 주고, 릴리스의 오브젝트를 조회해요.',
+  },
+  get: {
+    en: 'Helm prints what it saved with the revision, not the live objects.',
+    ko: 'Helm이 현재 오브젝트가 아니라 리비전에 저장해 둔 내용을 출력해요.',
+  },
+});
+const others = defineTexts('explain.helm-terms', {
+  dryRun: {
+    en: "With `--dry-run`, Helm shows what it would do, but doesn't change the release.",
+    ko: '`--dry-run`을 쓰면 Helm이 수행할 작업만 보여 주고 릴리스는 바꾸지 않아요.',
+  },
+  about: {
+    en: 'A **chart** is a package of templates. Installing it with some values creates a release.',
+    ko: '**차트**는 템플릿을 묶은 패키지예요. 값을 지정해 설치하면 릴리스가 만들어져요.',
+  },
+});
+const byCommand = new Map(Object.entries(texts));
+
+export const helmWork = defineExplainer({
+  name: 'helm-work',
+  on: ['helm.parsed'],
+  beat: 'command',
+  isAside: true,
+  *explain([effect], { command: effects }) {
+    const [command = ''] = effect.data.command.split(' ');
+    const text = effect.data.isDryRun ? others.dryRun : byCommand.get(command);
+    if (text !== undefined && !hasFailed(effects))
+      yield { sentence: text(), about: others.about(), closeUp: commandCloseUp(effects) };
+  },
+});
