@@ -53,14 +53,14 @@ it('has no limits with the Recreate strategy', () => {
 });
 
 it('merges a burst of changes, and is done when the old pods are gone', () => {
-  const history = updated().trace('traffic.second', { ok: 0, failed: 50 });
+  const history = updated().trace('traffic.second', { target: '10.0.0.1', ok: 0, failed: 50 });
   history.at(11_000).pod('c', newPod).at(11_150).pod('d', newPod);
   expect(modelOf(history)?.isDone).toBe(false);
   history
     .at(14_000)
     .delete('Pod', 'a')
     .delete('Pod', 'b')
-    .trace('traffic.second', { ok: 7, failed: 3 });
+    .trace('traffic.second', { target: '10.0.0.1', ok: 7, failed: 3 });
   expect(modelOf(history.at(20_000))).toMatchObject({
     columns: [
       { oldReady: 2, ready: 0 },

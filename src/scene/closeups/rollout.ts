@@ -160,7 +160,7 @@ export function rolloutModel(
   const replicas = deployment.spec.replicas ?? 1;
   const { surge, unavailable } = computeFenceposts(deployment);
   const isDone = counts.ready === replicas && counts.oldReady + counts.oldUnready === 0;
-  const visitors = visitorBuckets(snapshot, startMs, 1000);
+  const visitors = visitorBuckets(snapshot, startMs, 1000, ref);
   return {
     name: 'rollout',
     deployment: name,

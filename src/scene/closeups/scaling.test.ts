@@ -35,7 +35,7 @@ it('needs a utilization target', () => {
 it('charts the last ten minutes', () => {
   const history = new LiteralHistory().put(kind, 'web', measured(10, 2));
   history.at(50_000).put(kind, 'web', measured(55, 3));
-  history.at(201_000).trace('traffic.second', { ok: 30, failed: 10 });
+  history.at(201_000).trace('traffic.second', { target: '10.0.0.1', ok: 30, failed: 10 });
   history.at(210_000).put(kind, 'web', measured(140, 7));
   expect(modelOf(history.at(700_000))).toMatchObject({
     workload: 'api',
@@ -76,4 +76,18 @@ it.each([
     measured(0, 0, { type: 'ScalingActive', status, message: 'why' }),
   );
   expect(modelOf(history)).toMatchObject({ failure, replicas: [{ value: 3 }] });
+});
+
+it("doesn't wait to scale down at the minimum", () => {
+  const held = { type: 'AbleToScale', reason: 'ScaleDownStabilized' };
+  const history = new LiteralHistory().put(kind, 'web', measured(0, 2, held));
+  expect(modelOf(history)?.waiting).toBeUndefined();
+});
+
+it('leaves out the visitors of another application', () => {
+  const history = new LiteralHistory()
+    .put(kind, 'web', measured(10, 2))
+    .put('Service', 'other', { spec: { selector: { app: 'other' } } });
+  history.at(1000).trace('traffic.second', { target: 'other.shop', ok: 5, failed: 0 });
+  expect(modelOf(history.at(20_000))?.load).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // The close-up of an autoscaler: the load, utilization against its target, and the replicas over
 // time.
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, refOf } from '../apps/catalog.ts';
 import type { Period } from './clocks.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
@@ -76,13 +76,17 @@ export function scalingModel(
   const waitingSinceMs = versions[lastDecided + 1]?.atMs;
   const windowSeconds = scaler.spec.behavior?.scaleDown?.stabilizationWindowSeconds;
   const active = conditionOf(scaler, 'ScalingActive');
-  const buckets = visitorBuckets(snapshot, fromMs, loadBucketMs);
+  const { kind, name: workload } = scaler.spec.scaleTargetRef;
+  const buckets = visitorBuckets(snapshot, fromMs, loadBucketMs, refOf(kind, namespace, workload));
+  const minReplicas = scaler.spec.minReplicas ?? 1;
+  // The controller also reports a stabilized scale-down when there's nothing left to remove.
+  const isAtMinimum = (scaler.status?.desiredReplicas ?? 0) <= minReplicas;
   return {
     name: 'scaling',
-    workload: scaler.spec.scaleTargetRef.name,
+    workload,
     resource: metric.name,
     target: metric.target.averageUtilization,
-    minReplicas: scaler.spec.minReplicas ?? 1,
+    minReplicas,
     maxReplicas: scaler.spec.maxReplicas,
     fromMs,
     nowMs,
@@ -102,7 +106,7 @@ export function scalingModel(
     replicas: series(({ status }) => status?.desiredReplicas || status?.currentReplicas),
     measuredPods: scaler.status?.currentReplicas ?? 0,
     waiting:
-      waitingSinceMs === undefined
+      waitingSinceMs === undefined || isAtMinimum
         ? undefined
         : { sinceMs: waitingSinceMs, durationMs: (windowSeconds ?? defaultWindowSeconds) * 1000 },
     failure: active?.status === 'False' ? active.message : undefined,

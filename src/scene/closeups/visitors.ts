@@ -1,18 +1,39 @@
 // The visitors' requests over time, for the close-ups that draw them.
+import type { Application } from '../apps/application.ts';
+import type { Ref } from '../apps/catalog.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 import type { VisitorBucket } from './visitor-bucket.ts';
 
 export type { VisitorBucket };
 
-/** Empty buckets are omitted. */
+/**
+ * Whether requests to a traffic client's target lead to a workload, directly or through the calls of
+ * others. An address or an unknown host may be an ingress, which can lead anywhere.
+ */
+function leadsTo(app: Application, target: string, ref: Ref): boolean {
+  const service = /^\d/.test(target) ? undefined : app.serviceNamed(target);
+  if (service === undefined) return true;
+  const reached = new Set(app.selectedBy(service));
+  for (const workload of reached)
+    for (const call of app.callsOf(workload))
+      for (const next of call.service ? app.selectedBy(call.service) : []) reached.add(next);
+  return [...reached].some((workload) => workload.ref === ref);
+}
+
+/** Empty buckets are omitted. With `workload`, so are the requests that don't lead to it. */
 export function visitorBuckets(
   snapshot: Snapshot,
   fromMs: number,
   widthMs: number,
+  workload?: Ref,
 ): readonly VisitorBucket[] {
   const buckets = new Map<number, VisitorBucket>();
-  for (const { atMs, data } of ofType(snapshot.events('traffic'), 'traffic.second')) {
-    if (atMs <= fromMs || data.ok + data.failed === 0) continue;
+  const seconds = ofType(snapshot.events('traffic'), 'traffic.second');
+  const targets = [...new Set(seconds.map(({ data }) => data.target))].filter(
+    (target) => workload === undefined || leadsTo(snapshot.application(), target, workload),
+  );
+  for (const { atMs, data } of seconds) {
+    if (atMs <= fromMs || data.ok + data.failed === 0 || !targets.includes(data.target)) continue;
     // The event is emitted at the end of its second.
     const index = Math.ceil((atMs - fromMs) / widthMs) - 1;
     const { ok = 0, failed = 0 } = buckets.get(index) ?? {};
