@@ -303,7 +303,7 @@ export class Pipeline {
     const { code } = refusal;
     trace.emit<ApiserverEvent>({
       type: 'apiserver.refused',
-      stage: stage === 'decode' ? stageOf(code) : stage,
+      stage: stage === 'decode' ? stageOf(code, error) : stage,
       code,
       reason: refusal.reason,
       message: refusal.message,
@@ -342,7 +342,9 @@ function toRefusal(error: ApiError | EtcdError): ApiError {
   return unknownError(error.message);
 }
 
-function stageOf(code: number): Stage {
+function stageOf(code: number, error: ApiError | EtcdError): Stage {
+  // Kubernetes answers some malformed requests with 500, which says nothing about etcd.
+  if (code === 500 && error instanceof ApiError) return 'decode';
   if (code === 422) return 'validate';
   if (code === 403) return 'admit';
   if (code === 404 || code === 405) return 'find';
