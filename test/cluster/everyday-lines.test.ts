@@ -169,3 +169,8 @@ it('deletes nothing when a name comes from an unset variable', () => {
   expect(ask('kubectl delete configmap "$UNSET"')).toContain('resource name may not be empty');
   expect(sh('kubectl get configmap precious -o name')).toBe('configmap/precious\n');
 });
+
+it('takes only the files of a folder into a ConfigMap', () => {
+  sh('mkdir -p settings; echo 1 > settings/a; kubectl create configmap files --from-file=settings');
+  expect(sh("kubectl get configmap files -o json | jq -c '.data | keys'")).toBe('["a"]\n');
+});

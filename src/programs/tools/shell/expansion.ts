@@ -1,9 +1,10 @@
 // Word expansion: braces, variables, command substitution, arithmetic, splitting and globs.
+import { folderMarker } from '#wire/folder-marker.ts';
 import type { Guesses } from '#images/guesses.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { evaluateArithmetic } from './arithmetic.ts';
-import { entriesOf, folderMarker, isFile, isFolder } from './files.ts';
+import { entriesOf, isFile, isFolder } from './files.ts';
 import { globToRegExp, hasPattern, patternToRegExp } from './glob.ts';
 import { checkSize } from './limits.ts';
 import { parseScript } from './parse.ts';

@@ -1,9 +1,8 @@
 // Paths and folders on the machine's disk, where an empty folder is represented by its mode or a
 // marker file.
+import { folderMarker } from '#wire/folder-marker.ts';
 import type { Disk, Host } from '#kernel/host.ts';
 import { formatCriLine, type LogRecord } from '#wire/cri.ts';
-
-export const folderMarker = '.folder';
 
 export function absolutePath(
   host: Pick<Host, 'env'>,

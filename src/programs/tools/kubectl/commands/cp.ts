@@ -1,6 +1,7 @@
 // kubectl cp: copies files and folders to and from a container, as an archive that the container's
 // tar extracts or creates over an exec stream. Destinations and the checks against malicious
 // archives follow kubectl/pkg/cmd/cp.
+import { folderMarker } from '#wire/folder-marker.ts';
 import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Disk } from '#kernel/host.ts';
@@ -66,9 +67,6 @@ export const cpCommand: Command = {
     else yield* download(k, source, target);
   },
 };
-
-/** A placeholder in an empty folder, because a simulated disk stores only files. */
-const folderMarker = '.folder';
 
 const isFolder = (disk: Disk, path: string): boolean =>
   disk.list(path).some((each) => each.startsWith(path === '/' ? path : `${path}/`));

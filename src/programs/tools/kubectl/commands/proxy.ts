@@ -1,5 +1,6 @@
 // kubectl proxy: a local HTTP server that forwards requests to the API server with the kubeconfig's
 // credentials. Follows kubectl/pkg/proxy for allowed hosts and paths, prefixes, and static files.
+import { folderMarker } from '#wire/folder-marker.ts';
 import type { Task } from '#kernel/task.ts';
 import { compileRegex, type Regex } from '#api/regex/regex.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -198,7 +199,7 @@ function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
     below
       .map((each) => each.slice(full.length + 1))
       .map((each) => (each.includes('/') ? each.slice(0, each.indexOf('/') + 1) : each))
-      .filter((each) => each !== '.folder'),
+      .filter((each) => each !== folderMarker),
   );
   const escaped = (text: string): string =>
     text.replace(/[&<>"']/g, (letter) => `&#${letter.charCodeAt(0)};`);

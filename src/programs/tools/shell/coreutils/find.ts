@@ -1,6 +1,7 @@
 // find, with -L, -name, -type and -o.
+import { folderMarker } from '#wire/folder-marker.ts';
 import { refuseOption } from '#client/options.ts';
-import { absolutePath, folderMarker, listThroughLinks } from '../files.ts';
+import { absolutePath, listThroughLinks } from '../files.ts';
 import { globToRegExp } from '../glob.ts';
 import { simple } from './applet.ts';
 

@@ -1,7 +1,8 @@
 // grep, and the translation of basic regular expressions, which sed also uses.
+import { folderMarker } from '#wire/folder-marker.ts';
 import { readOptions, type Options } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
-import { absolutePath, folderMarker, isFolder, listThroughLinks } from '../files.ts';
+import { absolutePath, isFolder, listThroughLinks } from '../files.ts';
 import { applet, eachLine, inputs, linesOf } from './applet.ts';
 import { compilePattern, type Pattern } from './pattern.ts';
 

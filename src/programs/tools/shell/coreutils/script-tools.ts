@@ -1,8 +1,9 @@
 // Small tools used by scripts and installation guides: mktemp, envsubst, column and gpg --dearmor.
+import { folderMarker } from '#wire/folder-marker.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
 import { readOptions, refuseUse } from '#client/options.ts';
 import type { Program } from '#kernel/host.ts';
-import { absolutePath, folderMarker } from '../files.ts';
+import { absolutePath } from '../files.ts';
 import { applet, inputs, linesOf, readAll, simple } from './applet.ts';
 
 const mktemp = simple('mktemp', (host, args) => {

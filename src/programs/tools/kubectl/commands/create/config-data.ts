@@ -1,4 +1,5 @@
 // kubectl create configmap | secret generic | secret tls | secret docker-registry
+import { folderMarker } from '#wire/folder-marker.ts';
 import { bytesOf, encodeBase64, encodeBase64Bytes } from '#api/meta/base64.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 import { isConfigMapKey, isEnvVarName } from '#api/meta/names.ts';
@@ -84,7 +85,9 @@ function addFiles(k: Kubectl, source: string, defaultKey: string | undefined, ad
     .filter((file) => file.startsWith(`${full}/`) && !file.slice(full.length + 1).includes('/'));
   if (inside.length === 0) throw new InputError(`error reading ${path}: no such file or directory`);
   if (equals >= 0) throw new CommandError('cannot give a key name for a directory path');
-  for (const file of inside) add(file.slice(full.length + 1), k.host.disk.readText(file) ?? '');
+  for (const file of inside)
+    if (file !== `${full}/${folderMarker}`)
+      add(file.slice(full.length + 1), k.host.disk.readText(file) ?? '');
 }
 
 function readFile({ host }: Kubectl, path: string): string | undefined {
