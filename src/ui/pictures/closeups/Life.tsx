@@ -201,7 +201,7 @@ export function Life({ model }: { readonly model: LifeModel }) {
         );
       })}
       {mounts.length > 0 && (
-        <p className={css.head}>
+        <p className={css.head} data-optional>
           {mounts.slice(0, maxMounts).map((mount, at) => (
             <code key={at} className={parts.chip} data-mount={mount.ref}>
               {say(texts.mounts(mount))}

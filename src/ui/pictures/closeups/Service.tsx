@@ -66,7 +66,12 @@ function LabelledPod({
       <PodChip pod={row.pod} />
       {/* The head lists a long selector, so a selected pod need not repeat all of it. */}
       {row.labels.slice(0, isSelected ? 1 : 2).map((label) => (
-        <code key={label} className={parts.chip} data-on={isSelected}>
+        <code
+          key={label}
+          className={parts.chip}
+          data-on={isSelected}
+          data-optional={isSelected || undefined}
+        >
           {label}
         </code>
       ))}
