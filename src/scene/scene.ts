@@ -462,6 +462,7 @@ function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
     case 'net.failed':
     case 'net.unanswered':
     case 'kubectl.parsed':
+    case 'output.background':
     case 'output.redirected':
     case 'command.started':
     case 'command.ended':

@@ -18,7 +18,7 @@ import type { Command } from '#actions/command.ts';
 import type { Snapshot } from '../closeups/snapshot.ts';
 import { kindAndName } from '../closeups/match/objects.ts';
 import { refsIn } from './explainers/read-result.ts';
-import { fitLines, maxRows } from '../closeups/annotated.ts';
+import { fitLines, maxRows, shorten } from '../closeups/annotated.ts';
 import type { Subject } from '../closeups/subject.ts';
 import { withoutUsual } from '../closeups/usual-values.ts';
 import { paginate, sectionsOf } from './reference/sections.ts';
@@ -54,6 +54,7 @@ const texts = defineTexts('end', {
     en: 'The command ran until it was stopped.',
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
   },
+  ran: { en: 'Ran `{{line}}`', ko: '`{{line}}` 실행' },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
   unchanged: {
     en: 'No object in the cluster changed.',
@@ -414,6 +415,12 @@ function problemsRead(effects: readonly Effect[], diagnosed: Diagnosed): readonl
   return problemsOf(diagnosed, [...refs, ...owners.map(({ ref }) => ref)]);
 }
 
+/** The summary's only row, for a command that left no trace in the cluster. */
+function commandRow(story: StoryContext): SummaryRow {
+  const sentence = texts.ran({ line: shorten(titleOf(story).line, 50) });
+  return { depth: 0, actor: 'user', sentence, objects: [], afterMs: 0, step: 1 };
+}
+
 /** The definitions that hold anywhere. One with parameters needs its step. */
 function termsOf(drafts: readonly Draft[]): readonly Sentence[] {
   const general = drafts
@@ -470,7 +477,7 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     (isClean && effects.some((effect) => failureDelayMs(effect) > 0));
   const summary: SummaryModel = {
     name: 'summary',
-    rows: outcome.rows,
+    rows: outcome.rows.length > 0 ? outcome.rows : [commandRow(story)],
     visitors: hasImpact ? visitors : [],
     terms: termsOf(drafts),
     outageCause: drafts.find(({ outageCause }) => outageCause !== undefined)?.outageCause,

@@ -128,6 +128,14 @@ describe("a command's output", () => {
     [[exec, write('update', {}, { actor: 'kubelet' }), printed('stderr', 'inside')], 'inside'],
   ])('has an error line (%#)', (effects, line) => expect(errorOf(effects)).toBe(line));
 
+  it('stays aligned if a table fits without its padding', () => {
+    const row = (name: string, kind: string) => `${name.padEnd(80)}${kind}\n`;
+    expect(outputOf('stdout', row('NAME', 'KIND') + row('pods', 'Pod'), 9)).toMatchObject({
+      lines: ['NAME  KIND', 'pods  Pod'],
+      wraps: false,
+    });
+  });
+
   it("isn't a failure after Ctrl+C or a timeout", () =>
     expect(
       [0, 2, 124, 130].map((exitCode) =>

@@ -26,11 +26,27 @@ export function duringStream(effects: readonly Effect[]): readonly Effect[] {
   return end < 0 ? later : later.slice(0, end);
 }
 
+/** A table is padded for its longest row, which may not be among these lines. */
+function narrowColumns(lines: readonly string[]): readonly string[] {
+  if (lines.length < 2 || lines.every((line) => line.length <= widestTable)) return lines;
+  const isBlank = (at: number) => lines.every((line) => (line[at] ?? ' ') === ' ');
+  const isPadding = (at: number) => [at - 2, at - 1, at].every(isBlank);
+  return lines.map((line) =>
+    line
+      .split('', maxLineLength * 2)
+      .filter((_, at) => !isPadding(at))
+      .join(''),
+  );
+}
+
 /** The first non-blank lines of a text that fit in `rows`. Undefined if there are none. */
 export function outputOf(label: string, text: string, rows: number): Output | undefined {
   const all = text.split(/\r?\n/).filter((line) => line.trim() !== '');
   if (all.length === 0) return undefined;
-  const first = all.slice(0, rows);
+  const fits = (lines: readonly string[]) => lines.every((line) => line.length <= widestTable);
+  // A few aligned rows read better than many wrapped ones.
+  const tables = [rows, Math.min(rows, 5)].map((count) => narrowColumns(all.slice(0, count)));
+  const first = tables.find(fits) ?? all.slice(0, rows);
   const wraps = first.length === 1 || first.some((line) => line.length > widestTable);
   // The end of a wide line is often what the user asked for, so show fewer lines, but in full.
   const squeezed = first.map((line) => ({

@@ -47,8 +47,15 @@ export class ConfigError extends Error {}
 /** The server's discovery has no such type. `resource` is a resource name, or a kind with its version. */
 export class NoResourceMatch extends CommandError {
   readonly resource: string;
-  constructor(resource: string, message = `the server doesn't have a resource type "${resource}"`) {
+  /** The `apiVersion` under which the server does have that kind, or ''. */
+  readonly servedVersion: string;
+  constructor(
+    resource: string,
+    message = `the server doesn't have a resource type "${resource}"`,
+    servedVersion = '',
+  ) {
     super(message);
+    this.servedVersion = servedVersion;
     this.resource = resource;
   }
 }

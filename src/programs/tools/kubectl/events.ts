@@ -65,6 +65,8 @@ export interface KubectlRefused {
   readonly reason: 'usage' | 'input' | 'unknown-type';
   /** For `unknown-type`, such as `widgets` or `example.com/v1 Widget`. */
   readonly unknownType: string;
+  /** The `apiVersion` that would work for that kind, or ''. */
+  readonly servedVersion: string;
   /** The Usage line and the examples of `--help`. */
   readonly syntax: string;
   readonly examples: string;

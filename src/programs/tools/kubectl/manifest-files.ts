@@ -8,7 +8,7 @@ import { closingQuoteOf } from '#api/meta/parse-json.ts';
 import { parseYaml, splitDocuments, YamlError } from '#api/yaml/parse-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Info } from './builder.ts';
-import type { Mapping } from './discovery.ts';
+import { typeMetaOf, type Mapping } from './discovery.ts';
 import { CommandError, InputError, NoResourceMatch, throwAll } from './errors.ts';
 import { goJson, quote } from '#api/meta/go-text.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
@@ -333,9 +333,11 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
       ? guessMapping(apiVersion, kind)
       : yield* k.discovery.forKind(apiVersion, kind);
   if (mapping === undefined) {
+    const served = (yield* k.discovery.resources()).find((each) => each.kind === kind);
     throw new NoResourceMatch(
       `${apiVersion} ${kind}`,
       `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
+      served && typeMetaOf(served).apiVersion,
     );
   }
   const info = { mapping, namespace, name, source, object: asObject(value) };

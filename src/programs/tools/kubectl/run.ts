@@ -190,13 +190,15 @@ function traceRefused(
   path: string,
   error: CommandError,
 ): void {
-  const unknownType = error instanceof NoResourceMatch ? error.resource : '';
+  const { resource: unknownType = '', servedVersion = '' } =
+    error instanceof NoResourceMatch ? error : {};
   const reason = error instanceof InputError ? 'input' : 'usage';
   host.trace.emit<KubectlRefused>({
     type: 'kubectl.refused',
     command: path.replace(/^kubectl /, ''),
     reason: unknownType === '' ? reason : 'unknown-type',
     unknownType,
+    servedVersion,
     syntax: `kubectl ${use}`,
     examples,
   });

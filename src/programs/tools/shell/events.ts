@@ -54,7 +54,13 @@ export interface CommandEnded {
   readonly exitCode: number;
 }
 
+/** The next output comes from a background job that an earlier line started. */
+export interface JobOutput {
+  readonly type: 'output.background';
+}
+
 export type ShellEvent =
+  | JobOutput
   | CommandEnded
   | CommandStarted
   | OutputRedirected

@@ -146,14 +146,22 @@ class Session {
   }
 
   private streams(input: Mailbox<string> | undefined): Streams {
+    const traceIfLate = (): void => {
+      if (this.foreground !== input)
+        this.host.trace.emit<ShellEvent>({ type: 'output.background' });
+    };
     return {
       input,
       isTerminal: true,
       out: (text) => {
+        traceIfLate();
         this.lastOutput = { text, atMs: this.host.clock.nowMs() };
         this.host.output.write(text);
       },
-      err: (text) => this.host.output.error(text),
+      err: (text) => {
+        traceIfLate();
+        this.host.output.error(text);
+      },
     };
   }
 

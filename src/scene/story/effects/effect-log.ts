@@ -51,6 +51,8 @@ export class EffectLog {
   private readonly commands = new Map<string, EventId>();
   /** A read whose response will be the next message that its API server sends. */
   private answered: Effect<'answer'> | undefined;
+  /** The next output belongs to no command, because it's from a background job. */
+  private isJobOutput = false;
   private size = 0;
 
   constructor(stores: Stores) {
@@ -125,6 +127,9 @@ export class EffectLog {
         const cause = isOutage && !isCommand ? this.timeouts.ofControlPlane('etcd') : root;
         return this.add(cause, this.inputs.get(cause)?.requests.reject(event, data));
       }
+      case 'output.background':
+        this.isJobOutput = true;
+        return;
       case 'kubelet.probe':
         if (data.changed || !data.success) this.attribute(root, tracedEffect(this.stores, event));
         return;
@@ -232,6 +237,9 @@ export class EffectLog {
 
   /** Handles output from a terminal's shell and its programs. */
   seeOutput({ machine, process }: Effect['place'], atMs: number, printed: Printed): void {
+    const { isJobOutput } = this;
+    this.isJobOutput = false;
+    if (isJobOutput) return;
     const input = this.inputs.get(this.commands.get(`${machine}/${process}`) ?? 0);
     if (input?.requests.isRunning !== true || input.printedLength >= limits.printedLength) return;
     // A plain slice would keep all of a huge output in memory.

@@ -10,6 +10,7 @@ import {
 } from '../../closeups/annotated.ts';
 import { shortList } from '../names.ts';
 import { errorOf, failureCodeOf, findStream, hasFailed, outputOf, printedBy } from '../printed.ts';
+import { describePrintedColumns } from '../reference/printed-columns.ts';
 import { describeTool } from '../reference/tools.ts';
 import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
 import { defineExplainer, type Draft, type StoryContext } from '../explainer.ts';
@@ -129,6 +130,7 @@ const texts = defineTexts('explain.client', {
     en: 'This is what `{{program}}` prints.',
     ko: '`{{program}}` 명령의 출력은 다음과 같아요.',
   },
+  columns: { en: 'This is what the columns mean.', ko: '각 열의 의미는 다음과 같아요.' },
   aboutSorting: {
     en: 'kubectl does the **sorting**, in ascending order. Objects without that field come first.',
     ko: '**정렬**은 kubectl이 오름차순으로 해요. 해당 필드가 없는 오브젝트가 맨 앞에 와요.',
@@ -226,6 +228,10 @@ const texts = defineTexts('explain.client', {
   aboutUnknownType: {
     en: 'A **resource type** may be misspelled, from a removed API version, or need a CRD to be installed.',
     ko: '**리소스 타입**의 철자가 틀렸거나, 제거된 API 버전이거나, CRD를 먼저 설치해야 할 수 있어요.',
+  },
+  aboutVersion: {
+    en: 'This cluster serves that kind with the **apiVersion** `{{version}}`. Its fields may differ.',
+    ko: '이 클러스터에서 그 종류의 **apiVersion**은 다음과 같고, 필드도 다를 수 있어요: `{{version}}`.',
   },
   syntax: {
     en: 'This is how to write `kubectl {{command}}`.',
@@ -482,6 +488,10 @@ export const clientOutput = defineExplainer({
     if (effects.some(isStream) || isPlainTable || isSilent) return;
     const words = describeOutput(effects, text);
     if (words !== undefined) yield { ...words, closeUp };
+    const { command = '' } = effectsOf(effects, 'kubectl.parsed').at(-1)?.data ?? {};
+    const columns = describePrintedColumns(command, text);
+    if (columns.length > 0)
+      yield { sentence: texts.columns(), closeUp: { name: 'annotated', ...fitLines(columns) } };
   },
 });
 
@@ -564,7 +574,9 @@ export const localCommand = defineExplainer({
     const refusal = effectsOf(effects, 'kubectl.refused').at(-1)?.data;
     if (refusal?.reason === 'unknown-type') {
       const sentence = texts.unknownType({ type: refusal.unknownType });
-      return yield { sentence, about: texts.aboutUnknownType(), closeUp };
+      const version = refusal.servedVersion;
+      const about = version === '' ? texts.aboutUnknownType() : texts.aboutVersion({ version });
+      return yield { sentence, about, closeUp };
     }
     const hasSent = effects.some(({ data }) => /^(answer|rejection|net\.)/.test(data.type));
     if (refusal?.reason === 'input')

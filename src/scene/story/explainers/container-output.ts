@@ -55,6 +55,10 @@ const texts = defineTexts('explain.container-output', {
     en: 'This is the **previous** container. The kubelet keeps its log after a restart.',
     ko: '**이전** 컨테이너의 로그예요. kubelet은 재시작한 뒤에도 이 로그를 보관해요.',
   },
+  aboutInit: {
+    en: 'An **init container** runs before the main containers. Its log stays after it exits.',
+    ko: '**초기화 컨테이너**는 메인 컨테이너보다 먼저 실행돼요. 종료된 뒤에도 로그는 남아요.',
+  },
   aboutLog: {
     en: "A container's **log** is the stdout and stderr of its main process.",
     ko: '컨테이너의 **로그**는 메인 프로세스의 stdout과 stderr예요.',
@@ -123,7 +127,13 @@ export const containerOutput = defineExplainer({
       text,
       command === '' ? [] : [lineOfProgram(words)],
     );
-    const aboutLog = valuesOf('previous').length > 0 ? texts.aboutPrevious() : texts.aboutLog();
+    let aboutLog = valuesOf('previous').length > 0 ? texts.aboutPrevious() : texts.aboutLog();
+    if (
+      pod.spec.initContainers?.some(
+        ({ name, restartPolicy }) => name === container && !restartPolicy,
+      )
+    )
+      aboutLog = texts.aboutInit();
     const logged = objectsOf(
       effectsOf(effects, 'answer').filter(({ data }) => data.request.subresource === 'log'),
     );

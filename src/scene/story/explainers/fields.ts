@@ -43,7 +43,7 @@ const texts = defineTexts('explain.fields', {
 });
 
 /** Labels and annotations that act like fields. */
-const wellKnown = defineTexts('explain.well-known', {
+export const wellKnown = defineTexts('explain.well-known', {
   'pod-security.kubernetes.io/warn': {
     en: 'With the `warn` label, Pod Security admission warns whoever sends a pod that violates this level.',
     ko: '`warn` 레이블이 있으면 이 수준을 위반하는 파드를 보낼 때 파드 시큐리티 어드미션이 경고해요.',

@@ -69,8 +69,12 @@ const texts = defineTexts('explain.lifecycle', {
     ko: 'Helm은 릴리스 상태를 시크릿 {{name}}에 기록해요.',
   },
   aboutHelm: {
-    en: 'The cluster never sees a **chart**, only the objects that Helm sends.',
-    ko: '클러스터에는 **차트**가 아니라 Helm이 보낸 오브젝트만 전달돼요.',
+    en: 'Helm renders a **chart** itself. The API server receives ordinary objects.',
+    ko: '**차트**는 Helm이 직접 렌더링해요. API 서버는 일반 오브젝트를 받아요.',
+  },
+  aboutRecord: {
+    en: "Each **revision's** Secret holds its chart, values and manifests, for a rollback.",
+    ko: '각 **리비전**의 시크릿에는 롤백에 쓸 차트, 값, 매니페스트가 들어 있어요.',
   },
 });
 
@@ -200,7 +204,7 @@ export const helmRecord = defineExplainer({
     yield {
       at: effect,
       sentence: texts.record({ name: effect.data.object.metadata.name }),
-      about: texts.aboutHelm(),
+      about: texts.aboutRecord(),
       closeUp: changeOf(effect),
     };
   },

@@ -17,6 +17,7 @@ import {
 } from '../explainer.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
+import { aboutStandIn } from '../states/workloads.ts';
 import { machineElementId, componentElementId, podElementId } from '../story.ts';
 import { isSameImage } from '#wire/image-name.ts';
 import { pauseMs } from '../outline.ts';
@@ -243,7 +244,7 @@ export const containerStart = defineExplainer({
     effect.pod?.spec.ephemeralContainers?.some(({ name }) => name === effect.data.container) ===
       true,
   key: ({ data }) => data.container,
-  *explain([effect]) {
+  *explain([effect], story) {
     const {
       pod,
       data: { container },
@@ -256,7 +257,11 @@ export const containerStart = defineExplainer({
       highlighted: inRuntime(effect),
       sentence: texts.starts({ container }),
     };
-    if (pod && main) yield { ...step, about: aboutContainer(pod, main) };
+    if (pod && main)
+      yield {
+        ...step,
+        about: aboutStandIn(pod, story.at(effect), [main]) ?? aboutContainer(pod, main),
+      };
     else if (init === undefined) yield { ...step, about: texts.aboutEphemeral() };
     else if (init.restartPolicy === 'Always') yield { ...step, about: texts.aboutSidecar() };
     else yield { ...step, sentence: texts.startsInit({ container }), about: texts.aboutInit() };

@@ -16,7 +16,7 @@ import { sectionsOf, type Section } from '../reference/sections.ts';
 import { stateOf } from '../states/states.ts';
 import { elementIdOf } from '../step.ts';
 import { otherPrograms } from './client.ts';
-import { sectionSteps } from './fields.ts';
+import { sectionSteps, wellKnown } from './fields.ts';
 import { withoutUsual } from '../../closeups/usual-values.ts';
 
 const texts = defineTexts('explain.read-result', {
@@ -177,6 +177,17 @@ function askedSteps(object: ApiObject, filter: string): readonly Draft[] {
   })).slice(0, 1);
 }
 
+/** A label or annotation with a meaning of its own, if the filter names it. */
+function* metadataSteps({ kind, metadata }: ApiObject, words: readonly string[]): Iterable<Draft> {
+  const values = { ...metadata.labels, ...metadata.annotations };
+  for (const [key, text] of Object.entries(wellKnown))
+    if (key in values && words.some((word) => key.endsWith(`/${word}`))) {
+      const lines = [{ text: shorten(`${key}: ${values[key]}`, 120), isMarked: true }];
+      const title = { kind, name: spokenName(kind, metadata.name) };
+      yield { sentence: text(), closeUp: { name: 'annotated', title, lines } };
+    }
+}
+
 /** The object's main settings, and its status. */
 function* objectSteps(object: ApiObject): Iterable<Draft> {
   const sections = sectionsOf(undefined, withoutUsual(object)).filter(
@@ -279,7 +290,10 @@ function* stepsOf(read: Effect<'result'>, isMain: boolean, story: StoryContext):
   } else if (isMain && (command === 'get' || command === 'describe')) {
     const template = output.replace(/^(yaml|json)$/, '');
     const filter = [template, ...otherPrograms(effects).flat()].join(' ').trim();
-    const asked = askedSteps(first, filter);
+    const asked = [
+      ...metadataSteps(first, filter.match(/[\w-]+/g) ?? []),
+      ...askedSteps(first, filter),
+    ];
     if (asked.length > 0) return yield* asked;
     if (template === '') yield* stateSteps(refsIn(result)[0], story.at(read));
     if (filter === '') yield* objectSteps(first);

@@ -194,10 +194,15 @@ export const scheduling = defineExplainer({
     const last = others.at(-1);
     if (last === undefined) return;
     if (others.length === 1) return yield describeChoice(last, story);
+    // The earlier steps of a new pod or a fault have already said which nodes are out.
+    const isKnown = followed !== undefined || story.effects[0]?.data.type === 'fault';
+    const model = isKnown
+      ? undefined
+      : choiceModel(story.at(last), { name: 'choice', pod: last.data.pod });
     const nodes = shortList(others.map(({ data }) => shortMachine(data.node)));
     yield {
       sentence: texts.several({ ...objectsOf(others), nodes }),
-      about: texts.aboutSeveral(),
+      about: (model && aboutFilters(model)) ?? texts.aboutSeveral(),
       closeUp: { name: 'choice', pod: last.data.pod },
     };
   },

@@ -27,6 +27,10 @@ const texts = defineTexts('state.policies', {
     en: "This cluster's **network plugin** doesn't enforce policies, so no traffic is blocked.",
     ko: '이 클러스터의 **네트워크 플러그인**은 정책을 적용하지 않아서 트래픽이 차단되지 않아요.',
   },
+  unusedBudget: {
+    en: "The budget's selector matches no pods, so it protects nothing yet.",
+    ko: 'PDB의 셀렉터에 맞는 파드가 없어서 아직 아무것도 보호하지 않아요.',
+  },
   budget: {
     en: 'The budget covers {{healthy, healthy pod|healthy pods}} and needs {{needed}}, so {{allowed}} can be evicted now.',
     ko: 'PDB가 보호하는 정상 파드는 {{healthy}}개, 필요한 수는 {{needed}}개라서 지금은 {{allowed}}개를 축출할 수 있어요.',
@@ -72,7 +76,9 @@ export const networkPolicyState: DescribeState<'NetworkPolicy'> = (entry, snapsh
   policyDirections(entry, snapshot)[0];
 
 export const budgetState: DescribeState<'PodDisruptionBudget'> = ({ ref, object: { status } }) => ({
-  sentence: texts.budget({
+  sentence: (status?.observedGeneration && !status.expectedPods && !status.currentHealthy
+    ? texts.unusedBudget
+    : texts.budget)({
     healthy: status?.currentHealthy ?? 0,
     needed: status?.desiredHealthy ?? 0,
     allowed: status?.disruptionsAllowed ?? 0,

@@ -1,12 +1,13 @@
 // The states of pods and of the objects that manage them.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isAlive, isReady } from '../../apps/application.ts';
 import { refOf, type Entry } from '../../apps/catalog.ts';
 import { daemonSetTable } from '../../closeups/match/nodes.ts';
 import { scalingModel } from '../../closeups/scaling.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
 import { kindTerms } from '../explainers/kinds.ts';
-import { shortList, shortMachine, shortPod } from '../names.ts';
+import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
 import type { DescribeState } from './state.ts';
 
 const texts = defineTexts('state.workloads', {
@@ -73,6 +74,10 @@ const texts = defineTexts('state.workloads', {
     en: 'A Deployment keeps one ReplicaSet per **revision**. The old ones stay, empty, for rollbacks.',
     ko: '디플로이먼트는 **리비전**마다 레플리카셋을 하나씩 둬요. 이전 것은 롤백에 쓰려고 빈 채로 남겨요.',
   },
+  aboutStandIn: {
+    en: "Terrarium doesn't know the {{image}} image, so a **stand-in** runs. The real one may differ.",
+    ko: 'Terrarium이 모르는 {{image}} 이미지라서 **대역(stand-in)**이 실행돼요. 실제 동작은 다를 수 있어요.',
+  },
   daemons: {
     en: 'DaemonSet {{name}} covers {{eligible}} of {{total}} nodes, and has a ready pod on {{ready}}.',
     ko: '노드 {{total}}개 중 {{eligible}}개가 {{name}} 데몬셋의 대상이고, {{ready}}개에 준비된 파드가 있어요.',
@@ -105,7 +110,20 @@ function aboutPod({ metadata, status }: Pod) {
   return texts.aboutOwned({ kind: owner.kind, name: owner.name });
 }
 
-export const podState: DescribeState<'Pod'> = (entry) => {
+/** Says so if one of the pod's containers only pretends to run its image. */
+export function aboutStandIn(
+  { metadata, spec }: Pod,
+  snapshot: Snapshot,
+  containers = spec.containers,
+): Sentence | undefined {
+  const { observed } = snapshot.application();
+  const container = containers.find(
+    ({ name }) => observed.factsOf(metadata.uid ?? '', name)?.program === 'stand-in',
+  );
+  return container && texts.aboutStandIn({ image: shortImage(container.image ?? '') });
+}
+
+export const podState: DescribeState<'Pod'> = (entry, snapshot) => {
   const { spec, status } = entry.object;
   if (!spec.nodeName) return undefined;
   const pod = `${entry.namespace}/${entry.name}`;
@@ -115,7 +133,8 @@ export const podState: DescribeState<'Pod'> = (entry) => {
   if (phase === 'Succeeded' || phase === 'Failed')
     return { sentence: texts[phase](params), about: texts.aboutEnded(), closeUp };
   const text = isReady(entry) ? texts.ready : texts.unready;
-  return { sentence: text(params), about: aboutPod(entry.object), closeUp };
+  const about = aboutStandIn(entry.object, snapshot) ?? aboutPod(entry.object);
+  return { sentence: text(params), about, closeUp };
 };
 
 export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'StatefulSet'> = (
