@@ -135,6 +135,8 @@ it('blames failed requests on the input that removed an endpoint', () => {
   expect([...watch.see(0, second)]).toEqual([]);
   watch.note(1, write(100, slice(), slice('10.0.0.1')));
   watch.note(2, write(200, objectOf('Service', 'unrelated')));
+  const object = 'EndpointSlice/default/kubernetes';
+  watch.note(0, { ...write(300, slice(), slice('192.168.1.10')), object });
   expect([...watch.see(900, failure)]).toEqual([]);
   const failed = { ...second, failed: 1 };
   expect([...watch.see(1000, failed), ...watch.see(3000, failed)]).toMatchObject([

@@ -19,6 +19,8 @@ interface Outage {
 export type AttributedChange = readonly [root: EventId, change: TrafficChange];
 
 const routingKinds = ['Service', 'NetworkPolicy', 'Ingress', 'HTTPRoute', 'Gateway'];
+/** It changes some time after a control plane node fails, but visitors don't use it. */
+const apiServerEndpoints = 'EndpointSlice/default/kubernetes';
 /** A hung request has timed out after this long. */
 const timeoutMs = 10_000;
 /** An outage is over after more than this without a failure. The health line averages over as long. */
@@ -64,7 +66,7 @@ export class TrafficWatch {
       if (effect.data.isRepair) this.help = cause;
       else this.harm = this.fault = cause;
     }
-    if (!hasType(effect, 'write')) return;
+    if (!hasType(effect, 'write') || effect.object === apiServerEndpoints) return;
     const isRule = changesRouting(effect);
     const { added, removed } = endpointChange(effect);
     if (isRule || removed.length > 0) this.harm = cause;
