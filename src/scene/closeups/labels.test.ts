@@ -14,18 +14,19 @@ function select(selector: string) {
 }
 
 it.each([
-  ['', 3],
+  ['', 4],
   ['app=web', 2],
   ['app=web,tier=back', 1],
   ['app=db', 0],
-])('"%s" matches %i of the three active pods', (selector, found) => {
-  expect(select(selector)).toMatchObject({ found, total: 3 });
+])('"%s" matches %i of the four pods', (selector, found) => {
+  expect(select(selector)).toMatchObject({ found, total: 4 });
 });
 
 it('marks the labels that match', () => {
   expect(select('tier=back')?.pods.shown).toMatchObject([
     { isFound: false, labels: [{ isAskedFor: false }, { text: 'tier=front', isAskedFor: false }] },
     { isFound: true, labels: [{ isAskedFor: false }, { text: 'tier=back', isAskedFor: true }] },
+    { isFound: false, labels: [] },
     { isFound: false, labels: [] },
   ]);
 });

@@ -1,5 +1,4 @@
 // The labels close-up: the pods in a namespace, and which of them a selector matches.
-import { isActive } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { truncate, podTile, type Truncated, type PodTile } from './pod-tile.ts';
@@ -15,7 +14,10 @@ export interface LabelledPod {
   readonly isFound: boolean;
 }
 
-/** The active pods of a namespace, tested against a selector. `found` of `total` match it. */
+/**
+ * The pods of a namespace, tested against a selector. `found` of `total` match it. As in a list
+ * request, finished and terminating pods count too.
+ */
 export interface LabelsModel {
   readonly name: 'labels';
   /** '' matches every pod. */
@@ -36,19 +38,16 @@ export function labelsModel(
 ): LabelsModel | undefined {
   const { selector } = parseSelector(text);
   if (selector === undefined) return undefined;
-  const pods = snapshot
-    .list<Pod>('Pod', namespace)
-    .filter(isActive)
-    .map((pod): LabelledPod => {
-      const labels = Object.entries(pod.metadata.labels ?? {}).flatMap(([key, value]) => {
-        const asking = selector.filter((requirement) => requirement.key === key);
-        if (asking.length === 0 && ownLabels.test(key)) return [];
-        const isAskedFor = asking.length > 0 && matchesSelector(asking, { [key]: value });
-        return { text: `${key}=${value}`, isAskedFor };
-      });
-      const isFound = matchesSelector(selector, pod.metadata.labels);
-      return { pod: podTile(snapshot, pod), labels, isFound };
+  const pods = snapshot.list<Pod>('Pod', namespace).map((pod): LabelledPod => {
+    const labels = Object.entries(pod.metadata.labels ?? {}).flatMap(([key, value]) => {
+      const asking = selector.filter((requirement) => requirement.key === key);
+      if (asking.length === 0 && ownLabels.test(key)) return [];
+      const isAskedFor = asking.length > 0 && matchesSelector(asking, { [key]: value });
+      return { text: `${key}=${value}`, isAskedFor };
     });
+    const isFound = matchesSelector(selector, pod.metadata.labels);
+    return { pod: podTile(snapshot, pod), labels, isFound };
+  });
   return {
     name: 'labels',
     selector: text,
