@@ -95,7 +95,12 @@ export type Subject =
   /** Compares an object's rule with its candidates. A `Machine` lists what runs on it. */
   | { readonly name: 'match'; readonly ref: Ref }
   /** What an object owned, or what used it, before it was deleted at `deletedMs`. */
-  | { readonly name: 'match'; readonly ref: Ref; readonly deletedMs: number }
+  | {
+      readonly name: 'match';
+      readonly ref: Ref;
+      readonly deletedMs: number;
+      readonly alsoDeleted: readonly Ref[];
+    }
   /** One taint of a node, as `key=value:Effect`. */
   | { readonly name: 'match'; readonly ref: Ref; readonly taint: string }
   | {

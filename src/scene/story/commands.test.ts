@@ -14,10 +14,10 @@ function split(...effects: Effect[]) {
   const owners = effects.map((each) => commands.ownerOf(each));
   const all = [...new Set(owners)];
   return {
-    owners: owners.map(({ index }) => index),
+    owners: owners.map((each) => all.indexOf(each)),
     turns: effects.map((each) => commands.turnOf(each)),
-    main: all.filter((each) => commands.isMain(each)).map(({ index }) => index),
-    minor: all.filter((each) => commands.isMinor(each)).map(({ index }) => index),
+    main: all.filter((each) => commands.isMain(each)).map((each) => all.indexOf(each)),
+    minor: all.filter((each) => commands.isMinor(each)).map((each) => all.indexOf(each)),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { Effect } from './effects/effect.ts';
 
 export interface LineCommand {
-  /** Counts from 0. A fault's story has one command. */
+  /** How many earlier commands used the cluster. A fault's story has one command. */
   readonly index: number;
   /** Includes the cluster's reactions to its writes. */
   readonly effects: Effect[];
@@ -34,7 +34,7 @@ export class Commands {
     if (data.type !== 'exit') return;
     if (this.exits > 0 || !data.isLast) this.exits++;
     if (data.isLast) return;
-    this.latest = { index: this.all.length, effects: [] };
+    this.latest = { index: this.all.filter(usesCluster).length, effects: [] };
     this.all.push(this.latest);
   }
 

@@ -54,7 +54,7 @@ const texts = defineTexts('end', {
     en: 'The command ran until it was stopped.',
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
   },
-  ran: { en: 'Ran `{{line}}`', ko: '`{{line}}` 실행' },
+  ran: { en: 'Ran {{line}}', ko: '{{line}} 실행' },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
   unchanged: {
     en: 'No object in the cluster changed.',

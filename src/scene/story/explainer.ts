@@ -134,6 +134,11 @@ export const changeOf = ({ data, event, actor }: Effect<'write'>): Subject => ({
   actor,
 });
 
+export const deletedByUser = ({ effects }: StoryContext): readonly Ref[] =>
+  effectsOf(effects, 'write').flatMap(({ actor, data, object = '' }) =>
+    actor === 'user' && data.action === 'delete' ? object : [],
+  );
+
 /** What depends on the object whose deletion this write belongs to. If nothing does, the write itself. */
 export function deletionOf(effect: Effect<'write'>, story: StoryContext): Subject {
   const first = effectsOf(story.effects, 'write').find(
@@ -141,7 +146,8 @@ export function deletionOf(effect: Effect<'write'>, story: StoryContext): Subjec
       data.action === 'delete' && [effect.workload, effect.object].includes(object),
   );
   if (first?.object === undefined) return changeOf(effect);
-  const subject = { name: 'match', ref: first.object, deletedMs: first.atMs } as const;
+  const alsoDeleted = deletedByUser(story);
+  const subject = { name: 'match', ref: first.object, deletedMs: first.atMs, alsoDeleted } as const;
   return matchModel(story.at(effect), subject).candidates.shown.length > 1
     ? subject
     : changeOf(effect);

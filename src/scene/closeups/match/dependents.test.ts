@@ -10,8 +10,8 @@ function object(kind: string, name: string, metadata = {}, spec = {}): ApiObject
 }
 const ownedBy = (uid: string) => ({ ownerReferences: [{ uid }] });
 const catalogOf = (objects: ApiObject[]) => new Catalog(objects.map((each) => ['', each]));
-const rows = (before: ApiObject[], now: ApiObject[], ref: string) =>
-  dependentsTable(catalogOf(before), catalogOf(now), ref).candidates.map(
+const rows = (before: ApiObject[], now: ApiObject[], ref: string, alsoDeleted: string[] = []) =>
+  dependentsTable(catalogOf(before), catalogOf(now), ref, alsoDeleted).candidates.map(
     ({ name, values, note, result }) =>
       [name, ...values, note && say('en', note), say('en', result)].filter(Boolean).join(' | '),
   );
@@ -42,6 +42,7 @@ it('shows the finalizer that holds an object, and the pod that uses it', () => {
     'PersistentVolumeClaim data | kubernetes.io/pvc-protection | Terminating',
     'Pod db | Refers to PersistentVolumeClaim data | Still exists',
   ]);
+  expect(rows(before, [held, pod], 'PersistentVolumeClaim/a/data', ['Pod/a/db'])).toHaveLength(1);
 });
 
 it("doesn't mistake a new object of the same name for the deleted one", () => {

@@ -16,8 +16,16 @@ const texts = defineTexts('match.dependents', {
   exists: { en: 'Still exists', ko: '남아 있음' },
 });
 
-/** `before` is the cluster just before the deletion. The first row is the object itself. */
-export function dependentsTable(before: Catalog, now: Catalog, ref: Ref): MatchTable {
+/**
+ * `before` is the cluster just before the deletion. The first row is the object itself. Objects in
+ * `alsoDeleted` aren't listed as its users, because they aren't left behind.
+ */
+export function dependentsTable(
+  before: Catalog,
+  now: Catalog,
+  ref: Ref,
+  alsoDeleted: readonly Ref[] = [],
+): MatchTable {
   function rowOf({ ref: own, uid }: Entry, note?: Candidate['note']): Candidate {
     const metadata = now.find(own)?.object.metadata;
     const row = { name: kindAndName(own), values: [], note };
@@ -45,6 +53,7 @@ export function dependentsTable(before: Catalog, now: Catalog, ref: Ref): MatchT
   const users = [...before.all()].filter(
     (each) =>
       each.kind !== 'ReplicaSet' &&
+      !alsoDeleted.includes(each.ref) &&
       before.ownedBy(each).length === 0 &&
       referencesOf(each.object).some(({ target }) => target === ref),
   );

@@ -34,7 +34,12 @@ function tableOf(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchTable {
   const { kind, namespace, name } = parseRef(ref);
   if ('deletedMs' in subject) {
     const before = snapshot.at(subject.deletedMs - 0.001).application();
-    return dependentsTable(before.catalog, snapshot.application().catalog, ref);
+    return dependentsTable(
+      before.catalog,
+      snapshot.application().catalog,
+      ref,
+      subject.alsoDeleted,
+    );
   }
   if ('taint' in subject) return taintTable(snapshot, namespace, name, subject.taint);
   const table = builders.get(kind)?.(snapshot, namespace, name);

@@ -158,10 +158,12 @@ export class EffectLog {
         if (answer !== undefined && hasType(answer, 'answer')) this.answered = answer;
         return answer;
       }
-      case 'command.started':
       case 'output.redirected':
-        if (!requests.isRunning || ++input.shellEffects > limits.shellEffects) return undefined;
-        return { ...plainEffect(event), actor: 'user' };
+        // A shell in a container or behind ssh doesn't write to the user's machine.
+        if (event.machine !== input.root.machine || event.process.includes('/')) return undefined;
+        return this.readShell(input, event);
+      case 'command.started':
+        return this.readShell(input, event);
       case 'kubectl.loaded':
       case 'helm.rendered':
         requests.load(data);
@@ -225,6 +227,11 @@ export class EffectLog {
       default:
         return undefined;
     }
+  }
+
+  private readShell(input: Input, event: TraceEvent): Effect | undefined {
+    if (!input.requests.isRunning || ++input.shellEffects > limits.shellEffects) return undefined;
+    return { ...plainEffect(event), actor: 'user' };
   }
 
   /**

@@ -294,7 +294,12 @@ function linesOfKubectl({
 
 /** A command line with these arguments. The shell's own quotes are gone by now. */
 export const quoteWords = (words: readonly string[]): string =>
-  words.map((word) => (/\s/.test(word) ? `'${word}'` : word)).join(' ');
+  words
+    .map((word) => {
+      const quote = word.includes("'") ? '"' : "'";
+      return /\s/.test(word) ? `${quote}${word}${quote}` : word;
+    })
+    .join(' ');
 
 /** A program with its arguments, and what it does. */
 export function lineOfProgram(words: readonly string[]): AnnotatedLine {
@@ -469,7 +474,7 @@ export const clientOutput = defineExplainer({
       const content = saved.map((each) => (each.path === path ? each.text : '')).join('');
       return yield {
         sentence: texts.saved({ path }),
-        outcome: () => texts.didSave({ path }),
+        outcome: effects.some(isStream) ? undefined : () => texts.didSave({ path }),
         about: texts.aboutSaved(),
         closeUp: commandCloseUp(effects, path, content),
       };

@@ -50,8 +50,8 @@ const texts = defineTexts('explain.configuration', {
     ko: 'kubelet은 **마운트된 파일**을 주기적으로 갱신해서 반영까지 1분 넘게 걸릴 수 있어요.',
   },
   injects: {
-    en: 'The container gets `{{target}}` from {{kind}} {{name}}.',
-    ko: '컨테이너가 {{kind, kind}} {{name}}에서 `{{target}}` 값을 받아요.',
+    en: 'The container gets {{targets, and}} from {{kind}} {{name}}.',
+    ko: '컨테이너가 {{kind, kind}} {{name}}에서 {{targets, and}} 값을 받아요.',
   },
   aboutDownward: {
     en: "The **downward API** gives a container its own pod's fields, without any API request.",
@@ -140,7 +140,9 @@ export function* configSteps(
   for (const ref of [...sources.slice(0, 2), `Pod/${keyOf(effect)}`]) {
     const closeUp = { name: 'config', ref, pod: keyOf(effect) } as const;
     const model = configModel(story.at(effect), closeUp);
-    const target = model?.uses.shown.map((use) => use.target).join('`, `');
+    const { shown = [], more = 0 } = model?.uses ?? {};
+    const listed = shown.map((use) => `\`${use.target}\``);
+    const targets = (more > 0 ? [...listed, `+${more}`] : listed).join(', ');
     const isMentioned = model?.uses.shown.some(
       (use) => text?.includes(use.target.replace(/(.)\/[^/]*$/, '$1')) ?? true,
     );
@@ -154,10 +156,10 @@ export function* configSteps(
       });
       const about = stale.how === 'file' ? texts.aboutDelay() : texts.aboutSync();
       yield { at: effect, sentence, about, closeUp };
-    } else if (target)
+    } else if (targets)
       yield {
         at: effect,
-        sentence: texts.injects({ target, kind: model.kind, name: model.source }),
+        sentence: texts.injects({ targets, kind: model.kind, name: model.source }),
         about: model.kind === 'Pod' ? texts.aboutDownward() : aboutKind(model.kind),
         closeUp,
       };

@@ -135,7 +135,7 @@ export const jobEnd = defineExplainer({
       yield {
         ...step,
         sentence: (count > 1 ? texts.gaveUp : texts.failed)({ name, reason, count }),
-        about: texts.aboutFailed(),
+        about: reason === 'PodFailurePolicy' ? undefined : texts.aboutFailed(),
       };
     else
       yield {

@@ -6,6 +6,7 @@ import { kindAndName } from '../../closeups/match/objects.ts';
 import { effectsOf, isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
 import { changeOf, defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../names.ts';
+import { isBuiltIn } from './removal.ts';
 
 const texts = defineTexts('explain.lifecycle', {
   collects: {
@@ -132,8 +133,11 @@ export const namespaceDeletion = defineExplainer({
   matches: ({ actor, data }) => actor === 'namespace-controller' && data.action === 'delete',
   key: ({ pod }) => (pod === undefined ? 'rest' : 'pods'),
   *explain(group) {
-    const sentence = texts.empties({ namespace: namespaceOf(group[0]), names: namesOf(group) });
-    yield { sentence, about: texts.aboutEmpty(), closeUp: changeOf(group[0]) };
+    const own = group.filter((each) => !isBuiltIn(each));
+    const [first = group[0], ...rest] = [...own, ...group.filter(isBuiltIn)];
+    const names = namesOf([first, ...rest]);
+    const sentence = texts.empties({ namespace: namespaceOf(first), names });
+    yield { sentence, about: texts.aboutEmpty(), closeUp: changeOf(first) };
   },
 });
 

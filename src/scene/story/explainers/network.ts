@@ -12,6 +12,8 @@ import {
 } from '../../closeups/path.ts';
 import type { Call } from '../../closeups/subject.ts';
 import type { Beat } from '../beats.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
+import { aboutStandIn } from '../states/workloads.ts';
 import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
 import { defineExplainer, keyOf, lastOf, type Draft, type StoryContext } from '../explainer.ts';
@@ -190,18 +192,26 @@ function aboutCall({ remote }: Call, isFromPod: boolean): Sentence | undefined {
   return remote.endsWith(':53') ? texts.query() : undefined;
 }
 
+/** A response from a stand-in says little about the real application. */
+function aboutResponder(snapshot: Snapshot, key: string | undefined): Sentence | undefined {
+  const pod = key === undefined ? undefined : snapshot.pod(key)?.pod;
+  return pod && aboutStandIn(pod, snapshot);
+}
+
 function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draft> {
   const { hops = [], stops = [] } = pathModel(story.at(effect), { name: 'path', call }) ?? {};
   const elementIdAt = (stop: Stop | undefined, machine = call.machine) =>
     stop?.pod ? podElementId(stop.pod.key) : machineElementId(machine);
   const [from, to] = [elementIdAt(stops[0]), elementIdAt(stops.at(-1), call.path.at(-1)?.machine)];
   for (const [hop, { kind, sentence, isFailure }] of hops.entries()) {
+    const standIn =
+      kind === 'arrival' ? aboutResponder(story.at(effect), stops.at(-1)?.pod?.key) : undefined;
     const travels = kind !== 'dns' && from !== to;
     yield {
       at: effect,
       beat: beats[kind],
       sentence,
-      about: aboutCall(call, stops[0]?.pod !== undefined) ?? texts[kind](),
+      about: standIn ?? aboutCall(call, stops[0]?.pod !== undefined) ?? texts[kind](),
       closeUp: { name: 'path', call, hop },
       highlighted: [from],
       arrows: travels
@@ -311,7 +321,8 @@ export const tunnelEnd = defineExplainer({
   beat: 'response',
   isToldAtEnd: true,
   matches: isTunnelEnd,
-  *explain([{ data }], { command: effects }) {
+  *explain([{ data }], story) {
+    const { command: effects } = story;
     const stream = effectsOf(effects, 'answer').find(
       (each) => each.data.request.subresource === 'portforward',
     );
@@ -324,7 +335,7 @@ export const tunnelEnd = defineExplainer({
     const sentence = describeArrival(shortPod(pod), portOf(data.remote), { error, status });
     yield {
       sentence,
-      about: texts.arrival(),
+      about: aboutResponder(story.at(stream), pod) ?? texts.arrival(),
       closeUp: { name: 'path', stream: 'portforward', server: stream.data.request.server, pod },
       highlighted: [podElementId(pod)],
       outcome: () => sentence,

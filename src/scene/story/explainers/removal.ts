@@ -48,7 +48,7 @@ const recreated = defineText('explain.removal.recreated', {
   en: 'The control plane always recreates {{name}}.',
   ko: '{{name, 은}} 컨트롤 플레인이 항상 다시 만들어요.',
 });
-const isBuiltIn = ({ object = '' }: Effect): boolean =>
+export const isBuiltIn = ({ object = '' }: Effect): boolean =>
   /^(ServiceAccount\/.*\/default|Service\/default\/kubernetes|ConfigMap\/.*\/kube-root-ca\.crt)$/.test(
     object,
   );

@@ -10,6 +10,7 @@ import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/e
 import {
   changeOf,
   defineExplainer,
+  deletedByUser,
   keyOf,
   lastOf,
   nameOf,
@@ -160,6 +161,8 @@ const endpoints = (change: 'added' | 'removed') =>
       const emptied = group.find(isEmptied);
       const shown = followed ?? emptied ?? group[0];
       const { workload: ref = '' } = shown;
+      // The controller may react to the pods before the same command deletes their Service.
+      if (change === 'removed' && deletedByUser(story).includes(ref)) return;
       const services = [...new Set(group.map(({ workload }) => nameOf(workload)))];
       const params = {
         pods: shortList(group.flatMap(podsOf)),

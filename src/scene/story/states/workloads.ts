@@ -110,7 +110,7 @@ function aboutPod({ metadata, status }: Pod) {
   return texts.aboutOwned({ kind: owner.kind, name: owner.name });
 }
 
-/** Says so if one of the pod's containers only pretends to run its image. */
+/** Says so if one of the pod's containers only pretends to run its image. Ours have no real one. */
 export function aboutStandIn(
   { metadata, spec }: Pod,
   snapshot: Snapshot,
@@ -118,7 +118,9 @@ export function aboutStandIn(
 ): Sentence | undefined {
   const { observed } = snapshot.application();
   const container = containers.find(
-    ({ name }) => observed.factsOf(metadata.uid ?? '', name)?.program === 'stand-in',
+    ({ name, image = '' }) =>
+      !image.startsWith('example.com/') &&
+      observed.factsOf(metadata.uid ?? '', name)?.program === 'stand-in',
   );
   return container && texts.aboutStandIn({ image: shortImage(container.image ?? '') });
 }
