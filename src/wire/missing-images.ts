@@ -41,6 +41,12 @@ export const missingImages: readonly MissingImage[] = [
   { name: 'invalid.registry.k8s.io/invalid/alpine' },
 ];
 
+/** Tutorials break a rollout by giving one of these images a tag that is obviously made up. */
+const popularImage =
+  /^library\/(nginx|httpd|busybox|alpine|ubuntu|redis|postgres|mysql|mongo|python|node)$/;
+const madeUpTag =
+  /^v?\d{3}(\.|$)|exist|not-?found|invalid|broken|nope|wrong|fake|missing|typo|\bbad/i;
+
 /** Whether the row covers a whole repository. */
 export const isWholeRepository = ({ name }: MissingImage): boolean => !/[:@][^/]*$/.test(name);
 
@@ -61,6 +67,8 @@ export function findMissingImage(image: string, table = missingImages): MissingI
       return false;
     return isWholeRepository(each) || listed.canonical === asked.canonical;
   });
+  const isPopular = asked.registry === 'docker.io' && popularImage.test(asked.repository);
+  if (row === undefined && isPopular && madeUpTag.test(asked.tag ?? '')) return { name: image };
   if (
     row?.meant === undefined ||
     !isWholeRepository(row) ||
