@@ -126,6 +126,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
           tone={isActing ? 'accent' : 'quiet'}
           label={say(texts.watches())}
         />
+        {watched > 0 && <b className={css.watchedKind}>{controller}</b>}
       </div>
       {isActing && (
         <div className={css.arrow} style={{ gridRow: writtenRow }} data-writes={unit}>
