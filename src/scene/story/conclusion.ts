@@ -1,6 +1,7 @@
 // Stage 4 of a story: its outcome, the impact on traffic, open problems, and one thing to try next.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { sameJson } from '#api/meta/equality.ts';
+import type { Application } from '../apps/application.ts';
 import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
 import { templateFields } from '../apps/relations.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
@@ -415,6 +416,14 @@ function problemsRead(effects: readonly Effect[], diagnosed: Diagnosed): readonl
   return problemsOf(diagnosed, [...refs, ...owners.map(({ ref }) => ref)]);
 }
 
+/** Whether visitors may be using the effect's namespace. */
+function hasVisitors(app: Application, { object = '' }: Effect): boolean {
+  const { namespace } = parseRef(object);
+  return app.observed.visitors.some(
+    ({ target }) => (app.serviceNamed(target)?.namespace ?? namespace) === namespace,
+  );
+}
+
 /** The summary's only row, for a command that left no trace in the cluster. */
 function commandRow(story: StoryContext): SummaryRow {
   const sentence = texts.ran({ line: shorten(titleOf(story).line, 50) });
@@ -474,7 +483,7 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const hasImpact =
     isFault ||
     effectsOf(effects, 'traffic').length > 0 ||
-    (isClean && effects.some((effect) => failureDelayMs(effect) > 0));
+    (isClean && effects.some((effect) => failureDelayMs(effect) > 0 && hasVisitors(app, effect)));
   const summary: SummaryModel = {
     name: 'summary',
     rows: outcome.rows.length > 0 ? outcome.rows : [commandRow(story)],

@@ -4,7 +4,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { shorten } from '../../closeups/annotated.ts';
 import { effectsOf } from '../effects/effect.ts';
 import { defineExplainer, keyOf, nameOf, objectsOf } from '../explainer.ts';
-import { duringStream, findStream, hasEnded, printedBy } from '../printed.ts';
+import { duringStream, findStream, hasEnded, printedBy, wasStopped } from '../printed.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
 import { stateOf } from '../states/states.ts';
 import { elementIdOf } from '../step.ts';
@@ -118,7 +118,8 @@ export const containerOutput = defineExplainer({
     const label = printedBy(duringStream(effects), 'stdout') === '' && isDone ? 'stderr' : 'stdout';
     const text = printedBy(duringStream(effects), label);
     const params = { container, pod: nameOf(stream.object), command: shorten(command, 50) };
-    const isShort = isDone && label === 'stdout' && /^.{1,60}$/.test(text.trim());
+    const isShort =
+      isDone && !wasStopped(effects) && label === 'stdout' && /^.{1,60}$/.test(text.trim());
     const isInteractive = valuesOf('stdin').length > 0 && !isDone;
     const highlighted = [elementIdOf(stream.object ?? '')];
     const closeUp = commandCloseUp(

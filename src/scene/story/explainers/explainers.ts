@@ -42,8 +42,6 @@ import {
   namespaceDeletion,
   finalizers,
   namespaceDefaults,
-  helmRendering,
-  helmRecord,
 } from './lifecycle.ts';
 import {
   serviceType,
@@ -67,7 +65,7 @@ import { containerOutput } from './container-output.ts';
 import { labelChange } from './labels.ts';
 import { kubeconfigEdit } from './kubeconfig.ts';
 import { kustomization } from './kustomize.ts';
-import { helmWork } from './helm.ts';
+import { helmRecord, helmRendering, helmWork } from './helm.ts';
 import { watchedChange } from './watch.ts';
 
 export const explainers: readonly Explainer[] = [

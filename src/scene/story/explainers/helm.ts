@@ -1,6 +1,8 @@
-// What a Helm command does, if it doesn't change a release. The others are told by their writes.
+// What Helm does on the user's machine, and how it records a release.
 import { defineTexts } from '#actions/text.ts';
-import { defineExplainer } from '../explainer.ts';
+import { refOf } from '../../apps/catalog.ts';
+import { effectsOf, isHelmRecord } from '../effects/effect.ts';
+import { changeOf, defineExplainer, type StoryContext } from '../explainer.ts';
 import { hasFailed } from '../printed.ts';
 import { commandCloseUp } from './client.ts';
 
@@ -63,6 +65,38 @@ const others = defineTexts('explain.helm-terms', {
     en: "With `--dry-run`, Helm shows what it would do, but doesn't change the release.",
     ko: '`--dry-run`을 쓰면 Helm이 수행할 작업만 보여 주고 릴리스는 바꾸지 않아요.',
   },
+  renders: {
+    en: 'Helm renders revision {{revision}} of {{release}} on your machine: {{count, object|objects}}.',
+    ko: 'Helm이 로컬에서 {{release}}의 리비전 {{revision, 을}} 오브젝트 {{count}}개로 렌더링해요.',
+  },
+  record: {
+    en: 'Helm keeps track of the release in the Secret {{name}}.',
+    ko: 'Helm은 릴리스 상태를 시크릿 {{name}}에 기록해요.',
+  },
+  aboutHelm: {
+    en: 'Helm renders a **chart** itself. The API server receives ordinary objects.',
+    ko: '**차트**는 Helm이 직접 렌더링해요. API 서버는 일반 오브젝트를 받아요.',
+  },
+  aboutRecord: {
+    en: "Each **revision's** Secret holds its chart, values and manifests, for a rollback.",
+    ko: '각 **리비전**의 시크릿에는 롤백에 쓸 차트, 값, 매니페스트가 들어 있어요.',
+  },
+  restores: {
+    en: 'Helm takes {{count, object|objects}} from an earlier revision of {{release}}, as the new revision {{revision}}.',
+    ko: 'Helm이 {{release}}의 이전 리비전에서 오브젝트 {{count}}개를 가져와 새 리비전 {{revision, 으로}} 삼아요.',
+  },
+  aboutRollback: {
+    en: 'A **rollback** reuses saved manifests. It adds a revision instead of removing one.',
+    ko: '**롤백**은 저장해 둔 매니페스트를 다시 써요. 리비전을 지우지 않고 하나 추가해요.',
+  },
+  uninstalls: {
+    en: "Helm finds the release's objects in the Secret {{name}}, and marks it as uninstalling.",
+    ko: 'Helm이 {{name}} 시크릿에서 릴리스의 오브젝트를 찾고, 제거 중이라고 표시해요.',
+  },
+  aboutUninstall: {
+    en: "**Uninstalling** also deletes the release's Secrets, unless you pass `--keep-history`.",
+    ko: '`--keep-history` 없이 **제거**하면 릴리스의 시크릿도 삭제돼요.',
+  },
   about: {
     en: 'A **chart** is a package of templates. Installing it with some values creates a release.',
     ko: '**차트**는 템플릿을 묶은 패키지예요. 값을 지정해 설치하면 릴리스가 만들어져요.',
@@ -80,5 +114,49 @@ export const helmWork = defineExplainer({
     const text = effect.data.isDryRun ? others.dryRun : byCommand.get(command);
     if (text !== undefined && !hasFailed(effects))
       yield { sentence: text(), about: others.about(), closeUp: commandCloseUp(effects) };
+  },
+});
+
+const commandOf = ({ command }: StoryContext) =>
+  effectsOf(command, 'helm.parsed').at(-1)?.data.command;
+
+export const helmRendering = defineExplainer({
+  name: 'helm-rendering',
+  on: ['helm.rendered'],
+  beat: 'command',
+  *explain([{ data }], story) {
+    const objects = data.objects.map(({ kind, namespace, name }) => ({
+      ref: refOf(kind, namespace, name),
+      uses: [],
+    }));
+    const isRollback = commandOf(story) === 'rollback';
+    const sentence = (isRollback ? others.restores : others.renders)({
+      release: data.release,
+      revision: data.revision,
+      count: objects.length,
+    });
+    yield {
+      sentence,
+      about: isRollback ? others.aboutRollback() : others.aboutHelm(),
+      closeUp: { name: 'match', objects, isSending: true },
+    };
+  },
+});
+
+export const helmRecord = defineExplainer({
+  name: 'helm-record',
+  on: ['write'],
+  beat: 'request',
+  matches: isHelmRecord,
+  *explain([effect], story) {
+    const isUninstall = commandOf(story) === 'uninstall';
+    yield {
+      at: effect,
+      sentence: (isUninstall ? others.uninstalls : others.record)({
+        name: effect.data.object.metadata.name,
+      }),
+      about: isUninstall ? others.aboutUninstall() : others.aboutRecord(),
+      closeUp: changeOf(effect),
+    };
   },
 });

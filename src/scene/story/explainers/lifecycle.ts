@@ -1,9 +1,9 @@
 // The side effects of creating or deleting an owner or a namespace.
 import { defineTexts } from '#actions/text.ts';
-import { parseRef, refOf } from '../../apps/catalog.ts';
+import { parseRef } from '../../apps/catalog.ts';
 import { isUsersPod, podsOn } from '../../closeups/match/nodes.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
-import { effectsOf, isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
+import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import { changeOf, defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../names.ts';
 import { isBuiltIn } from './removal.ts';
@@ -60,22 +60,6 @@ const texts = defineTexts('explain.lifecycle', {
   aboutDefaults: {
     en: "Pods use the **default ServiceAccount** and the cluster's CA certificate to call the API server.",
     ko: '파드는 **기본 서비스 어카운트**와 클러스터 CA 인증서로 API 서버를 호출해요.',
-  },
-  renders: {
-    en: 'Helm renders revision {{revision}} of {{release}} on your machine: {{count, object|objects}}.',
-    ko: 'Helm이 로컬에서 {{release}}의 리비전 {{revision, 을}} 오브젝트 {{count}}개로 렌더링해요.',
-  },
-  record: {
-    en: 'Helm keeps track of the release in the Secret {{name}}.',
-    ko: 'Helm은 릴리스 상태를 시크릿 {{name}}에 기록해요.',
-  },
-  aboutHelm: {
-    en: 'Helm renders a **chart** itself. The API server receives ordinary objects.',
-    ko: '**차트**는 Helm이 직접 렌더링해요. API 서버는 일반 오브젝트를 받아요.',
-  },
-  aboutRecord: {
-    en: "Each **revision's** Secret holds its chart, values and manifests, for a rollback.",
-    ko: '각 **리비전**의 시크릿에는 롤백에 쓸 차트, 값, 매니페스트가 들어 있어요.',
   },
 });
 
@@ -174,42 +158,5 @@ export const namespaceDefaults = defineExplainer({
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
     const sentence = texts.furnishes({ names: namesOf(group), namespace: namespaceOf(group[0]) });
     yield { sentence, about: texts.aboutDefaults(), closeUp: { name: 'match', objects } };
-  },
-});
-
-export const helmRendering = defineExplainer({
-  name: 'helm-rendering',
-  on: ['helm.rendered'],
-  beat: 'command',
-  *explain([{ data }]) {
-    const objects = data.objects.map(({ kind, namespace, name }) => ({
-      ref: refOf(kind, namespace, name),
-      uses: [],
-    }));
-    const sentence = texts.renders({
-      release: data.release,
-      revision: data.revision,
-      count: objects.length,
-    });
-    yield {
-      sentence,
-      about: texts.aboutHelm(),
-      closeUp: { name: 'match', objects, isSending: true },
-    };
-  },
-});
-
-export const helmRecord = defineExplainer({
-  name: 'helm-record',
-  on: ['write'],
-  beat: 'request',
-  matches: isHelmRecord,
-  *explain([effect]) {
-    yield {
-      at: effect,
-      sentence: texts.record({ name: effect.data.object.metadata.name }),
-      about: texts.aboutRecord(),
-      closeUp: changeOf(effect),
-    };
   },
 });

@@ -256,6 +256,11 @@ const isToKubectl = ({ data }: Dial): boolean =>
 const isTunnelEnd = (dial: Dial): boolean =>
   dial.actor === 'containerd' && remoteOf(dial).startsWith('localhost:');
 
+/** The API server passes a read on to another server. The read's own step says so. */
+const isRelay = (dial: Dial, { command }: StoryContext): boolean =>
+  dial.actor === 'kube-apiserver' &&
+  effectsOf(command, 'answer').some(({ data }) => data.request.group === 'metrics.k8s.io');
+
 /** Whether the call's target has passed it on, as an ingress controller does. */
 const isProxied = ({ target }: Call, story: StoryContext): boolean =>
   story.effects
@@ -268,7 +273,7 @@ export const connection = defineExplainer({
   name: 'connection',
   on: dials,
   beat: 'routing',
-  matches: (dial) => !isToKubectl(dial) && !isTunnelEnd(dial),
+  matches: (dial, story) => !isToKubectl(dial) && !isTunnelEnd(dial) && !isRelay(dial, story),
   key: (dial) => `${dial.data.source} ${remoteOf(dial)}`,
   *explain([dial], story) {
     const call = callOf(dial, story);

@@ -88,7 +88,7 @@ const texts = defineTexts('explain.read-result', {
 const usualStates = ['Running', 'Ready', 'Bound', 'Active', 'Completed', 'Complete'];
 /** These are long, and rarely what a reader is looking for. */
 const minorFields =
-  /^(metadata|conditions|.*Statuses|.*IPs|ipFamilies|startTime|images|daemonEndpoints|allocatedResources|finalizers|imagePullPolicy|serviceAccount)$/;
+  /^(metadata|conditions|.*Statuses|.*IPs|ipFamilies|startTime|images|daemonEndpoints|allocatedResources|finalizers|imagePullPolicy|serviceAccount|nodeName)$/;
 
 /** The objects that a result refers to. */
 export const refsIn = ({ request, objects }: ApiResult) =>
