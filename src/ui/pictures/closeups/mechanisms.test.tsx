@@ -832,7 +832,7 @@ describe('life', () => {
       preStop
       [tone=plain left=20% width=15%] running running
       [tone=bad] [left=20%] deleted [tone=bad] [left=35%] SIGTERM [tone=bad] [left=52%] SIGKILL [tone=accent] [left=60%] now [left=5%] -15 s [left=20%] 0 s [left=35%] 15 s [left=50%] 30 s [left=65%] 45 s [left=80%] 60 s [left=95%] 75 s
-      [mount=a] /a ← Secret a [mount=b] /b ← Secret b [mount=c] /c ← Secret c [mount=d] /d ← Secret d [mount=e] /e ← Secret e [mount=f] /f ← Secret f and 2 more"
+      [optional] [mount=a] /a ← Secret a [mount=b] /b ← Secret b [mount=c] /c ← Secret c [mount=d] /d ← Secret d [mount=e] /e ← Secret e [mount=f] /f ← Secret f and 2 more"
     `);
   });
 });

@@ -505,27 +505,27 @@ describe('loop', () => {
 
   it('creates the missing pods, and leaves room for two of them', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "ReplicaSet controller
-    [term=wanted] Desired pods [many] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] … 12
-    [term=there] Current [many] [filled] [filled] [filled] [filled] [filled] [filled] … − 6
-    [term=gap] To create [many] [filled] + [filled] + [filled] + [filled] + [filled] + [filled] + 6
-    It reconciles again after every change.
-    [to=left turns=up tone=accent] watches
-    [writes=pods] [to=right turns=down tone=accent] creates
-    Stored by the API server
-    a-Deployment Deployment
-    replicas: 12
-    owns
-    a-ReplicaSet ReplicaSet
-    [accent] replicas: 12
-    [state=ready] a w1
-    [state=pending] b Pending
-    [state=failing] c w1 · Error
-    [state=dead] d w1
-    + a new pod
-    + a new pod
-    and 6 more"
-  `));
+      "ReplicaSet controller
+      [term=wanted] Desired pods [many] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] … 12
+      [term=there] Current [many] [filled] [filled] [filled] [filled] [filled] [filled] … − 6
+      [term=gap] To create [many] [filled] + [filled] + [filled] + [filled] + [filled] + [filled] + 6
+      It reconciles again after every change.
+      [to=left turns=up tone=accent] watches ReplicaSet
+      [writes=pods] [to=right turns=down tone=accent] creates
+      Stored by the API server
+      a-Deployment Deployment
+      replicas: 12
+      owns
+      a-ReplicaSet ReplicaSet
+      [accent] replicas: 12
+      [state=ready] a w1
+      [state=pending] b Pending
+      [state=failing] c w1 · Error
+      [state=dead] d w1
+      + a new pod
+      + a new pod
+      and 6 more"
+    `));
   it('creates a ReplicaSet', () =>
     expect(
       outline({
@@ -628,37 +628,37 @@ describe('service', () => {
 
   it('follows each pod to the EndpointSlice and the rules', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "front Service selects [on] app=web
-    front.shop.svc → 10.96.0.9 port 80 → pod port 8080 port 443 → pod port 8443 behind the Ingress site and api
-    Pods
-    EndpointSlice by a controller
-    Rules by kube-proxy, on 3 of 4 nodes
-    [state=ready] a Running
-    [on] app=web
-    [to=right tone=accent]
-    [ready] ip-of-a ready
-    [to=right tone=accent]
-    [in-rules lit] 1 request in 6
-    [state=ready] b Running
-    [on] app=web
-    [to=right tone=accent]
-    [ready] ip-of-b ready
-    not yet
-    [state=ready] c Running
-    [on] app=web
-    [to=right tone=quiet]
-    ip-of-c not ready
-    gets no requests
-    [state=ready] d Running
-    [on] app=web
-    not listed
-    gets no requests
-    and 5 more
-    fence, wall NetworkPolicy allows any source any source on port 80 admin and 1 more but this cluster ignores it
-    [state=ready] e Running
-    app=web tier=front
-    not selected: labels don't match"
-  `));
+      "front Service selects [on] app=web
+      front.shop.svc → 10.96.0.9 port 80 → pod port 8080 port 443 → pod port 8443 behind the Ingress site and api
+      Pods
+      EndpointSlice by a controller
+      Rules by kube-proxy, on 3 of 4 nodes
+      [state=ready] a Running
+      [on optional] app=web
+      [to=right tone=accent]
+      [ready] ip-of-a ready
+      [to=right tone=accent]
+      [in-rules lit] 1 request in 6
+      [state=ready] b Running
+      [on optional] app=web
+      [to=right tone=accent]
+      [ready] ip-of-b ready
+      not yet
+      [state=ready] c Running
+      [on optional] app=web
+      [to=right tone=quiet]
+      ip-of-c not ready
+      gets no requests
+      [state=ready] d Running
+      [on optional] app=web
+      not listed
+      gets no requests
+      and 5 more
+      fence, wall NetworkPolicy allows any source any source on port 80 admin and 1 more but this cluster ignores it
+      [state=ready] e Running
+      app=web tier=front
+      not selected: labels don't match"
+    `));
   it('is found by DNS if it is headless', () =>
     expect(
       outline({
@@ -673,12 +673,12 @@ describe('service', () => {
       EndpointSlice by a controller
       Rules none without a ClusterIP
       [state=ready] a Running
-      [on] app=web
+      [on optional] app=web
       [to=right tone=accent]
       [ready] ip-of-a ready
       found by DNS
       [state=ready] b Running
-      [on] app=web
+      [on optional] app=web
       [to=right tone=quiet]
       ip-of-b not ready
       gets no requests"
@@ -716,13 +716,13 @@ describe('service', () => {
       EndpointSlice by a controller
       Rules by kube-proxy, on 3 of 4 nodes
       [state=ready] a Running
-      [on] app=web
+      [on optional] app=web
       [to=right tone=quiet]
       [ready] ip-of-a ready
       [to=right tone=quiet]
       [in-rules] 1 request in 6
       [state=ready] b Running
-      [on] app=web
+      [on optional] app=web
       [to=right tone=quiet]
       [ready] ip-of-b ready
       [to=right tone=accent]
