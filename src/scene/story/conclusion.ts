@@ -1,5 +1,5 @@
 // Stage 4 of a story: its outcome, the impact on traffic, open problems, and one thing to try next.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { Application } from '../apps/application.ts';
 import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
@@ -55,7 +55,6 @@ const texts = defineTexts('end', {
     en: 'The command ran until it was stopped.',
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
   },
-  ran: { en: 'Ran {{line}}', ko: '{{line}} 실행' },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
   unchanged: {
     en: 'No object in the cluster changed.',
@@ -132,6 +131,7 @@ const texts = defineTexts('end', {
   failing: { en: 'Requests are still failing.', ko: '요청이 아직 실패하고 있어요.' },
   unaffected: { en: 'No visitor requests failed.', ko: '방문자 요청은 하나도 실패하지 않았어요.' },
 });
+const didRun = defineText('did.run', { en: 'Ran {{line}}', ko: '{{line}} 실행' });
 const titles = defineTexts('title.command', {
   title: { en: 'What this command did', ko: '이 명령이 한 일' },
 });
@@ -426,7 +426,7 @@ function hasVisitors(app: Application, { object = '' }: Effect): boolean {
 
 /** The summary's only row, for a command that left no trace in the cluster. */
 function commandRow(story: StoryContext): SummaryRow {
-  const sentence = texts.ran({ line: shorten(titleOf(story).line, 50) });
+  const sentence = didRun({ line: shorten(titleOf(story).line, 50) });
   return { depth: 0, actor: 'user', sentence, objects: [], afterMs: 0, step: 1 };
 }
 

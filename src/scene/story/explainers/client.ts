@@ -226,8 +226,8 @@ const texts = defineTexts('explain.client', {
     ko: 'kubectl이 API 서버의 리소스 타입 목록에서 `{{type}}` 타입을 찾지 못해요.',
   },
   aboutUnknownType: {
-    en: 'A **resource type** may be misspelled, from a removed API version, or need a CRD to be installed.',
-    ko: '**리소스 타입**의 철자가 틀렸거나, 제거된 API 버전이거나, CRD를 먼저 설치해야 할 수 있어요.',
+    en: 'Check the spelling. A custom **resource type** exists only after its CRD is installed.',
+    ko: '철자를 확인하세요. 커스텀 **리소스 타입**은 CRD를 설치해야 생겨요.',
   },
   aboutVersion: {
     en: 'This cluster serves that kind with the **apiVersion** `{{version}}`. Its fields may differ.',

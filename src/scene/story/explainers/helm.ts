@@ -8,7 +8,7 @@ import { commandCloseUp } from './client.ts';
 
 const texts = defineTexts('explain.helm', {
   repo: {
-    en: "Helm keeps a list of chart repositories, and a copy of each one's index, on your machine.",
+    en: "Helm keeps your list of chart repositories, and a local copy of each one's index.",
     ko: 'Helm은 차트 저장소 목록과 각 저장소의 인덱스 사본을 로컬에 보관해요.',
   },
   search: {
