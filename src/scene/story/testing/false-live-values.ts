@@ -60,10 +60,13 @@ function* pairsOf(
   const web = pods.filter(({ metadata }) => metadata.labels?.['app'] === 'web');
   const task = pods.find(({ metadata }) => metadata.name === 'task');
   switch (model?.name) {
-    case 'labels':
-      yield ['found', model.found, web.length];
-      yield ['total', model.total, pods.length];
+    case 'labels': {
+      // `kubectl get pods -l` lists terminating pods too.
+      const labels = all<Pod>('Pod').map(({ metadata }) => metadata.labels?.['app']);
+      yield ['found', model.found, labels.filter((app) => app === 'web').length];
+      yield ['total', model.total, labels.length];
       return;
+    }
     case 'life': {
       const [container] = model.containers;
       yield [
