@@ -243,10 +243,12 @@ export class Terrarium {
   /** Closes the story that an action opened, which resumes the cluster. */
   async leaveStory(): Promise<void> {
     await this.picture();
-    await this.page
+    const close = this.page
       .locator('[data-subtitle]')
-      .getByRole('button', { name: this.t('page:story.leave') })
-      .click();
+      .getByRole('button', { name: this.t('page:story.leave') });
+    await close.click();
+    // The layout changes only when the session has answered.
+    await expect(close).toBeHidden();
   }
   /** Presses Next and waits for the next step, or the end. */
   async nextStep(): Promise<void> {

@@ -67,3 +67,29 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
   await terrarium.panel('terminal');
   await expect(line).toHaveValue(/^echo 한글 long/);
 });
+
+test('typing goes on while the layout moves the terminal', async ({ terrarium }) => {
+  test.skip(terrarium.phone, 'On a phone, the terminal has a tab of its own.');
+  const { page } = terrarium;
+  const editor = page.locator('[data-files] .monaco-editor');
+  await terrarium.open('?preset=single');
+  // A click on a problem moves the editor's cursor. That must not happen again when it reopens.
+  await terrarium.openFile('my.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {nam: a}\n');
+  await page.locator('[data-files] [data-severity]').first().click();
+  await terrarium.panel('terminal');
+  await page.locator('#terminal-line').fill('echo one');
+
+  // These clicks leave the focus where it is, like a story that opens or closes a moment late.
+  const click = (within: string, key: string) =>
+    page
+      .locator(within)
+      .getByRole('button', { name: terrarium.t(key) })
+      .dispatchEvent('click');
+  await click('[data-files]', 'desk:files.stepByStep');
+  await expect(editor).toBeHidden();
+  await page.keyboard.type(' two');
+  await click('[data-subtitle]', 'page:story.leave');
+  await expect(editor).toBeVisible();
+  await page.keyboard.type(' three\n');
+  await expect(terrarium.output('stdout')).toContainText(['one two three']);
+});

@@ -60,6 +60,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
   const input = useRef<HTMLTextAreaElement>(null);
   const cursor = useRef<number | undefined>(line.text === '' ? undefined : line.cursor);
   const isCoarse = useIsCoarse();
+  useLayoutEffect(() => lines.carryFocus(terminal, input.current), [lines, terminal]);
   useLayoutEffect(() => {
     if (cursor.current === undefined) return;
     input.current?.setSelectionRange(cursor.current, cursor.current);

@@ -16,6 +16,8 @@ function readLines(page: Page): Readonly<Record<TerminalId, Line>> {
 /** `page.part(TypedLines)`. */
 export class TypedLines extends Store<Readonly<Record<TerminalId, Line>>> {
   private readonly page: Page;
+  /** The terminal whose input had focus when the current React commit removed it. */
+  private moving: TerminalId | undefined;
 
   constructor(page: Page) {
     super(readLines(page));
@@ -26,5 +28,20 @@ export class TypedLines extends Store<Readonly<Record<TerminalId, Line>>> {
     this.setState({ [id]: line });
     const texts = Object.entries(this.state).map(([each, { text }]) => [each, text]);
     this.page.tab.write(storageKey, JSON.stringify(Object.fromEntries(texts)));
+  }
+
+  /**
+   * Keeps focus in a terminal that the layout moves to another pane, which replaces its input.
+   * Otherwise the next keys would be lost, or act as shortcuts. Call it from a layout effect, and
+   * return its result as the cleanup.
+   */
+  carryFocus(id: TerminalId, input: HTMLElement | null): () => void {
+    if (this.moving === id) input?.focus({ preventScroll: true });
+    return () => {
+      if (document.activeElement !== input) return;
+      this.moving = id;
+      // A terminal that was closed instead must not take focus when it reopens.
+      queueMicrotask(() => (this.moving = undefined));
+    };
   }
 }
