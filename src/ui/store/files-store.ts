@@ -137,6 +137,11 @@ export class FilesStore extends Store<FilesState> {
     this.setState({ reveal: { line, column } });
   }
 
+  /** The editor has moved its cursor. If it's reopened later, it must not take focus again. */
+  noteRevealed(): void {
+    this.setState({ reveal: undefined });
+  }
+
   /** Updates a file's text. It becomes a draft unless it equals the saved text. */
   edit(path: string, text: string): void {
     const { saved, samples, opened } = this.state;

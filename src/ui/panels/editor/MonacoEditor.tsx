@@ -214,7 +214,8 @@ export default function MonacoEditor({
     editor.current?.setPosition({ lineNumber: reveal.line, column: reveal.column });
     editor.current?.revealLineInCenter(reveal.line);
     editor.current?.focus();
-  }, [reveal]);
+    page.files.noteRevealed();
+  }, [page, reveal]);
 
   return <div ref={element} className={css.monaco} data-testid="monaco" />;
 }

@@ -38,7 +38,8 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
     element.focus();
     element.setSelectionRange(at, at);
     element.scrollTop = Math.max(0, (reveal.line - 4) * 20);
-  }, [reveal]);
+    page.files.noteRevealed();
+  }, [page, reveal]);
   return (
     <div className={css.plain} key={file.path}>
       <pre ref={numbers} aria-hidden="true">
