@@ -76,15 +76,21 @@ it.each([
   expect(modelOf(history, kind)).toMatchObject({ controller: kind, wanted });
 });
 
-it('shows a CronJob through its latest Job', () => {
+it("shows a CronJob's own controller, its next runs and its latest Job", () => {
   const history = new LiteralHistory().put('CronJob', 'web', { spec: { schedule: '@daily' } });
   expect(modelOf(history, 'CronJob')).toMatchObject({
     unit: 'jobs',
     owners: [{ field: 'schedule: @daily' }],
+    nextRunsMs: [86_400_000, 172_800_000, 259_200_000],
   });
   const job = { metadata: ownedBy('CronJob', 'web'), spec: {} };
   history.at(1).put('Job', 'older', job).at(2).put('Job', 'newer', job);
-  expect(modelOf(history, 'CronJob')?.owners).toMatchObject([{ name: 'web' }, { name: 'newer' }]);
+  const owners = [{ name: 'web' }, { name: 'newer' }];
+  const loop = { controller: 'CronJob', owners };
+  expect(modelOf(history, 'CronJob')).toMatchObject({ ...loop, wanted: 1, isActing: true });
+  expect(modelOf(history.at(3), 'CronJob')).toMatchObject({ ...loop, wanted: 0, isActing: false });
+  history.put('CronJob', 'web', { spec: { schedule: '@daily', suspend: true } });
+  expect(modelOf(history, 'CronJob')?.nextRunsMs).toEqual([]);
 });
 
 it("names the claims of a StatefulSet's pods", () => {

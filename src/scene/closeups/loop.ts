@@ -1,5 +1,6 @@
 // The close-up of a control loop: the desired state, the current state, the difference, and the
 // owners.
+import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
 import { isActive } from '#api/core/pod-state.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
@@ -48,9 +49,12 @@ export interface LoopModel {
   readonly plannedPods: number;
   /** The claims of a StatefulSet's pods, by the pod's key. */
   readonly claims?: Readonly<Record<string, string>>;
+  /** When a CronJob runs next, in milliseconds since 1970. */
+  readonly nextRunsMs?: readonly number[];
 }
 
 const maxPods = 6;
+const shownRuns = 3;
 
 function wantedOf(kind: LoopKind, workload: Workload): { count: number; field: string } {
   if (kind === 'DaemonSet') {
@@ -119,23 +123,37 @@ const scheduleOf = ({ metadata, spec }: CronJob): Owner => ({
   isPlanned: false,
 });
 
-/** The model for a CronJob: its latest Job's, or only its schedule if it hasn't run yet. */
+function nextRunsOf({ spec }: CronJob, nowMs: number): readonly number[] {
+  const schedule = parseSchedule(spec.schedule);
+  if (spec.suspend === true || 'problem' in schedule) return [];
+  const runs: number[] = [];
+  while (runs.length < shownRuns) {
+    const dueMs = nextTime(schedule, runs.at(-1) ?? nowMs, spec.timeZone);
+    if (dueMs === undefined) break;
+    runs.push(dueMs);
+  }
+  return runs;
+}
+
+/** The CronJob controller's loop, above its latest Job. A run is due only while it creates one. */
 function cronJobLoop(snapshot: Snapshot, namespace: string, name: string): LoopModel | undefined {
   const cronJob = snapshot.get<CronJob>('CronJob', namespace, name);
   if (cronJob === undefined) return undefined;
   const job = snapshot.list<Job>('Job', namespace).findLast((each) => isOwnedBy(each, cronJob));
-  if (job !== undefined)
-    return loopModel(snapshot, { name: 'loop', ref: refOf('Job', namespace, job.metadata.name) });
+  const jobName = job?.metadata.name ?? '';
+  const latest = loopModel(snapshot, { name: 'loop', ref: refOf('Job', namespace, jobName) });
+  const isActing = snapshot.versions('Job', namespace, jobName).at(0)?.atMs === snapshot.atMs;
   return {
     name: 'loop',
     controller: 'CronJob',
     unit: 'jobs',
-    wanted: 0,
+    wanted: isActing ? 1 : 0,
     there: 0,
-    isActing: false,
-    owners: [scheduleOf(cronJob)],
-    pods: { shown: [], more: 0 },
+    isActing,
+    owners: latest?.owners ?? [scheduleOf(cronJob)],
+    pods: latest?.pods ?? { shown: [], more: 0 },
     plannedPods: 0,
+    nextRunsMs: nextRunsOf(cronJob, snapshot.epochMs + snapshot.atMs),
   };
 }
 

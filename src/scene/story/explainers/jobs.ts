@@ -200,9 +200,11 @@ export const cronRun = defineExplainer({
   on: ['write'],
   beat: 'controllers',
   matches: (effect) => effect.actor === 'cronjob-controller' && isAction(effect, 'create', 'Job'),
-  *explain([{ object: ref = '' }]) {
+  *explain([effect]) {
+    const { object, workload: ref = '' } = effect;
     yield {
-      sentence: texts.due({ name: nameOf(ref) }),
+      at: effect,
+      sentence: texts.due({ name: nameOf(object) }),
       about: kindTerms.CronJob(),
       closeUp: { name: 'loop', ref },
     };

@@ -15,12 +15,14 @@ const texts = defineTexts('loop', {
   wantedSets: { en: 'ReplicaSets for this version', ko: '이 버전에 필요한 레플리카셋' },
   wantedReplicas: { en: 'Desired replicas', ko: '의도한 레플리카 수' },
   there: { en: 'Current', ko: '현재' },
+  thereJobs: { en: 'Of those, created', ko: '그중 생성한 수' },
   thereReplicas: { en: 'In its ReplicaSet', ko: '레플리카셋의 설정값' },
   create: { en: 'To create', ko: '생성할 수' },
   remove: { en: 'To delete', ko: '삭제할 수' },
   change: { en: 'To change', ko: '바꿀 수' },
   rest: { en: 'Nothing to do', ko: '할 일 없음' },
   again: { en: 'It reconciles again after every change.', ko: '변경이 있을 때마다 다시 조정해요.' },
+  nextRuns: { en: 'Next runs (UTC)', ko: '다음 실행 시각(UTC)' },
   stored: { en: 'Stored by the API server', ko: 'API 서버에 저장된 내용' },
   owns: { en: 'owns', ko: '소유' },
   watches: { en: 'watches', ko: '감시' },
@@ -49,7 +51,7 @@ function wordsOf({
   const gap = wanted > there ? texts.create() : texts.remove();
   return {
     wanted: { sets: texts.wantedSets, jobs: texts.wantedJobs, pods: texts.wantedPods }[unit](),
-    there: texts.there(),
+    there: unit === 'jobs' ? texts.thereJobs() : texts.there(),
     gap: wanted === there ? texts.rest() : gap,
     verb: wanted > there ? texts.creates() : texts.deletes(),
   };
@@ -85,6 +87,7 @@ function Term({ term, label, figure, filled, places = filled, sign }: TermProps)
 export function Loop({ model }: { readonly model: LoopModel }) {
   const say = useSay();
   const { controller, unit, wanted, there, isActing, owners, pods, plannedPods } = model;
+  const { nextRunsMs = [] } = model;
   const words = wordsOf(model);
   const gap = wanted - there;
   const plannedShown = Math.min(plannedPods, Math.max(2, maxRows - pods.shown.length));
@@ -117,7 +120,16 @@ export function Loop({ model }: { readonly model: LoopModel }) {
           filled={Math.abs(gap)}
           sign={gap > 0 ? '+' : '−'}
         />
-        <p>{say(texts.again())}</p>
+        {nextRunsMs.length === 0 ? (
+          <p>{say(texts.again())}</p>
+        ) : (
+          <p className={css.runs}>
+            {say(texts.nextRuns())}
+            {nextRunsMs.map((ms) => (
+              <code key={ms}>{new Date(ms).toISOString().slice(0, 16).replace('T', ' ')}</code>
+            ))}
+          </p>
+        )}
       </section>
       <div className={css.arrow} style={{ gridRow: watched + 2 }}>
         <Arrow

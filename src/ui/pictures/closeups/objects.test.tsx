@@ -577,9 +577,14 @@ describe('loop', () => {
       [state=ready] db-0 data-db-0"
     `));
 
+  it("lists a CronJob's next runs", () =>
+    expect(outline({ ...small, unit: 'jobs', nextRunsMs: [120_000, 86_400_000] })).toMatch(
+      /Next runs \(UTC\)\s+1970-01-01 00:02\s+1970-01-02 00:00/,
+    ));
+
   it.each([
     ['pods', ['Desired pods', 'Current', 'To delete', 'deletes'], '4'],
-    ['jobs', ['Jobs due to run', 'Current', 'To delete', 'deletes'], '4'],
+    ['jobs', ['Jobs due to run', 'Of those, created', 'To delete', 'deletes'], '4'],
     ['replicas', ['Desired replicas', 'In its ReplicaSet', 'To change', 'updates'], '4'],
   ] as const)('with too many %s', (unit, labels, row) => {
     const document = documentOf({ ...small, unit, wanted: 1 });
