@@ -31,6 +31,20 @@ it('counts a back-off from the exit, and ends it at the next start', () => {
   ]);
 });
 
+it("marks a status that doesn't reflect the latest start or exit yet", () => {
+  const history = started();
+  const isStale = () => modelOf(history)?.isStatusStale;
+  expect(isStale()).toBe(false);
+  history.pod('web', { waiting: 'ContainerCreating' });
+  expect(isStale()).toBe(true);
+  history.at(2000).trace('kubelet.container-died', { ...app, exitCode: 1, reason: 'Error' });
+  expect(isStale()).toBe(true);
+  history.pod('web');
+  expect(isStale()).toBe(true);
+  history.pod('web', { waiting: 'CrashLoopBackOff' });
+  expect(isStale()).toBe(false);
+});
+
 it('shows the last three minutes', () => {
   const history = started();
   for (const atMs of [119_999, 120_000])

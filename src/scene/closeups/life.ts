@@ -3,6 +3,7 @@ import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
+import { findRelevantLine } from '../diagnosis/log-causes.ts';
 import { podTile, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 import type { SubjectOf } from './subject.ts';
@@ -20,6 +21,8 @@ export interface LifeContainer extends ContainerInterior {
   readonly spans: readonly LifeSpan[];
   /** Its program is frozen, though the runtime lists it as running. */
   readonly hangs: boolean;
+  /** The most telling line in the log of its last failed run. */
+  readonly errorLine: string | undefined;
 }
 
 /** The termination of a pod that is being deleted. */
@@ -35,6 +38,8 @@ export interface Termination {
 export interface LifeModel {
   readonly name: 'life';
   readonly pod: PodTile;
+  /** The kubelet has seen a container start or exit, but hasn't reported it to the API yet. */
+  readonly isStatusStale: boolean;
   readonly address: string;
   readonly fromMs: number;
   readonly nowMs: number;
@@ -70,6 +75,14 @@ function spansOf(events: readonly TraceEvent[], container: string): readonly Lif
   return spans;
 }
 
+/** Whether the container's status in the API disagrees with its latest run. */
+function isUnreported({ state, spans }: LifeContainer): boolean {
+  const run = spans.findLast(({ kind }) => kind === 'run');
+  if (run === undefined) return false;
+  const reported = run.toMs === undefined ? ['running', 'ready'] : ['done', 'failed'];
+  return !reported.includes(state);
+}
+
 function terminationOf(snapshot: Snapshot, key: string, pod: Pod): Termination | undefined {
   const marked = snapshot
     .versions<Pod>('Pod', '', key)
@@ -96,10 +109,9 @@ export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeM
   if (pod === undefined) return undefined;
   const { namespace = '', name, uid = '' } = pod.metadata;
   const entry = { ref: `Pod/${subject.pod}`, id: `pod:${uid}`, kind: 'Pod', namespace, name, uid };
-  const interior = lookInside(
-    snapshot.application(),
-    { ...entry, object: pod, isCustom: false },
-    (container) => snapshot.containerHistory(uid, container),
+  const app = snapshot.application();
+  const interior = lookInside(app, { ...entry, object: pod, isCustom: false }, (container) =>
+    snapshot.containerHistory(uid, container),
   );
   const events = snapshot.eventsOfPod(pod);
   const passed = ofType(snapshot.events(`probes/${uid}`), 'prober.passed');
@@ -110,6 +122,7 @@ export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeM
     ...container,
     spans: spansOf(events, container.name),
     hangs: frozen.some((process) => process.name === `${container.name}/${name}`),
+    errorLine: findRelevantLine(app.observed.factsOf(uid, container.name)?.lastLines ?? []),
     probes: [
       ...container.probes,
       ...passed
@@ -136,6 +149,7 @@ export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeM
   return {
     name: 'life',
     pod: podTile(snapshot, pod),
+    isStatusStale: termination === undefined && containers.some(isUnreported),
     address: interior.pod.ip,
     fromMs,
     nowMs,

@@ -285,6 +285,7 @@ describe('life', () => {
   const model: Model<'life'> = {
     name: 'life',
     pod: pod('web'),
+    isStatusStale: false,
     address: '10.0.0.7',
     fromMs: 0,
     nowMs: 60_000,

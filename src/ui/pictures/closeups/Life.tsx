@@ -1,6 +1,5 @@
 // Draws one pod over time: each container's runs and waits, its probes, its memory, and its
 // termination.
-import { Fragment } from 'react';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { LifeContainer, LifeModel, LifeSpan } from '#scene/closeups/life.ts';
 import { bytes } from '../../i18n/format.ts';
@@ -12,6 +11,8 @@ import css from './timers.module.css';
 
 const texts = defineTexts('life', {
   place: { en: 'on {{node}}', ko: '{{node}}에 있음' },
+  stale: { en: '{{status}} (not updated yet)', ko: '{{status}}(아직 갱신 전)' },
+  fromLog: { en: 'From its log:', ko: '로그 내용:' },
   restarts: { en: { one: '1 restart', other: '{{count}} restarts' }, ko: '재시작 {{count}}번' },
   init: { en: 'init container', ko: '초기화 컨테이너' },
   sidecar: { en: 'sidecar', ko: '사이드카' },
@@ -134,6 +135,25 @@ function ContainerRows({
   );
 }
 
+function LastFailure({ container }: { readonly container: LifeContainer }) {
+  const say = useSay();
+  const { name, spans, errorLine } = container;
+  const exit = spans.findLast((span) => span.exit !== undefined)?.exit;
+  if (exit === undefined || exit.exitCode === 0) return null;
+  // A process that was killed by a signal had no chance to log why.
+  const isSignaled = exit.exitCode > 128;
+  return (
+    <p className={parts.failure}>
+      {say(texts.lastEnd({ name, ...exit }))}
+      {errorLine !== undefined && !isSignaled && (
+        <span className={css.logLine} data-optional>
+          {say(texts.fromLog())} <code>{errorLine}</code>
+        </span>
+      )}
+    </p>
+  );
+}
+
 export function Life({ model }: { readonly model: LifeModel }) {
   const say = useSay();
   const { pod, address, fromMs, nowMs, toMs, containers, termination } = model;
@@ -155,7 +175,7 @@ export function Life({ model }: { readonly model: LifeModel }) {
   return (
     <div className={css.timers} style={usePodColor(pod)}>
       <div className={css.head}>
-        <PodChip pod={pod} note={pod.status} />
+        <PodChip pod={pod} note={model.isStatusStale ? say(texts.stale(pod)) : pod.status} />
         {pod.node !== '' && <span>{say(texts.place(pod))}</span>}
         <code className={parts.faint}>{address}</code>
       </div>
@@ -190,16 +210,9 @@ export function Life({ model }: { readonly model: LifeModel }) {
           </Row>
         )}
       </Timeline>
-      {containers.map(({ name, spans }) => {
-        const exit = spans.findLast((span) => span.exit !== undefined)?.exit;
-        return (
-          <Fragment key={name}>
-            {exit !== undefined && exit.exitCode !== 0 && (
-              <p className={parts.failure}>{say(texts.lastEnd({ name, ...exit }))}</p>
-            )}
-          </Fragment>
-        );
-      })}
+      {containers.map((container) => (
+        <LastFailure key={container.name} container={container} />
+      ))}
       {mounts.length > 0 && (
         <p className={css.head} data-optional>
           {mounts.slice(0, maxMounts).map((mount, at) => (

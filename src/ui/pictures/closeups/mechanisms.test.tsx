@@ -751,6 +751,7 @@ describe('life', () => {
   const model: Model<'life'> = {
     name: 'life',
     pod: tile('web'),
+    isStatusStale: false,
     address: '10.0.0.7',
     fromMs: 0,
     nowMs: 60_000,
@@ -801,6 +802,17 @@ describe('life', () => {
       [failure] app last exited with code 137: OOMKilled"
     `);
   });
+
+  it.each([
+    [1, true],
+    [137, false],
+  ])('after exit code %i, quotes the log: %s', (exitCode, isQuoted) => {
+    const app = container('app', { spans: [run(0, 10_000, exitCode)], errorLine: 'no such file' });
+    expect(outline({ ...model, containers: [app] }).includes('no such file')).toBe(isQuoted);
+  });
+
+  it("says when the status isn't updated yet", () =>
+    expect(outline({ ...model, isStatusStale: true })).toContain('Running (not updated yet)'));
 
   it('shows a shutdown that ends in SIGKILL', () => {
     const termination = {
