@@ -45,8 +45,12 @@ export function Change({ model }: { readonly model: ChangeModel }) {
           <li key={relation}>
             <i className={parts.rule} />
             <span className={parts.faint}>{say(texts[relation]())}</span>
-            <span>{before || say(texts.nothing())}</span>
-            <span className={parts.faint}>→</span>
+            {verb !== 'creates' && (
+              <>
+                <span>{before || say(texts.nothing())}</span>
+                <span className={parts.faint}>→</span>
+              </>
+            )}
             <b className={parts.accent}>{after || say(texts.nothing())}</b>
           </li>
         ))}
