@@ -69,8 +69,10 @@ function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
   const now = isAtEnd
     ? story.beats.length - 1
     : story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
+  // A story may return to an earlier beat, as in a rollout. The later ones stay done.
+  const furthest = Math.max(now, ...story.steps.map(({ beat }) => story.beats.indexOf(beat)));
   const stateOf = (at: number) => {
-    if (at !== now) return at < now || isAtEnd ? 'done' : 'later';
+    if (at !== now) return at <= furthest ? 'done' : 'later';
     return isAtEnd && story.hasFailed ? 'failed' : 'now';
   };
   return (
