@@ -118,8 +118,10 @@ export const containerOutput = defineExplainer({
     const label = printedBy(duringStream(effects), 'stdout') === '' && isDone ? 'stderr' : 'stdout';
     const text = printedBy(duringStream(effects), label);
     const params = { container, pod: nameOf(stream.object), command: shorten(command, 50) };
-    const isShort =
-      isDone && !wasStopped(effects) && label === 'stdout' && /^.{1,60}$/.test(text.trim());
+    // An unfinished line from a terminal is a prompt, not a result.
+    const isPrompt = valuesOf('tty').length > 0 && !text.endsWith('\n');
+    const isResult = isDone && !wasStopped(effects) && label === 'stdout' && !isPrompt;
+    const isShort = isResult && /^.{1,60}$/.test(text.trim());
     const isInteractive = valuesOf('stdin').length > 0 && !isDone;
     const highlighted = [elementIdOf(stream.object ?? '')];
     const closeUp = commandCloseUp(
