@@ -25,7 +25,7 @@ hostname Sets the pod's hostname, which defaults to the pod's name.
 hostnameOverride Replaces the hostname seen inside the pod, without changing DNS records.
 imagePullSecrets Secrets the kubelet uses to log in to private image registries.
 initContainers Run in order before the app containers. Each must finish, unless it's a sidecar.
-nodeName Assigns the pod to a node. Setting it yourself bypasses the scheduler.
+nodeName The pod's node. The scheduler fills it in, unless you set it yourself.
 nodeSelector The pod is only scheduled on nodes with all these labels.
 os Declares which operating system the pod needs.
 overhead Extra resources reserved for the runtime, on top of container requests.

@@ -39,7 +39,7 @@ hostname 파드의 호스트 이름이에요. 기본값은 파드 이름이에�
 hostnameOverride DNS는 그대로 두고 파드 안의 호스트 이름만 바꿔요.
 imagePullSecrets 프라이빗 레지스트리 인증에 쓰는 시크릿이에요.
 initContainers 앱보다 먼저 차례로 실행돼요. 사이드카 외에는 끝나야 해요.
-nodeName 실행할 노드예요. 직접 적으면 스케줄러를 건너뛰어요.
+nodeName 실행할 노드예요. 직접 적지 않으면 스케줄러가 채워요.
 nodeSelector 이 레이블이 모두 있는 노드에만 파드를 배치해요.
 os 파드에 필요한 운영체제를 선언해요.
 overhead 컨테이너 요청량 외에 런타임용으로 예약하는 리소스예요.

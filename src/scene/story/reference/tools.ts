@@ -131,8 +131,8 @@ const toolTexts = defineTexts('tool', {
     ko: '`openssl` 명령은 키, 인증서 등 암호화 관련 작업에 써요.',
   },
   ping: {
-    en: '`ping` checks whether a host answers ICMP packets.',
-    ko: '`ping` 명령은 호스트가 ICMP에 응답하는지 확인해요.',
+    en: "`ping` checks whether a host answers ICMP packets. A ClusterIP usually doesn't.",
+    ko: '`ping` 명령은 호스트가 ICMP에 응답하는지 확인해요. ClusterIP는 보통 응답하지 않아요.',
   },
   printenv: {
     en: '`printenv` prints environment variables.',

@@ -86,6 +86,18 @@ const texts = defineTexts('value', {
     en: 'The Service asks a cloud or an add-on for an external address.',
     ko: '서비스가 클라우드나 애드온에 외부 주소를 요청해요.',
   },
+  'type=kubernetes.io/tls': {
+    en: 'A certificate and its private key, usually for an Ingress or Gateway to serve HTTPS.',
+    ko: '인증서와 개인 키예요. 보통 인그레스나 게이트웨이가 HTTPS를 제공할 때 써요.',
+  },
+  'type=kubernetes.io/dockerconfigjson': {
+    en: 'Registry credentials. The kubelet uses them for pods that list it in `imagePullSecrets`.',
+    ko: '레지스트리 자격 증명이에요. 파드의 `imagePullSecrets`에 적으면 kubelet이 이미지를 받을 때 써요.',
+  },
+  'type=kubernetes.io/service-account-token': {
+    en: 'A long-lived token for a ServiceAccount. The control plane fills it in.',
+    ko: '서비스 어카운트의 장기 토큰이에요. 컨트롤 플레인이 값을 채워요.',
+  },
   'externalTrafficPolicy=Local': {
     en: "A node sends outside traffic only to its own pods, which keeps the client's IP.",
     ko: '노드가 외부 트래픽을 자기 노드의 파드로만 보내서 클라이언트 IP가 유지돼요.',
