@@ -15,7 +15,7 @@ function split(...effects: Effect[]) {
   const all = [...new Set(owners)];
   return {
     owners: owners.map((each) => all.indexOf(each)),
-    turns: effects.map((each) => commands.turnOf(each)),
+    turns: effects.map((each) => commands.exitsBefore(each)),
     main: all.filter((each) => commands.isMain(each)).map((each) => all.indexOf(each)),
     minor: all.filter((each) => commands.isMinor(each)).map((each) => all.indexOf(each)),
   };

@@ -10,26 +10,26 @@ export interface LineCommand {
 }
 
 /** Whether the command itself did or saw this. The cluster's reactions may come during a later one. */
-export const isClients = ({ actor, data }: Effect): boolean =>
+export const isClientSide = ({ actor, data }: Effect): boolean =>
   actor === 'user' || /^(printed|watched|response|net\..*|coredns\..*)$/.test(data.type);
 
 const shellTypes = ['command.started', 'output.redirected', 'printed', 'exit'];
 const usesCluster = ({ effects }: LineCommand): boolean =>
-  effects.some((effect) => isClients(effect) && !shellTypes.includes(effect.data.type));
+  effects.some((effect) => isClientSide(effect) && !shellTypes.includes(effect.data.type));
 
 export class Commands {
   /** The command that is running, or that ran last. */
   latest: LineCommand = { index: 0, effects: [] };
   private readonly all = [this.latest];
-  private readonly byEffect = new Map<Effect, { owner: LineCommand; turn: number }>();
+  private readonly byEffect = new Map<Effect, { owner: LineCommand; exits: number }>();
   private writer: LineCommand | undefined;
   private exits = 0;
 
   add(effect: Effect): void {
     const { actor, data } = effect;
-    const owner = isClients(effect) ? this.latest : (this.writer ?? this.latest);
+    const owner = isClientSide(effect) ? this.latest : (this.writer ?? this.latest);
     owner.effects.push(effect);
-    this.byEffect.set(effect, { owner, turn: this.exits });
+    this.byEffect.set(effect, { owner, exits: this.exits });
     if (actor === 'user' && data.type === 'write') this.writer = owner;
     if (data.type !== 'exit') return;
     if (this.exits > 0 || !data.isLast) this.exits++;
@@ -43,8 +43,8 @@ export class Commands {
   }
 
   /** How many commands had ended before the effect. Always 0 in a line with one command. */
-  turnOf(effect: Effect): number {
-    return this.byEffect.get(effect)?.turn ?? 0;
+  exitsBefore(effect: Effect): number {
+    return this.byEffect.get(effect)?.exits ?? 0;
   }
 
   /** Whether it's the point of the line: the last command that wrote, or the only one that read. */

@@ -6,7 +6,7 @@ import { isSystemNamespace } from '../apps/application.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { templateFields } from '../apps/relations.ts';
 import { CauseTree } from './cause-tree.ts';
-import { Commands, isClients, type LineCommand } from './commands.ts';
+import { Commands, isClientSide, type LineCommand } from './commands.ts';
 import { conclude, remedyOf, titleOf, type Conclusion } from './conclusion.ts';
 import { longestStoryMs } from './effects/effect-log.ts';
 import { hasType, type Effect, type Recording } from './effects/effect.ts';
@@ -186,7 +186,7 @@ export class Narrator {
 
   /** Only the main command's result can head the summary of a line with several. */
   private outcomeOf({ outcome }: Draft, { group: [first], command }: Siblings): Draft['outcome'] {
-    if (!isClients(first)) return outcome;
+    if (!isClientSide(first)) return outcome;
     return outcome && ((end) => (this.commands.isMain(command) ? outcome(end) : undefined));
   }
 

@@ -1,5 +1,5 @@
 // Stage 2 of a story: splits effects into bursts, and each burst into groups of siblings.
-import { isClients, type Commands, type LineCommand } from './commands.ts';
+import { isClientSide, type Commands, type LineCommand } from './commands.ts';
 import type { Effect } from './effects/effect.ts';
 import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
 
@@ -47,9 +47,9 @@ export function groupSiblings(
   const latest = new Map<string, [Effect, ...Effect[]]>();
   for (const effect of burst) {
     const command = commands.ownerOf(effect);
-    if (isClients(effect) && commands.isMinor(command)) continue;
+    if (isClientSide(effect) && commands.isMinor(command)) continue;
     const story = contextOf(command);
-    const suffix = isClients(effect) && command.index > 0 ? `@${command.index}` : '';
+    const suffix = isClientSide(effect) && command.index > 0 ? `@${command.index}` : '';
     const accepts = (each: Explainer) =>
       each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);
     const matching = explainers.filter(accepts);
@@ -88,7 +88,7 @@ export function groupSiblings(
   };
   return all.sort(
     (a, b) =>
-      commands.turnOf(anchorOf(a)) - commands.turnOf(anchorOf(b)) ||
+      commands.exitsBefore(anchorOf(a)) - commands.exitsBefore(anchorOf(b)) ||
       rankOf(a) - rankOf(b) ||
       anchorOf(a).event - anchorOf(b).event,
   );
