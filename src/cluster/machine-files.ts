@@ -49,6 +49,7 @@ import {
 } from './topology.ts';
 import { type RuntimeFacts, runtimes } from '#wire/runtimes.ts';
 import type { ClusterPlan } from '#programs/tools/kubeadm/cluster-plan.ts';
+import { folderMarker } from '#wire/folder-marker.ts';
 
 export interface Context {
   readonly topology: Topology;
@@ -207,8 +208,8 @@ export function bareFiles(
 export function packagedFiles({ version }: Topology): Record<string, unknown> {
   return {
     [sourcesPath]: sourcesText(),
-    '/etc/modules-load.d/.folder': '',
-    '/etc/sysctl.d/.folder': '',
+    [`/etc/modules-load.d/${folderMarker}`]: '',
+    [`/etc/sysctl.d/${folderMarker}`]: '',
     '/usr/lib/systemd/system/nfs-server.service': nfsUnit,
     ...(version === undefined ? {} : { [packageStatusPath]: statusText(version) }),
   };

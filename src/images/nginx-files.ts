@@ -1,4 +1,5 @@
 // Shortened versions of the configuration and default page in nginx's official image.
+import { folderMarker } from '#wire/folder-marker.ts';
 
 export const mainFile = '/etc/nginx/nginx.conf';
 export const documentRoot = '/usr/share/nginx/html';
@@ -23,7 +24,7 @@ const filesWith = (port: number, top: string, http = ''): Readonly<Record<string
   [`${documentRoot}/index.html`]: welcome,
   ...Object.fromEntries(
     ['/run', '/var/run', '/var/cache/nginx', '/var/log/nginx'].map((folder) => [
-      `${folder}/.folder`,
+      `${folder}/${folderMarker}`,
       '',
     ]),
   ),

@@ -1,5 +1,6 @@
 // Bitnami's builds of known servers, which most Helm charts use. A startup script converts their
 // variables to the server's own settings.
+import { folderMarker } from '#wire/folder-marker.ts';
 import { welcome } from '../nginx-files.ts';
 import { debianFiles } from '../system-files.ts';
 import { databases } from './databases.ts';
@@ -115,7 +116,7 @@ function buildOf(
       [`${scripts}/${name}/entrypoint.sh`]: '#!/bin/bash\nexec "$@"\n',
       [startScript]: `#!/bin/bash\n. ${scripts}/libbitnami.sh\n${start}`,
       ...Object.fromEntries(
-        ['etc', 'tmp'].map((folder) => [`/opt/bitnami/${name}/${folder}/.folder`, '']),
+        ['etc', 'tmp'].map((folder) => [`/opt/bitnami/${name}/${folder}/${folderMarker}`, '']),
       ),
       ...files,
     },

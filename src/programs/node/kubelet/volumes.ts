@@ -32,6 +32,7 @@ import { referencesOf } from './object-cache.ts';
 import { mapSteps, MountError, ProjectedFiles } from './projected-files.ts';
 import { podKey } from './types.ts';
 import { type CsiVolume, uniqueVolumeName } from '#api/storage/csi-names.ts';
+import { folderMarker } from '#wire/folder-marker.ts';
 import { keepExpanded, waitForAttach } from './attached-volumes.ts';
 
 interface Dependencies extends KubeletContext {
@@ -454,7 +455,7 @@ export class PodVolumes {
     // A new disk gets a file system of its full size, containing the one folder that mkfs.ext4
     // creates.
     if (!isBlock && disk.attributes(folder).sizeBytes === undefined)
-      disk.write(`${folder}/lost+found/.folder`, '');
+      disk.write(`${folder}/lost+found/${folderMarker}`, '');
     const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } =
       disk.attributes(folder);
     disk.setAttributes(

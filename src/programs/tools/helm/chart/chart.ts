@@ -5,6 +5,7 @@ import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
 import type { Disk } from '#kernel/host.ts';
 import { gunzip, gzip } from '#wire/gzip.ts';
 import { readArchive, writeArchive } from '#wire/tar.ts';
+import { folderMarker } from '#wire/folder-marker.ts';
 import * as v from 'valibot';
 import { HelmError } from '../errors.ts';
 import { baseName, cleanPath, filesBelow, globMatcher, type Files } from '../files.ts';
@@ -143,7 +144,7 @@ export function readChartFiles(disk: Disk, path: string): Files | undefined {
     );
   // The shell represents an empty folder with a file named .folder.
   const isIgnored = ignoreRules(
-    `${disk.readText(`${prefix}.helmignore`) ?? ''}\ntemplates/.?*\n.folder`,
+    `${disk.readText(`${prefix}.helmignore`) ?? ''}\ntemplates/.?*\n${folderMarker}`,
   );
   const names = disk.list(path).map((each) => each.slice(prefix.length));
   return new Map(
