@@ -1,7 +1,8 @@
 // What a step shows beside its text: a picture, its highlights, and the relevant lines of a
 // manifest.
 import { refOf } from '#scene/apps/catalog.ts';
-import { elected, type Subject } from '#scene/closeups/subject.ts';
+import { elected } from '#scene/closeups/subject.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import {
   machineElementId,

@@ -2,8 +2,7 @@
 // a live close-up can't show a gap that closes between two frames.
 import { defineText, type Sentence } from '#actions/text.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { CloseUp } from './closeups/close-up.ts';
-import type { CloseUpName, Subject } from './closeups/subject.ts';
+import type { CloseUp, CloseUpName, Subject } from './closeups/close-up.ts';
 import type { Moment } from './moments.ts';
 import type { Story } from './story/story.ts';
 

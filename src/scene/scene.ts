@@ -29,12 +29,11 @@ import type { Story } from './story/story.ts';
 import type { TracedEvent } from './describe-event.ts';
 import { TraceStore } from './trace-store.ts';
 import { leadsTo, stepsOf, why, type WhyStep } from './why.ts';
-import type { CloseUp } from './closeups/close-up.ts';
+import type { CloseUp, Subject } from './closeups/close-up.ts';
 import closeUps from './close-ups.deferred.ts';
 import { EventLog } from './closeups/event-log.ts';
 import { RequestLog } from './closeups/request-log.ts';
 import { Snapshot, type History } from './closeups/snapshot.ts';
-import type { Subject } from './closeups/subject.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;

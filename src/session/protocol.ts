@@ -15,8 +15,7 @@ import type { Story } from '#scene/story/story.ts';
 import type { Stored } from '#scene/reducers/stored-object.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
 import type { Moment } from '#scene/moments.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
 
 /**
  * Identifies a story step in a link. It uses neither event ids nor step numbers, because those

@@ -1,8 +1,7 @@
 // A page without a browser, for testing lessons. It builds the scene from the same messages as the
 // real page, on a clock that the test controls.
 import type { Apps } from '#scene/apps/apps.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
 import { applyDiff } from '#scene/diff.ts';
 import { measure } from '#scene/goals/measure.ts';
 import type { SceneRecord } from '#scene/records.ts';

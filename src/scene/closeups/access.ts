@@ -5,8 +5,12 @@ import { ruleAllows, subjectName } from '#api/rbac/rules.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { truncate, type Truncated } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { Requester, SubjectOf } from './subject.ts';
+import type { Requester } from './subject.ts';
 import { sameJson } from '#api/meta/equality.ts';
+
+export type AccessSubject =
+  | { readonly name: 'access'; readonly ref: Ref }
+  | { readonly name: 'access'; readonly requester: Requester };
 
 interface Named {
   readonly kind: string;
@@ -185,5 +189,5 @@ function modelOfObject(snapshot: Snapshot, ref: Ref): AccessModel | undefined {
   };
 }
 
-export const accessModel = (snapshot: Snapshot, subject: SubjectOf<'access'>) =>
+export const accessModel = (snapshot: Snapshot, subject: AccessSubject) =>
   'ref' in subject ? modelOfObject(snapshot, subject.ref) : modelOf(snapshot, subject.requester);

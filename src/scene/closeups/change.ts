@@ -5,6 +5,7 @@ import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { matchesLabelSelector, matchesMap } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
+import type { EventId } from '#kernel/host.ts';
 import { referencesOf, valueAt } from '../apps/relations.ts';
 import { objectOfKey } from '../describe-event.ts';
 import { shortList, shortPod, spokenName } from '../story/names.ts';
@@ -12,9 +13,16 @@ import { maskedValue } from './config.ts';
 import { kindAndName } from './match/objects.ts';
 import { truncate, type Truncated } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
 import { shorten } from './annotated.ts';
 import { withoutUsual } from './usual-values.ts';
+
+/** The write to an etcd key in this event. */
+export interface ChangeSubject {
+  readonly name: 'change';
+  readonly key: string;
+  readonly event: EventId;
+  readonly actor: string;
+}
 
 /** A line of YAML. `path` is the field that it belongs to. */
 export interface DiffLine {
@@ -170,10 +178,7 @@ function relationsOf(
   };
 }
 
-export function changeModel(
-  now: Snapshot,
-  { key, event, actor }: SubjectOf<'change'>,
-): ChangeModel {
+export function changeModel(now: Snapshot, { key, event, actor }: ChangeSubject): ChangeModel {
   const snapshot = now.at(Infinity, event);
   const versions = snapshot.versionsOf<ApiObject>(key);
   const before = versions.at(-2)?.object;

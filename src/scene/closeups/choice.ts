@@ -9,7 +9,12 @@ import type {
 import { shortMachine, shortPod } from '../story/names.ts';
 import { truncate, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export type ChoiceSubject =
+  /** `isFiltering` hides the scores and the winner, which come in the next step. */
+  | { readonly name: 'choice'; readonly pod: string; readonly isFiltering?: boolean }
+  /** The scheduler's latest decision. */
+  | { readonly name: 'choice'; readonly pod?: undefined; readonly isFiltering?: undefined };
 
 /** One resource of a node, in millicores or in bytes. */
 export interface Capacity {
@@ -110,10 +115,7 @@ function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly 
   return rows.sort((a, b) => ascending(firstName(a), firstName(b))).slice(0, maxRefusedRows);
 }
 
-export function choiceModel(
-  snapshot: Snapshot,
-  subject: SubjectOf<'choice'>,
-): ChoiceModel | undefined {
+export function choiceModel(snapshot: Snapshot, subject: ChoiceSubject): ChoiceModel | undefined {
   const pod = subject.pod === undefined ? lastDecided(snapshot) : snapshot.pod(subject.pod)?.pod;
   if (pod === undefined) return undefined;
   const events = snapshot.eventsOfPod(pod);

@@ -10,8 +10,16 @@ import { podRecord } from '../reducers/pods.ts';
 import { shortMachine, shortPod } from '../story/names.ts';
 import { isReadyEndpoint, isSliceOf } from './service.ts';
 import { ofType, type Snapshot, type Version } from './snapshot.ts';
-import type { ClocksFocus, SubjectOf } from './subject.ts';
+import type { ClocksFocus } from './subject.ts';
 import { visitorBuckets, type VisitorBucket } from './visitors.ts';
+
+/** `sinceMs` is when the node lost power or its connection, if known. */
+export interface ClocksSubject {
+  readonly name: 'clocks';
+  readonly node: string;
+  readonly sinceMs?: number;
+  readonly focus?: ClocksFocus | undefined;
+}
 
 /** A value that holds from `fromMs` until the next one begins. */
 export interface Period<T> {
@@ -155,7 +163,7 @@ function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksMod
 
 export function clocksModel(
   snapshot: Snapshot,
-  { node, sinceMs, focus }: SubjectOf<'clocks'>,
+  { node, sinceMs, focus }: ClocksSubject,
 ): ClocksModel | undefined {
   const versions = snapshot.versions<Node>('Node', '', node);
   const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);

@@ -1,5 +1,6 @@
 // A close-up shows one Kubernetes mechanism at one moment. This file maps a requested subject to
 // the small model that the page draws.
+import type { AnnotatedModel } from './annotated.ts';
 import { choiceModel } from './choice.ts';
 import { clocksModel } from './clocks.ts';
 import { componentsModel } from './components.ts';
@@ -14,7 +15,6 @@ import { scalingModel } from './scaling.ts';
 import { serviceModel } from './service.ts';
 import type { Snapshot } from './snapshot.ts';
 import { startModel } from './start.ts';
-import type { CloseUpName, Subject, SubjectOf } from './subject.ts';
 import { volumeModel } from './volume.ts';
 import { writeModel } from './write.ts';
 import { accessModel } from './access.ts';
@@ -24,6 +24,7 @@ import { matchModel } from './match/match.ts';
 import { pathModel } from './path.ts';
 import type { SummaryModel } from './summary.ts';
 
+/** Declares the close-ups. Their names, subjects and models are all derived from this table. */
 const models = {
   request: requestModel,
   write: writeModel,
@@ -45,16 +46,24 @@ const models = {
   access: accessModel,
   config: configModel,
   change: changeModel,
-  annotated: (_: Snapshot, subject: SubjectOf<'annotated'>) => subject,
-} satisfies {
-  readonly [Name in CloseUpName]: (
-    snapshot: Snapshot,
-    subject: SubjectOf<Name>,
-  ) => { readonly name: Name } | undefined;
+  annotated: (_: Snapshot, subject: AnnotatedModel) => subject,
 };
 
+type Models = typeof models;
+export type CloseUpName = keyof Models;
+
+/** A model's second parameter. One that takes none is requested by its name alone. */
+type SubjectOf<Name extends CloseUpName> =
+  Parameters<Models[Name]> extends [Snapshot, infer Given] ? Given : { readonly name: Name };
+
+/**
+ * What to show. A story step, a selection and a figure each specify one subject. In all of them, a
+ * `pod` is `namespace/name`, and a `ref` is `Kind/namespace/name`.
+ */
+export type Subject = { [Name in CloseUpName]: SubjectOf<Name> }[CloseUpName];
+
 /** The model of any close-up. It is plain data, discriminated by `name`. */
-export type CloseUp = NonNullable<ReturnType<(typeof models)[CloseUpName]>> | SummaryModel;
+export type CloseUp = NonNullable<ReturnType<Models[CloseUpName]>> | SummaryModel;
 
 /**
  * Returns undefined if the subject does not exist at that moment, or is no longer in the history.

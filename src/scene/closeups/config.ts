@@ -2,12 +2,17 @@
 import { configSourcesOf } from '#api/core/config-sources.ts';
 import { isActive } from '#api/core/pod-state.ts';
 import type { ConfigMap, Pod } from '#api/generated/core-v1.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
 import { podTile, truncate, type PodTile, type Truncated } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
 import { shorten } from './annotated.ts';
 import { downwardValues } from './downward-api.ts';
+
+export interface ConfigSubject {
+  readonly name: 'config';
+  readonly ref: Ref;
+  readonly pod?: string;
+}
 
 /** One way in which one key reaches a container. */
 export interface ConfigUse {
@@ -115,10 +120,7 @@ function downwardModel(snapshot: Snapshot, podKey: string): ConfigModel | undefi
   };
 }
 
-export function configModel(
-  snapshot: Snapshot,
-  subject: SubjectOf<'config'>,
-): ConfigModel | undefined {
+export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigModel | undefined {
   const { kind, namespace, name } = parseRef(subject.ref);
   if (kind === 'Pod') return downwardModel(snapshot, `${namespace}/${name}`);
   if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;

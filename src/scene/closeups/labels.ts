@@ -3,7 +3,13 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { truncate, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+/** `selector` uses the syntax of `kubectl get -l`. */
+export interface LabelsSubject {
+  readonly name: 'labels';
+  readonly namespace: string;
+  readonly selector: string;
+}
 
 export interface LabelledPod {
   readonly pod: PodTile;
@@ -34,7 +40,7 @@ const ownLabels = /^(pod-template-|controller-revision-|.*controller-uid$|.*\/po
 /** Returns undefined if the selector cannot be parsed. */
 export function labelsModel(
   snapshot: Snapshot,
-  { namespace, selector: text }: SubjectOf<'labels'>,
+  { namespace, selector: text }: LabelsSubject,
 ): LabelsModel | undefined {
   const { selector } = parseSelector(text);
   if (selector === undefined) return undefined;

@@ -3,7 +3,12 @@ import type { Lease } from '#api/generated/coordination-v1.ts';
 import { ascending } from '#api/meta/order.ts';
 import { shortMachine } from '../story/names.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { ElectedProgram, SubjectOf } from './subject.ts';
+import type { ElectedProgram } from './subject.ts';
+
+export interface LeaseSubject {
+  readonly name: 'lease';
+  readonly program: ElectedProgram;
+}
 
 /** The leader election of the scheduler or the controller manager. */
 export interface LeaseModel {
@@ -32,10 +37,7 @@ const windowMs = 30_000;
 const machineOf = (lease: Lease | undefined): string =>
   lease?.spec?.holderIdentity?.split('_')[0] ?? '';
 
-export function leaseModel(
-  snapshot: Snapshot,
-  { program }: SubjectOf<'lease'>,
-): LeaseModel | undefined {
+export function leaseModel(snapshot: Snapshot, { program }: LeaseSubject): LeaseModel | undefined {
   const versions = snapshot.versions<Lease>('Lease', 'kube-system', program);
   const latest = versions.at(-1);
   if (latest?.object === undefined) return undefined;

@@ -6,7 +6,11 @@ import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
 import { findRelevantLine } from '../diagnosis/log-causes.ts';
 import { podTile, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export interface LifeSubject {
+  readonly name: 'life';
+  readonly pod: string;
+}
 
 /** A period during which a container ran, or the kubelet waited to restart it. */
 export interface LifeSpan {
@@ -104,7 +108,7 @@ function terminationOf(snapshot: Snapshot, key: string, pod: Pod): Termination |
   };
 }
 
-export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeModel | undefined {
+export function lifeModel(snapshot: Snapshot, subject: LifeSubject): LifeModel | undefined {
   const pod = snapshot.pod(subject.pod)?.pod;
   if (pod === undefined) return undefined;
   const { namespace = '', name, uid = '' } = pod.metadata;

@@ -6,11 +6,15 @@ import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/genera
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
-import { parseRef, refOf } from '../apps/catalog.ts';
+import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
 import { truncate, isOwnedBy, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import { currentSetOf } from './rollout.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export interface LoopSubject {
+  readonly name: 'loop';
+  readonly ref: Ref;
+}
 
 const loopKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const;
 export type LoopKind = (typeof loopKinds)[number];
@@ -162,7 +166,7 @@ const claimsOf = ({ metadata, spec }: Pod): [string, string] => [
   (spec.volumes ?? []).flatMap((each) => each.persistentVolumeClaim?.claimName ?? []).join(', '),
 ];
 
-export function loopModel(snapshot: Snapshot, { ref }: SubjectOf<'loop'>): LoopModel | undefined {
+export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel | undefined {
   const { kind, namespace, name } = parseRef(ref);
   if (kind === 'CronJob') return cronJobLoop(snapshot, namespace, name);
   if (!isLoopKind(kind)) return undefined;

@@ -10,7 +10,20 @@ import { labelTexts } from './match/table.ts';
 import { podTile, truncate, type PodTile, type Truncated } from './pod-tile.ts';
 import { rulesOf } from './service.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { Call, SubjectOf } from './subject.ts';
+import type { Call } from './subject.ts';
+
+export type PathSubject =
+  /** `hop` is the index of the last hop that is shown. A `ref` shows a Service's latest call. */
+  | { readonly name: 'path'; readonly call: Call; readonly hop?: number }
+  | { readonly name: 'path'; readonly ref: Ref }
+  /** A stream from kubectl to a pod, such as `exec`, through the API server on `server`. */
+  | {
+      readonly name: 'path';
+      readonly stream: string;
+      readonly pod: string;
+      readonly server: string;
+      readonly hop?: number;
+    };
 
 const texts = defineTexts('path', {
   resolves: {
@@ -338,7 +351,7 @@ function latestPath(snapshot: Snapshot, ref: Ref) {
   return callPath(snapshot.at(atMs), { ...data, machine, lookups: [], error });
 }
 
-function partsOf(snapshot: Snapshot, subject: SubjectOf<'path'>) {
+function partsOf(snapshot: Snapshot, subject: PathSubject) {
   if ('call' in subject) {
     const { call } = subject;
     return callPath(call.atMs === undefined ? snapshot : snapshot.at(call.atMs), call);
@@ -349,7 +362,7 @@ function partsOf(snapshot: Snapshot, subject: SubjectOf<'path'>) {
   return pod && stream && streamPath(snapshot, stream, pod, subject.server);
 }
 
-export function pathModel(snapshot: Snapshot, subject: SubjectOf<'path'>): PathModel | undefined {
+export function pathModel(snapshot: Snapshot, subject: PathSubject): PathModel | undefined {
   const parts = partsOf(snapshot, subject);
   const hop = 'hop' in subject ? subject.hop : undefined;
   return parts && { name: 'path', ...parts, current: hop ?? parts.hops.length - 1 };

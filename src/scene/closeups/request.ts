@@ -1,9 +1,20 @@
 // The close-up of a request: the API server's stages, and what each of them did to the object.
 import type { TraceEvent } from '#kernel/world.ts';
+import type { EventId } from '#kernel/host.ts';
 import { spokenName } from '../story/names.ts';
 import { manifestLines, type ManifestLine } from './manifest-lines.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import { gates, type Gate, type SubjectOf } from './subject.ts';
+import { gates, type Gate } from './subject.ts';
+
+/**
+ * `arrival` is the event in which the API server received the request; the default is the latest
+ * command's. `gate` shows the request at that stage.
+ */
+export interface RequestSubject {
+  readonly name: 'request';
+  readonly arrival?: EventId;
+  readonly gate?: Gate;
+}
 
 /** One request passing through the API server's stages, which this code calls gates. */
 export interface RequestModel {
@@ -73,7 +84,7 @@ function refusedFields(message: string): readonly string[] {
 
 export function requestModel(
   snapshot: Snapshot,
-  subject: SubjectOf<'request'>,
+  subject: RequestSubject,
 ): RequestModel | undefined {
   const followed = snapshot.request(subject.arrival);
   if (followed === undefined) return undefined;

@@ -3,13 +3,17 @@ import { computeFenceposts, isRollingUpdate } from '#api/apps/rollout-limits.ts'
 import { isActive } from '#api/core/pod-state.ts';
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
 import { sameData } from '../diff.ts';
 import { podRecord } from '../reducers/pods.ts';
 import { isOwnedBy } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
 import { visitorBuckets } from './visitors.ts';
+
+export interface RolloutSubject {
+  readonly name: 'rollout';
+  readonly ref: Ref;
+}
 
 /** The pods at one point in time. Terminating pods no longer count. */
 export interface RolloutColumn {
@@ -86,7 +90,7 @@ function imagesOf(old: Deployment | undefined, now: Deployment): RolloutModel['i
 
 export function rolloutModel(
   snapshot: Snapshot,
-  { ref }: SubjectOf<'rollout'>,
+  { ref }: RolloutSubject,
 ): RolloutModel | undefined {
   const { namespace, name } = parseRef(ref);
   const versions = snapshot.versions<Deployment>('Deployment', namespace, name);

@@ -1,11 +1,15 @@
 // The close-up of an autoscaler: the load, utilization against its target, and the replicas over
 // time.
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
-import { parseRef, refOf } from '../apps/catalog.ts';
+import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
 import type { Period } from './clocks.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
 import { visitorBuckets } from './visitors.ts';
+
+export interface ScalingSubject {
+  readonly name: 'scaling';
+  readonly ref: Ref;
+}
 
 /** All times are virtual milliseconds. */
 export interface ScalingModel {
@@ -44,7 +48,7 @@ const defaultWindowSeconds = 300;
 /** Returns undefined for an autoscaler that does not scale by utilization. */
 export function scalingModel(
   snapshot: Snapshot,
-  { ref }: SubjectOf<'scaling'>,
+  { ref }: ScalingSubject,
 ): ScalingModel | undefined {
   const { namespace, name } = parseRef(ref);
   const versions = snapshot.versions<HorizontalPodAutoscaler>(

@@ -4,14 +4,21 @@ import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
 import { referencesOf } from '../apps/relations.ts';
 import { shortMachine } from '../story/names.ts';
 import { truncate, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
 import { enforcesPolicies } from '../apps/add-ons.ts';
 import { policyBoundaryOf } from '../apps/cards.ts';
+
+/** `pod` is the one that a followed request reached. */
+export interface ServiceSubject {
+  readonly name: 'service';
+  readonly ref: Ref;
+  readonly focus?: 'slice' | 'rules';
+  readonly pod?: string;
+}
 
 /** One pod, with its place in the Service's EndpointSlice and in kube-proxy's rules. */
 export interface ServiceRow {
@@ -104,7 +111,7 @@ function findPolicy(
 
 export function serviceModel(
   snapshot: Snapshot,
-  subject: SubjectOf<'service'>,
+  subject: ServiceSubject,
 ): ServiceModel | undefined {
   const { namespace, name } = parseRef(subject.ref);
   const spec = snapshot.get<Service>('Service', namespace, name)?.spec;

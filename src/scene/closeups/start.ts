@@ -5,7 +5,11 @@ import { isSameImage, parseImageName } from '#wire/image-name.ts';
 import { describeProbe } from '../diagnosis/probes.ts';
 import { podTile, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export interface StartSubject {
+  readonly name: 'start';
+  readonly pod: string;
+}
 
 export type StageState = 'done' | 'now' | 'failed' | 'ahead';
 
@@ -110,10 +114,7 @@ function containerOf(
   };
 }
 
-export function startModel(
-  snapshot: Snapshot,
-  subject: SubjectOf<'start'>,
-): StartModel | undefined {
+export function startModel(snapshot: Snapshot, subject: StartSubject): StartModel | undefined {
   const pod = snapshot.pod(subject.pod)?.pod;
   if (pod?.spec?.nodeName === undefined) return undefined;
   const { spec } = pod;

@@ -1,7 +1,7 @@
 // Chooses the close-up for the element that the reader has selected.
 import { refOf } from '../apps/catalog.ts';
 import type { PodRecord, SceneRecord } from '../records.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from './close-up.ts';
 
 /** Until a pod has run, its scheduling or its startup is what matters. */
 function subjectOfPod({ namespace, name, node, mark, status, restarts }: PodRecord): Subject {

@@ -2,11 +2,15 @@
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
 import type { StorageClass } from '#api/generated/storage-v1.ts';
 import { provisionedByAnnotation } from '#api/meta/well-known.ts';
-import { parseRef } from '../apps/catalog.ts';
+import { parseRef, type Ref } from '../apps/catalog.ts';
 import { shortMachine } from '../story/names.ts';
 import { truncate, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export interface VolumeSubject {
+  readonly name: 'volume';
+  readonly ref: Ref;
+}
 
 export interface VolumeModel {
   readonly name: 'volume';
@@ -60,10 +64,7 @@ function phaseOf(claim: PersistentVolumeClaim, isGone: boolean): VolumeModel['cl
   return phase === 'Bound' || phase === 'Lost' ? phase : 'Pending';
 }
 
-export function volumeModel(
-  snapshot: Snapshot,
-  { ref }: SubjectOf<'volume'>,
-): VolumeModel | undefined {
+export function volumeModel(snapshot: Snapshot, { ref }: VolumeSubject): VolumeModel | undefined {
   const { namespace, name } = parseRef(ref);
   const claims = snapshot.versions<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name);
   const claim = claims.findLast(({ object }) => object !== undefined)?.object;

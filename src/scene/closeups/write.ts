@@ -1,11 +1,16 @@
 // The close-up of a write: its entry in each member's log, the majority, and the notified watchers.
 import type { MessageEvent } from '#kernel/world.ts';
+import type { EventId } from '#kernel/host.ts';
 import { objectOfKey } from '../describe-event.ts';
 import { spokenName } from '../story/names.ts';
 import { isCut, leaderOf, majorityOf, membersOf, type Member } from './members.ts';
 import { truncate, type Truncated } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
-import type { SubjectOf } from './subject.ts';
+
+export interface WriteSubject {
+  readonly name: 'write';
+  readonly arrival?: EventId;
+}
 
 /** One write's progress through etcd's members to the watchers. */
 export interface WriteModel {
@@ -33,10 +38,7 @@ export interface WriteModel {
 
 const maxWatchers = 5;
 
-export function writeModel(
-  snapshot: Snapshot,
-  subject: SubjectOf<'write'>,
-): WriteModel | undefined {
+export function writeModel(snapshot: Snapshot, subject: WriteSubject): WriteModel | undefined {
   const members = membersOf(snapshot);
   if (members.length === 0) return undefined;
   const events = snapshot.request(subject.arrival)?.events ?? [];

@@ -7,7 +7,7 @@ import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseTime } from '#api/meta/time.ts';
-import type { Subject } from '../closeups/subject.ts';
+import type { Subject } from '../closeups/close-up.ts';
 import type { Outage } from './infrastructure.ts';
 import type { Offer } from '../story/story.ts';
 import {

@@ -20,7 +20,7 @@ import type { Snapshot } from '../closeups/snapshot.ts';
 import { kindAndName } from '../closeups/match/objects.ts';
 import { refsIn } from './explainers/read-result.ts';
 import { fitLines, maxRows, shorten } from '../closeups/annotated.ts';
-import type { Subject } from '../closeups/subject.ts';
+import type { Subject } from '../closeups/close-up.ts';
 import { withoutUsual } from '../closeups/usual-values.ts';
 import { paginate, sectionsOf } from './reference/sections.ts';
 import type { ObjectState } from './states/state.ts';

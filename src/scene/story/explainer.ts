@@ -6,7 +6,7 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { matchModel } from '../closeups/match/match.ts';
 import type { Snapshot } from '../closeups/snapshot.ts';
-import type { Subject } from '../closeups/subject.ts';
+import type { Subject } from '../closeups/close-up.ts';
 import type { Beat } from './beats.ts';
 import { effectsOf, type Effect, type EffectType } from './effects/effect.ts';
 import { shortList, spokenName } from './names.ts';

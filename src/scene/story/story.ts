@@ -5,7 +5,7 @@ import type { Ref } from '../apps/catalog.ts';
 import type { SummaryModel } from '../closeups/summary.ts';
 import type { Sentence } from '../sentences.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { Subject } from '../closeups/subject.ts';
+import type { Subject } from '../closeups/close-up.ts';
 
 /**
  * An element of the picture that a step refers to: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a

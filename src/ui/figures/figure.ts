@@ -3,9 +3,8 @@
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { Sentence } from '#actions/text.ts';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
 import type { PodTile } from '#scene/closeups/pod-tile.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import type { Manifest } from './manifests.ts';
 import type { SettingName } from './setting-names.ts';

@@ -1,7 +1,6 @@
 // Close-ups inside the page, either for a story step or live for the current selection.
 import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
-import type { CloseUp } from '#scene/closeups/close-up.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
 import { podElementId } from '#scene/story/story.ts';
 import { Part } from '../design/Part.tsx';
 import { useAnswer } from '../store/use-answer.ts';

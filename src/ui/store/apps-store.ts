@@ -15,7 +15,7 @@ import { Store } from './store.ts';
 import type { Address } from './address.ts';
 import type { ErrorReporter } from './errors.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 
 /** The two pictures, as named in `?view=`. */
 export const pictures = ['machines', 'apps'] as const;

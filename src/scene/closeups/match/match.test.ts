@@ -2,13 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Toleration } from '#api/generated/core-v1.ts';
 import { say } from '../../story/testing/words.ts';
-import type { SubjectOf } from '../subject.ts';
 import { LiteralHistory, ownedBy } from '../testing/literal-history.ts';
-import { matchModel } from './match.ts';
+import { matchModel, type MatchSubject } from './match.ts';
 
 function tableOf(history: LiteralHistory, subject: string | object): string {
   const asked = { name: 'match', ...(typeof subject === 'string' ? { ref: subject } : subject) };
-  const { rule, columns, candidates } = matchModel(history.snapshot(), asked as SubjectOf<'match'>);
+  const { rule, columns, candidates } = matchModel(history.snapshot(), asked as MatchSubject);
   const rows = candidates.shown.map(({ name, pod, values, valuesVerdict, note, verdict, result }) =>
     [
       pod ? `pod ${name}` : name,

@@ -1,9 +1,8 @@
 // The close-up that compares a rule with its candidates. Every kind of rule fills in the same
 // table.
-import { parseRef } from '../../apps/catalog.ts';
+import { parseRef, type Ref } from '../../apps/catalog.ts';
 import { truncate } from '../pod-tile.ts';
 import type { Snapshot } from '../snapshot.ts';
-import type { SubjectOf } from '../subject.ts';
 import { dependentsTable } from './dependents.ts';
 import { daemonSetTable, machineTable, taintTable } from './nodes.ts';
 import { claimTable, objectTable, quotaTable } from './objects.ts';
@@ -11,6 +10,25 @@ import { httpRouteTable, ingressTable } from './routes.ts';
 import { budgetTable, policyTable, serviceTable } from './selectors.ts';
 import type { MatchModel, MatchTable } from './table.ts';
 import { securityTable } from './pod-security.ts';
+
+export type MatchSubject =
+  /** Compares an object's rule with its candidates. A `Machine` lists what runs on it. */
+  | { readonly name: 'match'; readonly ref: Ref }
+  /** What an object owned, or what used it, before it was deleted at `deletedMs`. */
+  | {
+      readonly name: 'match';
+      readonly ref: Ref;
+      readonly deletedMs: number;
+      readonly alsoDeleted: readonly Ref[];
+    }
+  /** One taint of a node, as `key=value:Effect`. */
+  | { readonly name: 'match'; readonly ref: Ref; readonly taint: string }
+  | {
+      readonly name: 'match';
+      readonly objects: readonly { readonly ref: Ref; readonly uses: readonly Ref[] }[];
+      /** Whether the missing objects have yet to be sent. */
+      readonly isSending?: boolean;
+    };
 
 type Builder = (snapshot: Snapshot, namespace: string, name: string) => MatchTable | undefined;
 
@@ -28,7 +46,7 @@ const builders = new Map<string, Builder>([
   ['Service', serviceTable],
 ]);
 
-function tableOf(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchTable {
+function tableOf(snapshot: Snapshot, subject: MatchSubject): MatchTable {
   if ('objects' in subject) return objectTable(snapshot, subject.objects, subject.isSending);
   const { ref } = subject;
   const { kind, namespace, name } = parseRef(ref);
@@ -46,7 +64,7 @@ function tableOf(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchTable {
   return table ?? objectTable(snapshot, [{ ref, uses: [] }]);
 }
 
-export function matchModel(snapshot: Snapshot, subject: SubjectOf<'match'>): MatchModel {
+export function matchModel(snapshot: Snapshot, subject: MatchSubject): MatchModel {
   const table = tableOf(snapshot, subject);
   const maxRows = table.rule === undefined ? 6 : 5;
   const order = ['bad', 'later', 'good', 'neutral'];

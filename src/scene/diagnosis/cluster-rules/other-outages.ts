@@ -4,7 +4,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Application } from '../../apps/application.ts';
 import { refOf } from '../../apps/catalog.ts';
 import type { Rule } from '../problem.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { Subject } from '../../closeups/close-up.ts';
 import { jobOf } from '../../well-known.ts';
 import { readControlPlane } from '../control-plane.ts';
 import type { Outage } from '../infrastructure.ts';

@@ -2,7 +2,7 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { valueAt } from '../../apps/relations.ts';
 import { fitLines } from '../../closeups/annotated.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { Subject } from '../../closeups/close-up.ts';
 import { findStream, hasFailed, wasStopped } from '../printed.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, type Draft } from '../explainer.ts';

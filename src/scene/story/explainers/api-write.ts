@@ -8,7 +8,7 @@ import { shorten } from '../../closeups/annotated.ts';
 import { diffFields, type DiffLine } from '../../closeups/change.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { ofType } from '../../closeups/snapshot.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { Subject } from '../../closeups/close-up.ts';
 import { writeModel } from '../../closeups/write.ts';
 import { effectsOf, isHelmRecord, versionsOf, type Effect } from '../effects/effect.ts';
 import {

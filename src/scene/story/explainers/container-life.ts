@@ -1,7 +1,7 @@
 // What happens to a running container: probes, exits, restarts and termination.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { Subject } from '../../closeups/close-up.ts';
 import { effectsOf, hasType, isAction, type Effect } from '../effects/effect.ts';
 import {
   changeOf,

@@ -1,7 +1,7 @@
 // The scheduler filters and scores nodes, and may preempt pods.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { choiceModel, type ChoiceModel } from '../../closeups/choice.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { Subject } from '../../closeups/close-up.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import {
   changeOf,

@@ -8,8 +8,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { createRandom } from '#kernel/random.ts';
 import { newRun } from '#session/opening.ts';
 import { Workbench } from '../../apps/testing/workbench.ts';
-import type { CloseUp } from '../../closeups/close-up.ts';
-import type { Subject } from '../../closeups/subject.ts';
+import type { CloseUp, Subject } from '../../closeups/close-up.ts';
 import { shortMachine } from '../names.ts';
 
 const manifest = (replicas: number, surge: number, unavailable: number) => `

@@ -2,7 +2,8 @@
 import { useTranslation } from '../../i18n/translate.ts';
 import { refOf } from '#scene/apps/catalog.ts';
 import { subjectOf } from '#scene/closeups/subject-of.ts';
-import type { Subject, SubjectOf } from '#scene/closeups/subject.ts';
+import type { ClocksSubject } from '#scene/closeups/clocks.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
 import { Button } from '../../design/Button.tsx';
@@ -37,7 +38,7 @@ export function CloseUps({ record }: { readonly record: SceneRecord }) {
 /**
  * The eviction timers matter only once a node stops reporting. Until then, show what runs on it.
  */
-function NodeCloseUp({ clocks }: { readonly clocks: SubjectOf<'clocks'> }) {
+function NodeCloseUp({ clocks }: { readonly clocks: ClocksSubject }) {
   const model = useAnswer({ query: 'close-up', subject: clocks });
   const isLost = model?.name === 'clocks' && (model.isOff || model.lostMs !== undefined);
   const contents = { name: 'match', ref: refOf('Machine', '', clocks.node) } as const;

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { defineTexts } from '#actions/text.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { figureNames } from '../../figures/figure-names.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 import { subjectOf } from '#scene/closeups/subject-of.ts';
 import { Button } from '../../design/Button.tsx';
 import { release } from '#session/release.ts';

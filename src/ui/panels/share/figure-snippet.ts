@@ -3,7 +3,7 @@ import { ascending } from '#api/meta/order.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { refOf } from '#scene/apps/catalog.ts';
 import { referencesOf, valueAt } from '#scene/apps/relations.ts';
-import type { Subject } from '#scene/closeups/subject.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 import { firstState, type Figure } from '../../figures/figure.ts';
 import { figureNamed } from '../../figures/figures.ts';
 import type { Manifest } from '../../figures/manifests.ts';
