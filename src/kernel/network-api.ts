@@ -1,4 +1,5 @@
 // The network as a program sees it: listeners and connections. `network/` implements it.
+import type { NatService } from './host.ts';
 import type { Task } from './task.ts';
 
 /**
@@ -169,4 +170,10 @@ export interface PathHop {
     | 'lost'
     | 'dropped';
   readonly what: string;
+  /** The NAT rule that rewrote, rejected or dropped the packet here. */
+  readonly rule?: Pick<NatService, 'name' | 'kind'>;
+  /** The `ip:port` that the rule chose. */
+  readonly backend?: string;
+  /** Why a packet was `lost`. */
+  readonly loss?: 'source-range' | 'no-local-endpoints' | 'no-route' | 'powered-off';
 }

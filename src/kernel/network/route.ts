@@ -181,8 +181,13 @@ export function route(
   const links: Link[] = [];
   let { ip, port } = splitAddress(address);
   let source = isLoopback(ip) ? '127.0.0.1' : (start.addresses[0] ?? '');
-  const hop = (machine: RoutedMachine, namespace: string, kind: PathHop['kind'], what: string) =>
-    hops.push({ machine: machine.name, namespace, kind, what });
+  const hop = (
+    machine: RoutedMachine,
+    namespace: string,
+    kind: PathHop['kind'],
+    what: string,
+    details?: Pick<PathHop, 'rule' | 'backend' | 'loss'>,
+  ) => hops.push({ machine: machine.name, namespace, kind, what, ...details });
   if (isLoopback(ip) || start.addresses.includes(ip)) {
     hop(
       start.machine,
@@ -227,25 +232,27 @@ export function route(
   for (let ttl = 0; ttl < 8; ttl++) {
     const service = machine.routing.service(transport, `${ip}:${port}`);
     if (service !== undefined) {
-      const { sourceRanges = [] } = service;
+      const { name, kind, sourceRanges = [] } = service;
+      const rule = kind === undefined ? { name } : { name, kind };
       if (sourceRanges.length > 0 && !isInRanges(sourceRanges, source)) {
         hop(
           machine,
           hostNamespace,
           'lost',
-          `${machine.routing.mode(service)}: ${source} is outside the source ranges of ${service.name}: DROP`,
+          `${machine.routing.mode(service)}: ${source} is outside the source ranges of ${name}: DROP`,
+          { rule, loss: 'source-range' },
         );
         return { kind: 'lost', hops, links };
       }
       const backends =
-        (ttl === 0 && service.kind !== undefined ? service.allBackends : undefined) ??
-        service.backends;
+        (ttl === 0 && kind !== undefined ? service.allBackends : undefined) ?? service.backends;
       if (backends.length === 0 && (service.allBackends?.length ?? 0) > 0) {
         hop(
           machine,
           hostNamespace,
           'lost',
-          `${machine.routing.mode(service)}: ${service.name} has no local endpoints: DROP`,
+          `${machine.routing.mode(service)}: ${name} has no local endpoints: DROP`,
+          { rule, loss: 'no-local-endpoints' },
         );
         return { kind: 'lost', hops, links };
       }
@@ -256,7 +263,8 @@ export function route(
           machine,
           hostNamespace,
           'refused',
-          `${machine.routing.mode(service)}: ${service.name} ${ip}:${port} has no endpoints: REJECT`,
+          `${machine.routing.mode(service)}: ${name} ${ip}:${port} has no endpoints: REJECT`,
+          { rule },
         );
         return { kind: 'refused', hops, links };
       }
@@ -265,7 +273,8 @@ export function route(
         machine,
         hostNamespace,
         'nat',
-        `${machine.routing.mode(service)}: ${service.name} DNAT ${ip}:${port} -> ${backend}`,
+        `${machine.routing.mode(service)}: ${name} DNAT ${ip}:${port} -> ${backend}`,
+        { rule, backend },
       );
       ({ ip, port } = splitAddress(backend));
       if (service.masquerade === true) {
@@ -301,7 +310,7 @@ export function route(
     const via = found?.via;
     const next = world.machineByAddress(via ?? ip);
     if (next === undefined || next === machine) {
-      hop(machine, hostNamespace, 'lost', `no route to ${ip}`);
+      hop(machine, hostNamespace, 'lost', `no route to ${ip}`, { loss: 'no-route' });
       return { kind: 'lost', hops, links };
     }
     if (via !== undefined)
@@ -314,7 +323,7 @@ export function route(
     hop(machine, hostNamespace, 'link', `${machine.name} -> ${next.name}`);
     links.push({ from: machine, to: next });
     if (!next.on) {
-      hop(next, hostNamespace, 'lost', `${next.name} does not answer`);
+      hop(next, hostNamespace, 'lost', `${next.name} does not answer`, { loss: 'powered-off' });
       return { kind: 'lost', hops, links };
     }
     machine = next;
