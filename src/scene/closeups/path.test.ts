@@ -1,6 +1,7 @@
 // The path close-up: where a connection went, and where it stopped.
 import { expect, it } from 'vitest';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
+import type { PathHop } from '#kernel/host.ts';
 import { say } from '../story/testing/words.ts';
 import { allowedBy, pathModel, type PathModel } from './path.ts';
 import type { Call } from './subject.ts';
@@ -9,6 +10,7 @@ import { LiteralHistory } from './testing/literal-history.ts';
 const onlyAdmin = [{ podSelector: { matchLabels: { app: 'admin' } } }];
 const cluster = () =>
   new LiteralHistory()
+    .put('Node', 'w1')
     .pod('client', {
       podIP: '10.0.1.5',
       metadata: { labels: { 'pod-template-hash': 'x', app: 'client', tier: 'a', team: 'b' } },
@@ -39,11 +41,14 @@ const cluster = () =>
     .put('NetworkPolicy', 'fence', {
       spec: { ingress: [{ from: onlyAdmin }], egress: [{ ports: [{ port: 53 }] }] },
     });
-const route = (...hops: string[]) =>
-  hops.map((hop) => ({
-    kind: hop.split(' ')[0],
-    machine: hop.split(' ')[1],
-  })) as unknown as Call['path'];
+/** A hop is `kind machine`, optionally with the details that the network adds. */
+const route = (...hops: (string | readonly [string, Partial<PathHop>])[]) =>
+  hops.map((hop) => {
+    const [text, details] = typeof hop === 'string' ? [hop] : hop;
+    return { kind: text.split(' ')[0], machine: text.split(' ')[1], ...details } as PathHop;
+  });
+const front = { name: 'shop/front:http' };
+const backend = '10.0.2.8:8080';
 const direct = { remote: '10.0.2.8:8080', path: route('veth w1', 'listen w2') };
 const call: Call = {
   machine: 'w1',
@@ -51,7 +56,7 @@ const call: Call = {
   source: '10.0.1.5',
   remote: '10.96.0.9:80',
   target: '10.0.2.8:8080',
-  path: route('veth w1', 'nat w1', 'listen w2'),
+  path: route('veth w1', ['nat w1', { rule: front, backend }], 'listen w2'),
 };
 const follow = (change: Partial<Call>, history = cluster()) =>
   pathModel(history.snapshot(), { name: 'path', call: { ...call, ...change } }) as PathModel;
@@ -101,8 +106,13 @@ it('stops at a name without an address, and shows the last three attempts', () =
 });
 
 it('is rejected by a Service without endpoints', () =>
-  expect(tell({ remote: '10.96.0.7:80', target: '', path: route('refused w1') }))
-    .toMatchInlineSnapshot(`
+  expect(
+    tell({
+      remote: '10.96.0.7:80',
+      target: '',
+      path: route(['refused w1', { rule: { name: 'shop/empty' } }]),
+    }),
+  ).toMatchInlineSnapshot(`
     "0: client on w1 10.0.1.5 | 0: Service empty on w1 10.96.0.7:80
     nat fails (10.96.0.7:80): Service empty has no ready endpoints, so w1 rejects the connection."
   `));
@@ -126,7 +136,10 @@ it('reaches the API server', () =>
     tell({
       remote: '10.96.0.1:443',
       target: '192.168.1.10:6443',
-      path: route('nat w1', 'listen m1'),
+      path: route(
+        ['nat w1', { rule: { name: 'default/kubernetes:https' }, backend: '192.168.1.10:6443' }],
+        'listen m1',
+      ),
     }),
   ).toMatchInlineSnapshot(`
     "0: client on w1 10.0.1.5 | 0: Service kubernetes on w1 10.96.0.1:443 | 1: kube-apiserver on m1 192.168.1.10
@@ -149,6 +162,96 @@ it("gets no reply from an address that doesn't exist", () =>
     "0: laptop on laptop 192.168.1.2 | 0: ? 10.9.9.9
     arrival fails (10.9.9.9:80): The connection to 10.9.9.9:80 gets no reply."
   `));
+
+const fromLaptop = { machine: 'laptop', source: '192.168.1.2', target: '' };
+/** Each hop's sentence, followed by the term that it defines. */
+const explain = (change: Partial<Call>) =>
+  follow({ ...fromLaptop, ...change }).hops.map(({ sentence, about }) =>
+    [say('en', sentence), about && /\*\*(.*)\*\*/.exec(say('en', about))?.[1]].join(' ').trim(),
+  );
+
+it.each<[string, Partial<PathHop>, string]>([
+  [
+    '192.168.1.101:30080',
+    { rule: { ...front, kind: 'node port' } },
+    'A rule on w2 sends node port 30080 to an endpoint of Service front. node port',
+  ],
+  [
+    '192.168.1.200:80',
+    { rule: { ...front, kind: 'loadbalancer IP' } },
+    'w2 rewrites the external IP of Service front to the IP of an endpoint. external IP',
+  ],
+  [
+    '192.168.1.102:81',
+    { rule: { name: 'hostport shop/web:81' } },
+    'w2 forwards 192.168.1.102:81 to 10.0.2.8:8080. hostPort',
+  ],
+])('says how a packet for %s enters the cluster', (remote, details, sentence) =>
+  expect(explain({ remote, path: route(['nat w2', { ...details, backend }], 'veth w2') })).toEqual([
+    sentence,
+    'web accepts the connection on port 8080.',
+  ]),
+);
+
+it("follows a provider's load balancer to a node port", () => {
+  const path = route(
+    ['nat cloud', { rule: { name: 'lb-1' }, backend: '192.168.1.102:30080' }],
+    ['nat w2', { rule: { ...front, kind: 'node port' }, backend }],
+    'veth w2',
+  );
+  expect(explain({ remote: '203.0.113.1:80', path }).slice(0, 2)).toEqual([
+    'cloud forwards 203.0.113.1:80 to 192.168.1.102:30080. load balancer',
+    'A rule on w2 sends node port 30080 to an endpoint of Service front. node port',
+  ]);
+});
+
+it.each<[string, string, Partial<PathHop>, readonly string[]]>([
+  [
+    backend,
+    'laptop',
+    { loss: 'no-route' },
+    ['laptop has no route to 10.0.2.8, so the connection gets no reply. pod IPs and ClusterIPs'],
+  ],
+  [
+    '10.96.0.9:81',
+    'laptop',
+    { loss: 'no-route' },
+    ['laptop has no route to 10.96.0.9, so the connection gets no reply. pod IPs and ClusterIPs'],
+  ],
+  [
+    '10.9.9.9:80',
+    'laptop',
+    { loss: 'no-route' },
+    ['laptop has no route to 10.9.9.9, so the connection gets no reply. address'],
+  ],
+  [
+    '192.168.1.102:80',
+    'w2',
+    { loss: 'powered-off' },
+    [
+      'laptop routes the packet to w2.',
+      'w2 is powered off, so the connection gets no reply. timeout',
+    ],
+  ],
+  [
+    '192.168.1.101:30080',
+    'w1',
+    { rule: front, loss: 'no-local-endpoints' },
+    ['Service front has no ready pod on w1, so that node drops the packet. traffic policy'],
+  ],
+  [
+    '192.168.1.200:80',
+    'w1',
+    { rule: front, loss: 'source-range' },
+    [
+      "The load balancer doesn't allow the client's address, so w1 drops the packet. loadBalancerSourceRanges",
+    ],
+  ],
+])('says why a packet for %s is lost on %s', (remote, machine, details, hops) =>
+  expect(
+    explain({ remote, error: 'ETIMEDOUT', path: route([`lost ${machine}`, details]) }),
+  ).toEqual(hops),
+);
 
 it.each([
   [{ status: 399 }, false, 'web responds with HTTP 399.'],

@@ -3,7 +3,8 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { formatSelector, toSelector } from '#api/meta/labels.ts';
-import { isRouter } from '../apps/application.ts';
+import type { PathHop } from '#kernel/host.ts';
+import { isRouter, type Application } from '../apps/application.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import { shortList, shortMachine } from '../story/names.ts';
 import { labelTexts } from './match/table.ts';
@@ -37,6 +38,70 @@ const texts = defineTexts('path', {
   rewrites: {
     en: '{{node}} rewrites the IP of Service {{service}} to the IP of an endpoint.',
     ko: '{{node, 이}} {{service}} 서비스의 주소를 엔드포인트 주소로 바꿔요.',
+  },
+  nodePort: {
+    en: 'A rule on {{node}} sends node port {{port}} to an endpoint of Service {{service}}.',
+    ko: '{{node}}의 규칙이 노드 포트 {{port}}의 트래픽을 {{service}} 서비스의 엔드포인트로 보내요.',
+  },
+  aboutNodePort: {
+    en: 'A **node port** works on every node. No process serves it: kube-proxy writes the rule.',
+    ko: '**노드 포트**는 모든 노드에서 동작해요. 수신하는 프로세스는 없고, kube-proxy가 규칙을 만들어요.',
+  },
+  external: {
+    en: '{{node}} rewrites the external IP of Service {{service}} to the IP of an endpoint.',
+    ko: '{{node, 이}} {{service}} 서비스의 외부 IP를 엔드포인트 주소로 바꿔요.',
+  },
+  aboutExternal: {
+    en: "Traffic for an **external IP** must reach a node first. Then kube-proxy's rules take over.",
+    ko: '**외부 IP**로 가는 트래픽은 먼저 노드에 도착해야 해요. 그다음은 kube-proxy의 규칙이 처리해요.',
+  },
+  forwards: {
+    en: '{{node}} forwards {{address}} to {{backend}}.',
+    ko: '{{node, 이}} {{address}} 트래픽을 {{backend}} 주소로 전달해요.',
+  },
+  aboutHostPort: {
+    en: 'A **hostPort** works only on the node that runs the pod. No Service is involved.',
+    ko: '**hostPort**는 파드가 실행 중인 노드에서만 동작하고, 서비스를 거치지 않아요.',
+  },
+  aboutBalancer: {
+    en: "The provider's **load balancer** spreads connections over the healthy nodes.",
+    ko: '클라우드의 **로드 밸런서**가 정상인 노드에 연결을 분산해요.',
+  },
+  'no-local-endpoints': {
+    en: 'Service {{service}} has no ready pod on {{node}}, so that node drops the packet.',
+    ko: '{{node}}에는 {{service}} 서비스의 준비된 파드가 없어서 패킷이 버려져요.',
+  },
+  aboutLocal: {
+    en: 'With a **traffic policy** of Local, a node uses only the endpoints that it runs itself.',
+    ko: '**트래픽 정책**이 Local이면 노드는 자신이 실행하는 엔드포인트만 써요.',
+  },
+  'source-range': {
+    en: "The load balancer doesn't allow the client's address, so {{node}} drops the packet.",
+    ko: '로드 밸런서가 허용하지 않는 클라이언트 주소라서 {{node, 이}} 패킷을 버려요.',
+  },
+  aboutRanges: {
+    en: "The Service's **loadBalancerSourceRanges** list the clients that may connect.",
+    ko: '접속할 수 있는 클라이언트는 서비스의 **loadBalancerSourceRanges**가 정해요.',
+  },
+  'no-route': {
+    en: '{{node}} has no route to {{ip}}, so the connection gets no reply.',
+    ko: '{{node}}에 {{ip}} 주소로 가는 경로가 없어서 연결에 응답이 없어요.',
+  },
+  aboutOutside: {
+    en: 'Only nodes and pods reach **pod IPs and ClusterIPs**. From outside, use a NodePort or port-forward.',
+    ko: '**파드 IP와 ClusterIP**에는 노드와 파드만 접근할 수 있어요. 밖에서는 NodePort나 port-forward를 쓰세요.',
+  },
+  aboutUnused: {
+    en: 'No pod, Service or machine in this cluster has that **address**.',
+    ko: '이 클러스터에는 그 **주소**를 쓰는 파드, 서비스, 머신이 없어요.',
+  },
+  'powered-off': {
+    en: '{{node}} is powered off, so the connection gets no reply.',
+    ko: '{{node}}의 전원이 꺼져 있어서 연결에 응답이 없어요.',
+  },
+  aboutTimeout: {
+    en: 'A lost packet gets no reply, so the client sees a **timeout** instead of "connection refused".',
+    ko: '유실된 패킷에는 응답이 없어서 클라이언트에는 연결 거부 대신 **타임아웃**이 발생해요.',
   },
   outdated: {
     en: 'An outdated rule on {{node}} picks {{address}}, which is no longer an endpoint of Service {{service}}.',
@@ -130,6 +195,8 @@ export type HopKind =
 export interface Hop {
   readonly kind: HopKind;
   readonly sentence: Sentence;
+  /** Replaces the usual definition for this kind of hop. */
+  readonly about?: Sentence | undefined;
   /** The packet's destination after this hop. */
   readonly address: string;
   readonly isFailure?: boolean;
@@ -212,23 +279,102 @@ function lastHop({ remote, target, error, drop, status }: Call, from: Stop, to: 
     return { ...hop, kind: 'policy', sentence };
   }
   if (error !== undefined && error !== 'ECONNREFUSED')
-    return { ...hop, sentence: texts.lost({ address: hop.address }) };
+    return { ...hop, sentence: texts.lost({ address: hop.address }), about: texts.aboutTimeout() };
   const sentence = describeArrival(to.title, target.split(':')[1] ?? '', { error, status });
   return { ...hop, isFailure: error !== undefined || (status ?? 0) >= 400, sentence };
+}
+
+const ipOf = (address: string) => address.replace(/:\d+$/, '');
+const isNode = (snapshot: Snapshot, machine: string) =>
+  snapshot.get('Node', '', machine) !== undefined;
+
+/** kube-proxy names a rule `namespace/name:port`. A hostPort or a load balancer has no Service. */
+function serviceOfRule(app: Application, { rule }: PathHop) {
+  const [namespace = '', name = ''] = rule?.name.split(/[/:]/) ?? [];
+  return app.catalog.get('Service', namespace, name);
+}
+
+/** What a NAT rule did with a packet for `address`. `service` is '' if the rule has none. */
+function ruleHop(app: Application, hop: PathHop, address: string, service: string): Hop {
+  const { rule, backend, loss } = hop;
+  const node = shortMachine(hop.machine);
+  const params = { node, service, port: address.split(':')[1] ?? '' };
+  const failure = { kind: 'nat', address, isFailure: true } as const;
+  if (loss === 'no-local-endpoints')
+    return { ...failure, sentence: texts[loss](params), about: texts.aboutLocal() };
+  if (loss === 'source-range')
+    return { ...failure, sentence: texts[loss](params), about: texts.aboutRanges() };
+  if (backend === undefined && service === '')
+    return { ...failure, sentence: texts.closed({ ...params, name: node }) };
+  if (backend === undefined) return { ...failure, sentence: texts.noEndpoints(params) };
+
+  const success = { kind: 'nat', address: backend } as const;
+  if (service === '') {
+    const about = app.podAt(backend) ? texts.aboutHostPort() : texts.aboutBalancer();
+    return { ...success, sentence: texts.forwards({ node, address, backend }), about };
+  }
+  if (rule?.kind === undefined) return { ...success, sentence: texts.rewrites(params) };
+  if (rule.kind === 'node port')
+    return { ...success, sentence: texts.nodePort(params), about: texts.aboutNodePort() };
+  return { ...success, sentence: texts.external(params), about: texts.aboutExternal() };
+}
+
+/** The last hop of a packet that routing lost, if it was. */
+function lossHop(snapshot: Snapshot, { machine, loss }: PathHop, address: string): Hop | undefined {
+  if (loss !== 'no-route' && loss !== 'powered-off') return undefined;
+  const ip = ipOf(address);
+  const app = snapshot.application();
+  const isInCluster = app.podAt(ip) !== undefined || app.serviceAt(ip) !== undefined;
+  let about = texts.aboutTimeout();
+  if (loss === 'no-route' && !isInCluster) about = texts.aboutUnused();
+  else if (loss === 'no-route' && !isNode(snapshot, machine)) about = texts.aboutOutside();
+  const sentence = texts[loss]({ node: shortMachine(machine), ip });
+  return { kind: 'arrival', address, isFailure: true, sentence, about };
+}
+
+function endpointsOf(addresses: readonly string[], target: string): NonNullable<Stop['endpoints']> {
+  const all = addresses.map((address) => ({ address, isChosen: address === ipOf(target) }));
+  return truncate(all, 3, ({ isChosen }) => isChosen);
+}
+
+/** Adds a box and a hop for each NAT rule that the packet met. */
+function followRules(snapshot: Snapshot, { path, remote }: Call, stops: Stop[], hops: Hop[]): void {
+  const app = snapshot.application();
+  let address = remote;
+  for (const step of path.filter(({ rule }) => rule !== undefined)) {
+    const service = serviceOfRule(app, step);
+    const machine = shortMachine(step.machine);
+    const stop = { machine, detail: address, hop: hops.length };
+    const hop = ruleHop(app, step, address, service?.name ?? '');
+    address = hop.address;
+    if (service === undefined) {
+      stops.push({ ...stop, title: machine });
+      hops.push(hop);
+      continue;
+    }
+    const listed = app.endpointsOf(service).map(({ addresses: [first = ''] }) => first);
+    // The node's own rules decide, and they can lag behind the EndpointSlice.
+    const inRules = rulesOf(snapshot, `${service.namespace}/${service.name}`).get(step.machine);
+    const chosen = ipOf(address);
+    const isOutdated = inRules?.includes(chosen) === true && !listed.includes(chosen);
+    const endpoints = endpointsOf(isOutdated ? inRules : listed, address);
+    stops.push({ ...stop, title: `Service ${service.name}`, endpoints });
+    const outdated = texts.outdated({ node: machine, service: service.name, address: chosen });
+    hops.push(isOutdated ? { ...hop, sentence: outdated } : hop);
+  }
 }
 
 function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'current'> {
   const { lookups, source, remote, path, drop } = call;
   // A packet that never arrived has no target, but its path records how it was rewritten.
-  const rewritten = path.map(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1]).find(Boolean);
-  const target = call.target || (rewritten ?? '');
+  const target = call.target || (path.findLast(({ backend }) => backend)?.backend ?? '');
   const app = snapshot.application();
   const hops = lookupHops(lookups);
   const stopAt = (address: string, machine: string): Stop => {
     const entry = app.podAt(address);
     const pod = entry && podTile(snapshot, entry.object);
     const node = pod?.node ?? shortMachine(machine);
-    const detail = address.replace(/:\d+$/, '');
+    const detail = ipOf(address);
     return { machine: node, title: pod?.name ?? (node || '?'), detail, pod, hop: hops.length };
   };
   const from = stopAt(source, call.machine);
@@ -236,67 +382,45 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
   const parts = { lookups: lookups.slice(-3), stops, hops };
   if (remote === '') return parts;
 
+  followRules(snapshot, call, stops, hops);
+  if (hops.at(-1)?.isFailure === true) return parts;
+  const hasRule = stops.length > 1;
+  const node = stops.at(-1)?.machine ?? '';
   const service = app.serviceAt(remote);
-  const rule = path.find(({ kind }) => kind === 'nat' || kind === 'refused');
   const caller = app.workloadOf(app.podAt(source));
-  const node = rule === undefined ? from.machine : shortMachine(rule.machine);
   const [ip, port = ''] = remote.split(':');
-  const ports = (service?.object.spec.ports ?? []).map((each) => String(each.port));
-  if (service && service.object.spec.clusterIP === ip && !rule && !ports.includes(port)) {
-    const sentence = texts.noPort({ service: service.name, port, ports: shortList(ports) });
-    const detail = `${ip}:${ports.join()}`;
-    stops.push({ machine: node, title: `Service ${service.name}`, detail, hop: hops.length });
-    hops.push({ kind: 'nat', sentence, address: remote, isFailure: true });
-    return parts;
-  }
-  if (service !== undefined && (rule !== undefined || (caller !== undefined && isRouter(caller)))) {
-    const listed = app.endpointsOf(service).map(({ addresses: [address = ''] }) => address);
-    // The node's own rules decide, and they can lag behind the EndpointSlice.
-    const inRules =
-      rule && rulesOf(snapshot, `${service.namespace}/${service.name}`).get(rule.machine);
-    const chosen = target.replace(/:\d+$/, '');
-    const isOutdated = inRules?.includes(chosen) === true && !listed.includes(chosen);
-    const all = (isOutdated ? inRules : listed).map((address) => ({
-      address,
-      isChosen: address === chosen,
-    }));
-    const endpoints = truncate(all, 3, ({ isChosen }) => isChosen);
-    const detail = rule === undefined ? 'EndpointSlice' : remote;
-    stops.push({
-      machine: node,
-      title: `Service ${service.name}`,
-      detail,
-      endpoints,
-      hop: hops.length,
-    });
-    const params = { node, service: service.name };
-    if (rule?.kind === 'refused') {
-      hops.push({
-        kind: 'nat',
-        sentence: texts.noEndpoints(params),
-        address: remote,
-        isFailure: true,
-      });
+  const isClusterIp = service !== undefined && service.object.spec.clusterIP === ip;
+  if (service !== undefined && !hasRule) {
+    const stop = { machine: node, title: `Service ${service.name}`, hop: hops.length };
+    const ports = (service.object.spec.ports ?? []).map((each) => String(each.port));
+    if (isClusterIp && isNode(snapshot, call.machine) && !ports.includes(port)) {
+      const sentence = texts.noPort({ service: service.name, port, ports: shortList(ports) });
+      stops.push({ ...stop, detail: `${ip}:${ports.join()}` });
+      hops.push({ kind: 'nat', sentence, address: remote, isFailure: true });
       return parts;
     }
-    if (rule === undefined)
-      hops.push({ kind: 'proxy', sentence: texts.proxies(params), address: target });
-    else {
-      const say = isOutdated ? texts.outdated : texts.rewrites;
-      hops.push({ kind: 'nat', sentence: say({ ...params, address: chosen }), address: target });
+    if (caller !== undefined && isRouter(caller)) {
+      const listed = app.endpointsOf(service).map(({ addresses: [first = ''] }) => first);
+      stops.push({ ...stop, detail: 'EndpointSlice', endpoints: endpointsOf(listed, target) });
+      const sentence = texts.proxies({ service: service.name });
+      hops.push({ kind: 'proxy', sentence, address: target });
     }
   }
-  const end = path.at(-1)?.machine ?? '';
+  const last = path.at(-1);
+  const end = last?.machine ?? '';
   const stop = stopAt(target || remote, call.target === '' && end === call.machine ? '' : end);
   const isApiServer = service?.ref === 'Service/default/kubernetes';
-  const to = isApiServer ? { ...stop, title: 'kube-apiserver', pod: undefined } : stop;
-  if (to.machine !== node && to.machine !== '' && drop?.direction !== 'egress')
+  let to: Stop = isApiServer ? { ...stop, title: 'kube-apiserver', pod: undefined } : stop;
+  if (isClusterIp && target === '') to = { ...stop, title: `Service ${service.name}` };
+  const hasLeft = last?.loss !== 'no-route' || shortMachine(end) !== node;
+  if (to.machine !== node && to.machine !== '' && drop?.direction !== 'egress' && hasLeft)
     hops.push({
       kind: 'route',
       sentence: texts.routes({ from: node, to: to.machine }),
       address: target,
     });
-  hops.push(lastHop({ ...call, target }, from, to));
+  const lost = last && lossHop(snapshot, last, target || remote);
+  hops.push(lost ?? lastHop({ ...call, target }, from, to));
   stops.push(to);
   if (drop === undefined) return parts;
 

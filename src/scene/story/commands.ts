@@ -11,7 +11,7 @@ export interface LineCommand {
 
 /** Whether the command itself did or saw this. The cluster's reactions may come during a later one. */
 export const isClientSide = ({ actor, data }: Effect): boolean =>
-  actor === 'user' || /^(printed|watched|response|net\..*|coredns\..*)$/.test(data.type);
+  actor === 'user' || /^(printed|watched|response|net\..*|(core)?dns\..*)$/.test(data.type);
 
 const shellTypes = ['command.started', 'output.redirected', 'printed', 'exit'];
 const usesCluster = ({ effects }: LineCommand): boolean =>

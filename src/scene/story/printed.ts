@@ -59,9 +59,12 @@ export function outputOf(label: string, text: string, rows: number): Output | un
 /** The first line of the command's error, or ''. Warnings and notes come before it. */
 export function errorOf(effects: readonly Effect[]): string {
   const lines = printedBy(duringStream(effects), 'stderr').split('\n');
+  const others = lines.filter((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
+  // Terrarium's own hint is the error only if the program has none.
   const error =
     lines.find((line) => /^error\b/i.test(line)) ??
-    lines.find((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
+    others.find((line) => !line.startsWith('Terrarium:')) ??
+    others[0];
   return shorten(error ?? '', 140);
 }
 

@@ -200,6 +200,10 @@ export class EffectLog {
       case 'net.dropped':
       case 'coredns.answered':
         return this.readNetwork(input, plainEffect(event));
+      case 'dns.failed':
+        // For a pod, CoreDNS reports its own answer. For an image, the kubelet reports the pull.
+        if (event.process.includes('/') || event.process === 'containerd') return undefined;
+        return this.readNetwork(input, plainEffect(event));
       case 'kubelet.pod-seen':
         return data.change === 'add' ? tracedEffect(this.stores, event) : undefined;
       case 'autoscaler.scale-up':

@@ -19,7 +19,8 @@ import { programOf } from '../effects/read-effect.ts';
 import { defineExplainer, keyOf, lastOf, type Draft, type StoryContext } from '../explainer.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { machineElementId, componentElementId, podElementId } from '../story.ts';
-import { shortList, shortPod } from '../names.ts';
+import { shortList, shortMachine, shortPod } from '../names.ts';
+import { printedBy } from '../printed.ts';
 import { selectedByPolicy } from '../states/policies.ts';
 import { commandCloseUp } from './client.ts';
 import { kindTerms } from './kinds.ts';
@@ -100,6 +101,18 @@ const texts = defineTexts('explain.network', {
   unrestricted: {
     en: 'No NetworkPolicy limits the traffic to {{name}}, so it accepts any client.',
     ko: '{{name}}에 오는 트래픽을 제한하는 네트워크폴리시가 없어서 모든 클라이언트가 접속할 수 있어요.',
+  },
+  unresolved: {
+    en: "{{machine}} can't resolve `{{name}}`, so no request is sent.",
+    ko: '{{machine}}에서 `{{name}}` 이름을 찾지 못해 요청을 보내지 못해요.',
+  },
+  aboutServiceName: {
+    en: '**Service names** resolve only in pods, because only pods ask CoreDNS.',
+    ko: '파드만 CoreDNS에 질의하므로 **서비스 이름**은 파드 안에서만 조회돼요.',
+  },
+  aboutIngressHost: {
+    en: 'An Ingress creates no **DNS record**. Add the name to `/etc/hosts`, or use `curl --resolve`.',
+    ko: '인그레스는 **DNS 레코드**를 만들지 않아요. `/etc/hosts`에 이름을 추가하거나 `curl --resolve`를 쓰세요.',
   },
   didForward: {
     en: 'Forwarded a local port to {{names, and}}',
@@ -187,8 +200,9 @@ function callOf(dial: Dial, story: StoryContext): Call {
 }
 
 /** For some connections, what they are for matters more than the term of each hop. */
-function aboutCall({ remote }: Call, isFromPod: boolean): Sentence | undefined {
-  if (isLoopback(remote)) return isFromPod ? texts.loopback() : texts.localPort();
+function aboutCall({ remote, path }: Call, isFromPod: boolean): Sentence | undefined {
+  const isRewritten = path.some(({ rule }) => rule !== undefined);
+  if (isLoopback(remote) && !isRewritten) return isFromPod ? texts.loopback() : texts.localPort();
   return remote.endsWith(':53') ? texts.query() : undefined;
 }
 
@@ -203,7 +217,7 @@ function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draf
   const elementIdAt = (stop: Stop | undefined, machine = call.machine) =>
     stop?.pod ? podElementId(stop.pod.key) : machineElementId(machine);
   const [from, to] = [elementIdAt(stops[0]), elementIdAt(stops.at(-1), call.path.at(-1)?.machine)];
-  for (const [hop, { kind, sentence, isFailure }] of hops.entries()) {
+  for (const [hop, { kind, sentence, about, isFailure }] of hops.entries()) {
     const standIn =
       kind === 'arrival' ? aboutResponder(story.at(effect), stops.at(-1)?.pod?.key) : undefined;
     const travels = kind !== 'dns' && from !== to;
@@ -211,7 +225,7 @@ function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draf
       at: effect,
       beat: beats[kind],
       sentence,
-      about: standIn ?? aboutCall(call, stops[0]?.pod !== undefined) ?? texts[kind](),
+      about: aboutCall(call, stops[0]?.pod !== undefined) ?? about ?? standIn ?? texts[kind](),
       closeUp: { name: 'path', call, hop },
       highlighted: [from],
       arrows: travels
@@ -373,6 +387,37 @@ export const lookup = defineExplainer({
     data.values.length > 0
       ? { text: texts.didResolve, name: data.name.split('.')[0] ?? '' }
       : undefined,
+});
+
+/** Why a machine doesn't know a name, if the name belongs to something in the cluster. */
+function aboutClusterName(effect: Effect<'dns.failed'>, story: StoryContext): Sentence | undefined {
+  const { name } = effect.data;
+  const { catalog } = story.at(effect).application();
+  const rules = catalog.list('Ingress').flatMap(({ object }) => object.spec?.rules ?? []);
+  if (rules.some(({ host }) => host === name)) return texts.aboutIngressHost();
+  const isService = catalog
+    .list('Service')
+    .some((each) => `${each.name}.${each.namespace}.svc.cluster.local.`.startsWith(`${name}.`));
+  return isService ? texts.aboutServiceName() : undefined;
+}
+
+/** A name from the cluster, used outside a pod. */
+export const machineLookup = defineExplainer({
+  name: 'machine-lookup',
+  on: ['dns.failed'],
+  beat: 'dns',
+  isToldAtEnd: true,
+  matches: (effect, story) => aboutClusterName(effect, story) !== undefined,
+  key: ({ data }) => data.name,
+  *explain([effect], story) {
+    const { name } = effect.data;
+    yield {
+      sentence: texts.unresolved({ machine: shortMachine(effect.place.machine), name }),
+      about: aboutClusterName(effect, story),
+      closeUp: commandCloseUp(story.command, 'stderr', printedBy(story.command, 'stderr')),
+      highlighted: [machineElementId(effect.place.machine)],
+    };
+  },
 });
 
 export const podStream = defineExplainer({
