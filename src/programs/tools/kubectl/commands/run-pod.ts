@@ -2,7 +2,7 @@
 import { isTerminal } from '#api/core/pod-state.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ContainerStateTerminated, Pod } from '#api/generated/core-v1.ts';
-import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
+import { omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
 import {
   dryRunFlag,
@@ -20,7 +20,6 @@ import { dryRunOf, podMapping } from './act.ts';
 import { createAndPrint } from './create/create-object.ts';
 import { deleteAll } from './delete.ts';
 import { attachTo } from './exec.ts';
-import { parseList } from './set/set.ts';
 import { watchUntil } from './wait.ts';
 import { withOverrides } from './overrides.ts';
 import { serviceRef } from './expose.ts';
@@ -73,9 +72,6 @@ export const runCommand: Command = {
     flag.bool('rm', 'Delete the pod when the attached session ends.'),
     flag.bool('stdin', "Keep the container's standard input open.", { short: 'i' }),
     flag.bool('tty', 'Give the container a terminal.', { short: 't' }),
-    flag.string('limits', 'Limits, such as cpu=200m,memory=128Mi.', { hidden: true }),
-    flag.string('requests', 'Requests, such as cpu=100m,memory=64Mi.', { hidden: true }),
-    flag.string('serviceaccount', "The pod's ServiceAccount.", { hidden: true }),
     flag.duration('timeout', 'How long to wait for a deletion.', { value: '0s' }),
     flag.bool('wait', 'Return only when the objects are gone.', { value: 'true', hidden: true }),
   ],
@@ -184,10 +180,6 @@ function podOf(
     return { name: pair.slice(0, equals), value: pair.slice(equals + 1) };
   });
   const args = flags.args.slice(1);
-  const resources = definedFields({
-    limits: flags.string('limits') === '' ? undefined : parseList(flags.string('limits')),
-    requests: flags.string('requests') === '' ? undefined : parseList(flags.string('requests')),
-  });
   const port = flags.string('port');
   const container = {
     ...omitEmpty({ [flags.bool('command') ? 'command' : 'args']: [...args], env }),
@@ -195,7 +187,7 @@ function podOf(
     ...omitEmpty({ imagePullPolicy: flags.string('image-pull-policy') }),
     name,
     ...omitEmpty({ ports: port !== '' && [{ containerPort: Number(port) }] }),
-    resources,
+    resources: {},
     ...omitEmpty({
       securityContext: flags.bool('privileged') && { privileged: true },
       stdin: flags.bool('stdin'),
@@ -211,9 +203,6 @@ function podOf(
       containers: [container],
       dnsPolicy: 'ClusterFirst',
       restartPolicy: flags.string('restart'),
-      ...(flags.string('serviceaccount') === ''
-        ? {}
-        : { serviceAccountName: flags.string('serviceaccount') }),
     },
     status: {},
   };

@@ -127,7 +127,7 @@ const resources: Command = {
   },
 };
 
-export function parseList(text: string): Record<string, string> {
+function parseList(text: string): Record<string, string> {
   const found: Record<string, string> = {};
   for (const pair of text.split(',').filter((each) => each !== '')) {
     const [name = '', value, ...more] = pair.split('=');
