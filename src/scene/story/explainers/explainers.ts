@@ -51,7 +51,15 @@ import {
   externalAddress,
   ingressRules,
 } from './services.ts';
-import { connection, localPort, lookup, podStream, portForward, tunnelEnd } from './network.ts';
+import {
+  connection,
+  localPort,
+  lookup,
+  machineLookup,
+  podStream,
+  portForward,
+  tunnelEnd,
+} from './network.ts';
 import { traffic } from './traffic.ts';
 import { fault, componentProcess } from './faults.ts';
 import { nodeStatus, massOutage } from './node-status.ts';
@@ -65,7 +73,7 @@ import { containerOutput } from './container-output.ts';
 import { labelChange } from './labels.ts';
 import { kubeconfigEdit } from './kubeconfig.ts';
 import { kustomization } from './kustomize.ts';
-import { helmRecord, helmRendering, helmWork } from './helm.ts';
+import { helmRecord, helmRefusal, helmRendering, helmWork } from './helm.ts';
 import { watchedChange } from './watch.ts';
 
 export const explainers: readonly Explainer[] = [
@@ -149,6 +157,7 @@ export const explainers: readonly Explainer[] = [
   localPort,
   connection,
   lookup,
+  machineLookup,
   podStream,
   tunnelEnd,
   containerOutput,
@@ -171,5 +180,6 @@ export const explainers: readonly Explainer[] = [
   failedLookup,
   apiRead,
   discovery,
+  helmRefusal,
   localCommand,
 ];

@@ -3,8 +3,8 @@ import { defineTexts } from '#actions/text.ts';
 import { refOf } from '../../apps/catalog.ts';
 import { effectsOf, isHelmRecord } from '../effects/effect.ts';
 import { changeOf, defineExplainer, type StoryContext } from '../explainer.ts';
-import { hasFailed } from '../printed.ts';
-import { commandCloseUp } from './client.ts';
+import { hasFailed, printedBy } from '../printed.ts';
+import { commandCloseUp, otherPrograms } from './client.ts';
 
 const texts = defineTexts('explain.helm', {
   repo: {
@@ -97,6 +97,14 @@ const others = defineTexts('explain.helm-terms', {
     en: "**Uninstalling** also deletes the release's Secrets, unless you pass `--keep-history`.",
     ko: '`--keep-history` 없이 **제거**하면 릴리스의 시크릿도 삭제돼요.',
   },
+  refused: {
+    en: 'Helm itself rejects the command. No request reaches the API server.',
+    ko: 'Helm이 직접 명령을 거부해요. API 서버에는 요청이 가지 않아요.',
+  },
+  aboutRefused: {
+    en: 'Older tutorials use **Helm 2**. Its `init`, `reset`, `--name` and Tiller server no longer exist.',
+    ko: '오래된 튜토리얼은 **Helm 2** 기준이에요. `init`, `reset`, `--name`과 Tiller 서버는 이제 없어요.',
+  },
   about: {
     en: 'A **chart** is a package of templates. Installing it with some values creates a release.',
     ko: '**차트**는 템플릿을 묶은 패키지예요. 값을 지정해 설치하면 릴리스가 만들어져요.',
@@ -114,6 +122,22 @@ export const helmWork = defineExplainer({
     const text = effect.data.isDryRun ? others.dryRun : byCommand.get(command);
     if (text !== undefined && !hasFailed(effects))
       yield { sentence: text(), about: others.about(), closeUp: commandCloseUp(effects) };
+  },
+});
+
+/** Helm reports a parsed command only after it has accepted the subcommand, flags and arguments. */
+export const helmRefusal = defineExplainer({
+  name: 'helm-refusal',
+  on: ['exit'],
+  beat: 'command',
+  isLastResort: true,
+  matches: (_, { command }) =>
+    hasFailed(command) &&
+    otherPrograms(command)[0]?.[0] === 'helm' &&
+    effectsOf(command, 'helm.parsed').length === 0,
+  *explain(_, { command }) {
+    const closeUp = commandCloseUp(command, 'stderr', printedBy(command, 'stderr'));
+    yield { sentence: others.refused(), about: others.aboutRefused(), closeUp };
   },
 });
 
