@@ -470,10 +470,11 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
   const related = isFault ? [] : problemsOf(diagnosed, [...new Set([...refs, ...touched])]);
   const own = withoutOlder(related, refs, story);
-  const failure =
-    own.length > 1
-      ? texts.problems({ count: own.length })
-      : (own[0]?.headline ?? failureOf(story, outcome, rows));
+  const problem = own.length > 1 ? texts.problems({ count: own.length }) : own[0]?.headline;
+  // A problem in the cluster may be why a command failed, but never why kubectl refused its input.
+  const isRefused = effectsOf(story.command, 'kubectl.refused').length > 0;
+  const commandFailure = failureOf(story, outcome, rows);
+  const failure = isRefused ? (commandFailure ?? problem) : (problem ?? commandFailure);
   const open = diagnosed.problems.filter(({ level }) => level !== 'note');
   const bucketMs = 1000 * Math.ceil((endMs - root.atMs + 1) / 1000 / trafficBuckets);
   const hasCalled = effects.some(({ data }) => data.type.startsWith('net.'));

@@ -125,7 +125,7 @@ const texts = defineTexts('explain.client', {
     ko: '**출력 형식**은 kubectl이 적용해요. API 서버는 오브젝트 전체를 보내요.',
   },
   runs: { en: 'The shell runs {{programs, and}}.', ko: '셸이 {{programs, and}} 명령을 실행해요.' },
-  prints: { en: 'The result is `{{text}}`.', ko: '결과는 다음과 같아요: `{{text}}`.' },
+  prints: { en: 'The command prints `{{text}}`.', ko: '명령의 출력은 다음과 같아요: `{{text}}`.' },
   formats: {
     en: 'This is what `{{program}}` prints.',
     ko: '`{{program}}` 명령의 출력은 다음과 같아요.',
@@ -519,6 +519,19 @@ export const clientWarning = defineExplainer({
   },
 });
 
+/** Why kubectl couldn't use a type or a file that it was given, if that is why it failed. */
+function describeUnusable(
+  effects: readonly Effect[],
+): Pick<Draft, 'sentence' | 'about'> | undefined {
+  const refusal = effectsOf(effects, 'kubectl.refused').at(-1)?.data;
+  if (refusal?.reason === 'input')
+    return { sentence: texts.unreadable(), about: texts.aboutInput() };
+  if (refusal?.reason !== 'unknown-type') return undefined;
+  const { unknownType: type, servedVersion: version } = refusal;
+  const about = version === '' ? texts.aboutUnknownType() : texts.aboutVersion({ version });
+  return { sentence: texts.unknownType({ type }), about };
+}
+
 /** An error of the client itself, after it has read or written something. A rejection has its own step. */
 export const clientFailure = defineExplainer({
   name: 'client-failure',
@@ -535,9 +548,9 @@ export const clientFailure = defineExplainer({
       ({ actor, data }) => actor === 'user' && data.request.verb !== 'get',
     ),
   *explain(_, { command: effects }) {
+    const about = hasWritten(effects) ? texts.aboutStops() : undefined;
     yield {
-      sentence: texts.stops(),
-      about: hasWritten(effects) ? texts.aboutStops() : undefined,
+      ...(describeUnusable(effects) ?? { sentence: texts.stops(), about }),
       closeUp: commandCloseUp(effects, 'stderr', printedBy(effects, 'stderr')),
     };
   },
@@ -577,15 +590,9 @@ export const localCommand = defineExplainer({
     }
     const closeUp = commandCloseUp(effects, 'stderr', printedBy(effects, 'stderr'));
     const refusal = effectsOf(effects, 'kubectl.refused').at(-1)?.data;
-    if (refusal?.reason === 'unknown-type') {
-      const sentence = texts.unknownType({ type: refusal.unknownType });
-      const version = refusal.servedVersion;
-      const about = version === '' ? texts.aboutUnknownType() : texts.aboutVersion({ version });
-      return yield { sentence, about, closeUp };
-    }
+    const unusable = describeUnusable(effects);
+    if (unusable !== undefined) return yield { ...unusable, closeUp };
     const hasSent = effects.some(({ data }) => /^(answer|rejection|net\.)/.test(data.type));
-    if (refusal?.reason === 'input')
-      return yield { sentence: texts.unreadable(), about: texts.aboutInput(), closeUp };
     if (refusal === undefined || hasSent) return yield { sentence: texts.failed(), closeUp };
     yield { sentence: texts.refused(), closeUp };
     if (refusal.command !== 'kubectl') yield syntaxStep(refusal);

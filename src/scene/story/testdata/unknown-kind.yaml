@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: settings }
+---
+apiVersion: example.com/v1
+kind: Backup
+metadata: { name: nightly }
