@@ -117,7 +117,7 @@ envFrom Turns every key of a ConfigMap or Secret into an environment variable.
 image The container image to run.
 imagePullPolicy Decides when the kubelet pulls the image: Always, IfNotPresent or Never.
 lifecycle Runs hooks just after the container starts or before it's stopped.
-livenessProbe The kubelet restarts the container when this check keeps failing.
+livenessProbe If this check keeps failing, the kubelet kills the container and applies restartPolicy.
 name Identifies the container within the pod.
 ports Documents and names the container's ports. Unlisted ports are still reachable.
 readinessProbe Services send the pod traffic only while this check passes.
@@ -126,7 +126,7 @@ resources Sets how much CPU, memory and other resources the container reserves a
 restartPolicy Overrides the pod's restart policy. Always makes an init container a sidecar.
 restartPolicyRules Decides on restarts by the container's exit code.
 securityContext Sets this container's user and privileges, overriding the pod's settings.
-startupProbe Delays other probes until it passes. Repeated failures restart the container.
+startupProbe Delays other probes until it passes. Repeated failures kill the container.
 stdin Controls whether standard input stays open for attaching.
 stdinOnce Controls whether standard input closes when the first client detaches.
 terminationMessagePath The kubelet copies this file into the status when the container exits.

@@ -17,6 +17,10 @@ const texts = defineTexts('explain.kubeconfig', {
     en: 'A **context** names the cluster, user and namespace that later commands use.',
     ko: '**컨텍스트**는 이후 명령이 사용할 클러스터, 사용자, 네임스페이스를 정해요.',
   },
+  aboutFile: {
+    en: 'A **kubeconfig** lists clusters and users. An entry is used only through a context.',
+    ko: '**kubeconfig**에는 클러스터와 사용자 목록이 있어요. 각 항목은 컨텍스트를 통해서만 쓰여요.',
+  },
   current: {
     en: 'Later commands run as {{user}}, in namespace {{namespace}}.',
     ko: '이후 명령은 {{user}} 사용자로 {{namespace}} 네임스페이스에서 실행돼요.',
@@ -36,7 +40,10 @@ export const kubeconfigEdit = defineExplainer({
   *explain(group, story) {
     const { before } = group[0].data;
     const { after } = lastOf(group).data;
-    const changes = diffFields(before, after).map(({ text, sign }) => ({
+    const diff = diffFields(before, after);
+    const isAboutContexts =
+      diff.length === 0 || diff.some(({ path }) => /context/.test(path[0] ?? ''));
+    const changes = diff.map(({ text, sign }) => ({
       text,
       sign,
       isMarked: sign === '+',
@@ -48,9 +55,9 @@ export const kubeconfigEdit = defineExplainer({
     const lines = changes.length > 0 ? changes : [{ text: `current-context: ${name}` }];
     yield {
       sentence: changes.length > 0 ? texts.edits() : texts.same(),
-      about: texts.about(),
+      about: isAboutContexts ? texts.about() : texts.aboutFile(),
       closeUp: { name: 'annotated', ...fitLines(lines) },
-      outcome: user === undefined ? undefined : () => text({ user, namespace }),
+      outcome: user === undefined || !isAboutContexts ? undefined : () => text({ user, namespace }),
     };
   },
   summarize: () => ({ text: texts.did, name: '' }),

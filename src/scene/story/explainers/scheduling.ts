@@ -1,6 +1,6 @@
 // The scheduler filters and scores nodes, and may preempt pods.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { choiceModel, type ChoiceModel } from '../../closeups/choice.ts';
+import { choiceModel, type ChoiceModel, type FeasibleNode } from '../../closeups/choice.ts';
 import type { Subject } from '../../closeups/close-up.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import {
@@ -20,6 +20,10 @@ const texts = defineTexts('explain.scheduling', {
   filters: {
     en: '{{pod}} is Pending. The scheduler finds that {{feasible}} of {{total}} nodes can run it.',
     ko: '{{pod, 은}} Pending 상태예요. 스케줄러가 노드 {{total}}개 중 후보 {{feasible}}개를 찾아요.',
+  },
+  aboutFit: {
+    en: '**Scoring** counts both CPU and memory, and assumes small requests for containers that set none.',
+    ko: '**스코어링**은 CPU와 메모리를 함께 보고, 요청량이 없는 컨테이너도 조금은 쓴다고 가정해요.',
   },
   aboutFilter: {
     en: '**Filtering** rules out nodes by taints, labels, free resources and volumes.',
@@ -111,6 +115,8 @@ const leads = defineTexts('explain.scoring', {
 
 const sum = (scores: readonly number[]) => scores.reduce((total, score) => total + score, 0);
 
+const freeOf = ({ room }: FeasibleNode) => (room ? room.allocatable - room.requested : 0);
+
 /** Names the plugin that puts the winner furthest ahead of the runner-up. */
 function aboutScores({ feasible, plugins, isTie }: ChoiceModel): Sentence | undefined {
   const winner = feasible.find(({ isChosen }) => isChosen);
@@ -120,6 +126,8 @@ function aboutScores({ feasible, plugins, isTie }: ChoiceModel): Sentence | unde
   if (isTie || winner === undefined || second === undefined) return undefined;
   const gains = winner.scores.map((score, at) => score - (second.scores[at] ?? 0));
   const plugin = plugins[gains.indexOf(Math.max(...gains))];
+  // The picture shows what is free of one resource, which isn't all that this plugin counts.
+  if (plugin === 'NodeResourcesFit' && freeOf(winner) <= freeOf(second)) return texts.aboutFit();
   return Object.entries(leads).find(([name]) => name === plugin)?.[1]({ node: winner.name });
 }
 

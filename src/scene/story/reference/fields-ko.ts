@@ -131,7 +131,7 @@ envFrom 컨피그맵이나 시크릿의 모든 키를 환경 변수로 넣어요
 image 실행할 컨테이너 이미지예요.
 imagePullPolicy kubelet이 이미지를 언제 내려받을지 정해요.
 lifecycle 컨테이너 시작 직후나 중지 직전에 훅을 실행해요.
-livenessProbe 이 검사가 계속 실패하면 컨테이너를 재시작해요.
+livenessProbe 이 검사가 계속 실패하면 컨테이너를 종료하고 restartPolicy를 적용해요.
 name 파드 안에서 컨테이너를 구분하는 이름이에요.
 ports 사용하는 포트를 알려요. 적지 않은 포트도 접근할 수 있어요.
 readinessProbe 이 검사를 통과하는 동안만 서비스 트래픽을 받아요.
@@ -140,7 +140,7 @@ resources CPU, 메모리 등의 요청량과 상한을 정해요.
 restartPolicy 개별 재시작 정책이에요. Always인 초기화 컨테이너는 사이드카예요.
 restartPolicyRules 종료 코드에 따라 재시작 여부를 정해요.
 securityContext 컨테이너의 사용자와 권한이에요. 파드 설정보다 우선해요.
-startupProbe 통과할 때까지 다른 프로브를 미루고, 계속 실패하면 재시작해요.
+startupProbe 통과할 때까지 다른 프로브를 미루고, 계속 실패하면 컨테이너를 종료해요.
 stdin 표준 입력을 열어 둘지 정해요.
 stdinOnce 첫 연결이 끊기면 표준 입력을 닫을지 정해요.
 terminationMessagePath 컨테이너가 종료되면 이 파일 내용을 상태에 기록해요.

@@ -1,5 +1,6 @@
 // The state of a ConfigMap or Secret: which pods read it.
 import { defineTexts } from '#actions/text.ts';
+import { isSystemNamespace } from '../../apps/application.ts';
 import { configModel } from '../../closeups/config.ts';
 import type { DescribeState } from './state.ts';
 
@@ -29,14 +30,17 @@ const texts = defineTexts('state.configuration', {
   },
 });
 
-export const configState: DescribeState<'ConfigMap' | 'Secret'> = ({ ref, object }, snapshot) => {
+export const configState: DescribeState<'ConfigMap' | 'Secret'> = (entry, snapshot) => {
+  const { ref, namespace, object } = entry;
   const closeUp = { name: 'config', ref } as const;
   const model = configModel(snapshot, closeUp);
   if (model === undefined) return undefined;
   const { kind, source: name, pod, podCount: count, uses } = model;
   const step = { about: texts.aboutKeys(), closeUp };
   // A typed Secret is usually read by something other than a pod: an Ingress, the kubelet or Helm.
-  if (pod === undefined && 'type' in object && object.type !== 'Opaque') return undefined;
+  // So are the system's own objects, which components read through the API.
+  const isTyped = 'type' in object && object.type !== 'Opaque';
+  if (pod === undefined && (isTyped || isSystemNamespace(namespace))) return undefined;
   if (pod === undefined) return { ...step, sentence: texts.unused({ kind, name }) };
   const use = uses.shown.find(({ isStale }) => isStale) ?? uses.shown[0];
   if (use === undefined) return undefined;
