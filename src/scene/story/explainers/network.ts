@@ -203,7 +203,7 @@ function callOf(dial: Dial, story: StoryContext): Call {
 function aboutCall({ remote, path }: Call, isFromPod: boolean): Sentence | undefined {
   const isRewritten = path.some(({ rule }) => rule !== undefined);
   if (isLoopback(remote) && !isRewritten) return isFromPod ? texts.loopback() : texts.localPort();
-  return remote.endsWith(':53') ? texts.query() : undefined;
+  return isFromPod && remote.endsWith(':53') ? texts.query() : undefined;
 }
 
 /** A response from a stand-in says little about the real application. */

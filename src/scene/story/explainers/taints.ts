@@ -10,6 +10,7 @@ import {
   podsOn,
   stayMsOf,
 } from '../../closeups/match/nodes.ts';
+import type { Snapshot } from '../../closeups/snapshot.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../names.ts';
@@ -133,6 +134,8 @@ export const taints = defineExplainer({
     const { name } = effect.data.object.metadata;
     const node = shortMachine(name);
     const step = { at: effect, closeUp: { name: 'match', ref: effect.object ?? '' } } as const;
+    // A later command of the line may have reversed this change.
+    const taintsAt = (end: Snapshot) => end.get<Node>('Node', '', name)?.spec?.taints ?? [];
     if (added === undefined) {
       if (removed)
         yield {
@@ -140,7 +143,7 @@ export const taints = defineExplainer({
           beat: 'scheduler',
           sentence: texts.removed({ node, taint: shortTaint(removed) }),
           about: texts.aboutRemoved(),
-          outcome: () => (now.length === 0 ? texts.open({ node }) : undefined),
+          outcome: (end) => (taintsAt(end).length === 0 ? texts.open({ node }) : undefined),
         };
       return;
     }
@@ -157,6 +160,8 @@ export const taints = defineExplainer({
           ? offerKubectl(offers.uncordon({ node }), `uncordon ${name}`)
           : untaint(name, added);
       const sentence = added.effect === 'NoSchedule' ? texts.blocks(params) : texts.avoids(params);
+      const isKept = (later: Snapshot) => taintsAt(later).some(({ key }) => key === added.key);
+      const result = added.effect === 'NoSchedule' ? texts.closed(params) : sentence;
       const closeUp = { ...step.closeUp, taint: formatTaint(added) };
       return yield {
         ...step,
@@ -164,8 +169,8 @@ export const taints = defineExplainer({
         beat: 'scheduler',
         sentence,
         about: texts.aboutNoSchedule(),
-        outcome: () => (added.effect === 'NoSchedule' ? texts.closed(params) : sentence),
-        next,
+        outcome: (end) => (isKept(end) ? result : undefined),
+        next: isKept(story.at(story.effects.at(-1) ?? effect)) ? next : undefined,
       };
     }
     const leaving = podsOn(story.at(effect), name).filter(
