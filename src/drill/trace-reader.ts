@@ -120,7 +120,9 @@ export class TraceReader {
         }
         return;
       case 'net.failed': {
-        const backend = data.path.findLast((hop) => hop.backend)?.backend ?? data.remote;
+        const backend =
+          data.path.flatMap(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1] ?? []).at(-1) ??
+          data.remote;
         this.failedCalls.set(id, {
           atMs,
           address: data.remote,
