@@ -52,6 +52,7 @@ export const systems: readonly KnownImage[] = [
     repository: 'docker.io/library/bash',
     megabytes: 6,
     program: 'bash',
+    wrapped: true,
   },
   {
     repository: 'docker.io/library/buildpack-deps',
