@@ -284,7 +284,9 @@ function answer(
     if (root + path === `${documentRoot}/index.html` && !host.disk.exists(documentRoot))
       return respond(host, 200, welcome);
   }
-  return respond(host, 404);
+  // A folder without an index page exists, but may not be listed.
+  const isFolder = request.path.endsWith('/') && host.disk.exists(root + request.path.slice(0, -1));
+  return respond(host, isFolder && setting('try_files') === undefined ? 403 : 404);
 }
 
 function* proxy(
