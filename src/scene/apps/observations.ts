@@ -31,6 +31,8 @@ export interface Visitors extends Rate {
 export interface Refusal {
   readonly object: Ref;
   readonly message: string;
+  /** The client gave up on the object, so the API server never saw it. */
+  readonly isUnsent?: boolean;
 }
 
 /** A ServiceAccount's request that RBAC denied. */
@@ -241,7 +243,7 @@ export class Observations {
   /** The reason for the response that a controller is about to send. */
   private routeFailure: RouteFailure | undefined;
   private readonly ruleChanges = new Logs<object>(400);
-  private readonly refusals = new Logs<{ readonly message: string }>(16);
+  private readonly refusals = new Logs<Omit<Refusal, 'object'>>(16);
   private readonly visitors = new Logs<Visitors>(4000);
   private readonly usage = new Logs<{ readonly cpuMilli: number; readonly memoryBytes: number }>(
     48,
@@ -357,7 +359,7 @@ export class Observations {
               this.clearRefusal(ref, atMs);
           }
         for (const { kind, namespace, name, message } of 'rejected' in data ? data.rejected : [])
-          this.refuse(refOf(kind, namespace, name), message, atMs);
+          this.refusals.add(refOf(kind, namespace, name), atMs, { message, isUnsent: true });
         return;
       case 'traffic.started':
         this.visitors.add(data.name, atMs, { ...data, sent: 0, failed: 0, error: '' });
@@ -612,8 +614,8 @@ export class Observations {
       ),
       lookups: unrecovered(this.lookups),
       denials: recent(this.denials),
-      refusals: recent(this.refusals).flatMap(({ key, message }) =>
-        message === '' ? [] : [{ object: key, message }],
+      refusals: recent(this.refusals).flatMap(({ key, message, isUnsent = false }) =>
+        message === '' ? [] : [{ object: key, message, isUnsent }],
       ),
       visitors: recent(this.visitors).filter(({ ratePerSecond }) => ratePerSecond > 0),
     };

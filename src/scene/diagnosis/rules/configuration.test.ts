@@ -313,6 +313,10 @@ describe('an object that the API server rejected', () => {
       Deployment \`web\` wasn’t applied: \`spec.ports[10].name: must match x\`
       at: Deployment/team/web spec.ports.10.name"
     `));
+  it("doesn't blame the API server for an object that was never sent", () => {
+    const refusals = [{ object: 'Deployment/team/web', message: 'no matches', isUnsent: true }];
+    expect(cluster().see({ refusals }).report).toContain('broken refused: web couldn’t be sent');
+  });
   it('has an unknown kind', () =>
     expect(
       rejected(

@@ -1,10 +1,11 @@
-// The API server rejected an object in a manifest.
+// The API server rejected an object in a manifest, or the client couldn't send it.
 import { defineTexts } from '#actions/text.ts';
 import { parseRef } from '../../apps/catalog.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.refused', {
   title: { en: 'The API server rejected {{name}}', ko: 'API 서버가 {{name, 을}} 거부했어요' },
+  unsent: { en: '{{name}} couldn’t be sent', ko: '{{name, 을}} 보내지 못했어요' },
   usual: {
     en: '{{kind}} `{{name}}` wasn’t applied: `{{message}}`',
     ko: '`{{name}}` {{kind, kind, 이}} 적용되지 않았어요: `{{message}}`',
@@ -16,7 +17,7 @@ export const refused: Rule = {
   level: 'broken',
   lesson: 'refused',
   *find(app) {
-    for (const { object, message } of app.observed.refusals) {
+    for (const { object, message, isUnsent } of app.observed.refusals) {
       const [, path = '', rest = ''] = /is invalid: \[?([\w.[\]]+): (.*)/s.exec(message) ?? [];
       const field = path
         .split(/[.[\]]+/)
@@ -32,7 +33,7 @@ export const refused: Rule = {
       yield {
         about,
         field,
-        title: texts.title({ name: about.name }),
+        title: (isUnsent ? texts.unsent : texts.title)({ name: about.name }),
         sentence: texts.usual({
           kind: about.kind,
           name: about.name,
