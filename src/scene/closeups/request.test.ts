@@ -44,16 +44,16 @@ it.each([
 });
 
 it.each([
-  ['validate', 'spec.replicas: Invalid value: -1'],
-  ['decode', 'unknown field "spec.replicas"'],
-] as const)('marks the field that the stage %s rejects', (stage, message) => {
+  ['validate', 'spec.replicas: Invalid value: -1', 'passed'],
+  ['decode', 'unknown field "spec.replicas"', 'ahead'],
+] as const)('marks the field that the stage %s rejects', (stage, message, mutation) => {
   const body = {
     kind: 'Deployment',
     metadata: { name: 'web' },
     spec: { paused: true, replicas: -1 },
   };
   const history = send({ body }).trace('apiserver.refused', { stage, code: 422, message });
-  expect(statesOf(history)).toBe('passed passed passed refused ahead ahead');
+  expect(statesOf(history)).toBe(`passed passed ${mutation} refused ahead ahead`);
   expect(modelOf(history)?.lines.filter(({ isRefused }) => isRefused)).toMatchObject([
     { text: 'replicas: -1' },
   ]);

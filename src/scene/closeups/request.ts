@@ -94,6 +94,8 @@ export function requestModel(
   const position = here === undefined ? -1 : gates.indexOf(here);
   const stateOf = (gate: Gate) => {
     if (gate === here) return refusal === undefined ? 'here' : 'refused';
+    // A body that can't be decoded never gets to admission.
+    if (gate === 'mutate' && refusal?.stage === 'decode') return 'ahead';
     return gates.indexOf(gate) < position ? 'passed' : 'ahead';
   };
   const usual = gatesOfVerb[request.verb] ?? gates;
