@@ -153,6 +153,10 @@ const texts = defineTexts('path', {
     en: '{{name}} responds with HTTP {{status}}.',
     ko: '{{name, 이}} HTTP {{status, 으로}} 응답해요.',
   },
+  aboutHttpError: {
+    en: 'An **HTTP error** comes from the server itself, so the network did its job.',
+    ko: '**HTTP 오류**는 서버가 직접 보낸 응답이에요. 네트워크는 정상이라는 뜻이에요.',
+  },
   toServer: {
     en: 'kubectl sends the API server its `{{stream}}` request for {{pod}}.',
     ko: 'kubectl이 API 서버에 {{pod}}의 `{{stream}}` 요청을 보내요.',
@@ -200,6 +204,8 @@ export interface Hop {
   /** The packet's destination after this hop. */
   readonly address: string;
   readonly isFailure?: boolean;
+  /** The server responded, if only with an error, so the connection itself worked. */
+  readonly hasResponse?: boolean;
 }
 
 /** A box in the picture. `hop` is the index of the hop that leads to it. */
@@ -281,7 +287,10 @@ function lastHop({ remote, target, error, drop, status }: Call, from: Stop, to: 
   if (error !== undefined && error !== 'ECONNREFUSED')
     return { ...hop, sentence: texts.lost({ address: hop.address }), about: texts.aboutTimeout() };
   const sentence = describeArrival(to.title, target.split(':')[1] ?? '', { error, status });
-  return { ...hop, isFailure: error !== undefined || (status ?? 0) >= 400, sentence };
+  if (status === undefined || error !== undefined)
+    return { ...hop, isFailure: error !== undefined, sentence };
+  const about = status >= 400 ? texts.aboutHttpError() : undefined;
+  return { ...hop, isFailure: status >= 400, hasResponse: true, sentence, about };
 }
 
 const ipOf = (address: string) => address.replace(/:\d+$/, '');

@@ -217,15 +217,17 @@ function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draf
   const elementIdAt = (stop: Stop | undefined, machine = call.machine) =>
     stop?.pod ? podElementId(stop.pod.key) : machineElementId(machine);
   const [from, to] = [elementIdAt(stops[0]), elementIdAt(stops.at(-1), call.path.at(-1)?.machine)];
-  for (const [hop, { kind, sentence, about, isFailure }] of hops.entries()) {
-    const standIn =
-      kind === 'arrival' ? aboutResponder(story.at(effect), stops.at(-1)?.pod?.key) : undefined;
+  for (const [hop, { kind, sentence, about, isFailure, hasResponse }] of hops.entries()) {
+    const isAnswered = kind === 'arrival' && (about === undefined || hasResponse);
+    const standIn = isAnswered
+      ? aboutResponder(story.at(effect), stops.at(-1)?.pod?.key)
+      : undefined;
     const travels = kind !== 'dns' && from !== to;
     yield {
       at: effect,
       beat: beats[kind],
       sentence,
-      about: aboutCall(call, stops[0]?.pod !== undefined) ?? about ?? standIn ?? texts[kind](),
+      about: aboutCall(call, stops[0]?.pod !== undefined) ?? standIn ?? about ?? texts[kind](),
       closeUp: { name: 'path', call, hop },
       highlighted: [from],
       arrows: travels

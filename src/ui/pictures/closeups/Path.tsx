@@ -37,7 +37,7 @@ function byMachine(stops: readonly Stop[]): readonly (readonly [Stop, ...Stop[]]
 
 export function Path({ model }: { readonly model: PathModel }) {
   const { lookups, stops, hops, current, policy } = model;
-  const hasFailed = hops[current]?.isFailure === true;
+  const hasFailed = hops[current]?.isFailure === true && !hops[current].hasResponse;
   const linkTo = (stop: Stop) => {
     const isEnd = hasFailed && stop === stops.at(-1);
     const tone = stop.hop <= current ? 'accent' : 'quiet';
