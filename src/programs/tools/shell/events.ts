@@ -46,6 +46,8 @@ export interface CommandStarted {
   readonly type: 'command.started';
   /** After expansion. For an assignment, the only word is `NAME=`. */
   readonly words: readonly string[];
+  /** The variables in its words that expanded to nothing, because they aren't set. */
+  readonly unset: readonly string[];
 }
 
 /** In a line such as `a; b && c`, one command has ended and the next is about to start. */

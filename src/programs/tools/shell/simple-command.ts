@@ -37,6 +37,15 @@ export function* runSimple(shell: Shell, command: SimpleCommand, outer: Streams)
   }
 }
 
+/** `${NAME:-default}` and its relatives expect an unset variable, and `$1` is an argument. */
+function findUnset(shell: Shell, { words }: SimpleCommand): readonly string[] {
+  return words
+    .flat()
+    .flatMap((part) => (part.type === 'variable' && part.operator === '' ? part.name : []))
+    .filter((name) => /^[a-z]/i.test(name))
+    .filter((name) => shell.get(name) === undefined && !shell.arrays.has(name));
+}
+
 function* runWords(
   shell: Shell,
   command: SimpleCommand,
@@ -67,6 +76,7 @@ function* runWords(
     shell.host.trace.emit<CommandStarted>({
       type: 'command.started',
       words: name === undefined ? command.assignments.map((each) => `${each.name}=`) : words,
+      unset: findUnset(shell, command),
     });
   if (name === undefined) return substituted;
   if (shell.options.has('x')) outer.err(`+ ${words.join(' ')}\n`);

@@ -163,6 +163,15 @@ const texts = defineTexts('explain.client', {
     en: "A **shell variable** holds a copy. It doesn't change when the cluster does.",
     ko: '**셸 변수**에는 값의 사본이 들어가요. 클러스터가 바뀌어도 따라 바뀌지 않아요.',
   },
+  unset: {
+    en: "`${{name}}` isn't set in your shell, so the shell replaces it with nothing.",
+    ko: '셸에 `${{name}}` 변수가 없어서 빈 값으로 바뀌어요.',
+  },
+  expanded: { en: 'This is what actually runs.', ko: '실제로 실행되는 명령이에요.' },
+  aboutUnset: {
+    en: "**Expansion** happens before the command runs. Single quotes leave it to a container's shell.",
+    ko: '**변수 확장**은 명령을 실행하기 전에 일어나요. 컨테이너의 셸에 맡기려면 작은따옴표를 쓰세요.',
+  },
   assigns: {
     en: 'Sets a shell variable for later commands.',
     ko: '이후 명령에서 쓸 셸 변수를 설정해요.',
@@ -390,6 +399,26 @@ export const clientWork = defineExplainer({
         sentence: (isImperative ? texts.builds : texts.options)({ program: `kubectl ${command}` }),
         about: isImperative ? texts.aboutBuilds() : undefined,
       };
+  },
+});
+
+export const unsetVariable = defineExplainer({
+  name: 'unset-variable',
+  on: ['command.started'],
+  beat: 'command',
+  isAside: true,
+  matches: ({ data }) => data.unset.length > 0,
+  *explain([effect]) {
+    const { words, unset } = effect.data;
+    yield {
+      at: effect,
+      sentence: texts.unset({ name: unset[0] ?? '' }),
+      about: texts.aboutUnset(),
+      closeUp: {
+        name: 'annotated',
+        lines: [{ text: shorten(quoteWords(words), 160), note: texts.expanded() }],
+      },
+    };
   },
 });
 

@@ -66,7 +66,14 @@ import { nodeStatus, massOutage } from './node-status.ts';
 import { election, etcdAlarm } from './raft.ts';
 import { leaderLease, balancerHealth } from './failover.ts';
 import { apiRead, selection, unstoredWrite, unchanged, discovery, etcdctl } from './api-read.ts';
-import { clientFailure, clientOutput, clientWarning, clientWork, localCommand } from './client.ts';
+import {
+  clientFailure,
+  clientOutput,
+  clientWarning,
+  clientWork,
+  localCommand,
+  unsetVariable,
+} from './client.ts';
 import { notableFields } from './fields.ts';
 import { mirrorPod, removal } from './removal.ts';
 import { containerOutput } from './container-output.ts';
@@ -78,6 +85,7 @@ import { watchedChange } from './watch.ts';
 
 export const explainers: readonly Explainer[] = [
   clientWork,
+  unsetVariable,
   helmWork,
   kubeconfigEdit,
   kustomization,
