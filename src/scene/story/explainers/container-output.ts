@@ -4,9 +4,17 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { shorten } from '../../closeups/annotated.ts';
 import { effectsOf } from '../effects/effect.ts';
 import { defineExplainer, keyOf, nameOf, objectsOf } from '../explainer.ts';
-import { duringStream, findStream, hasEnded, printedBy, wasStopped } from '../printed.ts';
+import {
+  duringStream,
+  findStream,
+  hasEnded,
+  hasFailed,
+  printedBy,
+  wasStopped,
+} from '../printed.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
 import { stateOf } from '../states/states.ts';
+import { aboutStandIn } from '../states/workloads.ts';
 import { elementIdOf } from '../step.ts';
 import { commandCloseUp, lineOfProgram, quoteWords } from './client.ts';
 import { configSteps } from './configuration.ts';
@@ -42,6 +50,10 @@ const texts = defineTexts('explain.container-output', {
   log: {
     en: 'This is the output of container {{container}} in pod {{pod}}.',
     ko: '{{pod}}의 {{container}} 컨테이너가 출력한 내용이에요.',
+  },
+  attached: {
+    en: 'kubectl attaches your terminal to container {{container}} in pod {{pod}}.',
+    ko: 'kubectl이 터미널을 {{pod}}의 {{container}} 컨테이너에 연결해요.',
   },
   empty: {
     en: 'Container {{container}} in {{pod}} has no log lines to show.',
@@ -137,19 +149,30 @@ export const containerOutput = defineExplainer({
       )
     )
       aboutLog = texts.aboutInit();
+    // What a stand-in has, or prints, says nothing about the real image.
+    const target = pod.spec.containers.filter(({ name }) => name === container);
+    const standIn = aboutStandIn(pod, story.at(stream), target);
     const logged = objectsOf(
       effectsOf(effects, 'answer').filter(({ data }) => data.request.subresource === 'log'),
     );
     if (subresource === 'exec')
       yield {
         sentence: texts.exec(params),
-        about: aboutExec(command, isInteractive),
+        about: (hasFailed(effects) && standIn) || aboutExec(command, isInteractive),
         outcome: () =>
           isShort ? texts.printed({ ...params, text: shorten(text, 60) }) : undefined,
         closeUp,
         highlighted,
       };
     else if (text === '' && !isDone) return;
+    // kubectl's own notices share the terminal with the container's output.
+    else if (subresource === 'attach' && valuesOf('tty').length > 0)
+      yield {
+        sentence: texts.attached(params),
+        about: texts.aboutTerminal(),
+        closeUp,
+        highlighted,
+      };
     else if (logged.count > 1)
       return yield { sentence: texts.logs(logged), about: texts.aboutLog(), closeUp };
     else
@@ -157,7 +180,7 @@ export const containerOutput = defineExplainer({
         sentence: (text === '' || (label === 'stderr' && subresource === 'log')
           ? texts.empty
           : texts.log)(params),
-        about: isInteractive ? texts.aboutTerminal() : aboutLog,
+        about: isInteractive ? texts.aboutTerminal() : (standIn ?? aboutLog),
         closeUp,
         highlighted,
       };
