@@ -43,6 +43,10 @@ const texts = defineTexts('explain.helm', {
     en: '`Chart.yaml` lists the subcharts, and Helm keeps their archives in the `charts` folder.',
     ko: '서브차트 목록은 `Chart.yaml`에 있고, Helm은 그 아카이브를 `charts` 폴더에 보관해요.',
   },
+  test: {
+    en: "Helm creates the chart's test pods. The test passes if each of them exits with 0.",
+    ko: 'Helm이 차트의 테스트 파드를 만들어요. 모두 코드 0으로 끝나면 테스트를 통과해요.',
+  },
   list: {
     en: 'Helm lists the releases, each with its latest revision and status.',
     ko: 'Helm이 릴리스와 각각의 최신 리비전, 상태를 나열해요.',
