@@ -2,7 +2,7 @@
 // receive a PrivilegedHost.
 import type { Proc, Signal } from './proc.ts';
 import type { Task, TaskHandle, Wait, Mailbox } from './task.ts';
-import type { Network, TrackedConnection, Transport } from './network-api.ts';
+import type { NatService, Network, TrackedConnection, Transport } from './network-api.ts';
 import type { ComputedFiles, Disk } from './disk-api.ts';
 
 export type * from './disk-api.ts';
@@ -360,44 +360,6 @@ export interface ProcessHandle {
    */
   wait(): Task<ExitStatus>;
   readonly exit: ExitStatus | undefined;
-}
-
-/**
- * The NAT rules that kube-proxy programs on a node for one Service port: packets to `address` are
- * rewritten to one of `backends`.
- */
-export interface NatService {
-  /** The packet's destination, `ip:port`. */
-  readonly address: string;
-  readonly transport: Transport;
-  /** For display, e.g. `default/web:http`. */
-  readonly name: string;
-  /**
-   * Each is `ip:port`. If empty, the packet is rejected (ECONNREFUSED), as with kube-proxy's REJECT
-   * rule.
-   */
-  readonly backends: readonly string[];
-  /** How long a client address sticks to the same backend. */
-  readonly affinitySeconds?: number;
-  /**
-   * Rewrites the source to the node's own address (for traffic from outside the cluster, and
-   * hairpin).
-   */
-  readonly masquerade?: boolean;
-  /**
-   * With a Local traffic policy, the backends on all machines. If there are some and `backends` is
-   * empty, packets are dropped instead of rejected. Packets that originate on this machine may use
-   * them, unless they go to a cluster IP.
-   */
-  readonly allBackends?: readonly string[];
-  /** The machine's own processes also reach this port at the loopback address. */
-  readonly includesLoopback?: boolean;
-  /** Allowed source CIDRs. If there are any, packets from other addresses are dropped. */
-  readonly sourceRanges?: readonly string[] | undefined;
-  /** For display: the kind of address, unless it's a cluster IP. */
-  readonly kind?: 'node port' | 'external IP' | 'loadbalancer IP';
-  /** For display, on a cluster IP: the pod network. */
-  readonly clusterCidr?: string | undefined;
 }
 
 export interface Route {

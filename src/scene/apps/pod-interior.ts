@@ -1,7 +1,7 @@
 // The inside of one pod, as plain data: its containers in order, with their probes, usage and
 // mounts.
 import { isSidecar } from '#api/core/pod-resources.ts';
-import type { Container, ContainerStatus, Pod, Volume } from '#api/generated/core-v1.ts';
+import type { Container, ContainerStatus, Pod, Probe, Volume } from '#api/generated/core-v1.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { podRecord, resourcesOf, type Requests } from '../reducers/pods.ts';
 import type { PodRecord } from '../records.ts';
@@ -10,8 +10,6 @@ import { parseRef, type Entry, type Ref } from './catalog.ts';
 import type { Drawn } from './graph.ts';
 import type { ContainerHistory } from './observations.ts';
 import type { ProbeKind } from './observations.ts';
-import { describeProbe } from '../diagnosis/probes.ts';
-import { openPorts } from '../diagnosis/problem.ts';
 import { referencesOf, valueAt } from './relations.ts';
 
 /** A volume or a source of variables. `how` is the mount path, or the variable's name. */
@@ -47,6 +45,39 @@ export interface PodInterior {
   readonly workload: Ref;
   readonly ports: readonly number[];
   readonly containers: readonly ContainerInterior[];
+}
+
+/** The TCP ports that a pod exposes to others. Undefined if unknown. */
+export function openPorts(
+  { observed }: Application,
+  { object }: Entry<Pod>,
+): readonly number[] | undefined {
+  const addresses =
+    object.spec?.hostNetwork === true
+      ? undefined
+      : observed.listenersOf(object.status?.podIP ?? '');
+  if (addresses?.includes('0.0.0.0:*') === true) return undefined;
+  return addresses
+    ?.filter((address) => !/^(127\.|localhost)/.test(address))
+    .map((address) => Number(address.split(':').at(-1)));
+}
+
+/** `GET /healthz :8080`, `TCP :5432`, or the command. */
+export function describeProbe({ httpGet, tcpSocket, grpc, exec }: Probe): string {
+  if (httpGet !== undefined) return `GET ${httpGet.path ?? '/'} :${httpGet.port}`;
+  if (tcpSocket !== undefined) return `TCP :${tcpSocket.port}`;
+  return grpc === undefined ? (exec?.command ?? []).join(' ') : `gRPC :${grpc.port}`;
+}
+
+const alarming = /error|fatal|emerg|panic|cannot|can't|not found|denied|refused|fail|bad address/i;
+const maxLineLength = 240;
+
+/** The first line that looks like an error, or else the last line. */
+export function findRelevantLine(lines: readonly string[]): string | undefined {
+  const written = lines.map((line) => line.trim()).filter((line) => line !== '');
+  const line = written.find((each) => alarming.test(each)) ?? written.at(-1);
+  // Drop a leading timestamp, which would make the same problem look new after each restart.
+  return line?.replace(/^\d{4}[-/]\d\d[-/]\d\d[ T][\d:.+Z]+ (UTC )?/, '').slice(0, maxLineLength);
 }
 
 function stateOf({

@@ -2,8 +2,7 @@
 import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
-import { findRelevantLine } from '../diagnosis/log-causes.ts';
+import { lookInside, type ContainerInterior, findRelevantLine } from '../apps/pod-interior.ts';
 import { podTile, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 

@@ -2,7 +2,7 @@
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { isSameImage, parseImageName } from '#wire/image-name.ts';
-import { describeProbe } from '../diagnosis/probes.ts';
+import { describeProbe } from '../apps/pod-interior.ts';
 import { podTile, type PodTile } from './pod-tile.ts';
 import { ofType, type Snapshot } from './snapshot.ts';
 

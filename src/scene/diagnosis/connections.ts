@@ -6,7 +6,8 @@ import type { Entry } from '../apps/catalog.ts';
 import type { Field } from '../apps/relations.ts';
 import { checkConnection } from './blocked-call.ts';
 import { targetPortOf } from './policy-check.ts';
-import { arePortsAssumed, openPorts } from './problem.ts';
+import { arePortsAssumed } from './problem.ts';
+import { openPorts } from '../apps/pod-interior.ts';
 
 const texts = defineTexts('problem.connection', {
   servicePort: {

@@ -13,7 +13,7 @@ import type {
 } from '../records.ts';
 import { separates } from '../etcd-group.ts';
 import { listOf, shortMachine } from '../story/names.ts';
-import type { Offer } from '../story/story.ts';
+import type { Offer } from '../offer.ts';
 
 const texts = defineTexts('outage', {
   power: {

@@ -23,17 +23,6 @@ const texts = defineTexts('problem.crash-loop', {
   },
 });
 
-const alarming = /error|fatal|emerg|panic|cannot|can't|not found|denied|refused|fail|bad address/i;
-const maxLineLength = 240;
-
-/** The first line that looks like an error, or else the last line. */
-export function findRelevantLine(lines: readonly string[]): string | undefined {
-  const written = lines.map((line) => line.trim()).filter((line) => line !== '');
-  const line = written.find((each) => alarming.test(each)) ?? written.at(-1);
-  // Drop a leading timestamp, which would make the same problem look new after each restart.
-  return line?.replace(/^\d{4}[-/]\d\d[-/]\d\d[ T][\d:.+Z]+ (UTC )?/, '').slice(0, maxLineLength);
-}
-
 function addVariable({ workload, container, field }: RunningContainer, variable: object) {
   const { env = [] } = container;
   return env.length === 0

@@ -1,10 +1,11 @@
 // Determines from a pod's events why one of its probes fails.
 import { defineTexts } from '#actions/text.ts';
-import type { Container, Pod, Probe } from '#api/generated/core-v1.ts';
+import type { Container, Pod } from '#api/generated/core-v1.ts';
 import { isAlive, type Application, type Workload } from '../apps/application.ts';
 import type { Entry } from '../apps/catalog.ts';
 import type { ProbeKind } from '../apps/observations.ts';
-import { openPorts, setField, type UsualRepair } from './problem.ts';
+import { setField, type UsualRepair } from './problem.ts';
+import { describeProbe, openPorts } from '../apps/pod-interior.ts';
 import { valueAt, type Field } from '../apps/relations.ts';
 
 export const probeTexts = defineTexts('problem.probe', {
@@ -13,13 +14,6 @@ export const probeTexts = defineTexts('problem.probe', {
     ko: '`{{container}}`의 프로브에 `host: {{host}}` 설정이 있어서 kubelet이 파드에 연결하지 않아요. `host`를 지우면 파드 IP를 검사해요.',
   },
 });
-
-/** `GET /healthz :8080`, `TCP :5432`, or the command. */
-export function describeProbe({ httpGet, tcpSocket, grpc, exec }: Probe): string {
-  if (httpGet !== undefined) return `GET ${httpGet.path ?? '/'} :${httpGet.port}`;
-  if (tcpSocket !== undefined) return `TCP :${tcpSocket.port}`;
-  return grpc === undefined ? (exec?.command ?? []).join(' ') : `gRPC :${grpc.port}`;
-}
 
 /**
  * status: an HTTP error. closed: the probe's port is closed, and others are open. silent: no port

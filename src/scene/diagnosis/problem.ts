@@ -9,7 +9,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { parseTime } from '#api/meta/time.ts';
 import type { Subject } from '../closeups/close-up.ts';
 import type { Outage } from './infrastructure.ts';
-import type { Offer } from '../story/story.ts';
+import type { Offer } from '../offer.ts';
 import {
   containersOf,
   createdMs,
@@ -257,21 +257,6 @@ export function recentEnd(app: Application, { state, lastState }: ContainerStatu
   return state?.running !== undefined && app.since(state.running.startedAt) > 60_000
     ? undefined
     : (state?.terminated ?? lastState?.terminated);
-}
-
-/** The TCP ports that a pod exposes to others. Undefined if unknown. */
-export function openPorts(
-  { observed }: Application,
-  { object }: Entry<Pod>,
-): readonly number[] | undefined {
-  const addresses =
-    object.spec?.hostNetwork === true
-      ? undefined
-      : observed.listenersOf(object.status?.podIP ?? '');
-  if (addresses?.includes('0.0.0.0:*') === true) return undefined;
-  return addresses
-    ?.filter((address) => !/^(127\.|localhost)/.test(address))
-    .map((address) => Number(address.split(':').at(-1)));
 }
 
 /** For each workload, a pod that the scheduler can't place, and the scheduler's message. */

@@ -13,7 +13,8 @@ import { effectsOf, isAction, isHelmRecord, type Effect } from './effects/effect
 import { failureDelayMs } from './effects/traffic-watch.ts';
 import { justBefore, nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
 import { shortList, shortMachine } from './names.ts';
-import type { Offer, Row, Story, StoryStep } from './story.ts';
+import type { Row, Story, StoryStep } from './story.ts';
+import type { Offer } from '../offer.ts';
 import { problemsOf, rowOf, elementIdsOf, type Diagnosed } from './verdict.ts';
 import type { Command } from '#actions/command.ts';
 import type { Snapshot } from '../closeups/snapshot.ts';

@@ -10,7 +10,8 @@ import type { Subject } from '../closeups/close-up.ts';
 import type { Beat } from './beats.ts';
 import { effectsOf, type Effect, type EffectType } from './effects/effect.ts';
 import { shortList, spokenName } from './names.ts';
-import type { Arrow, Offer, ElementId } from './story.ts';
+import type { Arrow, ElementId } from './story.ts';
+import type { Offer } from '../offer.ts';
 
 /** A point in the run. Without `event`, it is the end of that instant. */
 export interface Instant {

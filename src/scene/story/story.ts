@@ -1,8 +1,8 @@
 // The types for everything that the page narrates: a command's path through the cluster, a fault
 // and its consequences, or a lesson's scene.
-import type { Command } from '#actions/command.ts';
 import type { Ref } from '../apps/catalog.ts';
 import type { SummaryModel } from '../closeups/summary.ts';
+import type { Offer } from '../offer.ts';
 import type { Sentence } from '../sentences.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Subject } from '../closeups/close-up.ts';
@@ -52,16 +52,6 @@ export interface StoryStep {
   readonly arrows: readonly Arrow[];
   /** The mechanism that the step is about. Without one, only the map is shown. */
   readonly closeUp?: Subject | undefined;
-}
-
-/** A command that the page offers, with the label of its button. */
-export interface Offer {
-  readonly label: Sentence;
-  readonly command: Command;
-  /**
-   * Additional commands to run right after it, for example to power on three control plane nodes.
-   */
-  readonly then?: readonly Command[];
 }
 
 /** The outcome for one object of a command. `idle` is a Service without a ready pod. */

@@ -1,7 +1,6 @@
 // Tests the rules about containers that don't start, crash or fail their probes, on literal objects.
 import { describe, expect, it } from 'vitest';
-import { findRelevantLine } from '../log-causes.ts';
-import { describeProbe } from '../probes.ts';
+import { findRelevantLine, describeProbe } from '../../apps/pod-interior.ts';
 import {
   ago,
   cluster,

@@ -8,10 +8,10 @@ import {
   describe,
   formatLabels,
   kubectl,
-  openPorts,
   setField,
   type Rule,
 } from '../problem.ts';
+import { openPorts } from '../../apps/pod-interior.ts';
 
 const texts = defineTexts('problem.selector-too-wide', {
   title: {

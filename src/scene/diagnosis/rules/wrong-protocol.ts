@@ -2,7 +2,8 @@
 import { defineTexts } from '#actions/text.ts';
 import { containersOf, isReady } from '../../apps/application.ts';
 import { targetPortOf } from '../policy-check.ts';
-import { arePortsAssumed, openPorts, setField, type Rule } from '../problem.ts';
+import { arePortsAssumed, setField, type Rule } from '../problem.ts';
+import { openPorts } from '../../apps/pod-interior.ts';
 
 const texts = defineTexts('problem.wrong-protocol', {
   title: {

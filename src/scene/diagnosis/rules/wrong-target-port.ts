@@ -15,11 +15,11 @@ import {
   describe,
   arePortsAssumed,
   kubectl,
-  openPorts,
   setField,
   type Finding,
   type Rule,
 } from '../problem.ts';
+import { openPorts } from '../../apps/pod-interior.ts';
 
 const texts = defineTexts('problem.wrong-target-port', {
   title: {

@@ -3,7 +3,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Container } from '#api/generated/core-v1.ts';
 import type { Subject } from '../../closeups/close-up.ts';
-import { describeProbe } from '../../diagnosis/probes.ts';
+import { describeProbe } from '../../apps/pod-interior.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
 import {
   defineExplainer,
