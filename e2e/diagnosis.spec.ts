@@ -74,12 +74,15 @@ test('a lesson has no health line, few controls, and twelve rows of terminal', a
   await expect(
     page.locator('[data-health], [data-break], [data-undo], [data-picture]'),
   ).toHaveCount(0);
-  const rows = await page.locator('[data-drawer="terminal"]').evaluate((drawer) => {
-    const line = drawer.querySelector('#terminal-line') as HTMLElement;
-    const height = drawer.getBoundingClientRect().bottom - line.getBoundingClientRect().top;
+  // The drawer appears before the terminal's code has loaded, so this starts from the input.
+  const countRows = (line: HTMLElement) => {
+    const bottom = line.closest('[data-drawer]')?.getBoundingClientRect().bottom ?? 0;
+    const height = bottom - line.getBoundingClientRect().top;
     return height / Number.parseFloat(getComputedStyle(line).lineHeight);
-  });
-  expect(rows).toBeGreaterThanOrEqual(12);
+  };
+  await expect
+    .poll(() => page.locator('#terminal-line').evaluate(countRows))
+    .toBeGreaterThanOrEqual(12);
 });
 
 test("a lesson's close-up is whole above the terminal, and Next keeps the focus", async ({
