@@ -44,8 +44,8 @@ const texts = defineTexts('path', {
     ko: '{{node}}의 규칙이 노드 포트 {{port}}의 트래픽을 {{service}} 서비스의 엔드포인트로 보내요.',
   },
   aboutNodePort: {
-    en: 'A **node port** works on every node. No process serves it: kube-proxy writes the rule.',
-    ko: '**노드 포트**는 모든 노드에서 동작해요. 수신하는 프로세스는 없고, kube-proxy가 규칙을 만들어요.',
+    en: 'By default, a **node port** works on every node, through rules that kube-proxy writes.',
+    ko: '**노드 포트**는 kube-proxy가 만든 규칙을 통해 기본적으로 모든 노드에서 동작해요.',
   },
   external: {
     en: '{{node}} rewrites the external IP of Service {{service}} to the IP of an endpoint.',
@@ -154,8 +154,8 @@ const texts = defineTexts('path', {
     ko: '{{name, 이}} HTTP {{status, 으로}} 응답해요.',
   },
   aboutHttpError: {
-    en: 'An **HTTP error** comes from the server itself, so the network did its job.',
-    ko: '**HTTP 오류**는 서버가 직접 보낸 응답이에요. 네트워크는 정상이라는 뜻이에요.',
+    en: 'An **HTTP error** is still a response, so this connection itself worked.',
+    ko: '**HTTP 오류**도 응답이에요. 이 연결 자체는 성공했다는 뜻이에요.',
   },
   toServer: {
     en: 'kubectl sends the API server its `{{stream}}` request for {{pod}}.',
