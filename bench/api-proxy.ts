@@ -45,6 +45,7 @@ export async function measureProxy(): Promise<Record<string, number>> {
       });
       call.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
     });
+
   const whole = async (
     method: string,
     path: string,
@@ -57,11 +58,13 @@ export async function measureProxy(): Promise<Record<string, number>> {
     for await (const part of response) text += part as string;
     return text;
   };
+
   const secondsOf = async (job: () => Promise<void>): Promise<number> => {
     const began = performance.now();
     await job();
     return (performance.now() - began) / 1000;
   };
+
   const each =
     (count: number, call: (number: number) => Promise<unknown>) => async (): Promise<void> => {
       let next = 0;
@@ -87,6 +90,7 @@ export async function measureProxy(): Promise<Record<string, number>> {
     );
     const listing = await secondsOf(each(lists, () => whole('GET', podPath)));
     await whole('POST', configMapPath, configMap(1, 0));
+
     // Start the watchers before the rounds, because we don't want to measure opening a thousand TLS
     // connections.
     let seen = 0;
@@ -136,6 +140,7 @@ function readProxyConfig(path: string): {
     if (typeof text !== 'string') throw new Error(`${path} lacks a certificate or key`);
     return Buffer.from(text, 'base64');
   };
+
   return {
     server: String(cluster['server']),
     ca: data(cluster['certificate-authority-data']),

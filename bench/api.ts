@@ -33,6 +33,7 @@ export function measureApi(): Record<string, number> {
   /** Wall-clock seconds until the job finishes. */
   const secondsOf = (next: Job): number => {
     job = next;
+
     const process_ = world.spawn('laptop', { program: 'bench-client' });
     const began = performance.now();
     world.run(world.nowMs + 600_000, () => process_.exit !== undefined);
@@ -40,6 +41,7 @@ export function measureApi(): Record<string, number> {
       throw new Error(process_.exit?.error ?? 'the client did not come to an end');
     return (performance.now() - began) / 1000;
   };
+
   const each = (
     count: number,
     call: (client: ClosableApiClient, number: number) => Task<unknown>,
@@ -49,6 +51,7 @@ export function measureApi(): Record<string, number> {
       const worker = function* (): Task<void> {
         while (next < count) yield* call(client, next++);
       };
+
       const workers = Array.from({ length: underWay }, (_, n) =>
         host.tasks.spawn(`worker ${n}`, worker()),
       );
@@ -71,18 +74,22 @@ export function measureApi(): Record<string, number> {
   let seen = 0;
   const watching = secondsOf(function* (host, client) {
     yield* client.raw('POST', configMapPath, { body: configMap(1, 0) });
+
     const watch = function* (): Task<void> {
       const stream = yield* client.stream(
         'GET',
         `${configMapPath}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dbench-1`,
       );
+
       // One event for the initial object, and then one per round.
       for (let n = 0; n <= rounds; n++) {
         if ((yield* stream.receive()) === undefined) throw new Error('a watch ended early');
         seen++;
       }
+
       stream.close();
     };
+
     const watchers = Array.from({ length: watcherCount }, (_, n) =>
       host.tasks.spawn(`watch ${n}`, watch()),
     );
@@ -91,6 +98,7 @@ export function measureApi(): Record<string, number> {
       yield* client.raw('PUT', `${configMapPath}/bench-1`, { body: configMap(1, round) });
     for (const one of watchers) yield* one.join();
   });
+
   return {
     apiCreatesPerSecond: podCount / creates,
     apiGetsPerSecond: podCount / gets,

@@ -10,6 +10,7 @@ import { manifestsFolder } from '#test/testing/external-files.ts';
 
 export async function measureApps(): Promise<Record<string, number>> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {
@@ -31,12 +32,15 @@ const applying = (stdin: string) =>
 
 async function watch(page: Page, during: () => Promise<unknown>) {
   await watchBlocks(page);
+
   const began = performance.now();
   await during();
+
   const { blocks, paints } = await page.evaluate(() => ({
     blocks: (window as unknown as Seen).blocks,
     paints: (window as unknown as Seen).paints,
   }));
+
   return {
     paintsPerSecond: (1000 * paints) / (performance.now() - began),
     blockMs: Math.max(0, ...blocks),
@@ -61,6 +65,7 @@ async function underTraffic(browser: Browser, url: string): Promise<Record<strin
   );
   await page.locator('[data-dot]').first().waitFor({ state: 'attached' });
   await page.keyboard.press('Space');
+
   const seconds = async () =>
     (await page.locator('[data-clock]').innerText())
       .split(':')
@@ -127,6 +132,7 @@ async function manyWorkloads(browser: Browser, url: string): Promise<Record<stri
   await page.locator('[data-object="Deployment/team-0/app-0"]').waitFor();
   await page.waitForTimeout(1000);
   await page.mouse.move(900, 400);
+
   const { paintsPerSecond } = await watch(page, async () => {
     for (let turn = 0; turn < 120; turn++) await page.mouse.wheel(0, turn < 60 ? 20 : -20);
   });

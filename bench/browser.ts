@@ -14,6 +14,7 @@ export async function launch(): Promise<Browser> {
   const path =
     process.env['CHROMIUM_PATH'] ??
     (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
+
   try {
     return await chromium.launch({
       ...(path === undefined ? {} : { executablePath: path }),
@@ -46,6 +47,7 @@ export async function startCpuWatch(browser: Browser): Promise<() => Promise<num
     const renderers = processInfo.filter(({ type }) => type === 'renderer');
     return new Map(renderers.map(({ id, cpuTime }) => [id, cpuTime]));
   };
+
   const before = await readSeconds();
   return async () => {
     let seconds = 0;
@@ -74,6 +76,7 @@ export async function withPage<T>(
   measure: (browser: Browser, url: string) => Promise<T>,
 ): Promise<T> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {

@@ -13,6 +13,7 @@ export function measureChecking(): Record<string, number> {
     without = Math.min(without, seconds(false));
     withAll = Math.min(withAll, seconds(true));
   }
+
   return { checkingCostRatio: withAll / without };
 }
 

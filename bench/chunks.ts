@@ -12,6 +12,7 @@ export function measureChunks(): Record<string, number> {
   execFileSync('npm', ['run', '-s', 'build', '--', '--logLevel', 'error'], {
     stdio: ['ignore', 'ignore', 'inherit'],
   });
+
   const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8')) as Manifest;
   const first = new Set<string>();
   const add = (key: string): void => {
@@ -19,10 +20,13 @@ export function measureChunks(): Record<string, number> {
     first.add(key);
     manifest[key]?.imports?.forEach(add);
   };
+
   add('index.html');
+
   const assets = readdirSync('dist/assets');
   const named = (pattern: RegExp): readonly string[] =>
     assets.filter((name) => pattern.test(name)).map((name) => `assets/${name}`);
+
   return {
     firstChunkGzipKiB: gzipKiB([...first].map((key) => (manifest[key] as Manifest[string]).file)),
     workerChunkGzipKiB: gzipKiB(named(/^simulation-.*\.js$/)),

@@ -13,18 +13,22 @@ async function measureSteps(browser: Browser, url: string) {
   const subtitle = page.locator('[data-subtitle]');
   await page.locator('[data-closeup]').waitFor();
   await watchBlocks(page);
+
   const count = () =>
     page.evaluate(() => [(window as unknown as Seen).paints, performance.now()] as const);
   let [paints, tookMs] = [0, 0];
   for (let at; (at = await subtitle.getAttribute('data-at')) !== 'end';) {
     await page.keyboard.press('ArrowRight');
     await page.locator(`[data-subtitle]:not([data-at="${at}"])`).waitFor({ state: 'attached' });
+
     const before = await count();
     await page.waitForTimeout(stepMs);
+
     const after = await count();
     paints += after[0] - before[0];
     tookMs += after[1] - before[1];
   }
+
   const blocks = await page.evaluate(() => (window as unknown as Seen).blocks);
   await page.close();
   return { stepPaintsPerSecond: (1000 * paints) / tookMs, stepBlockMs: Math.max(0, ...blocks) };
@@ -35,6 +39,7 @@ function reportFirstPicture(): void {
   new MutationObserver((_, observer) => {
     if (document.querySelector('[data-closeup], [data-machine]') === null) return;
     observer.disconnect();
+
     const sinceVisitMs = performance.timeOrigin - (top ?? window).performance.timeOrigin;
     requestAnimationFrame(() => console.log(`drawn ${sinceVisitMs + performance.now()}`));
   }).observe(document, { childList: true, subtree: true });
@@ -48,16 +53,19 @@ async function timeVisit(browser: Browser, url: string): Promise<number> {
     // Playwright only polls for an element every few hundred milliseconds, so the page reports the
     // time itself.
     await page.addInitScript(reportFirstPicture);
+
     const report = page.waitForEvent('console', (message) => message.text().startsWith('drawn '));
     await page.goto(url, { waitUntil: 'commit' });
     times.push(Number((await report).text().split(' ')[1]));
     await page.close();
   }
+
   return Math.min(...times);
 }
 
 export async function measureCloseUps(): Promise<Record<string, number>> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {

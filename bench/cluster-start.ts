@@ -23,9 +23,11 @@ function cpuMsOf(preset: PresetName): number {
   const times = Array.from({ length: warmUps + turns }, () => {
     const before = process.cpuUsage();
     openAndWrite(preset);
+
     const { user, system } = process.cpuUsage(before);
     return (user + system) / 1000;
   });
+
   return times.slice(warmUps).sort((a, b) => a - b)[turns >> 1] as number;
 }
 
@@ -56,9 +58,11 @@ const packageScript = `
 /** The best of five new processes. */
 export function measurePackageStart(): Record<string, number> {
   buildPackageOnce();
+
   const found = Array.from({ length: 5 }, () => {
     const args = ['--input-type=module', '--eval', packageScript];
     return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' }));
   });
+
   return found.sort((a, b) => a.packageStartMs - b.packageStartMs)[0];
 }

@@ -33,6 +33,7 @@ async function measure(name: string, manifest: string): Promise<Record<string, n
   command.stderr.on('data', (part) => (printed += part));
   command.stdin.end(manifest);
   await once(command.stderr, 'data');
+
   const firstMs = performance.now() - beganMs;
   const [code] = await once(command, 'close');
   if (code !== 1) throw new Error(`terrarium drill should find a failure, and ended with ${code}`);

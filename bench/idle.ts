@@ -16,8 +16,10 @@ export function measureIdle(): Record<string, number> {
 function speed(preset: PresetName): number {
   const { world } = openCluster(newRun(preset));
   world.run(bootMs);
+
   const before = process.cpuUsage();
   world.run(bootMs + measuredMs);
+
   const { user, system } = process.cpuUsage(before);
   return measuredMs / ((user + system) / 1000);
 }

@@ -10,6 +10,7 @@ const panFrames = 300;
 
 export async function measureLargeTab(): Promise<Record<string, number>> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {
@@ -17,11 +18,14 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     page.setDefaultTimeout(0);
     // There is no timeout, so a broken page would otherwise hang forever.
     page.on('pageerror', ({ message }) => void page.close({ reason: message }));
+
     const began = performance.now();
     await page.goto(`${url}?nodes=${nodes}`);
     await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
+
     const tab1000NodesUsableMs = performance.now() - began;
     await page.locator(`[aria-label="w${nodes}-k8s: Ready"]`).waitFor();
+
     const up = {
       tab1000NodesUsableMs,
       tab1000NodesUpMs: performance.now() - began,
@@ -29,6 +33,7 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     };
     const pods = nodes * podsPerNode;
     if (pods > 0) await rollOut(page, pods);
+
     const panning = await pan(page);
     return {
       ...up,
@@ -44,6 +49,7 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
 
 async function rollOut(page: Page, pods: number): Promise<void> {
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+
   const line = page.locator('#terminal-line');
   await line.fill(
     `kubectl create deployment web --image=nginx:1.27 --replicas=${pods} ${thenWait}`,
@@ -59,6 +65,7 @@ async function rollOut(page: Page, pods: number): Promise<void> {
 async function pan(page: Page): Promise<Record<string, number>> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
+
   const threadMs = async (): Promise<number> =>
     1000 *
     ((await devtools.send('Performance.getMetrics')).metrics.find(
@@ -79,11 +86,13 @@ async function pan(page: Page): Promise<Record<string, number>> {
         mouse('mousemove', frame % 100);
         await new Promise(requestAnimationFrame);
       }
+
       if (cell.getBoundingClientRect().x < x + 50)
         throw new Error('the picture did not follow the mouse');
       mouse('mouseup', 0);
       return performance.now() - began;
     }, panFrames);
+
   return {
     tab1000NodesFramesPerSecond: (1000 * panFrames) / tookMs,
     tab1000NodesCpuMsPerFrame: ((await threadMs()) - beforeMs) / panFrames,

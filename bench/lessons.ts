@@ -23,13 +23,16 @@ export const measureLessons = (): Promise<Record<string, number>> =>
     page.setDefaultTimeout(120_000);
     await page.goto(`${url}#progress=`);
     await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
+
     const times: { readonly id: string; readonly ms: number }[] = [];
     const cpuTimes: number[] = [];
     for (const shelf of ['course', 'tasks', 'onCall']) {
       await page.locator(`[data-shelf="${shelf}"]`).click();
+
       const ids = await page
         .locator('[data-lesson]')
         .evaluateAll((all) => all.map((each) => each.getAttribute('data-lesson') ?? ''));
+
       for (const id of ids.filter((_, at) => at % every === 0)) {
         const cpuMs = await startCpuWatch(browser);
         times.push({ id, ms: await page.evaluate(timeClick, id) });
@@ -38,7 +41,9 @@ export const measureLessons = (): Promise<Record<string, number>> =>
         await page.locator(`[data-shelf="${shelf}"]`).waitFor();
       }
     }
+
     times.sort((a, b) => b.ms - a.ms);
+
     const slowest = times.slice(0, 5).map(({ id, ms }) => `${id} ${Math.round(ms)}`);
     console.error(`  the slowest: ${slowest.join(', ')}`);
     return {

@@ -29,20 +29,24 @@ if (child !== undefined) {
 const only = (args.includes('--only') ? (valueOf('--only') ?? '').split(',') : args).filter(
   (each) => each !== '',
 );
+
 function isChosen({ name, figures, isUsual = false }: Measurement): boolean {
   if (args.includes('--all')) return true;
   if (only.length === 0) return isUsual;
   return only.some((word) => [name, ...figures].some((each) => each.startsWith(word)));
 }
+
 const chosen = measurements.filter(isChosen);
 const usage = [
   'usage: npm run bench -- [--only NAME,... | --all]',
   ...measurements.map(({ name, what }) => `  ${name.padEnd(18)} ${what}`),
 ].join('\n');
+
 if (args.includes('--help')) {
   console.log(usage);
   process.exit(0);
 }
+
 if (chosen.length === 0) {
   console.error(`there is no measurement ${JSON.stringify(only.join(','))}\n${usage}`);
   process.exit(2);
@@ -72,6 +76,7 @@ function measure(name: string): Promise<Figures> {
     process_.on('error', reject);
     process_.on('close', (code, signal) => {
       clearTimeout(timer);
+
       const line = text.split('\n').find((each) => each.startsWith(marker));
       if (line === undefined)
         reject(
@@ -105,10 +110,12 @@ if ((loadavg()[0] as number) > cpus().length / 2)
   console.log(
     `(the machine is busy: a load of ${(loadavg()[0] as number).toFixed(1)}; wall times will be worse than they are)`,
   );
+
 const figures: Figures = {};
 let failed = 0;
 for (const [at, measurement] of chosen.entries()) {
   console.log(`[${at + 1}/${chosen.length}] ${measurement.what}`);
+
   const began = performance.now();
   try {
     const found = await best(measurement);
@@ -116,6 +123,7 @@ for (const [at, measurement] of chosen.entries()) {
       figures[figure] = rounded(value);
       console.log(`  ${figure.padEnd(34)} ${figures[figure]}`);
     }
+
     console.log(`  (${((performance.now() - began) / 1000).toFixed(0)} s)`);
   } catch (error) {
     failed += 1;
@@ -136,6 +144,7 @@ if (existsSync(latest)) {
     // An interrupted run may have left a partial file.
   }
 }
+
 writeFileSync(
   latest,
   JSON.stringify({ machine, figures: { ...before, ...figures } }, null, 2) + '\n',

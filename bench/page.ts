@@ -9,6 +9,7 @@ const limitMs = 300_000;
 
 export async function measurePage(): Promise<Record<string, number>> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {
@@ -31,6 +32,7 @@ export async function measurePage(): Promise<Record<string, number>> {
       figures[`page1000Ready${ending}Ms`] = Math.min(...runs.map((run) => run.readyMs));
       figures[`paintsPerSecond${ending}`] = Math.min(...runs.map((run) => run.paintsPerSecond));
     }
+
     return figures;
   } finally {
     await browser.close();
@@ -60,6 +62,7 @@ async function firstMinute(page: Page): Promise<number> {
     if (presses === 100) throw new Error('the story did not end');
     await page.keyboard.press('ArrowRight');
   }
+
   const blocks = await page.evaluate(() => (window as unknown as Seen).blocks);
   await page.close();
   return Math.max(0, ...blocks);
@@ -72,16 +75,19 @@ export const rolledOut = (page: Page) => page.getByRole('log').getByText('rolled
 /** Run at maximum speed, so that as many frames as possible contain changes. */
 async function rollout(page: Page) {
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+
   const line = page.locator('#terminal-line');
   await line.fill(
     `kubectl create deployment web --image=nginx:1.27 --replicas=${replicas} ${thenWait}`,
   );
   await watchBlocks(page);
+
   const began = performance.now();
   await line.press('Enter');
   await line.blur();
   for (let faster = 0; faster < 5; faster++) await page.keyboard.press('BracketRight');
   await rolledOut(page).waitFor({ timeout: limitMs });
+
   const readyMs = performance.now() - began;
   const { blocks, paints } = await page.evaluate(() => ({
     blocks: (window as unknown as Seen).blocks,
@@ -118,14 +124,17 @@ export async function watchBlocks(page: Page): Promise<void> {
     });
   });
   await page.waitForTimeout(500);
+
   const tried = await page.evaluate(() => {
     const seen = window as unknown as Seen;
     const longest = Math.max(0, ...seen.blocks);
     seen.blocks = [];
+
     const count = (): void => {
       seen.paints += 1;
       requestAnimationFrame(count);
     };
+
     requestAnimationFrame(count);
     return longest;
   });

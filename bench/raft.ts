@@ -52,15 +52,18 @@ function commits(members: number): number {
       }
     } while (wire.length > 0);
   };
+
   const leader = nodes.get('m1') as RaftNode;
   leader.campaign();
   settle();
   if (!leader.isLeader) throw new Error('nobody leads');
+
   const began = performance.now();
   for (let proposed = 0; proposed < proposals;) {
     for (let n = 0; n < proposalsPerRound; n++) leader.propose(proposed++);
     settle();
   }
+
   const seconds = (performance.now() - began) / 1000;
   for (const [id, count] of applied)
     if (count !== proposals) throw new Error(`${id} applied ${count} of ${proposals}`);
@@ -74,6 +77,7 @@ function hasData(entry: Entry): boolean {
 function etcdPuts(members: number): number {
   const cluster = createTestCluster({ members, keepEvents: false });
   cluster.leader();
+
   const began = performance.now();
   cluster.run(function* (host, etcd) {
     let next = 0;
@@ -81,10 +85,12 @@ function etcdPuts(members: number): number {
       while (next < puts)
         yield* etcd.call(member, 'KV/Put', { key: `/bench/${next++}`, value: 'x' });
     };
+
     const workers = Array.from({ length: underWay }, (_, n) =>
       host.tasks.spawn(`worker ${n}`, worker(n % members)),
     );
     for (const one of workers) yield* one.join();
   }, 600_000);
+
   return puts / ((performance.now() - began) / 1000);
 }

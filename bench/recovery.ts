@@ -11,6 +11,7 @@ export function measureRecovery(): Record<string, number> {
   const times = Array.from({ length: seeds }, (_, n) => recoveryMs(n + 1)).sort((a, b) => a - b);
   const at = (share: number): number =>
     times[Math.min(seeds - 1, Math.floor(seeds * share))] as number;
+
   return {
     leaderRecoveryVirtualMsMedian: at(0.5),
     leaderRecoveryVirtualMs99: at(0.99),
@@ -25,6 +26,7 @@ function recoveryMs(seed: number): number {
   // Vary the point between two heartbeats at which the leader dies.
   cluster.world.run(cluster.world.nowMs + 1000 + (seed % 100));
   cluster.world.machine(dead).powerOff();
+
   const survivor = cluster.names.findIndex((name) => name !== dead);
   const beganMs = cluster.world.nowMs;
   const endedMs = cluster.run(function* (host, etcd): Task<number> {
@@ -36,6 +38,7 @@ function recoveryMs(seed: number): number {
           { key: '/bench/recovery', value: String(attempt) },
           timeoutMs,
         );
+
         return host.clock.nowMs();
       } catch (error) {
         if (!(error instanceof RefusedByEtcd) && !isNetworkError(error)) throw error;
@@ -43,5 +46,6 @@ function recoveryMs(seed: number): number {
       }
     }
   });
+
   return endedMs - beganMs;
 }

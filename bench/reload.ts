@@ -6,6 +6,7 @@ import { buildOnce, launch, serve } from './browser.ts';
 
 export async function measureReload(): Promise<Record<string, number>> {
   buildOnce();
+
   const browser = await launch();
   const { server, url } = await serve();
   try {
@@ -14,6 +15,7 @@ export async function measureReload(): Promise<Record<string, number>> {
       const button = page.getByRole('button', { name: tool, exact: true }).first();
       if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
     };
+
     page.setDefaultTimeout(120_000);
     await page.goto(url);
     await open('Terminal');

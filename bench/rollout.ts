@@ -12,6 +12,7 @@ const limitMs = 900_000;
 export function measureRollout(): Record<string, number> {
   const { world } = createCluster('default', { seed: 1, nodes });
   world.run(bootMs);
+
   const ready = watchReady(world, '/registry/deployments/default/web');
   const before = heapUsed();
   const beganMs = world.nowMs;
@@ -25,6 +26,7 @@ export function measureRollout(): Record<string, number> {
   const wallMs = performance.now() - began;
   const cpu = process.cpuUsage(beganCpu);
   if (ready() < replicas) throw new Error(`only ${ready()} of ${replicas} replicas became ready`);
+
   const virtualMs = world.nowMs - beganMs;
   world.run(world.nowMs + 30_000);
   return {
@@ -46,6 +48,7 @@ export function watchReady(world: World, key: string): () => number {
           (change.value as { readonly status?: { readonly readyReplicas?: number } } | null)?.status
             ?.readyReplicas ?? 0;
   });
+
   return () => ready;
 }
 

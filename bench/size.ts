@@ -86,6 +86,7 @@ export function measureScheduler(): Record<string, number> {
       status: { allocatable: { cpu: '4', memory: '32Gi', pods: '110' } },
     });
   }
+
   const volumes = { needs: () => undefined, plan: () => 'these pods have no claims' };
   // As in a Deployment, the pods have an owner, so the scheduler also spreads them.
   const labels = { app: 'web' };
@@ -121,5 +122,6 @@ export function measureScheduler(): Record<string, number> {
     cache.assume(info, node.name);
     start += looked;
   }
+
   return { schedulerPodsPerSecond5000Nodes: (1000 * pods) / (cpuMs() - beganMs) };
 }

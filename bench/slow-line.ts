@@ -43,9 +43,11 @@ export async function slowLine(origin: string): Promise<SlowLine> {
       outgoing.write(slice);
       totalBytes += slice.length;
     }
+
     if (path.endsWith('.js')) scriptBytes += body.length;
     outgoing.end();
   };
+
   const server = createServer(
     (incoming, outgoing) => void pass(incoming, outgoing).catch(() => outgoing.destroy()),
   );

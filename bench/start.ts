@@ -75,6 +75,7 @@ export async function visit(
   page.setDefaultTimeout(limitMs);
   // A visitor's browser is already open, so exclude browser startup from the measurement.
   await page.waitForTimeout(2000);
+
   const cpuMs = await startCpuWatch(browser);
   const began = performance.now();
   const figures: Figures = {};
@@ -83,8 +84,10 @@ export async function visit(
     if (line !== undefined) figures[`${moment}ScriptKilobytes`] = line.scriptBytes() / 1000;
     figures[`${moment}CpuMs`] = await cpuMs();
   };
+
   await page.goto(url, { waitUntil: 'commit' });
   await note('firstPicture', await firstPicture(page));
+
   const isLive = page.locator('[data-run="live"]').waitFor({ state: 'attached' });
   await Promise.all([
     isLive.then(() => note('runningCluster')),

@@ -15,11 +15,13 @@ const megabyte = 1024 ** 2;
 export function measureRecording(): Record<string, number> {
   const idle = new LiveRun(openCluster, newRun('ha'));
   idle.advance(180_000);
+
   const sceneIdleCpuMs = cpuMsOf(() => idle.advance(1_380_000));
   const sceneIdleMegabytes = heapUsed() / megabyte;
 
   const live = new LiveRun(openCluster, { ...newRun('default'), nodes: 20 });
   live.advance(120_000);
+
   const before = heapUsed();
   const line = 'kubectl create deployment web --image=nginx:1.27 --replicas=1000';
   const sceneRolloutCpuMs = cpuMsOf(() => {
@@ -67,12 +69,14 @@ export async function measureStories(): Promise<Record<string, number>> {
     await page.keyboard.press('Enter');
     // Wait until everything has happened, so that no step waits for simulated time.
     await page.waitForTimeout(20_000);
+
     const explainMs = await timeClick(page, '[data-explain]');
     const times: number[] = [];
     while ((await page.locator('[data-story-end]').count()) === 0) {
       await page.waitForTimeout(1000);
       times.push(await timeClick(page, '[data-next]'));
     }
+
     times.sort((a, b) => a - b);
     return {
       explainMs,
@@ -80,5 +84,6 @@ export async function measureStories(): Promise<Record<string, number>> {
       nextLongestMs: times.at(-1) ?? 0,
     };
   });
+
   return { ...inPage, secondFaultMs: secondFaultMs() };
 }

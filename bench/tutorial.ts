@@ -38,6 +38,7 @@ async function read(browser: Browser, url: string): Promise<Record<string, numbe
   await page.goto(url);
   await page.waitForTimeout(2000);
   page.removeAllListeners('response');
+
   const bytes = (await Promise.all(scripts)).reduce((sum, body) => sum + gzipSync(body).length, 0);
 
   // A scripted click has no hover before it, like a tap, so the cluster gets no head start.
@@ -49,6 +50,7 @@ async function read(browser: Browser, url: string): Promise<Record<string, numbe
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       return performance.now() - began;
     };
+
     button.click();
     return {
       tutorialClickMs: await paintedMs('[role=status]'),

@@ -28,16 +28,19 @@ async function timeUndo(browser: Browser, url: string, run: Run, momentMs: numbe
   page.setDefaultTimeout(300_000);
   await page.goto(`${url}#run=${encodeLink({ run, momentMs })}`);
   await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
+
   const play = page.getByRole('button', { name: 'Play', exact: true });
   if (await play.isVisible()) await play.click();
   if (!(await page.locator('#terminal-line').isVisible()))
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await type(page, 'kubectl get namespaces', 'kube-public');
   await page.waitForTimeout(thinkingMs);
+
   const cpuMs = await startCpuWatch(browser);
   const began = performance.now();
   await page.locator('[data-undo]').click();
   await type(page, 'kubectl get nodes', 'control-plane');
+
   const took = { wallMs: performance.now() - began, cpuMs: await cpuMs() };
   await page.close();
   return took;

@@ -37,6 +37,7 @@ const busyRun: Run = {
 export function cpuMsOf(work: () => void): number {
   const before = process.cpuUsage();
   work();
+
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
 }
@@ -50,6 +51,7 @@ export function measureUndo(): Record<string, number> {
     '8Hours': 8 * hourMs,
   })) {
     if (afterMs > mostHours * hourMs) break;
+
     const driver = new Driver(openCluster);
     driver.control({
       control: 'start',
@@ -69,6 +71,7 @@ export function measureUndo(): Record<string, number> {
       driver.control({ control: 'start', run, untilMs: momentMs, playing: false, speed: 1 });
     });
   }
+
   return figures;
 }
 
@@ -77,6 +80,7 @@ export const measureServerMemory = () => measureMemory(RecordedRun, 'Server');
 
 function megabytes(): number {
   globalThis.gc?.();
+
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return (heapUsed + arrayBuffers) / 2 ** 20;
 }
@@ -94,10 +98,12 @@ function measureMemory(Kind: typeof RecordedRun, name: string): Record<string, n
     run.advance(hour * hourMs);
     used.push(megabytes() - ofCode);
   }
+
   for (let day = 1; (day - 1) * 24 < used.length; day++) {
     const hours = used.slice((day - 1) * 24, day * 24);
     figures[`megabytesAtLeastOnDay${day}${name}`] = Math.min(...hours);
     figures[`megabytesAtMostOnDay${day}${name}`] = Math.max(...hours);
   }
+
   return { ...figures, [`megabytesAfter${used.length}Hours${name}`]: used.at(-1) ?? 0 };
 }

@@ -14,5 +14,6 @@ process.exitCode = await runTask(
   process.stderr.write(
     `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
   );
+
   return 1;
 });

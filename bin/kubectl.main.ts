@@ -20,6 +20,7 @@ const code = await runTask(
   process.stderr.write(
     `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
   );
+
   return 1;
 });
 // Flush the output before exiting, without waiting for open sockets.

@@ -18,10 +18,12 @@ function startApiProxy(): Promise<ApiProxy> {
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   );
+
   return new Promise((resolve, reject) => {
     let text = '';
     process.stdout.on('data', (chunk: Buffer) => {
       text += chunk.toString();
+
       const pageUrl = /PAGE=(\S+)/.exec(text)?.[1];
       const kubeconfig = /KUBECONFIG=(\S+)/.exec(text)?.[1];
       if (pageUrl !== undefined && kubeconfig !== undefined)
@@ -55,6 +57,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
   terrarium,
 }) => {
   test.skip(terrarium.phone, 'a person with a shell has a desktop');
+
   const proxy = await startApiProxy();
   try {
     // No tab has joined yet.
@@ -75,6 +78,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     await expect(
       terrarium.page.getByText(`kubectl create deployment  # ${terrarium.t('apiProxy.from')}`),
     ).toBeVisible();
+
     const inside = await kubectl(
       proxy,
       'exec',
@@ -90,6 +94,7 @@ test('a kubectl outside works on the cluster in the tab, and the tab shows it', 
     await expect(terrarium.page.locator('[data-api-proxy-lines]')).toHaveValue(
       new RegExp(proxy.kubeconfig),
     );
+
     // A connection without the token is rejected.
     const stolen = await terrarium.page.evaluate(
       () =>

@@ -30,6 +30,7 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
 test('a pod that flies to its machine takes no clicks on the way', async ({ terrarium, page }) => {
   await terrarium.open();
   await terrarium.view('apps');
+
   const pod = terrarium.pods('ready', 'shop/web-').first();
   await expect(pod).toBeVisible();
   // Holds the pods in midair, however slow this machine is.
@@ -55,9 +56,11 @@ test('a request is followed to its answer, and the picture rewinds', async ({
 }) => {
   await terrarium.open();
   await terrarium.menu('Follow a request');
+
   const sentences = await terrarium.readStory();
   expect(sentences.join(' ')).toMatch(/web.*catalog.*200/);
   await page.getByRole('button', { name: 'Sequence' }).click();
+
   const steps = page.locator('[data-sequence] button');
   await expect(steps).toHaveCount(sentences.length);
   await steps.nth(1).click();
@@ -77,10 +80,12 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
   await terrarium.open();
   await expect(page.locator('[data-run="live"]')).toBeAttached();
   await terrarium.view('apps');
+
   const inspector = page.locator('[data-inspector]');
   await page.locator('#cluster').press('Enter');
   await page.getByRole('button', { name: /^web NodePort/ }).press('ArrowDown');
   await expect(page.locator('[data-object="Deployment/shop/web"] :focus')).toBeAttached();
+
   const web = page.getByRole('button', { name: /^Deployment web,/ });
   await expect(web).toHaveAccessibleDescription(
     'behind Service web calls Service cart calls Service catalog',
@@ -92,6 +97,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
 
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
+
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.locator('[data-save="svg"]').click(),
@@ -116,6 +122,7 @@ test('a mistyped selector fails its story, is explained, and leads to its line',
   await terrarium.applyText(shop.replace('selector: {app: catalog}', 'selector: {app: catalgo}'));
   expect((await terrarium.readStory()).join(' ')).toContain('app=catalgo');
   await terrarium.leaveStory();
+
   const problem = page.locator('[data-problem="Service/shop/catalog"]');
   await expect(problem).toContainText(/app=catalgo.*app=catalog/);
   await problem.locator('[data-go-to-line]').click();
@@ -124,6 +131,7 @@ test('a mistyped selector fails its story, is explained, and leads to its line',
 
 test('a call is added and removed by hand', async ({ terrarium, page }) => {
   await terrarium.open('?view=apps');
+
   const wire = page.locator('[data-wire="Deployment/shop/cart > Service/shop/catalog"]');
   for (const count of [1, 0]) {
     await page.getByRole('button', { name: /^Deployment cart,/ }).click({ button: 'right' });
@@ -132,6 +140,7 @@ test('a call is added and removed by hand', async ({ terrarium, page }) => {
     await terrarium.goOn();
     await expect(wire).toHaveCount(count);
   }
+
   await terrarium.panel('terminal');
   await expect(terrarium.terminal).toContainText('"stand-in.terrarium/calls":"catalog"');
 });

@@ -29,6 +29,7 @@ async function start(entry: string, ...args: string[]): Promise<string> {
   for await (const line of createInterface(child.stdout)) return line.replace(/^\w+=/, '');
   throw new Error(`${entry} ${args.join(' ')} has ended`);
 }
+
 const attach = (...args: string[]) =>
   start('terrarium', 'attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
 const kubectl = async (line: string) =>
@@ -42,6 +43,7 @@ test('a real cluster is followed, changed only on request, and copied', async ({
 }) => {
   test.slow();
   kubeconfig = await start('serve', '--speed', '5');
+
   const [readOnly, writable] = await Promise.all([attach(), attach('--write')]);
   const workload = page
     .getByRole('region', { name: 'Workloads' })
@@ -98,6 +100,7 @@ test('a real cluster is followed, changed only on request, and copied', async ({
   await test.step('links and messages do nothing, and a change waits after its dry run', async () => {
     const writes: string[] = [];
     page.on('request', (sent) => sent.method() !== 'GET' && writes.push(sent.url()));
+
     const line = 'kubectl delete deployment hello';
     await page.goto(`${writable}?embed=v1&start=now&command=${line}`);
     await workload.click();
@@ -124,14 +127,17 @@ test('a real cluster is followed, changed only on request, and copied', async ({
       /role bindings \(often email addresses\), Ingress hosts and external names/,
     );
     await page.getByRole('button', { name: 'Prepare the copy' }).click();
+
     const [copy] = await Promise.all([
       context.waitForEvent('page'),
       page.getByRole('button', { name: 'Open the copy' }).click(),
     ]);
     // src/attach/copy.test.ts checks that a copy runs.
     await expect(copy).toHaveTitle(/Terrarium/);
+
     const { origin, hash } = new URL(copy.url());
     expect(origin).not.toBe(new URL(writable).origin);
+
     const run = JSON.stringify(decodeLink(hash.replace('#run=', '')).value);
     expect(run).toContain('replicas: 3');
     expect(run).not.toContain('hunter2');
@@ -145,6 +151,7 @@ test('a real cluster is followed, changed only on request, and copied', async ({
 test('the same page on 1,000 nodes @long', async ({ terrarium, page }) => {
   test.slow();
   kubeconfig = await start('serve', '--preset', 'conformance');
+
   // Three nodes have kubelets. The others are only Node objects, which is all that the page reads.
   const items = Array.from({ length: 997 }, (_, n) => ({
     apiVersion: 'v1',

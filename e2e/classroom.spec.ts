@@ -36,12 +36,14 @@ test("once saved, a teacher's link opens offline, and a handed-in file is listed
   } finally {
     server.kill();
   }
+
   await page.goto(`${url}?lesson=declare&hide=course`);
   await expect(page.locator('[data-lesson-phase="running"]')).toBeVisible({ timeout: 60_000 });
   await expect(page.locator('[data-lessons]')).toHaveCSS('display', 'none');
 
   await openDialog(terrarium);
   await page.getByRole('textbox', { name: 'Name' }).fill('민지 <b>');
+
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     terrarium.press('panels:class.save'),
@@ -60,6 +62,7 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
   const { page } = terrarium;
   const copy = mkdtempSync(join(tmpdir(), 'terrarium-'));
   cpSync('dist', copy, { recursive: true });
+
   const server = spawn('node', [join(copy, 'serve.mjs'), '--port', '0', '--host', '127.0.0.1']);
   try {
     const url = `${await addressOf(server)}?preset=single`;
@@ -92,6 +95,7 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   const stick = mkdtempSync(join(tmpdir(), 'stick-'));
   cpSync('dist', join(stick, 'course'), { recursive: true });
   cpSync('dist/serve.mjs', join(stick, 'serve.mjs'));
+
   const server = spawn('node', [join(stick, 'serve.mjs'), '--port', '0', '--host', '127.0.0.1']);
   try {
     await page.goto(`${await addressOf(server)}course/`);
@@ -118,12 +122,14 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   await expect(page.locator('[data-lesson-phase] i:nth-child(1)[data-current="true"]')).toBeVisible(
     { timeout: 60_000 },
   );
+
   const card = page.locator('[data-lesson-phase]');
   await expect(async () => {
     for (const name of ['next', 'show-me', 'option']) {
       const button = card.locator(`[data-${name}]:enabled`).first();
       if (await button.isVisible()) await button.click({ timeout: 5000 });
     }
+
     expect(await card.getAttribute('data-lesson-phase')).toBe('finished');
   }).toPass({ timeout: 90_000 });
 

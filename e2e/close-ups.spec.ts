@@ -32,6 +32,7 @@ async function expectLegibleAt(
 async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly string[]> {
   const { page, language } = terrarium;
   await page.emulateMedia({ colorScheme: language === 'ko' ? 'dark' : 'light' });
+
   const seen: string[] = [];
   await terrarium.readStory(async () => {
     const closeUp = (await page.locator('[data-closeup]').getAttribute('data-closeup')) ?? '';
@@ -44,6 +45,7 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
       await expectLegibleAt(terrarium, size, screen);
     }
   });
+
   return [...new Set(seen)];
 }
 

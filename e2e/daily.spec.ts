@@ -18,6 +18,7 @@ const letters = (text: string): string => text.replace(/\/ #|\s+/g, '');
 test('twenty daily lines show what the real kubectl shows', async ({ terrarium }) => {
   test.setTimeout(240_000);
   expect(steps.length).toBeGreaterThanOrEqual(20);
+
   const { page } = terrarium;
   await page.addInitScript(paintFlat, true);
   await terrarium.open(`#run=${encodeLink({ run: dailyRun, momentMs: 90_000 })}`);
@@ -25,9 +26,11 @@ test('twenty daily lines show what the real kubectl shows', async ({ terrarium }
   await expect(page.locator('[data-run="live"]')).toBeAttached({ timeout: 60_000 });
   // A link opens paused.
   await page.getByRole('button', { name: /^Play/ }).click();
+
   const printed = terrarium.terminal.locator('[data-kind="stdout"], [data-kind="stderr"]');
   const prompts = async () =>
     (await page.locator('[data-terminal]').first().innerText()).split('/ #').length;
+
   for (const step of steps) {
     const { line, answers, interruptMs } = typingOf(step);
     const before = (await printed.allInnerTexts()).length;
@@ -42,6 +45,7 @@ test('twenty daily lines show what the real kubectl shows', async ({ terrarium }
       await expect.poll(prompts, { timeout: 30_000 }).toBeGreaterThan(promptsBefore + index);
       await terrarium.type(answer);
     }
+
     // The exit status isn't shown on screen, and there is no IPv6.
     const expected = step.expected.replace(/^(\? \d+|\^C|Forwarding from \[.*)$/gm, '');
     await expect

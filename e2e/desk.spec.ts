@@ -114,8 +114,10 @@ test('a dropped folder is edited, applied, served and found again', async ({ ter
 
   await test.step("the cluster's objects are downloaded without its own fields", async () => {
     await terrarium.press('desk:files.download');
+
     const saving = page.waitForEvent('download');
     await page.getByRole('menuitem', { name: terrarium.t('desk:files.downloadObjects') }).click();
+
     const text = readFileSync(await (await saving).path(), 'utf8');
     expect(text.match(/^kind: .*/gm)?.toSorted()).toEqual(['kind: Deployment', 'kind: Service']);
     expect(text).not.toMatch(/status:|uid:|clusterIP|managedFields|last-applied/);
@@ -179,11 +181,13 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
     mkdirSync(dirname(info.outputPath(name)), { recursive: true });
     writeFileSync(info.outputPath(name), text);
   }
+
   const editAndApply = async (word: string, ...keys: readonly string[]) => {
     await editor.getByText(word).click();
     for (const key of ['End', ...keys]) await page.keyboard.press(key);
     await terrarium.press('panels:editor.apply');
   };
+
   const expectAll = async () => {
     await expect(terrarium.object('Deployment/default/store')).toContainText('2 of 2', {
       timeout: 60_000,
@@ -192,6 +196,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
     await terrarium.type('cat store/values.yaml shop/prod/kustomization.yaml');
     await expect(terrarium.output('stdout').last()).toContainText(/replicas: 2[^]*prod-a-/);
   };
+
   await terrarium.open('?preset=single');
   await terrarium.up(['minikube']);
   await terrarium.view('apps');
@@ -253,6 +258,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
   await page.reload();
   await expectAll();
   await page.locator('[data-share]').click();
+
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');
   await page.goto(link);
@@ -261,6 +267,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
   await test.step('what no link can hold becomes a file, which can be dropped on the page', async () => {
     await terrarium.openFile('large.txt', randomBytes(200_000).toString('hex'));
     await page.locator('[data-share]').click();
+
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       terrarium.press('desk:carried.download'),
@@ -311,6 +318,7 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   await expect(page.locator('[data-carried]')).toContainText(
     /1 Secret.*fetched.*examples\/a\.yaml, s\.sh/,
   );
+
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');
   await page.goto(link);
@@ -333,6 +341,7 @@ test('a served page brings no frame, a file asks before it replaces, and a large
     'k run w --image=nginx; k wait --for=condition=Ready pod/w; k exec -i w -- tee /usr/share/nginx/html/index.html < index.html >/dev/null; k port-forward w 8080:80',
   );
   await page.getByRole('button', { name: 'Open localhost:8080 in the Browser' }).click();
+
   const frame = page.locator('[data-browser-page] iframe');
   await expect(frame).toHaveAttribute('srcdoc', /<h1>Hi<\/h1>/);
   expect(await frame.getAttribute('srcdoc')).not.toContain('<iframe');

@@ -7,6 +7,7 @@ import type { Opening } from '#session/opening.ts';
 
 test('a ten-minute run has the same hash in Node and in Chromium', async ({ page }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const history = historyOf('default');
   const node = hashInNode(history);
   expect(node).toMatch(/^[0-9a-f]{16}$/);
@@ -25,10 +26,12 @@ test("no chunk imports the worker's entry, which WebKit would run twice", () => 
 
 test('the first paint shows what the worker shows a little later', async ({ page }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const opening = JSON.parse(
     readFileSync('src/ui/generated/openings/default.json', 'utf8'),
   ) as Opening;
   await page.goto('/favicon.svg');
+
   const scene = await page.evaluate(
     ({ url, run, until }) =>
       new Promise<unknown>((resolve) => {

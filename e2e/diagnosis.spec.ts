@@ -5,6 +5,7 @@ onlyOn('desktop-en');
 
 test('a lost majority is one cause, and says what still works', async ({ terrarium, page }) => {
   await terrarium.open('?preset=ha');
+
   const health = page.locator('[data-health]');
   await expect(health).toHaveAttribute('data-health', 'well', { timeout: 60_000 });
   for (const master of ['m1-k8s', 'm3-k8s']) await page.locator(`[data-power="${master}"]`).click();
@@ -48,6 +49,7 @@ spec:
   await expect(page.locator('[data-added]')).toContainText('A StorageClass, as most clusters have');
   await page.locator('[data-list-problems]').click();
   await terrarium.speed(10);
+
   const problem = page.locator('[data-problem="Pod/default/db"][data-rule="crash-loop"]');
   await expect(problem).toContainText('superuser password is not specified', { timeout: 90_000 });
   await terrarium.speed(1);
@@ -74,12 +76,14 @@ test('a lesson has no health line, few controls, and twelve rows of terminal', a
   await expect(
     page.locator('[data-health], [data-break], [data-undo], [data-picture]'),
   ).toHaveCount(0);
+
   // The drawer appears before the terminal's code has loaded, so this starts from the input.
   const countRows = (line: HTMLElement) => {
     const bottom = line.closest('[data-drawer]')?.getBoundingClientRect().bottom ?? 0;
     const height = bottom - line.getBoundingClientRect().top;
     return height / Number.parseFloat(getComputedStyle(line).lineHeight);
   };
+
   await expect
     .poll(() => page.locator('#terminal-line').evaluate(countRows))
     .toBeGreaterThanOrEqual(12);

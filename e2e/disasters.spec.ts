@@ -25,6 +25,7 @@ test('a reload keeps the step of a disaster, and the cluster that waits behind i
   await expect(terrarium.terminal).toContainText('mine created');
   await terrarium.disaster('worker-dies');
   await terrarium.nextStep();
+
   const sentence = await page.locator('[data-sentence]').innerText();
   await terrarium.reload();
   await expect(page.locator('[data-sentence]')).toHaveText(sentence);
@@ -37,6 +38,7 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.type(

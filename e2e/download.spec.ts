@@ -21,6 +21,7 @@ test('the first answer needs no deferred code, and a retry loses nothing', async
     scripts.add(pathname);
     return route.continue();
   });
+
   const line = page.locator('#terminal-line');
   const printed = (text: string) => page.getByRole('log').getByText(text);
 
@@ -29,11 +30,13 @@ test('the first answer needs no deferred code, and a retry loses nothing', async
   await line.fill('kubectl get nodes');
   await line.press('Enter');
   await expect(printed('control-plane').first()).toBeVisible();
+
   const bytes = [...scripts].reduce((sum, path) => sum + statSync(`dist${path}.gz`).size, 0);
   expect(bytes).toBeLessThan(maxGzippedScriptBytes);
 
   const notice = page.locator('[data-kept="download"]');
   await expect(notice).toBeVisible();
+
   // A command also retries the download.
   const failedAgain = context.waitForEvent('requestfailed', (each) =>
     deferredCode.test(each.url()),

@@ -33,11 +33,14 @@ test('a drill names its cause, is watched, and its repair reaches the file', asy
   await terrarium.openFile('my.yaml', manifest);
   await terrarium.press('panels:editor.apply');
   await expect(terrarium.terminal).toContainText('service/web created');
+
   const openDrills = async () => {
     await page.locator('[data-break]').click();
     await page.getByRole('dialog').getByRole('button', { name: 'What breaks my app?' }).click();
   };
+
   await openDrills();
+
   const rollout = page.locator('[data-drill="rollout"]');
   await expect(rollout).toContainText('pods have no readiness probe', slow);
   await rollout.getByRole('button', { name: 'See the fix' }).click(slow);

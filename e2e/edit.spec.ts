@@ -100,6 +100,7 @@ test('vi, kubectl edit, and nano on a node', async ({ terrarium }) => {
   await test.step('the terminal still follows its output after an editor', async () => {
     await edit(terrarium, 'seq 200; vi x.txt; seq 1000 1200', ':q\n');
     await expect(said).toContainText('1200');
+
     const hiddenPx = (screen: Element) =>
       screen.scrollHeight - screen.scrollTop - screen.clientHeight;
     await expect.poll(() => terrarium.terminal.locator('..').evaluate(hiddenPx)).toBeLessThan(2);

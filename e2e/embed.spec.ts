@@ -22,6 +22,7 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
   );
   await page.goto(pathToFileURL(join(folder, 'index.html')).href);
   rmSync(folder, { recursive: true });
+
   const frame = (id: string) => page.frameLocator(`#${id} iframe`);
   const stateOf = (id: string) =>
     page.locator(`#${id}`).evaluate((scene: TerrariumScene) => {
@@ -86,6 +87,7 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
     });
     // A third-party frame may be denied storage anyway. Here it would be allowed.
     await terrarium.open('?embed=v1&lesson=declare');
+
     const card = page.locator('[data-lesson-phase="running"]');
     await expect(card).toBeVisible({ timeout: 60_000 });
     expect(

@@ -50,6 +50,7 @@ async function call<T>(path: string, body?: object): Promise<T> {
   if (!response.ok) throw new Error(`${path}: ${JSON.stringify(value)}`);
   return value;
 }
+
 const evaluate = (expression: string) =>
   call('/execute/sync', { script: `return ${expression}`, args: [] });
 const eventually = (expression: string) => expect.poll(() => evaluate(expression), expression);
@@ -59,8 +60,10 @@ const find = async (value: string) =>
 /** Runs in the page. Whether the element stays in place for a moment, with nothing on top of it. */
 async function isClickable(element: Element): Promise<boolean> {
   element.scrollIntoView({ block: 'nearest' });
+
   const before = element.getBoundingClientRect();
   await new Promise((resolve) => setTimeout(() => requestAnimationFrame(resolve), 200));
+
   const { x, y, width, height } = element.getBoundingClientRect();
   const top = document.elementFromPoint(x + width / 2, y + height / 2);
   return x === before.x && y === before.y && element.contains(top);
@@ -71,11 +74,13 @@ async function clickWhenReady(using: string, value: string): Promise<void> {
   let element = {};
   await expect(async () => {
     element = await call<object>('/element', { using, value });
+
     const script = `return (${isClickable})(arguments[0])`;
     expect(await call('/execute/sync', { script, args: [element] }), value).toBe(true);
   }).toPass({ timeout: 90_000 });
   await call(`/element/${Object.values(element)[0]}/click`, {});
 }
+
 const click = (selector: string) => clickWhenReady('css selector', selector);
 const press = (label: string) =>
   clickWhenReady('xpath', `//*[self::button or @role="menuitem"][normalize-space()="${label}"]`);
@@ -87,6 +92,7 @@ async function openTerminal(): Promise<void> {
   // A page from the back/forward cache is inert until it has reloaded, which can interrupt a script.
   const isReady = `document.querySelector('body:not([inert]) [data-run="live"]') !== null`;
   await expect.poll(() => evaluate(isReady).catch(() => false)).toBe(true);
+
   const isOpen = await evaluate(
     `[...document.querySelectorAll('[aria-pressed="true"]')].some((each) => each.innerText.trim() === 'Terminal')`,
   );
@@ -117,6 +123,7 @@ async function returnTo(address: string): Promise<void> {
 
 test.beforeEach(async () => {
   url = `http://127.0.0.1:${port}`;
+
   const { needs, driver, options } = engines[test.info().project.name as keyof typeof engines];
   for (const program of needs)
     expect(spawnSync('which', [program]).status, `${program} must be installed`).toBe(0);
@@ -126,6 +133,7 @@ test.beforeEach(async () => {
     stdio: 'ignore',
   }).pid;
   await expect(() => call('/status')).toPass();
+
   const capabilities = {
     alwaysMatch: { ...options, timeouts: { script: 280_000, implicit: 90_000 } },
   };
@@ -186,6 +194,7 @@ test('a returning visitor exports a story as a styled PNG', async ({ baseURL }, 
   await press(panels.share.picture);
   await click('[data-save="png"]:enabled');
   await eventually('window.exported?.naturalWidth ?? 0').toBeGreaterThan(0);
+
   const { png, ...image } = (await evaluate(`(() => {
     const { width, height } = exported;
     const canvas = Object.assign(document.createElement('canvas'), { width, height });
@@ -217,6 +226,7 @@ test('three scenes in an article play, pause off-screen, and leave its focus and
     readFileSync('e2e/scenes.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`) + listen,
   );
   await call('/url', { url: pathToFileURL(file).href });
+
   const place = '[document.activeElement.id, scrollY]';
   // An element's id is a global variable.
   await evaluate('next.focus({ preventScroll: true })');
@@ -228,6 +238,7 @@ test('three scenes in an article play, pause off-screen, and leave its focus and
   await evaluate('end.scrollIntoView()');
   await eventually('states.story.playing').toBe(false);
   await click('#end');
+
   const before = await evaluate(place);
   await eventually('document.querySelector("output").value').toMatch(/^Done: /);
   await evaluate('lesson.play()');

@@ -16,6 +16,7 @@ async function page(
     .getByRole('tab', { name: terrarium.t(`etcd:page.${name}`), exact: true })
     .click();
 }
+
 const meter = (terrarium: Terrarium) => terrarium.page.locator('[data-majority]');
 const leader = (terrarium: Terrarium) =>
   terrarium.page.locator(
@@ -33,6 +34,7 @@ test.describe('etcd by hand', () => {
     await terrarium.up([...masters, ...workers]);
     await page(terrarium, 'members');
     await expect(meter(terrarium)).toHaveAttribute('data-majority', 'safe');
+
     const first = (await leader(terrarium).getAttribute('data-member')) ?? '';
     await terrarium.actAndGoOn(`process:${first}/etcd`, 'menu.freeze');
     await expect(leader(terrarium)).not.toHaveAttribute('data-member', first, { timeout: 20_000 });
@@ -43,11 +45,13 @@ test.describe('etcd by hand', () => {
     // Draw a cut between the first and second control plane nodes. One side loses quorum and
     // reports it.
     await terrarium.press('etcd:cut.draw');
+
     const [left, right] = [
       await terrarium.machine('m1-k8s').boundingBox(),
       await terrarium.machine('m2-k8s').boundingBox(),
     ];
     if (left === null || right === null) throw new Error('the masters are not drawn');
+
     const x = (left.x + left.width + right.x) / 2;
     await tab.mouse.move(x, left.y - 4);
     await tab.mouse.down();
@@ -64,6 +68,7 @@ test.describe('etcd by hand', () => {
 
     await page(terrarium, 'messages');
     await terrarium.press('etcd:messages.next');
+
     const messages = tab.locator('[data-etcd-panel] [data-message]');
     await expect(messages).not.toHaveCount(0);
     // The list is refreshed whenever the shown time changes, so identify the dropped message by its
@@ -94,11 +99,14 @@ test.describe('etcd by hand', () => {
       await expect(async () =>
         expect(await terrarium.output('stdout').count()).toBeGreaterThan(seen),
       ).toPass({ timeout: 10_000 });
+
       return ((await terrarium.output('stdout').last().textContent()) ?? '').split('_')[0] ?? '';
     };
+
     // Looking for a message paused the cluster.
     await terrarium.press('page:time.play');
     await terrarium.speed(10);
+
     const scheduler = await holder();
     expect(masters).toContain(scheduler);
     await terrarium.actAndGoOn(`process:${scheduler}/kube-scheduler`, 'menu.freeze');
@@ -170,6 +178,7 @@ test.describe('etcd by hand', () => {
     await terrarium.up();
     await terrarium.speed(10);
     await page(terrarium, 'recovery');
+
     const step = (name: string) => tab.locator(`[data-step="${name}"]`).getByRole('button');
     await step('save').click();
     await expect(terrarium.terminal).toContainText('Snapshot saved at /root/backup.db', {

@@ -23,6 +23,7 @@ test('each command gets its close-up, in a panel that stays in place @everywhere
     'kubectl create deploy web --image=nginx --replicas=3 && kubectl expose deploy web --port=80 && kubectl rollout status deploy web && sleep 2 && echo up-$?',
   );
   await expect(terrarium.terminal).toContainText('up-0');
+
   const closeUp = page.locator('[data-story] [data-closeup]');
   for (const [index, [line, expected, firstRowStep]] of commands.entries()) {
     await terrarium.type(line);
@@ -30,12 +31,15 @@ test('each command gets its close-up, in a panel that stays in place @everywhere
       .locator('[data-explain]')
       .nth(index + 1)
       .click();
+
     const shown: (string | null)[] = [];
     const places = new Set<string>();
     await terrarium.readStory(async (sentence) => {
       shown.push(await closeUp.getAttribute('data-closeup'));
+
       const checks = shown.at(-1) === expected ? [findIllegible, findClipped] : [findClipped];
       await expectLegible(page, checks, sentence);
+
       const { x, width } = (await page.locator('[data-story]').boundingBox()) ?? {};
       places.add(`${x} ${width}`);
     });

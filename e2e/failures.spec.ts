@@ -16,6 +16,7 @@ test('a missing chunk of a tool or a dialog is named, and comes with the next tr
   await terrarium.up(['m-k8s']);
 
   await page.keyboard.press('Shift+Slash');
+
   const dialog = page.locator('[data-failed="dialog"]');
   await expect(dialog).toContainText(notLoaded('dialog'));
   await expect(terrarium.machine('m-k8s')).toBeVisible();
@@ -23,10 +24,12 @@ test('a missing chunk of a tool or a dialog is named, and comes with the next tr
   await expect(dialog).toHaveCount(0);
 
   await terrarium.panel('terminal');
+
   const terminal = page.locator('[data-failed="terminal"]');
   await expect(terminal).toContainText(notLoaded('terminal'));
 
   await page.unroute(chunks);
+
   const reloaded = page.waitForEvent('load');
   await terminal.getByRole('button', { name: terrarium.t('failure.reload') }).click();
   await reloaded;
@@ -49,6 +52,7 @@ test('a tool that crashes shows the error, and starts again without a reload', a
   await terrarium.open();
   await terrarium.up(['m-k8s']);
   await terrarium.panel('etcd');
+
   const failure = page.locator('[data-failed="etcd"]');
   await expect(failure).toContainText(terrarium.t('failure.crashed', { part: 'etcd' }));
   await expect(failure).toContainText('planted');

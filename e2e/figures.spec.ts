@@ -23,6 +23,7 @@ async function openPage(page: Page, baseURL: string | undefined, body: string): 
 async function frameOf(element: Locator): Promise<Frame> {
   await element.scrollIntoViewIfNeeded();
   await element.locator('iframe').contentFrame().locator('main, [role="alert"]').waitFor();
+
   const frame = await (await element.locator('iframe').elementHandle())?.contentFrame();
   if (!frame) throw new Error('the figure has no frame');
   return frame;
@@ -40,10 +41,12 @@ for (const [place, name] of figureNames.entries())
     page.setDefaultTimeout(60_000);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, baseURL, `<terrarium-scene figure="${name}"></terrarium-scene>`);
+
     const frame = await frameOf(page.locator('terrarium-scene'));
     await expect(frame.locator(`[data-closeup="${name}"]`)).toBeVisible();
     expect(page.workers(), 'the first picture is recorded').toEqual([]);
     await expectLegible(frame, [smallTexts, findIllegible], 'at its start');
+
     // figures.test.ts checks what each control does. On a phone, only check the main one.
     const { buttons = [], settings = [] } = figureNamed(name);
     const uses = async (what: string, act: () => Promise<void>) => {
@@ -52,6 +55,7 @@ for (const [place, name] of figureNames.entries())
       await expect.poll(() => pictureOf(frame), what).not.toBe(before);
       await expectLegible(frame, [smallTexts, findIllegible], `after ${what}`);
     };
+
     const main = buttons.find(({ isPrimary }) => isPrimary === true);
     const press = (id: string) => frame.locator(`[data-button="${id}"]`).click();
     for (const setting of terrarium.phone ? [] : settings) {
@@ -62,6 +66,7 @@ for (const [place, name] of figureNames.entries())
         if (setting.change !== 'restart' && main !== undefined) await press(main.id);
       });
     }
+
     const others = terrarium.phone ? [] : buttons.filter((each) => each !== main);
     for (const { id } of main === undefined ? others : [main, ...others])
       await uses(id, () => press(id));
@@ -80,8 +85,10 @@ test('at most two figures simulate, and one that was stopped goes on where it wa
 }) => {
   const { page } = terrarium;
   await page.setViewportSize({ width: 800, height: 1800 });
+
   const scene = '<terrarium-scene figure="loop"></terrarium-scene>';
   await openPage(page, baseURL, `${scene.repeat(3)}<p style="height: 4000px">`);
+
   const frames = [];
   for (const element of await page.locator('terrarium-scene').all()) {
     const frame = await frameOf(element);
@@ -89,7 +96,9 @@ test('at most two figures simulate, and one that was stopped goes on where it wa
     await frame.getByRole('button', { name: 'Increase replicas' }).click();
     await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(4);
   }
+
   await expect.poll(() => page.workers().length).toBe(2);
+
   const first = frames[0] as Frame;
   const pods = await first.locator('[data-pod] b').allInnerTexts();
   await first.locator('[data-pod]').first().click();
@@ -114,6 +123,7 @@ test("an author's own attributes start from a poster, and wrong ones are explain
      </script></terrarium-scene>
      <terrarium-scene figure="election" members="8"></terrarium-scene>`,
   );
+
   const scenes = page.locator('terrarium-scene');
   for (const [at, text] of ['e7', 'wait-for-the-database'].entries()) {
     const frame = await frameOf(scenes.nth(at));
@@ -121,6 +131,7 @@ test("an author's own attributes start from a poster, and wrong ones are explain
     await expect(frame.locator('[data-closeup]')).toContainText(text);
     await expectLegible(frame, [smallTexts, findIllegible], text);
   }
+
   const wrong = await frameOf(scenes.nth(2));
   await expect(wrong.getByRole('alert')).toHaveText(/members="8" is not one of 1, 2/);
 });
@@ -143,6 +154,7 @@ test('the article has every figure, in both languages', async ({ terrarium }) =>
       'content',
       await terrarium.page.title(),
     );
+
     const scenes = terrarium.page.locator('terrarium-scene');
     const names = await scenes.evaluateAll((all) => all.map((each) => each.getAttribute('figure')));
     expect(new Set(names)).toEqual(new Set(figureNames));

@@ -29,6 +29,7 @@ for (const choice of ['apply', 'lessons'] as const)
         if (button === null) requestAnimationFrame(press);
         else button.click();
       };
+
       press();
     }, `[data-choice="${choice}"]`);
     await terrarium.open();
@@ -43,6 +44,7 @@ test('one command is followed from its first to its last step by Next alone, and
   const { page } = terrarium;
   await terrarium.open();
   await page.locator('[data-choice="apply"]').click();
+
   const named = new Set<string>();
   const places: number[] = [];
   const told = await terrarium.readStory(async (sentence) => {
@@ -53,6 +55,7 @@ test('one command is followed from its first to its last step by Next alone, and
         await expect(page.locator(selector + lit).first(), sentence).toBeVisible();
       named.add(selector);
     }
+
     places.push((await terrarium.next.boundingBox())?.x ?? 0);
   });
   expect(named.size, 'the story names every actor').toBe(actors.length);
@@ -81,6 +84,7 @@ test('after the first story: a hasty Next deletes nothing, a short name is expla
     }).observe(document.body, { childList: true, subtree: true });
   });
   await terrarium.readStory();
+
   const short = /nginx-\w+/.exec(await page.locator('[data-offer]').innerText())?.[0];
   await terrarium.type(`kubectl get pod ${short}`);
   await expect(page.locator('[data-terminal] p[role="status"]')).toContainText(/nginx-\w+-\w+/);
@@ -123,6 +127,7 @@ test('the past is seen on the line of time, acting there discards what came late
   await terrarium.picture();
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(2, { timeout: 60_000 });
   await terrarium.press('page:time.pause');
+
   const scrub = page.getByRole('slider', { name: terrarium.t('timeline.scrub') });
   await scrub.focus();
   await scrub.press('Home');

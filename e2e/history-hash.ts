@@ -22,6 +22,7 @@ export function hashInNode({ run, untilMs }: History): string {
     String(run.seed),
     String(untilMs),
   ];
+
   return execFileSync('node', args, { encoding: 'utf8' }).trim();
 }
 

@@ -5,6 +5,7 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+
   const { page } = terrarium;
   const item = (name: string | RegExp) => page.getByRole('menuitem', { name }).first();
   await terrarium.open();
@@ -66,6 +67,7 @@ test('a node of a large cluster is a cell that can be inspected and powered off 
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   await terrarium.open('?nodes=70');
   await terrarium.machine('w66-k8s').click();
+
   const inspector = terrarium.page.locator('[data-inspector]');
   await inspector.getByRole('button', { name: 'Power off' }).click();
   await expect(terrarium.page.locator('[data-story] h2')).toContainText('w66');
@@ -75,15 +77,18 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+
   const { page } = terrarium;
   const policy =
     '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}';
   await terrarium.open();
   await terrarium.type(`echo '${policy}' | kubectl apply -f -; kubectl run web --image=nginx`);
+
   const pod = terrarium.pods('ready', 'default/web');
   const node = await pod.getAttribute('data-node');
   await terrarium.choose('NetworkPolicy/default/deny-all');
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(1);
+
   const card = page.locator('[data-inspector]');
   await expect(card).toContainText(
     'It selects all pods in namespace default. It allows no incoming connections.',
@@ -121,6 +126,7 @@ test('a stand-in is told to fail, and a registry shows its missing images', asyn
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
+
   const { page } = terrarium;
   const card = page.locator('[data-inspector]');
   await terrarium.open();

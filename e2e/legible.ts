@@ -34,8 +34,10 @@ export function smallTexts(): string[] {
       null
     )
       continue;
+
     const range = document.createRange();
     range.selectNodeContents(node);
+
     const box = range.getBoundingClientRect();
     if (
       box.width < 2 ||
@@ -45,12 +47,14 @@ export function smallTexts(): string[] {
       box.left > innerWidth
     )
       continue;
+
     // Only the picture is zoomed.
     const zoomed = element.closest('.react-flow__viewport');
     const scale = zoomed === null ? 1 : new DOMMatrix(getComputedStyle(zoomed).transform).a;
     const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
     if (size < least - 0.05) found.add(`${size.toFixed(1)} px: ${text.slice(0, 40)}`);
   }
+
   return [...found];
 }
 
@@ -61,6 +65,7 @@ export function overlappingLabels(): string[] {
     document.querySelector('#cluster') ?? document.body,
     NodeFilter.SHOW_TEXT,
   );
+
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const element = node.parentElement;
     const text = (node.textContent ?? '').trim();
@@ -71,10 +76,13 @@ export function overlappingLabels(): string[] {
     )
       continue;
     if (element.closest('.visually-hidden') !== null) continue;
+
     const range = document.createRange();
     range.selectNodeContents(node);
+
     const box = range.getBoundingClientRect();
     if (box.width < 2 || box.height < 2) continue;
+
     const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
     // Another part of the page may cover it, in which case it isn't visible there.
     if (top === null || !(element.contains(top) || top.contains(element))) continue;
@@ -87,6 +95,7 @@ export function overlappingLabels(): string[] {
     // One box per line: the bounds of wrapped text also enclose the words before it.
     for (const line of range.getClientRects()) labels.push({ text, node, box: line });
   }
+
   const found: string[] = [];
   labels.forEach((a, at) => {
     for (const b of labels.slice(at + 1)) {
@@ -95,6 +104,7 @@ export function overlappingLabels(): string[] {
       if (a.node !== b.node && across > 2 && down > 3) found.push(`"${a.text}" and "${b.text}"`);
     }
   });
+
   return found;
 }
 
@@ -105,6 +115,7 @@ export function cutWords(): string[] {
     document.querySelector('#cluster .react-flow__viewport') ?? document.body,
     NodeFilter.SHOW_TEXT,
   );
+
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const range = document.createRange();
     const holder = node.parentElement?.closest('button, [data-object]');
@@ -112,6 +123,7 @@ export function cutWords(): string[] {
     for (const { 0: word, index } of (node.textContent ?? '').matchAll(/\S+/g)) {
       range.setStart(node, index);
       range.setEnd(node, index + word.length);
+
       const { left, right } = range.getBoundingClientRect();
       const clips = [holder, node.parentElement].flatMap((each) =>
         each === holder || (each && getComputedStyle(each).overflowX !== 'visible')
@@ -125,6 +137,7 @@ export function cutWords(): string[] {
         found.add(word);
     }
   }
+
   return [...found];
 }
 
@@ -159,6 +172,7 @@ export function collisions(): string[] {
     const points = Array.from({ length: Math.ceil(path.getTotalLength() / 6) }, (_, at) =>
       path.getPointAtLength(6 * at).matrixTransform(path.getScreenCTM() ?? undefined),
     );
+
     return shapes
       .filter(({ refs }) => !wire.split(' > ').some((end) => refs.includes(end)))
       .filter(({ box }) =>
@@ -169,6 +183,7 @@ export function collisions(): string[] {
       )
       .map(({ name }) => `${wire} runs through ${name}`);
   });
+
   return [...covered, ...crossed];
 }
 
@@ -176,6 +191,7 @@ export function collisions(): string[] {
 export function findIllegible(): string[] {
   const closeUp = document.querySelector('[data-closeup]');
   if (closeUp === null) return ['there is no close-up'];
+
   const found = new Set<string>();
   const words: { readonly word: string; readonly box: DOMRect }[] = [];
   const walker = document.createTreeWalker(closeUp, NodeFilter.SHOW_TEXT);
@@ -183,6 +199,7 @@ export function findIllegible(): string[] {
     const parent = node.parentElement;
     if (!parent?.checkVisibility({ visibilityProperty: true })) continue;
     if (parent.closest('.visually-hidden') !== null) continue;
+
     const clips = [closeUp.getBoundingClientRect()];
     for (let each: Element | null = parent; each && each !== closeUp; each = each.parentElement)
       if (getComputedStyle(each).overflowX === 'hidden') clips.push(each.getBoundingClientRect());
@@ -191,6 +208,7 @@ export function findIllegible(): string[] {
     for (const { 0: word, index } of (node.textContent ?? '').matchAll(/[^\s/.:-]+/g)) {
       range.setStart(node, index);
       range.setEnd(node, index + word.length);
+
       const box = range.getBoundingClientRect();
       if (range.getClientRects().length > 1) found.add(`"${word}" is broken`);
       else words.push({ word, box });
@@ -198,12 +216,14 @@ export function findIllegible(): string[] {
         found.add(`"${word}" is cut`);
     }
   }
+
   for (const [at, a] of words.entries())
     for (const b of words.slice(at + 1)) {
       const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
       const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
       if (across > 2 && down > 4) found.add(`"${a.word}" covers "${b.word}"`);
     }
+
   return [...found];
 }
 
@@ -211,6 +231,7 @@ export function findIllegible(): string[] {
 export function findClipped(): string[] {
   const panel = document.querySelector('[data-story] [data-closeup]')?.parentElement;
   if (!panel) return ['there is no close-up'];
+
   const hiddenPx = panel.scrollHeight - panel.clientHeight;
   return hiddenPx > 1 ? [`${hiddenPx} px are hidden`] : [];
 }

@@ -30,6 +30,7 @@ async function findTarget(pressed: readonly string[]): Promise<Target | 'finishe
     if (card?.dataset['lessonPhase'] === 'finished') return 'finished';
     if (performance.now() - began > 60_000)
       throw new Error(`stuck after ${pressed.at(-1)}:\n${card?.innerText}`);
+
     const step = card?.querySelector<HTMLElement>('[data-step]')?.dataset['step'];
     for (const selector of [
       '[data-next]',
@@ -46,6 +47,7 @@ async function findTarget(pressed: readonly string[]): Promise<Target | 'finishe
       )
         continue;
       if (button.closest('footer') === null) button.scrollIntoView({ block: 'nearest' });
+
       const box = button.getBoundingClientRect();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
       if (button.contains(document.elementFromPoint(x, y))) return { key, x, y };
@@ -98,6 +100,7 @@ test.describe('played', { tag: '@lessons' }, () => {
           "a story takes the place of a finished lesson's card",
         ).toHaveCount(0);
       }
+
       expect([...shared.errors, ...shared.foreign]).toEqual([]);
     });
 });
@@ -162,6 +165,7 @@ test.describe('by hand', () => {
     await terrarium.open('#lesson=declare');
     await page.locator('[data-option]').first().click();
     await taken(page, 'declare').locator('[data-next]:enabled').click();
+
     const deleteAndReload = async (count: number) => {
       await page.locator('[data-step="delete"]').waitFor();
       await terrarium.type(`kubectl delete $(kubectl get pods -o name | head -${count})`);
@@ -174,6 +178,7 @@ test.describe('by hand', () => {
       await expect(terrarium.terminal).toContainText('deleted', { timeout: 30_000 });
       await terrarium.picture();
     };
+
     await deleteAndReload(1);
     await page.locator('[data-restart-step]').click();
     await page.waitForFunction(
@@ -289,11 +294,14 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 60_000 });
     await playToEnd(terrarium);
     await expect(page.locator('[data-result]')).toContainText(terrarium.t('lesson:onCall.blind'));
+
     const milestones = page.locator('[data-milestone]');
     await expect(milestones).toHaveCount(5);
     await expect(page.locator('[data-milestone="mended"]')).toContainText('delete networkpolicy');
+
     const night = await milestones.allTextContents();
     await terrarium.press('lesson:onCall.copyReplay');
+
     const link = await page
       .getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') })
       .inputValue();
@@ -327,17 +335,21 @@ test.describe('by hand', () => {
     await expect(terrarium.output('stdout').last()).toContainText('42');
     await terrarium.picture();
     await terrarium.press('lesson:write.finish');
+
     const text = page.getByRole('textbox', { name: `${terrarium.language}.md` });
     const html = '<img src=x onerror=alert(1)>';
     const intro = `${html} password=hunter2`;
     await text.fill(
       (await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), intro),
     );
+
     const handOn = async (button: string) => {
       await terrarium.press(button);
       await page.locator('[data-answer="yes"]').click();
     };
+
     await expect(page.locator('[data-preview]')).toContainText(html);
+
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       handOn('lesson:write.download'),
@@ -350,6 +362,7 @@ test.describe('by hand', () => {
     );
     expect(JSON.stringify(parseLesson(files).value)).toContain(html);
     await handOn('lesson:write.copy');
+
     const link = await page
       .getByRole('textbox', { name: terrarium.t('lesson:write.copy') })
       .inputValue();

@@ -29,6 +29,7 @@ test('a shared link opens the same run at the same moment', async ({
   await terrarium.press('page:time.pause');
   if (terrarium.phone) await terrarium.tab('more');
   await terrarium.press('header.share');
+
   const link = await page.locator('[data-share-text="link"]').inputValue();
   expect(link.startsWith(`${baseURL}/#run=`)).toBe(true);
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
@@ -38,6 +39,7 @@ test('a shared link opens the same run at the same moment', async ({
   await page.keyboard.press('Escape');
   await terrarium.picture();
   await expect(terrarium.pods('ready', 'default/shared-')).toHaveCount(2);
+
   const now = await page.locator('[data-clock]').textContent();
   const names = await terrarium
     .pods('ready', 'default/shared-')
@@ -61,6 +63,7 @@ test('a simulated seed opens at the moment that its link names, with everything 
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const told = execFileSync(
     'node',
     [
@@ -81,6 +84,7 @@ test('a simulated seed opens at the moment that its link names, with everything 
   await terrarium.open(link);
   // It stops at the end of a run without violations, with everything healed.
   await terrarium.up();
+
   const [, minutes, seconds] =
     /(\d+):([\d.]+)$/.exec((await terrarium.clock.textContent()) ?? '') ?? [];
   // The clock truncates to whole seconds, but the printed line rounds.
@@ -110,6 +114,7 @@ test('a link in the address of the open page opens there; one that cannot be ope
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
+
   const follow = (linked: LinkedRun) =>
     page.evaluate((hash) => void (location.hash = hash), `#run=${encodeLink(linked)}`);
   const run = newRun('single');
@@ -142,6 +147,7 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const { page } = terrarium;
   const notice = page.locator('[data-link-notice]');
   const subtitle = page.locator('[data-subtitle]');
@@ -156,6 +162,7 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   await terrarium.up(['minikube']);
   await expect(subtitle).toHaveAttribute('data-at', '3');
   await terrarium.press('header.share');
+
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
   await expect(page.locator('[data-share-text="embed"]')).toHaveValue(
@@ -186,6 +193,7 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   await terrarium.open(committedEmbed);
   await expect(subtitle).toHaveAttribute('data-at', /^[1-9]/, { timeout: 60_000 });
   await expect(notice).toHaveCount(0);
+
   const incident = `#replay=all-green,own,${older},paged:35000:0,recovered:36000:0`;
 
   await terrarium.open(incident);
@@ -200,6 +208,7 @@ test('a long replay can be cancelled, an unattended page pauses, and a copy has 
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const { page } = terrarium;
   await page.clock.install();
   await terrarium.open(`#run=${encodeLink({ run: webRun, momentMs: 6 * 86_400_000 })}`);
@@ -218,6 +227,7 @@ test('a long replay can be cancelled, an unattended page pauses, and a copy has 
     await page.clock.fastForward(60_000);
     await page.waitForTimeout(100);
   }
+
   await expect(page.locator('[data-unattended]')).toBeVisible();
   await expect(
     page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true }),
@@ -246,6 +256,7 @@ test('Share waits for a cluster that is still loading', async ({ terrarium, page
   );
   await expect(page.locator('[data-progress]')).toBeVisible();
   await page.locator('[data-share]').click();
+
   const link = await page.locator('[data-share-text="link"]').inputValue();
   const { run, momentMs = 0 } = decodeLink(link.split('#run=')[1] ?? '').value ?? {};
   expect([run?.preset, momentMs >= 600_000]).toEqual(['ha', true]);

@@ -46,6 +46,7 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
     await terrarium.panel('browser');
     await page.locator('[data-traffic-target]').first().selectOption({ index: 0 });
     await terrarium.press('traffic.start');
+
     const outcome = page.locator('[data-traffic-outcome]').first();
     await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered', { timeout: 60_000 });
     await terrarium.actAndGoOn('machine:w2-k8s', 'menu.powerOff');
@@ -108,12 +109,15 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   await terrarium.panel('browser');
   await page.locator('[data-traffic-target]').first().selectOption({ index: 0 });
   await terrarium.press('traffic.start');
+
   const outcome = page.locator('[data-traffic-outcome]').first();
   await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered', { timeout: 60_000 });
 
   await terrarium.picture();
+
   const leader = page.locator('[data-thing*="/etcd"][data-look="leads"]');
   await expect(leader).toHaveCount(1);
+
   const first =
     /process:(m\d-k8s)/.exec((await leader.getAttribute('data-thing')) ?? '')?.[1] ?? '';
   const [second = '', third = ''] = masters.filter((name) => name !== first);
@@ -134,6 +138,7 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
     );
     await terrarium.actAndGoOn(`machine:${third}`, 'menu.powerOff');
     await terrarium.speed(500);
+
     const minute = (text: string | null): string => /\d+:\d+/.exec(text ?? '')?.[0] ?? '';
     const before = minute(await terrarium.clock.textContent());
     await expect

@@ -31,6 +31,7 @@ function linkTo(name: string): string {
       command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: read(name) },
     },
   ] as const;
+
   return encodeLink({
     run: { ...newRun('default'), equipped: true, inputs },
     momentMs: 100_000,
@@ -66,6 +67,7 @@ for (const name of names)
           animations: 'disabled',
         });
       }
+
       await expectLegible(page, [smallTexts, overlappingLabels, cutWords, collisions], screen);
     };
 
@@ -87,10 +89,12 @@ for (const name of names)
         await page.locator('[data-inspector]').press('Escape');
         await showTerminal(false);
       }
+
       await page.setViewportSize({ width: 1440, height: 900 });
       await showTerminal(false);
       await page.locator('[data-language]').click();
     }
+
     await terrarium.view('machines');
     await look('machines');
   });

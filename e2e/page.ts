@@ -86,8 +86,10 @@ export class Terrarium {
    */
   async speed(times: 1 | 5 | 10 | 50 | 100 | 500): Promise<void> {
     await this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+
     const shown = async () =>
       Number(await this.page.locator('[data-run]').getAttribute('data-speed'));
+
     for (let at = await shown(); at !== times; at = await shown()) {
       await this.page.keyboard.press(at < times ? 'BracketRight' : 'BracketLeft');
       await expect.poll(shown).not.toBe(at);
@@ -109,6 +111,7 @@ export class Terrarium {
     await expect(this.page.locator('body:not([inert]) [data-run]').first()).toBeAttached();
     if (this.phone && (name === 'terminal' || name === 'files')) return this.tab(name);
     if (this.phone) await this.tab('more');
+
     const button = this.page.getByRole('button', {
       name: this.t(`page:dock.${name}`),
       exact: true,
@@ -159,11 +162,14 @@ export class Terrarium {
    */
   async act(elementId: string, item: string): Promise<void> {
     await this.picture();
+
     const target = this.element(elementId);
     if (this.phone) {
       await target.tap();
+
       const inspector = this.page.locator('[data-inspector]');
       await inspector.waitFor();
+
       const button = inspector.getByRole('button', { name: this.t(item), exact: true });
       if (await button.isVisible()) return button.tap();
       await this.page.locator('[data-act]').click();
@@ -183,6 +189,7 @@ export class Terrarium {
   /** Switches the terminal to this machine. */
   async on(machine: string): Promise<void> {
     await this.panel('terminal');
+
     const tab = this.page
       .getByRole('group', { name: this.t('desk:terminal.tabs') })
       .getByRole('button', { name: machine, exact: true });
@@ -193,6 +200,7 @@ export class Terrarium {
   }
   async type(line: string): Promise<void> {
     await this.panel('terminal');
+
     const input = this.page.locator('#terminal-line');
     await input.fill(line);
     await input.press('Enter');
@@ -243,6 +251,7 @@ export class Terrarium {
   /** Closes the story that an action opened, which resumes the cluster. */
   async leaveStory(): Promise<void> {
     await this.picture();
+
     const close = this.page
       .locator('[data-subtitle]')
       .getByRole('button', { name: this.t('page:story.leave') });
@@ -254,6 +263,7 @@ export class Terrarium {
   async nextStep(): Promise<void> {
     const subtitle = this.page.locator('[data-subtitle]');
     await expect(this.next).toBeEnabled({ timeout: 60_000 });
+
     const before = (await subtitle.getAttribute('data-at')) ?? '';
     await (this.phone ? this.next.tap() : this.next.click());
     await expect(subtitle).not.toHaveAttribute('data-at', before, { timeout: 60_000 });
@@ -271,6 +281,7 @@ export class Terrarium {
       await check?.(sentence);
       await this.nextStep();
     }
+
     return sentences;
   }
   /** Starts a built-in disaster from its menu, and waits for its first sentence. */
@@ -318,4 +329,5 @@ export function onlyOn(...projects: readonly string[]): void {
     test.skip(!projects.includes(info.project.name), 'runs on other sizes'),
   );
 }
+
 export { expect };

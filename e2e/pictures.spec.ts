@@ -18,10 +18,12 @@ async function saveAndReopen(
 ): Promise<void> {
   const { page } = terrarium;
   await terrarium.open('?story=worker-dies&step=2');
+
   const subtitle = page.locator('[data-subtitle]');
   await expect(subtitle).toHaveAttribute('data-at', '2', { timeout: 60_000 });
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
+
   const save = async (format: string) => {
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -31,6 +33,7 @@ async function saveAndReopen(
     await download.saveAs(path);
     return readFileSync(path);
   };
+
   const files = new Map<keyof typeof types, Buffer>();
   for (const format of formats) files.set(format, await save(format));
   if (files.has('animated')) {
@@ -44,6 +47,7 @@ async function saveAndReopen(
       async (src) => {
         const image = Object.assign(new Image(), { src });
         await image.decode();
+
         const [, mime = '', base64 = ''] = /^data:(.*);base64,(.*)$/.exec(src) ?? [];
         const content = Uint8Array.from(atob(base64), (each) => each.charCodeAt(0));
         const dataTransfer = new DataTransfer();

@@ -113,6 +113,7 @@ test(
     ).toBeVisible();
     await page.locator('[data-hand-in="ask"]').click();
     await page.locator('[data-hand-in="now"]').click();
+
     const percent = await page
       .locator('[data-score]')
       .getAttribute('data-score', { timeout: 60_000 });
@@ -130,6 +131,7 @@ test(
     await page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
     await page.getByRole('tab', { name: terrarium.t('panels:class.handIn') }).click();
     await page.getByRole('textbox', { name: terrarium.t('panels:class.name') }).fill('Mina');
+
     const report = await page.locator('[data-share-text="report"]').inputValue();
     await page.getByRole('tab', { name: terrarium.t('panels:class.collect') }).click();
     await page.getByRole('textbox', { name: terrarium.t('panels:class.paste') }).fill(report);
@@ -144,6 +146,7 @@ test(
     await terrarium.open(`#task=ckad-short:${second.seed}`);
     await page.locator('[data-assigned] [data-lesson="ckad-short"]').click();
     await page.locator('[data-step]').waitFor();
+
     // The ConfigMap and the Secret meet one of the task's three goals.
     const { value: task } = parseLesson(filesOf('settings-from-outside'), second.taskSeed);
     const lines = task?.steps[0]?.solution.flatMap((each) => (each.do === 'run' ? each.line : []));

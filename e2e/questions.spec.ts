@@ -19,6 +19,7 @@ test('a run is shown beside one without its fault @long', async ({ terrarium, pa
     timeout: 90_000,
   });
   await expect(page.locator('[data-difference="readyPods web"]')).toContainText('6 instead of 4');
+
   const worker = (run: string) =>
     page
       .frameLocator(`[title="${terrarium.t(`panels:ask.${run}`)}"]`)
@@ -39,6 +40,7 @@ test('a form or a typed question finds the moment a node was lost', async ({ ter
     .getByRole('combobox', { name: terrarium.t('panels:ask.count') })
     .selectOption({ label: 'Ready nodes' });
   await page.getByRole('spinbutton').fill('3');
+
   const jump = page.locator('[data-jump]').last();
   const time = /02:\d\d/.exec(await jump.innerText())?.[0] ?? 'no time after the grace period';
   const question = page.getByRole('textbox', { name: terrarium.t('panels:ask.question') });

@@ -24,15 +24,18 @@ async function make(terrarium: Terrarium, name: string): Promise<void> {
   await terrarium.type(`kubectl create ns ${name}`);
   await expect(terrarium.terminal).toContainText(`namespace/${name} created`);
 }
+
 async function expectWork(terrarium: Terrarium, name: string): Promise<void> {
   await terrarium.panel('terminal');
   await expect(terrarium.terminal).toContainText(`kubectl create ns ${name}`);
 }
+
 async function myClusters(terrarium: Terrarium): Promise<Locator> {
   await terrarium.page.locator('[data-more]').click();
   await terrarium.page.getByRole('menuitem', { name: terrarium.t('clusters:title') }).click();
   return terrarium.page.locator('[data-clusters] li');
 }
+
 async function newTab({ page }: Terrarium): Promise<Terrarium> {
   const tab = new Terrarium(await page.context().newPage(), 'desktop-en');
   await tab.page.addInitScript(paintFlat);
@@ -54,6 +57,7 @@ test('when storage hangs or is denied, the page works, says so and leaves saved 
   });
   await terrarium.open('?preset=single');
   await make(terrarium, 'mine');
+
   const { hash } = new URL(page.url());
   page.on('dialog', (leaving) => void leaving.accept());
   for (const fault of ['hung', 'denied']) {
@@ -62,6 +66,7 @@ test('when storage hangs or is denied, the page works, says so and leaves saved 
     await make(terrarium, fault);
     await expect(page.locator('[data-kept="unsaved"]')).toBeVisible();
   }
+
   await terrarium.open(hash);
   await expectWork(terrarium, 'mine');
   await expect(terrarium.terminal).not.toContainText(/ns (hung|denied)/);
@@ -80,6 +85,7 @@ test('no address, link, story, lesson or second tab takes work away, and My clus
     await terrarium.open(address);
     await expect(page.locator('[data-run="live"]')).toBeAttached();
   }
+
   await page.locator('[data-lessons]').click();
   await terrarium.open('?lang=ko');
   await expectWork(new Terrarium(page, 'desktop-ko'), 'mine');
@@ -98,6 +104,7 @@ test('no address, link, story, lesson or second tab takes work away, and My clus
 
   const rows = await myClusters(terrarium);
   await expect(rows).toHaveCount(3);
+
   const button = (row: Locator, key: string) =>
     row.getByRole('button', { name: terrarium.t(`clusters:${key}`), exact: true });
   const first = rows
@@ -106,6 +113,7 @@ test('no address, link, story, lesson or second tab takes work away, and My clus
   await button(first, 'rename').click();
   await page.keyboard.press('Control+A');
   await page.keyboard.type('shop\n');
+
   const shop = rows.filter({ hasText: 'shop' });
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -148,9 +156,11 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
     IDBObjectStore.prototype.put = () => {
       throw new DOMException('full', 'QuotaExceededError');
     };
+
     return () => void (IDBObjectStore.prototype.put = put);
   });
   await make(terrarium, 'unsaved');
+
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     terrarium.press('clusters:download'),
@@ -171,6 +181,7 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
     page.waitForEvent('crash'),
     void devtools.send('Page.crash').catch(() => undefined),
   ]);
+
   const next = await newTab(terrarium);
   await expect(next.page.locator('[data-stopped="unfinished"]')).toContainText(
     'kubectl create ns after',
@@ -189,6 +200,7 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await terrarium.type('kubectl create deployment shop --image=nginx; echo saved-text >notes.txt');
   await waitForSnapshot(page, 'saved-text');
   await terrarium.panel('files');
+
   const files = page.locator('[data-files]');
   await files.locator('.monaco-editor, textarea').first().click();
   await page.keyboard.insertText('# typed-text');
@@ -205,6 +217,7 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await changeSavedClusters(page, { landmark: { digest: 'other' } });
   await terrarium.open();
   await expect(page.locator('[data-kept="differs"]')).toBeVisible();
+
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     terrarium.press('clusters:offer.objects'),
@@ -264,6 +277,7 @@ test('no second tab or hostile input loses work or hangs the page @long', async 
 
   await test.step('an untouched second tab, while the working one is paused', async () => {
     await make(terrarium, 'mine');
+
     const second = await newTab(terrarium);
     await expectWork(second, 'mine');
     await terrarium.goOn();
@@ -297,6 +311,7 @@ test('no second tab or hostile input loses work or hangs the page @long', async 
         answer,
       );
     };
+
     const createPod = (name: string, containers: readonly object[]) =>
       `echo '${JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } })}' | kubectl create -f -`;
     await answers('kubectl label node minikube constructor=x', 'node/minikube labeled');
@@ -304,8 +319,10 @@ test('no second tab or hostile input loses work or hangs the page @long', async 
       'kubectl create secret generic odd --from-literal=__proto__=x; kubectl get secret odd -o yaml',
       '__proto__: eA==',
     );
+
     const many = Array.from({ length: 1000 }, (_, at) => ({ name: `c${at}`, image: 'nginx' }));
     await answers(createPod('many', many), 'does not simulate a pod of more than 100 containers');
+
     const env = Array.from({ length: 40 }, (_, at) => ({
       name: `V${at}`,
       value: at === 0 ? 'x' : `$(V${at - 1})$(V${at - 1})`,
@@ -349,6 +366,7 @@ test('a link that plants the memory bomb locks nobody out, and a long run says h
 }) => {
   const { page } = terrarium;
   test.slow();
+
   const slow = { timeout: 400_000 };
   await terrarium.open(`#run=${encodeLink({ run: runWith(line(memoryBomb)), momentMs: 36_000 })}`);
   await expect(page.locator('[data-run="live"]')).toBeAttached(slow);
@@ -387,6 +405,7 @@ test('a pinned release runs from its folder, opens no saved cluster and register
     navigator.serviceWorker.register = () =>
       new Promise(() => document.documentElement.setAttribute('data-registered', ''));
   });
+
   const registered = page.locator('[data-registered]');
   await terrarium.open('?preset=single');
   await make(terrarium, 'mine');

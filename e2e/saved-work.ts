@@ -21,6 +21,7 @@ function mergeIntoRecords([name, change]: readonly ['clusters' | 'snapshots', ob
         walk.result.update({ ...walk.result.value, ...change });
         walk.result.continue();
       };
+
       transaction.oncomplete = () => resolve(records);
     };
   });

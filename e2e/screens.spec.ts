@@ -27,6 +27,7 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
   const [size, language] = info.project.name.split('-') as [string, string];
   const scheme = language === 'ko' ? 'dark' : 'light';
   await page.emulateMedia({ colorScheme: scheme });
+
   const named = (screen: string) => `${screen}-${size}-${language}`;
   await terrarium.open();
   await expect(page.locator('[data-welcome]')).toBeVisible();
@@ -40,6 +41,7 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
     await terrarium.type('kubectl get pods');
     await expect(terrarium.terminal).toContainText('nginx-');
   }
+
   await look(terrarium, named(terrarium.phone ? 'end' : 'drawer'));
   if (!terrarium.phone)
     for (const tool of ['files', 'terminal']) await terrarium.press(`page:dock.${tool}`);
@@ -54,6 +56,7 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
 
 test('a projector, and a thousand pods @long', async ({ terrarium }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
+
   const { page } = terrarium;
   await terrarium.open('?nodes=20');
   await terrarium.up();
@@ -67,6 +70,7 @@ test('a projector, and a thousand pods @long', async ({ terrarium }, info) => {
   await terrarium.view('machines');
   await terrarium.press('page:time.pause');
   await look(terrarium, 'many-desktop-en');
+
   // The accent is the only color of these marks with more red than green.
   const hasAccent = () =>
     page.locator('#cluster canvas').evaluate((canvas: HTMLCanvasElement) => {

@@ -5,6 +5,7 @@ import { expect, test } from './page.ts';
 test('scale, label, annotate and patch change a Deployment', async ({ terrarium }) => {
   await terrarium.open();
   await terrarium.up();
+
   const lines = [
     ['kubectl create deployment web --image=nginx:1.27', 'deployment.apps/web created'],
     ['kubectl scale deployment web --replicas=3', 'deployment.apps/web scaled'],
@@ -19,10 +20,12 @@ test('scale, label, annotate and patch change a Deployment', async ({ terrarium 
       '2/front/hello',
     ],
   ] as const;
+
   for (const [line, said] of lines) {
     await terrarium.type(line);
     await expect(terrarium.page.getByRole('log').getByText(said)).toBeVisible();
   }
+
   // Paste like a touch keyboard, which inserts the text without a clipboard event.
   await terrarium.page.keyboard.insertText('wc -l <<EOF\none\ntwo\nthree\nEOF\n');
   await expect(terrarium.output('stdout').last()).toHaveText('3');
@@ -35,19 +38,23 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
   const line = page.locator('#terminal-line');
   await terrarium.open();
   await terrarium.type('seq 300 | less');
+
   const pager = page.locator('[data-pager]');
   await expect(pager.getByRole('region')).toBeFocused();
   await page.keyboard.type('/250\n');
   await expect(pager.locator('mark')).toBeInViewport();
   await page.keyboard.press('q');
   await terrarium.type('watch seq 200');
+
   const header = terrarium.terminal.locator('[data-screen="true"]');
   await expect(header).toContainText('Every 2.0s');
+
   const topOf = async (locator: typeof line) => (await locator.boundingBox())?.y ?? -1;
   expect(await topOf(header)).toBeGreaterThan(await topOf(page.locator('[data-terminal]')));
   await page.keyboard.press('Control+c');
   await expect(header).toHaveCount(0);
   await terrarium.type('echo w2-k8s');
+
   const name = terrarium.output('stdout').last();
   await expect(name).toHaveText('w2-k8s');
   await name.dblclick({ position: { x: 35, y: 8 } });
@@ -58,9 +65,11 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
   expect((await line.boundingBox())?.height).toBeGreaterThan(35);
   await expect(line).toBeInViewport();
   if (terrarium.phone) await page.getByRole('button', { name: /\.yaml$/ }).waitFor();
+
   const hiddenPx = (screen: Element) =>
     screen.scrollHeight - screen.scrollTop - screen.clientHeight;
   await expect.poll(() => terrarium.terminal.locator('..').evaluate(hiddenPx)).toBeLessThan(2);
+
   const asked = page.waitForEvent('dialog').then((dialog) => dialog.accept());
   await page.reload();
   await asked;
@@ -70,6 +79,7 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
 
 test('typing goes on while the layout moves the terminal', async ({ terrarium }) => {
   test.skip(terrarium.phone, 'On a phone, the terminal has a tab of its own.');
+
   const { page } = terrarium;
   const editor = page.locator('[data-files] .monaco-editor');
   await terrarium.open('?preset=single');

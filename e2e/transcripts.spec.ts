@@ -38,6 +38,7 @@ function firstDifference({ commands }: TypedTranscript, shown: string): string |
         return `line ${line}: ${typed}\nshould print\n${output}\nand here the page goes on with\n${shown.slice(at, at + 500)}`;
       at = found + text.length;
     }
+
   return undefined;
 }
 
@@ -55,8 +56,10 @@ for (const [index, file] of files.entries())
     test.skip(test.info().project.name !== 'desktop-en', 'one browser is enough');
     test.slow(played === undefined);
     played ??= typeAll();
+
     const transcript = played[index] as TypedTranscript;
     await page.goto(`/#run=${transcript.link}`);
+
     const line = page.locator('#terminal-line');
     const button = page.getByRole('button', { name: 'Terminal', exact: true });
     await line.or(button).first().waitFor();

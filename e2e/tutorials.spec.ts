@@ -20,6 +20,7 @@ const test = base.extend<{ openPost: (html: string) => Promise<void> }>({
         'content-type': 'text/html; charset=utf-8',
         'content-security-policy': `default-src 'self'; script-src ${baseURL}; frame-src ${baseURL}; require-trusted-types-for 'script'`,
       });
+
       return response.end(`<!doctype html><html lang="en"><article>${post}</article>
         <script src="${baseURL}/embed.js" data-run-blocks="article" data-base="/files" defer></script>`);
     });
@@ -48,6 +49,7 @@ test('one script tag makes the blocks of a page runnable', async ({
 }) => {
   const script = page.waitForResponse(/embed\.js/);
   await openPost(highlighted);
+
   const block = (at: number) => page.locator('terrarium-block').nth(at);
   const press = (at: number, name: string) =>
     block(at).getByRole('button', { name, exact: true }).last().click();
@@ -70,6 +72,7 @@ test('one script tag makes the blocks of a page runnable', async ({
   await test.step('the earlier blocks run first, past a streaming one', async () => {
     await press(4, 'Run');
     await press(4, 'Run earlier blocks first');
+
     const pod = await block(4).getByRole('combobox').inputValue();
     await press(4, 'Run');
     await expect(output(4)).toHaveText(`pod/${pod}`);
@@ -115,6 +118,7 @@ test('hostile Markdown runs no script and makes no request', async ({ terrarium 
   const { page } = terrarium;
   await terrarium.open('?tutorial=https://example.com/a.md');
   await expect(page.getByText('from example.com')).toBeVisible();
+
   const markdown = [
     '<script>throw new Error("ran")</script>',
     '<img src="https://example.com/a" onerror="throw 1"><iframe src="https://example.com"></iframe>',
@@ -158,8 +162,10 @@ test("hostile blocks and output run no script, and can't reach outside data-base
     await block.locator('[data-run-block]').click();
     await expect(block.locator('[data-exit-code]')).toBeVisible({ timeout: 60_000 });
   }
+
   await expect(page.locator('[data-block-output]').first()).toHaveText(`${markup} link`);
   await page.getByRole('button', { name: 'Explain step by step' }).nth(1).click();
+
   const frame = page.frameLocator('terrarium-panel iframe');
   await expect(frame.locator('[data-story]')).toBeVisible();
   for (const place of [page, frame])
@@ -173,6 +179,7 @@ test('a scene runs the blocks that it wraps, and reports bad input', async ({
 }) => {
   await openPost(`<terrarium-scene src="/files/given.yaml">
     <pre>${configMap('wrapped')}</pre><pre>kubectl get cm given wrapped -o name</pre></terrarium-scene>`);
+
   const scene = page.locator('terrarium-scene');
   const frame = scene.frameLocator('iframe');
   await expect(frame.locator('[data-command-output]')).toContainText(
@@ -218,8 +225,10 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
   await openPost(await page.locator('[data-share-text="figure"]').inputValue());
+
   const scene = page.locator('terrarium-scene');
   expect(await scene.getAttribute('yaml')).toContain('<b>"&');
+
   const frame = scene.frameLocator('iframe');
   await frame.getByRole('button').first().click();
   await expect(frame.locator('[data-closeup]')).toContainText('greeter', { timeout: 60_000 });
@@ -270,6 +279,7 @@ See you next week.
   const link = `${baseURL}/#lesson-files=${packLesson(files)}`;
   // The post is in Korean, and the lesson only in English.
   await openPost(`<terrarium-scene lang="ko" lesson="${link}"></terrarium-scene>`);
+
   const scene = page.locator('terrarium-scene');
   const done = scene.evaluate(
     (element) =>

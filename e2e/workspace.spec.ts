@@ -18,6 +18,7 @@ function manifestOf(rows: readonly (readonly string[])[], broken = ''): string {
 {apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {selector: {app: ${name}}, ports: [{port: 80}]}}`;
     }),
   );
+
   return documents.join('\n---\n');
 }
 
@@ -50,9 +51,11 @@ test('six workloads fit beside the editor and terminal, above their problem', as
   page,
 }) => {
   await apply(terrarium, manifestOf([['web'], ['api', 'auth'], ['queue', 'cache'], ['db']], 'db'));
+
   const problem = page.locator('[data-problem="Deployment/default/db"]');
   await expect(problem).toContainText('Did you mean nginx?');
   await expect.poll(() => countWhole(cardsOf(page))).toBe(6);
+
   const [card, note] = [
     await terrarium.object('Deployment/default/db').boundingBox(),
     await problem.boundingBox(),
@@ -60,6 +63,7 @@ test('six workloads fit beside the editor and terminal, above their problem', as
   expect(note?.y).toBeGreaterThan((card?.y ?? 0) + (card?.height ?? 0));
 
   await terrarium.pods('ready', 'default/web-').first().click();
+
   const inspector = page.locator('[data-inspecting]');
   await expect(inspector.locator('[data-closeup]')).toBeInViewport({ ratio: 0.9 });
   expect((await inspector.boundingBox())?.x).toBeLessThan(50);
@@ -103,6 +107,7 @@ const findBrokenWords = (within: Locator) =>
         range.setEnd(node, index + word.length);
         if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) broken.push(word);
       }
+
     return broken;
   });
 
@@ -117,6 +122,7 @@ test('the inspector shows what matters about each part, in whole words', async (
     `kubectl run stuck --image=nginx --overrides='{"spec":{"volumes":[{"name":"a","secret":{"secretName":"a"}}],"containers":[{"name":"a","image":"nginx","volumeMounts":[{"name":"a","mountPath":"/a"}]}]}}'`,
   );
   await terrarium.goOn();
+
   const inspector = page.locator('[data-inspector]');
   const body = page.locator('body');
   await page.locator('[data-thing^="pod:"][aria-label*="default/stuck"]').click();

@@ -64,6 +64,7 @@ function typeOf(code, home, values) {
   if (code === 'a' || code === 'f') return '_base.Json';
   if (!code.startsWith('@'))
     return scalars[code] ?? values?.map((value) => `'${value}'`).join(' | ') ?? 'string';
+
   const name = code.slice(1);
   // Only templates reach this point, and they don't need a name.
   if (name === 'meta.v1.ObjectMeta') return 'Partial<_base.ObjectMeta>';
@@ -77,6 +78,7 @@ function valuesOf(path) {
   if (path.endsWith('Condition.status')) return ['True', 'False', 'Unknown'];
   if (path.endsWith('Container.restartPolicy')) return facts.get('core.v1.RestartPolicy');
   if (path.endsWith('.ipFamilies')) return ['IPv4', 'IPv6'];
+
   const values = facts.get(facts.get(path)?.enumType);
   return mayBeEmpty.test(path) ? values?.concat('') : values;
 }
@@ -112,5 +114,6 @@ export function printTypes(definitions) {
     const file = fileOf(packageOf(definition.name));
     files.set(file, (files.get(file) ?? header) + printInterface(definition));
   }
+
   return files;
 }

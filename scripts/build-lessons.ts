@@ -36,9 +36,11 @@ if (errors.length > 0) {
   console.error(errors.join('\n'));
   process.exit(1);
 }
+
 const write = (name: string, value: unknown) =>
   writeFileSync(`src/lesson/generated/${name}.json`, JSON.stringify(value));
 mkdirSync('src/lesson/generated', { recursive: true });
+
 const byId = Object.fromEntries(lessons.map((lesson) => [lesson.id, lesson]));
 write('lessons', {
   tracks,

@@ -17,6 +17,7 @@ const common = {
 };
 
 rmSync(outdir, { recursive: true, force: true });
+
 const modules = await build({
   ...common,
   entryPoints: {
@@ -44,6 +45,7 @@ const commonJs = await build({
 });
 const bundledFiles = [modules, commonJs].flatMap(({ metafile }) => Object.keys(metafile.inputs));
 writeFileSync(`${outdir}/licenses.txt`, printLicenses(bundledFiles));
+
 const { outputText } = ts.transpileDeclaration(readFileSync(library, 'utf8'), {});
 for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${name}`, outputText);
 

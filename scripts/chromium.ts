@@ -49,6 +49,7 @@ export function findChromium(): string | undefined {
 /** Tries Debian's package, then Playwright's download. */
 export default function installChromium(): void {
   if (findChromium() !== undefined || existsSync(chromium.executablePath())) return;
+
   const apt = `${process.getuid?.() === 0 ? '' : 'sudo -n '}apt-get -o DPkg::Lock::Timeout=300`;
   if (existsSync('/usr/bin/apt-get'))
     spawnSync(`${apt} update; ${apt} install -y --no-install-recommends chromium fonts-noto-cjk`, {

@@ -7,6 +7,7 @@ function policyFor(html: string): string {
   const hashes = [...html.matchAll(/<script>(.*?)<\/script>/gs)].map(
     ([, code = '']) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`,
   );
+
   return [
     "default-src 'self'",
     `script-src 'self' ${hashes.join(' ')}`,

@@ -14,6 +14,7 @@ export const deferredPlugin = (): Plugin => ({
     filter: { id: /\.deferred\.ts$/ },
     async handler(source, importer) {
       if (importer === secondDownload) return null;
+
       const file = await this.resolve(source, importer);
       return file && `${stubPrefix}/${normalizePath(relative('.', file.id))}`;
     },

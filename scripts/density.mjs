@@ -5,9 +5,11 @@ import ts from 'typescript';
 /** `...(test ? a : b)` or `...(test && a)`. */
 function isConditionalSpread(node) {
   if (!ts.isSpreadAssignment(node) && !ts.isSpreadElement(node)) return false;
+
   const value = ts.isParenthesizedExpression(node.expression)
     ? node.expression.expression
     : node.expression;
+
   return (
     ts.isConditionalExpression(value) ||
     value.operatorToken?.kind === ts.SyntaxKind.AmpersandAmpersandToken
@@ -20,18 +22,22 @@ export function findDensityProblems(path, text) {
   if (!text.includes('...(')) return problems;
 
   const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest);
+
   function visit(node) {
     const second = (node.properties ?? node.elements ?? node.arguments)?.filter(
       isConditionalSpread,
     )[1];
+
     if (second !== undefined) {
       const { line } = file.getLineAndCharacterOfPosition(second.getStart(file));
       problems.push(
         `${path}:${line + 1} a second conditional spread: use definedFields, omitEmpty, or if statements`,
       );
     }
+
     ts.forEachChild(node, visit);
   }
+
   visit(file);
   return problems;
 }

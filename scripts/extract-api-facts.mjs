@@ -81,10 +81,12 @@ function readGo(home, source) {
     );
     types.set(`${home}.${name}`, { comments, fields });
   }
+
   for (const [, name, declared, converted, literal, other] of source.matchAll(constantPattern)) {
     const value = literal ?? constantsByName.get(qualify(home, other));
     if (value === undefined) continue;
     constantsByName.set(`${home}.${name}`, value);
+
     const type = `${home}.${declared ?? converted}`;
     constants.set(type, [...(constants.get(type) ?? []), value]);
   }
@@ -149,6 +151,7 @@ function addMessage(name) {
     fields[number] = json === '' ? `+${type}` : json;
     if (json === '') addMessage(type);
   }
+
   if (Object.keys(fields).length !== numbers.size)
     throw new Error(`${name}: the Go type and the protobuf message differ`);
 }
@@ -172,6 +175,7 @@ function table(name, valueType, rows) {
   const lines = Object.entries(rows).map(
     ([key, value]) => `  "${key}": ${JSON.stringify(value)},\n`,
   );
+
   return `\nexport const ${name}: Readonly<Record<string, ${valueType}>> = {\n${lines.sort().join('')}};\n`;
 }
 

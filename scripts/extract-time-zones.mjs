@@ -14,6 +14,7 @@ for (const [, zone] of index.matchAll(/^(?:Z|L \S+) (\S+)/gm)) {
   const key = changes === undefined ? standard : `${standard},${summer}${changes}`;
   zonesByRule.set(key, [...(zonesByRule.get(key) ?? []), zone]);
 }
+
 const wrapped = (zones) =>
   zones
     .sort()

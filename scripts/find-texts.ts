@@ -13,10 +13,12 @@ function valueOf(node: ts.Node | undefined, file: string): unknown {
   if (node !== undefined && ts.isStringLiteralLike(node)) return node.text;
   if (node === undefined || !ts.isObjectLiteralExpression(node))
     throw new Error(`${file}: write keys and texts as literals, so that they can be counted`);
+
   const entries = node.properties.map((property) => [
     property.name !== undefined && 'text' in property.name ? property.name.text : '',
     valueOf(ts.isPropertyAssignment(property) ? property.initializer : undefined, file),
   ]);
+
   return Object.fromEntries(entries);
 }
 
@@ -26,14 +28,17 @@ export function textsIn(file: string, source: string): DeclaredText[] {
   const visit = (node: ts.Node): void => {
     ts.forEachChild(node, visit);
     if (!ts.isCallExpression(node) || !ts.isIdentifier(node.expression)) return;
+
     const called = node.expression.text;
     if (called !== 'defineText' && called !== 'defineTexts') return;
+
     const [key, value] = node.arguments.map((argument) => valueOf(argument, file));
     if (called === 'defineText') found.push({ ...(value as Text), key: String(key), file });
     else
       for (const [name, text] of Object.entries(value as Record<string, Text>))
         found.push({ ...text, key: `${key}.${name}`, file });
   };
+
   if (source.includes('defineText'))
     visit(ts.createSourceFile(file, source, ts.ScriptTarget.Latest));
   return found;

@@ -17,9 +17,11 @@ function isReached(
   const seen = new Set([id]);
   for (const each of seen) {
     if (each.endsWith(`/${entry}`)) return true;
+
     const info = infoOf(each);
     for (const importer of info === null ? [] : importersOf(info)) seen.add(importer);
   }
+
   return false;
 }
 
@@ -32,6 +34,7 @@ const group = (name: string, isForFigures: boolean) => ({
     const isMember =
       isReached(id, 'index.html', infoOf, atOnce) &&
       isReached(id, 'figure.html', infoOf, atAnyTime) === isForFigures;
+
     return isMember ? name : null;
   },
   priority: Number(isForFigures),

@@ -135,6 +135,7 @@ const model = (name) => {
   if (!parsed.has(name)) parsed.set(name, parseModel(name));
   return parsed.get(name);
 };
+
 const short = (name) =>
   name
     .replace(
@@ -149,14 +150,17 @@ const referenced = (type) =>
 
 /** model name -> `core.v1.Pod` */
 const definitions = new Map();
+
 function claim(name, owner) {
   if (definitions.has(name)) return;
+
   const plain = short(name);
   const own = owners[name] ?? (name.startsWith('V1') && meta.has(plain) ? 'meta.v1' : owner);
   definitions.set(name, `${own}.${plain}`);
   for (const field of model(name).fields)
     for (const next of referenced(field.type)) claim(next, owner);
 }
+
 for (const [api, owner] of packages) {
   const version = owner.endsWith('.v2') ? 'V2' : 'V1';
   const names = new Set(
@@ -167,6 +171,7 @@ for (const [api, owner] of packages) {
   for (const name of names)
     if (available.has(name) && (name.includes(version) || owner === 'core.v1')) claim(name, owner);
 }
+
 for (const name of [
   'V1WatchEvent',
   'V1APIGroup',
@@ -188,12 +193,15 @@ function code(field, modelName) {
     if (type === 'IntOrString') return 'I';
     if (type === 'any' && rawExtensions.has(`${short(modelName)}.${field.json}`)) return 'r';
     if (type === 'any') return field.json === 'fieldsV1' ? 'f' : 'a';
+
     const name = definitions.get(type);
     if (name === undefined) throw new Error(`${modelName}.${field.json}: unknown type ${type}`);
     return `@${name}`;
   };
+
   const array = /^Array<(.*)>$/.exec(field.type);
   if (array) return `[${scalar(array[1], field.format)}`;
+
   const map = /^\{ \[key: string\]: (.*); \}$/.exec(field.type);
   if (map) {
     const inner = /^Array<(.*)>$/.exec(map[1]);
@@ -201,6 +209,7 @@ function code(field, modelName) {
       ? `{[${scalar(inner[1], '')}`
       : `{${scalar(map[1], map[1] === 'Date' ? '' : field.format)}`;
   }
+
   return scalar(field.type, field.format);
 }
 
@@ -224,6 +233,7 @@ for (const [name, definition] of sorted) {
 }
 
 mkdirSync(output, { recursive: true });
+
 const typed = sorted.map(([name, definition]) => {
   const { description, fields } = model(name);
   return {

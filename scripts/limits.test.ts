@@ -49,6 +49,7 @@ function fieldSection(): readonly string[] {
   const [gated = 0, warned = 0] = [gatedFields, unsimulatedFields].map(
     (entries) => Object.values(entries).flatMap(Object.keys).length,
   );
+
   return [
     '## Fields',
     `The built-in kinds have ${all} fields that a client can set. ${all - gated - warned} are simulated, ${gated} are dropped, and ${warned} get a warning.`,
@@ -82,6 +83,7 @@ function settingSection(): readonly string[] {
     const simulated = [...settingsOf(known)]
       .filter(([, { isSimulated }]) => isSimulated)
       .map(([key]) => key);
+
     return [name, settingsOf(known).size - simulated.length, simulated.length, code(simulated)];
   });
   const { on, off, locked } = featureGates;

@@ -14,6 +14,7 @@ function withPreview(html: string): string {
   const tags = Object.entries(values)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `\n    <meta property="og:${name}" content="${value}" />`);
+
   return html.replace('</title>', (end) => end + tags.join(''));
 }
 

@@ -69,6 +69,7 @@ export function testsReaching(
     reaches.filter(({ mutantIds }) => mutantIds.some((id) => ids.has(id))).map(({ test }) => test);
   const direct = testsOf(new Set([mutant.id]));
   if (direct.every((test) => test !== fileOfTest(test))) return direct;
+
   const siblings = all.filter(({ fileName }) => fileName === mutant.fileName);
   return testsOf(new Set(siblings.map(({ id }) => id)));
 }

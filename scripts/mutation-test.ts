@@ -84,6 +84,7 @@ function copyProject(): string {
     else if (!['.git', '.cache'].includes(name))
       cpSync(name, join(copy, name), { recursive: true });
   }
+
   return copy;
 }
 
@@ -92,6 +93,7 @@ function listUnitTests(): string[] {
   const listed = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as {
     file: string;
   }[];
+
   return listed.map(({ file }) => relative('.', file));
 }
 
@@ -103,6 +105,7 @@ async function runTests(copy: string, tests: readonly string[], bail = true): Pr
   const report = join(copy, 'report.json');
   writeFileSync(report, '{"testResults":[]}');
   writeFileSync(join(copy, 'selected-tests.json'), JSON.stringify(tests));
+
   const options = [
     '--project=unit',
     `--bail=${bail ? 1 : 0}`,
@@ -121,10 +124,12 @@ async function runTests(copy: string, tests: readonly string[], bail = true): Pr
   const kill = () => process.kill(-(child.pid as number), 'SIGKILL');
   const timer = bail ? setTimeout(kill, timeoutMs) : undefined;
   process.prependListener('exit', kill);
+
   const [code] = await once(child, 'exit');
   process.off('exit', kill);
   clearTimeout(timer);
   if (code === 0) return [];
+
   const { testResults } = JSON.parse(readFileSync(report, 'utf8')) as JsonTestResults;
   const failed = testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
@@ -133,6 +138,7 @@ async function runTests(copy: string, tests: readonly string[], bail = true): Pr
         [relative(copy, name), ...ancestorTitles, title].join(' > '),
       ),
   );
+
   return failed.length > 0 ? failed : [...tests];
 }
 
@@ -165,19 +171,23 @@ async function isKilledBy(
   mutant: Mutant,
 ): Promise<boolean> {
   if (tests.length === 0) return false;
+
   const path = join(copy, mutant.fileName);
   const original = originals.get(mutant.fileName) as string;
   writeFileSync(path, applyMutant(original, mutant));
+
   const failed = await runTests(copy, tests);
   writeFileSync(path, original);
   if (failed.length === 0) return false;
   if (await passUnmutated(copy, failed)) return true;
+
   // Tests that share a cluster may depend on the earlier ones in their file.
   const files = [...new Set(failed.map(fileOfTest))];
   if (files.every((file) => tests.includes(file))) {
     if (await passUnmutated(copy, files)) return true;
     fail(`Even without a mutant, these fail or time out: ${failed.join(', ')}`);
   }
+
   return isKilledBy(copy, [...tests, ...files], mutant);
 }
 
@@ -198,6 +208,7 @@ async function testMutant(
   const quick = [...new Set([...nearby, ...reaching.map(fileOfTest)])].filter(isQuick);
   // Add texts.test.ts explicitly, because it reads the sources instead of importing them.
   if (originals.get(mutant.fileName)?.includes('defineText')) quick.push('scripts/texts.test.ts');
+
   const slow = drawSample(
     reaching.filter((test) => !isQuick(test)),
     numberOf('slow-tests'),
@@ -224,12 +235,14 @@ else {
     if (result === 'killed') killed.add(mutant);
     console.log(`${result.padEnd(9)} ${describe(mutant)}`);
   }
+
   for (const [area, files] of sourcesByArea) {
     const drawn = sample.filter(({ fileName }) => files.includes(fileName));
     console.log(
       `${area}: ${drawn.filter((mutant) => killed.has(mutant)).length} of ${drawn.length}`,
     );
   }
+
   console.log(
     `Killed ${killed.size} of ${sample.length} (${Math.floor((100 * killed.size) / sample.length)}%)`,
   );

@@ -70,9 +70,11 @@ it.each([
   );
   const [own, ...sections] = text.split(/^==== /m);
   expect(own).toContain(readFileSync('LICENSE', 'utf8').trim());
+
   const names = sections.map((section) => section.split(' ')[0]);
   expect(names).toEqual(expect.arrayContaining(bundled.split(' ')));
   expect(names).not.toContain('vitest');
+
   const withoutTerms = sections.filter(
     (section) => !/permission|redistribut|apache license/i.test(section),
   );
@@ -99,8 +101,10 @@ it('begins at its boot snapshot on the present date, two years after it was buil
     join(cwd, 'later.cjs'),
     `const { now } = Date; Date.now = () => now() + ${laterMs};`,
   );
+
   const server = spawn('node', ['--require', './later.cjs', bin, '--port=0', '--http=0'], { cwd });
   onTestFinished(() => void server.kill());
+
   const [remarks] = await once(server.stderr, 'data');
   const api = `${/http:\/\/[\d.:]+/.exec(String(remarks))?.[0]}/api/v1/namespaces`;
   const get = async (path: string) => (await fetch(`${api}/${path}`)).text();
@@ -135,10 +139,12 @@ describe('the library', () => {
   it('shows a cut and its healing to an informer', async () => {
     const config = new KubeConfig();
     config.loadFromFile(cluster.kubeconfig);
+
     const nodes = makeInformer(config, '/api/v1/nodes', () =>
       config.makeApiClient(CoreV1Api).listNode(),
     );
     await nodes.start();
+
     const ready = () =>
       nodes.get('w1-k8s')?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
     await cluster.cut('w1-k8s');
@@ -155,6 +161,7 @@ describe('the library', () => {
     await cluster.run(
       'kubectl create deployment web --image=nginx && kubectl rollout status deployment web',
     );
+
     const pods = async (of: Library.Cluster) => (await of.run('kubectl get pods -o yaml')).stdout;
     const [same, other] = [await cluster.replay(), await cluster.replay(2)];
     onTestFinished(() => other.stop());
@@ -174,8 +181,10 @@ describe('the library', () => {
     async () => {
       await cluster.apply(publishedManifest('metallb'));
       await cluster.run('kubectl -n metallb-system rollout status daemonset speaker');
+
       const config = new KubeConfig();
       config.loadFromFile(cluster.kubeconfig);
+
       const objects = KubernetesObjectApi.makeApiClient(config);
       const create = (kind: string, spec: object) =>
         objects.create({
@@ -256,6 +265,7 @@ describe("a controller's test", () => {
     calls.push(incoming.url ?? '');
     // Longer than the cluster would take to skip past the webhook's timeout.
     await sleep(objects === undefined ? 500 : 0);
+
     const convert = ({ spec, ...rest }: Widget) => ({
       ...rest,
       apiVersion,
@@ -306,6 +316,7 @@ describe("a controller's test", () => {
   beforeAll(async () => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     ({ port } = server.address() as AddressInfo);
+
     const schema = {
       openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
     };
@@ -336,6 +347,7 @@ describe("a controller's test", () => {
       metadata: { name: 'a' },
       spec: { replicas: 3 },
     });
+
     const apply = [join(cwd, 'config/crd'), join(cwd, 'config/samples')];
     cluster = await start({
       nodes: 1,
@@ -356,6 +368,7 @@ describe("a controller's test", () => {
     expect(new Set(calls)).toEqual(new Set(['/convert?timeout=30s', '/mutate?timeout=5s']));
 
     calls.length = 0;
+
     const replayed = await start({ from: await cluster.snapshot() });
     onTestFinished(() => replayed.stop());
     expect((await replayed.run(look)).stdout).toBe('{"size":3}{"mutated":"yes"}');
@@ -406,6 +419,7 @@ describe("a controller's test", () => {
         spec,
       }),
     );
+
     const pods = () => output('kubectl get pods -l app=train -o wide');
     await cluster.addNode({ ...gpu, name: 'gpu' });
     await cluster.until(async () => /Running .* gpu /.test(await pods()));
@@ -438,6 +452,7 @@ describe("a controller's test", () => {
   it('fails the next writes of one kind', async () => {
     const config = new KubeConfig();
     config.loadFromFile(cluster.kubeconfig);
+
     const api = config.makeApiClient(CoreV1Api);
     const create = (name: string) =>
       api.createNamespacedConfigMap({ namespace: 'default', body: { metadata: { name } } }).then(
@@ -448,6 +463,7 @@ describe("a controller's test", () => {
     await cluster.failNextWrite('configmaps', 'timeout');
     await cluster.failNextWrite('ConfigMap', 'timeout-after-write', { name: 'b' });
     await api.createNamespace({ body: { metadata: { name: 'another-kind' } } });
+
     const codes = [];
     for (const name of 'aaaabb') codes.push(await create(name));
     expect(codes).toEqual([409, 409, 504, 201, 504, 409]);
@@ -458,6 +474,7 @@ describe("a controller's test", () => {
     setTimeout(() => (isDone = true), 500);
     await cluster.until(() => isDone, { timeout: '1s', realTimeout: '1m' });
     await expect(cluster.advance('1h')).rejects.toThrow('in the past; start it earlier');
+
     const agoMs = Date.now() - (await cluster.advance('0s')).getTime();
     const reached = await cluster.advance(`${agoMs + 200}ms`);
     expect(reached.getTime()).toBeLessThanOrEqual(Date.now() + 10);
@@ -502,6 +519,7 @@ describe('the command', () => {
     kubeconfig = String(await once(server.stdout, 'data'))
       .replace('KUBECONFIG=', '')
       .trim();
+
     const config = new KubeConfig();
     config.loadFromFile(kubeconfig);
     url = config.getCluster('terrarium-http')?.server ?? '';
@@ -545,6 +563,7 @@ describe('the command', () => {
     () => {
       const config = new KubeConfig();
       config.loadFromFile(kubeconfig);
+
       const { server = '', caData = '' } = config.getCurrentCluster() ?? {};
       writeFileSync(join(cwd, 'ca.pem'), caData, 'base64');
       expect(

@@ -25,10 +25,12 @@ function isStateful(node) {
     const callee = node.expression.name ?? node.expression;
     if (statefulCall.test(callee.getText())) return true;
   }
+
   if (ts.isNewExpression(node)) {
     const name = node.expression.getText();
     if (/^(Page|ClusterSaver|\w*Store)$/.test(name)) return true;
   }
+
   return ts.forEachChild(node, isStateful) === true;
 }
 
@@ -50,6 +52,7 @@ function findStatementProblem(statement) {
       return 'state in a module: keep it in a store of the page, or in page.part()';
     return undefined;
   }
+
   if (ts.isDeclarationStatement(statement)) return undefined;
   return 'runs on import: call it from a constructor or from the start of the page';
 }
@@ -57,6 +60,7 @@ function findStatementProblem(statement) {
 /** `page.view.closeDialog` without a call compiles, but loses its `this`. */
 function isUnboundMethod(node, methods) {
   if (!ts.isPropertyAccessExpression(node) || !methods.has(node.name.text)) return false;
+
   const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node;
   return !isCalled && /^(this\.)?page\.(?!address$|can$)\w+$/.test(node.expression.getText());
 }
@@ -77,17 +81,20 @@ export function findPageProblems(sources) {
       .map((method) => method.name.getText()),
   );
   const problems = [];
+
   function report(node, message) {
     const file = node.getSourceFile();
     const { line } = file.getLineAndCharacterOfPosition(node.getStart());
     problems.push(`${file.fileName}:${line + 1} ${message}`);
   }
+
   function visit(node) {
     if (ts.isVoidExpression(node)) report(node, 'void: hand a promise to page.errors.catch()');
     if (isUnboundMethod(node, storeMethods))
       report(node, 'a method that is passed on loses `this`: wrap it in an arrow function');
     ts.forEachChild(node, visit);
   }
+
   for (const file of files) {
     visit(file);
     if (file.fileName in exceptions) continue;
@@ -96,5 +103,6 @@ export function findPageProblems(sources) {
       if (problem !== undefined) report(statement, problem);
     }
   }
+
   return problems;
 }

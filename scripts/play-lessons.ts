@@ -51,6 +51,7 @@ function playAloud(lesson: Lesson): Played {
     shown = page.printed.length;
     console.log(`-- ${title} (${Math.round(page.nowMs / 1000)} s)\n${texts.join('')}`.trimEnd());
   };
+
   const runAll = (page: HeadlessPage, lines: readonly string[]): void => {
     for (const line of lines) {
       page.do({ do: 'run', machine: 'laptop', line });
@@ -58,6 +59,7 @@ function playAloud(lesson: Lesson): Played {
       print(line, page);
     }
   };
+
   const played = play(lesson, {
     probes: !values.once,
     onStep: (step, page) => step.ask ?? print(step.id, page),
@@ -68,17 +70,21 @@ function playAloud(lesson: Lesson): Played {
       ? commandsIn(lesson.prose['en']?.end)
       : [`cat ${setupLog}`, 'kubectl get pods -o wide'],
   );
+
   return played;
 }
 
 function* findFailures(lesson: Lesson): Iterable<string> {
   if (values.printed || values.thorough) yield* findBrokenCommands(lesson);
   if (values.printed) return;
+
   const [own = 0, second = 0] = verifiedSeeds(lesson);
   if (values.verbose) return yield* failuresOf(`seed ${own}`, playAloud(lesson));
+
   const stuckAt = values.slow || values.thorough ? playSlowly(lesson) : undefined;
   if (stuckAt !== undefined) yield `one frame a second: stuck at ${stuckAt}`;
   if (values.slow) return;
+
   // The browser test plays the lesson's own seed.
   const isVaried = lesson.setup.actions.some((action) => action.do === 'one-of');
   for (const seed of !values.once && (values.thorough || isVaried)
@@ -88,6 +94,7 @@ function* findFailures(lesson: Lesson): Iterable<string> {
     yield* failuresOf(`seed ${seed}`, play(lesson, { seed, probes: !values.once, onStep }));
     yield* unlit;
   }
+
   if (values.once) return;
   if (lesson.steps.some((step) => step.also.length > 0))
     yield* failuresOf(
@@ -130,9 +137,11 @@ for (const id of positionals.length > 0 ? positionals : folders.keys()) {
     );
     continue;
   }
+
   const failures = check(id);
   console.log([`${failures.length === 0 ? '✓' : '✗'} ${id}`, ...failures].join('\n    '));
   counts[failures.length === 0 ? 'passed' : 'failed']++;
 }
+
 if (!values.stamp) console.log(`${counts.passed} passed, ${counts.failed} failed`);
 if (counts.failed > 0) process.exitCode = 1;

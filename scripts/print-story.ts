@@ -5,6 +5,7 @@ import { playStory } from '#scene/story/testing/play.ts';
 
 const usage =
   'A script is a line such as `default seed 1`, then lines such as `60s kubectl get pods`.';
+
 if (process.argv.length > 2) {
   console.log(`usage: npm run -s story < SCRIPT\n${usage}`);
   process.exit(process.argv[2] === '--help' ? 0 : 2);

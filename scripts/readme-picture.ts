@@ -3,6 +3,7 @@
 import { buildOnce, launch, serve } from '../bench/browser.ts';
 
 buildOnce();
+
 const browser = await launch();
 const { server, url } = await serve();
 try {
@@ -13,6 +14,7 @@ try {
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: 'Picture' }).click();
   await page.getByLabel('Width').selectOption({ label: '1200 px' });
+
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.locator('[data-save="animated"]').click(),

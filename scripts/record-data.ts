@@ -10,10 +10,12 @@ const word = process.argv[2] ?? '';
 
 for (const name of Object.keys(situations) as SituationName[]) {
   if (!name.includes(word)) continue;
+
   const { live } = situations[name]();
   recordApplication(name, live);
   console.log(`recorded: ${name}`);
 }
+
 for (const pair of blamedPairs) {
   if (!pair.name.includes(word)) continue;
   writeRecording(recordingPathOf(pair), recordDrill(pair));

@@ -11,6 +11,7 @@ const models = figureNames.map((name) => {
   const { run, nowMs } = startOf(figure, state);
   const live = new LiveRun(openCluster, run);
   live.advance(nowMs);
+
   const model = live.scene.closeUp(figure.subject(state), nowMs);
   if (model === undefined) throw new Error(`The figure ${name} has no picture at its start.`);
   return [name, model] as const;

@@ -41,8 +41,10 @@ for (const [name, run] of Object.entries(recorded)) {
   const live = new LiveRun(openCluster, run);
   const nowMs = openingMs(run.preset);
   live.advance(nowMs);
+
   const { store, moments } = live.scene;
   store.moveToEnd();
+
   const opening: Opening = {
     run,
     scene: store.shownRecords(),
@@ -52,4 +54,5 @@ for (const [name, run] of Object.entries(recorded)) {
   };
   writeFileSync(`${folder}/${name}.json`, JSON.stringify(opening));
 }
+
 console.log(`${Object.keys(recorded).length} openings`);

@@ -12,9 +12,11 @@ if (entry === undefined) {
   console.error('usage: node scripts/run.mjs <entry.ts> [arguments]');
   process.exit(2);
 }
+
 // A fresh clone has no generated sources yet.
 if (!existsSync('src/api/generated/core-v1.ts'))
   execFileSync(process.execPath, ['scripts/generate-api.mjs'], { stdio: 'ignore' });
+
 // One output file per entry and process, so that several can run concurrently while the sources
 // change.
 const name = createHash('sha1').update(resolve(entry)).digest('hex').slice(0, 8);

@@ -32,5 +32,6 @@ afterAll(() => {
     const reach: Reach = { test, mutantIds: Object.keys(hits) };
     appendFileSync('reached.jsonl', `${JSON.stringify(reach)}\n`);
   }
+
   Object.assign(coverage, { static: {}, perTest: {} });
 });

@@ -27,6 +27,7 @@ function importsOf(file: string): readonly string[] {
     );
     importsByFile.set(file, imports);
   }
+
   return imports;
 }
 

@@ -19,6 +19,7 @@ function* readVitest({ testResults }) {
         test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped';
       yield { name: `${file}: ${test.fullName}`, outcome, errors: test.failureMessages };
     }
+
     // The file could not be loaded, or one of its hooks failed.
     if (status === 'failed' && !assertionResults.some((test) => test.status === 'failed'))
       yield { name: file, outcome: 'failed', errors: [message] };
@@ -34,6 +35,7 @@ function* readPlaywright({ errors = [], specs = [], suites = [] }) {
       const messages = results.flatMap((result) => result.errors.map(({ message }) => message));
       yield { name: `e2e/${file}:${line} [${projectName}] ${title}`, outcome, errors: messages };
     }
+
   for (const suite of suites) yield* readPlaywright(suite);
 }
 
@@ -53,6 +55,7 @@ for (const { name, errors } of having('failed')) {
     .slice(0, maxLinesOfFailure);
   console.log([`\nFAILED ${name}`, ...shown].join('\n    '));
 }
+
 console.log(
   ['passed', 'failed', 'skipped']
     .map((outcome) => `${having(outcome).length} ${outcome}`)

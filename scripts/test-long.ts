@@ -28,9 +28,11 @@ function readArguments() {
 
 function run(command: string): string {
   console.log(`\n$ ${command}`);
+
   const beganMs = performance.now();
   const { status } = spawnSync(command, { shell: true, stdio: 'inherit' });
   if (status !== 0) process.exitCode = 1;
+
   const seconds = Math.round((performance.now() - beganMs) / 1000);
   return `${status === 0 ? 'passed' : 'FAILED'} in ${seconds} s: ${command}`;
 }
@@ -38,6 +40,7 @@ function run(command: string): string {
 const { values, positionals } = readArguments();
 const day = Date.parse(`${values.date}T00:00:00Z`) / 86_400_000;
 if (!(day >= 0)) fail(`--date must look like 2026-12-28, not ${values.date}`);
+
 const scale = Number(values.scale);
 if (!Number.isInteger(scale) || scale < 1 || scale > fullScale)
   fail(`--scale must be a whole number from 1 to ${fullScale}`);

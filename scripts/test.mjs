@@ -23,9 +23,11 @@ if (names.length === 0 || !names.every((name) => Object.hasOwn(suites, name))) {
   console.error('For a single file, use `npx vitest run FILE` or `npx playwright test FILE`.');
   process.exit(2);
 }
+
 for (const name of names) {
   const report = `.cache/reports/${name}.json`;
   rmSync(report, { force: true });
   run(suites[name], { REPORT: report });
 }
+
 run(`node scripts/summary.mjs ${names.join(' ')}`);

@@ -41,6 +41,7 @@ function ignoresTies(node) {
     ![node.whenTrue, node.whenFalse].every((side) => /^-?1$/.test(side.getText()))
   )
     return false;
+
   const method = ts.findAncestor(node, ts.isFunctionLike)?.parent.expression?.name?.text;
   return / [<>]=? /.test(node.condition.getText()) && (method === 'sort' || method === 'toSorted');
 }
@@ -62,6 +63,7 @@ function visit(file, node) {
     )
       report(file, node, 'floating task: a generator that nobody runs');
   }
+
   if (ts.isAwaitExpression(node)) report(file, node, 'await in a simulated module');
   if (node.modifiers?.some((each) => each.kind === ts.SyntaxKind.AsyncKeyword))
     report(file, node, 'async in a simulated module');
@@ -95,6 +97,7 @@ for (const file of program.getSourceFiles()) {
       `${relative('.', file.fileName)}:1:1 the first line tells a newcomer what the file is for`,
     );
 }
+
 for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
   for (const name of readdirSync(folder, { recursive: true })) {
     const path = `${folder}/${name.replaceAll('\\', '/')}`;
@@ -103,6 +106,7 @@ for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
       problems.push(...findDensityProblems(path, readFileSync(path, 'utf8')));
   }
 }
+
 const pageSources = readdirSync('src/ui', { recursive: true })
   .map((name) => `src/ui/${name.replaceAll('\\', '/')}`)
   .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.includes('/testing/'))

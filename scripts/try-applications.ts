@@ -48,6 +48,7 @@ function tryInPage(text: string): boolean {
   for (const addOn of ['storage', 'metrics', 'load-balancer', 'ingress'] as const)
     bench.install(addOn);
   bench.wait(30);
+
   // `helm install` doesn't run tests, upgrade hooks or delete hooks.
   const objects = objectsIn(text)
     .map(({ value }) => value)
@@ -55,6 +56,7 @@ function tryInPage(text: string): boolean {
   const definitions = objects.filter(({ kind }) => kind === 'CustomResourceDefinition');
   if (definitions.length > 0)
     bench.run('kubectl apply --server-side -f - && sleep 2', printFile('', definitions).text);
+
   const written = objects.filter((object) => !definitions.includes(object));
   const injected =
     values.mistake === undefined ? undefined : injectMistake(written, Number(values.mistake));
@@ -75,11 +77,13 @@ function tryInPage(text: string): boolean {
       isRed ||= level === 'broken';
     }
   }
+
   if (injected !== undefined) {
     const { problems, health } = bench.apps();
     print('health', `${health.state}, first ${problems[0]?.rule} ${problems[0]?.object}`);
     print('mistake', injected.description);
   }
+
   if (isRed && values.logs) printLogs(bench);
   return isRed;
 }
@@ -109,6 +113,7 @@ const files = readdirSync(folder)
 const red: string[] = [];
 for (const file of files) {
   console.log(file);
+
   const text = readFileSync(join(folder, file), 'utf8');
   const attempts = values.mistake === undefined ? [tryInPage, tryInDrills] : [tryInPage];
   const results = attempts.map((attempt) => {
@@ -121,5 +126,6 @@ for (const file of files) {
   });
   if (results.includes(true)) red.push(file);
 }
+
 console.log(`${red.length} of ${files.length} are red${red.length > 0 ? ':' : '.'}`, ...red);
 process.exitCode = red.length > 0 ? 1 : 0;

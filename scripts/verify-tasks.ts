@@ -24,9 +24,11 @@ const [firstSeed = 1, lastSeed = firstSeed] = values.seeds.split('..').map(Numbe
 function printVerdict(how: string, verdict: Verdict, { run, sinceMs, untilMs }: Trial): void {
   const replay = new LiveRun(openCluster, run);
   replay.advance(sinceMs - removalMs);
+
   const log =
     how === 'solution 1' ? String(replay.world.machine('laptop').readFile(setupLog) ?? '') : '';
   replay.advance(untilMs + settleMs);
+
   const printed = replay.terminals.outputs
     .filter(({ kind }) => kind === 'stdout' || kind === 'stderr')
     .map(({ text }) => text);
@@ -56,5 +58,6 @@ for (const id of positionals.length > 0 ? positionals : taskFolders.keys()) {
   console.log([`${failures.length === 0 ? '✓' : '✗'} ${id}`, ...failures].join('\n    '));
   counts[failures.length === 0 ? 'passed' : 'failed']++;
 }
+
 console.log(`${counts.passed} passed, ${counts.failed} failed`);
 if (counts.failed > 0) process.exitCode = 1;

@@ -52,6 +52,7 @@ for (const id of positionals.length > 0
       console.log(describe(id, finding));
   }
 }
+
 const share = counts.named / (counts.named + counts.vague + counts.missed);
 console.log(
   `${JSON.stringify(counts)}: the tutor names ${Math.floor(share * 100)} % of the mistakes`,

@@ -6,6 +6,7 @@ import { startCluster } from 'kube-terrarium';
 test('a dead node loses its pods after five minutes', async (t) => {
   const cluster = await startCluster();
   t.after(() => cluster.stop());
+
   const pods = async () => (await cluster.run('kubectl get pods --field-selector spec.nodeName=w2-k8s')).stdout;
   await cluster.run('kubectl create deployment web --image=nginx --replicas=3 && kubectl rollout status deployment web');
 

@@ -61,6 +61,7 @@ function secretsIn(text: string): readonly string[] {
     .split(/^---|<</m)
     .filter((part) => /\bkind"?: *"?Secret\b/.test(part) && /\b(stringData|data)"?:/.test(part))
     .map((part) => /metadata"?:[^]{0,2000}?\bname"?: *["']?([^\s"',}]+)/.exec(part));
+
   return [...created, ...written].flatMap((match) => match?.[1] ?? []);
 }
 
@@ -76,6 +77,7 @@ export function findCredentials(texts: readonly NamedText[]): Credentials {
   const places = texts.filter(
     ({ name = '', text }) => isPrivateName(name) || credential.test(text),
   );
+
   return {
     secrets: [...new Set(texts.flatMap(({ text }) => secretsIn(text)))],
     places: [...new Set(places.map(({ name }) => name))],

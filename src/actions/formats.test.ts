@@ -38,6 +38,7 @@ it('does not compile with a misspelt or missing parameter', () => {
   lost({ nod: 'w1', count: 1 });
   // @ts-expect-error The count is missing.
   lost({ node: 'w1' });
+
   const slip = defineText('slip', { en: '{{service}}', ko: '{{servcie}}' });
   // @ts-expect-error The Korean text asks for a parameter that nobody gives.
   slip({ service: 'web' });

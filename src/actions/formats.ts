@@ -42,6 +42,7 @@ function endingOf(text: string): Ending {
     if (final === 0) return 'vowel';
     return final === 8 ? 'l' : 'consonant';
   }
+
   // Numbers are read in Korean (3: "sam"), also as a port, a tag or a value. Digits at the end of a
   // name are read in English (w1: "one").
   if (/(^|[:=/ ])v?\d[\d.]*$/.test(text) && !/^v\d$/.test(text))
@@ -49,6 +50,7 @@ function endingOf(text: string): Ending {
   if (/[179]/.test(last)) return 'consonant';
   if (last === 'l') return 'l';
   if (/[mn]/.test(last)) return 'consonant';
+
   const word = /[a-z]+$/i.exec(text)?.[0] ?? '';
   // `q81z` and `db` are spelled out letter by letter; `web` and `laptop` are read as words.
   const isRead = /[aeiou][bckpt]$|ng$/i.test(word) && !/\d[a-z]+$/i.test(text);
@@ -80,6 +82,7 @@ function joined(list: string, language: string): string {
   const names = list.split(', ');
   const last = names.pop() ?? '';
   if (names.length === 0) return last;
+
   const more = /^\+(\d+)$/.exec(last)?.[1];
   if (more !== undefined)
     return `${names.join(', ')} ${language === 'ko' ? `외 ${more}개` : `and ${more} more`}`;
@@ -184,6 +187,7 @@ export function formatText(text: Text, params: Sentence['params'], wanted: strin
       if (format === undefined) throw new Error(`Unknown format in {{${placeholder}}}`);
       value = format(value, language);
     }
+
     return value;
   });
 }

@@ -68,6 +68,7 @@ export function defineTexts<const T extends Readonly<Record<string, Text>>>(
     name,
     defineText(`${prefix}.${name}`, text),
   ]);
+
   return Object.fromEntries(makers);
 }
 

@@ -45,6 +45,7 @@ export function columns(always: string, wide = ''): readonly Column[] {
     const name = (type === 'string' ? word : word.slice(0, -1)).replace(/_/g, ' ');
     return column(name, type, priority, name === 'Name' ? 'name' : undefined);
   };
+
   return [
     ...always.split(' ').map((word) => read(word, 0)),
     ...(wide === '' ? [] : wide.split(' ').map((word) => read(word, 1))),
@@ -99,6 +100,7 @@ function sameContent(a: ApiObject, b: ApiObject): boolean {
     if (key === 'metadata' || key === 'status' || key === 'apiVersion' || key === 'kind') continue;
     if (!sameJson(left[key], right[key])) return false;
   }
+
   return true;
 }
 
@@ -154,15 +156,18 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     ...((part === 'status' ? parts.validateStatus?.(object, old) : undefined) ?? []),
     ...(parts.validateSubresourceUpdate?.(part, object, old) ?? []),
   ];
+
   const prepareForCreate = (object: T, warn?: (text: string) => void): T => {
     let next: T = object;
     if (hasStatus) {
       const status = parts.initialStatus === undefined ? {} : parts.initialStatus(object);
       if (status !== undefined) next = merged(next, { status });
     }
+
     if (counted !== false) next = withGeneration(next, 1);
     return parts.prepareForCreate?.(next, warn) ?? next;
   };
+
   const prepareForUpdate = (object: T, old: T): T => {
     let next: T = object;
     const status = (old as AnyObject).status;
@@ -172,15 +177,19 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
         next = rest as unknown as T;
       } else next = { ...next, status };
     }
+
     next = parts.prepareForUpdate?.(next, old) ?? next;
     if (counted === false) return next;
+
     const before = old.metadata.generation ?? 0;
     const changed =
       !sameContent(next, old) ||
       (counted === 'and-annotations' &&
         !sameJson(next.metadata.annotations, old.metadata.annotations));
+
     return withGeneration(next, changed ? before + 1 : before);
   };
+
   const prepareForStatusUpdate = (object: T, old: T): T => {
     // Take only the status, and the metadata that controllers may set with it.
     const next = {
@@ -190,8 +199,10 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
         ? {}
         : { status: (object as AnyObject).status }),
     };
+
     return parts.prepareForStatusUpdate?.(next, old) ?? next;
   };
+
   return {
     group: parts.group ?? '',
     version: parts.version ?? 'v1',
@@ -237,6 +248,7 @@ export function mapSame<T>(list: readonly T[], change: (item: T) => T): readonly
     changed ??= [...list];
     changed[i] = next;
   }
+
   return changed ?? list;
 }
 
@@ -250,6 +262,7 @@ export function mapField<T extends object, K extends keyof T>(
 ): T {
   const old = object[key];
   if (old === undefined || old === null) return object;
+
   const next = change(old);
   return next === old ? object : { ...object, [key]: next };
 }

@@ -9,6 +9,7 @@ const refusals = (apiVersion: string, kind: string, parts: Parts): readonly stri
   findKind(apiVersion, kind)
     ?.validate(make(apiVersion, kind, parts))
     .map(formatFieldError) ?? [];
+
 const updates = (
   apiVersion: string,
   kind: string,

@@ -17,6 +17,7 @@ class Message {
   }
   private ensureCapacity(more: number): void {
     if (this.length + more <= this.bytes.length) return;
+
     const larger = new Uint8Array(Math.max(this.bytes.length * 2, this.length + more));
     larger.set(this.written);
     this.bytes = larger;
@@ -71,11 +72,14 @@ const schema =
     message.texts(19, node['required']);
     if (Array.isArray(node['enum']))
       for (const value of node['enum']) message.nested(20, free(value));
+
     const additional = node['additionalProperties'] as Json | undefined;
     if (additional !== undefined) message.nested(21, (item) => item.nested(1, schema(additional)));
     if (typeof node['type'] === 'string') message.nested(22, (item) => item.text(1, node['type']));
+
     const items = node['items'] as Json | undefined;
     if (items !== undefined) message.nested(23, (item) => item.nested(1, schema(items)));
+
     const properties = node['properties'] as Readonly<Record<string, Json>> | undefined;
     if (properties !== undefined)
       message.nested(25, (map) =>
@@ -100,5 +104,6 @@ export function openApiV2Protobuf(document: Json): Uint8Array {
       ([name, each]) => map.named(1, name, schema(each)),
     ),
   );
+
   return message.written;
 }

@@ -73,6 +73,7 @@ function kindsOf(definition: Definition): readonly Node[] {
         .map((version) => ({ group, kind: name.slice('meta.v1.'.length), version }));
     });
   }
+
   const isServed =
     object !== undefined &&
     (name.startsWith('meta.v1.')
@@ -80,6 +81,7 @@ function kindsOf(definition: Definition): readonly Node[] {
           object.kind,
         )
       : fields.has('metadata'));
+
   return isServed ? [{ group: object.group, kind: object.kind, version: object.version }] : [];
 }
 
@@ -178,6 +180,7 @@ function fieldSchema(
     field.name === 'items' && definition.name.endsWith('List') && definition.object !== undefined;
   if (`${definition.name}.${field.name}` === 'apiregistration.v1.APIServiceSpec.caBundle')
     extensions['x-kubernetes-list-type'] = 'atomic';
+
   const isPlain =
     isListOfObjects || (definition.name === 'meta.v1.APIResource' && field.name === 'verbs');
   if (field.shape.kind === 'list' && !isPlain) {
@@ -188,8 +191,10 @@ function fieldSchema(
   if (factsOf(definition.name, field.name).mapType === 'granular')
     extensions['x-kubernetes-map-type'] = 'granular';
   if (field.patchKey) extensions['x-kubernetes-patch-merge-key'] = field.patchKey;
+
   const strategy = patchStrategiesOf(field).join(',');
   if (strategy !== '') extensions['x-kubernetes-patch-strategy'] = strategy;
+
   const allowed = enumOf(definition, field);
   const values =
     allowed === undefined || field.shape.kind === 'list' || field.shape.kind === 'map'
@@ -223,10 +228,12 @@ function innerOf(
     used.add(`loose:${name}`);
     return { $ref: refTo(name, dialect) };
   }
+
   const allowed =
     field.shape.kind === 'list' || field.shape.kind === 'map'
       ? enumOf(definition, field)
       : undefined;
+
   return allowed === undefined ? {} : { enum: allowed };
 }
 
@@ -253,6 +260,7 @@ function definitionSchema(
     properties[field.name] = fieldSchema(definition, field, dialect, used);
     if (field.required) required.push(field.name);
   }
+
   const description = describe(definition.name);
   const union = unionFacts[definition.name];
   return {
@@ -311,5 +319,6 @@ export function schemasOf(
     } else
       schemas[fullDefinitionName(name)] = definitionSchema(definitionOf(name), dialect, wanted);
   }
+
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => ascending(a, b)));
 }

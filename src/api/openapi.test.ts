@@ -13,10 +13,12 @@ type Node = { readonly [key: string]: unknown };
 function bare(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(bare);
   if (node === null || typeof node !== 'object') return node;
+
   const source = node as Node;
   const result: Record<string, unknown> = {};
   for (const key of Object.keys(source).sort()) {
     if (key === 'description' || key === 'default') continue;
+
     const value = source[key];
     if (key === 'properties')
       result[key] = Object.fromEntries(
@@ -30,6 +32,7 @@ function bare(node: unknown): unknown {
       result[key] = String(value).replace('#/components/schemas/', '#/definitions/');
     else result[key] = bare(value);
   }
+
   return result;
 }
 
@@ -50,6 +53,7 @@ function differences(
         `${name}: ${JSON.stringify(bare(served[name]))} is not ${JSON.stringify(bare(wanted))}`,
       );
   }
+
   return found;
 }
 

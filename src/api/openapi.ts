@@ -43,6 +43,7 @@ function operation(
 ): Node {
   const content = (types: readonly string[], name: string): Node =>
     Object.fromEntries(types.map((type) => [type, { schema: { $ref: refTo(name, 'v3') } }]));
+
   return {
     tags: [kind.group === '' ? 'core_v1' : kind.group],
     ...definedFields({
@@ -117,6 +118,7 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
       }),
     },
   };
+
   if (can('get') || can('delete')) {
     paths[`${collection}/{name}`] = {
       parameters: [
@@ -143,6 +145,7 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
       }),
     };
   }
+
   return paths;
 }
 
@@ -161,6 +164,7 @@ export function openApiV3Index(
   const roots = Object.keys(rootSchemas).filter(
     (path) => path !== 'api' || groupVersions.some(({ group }) => group === ''),
   );
+
   for (const path of [
     ...roots,
     ...groups,
@@ -168,6 +172,7 @@ export function openApiV3Index(
   ].sort()) {
     paths[path] = { serverRelativeURL: `/openapi/v3/${path}?hash=${hashOf(path)}` };
   }
+
   return { paths };
 }
 
@@ -197,6 +202,7 @@ function rootsOf(kinds: readonly DescribedKind[]): string[] {
       roots.push('meta.v1.ObjectMeta', 'meta.v1.ListMeta');
       if (kind.subresources.includes('scale')) roots.push('autoscaling.v1.Scale');
     }
+
     if (findDefinition(name) === undefined) continue;
     roots.push(name);
     if (findDefinition(`${name}List`) !== undefined) roots.push(`${name}List`);
@@ -204,6 +210,7 @@ function rootsOf(kinds: readonly DescribedKind[]): string[] {
     if (kind.subresources.includes('eviction')) roots.push('policy.v1.Eviction');
     if (kind.subresources.includes('token')) roots.push('authentication.v1.TokenRequest');
   }
+
   return roots;
 }
 
@@ -215,6 +222,7 @@ function customSchemas(
   const schemas: Record<string, Node> = {};
   for (const { custom, definition, group, version } of kinds) {
     if (custom === undefined) continue;
+
     const ref = (name: string): Node => ({ $ref: refTo(name, dialect) });
     schemas[definition] = custom.openApi(dialect);
     schemas[`${definition}List`] = {
@@ -233,6 +241,7 @@ function customSchemas(
       'x-kubernetes-group-version-kind': [{ group, kind: custom.listKind, version }],
     };
   }
+
   return schemas;
 }
 
@@ -246,6 +255,7 @@ export interface ApiInfo {
 export function openApiV3RootDocument(path: string, info: ApiInfo): Node | undefined {
   const root = rootSchemaOf(path);
   if (root === undefined) return undefined;
+
   const schemas = schemasOf([root], 'v3');
   const name = root.startsWith('loose:') ? root.slice('loose:'.length) : fullDefinitionName(root);
   const get = {
@@ -256,6 +266,7 @@ export function openApiV3RootDocument(path: string, info: ApiInfo): Node | undef
       },
     },
   };
+
   return { openapi: '3.0.0', info, paths: { [`/${path}/`]: { get } }, components: { schemas } };
 }
 

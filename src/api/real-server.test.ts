@@ -276,6 +276,7 @@ describe('a new object', () => {
     expect(create('v1 Pod', pod({}, { resources: { limits } }))).toMatchObject({
       status: { qosClass: 'Guaranteed' },
     });
+
     const sharing = create(
       'v1 Pod',
       pod({ resources: { requests: { cpu: '1' } } }, { resources: { limits } }),

@@ -10,6 +10,7 @@ function refusals(apiVersion: string, kind: string, parts: object): readonly str
     name: 'web',
     ...(declaration?.namespaced === true ? { namespace: 'default' } : {}),
   };
+
   return (
     declaration
       ?.validate(
@@ -18,6 +19,7 @@ function refusals(apiVersion: string, kind: string, parts: object): readonly str
       .map(formatFieldError) ?? []
   );
 }
+
 const workload = {
   selector: { matchLabels: { a: 'b' } },
   template: { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'a', image: 'x' }] } },

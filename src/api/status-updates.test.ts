@@ -18,6 +18,7 @@ function problems(kind: string, next: Loose, old: Loose = {}, rest: Loose = {}):
       ...rest,
       status,
     }) as unknown as ApiObject;
+
   return (declaration?.validateSubresourceUpdate?.('status', object(next), object(old)) ?? []).map(
     formatFieldError,
   );
@@ -366,6 +367,7 @@ describe('others', () => {
     expect(problems('Namespace', { phase: 'Terminating' })).toEqual([
       'status.Phase: Invalid value: "Terminating": may only be \'Active\' if `deletionTimestamp` is empty',
     ]);
+
     const deleted = { metadata: { name: 'x', deletionTimestamp: '2026-01-01T00:00:00Z' } };
     expect(problems('Namespace', { phase: 'Active' }, {}, deleted)).toEqual([
       'status.Phase: Invalid value: "Active": may only be \'Terminating\' if `deletionTimestamp` is not empty',
@@ -381,6 +383,7 @@ describe('others', () => {
       lastTransitionTime: '2026-01-01T00:00:00Z',
     };
     expect(problems('PodDisruptionBudget', { conditions: [good] })).toEqual([]);
+
     const told = problems('ValidatingAdmissionPolicy', {
       conditions: [good, { ...good, status: 'Maybe', reason: '1', lastTransitionTime: undefined }],
     });

@@ -46,6 +46,7 @@ export async function request(
   });
   const body = await response.text();
   if (response.ok) return body;
+
   const isStatus = response.headers.get('content-type')?.includes('json') === true;
   const message = isStatus
     ? (JSON.parse(body) as { message?: string }).message
@@ -105,14 +106,17 @@ export function watchBySocket(
       socket.close();
       reject(error);
     };
+
     const deadline = setTimeout(
       () => fail(new Error('the watch did not end on time')),
       (watchSeconds + 20) * 1000,
     );
+
     socket.onopen = () => {
       wasOpen = true;
       onOpen();
     };
+
     socket.onmessage = ({ data }) => {
       try {
         take(String(data));
@@ -120,6 +124,7 @@ export function watchBySocket(
         fail(error);
       }
     };
+
     socket.onerror = socket.onclose = () => {
       clearTimeout(deadline);
       resolve(wasOpen);

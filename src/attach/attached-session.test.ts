@@ -17,6 +17,7 @@ function attach() {
   session.listen((message) =>
     message.kind === 'frame' ? applyDiff(scene, message.frame.diff) : messages.push(message),
   );
+
   const put = (
     kind: Kind,
     name: string,
@@ -27,17 +28,21 @@ function attach() {
     cache
       .sink(kind)
       .put({ kind, metadata: { name, uid: name, ...metadata }, ...fields }, isWatched);
+
   /** Advances time, and returns a story's sentence keys. */
   const told = (afterMs = 100, index = 0) => {
     nowMs += afterMs;
     session.tick();
+
     const story = session.stories[index]?.story;
     return [...(story?.steps ?? []), story?.end]
       .flatMap((step) => step?.sentence.key.replace('real.', '') ?? [])
       .join(' ');
   };
+
   return { cache, session, scene, messages, put, told };
 }
+
 const ownedBy = (name: string) => ({ ownerReferences: [{ kind: 'StatefulSet', name, uid: name }] });
 const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
 const rolledOut = (replicas: number) => ({
@@ -90,6 +95,7 @@ test('the Lease decides which scheduler leads, until it expires', () => {
       { namespace: 'kube-system', labels: { component: 'kube-scheduler' } },
     );
   }
+
   put(
     'Lease',
     'kube-scheduler',
@@ -113,10 +119,12 @@ test('a story has the same steps whichever watch is ahead', () => {
       () => put('Pod', 'db-0', { spec: { nodeName: 'n1' }, status: ready }, ownedBy('db')),
       () => put('StatefulSet', 'db', rolledOut(1)),
     ];
+
     for (const arrive of isPodFirst ? arrivals : arrivals.reverse()) {
       arrive();
       told();
     }
+
     expect(told()).toBe('created-by-unknown stored pod bound ready progress end.done');
   }
 });

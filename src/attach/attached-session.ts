@@ -64,8 +64,10 @@ export class AttachedSession {
     for (const story of this.stories) story.advance();
     if (cache.version !== this.drawnVersion) this.workers = workerNames(cache);
     if (this.isWaiting) this.stepForward();
+
     const story = cursor.takeUpdate(this.find, this.isWaiting);
     if (story === undefined && cache.version === this.drawnVersion) return;
+
     const nowMs = cache.nowMs();
     const time = { nowMs, endMs: nowMs, playing: true, speed: 1, actualSpeed: 1 };
     const frame = { ...time, seq: ++this.seq, diff: this.draw(), flights: [], moments: [] };
@@ -107,6 +109,7 @@ export class AttachedSession {
       changedFields(after, before).length === 0
     )
       return;
+
     const begun = new ChangeStory(
       this.cache,
       (this.stories[0]?.story.root ?? 0) + 1,
@@ -129,6 +132,7 @@ export class AttachedSession {
       const [before, after] = [this.drawn.get(id), next.get(id)];
       if (!sameData(before, after)) changes.set(id, { before, after });
     }
+
     this.drawn = next;
     this.drawnVersion = cache.version;
     return toDiff(changes);

@@ -142,10 +142,12 @@ export class ClusterCache {
       kind === 'Node' || kind === 'Pod' || kind === 'Event'
         ? { Node: this.nodes, Pod: this.pods, Event: this.events }[kind]
         : undefined;
+
     const remove = (uid: string): void => {
       (own ?? this.objects).remove(uid);
       this.version++;
     };
+
     return {
       put: (object, isWatched) => this.put(kind, object, isWatched),
       remove,
@@ -178,6 +180,7 @@ export class ClusterCache {
       if (isWatched && before === undefined) this.onWatched?.(object, undefined);
       return;
     }
+
     const before = this.objects.items.get(uid);
     const record = objectRecord(
       `object:${uid}`,

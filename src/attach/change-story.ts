@@ -89,6 +89,7 @@ export class ChangeStory {
     this.uid = after.metadata?.uid ?? '';
     this.manager = managerOf(after, before);
     this.beganMs = cache.nowMs();
+
     const later = { Service: [], Pod: ['choose', 'run'] }[after.kind ?? ''] ?? [
       'create',
       'choose',
@@ -115,6 +116,7 @@ export class ChangeStory {
   /** Adds the steps that the cache now supports. */
   advance(): void {
     if (this.story.isOver) return;
+
     const cached = this.cache.objects.items.get(this.uid);
     if (cached === undefined && !this.cache.pods.items.has(this.uid))
       return this.end(endings.deleted(this.names));
@@ -143,12 +145,14 @@ export class ChangeStory {
     if (kind === 'Service') return this.end(endings.stored(this.names));
     if (kind === 'Pod') {
       yield* this.followPod(this.uid);
+
       const pod = cache.pods.items.get(this.uid)?.record;
       return this.end(
         endings.pod({ ...this.names, status: pod?.status ?? '' }),
         pod?.phase === 'Failed',
       );
     }
+
     this.beat = 'create';
     while (rolloutOf(this.object).state === 'unseen') yield;
     const pod = yield* this.findNewPod();
@@ -177,6 +181,7 @@ export class ChangeStory {
         controllers,
       );
     }
+
     const found = yield* this.waitFor([uid, owner], () =>
       cache.pods.group(owner).find(({ appearedMs }) => appearedMs >= this.beganMs - watchSkewMs),
     );
@@ -213,11 +218,13 @@ export class ChangeStory {
     for (; rolloutOf(this.object).state !== 'failed'; yield) {
       const pod = this.cache.pods.items.get(uid)?.record;
       if (pod === undefined) return;
+
       const params = { pod: shortPod(pod.name), node: pod.node, status: pod.status };
       if (pod.node === '') {
         this.quoteEvents(uid, isWarning, [...scheduler, elementIdOf(pod)]);
         continue;
       }
+
       const highlighted = [...kubeletOf(pod.node), elementIdOf(pod)];
       if (this.node === undefined) this.say(steps.bound(params), [...scheduler, ...highlighted]);
       this.node = pod.node;

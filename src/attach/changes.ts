@@ -70,6 +70,7 @@ export function apply(yaml: string, defaultNamespace: string): Change {
   const writes = parseYamlNodes(yaml).flatMap((node): Write[] => {
     const value = toValue(node);
     if (value === null) return [];
+
     const body = v.parse(manifestSchema, value);
     const { kind, apiVersion, metadata } = body;
     if (apiVersion !== resources[kind][0])
@@ -83,10 +84,12 @@ export function apply(yaml: string, defaultNamespace: string): Change {
     ];
   });
   if (writes.length === 0) throw new Error('no objects passed to apply');
+
   // kubectl rejects -n if a manifest specifies a different namespace.
   const scope = writes.every(({ target }) => target.namespace === defaultNamespace)
     ? ['-n', defaultNamespace]
     : [];
+
   return {
     args: ['apply', '--server-side', `--field-manager=${fieldManager}`, ...scope, '-f', '-'],
     writes,

@@ -19,6 +19,7 @@ test('a namespace of a cloud cluster runs in the simulation, without its passwor
     const items = objects.filter(({ kind = '' }) => url.includes(`/${kind.toLowerCase()}s?`));
     return Response.json({ items, metadata: {} }, { status: url.includes('/roles?') ? 403 : 200 });
   });
+
   const cache = new ClusterCache(() => 0);
   for (const node of objects.filter(({ kind }) => kind === 'Node'))
     cache.sink('Node').put(node, false);
@@ -46,6 +47,7 @@ test('a namespace of a cloud cluster runs in the simulation, without its passwor
     speed: 50,
   });
   expect(driver.terminal.filter(({ kind }) => kind === 'stderr')).toEqual([]);
+
   const pods = [...driver.scene.values()].flatMap((pod) =>
     pod.table === 'pod' && pod.namespace === 'shop'
       ? `${pod.name.split('-')[0]} ${pod.status} ${pod.node}`

@@ -135,6 +135,7 @@ export async function copyCluster(
     const labels = real.find(
       ({ kind, metadata }) => kind === 'Namespace' && metadata?.name === name,
     )?.metadata?.labels;
+
     return { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels } };
   });
   const objects = [...spaces, ...placeholdersFor(contents), ...contents];

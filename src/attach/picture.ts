@@ -30,6 +30,7 @@ function controlPlaneNames(cache: ClusterCache): readonly string[] {
   const names = [...cache.nodes.items.values()]
     .filter(isControlPlane)
     .map((node) => node.metadata?.name ?? '');
+
   return names.length === 0 ? [hiddenControlPlane] : names.sort(compareNames);
 }
 
@@ -59,6 +60,7 @@ function leaderOf(
   // Like client-go, measure expiry on the local clock: the holder's clock may differ.
   if (!lease || !holderIdentity || cache.nowMs() - lease.seenMs > leaseDurationSeconds * 1000)
     return undefined;
+
   const [host = ''] = holderIdentity.toLowerCase().split('_');
   return machines.find(
     (name) =>
@@ -80,6 +82,7 @@ export function partsOf(cache: ClusterCache, program: string): readonly ElementI
     componentElementId(machine, program),
   );
 }
+
 export const kubeletOf = (node: string): readonly ElementId[] => [
   machineElementId(node),
   componentElementId(node, 'kubelet'),
@@ -147,6 +150,7 @@ function drawMachine(
       pod: pod?.id ?? null,
     });
   };
+
   for (const [program, leader] of leaders) if (leader === machine) addProcess(program);
   if (
     machine === hiddenControlPlane &&
@@ -173,6 +177,7 @@ function drawMachine(
     requested.memoryBytes += requests.memoryBytes;
     requested.pods++;
   }
+
   if (node !== undefined) records.push(nodeRecord(machine, node as Node, requested));
   return [...records, ...processes.values()];
 }

@@ -29,10 +29,12 @@ async function play(responses: (Response | Error)[], hasSockets: boolean): Promi
         ? `watch ${query.get('resourceVersion')}`
         : `list ${query.get('continue')}`.trim(),
     );
+
     const next = responses.shift();
     if (responses.length === 0) stop.abort();
     return next instanceof Response ? next : Promise.reject(next);
   };
+
   vi.stubGlobal('fetch', answer);
   vi.stubGlobal('WebSocket', function (url: string) {
     const socket = {
@@ -46,10 +48,13 @@ async function play(responses: (Response | Error)[], hasSockets: boolean): Promi
         socket.onopen();
         socket.onmessage({ data: await (await answer(url)).text() });
       }
+
       socket.onclose();
     });
+
     return socket;
   });
+
   const cache = new ClusterCache(() => 0);
   const sleep = async () =>
     void log.push(
@@ -61,6 +66,7 @@ async function play(responses: (Response | Error)[], hasSockets: boolean): Promi
     signal: stop.signal,
     sleep,
   });
+
   return log;
 }
 

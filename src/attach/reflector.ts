@@ -53,6 +53,7 @@ export async function reflect(
       uids.add(object.metadata?.uid ?? '');
       sink.put(object, false);
     };
+
     version = await list(base, kind, namespace, add, selector);
     sink.keepOnly(uids);
   }
@@ -104,6 +105,7 @@ export async function reflect(
         await sleep(forbiddenRetryMs);
         continue;
       }
+
       // A version is "too large" after etcd was restored from a backup.
       const isExpired = hasCode(error, 410) || /too large resource version/i.test(message);
       if (isExpired) version = '';

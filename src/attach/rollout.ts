@@ -28,17 +28,22 @@ export function rolloutOf({ kind, metadata, spec = {}, status = {} }: Workload):
   const failure =
     holds('Failed') ??
     status.conditions?.find(({ reason }) => reason === 'ProgressDeadlineExceeded');
+
   const currentState = (): Rollout['state'] => {
     if (kind !== 'Job' && (status.observedGeneration ?? 0) < (metadata?.generation ?? 0))
       return 'unseen';
     if (failure !== undefined) return 'failed';
     if (kind === 'Job') return holds('Complete') === undefined ? 'rolling' : 'done';
+
     const isUpdated = updated >= wanted - (spec.updateStrategy?.rollingUpdate?.partition ?? 0);
     if (isUpdated && available >= wanted && (status.replicas ?? 0) <= wanted) return 'done';
+
     const keepsOldPods =
       spec.updateStrategy?.type === 'OnDelete' && !isUpdated && available >= wanted;
+
     return spec.paused === true || keepsOldPods ? 'paused' : 'rolling';
   };
+
   return {
     state: currentState(),
     wanted,

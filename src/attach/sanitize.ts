@@ -54,6 +54,7 @@ export function sanitize(object: ApiObject, services: readonly Service[]): ApiOb
   const nearby = services.filter(
     ({ metadata }) => metadata?.namespace === object.metadata?.namespace,
   );
+
   return rewrite(omit(object, 'status', 'secrets', 'imagePullSecrets'), (fields, key) => {
     if (key === 'metadata')
       return { ...pick(fields, 'name', 'namespace', 'labels'), annotations: forStandIns(fields) };
@@ -67,8 +68,10 @@ export function sanitize(object: ApiObject, services: readonly Service[]): ApiOb
     // Claims use the simulated cluster's default StorageClass, which provisions local volumes.
     if (key === 'spec' && 'accessModes' in fields)
       return { accessModes: ['ReadWriteOnce'], resources: fields['resources'] };
+
     const { metadata, spec } = fields as Partial<PodTemplateSpec>;
     if (spec?.containers === undefined) return fields;
+
     const calls = findCalls(spec, object.metadata?.namespace, metadata?.labels ?? {}, services);
     const annotations =
       calls.length === 0
@@ -102,6 +105,7 @@ function findCalls(
     ...env.map(({ name: key, value = '' }) => ({ key, value })),
     { key: '', value: [...command, ...args].join(' ') },
   ]);
+
   return findNamedHosts(settings).flatMap(({ name, namespace = own, port }) => {
     const { metadata, spec } =
       services.find(
@@ -109,8 +113,10 @@ function findCalls(
       ) ?? {};
     if (spec?.selector === undefined || (namespace === own && matchesMap(spec.selector, labels)))
       return [];
+
     const offered =
       spec.clusterIP === 'None' ? undefined : spec.ports?.find((each) => each.port === port)?.port;
+
     return `${metadata?.name}.${metadata?.namespace}${offered === undefined ? '' : `:${offered}`}`;
   });
 }
@@ -191,6 +197,7 @@ function container(
     .replace(/@.*/, '')
     .replace(/.*\//, '')
     .replaceAll('private', 'own');
+
   return {
     ...pick(
       real,
@@ -223,6 +230,7 @@ const unknownCommand = { exec: { command: [placeholder] } };
 /** A probe keeps its path only if the `deep-checks` annotation lists it. */
 function probe(real: Probe | undefined, deepPaths: readonly string[]): Fields | undefined {
   if (real === undefined) return undefined;
+
   const port = (real.httpGet ?? real.tcpSocket ?? real.grpc)?.port;
   const path = deepPaths.find((each) => each === real.httpGet?.path);
   if (path !== undefined) return { ...real, httpGet: { port, path } };
@@ -234,9 +242,11 @@ function probe(real: Probe | undefined, deepPaths: readonly string[]): Fields | 
 
 function hook(real: LifecycleHandler | undefined): Fields | undefined {
   if (real === undefined) return undefined;
+
   const seconds =
     real.sleep?.seconds ??
     /\bsleep (\d{1,4})s?(?!\w)/.exec(real.exec?.command?.join(' ') ?? '')?.[1];
+
   // A `sleep` command may exceed the grace period, but the `sleep` field may not.
   return seconds === undefined ? unknownCommand : { exec: { command: ['sleep', String(seconds)] } };
 }
@@ -252,6 +262,7 @@ function volume(real: Volume): Fields {
       'ephemeral',
     ] as const
   ).find((key) => key in real);
+
   return source === undefined ? { name: real.name, emptyDir: {} } : pick(real, 'name', source);
 }
 
@@ -274,6 +285,7 @@ export function placeholdersFor(objects: readonly ApiObject[]): readonly ApiObje
         name === 'kube-root-ca.crt'
       )
         return fields;
+
       const kind = field.startsWith('secret') ? 'Secret' : 'ConfigMap';
       const namespace = object.metadata?.namespace ?? '';
       const id = `${kind}/${namespace}/${name}`;

@@ -11,6 +11,7 @@ test('a deletion asks for its dry run in the body, and names the uid', async () 
     if (method === 'DELETE') bodies.push(JSON.parse(body as string));
     return Response.json({});
   });
+
   const result = await dryRun('', deletePod({ kind: 'Pod', namespace: 'a', name: 'b' }, 'u'));
   expect(bodies).toEqual([{ preconditions: { uid: 'u' }, dryRun: ['All'] }]);
   await result.commit(() => undefined);

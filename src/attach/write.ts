@@ -33,16 +33,19 @@ function send(base: string, write: Write, isDryRun: boolean): Promise<string> {
       preconditions: { uid: write.uid },
       dryRun: isDryRun ? ['All'] : undefined,
     });
+
     return request(urlOf(base, write), query, {
       method: 'DELETE',
       headers: { 'content-type': 'application/json' },
       body,
     });
   }
+
   const headers = {
     'content-type':
       write.verb === 'apply' ? 'application/apply-patch+yaml' : 'application/merge-patch+json',
   };
+
   return request(
     urlOf(base, write),
     { ...query, fieldManager, fieldValidation: 'Strict' },
@@ -52,6 +55,7 @@ function send(base: string, write: Write, isDryRun: boolean): Promise<string> {
 
 function comparable(json: string): string {
   if (json === '') return '';
+
   const object = JSON.parse(json) as ApiObject;
   return printYaml({
     ...object,
@@ -85,6 +89,7 @@ export async function dryRun(base: string, { writes }: Change): Promise<DryRun> 
       lines: hunks.flatMap(({ lines }) => ['…', ...lines]).slice(1),
     });
   }
+
   return {
     diffs,
     async commit(onWritten) {

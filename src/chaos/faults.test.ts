@@ -36,6 +36,7 @@ describe('a member whose data is gone', () => {
     'lost with its disk': { kind: 'lost-disk', machine: 'm2-k8s' },
     rotten: { kind: 'rot', machine: 'm2-k8s', record: 2, forMs: 5000 },
   };
+
   for (const [name, fault] of Object.entries(cases)) {
     it(`${name}: an operator puts a new one in its place, which gets everything from the others`, () => {
       const { world, events } = start();
@@ -55,6 +56,7 @@ describe('a member whose data is gone', () => {
       for (let tries = 0; tries < 100 && describeDivergence(world, 3) !== undefined; tries++)
         world.run(world.nowMs + 77);
       expect(describeDivergence(world, 3)).toBeUndefined();
+
       const changes = events
         .map(({ data }) => data as EtcdEvent)
         .filter((data) => data.type === 'etcd.member' && data.member === 'm1-k8s');
@@ -68,8 +70,10 @@ it('a member whose disk is full says so and ends, again and again, until there i
   const machine = leader(world);
   const undo = inject(world, { kind: 'full-disk', machine: atLeader, forMs: 0 });
   world.run(world.nowMs + 20_000);
+
   const others = members.filter((each) => each !== machine);
   expect(others).toContain(leader(world));
+
   const starts = (): readonly number[] =>
     world
       .machine(machine)
@@ -80,6 +84,7 @@ it('a member whose disk is full says so and ends, again and again, until there i
   undo();
   world.run(world.nowMs + 10_000);
   expect(raft(world, machine)?.role).toBe('follower');
+
   const stays = starts();
   world.run(world.nowMs + 10_000);
   expect(starts()).toEqual(stays);

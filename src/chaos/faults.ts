@@ -86,6 +86,7 @@ export function faultActions(
   const aimed = resolveLeader(world, fault, members);
   if (aimed === undefined) return [];
   if (aimed.kind === 'wire') return [{ do: 'fault', name: aimed.name, rule: aimed.rule }];
+
   const { machine } = aimed;
   if (isBeingReplaced(world, machine)) return [];
   switch (aimed.kind) {
@@ -132,6 +133,7 @@ function breakMember(
     members.some((each) => isBeingReplaced(world, each))
   )
     return [];
+
   const flags =
     world
       .machine(machine)
@@ -149,6 +151,7 @@ function breakMember(
       { do: 'kill', machine, process },
       replace(0),
     ];
+
   const logs = world.machine(machine).listFiles(`${etcdDataFolder}/member/wal`);
   const path = logs.at(fault.record % 2 === 0 ? 0 : -1);
   return path === undefined
@@ -169,6 +172,7 @@ function resolveLeader(world: World, fault: Fault, members: readonly string[]): 
   const isAimed =
     fault.kind === 'wire' ? fault.rule.from.includes(atLeader) : fault.machine === atLeader;
   if (!isAimed) return fault;
+
   const leader = leaderOf(world, members);
   if (leader === undefined) return undefined;
   if (fault.kind !== 'wire') return { ...fault, machine: leader };
@@ -187,6 +191,7 @@ function leaderOf(world: World, members: readonly string[]): string | undefined 
       if (view?.role === 'leader' && view.term > (best?.term ?? -1))
         best = { machine, term: view.term };
     }
+
   return best?.machine;
 }
 
@@ -205,6 +210,7 @@ function thawAll(world: World, machine: string): Action[] {
     .machine(machine)
     .processes()
     .filter((process) => process.state === 'frozen');
+
   return frozen.map((process): Action => ({ do: 'thaw', machine, process: process.name }));
 }
 
@@ -219,5 +225,6 @@ export function healActions(world: World): readonly Action[] {
     );
     actions.push(...(on ? thawAll(world, machine) : [{ do: 'power', machine, on: true } as const]));
   }
+
   return actions;
 }

@@ -55,6 +55,7 @@ export function planFaults(
   const site = new FaultTargets(topology, random.next() < 0.5);
   const kinds = faultKinds.filter((kind) => random.next() < 0.35 && site.allows(kind));
   if (kinds.length === 0) kinds.push('kill');
+
   const everyMs = 1500 + random.below(12_000);
   const plan: PlannedFault[] = [];
   for (let atMs = random.below(everyMs); atMs < forMs; atMs += 200 + random.below(everyMs * 2)) {
@@ -62,6 +63,7 @@ export function planFaults(
     if (kind === 'storm') plan.push(...drawStorm(random, site, atMs, plan.length));
     else plan.push({ atMs, fault: drawFault(random, site, kind, plan.length) });
   }
+
   return plan
     .map((each, place) => ({ each, place }))
     .sort((a, b) => a.each.atMs - b.each.atMs || a.place - b.place)
@@ -94,6 +96,7 @@ function drawStorm(
       storm.push({ atMs, fault: { kind: 'freeze', machine: atLeader, program: 'etcd', forMs } });
     else storm.push({ atMs, fault: { kind: 'kill', machine: atLeader, program: 'etcd' } });
   }
+
   return storm;
 }
 
@@ -127,6 +130,7 @@ class FaultTargets {
   constructor(topology: Topology, aims: boolean) {
     this.aims = aims;
     this.isCloud = topology.cloud !== undefined;
+
     const names = (list: readonly { readonly name: string }[]): string[] =>
       list.map((each) => each.name);
     this.masters = names(controlPlaneMachines(topology));
@@ -163,6 +167,7 @@ class FaultTargets {
 
   program(random: Random, machine: string): string {
     if (machine === atLeader) return 'etcd';
+
     const here: string[] = [];
     if (this.members.includes(machine)) here.push('etcd');
     if (this.masters.includes(machine)) here.push(...controlPlanePrograms);
@@ -227,6 +232,7 @@ function drawRule(
       random,
       all.filter((each) => each !== from),
     );
+
     return {
       kind: 'cut',
       from: [from],
@@ -234,6 +240,7 @@ function drawRule(
       ...(random.next() < 0.5 ? { oneWay: true } : {}),
     };
   }
+
   const side = all.filter(() => random.next() < 0.4);
   const from = side.length === 0 ? [pick(random, core)] : side;
   const rest = all.filter((each) => !from.includes(each));

@@ -12,6 +12,7 @@ function applyPolicy(app: string): string {
     metadata: { name: 'web' },
     spec,
   };
+
   return `until echo '${JSON.stringify(policy)}' | kubectl apply --validate=false --request-timeout=5s -f -; do sleep 3; done`;
 }
 

@@ -25,10 +25,12 @@ export function drawScenario(seed: number): Scenario {
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
   const zones =
     random.next() < 0.25 ? { zones: 2 + random.below(2), zoneLatencyMs: 1 + random.below(30) } : {};
+
   if (random.next() < 0.2) {
     const workload = { workers: 3, watchers: 2, paceMs: 1500 };
     const extra = createRandom(seed, 'extras').next();
     if (extra < 0.06) return { shape: pick(['eks', 'aks', 'gke'] as const), workload };
+
     const masters = pick([1, 1, 1, 1, 2, 3]);
     const etcdMachines = random.next() < 0.2 ? 3 : 0;
     return {
@@ -37,6 +39,7 @@ export function drawScenario(seed: number): Scenario {
       hasPolicy: extra > 0.7,
     };
   }
+
   const stacked = random.next() < 0.5;
   const masters = stacked ? pick([1, 3, 3, 3, 3, 3, 3, 5]) : pick([1, 1, 2]);
   const etcdMachines = stacked ? 0 : pick([1, 3, 3, 5]);
@@ -72,6 +75,7 @@ function drawEtcdArgs(random: Random): readonly string[] {
     const count = 20 + random.below(200);
     args.push(`--snapshot-count=${count}`, `--snapshot-catchup-entries=${1 + random.below(count)}`);
   }
+
   if (random.next() < 0.25) args.push('--pre-vote=false');
   if (random.next() < 0.25) {
     const [heartbeatMs, electionMs] = timings[
@@ -79,5 +83,6 @@ function drawEtcdArgs(random: Random): readonly string[] {
     ] as (typeof timings)[number];
     args.push(`--heartbeat-interval=${heartbeatMs}`, `--election-timeout=${electionMs}`);
   }
+
   return args;
 }

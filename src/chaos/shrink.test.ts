@@ -21,6 +21,7 @@ it('keeps only the faults that a failure needs, in order and as short as possibl
       candidate.every(({ fault }) => !('forMs' in fault) || fault.forMs >= 1000)
     );
   };
+
   const { faults: left, runs } = shrinkFaults(faults, fails);
   expect(machinesOf(left)).toEqual(['c', 'g']);
   expect(left.map(({ fault }) => ('forMs' in fault ? fault.forMs : 0))).toEqual([1000, 1000]);

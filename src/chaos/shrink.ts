@@ -39,12 +39,14 @@ function shortenList(
       const rest = [...current.slice(0, from), ...current.slice(from + size)];
       if (rest.length > 0 && still(rest)) smaller = rest;
     }
+
     if (smaller !== undefined) {
       current = smaller;
       parts = Math.max(parts - 1, 2);
     } else if (size === 1) break;
     else parts = Math.min(parts * 2, current.length);
   }
+
   return current;
 }
 
@@ -57,6 +59,7 @@ function shortenTimes(
     for (;;) {
       const { atMs, fault } = current[at] as PlannedFault;
       if (!('forMs' in fault) || fault.forMs < 400) break;
+
       const shorter = current.map((each, n) =>
         n === at ? { atMs, fault: { ...fault, forMs: Math.floor(fault.forMs / 2) } } : each,
       );
@@ -64,5 +67,6 @@ function shortenTimes(
       current = shorter;
     }
   }
+
   return current;
 }

@@ -48,6 +48,7 @@ it('the scenarios of many seeds hold every size of store, stacked and external, 
   );
   const members = new Set(shapes.map(({ masters, etcdMachines = 0 }) => etcdMachines || masters));
   expect([...members].sort()).toEqual([1, 2, 3, 5]);
+
   const count = (test: (shape: (typeof shapes)[number]) => boolean): number =>
     shapes.filter(test).length;
   expect(count((each) => each.hardWay === true)).toBeGreaterThan(200);

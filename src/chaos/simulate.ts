@@ -93,6 +93,7 @@ function startOf(
   if (start === undefined) return undefined;
   if (shape === 'default' || shape === 'ha') return bootSnapshots.get(shape, defaultEpochMs);
   if (typeof shape === 'string' && cloudPresets.includes(shape)) return undefined;
+
   const text = makeBootSnapshot(seed, (options) => createCluster(shape, options));
   return parseShared(text) as BootSnapshot;
 }
@@ -118,6 +119,7 @@ class Simulation {
 
   constructor(options: SimulationOptions) {
     this.options = options;
+
     const drawn =
       options.preset === undefined
         ? drawScenario(options.seed)
@@ -149,10 +151,12 @@ class Simulation {
     this.store.see(event);
     this.picture.see(event);
     this.checkerSet.see(event);
+
     const data = event.data as KernelEvent;
     if (data.type === 'process.exited' && event.machine === 'laptop' && data.name === 'bash')
       this.scriptCode = data.code;
     if (event.data.type !== 'checker.operation') return;
+
     const { operation, outcome } = event.data as CheckerClientEvent & {
       readonly type: 'checker.operation';
     };
@@ -162,6 +166,7 @@ class Simulation {
 
   run(): SimulationResult {
     if (this.boot() && this.runFaults()) this.settle();
+
     const { world } = this;
     this.checkerSet.finish(world.nowMs);
     return {
@@ -249,6 +254,7 @@ class Simulation {
       ]);
       this.waitFor(2000, 500, () => store.has('/registry/deployments/default/web'));
     }
+
     this.waitFor(60_000, 500, () => store.deploymentDone('default/web', this.hasKubelets));
     this.addCloudWorkload();
     if (this.scenario.hasPolicy === true) this.runScript(setUpPolicy);
@@ -270,6 +276,7 @@ class Simulation {
         this.fail('network policies hold after healing', `the probe exits with ${this.scriptCode}`);
       if (!this.runUntil(this.world.nowMs + 5000)) return;
     }
+
     this.operations['policy-probe ok'] = 1;
   }
 
@@ -280,6 +287,7 @@ class Simulation {
   private addCloudWorkload(): void {
     const { topology } = this.cluster;
     if (topology.cloud === undefined) return;
+
     // Each pod requests 47% of a node's memory, so two never fit alongside the node's reservation
     // and system pods.
     const memory = `${topology.cloud.memoryGiB * 480}Mi`;
@@ -296,6 +304,7 @@ class Simulation {
 
   private isCloudWorkloadDone(): boolean {
     if (this.cluster.topology.cloud === undefined) return true;
+
     const account = this.world.view('cloud-api', 'cloud-api', 'account') as CloudState | undefined;
     const targets = account?.loadBalancers.map(({ instances }) => instances.length);
     return (
@@ -312,6 +321,7 @@ class Simulation {
     this.faults =
       options.faults ??
       planFaults(createRandom(options.seed, 'faults'), this.cluster.topology, options.faultMs);
+
     const untilMs = this.faultsFromMs + options.faultMs;
     this.startClient(untilMs);
     // Do not wait for this script: it runs during the faults.
@@ -320,6 +330,7 @@ class Simulation {
       if (!this.runWithUndos(this.faultsFromMs + planned.atMs)) return false;
       this.inject(planned);
     }
+
     if (!this.runWithUndos(untilMs)) return false;
     this.act(healActions(world));
     return !this.isBroken;
@@ -359,6 +370,7 @@ class Simulation {
       this.active.shift();
       this.act(undoActions(this.world, actions));
     }
+
     return this.runUntil(untilMs);
   }
 
@@ -380,6 +392,7 @@ class Simulation {
       store.deploymentDone('default/web', hasKubelets) &&
       store.podsSettled(hasKubelets) &&
       this.isCloudWorkloadDone();
+
     if (!this.waitFor(convergeLimitMs, 500, isDone)) {
       if (!this.isBroken)
         this.fail(
@@ -388,6 +401,7 @@ class Simulation {
         );
       return;
     }
+
     const members = etcdMachinesOf(this.cluster.topology).length;
     let divergence: string | undefined;
     if (

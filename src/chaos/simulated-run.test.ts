@@ -13,10 +13,12 @@ it('a simulated seed, sent as a link and played as a session plays it, has the s
     const result = simulate({ ...options, faultMs: 12_000 });
     expect(result.violations).toEqual([]);
     expect(Object.keys(result.injected).length).toBeGreaterThan(0);
+
     const { value, problems } = decodeLink(
       encodeLink({ run: simulatedRun(result), momentMs: result.virtualMs }),
     );
     expect(problems).toEqual([]);
+
     const played = new RecordedRun(openCluster, (value as NonNullable<typeof value>).run);
     played.advance(result.virtualMs);
     expect(played.waitingCount).toBe(0);

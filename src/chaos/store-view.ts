@@ -18,6 +18,7 @@ export class StoreView {
 
   see(event: TraceEvent): void {
     if (event.data.type !== 'etcd.revision') return;
+
     const data = event.data as EtcdEvent & { readonly type: 'etcd.revision' };
     if (data.revision <= this.revision) return;
     this.revision = data.revision;
@@ -71,6 +72,7 @@ export class StoreView {
         (pod) =>
           `${pod.metadata.name} ${pod.status?.phase ?? '?'}${pod.metadata.deletionTimestamp === undefined ? '' : ' terminating'}`,
       );
+
     return `${this.readyNodes()} nodes Ready, web wants ${web?.spec?.replicas ?? 'nothing'}, has ${web?.status?.replicas ?? 0} of which ${web?.status?.readyReplicas ?? 0} ready, unsettled pods: ${unsettled.join(', ') || 'none'}`;
   }
 }

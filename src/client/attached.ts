@@ -10,11 +10,13 @@ export function* runAttached(
   spawn: (options: ChildOptions) => ProcessHandle = (all) => host.spawnChild(all),
 ): Task<ExitCode> {
   const input = host.tasks.mailbox<string>();
+
   function* feed(): Task<void> {
     for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read())
       input.put(text);
     input.close();
   }
+
   const child = spawn({
     ...options,
     input,

@@ -31,6 +31,7 @@ export function connect(host: Host, flags: Flags, userAgent: string): ApiClient 
   const path = flags.get('kubeconfig');
   const { server, tls, tokenFile } =
     path === undefined ? loadInClusterConfig(host) : loadKubeconfig(host, path);
+
   return createApiClient(host, {
     server: flags.get('server') ?? server,
     tls,
@@ -115,12 +116,14 @@ export function reconcileEach<T extends ApiObject>(
     *reconcile(key) {
       const object = informer.get(key);
       if (object === undefined) return;
+
       const problem = yield* attempt(options.reconcile(object));
       if (problem === undefined) return;
       options.onFailure?.(object, problem);
       throw new RetryError(problem);
     },
   });
+
   return queue;
 }
 
@@ -133,6 +136,7 @@ export function* setFinalizer(
   isWanted: boolean,
 ): Task<void> {
   if ((metadata.finalizers ?? []).includes(finalizer) === isWanted) return;
+
   const patch = {
     metadata: { [isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers']: [finalizer] },
   };
@@ -153,6 +157,7 @@ export function* setTaint(
   isWanted: boolean,
 ): Task<void> {
   if (hasTaint(node, taint.key) === isWanted) return;
+
   const others = (node.spec?.taints ?? []).filter(({ key }) => key !== taint.key);
   const { name, resourceVersion } = node.metadata;
   const patch = {

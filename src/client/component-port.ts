@@ -74,8 +74,10 @@ function* answerAuthorized(
   const access = (pages.access ??= new DelegatedAccess(host, pages.client));
   try {
     yield* access.learn();
+
     const user = yield* access.user(request, peer);
     if (user === undefined) return failure(401, 'Unauthorized', 'Unauthorized');
+
     const refusal = yield* access.refusal(user, {
       verb: request.method === 'HEAD' ? 'get' : request.method.toLowerCase(),
       path,
@@ -85,6 +87,7 @@ function* answerAuthorized(
     if (!isRequestError(error)) throw error;
     return text(500, `Internal Server Error: ${JSON.stringify(path)}: ${error.message}\n`);
   }
+
   return path === '/metrics' ? metricsAnswer(pages.metrics()) : text(404, '404 page not found\n');
 }
 

@@ -11,10 +11,12 @@ it('retries a failing key with doubling delays, and drops it after maxRetries', 
     const queue = createWorkQueue(host, 'test');
     const startMs = host.clock.nowMs();
     const times: number[] = [];
+
     function* reconcile(): Task<void> {
       times.push(Math.round(host.clock.nowMs() - startMs));
       throw new RetryError('not yet');
     }
+
     yield* runController(host, { name: 'test', watches: [], queue, maxRetries: 3, reconcile });
     queue.add('a');
     yield* host.clock.sleep(60_000);
@@ -26,16 +28,19 @@ it('reconciles different keys side by side, but never one key twice at a time', 
   runTask(function* (host) {
     const queue = createWorkQueue(host, 'test');
     const log: string[] = [];
+
     function* reconcile(key: string): Task<void> {
       log.push(`+${key}`);
       yield* host.clock.sleep(100);
       log.push(`-${key}`);
     }
+
     yield* runController(host, { name: 'test', watches: [], queue, workers: 3, reconcile });
     for (const key of 'aba') {
       queue.add(key);
       yield* host.clock.sleep(10);
     }
+
     yield* host.clock.sleep(1000);
     expect(log.join(' ')).toBe('+a +b -a +a -b -a');
   }));
@@ -49,10 +54,12 @@ it('without a queue: waits for its informer, handles a burst of changes in one p
     };
     const startMs = host.clock.nowMs();
     const times: number[] = [];
+
     function* reconcile(): Task<number | undefined> {
       times.push(Math.round(host.clock.nowMs() - startMs));
       return times.length === 2 ? 50 : undefined;
     }
+
     host.tasks.spawn(
       'test',
       runController(host, {

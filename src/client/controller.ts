@@ -110,6 +110,7 @@ function* work(
       if (queue.retries(key) < maxRetries) queue.addRateLimited(key);
       else queue.forget(key);
     }
+
     queue.done(key);
   }
 }

@@ -59,6 +59,7 @@ export class DelegatedAccess {
   /** Loads the cluster's trusted CAs unless they are cached. Throws ApiError or NetworkError. */
   *learn(): Task<void> {
     if (this.learnedMs + rememberedMs > this.host.clock.nowMs()) return;
+
     const found = yield* this.client.get(
       refs.configMaps,
       'kube-system',
@@ -80,6 +81,7 @@ export class DelegatedAccess {
         wallMs: this.host.clock.wallMs(),
         usage: 'client auth',
       }) === undefined;
+
     if (
       peer.certificate !== undefined &&
       isSignedBy('requestheader-client-ca-file') &&
@@ -88,6 +90,7 @@ export class DelegatedAccess {
       const proxied = userOfHeaders(request);
       if (proxied !== undefined) return proxied;
     }
+
     if (peer.certificate !== undefined && isSignedBy('client-ca-file'))
       return {
         name: peer.certificate.subject.commonName,
@@ -95,6 +98,7 @@ export class DelegatedAccess {
         extra: {},
         method: 'certificate',
       };
+
     const token = /^bearer (.+)$/i.exec(request.headers['authorization'] ?? '')?.[1];
     return token === undefined
       ? {
@@ -110,6 +114,7 @@ export class DelegatedAccess {
     const allowed = JSON.parse(
       this.data['requestheader-allowed-names'] ?? '[]',
     ) as readonly string[];
+
     return allowed.length === 0 || allowed.includes(name);
   }
 
@@ -126,6 +131,7 @@ export class DelegatedAccess {
       { body },
     )).body as TokenReview;
     if (status?.authenticated !== true) return undefined;
+
     const { username = '', uid, groups = [], extra = {} } = status.user ?? {};
     return {
       name: username,
@@ -139,10 +145,12 @@ export class DelegatedAccess {
   /** Denies access if the API server can't be queried. */
   *authorize(user: User, attributes: Attributes): Task<Verdict> {
     if (user.groups.includes('system:masters')) return { allowed: true, reason: '' };
+
     const key = JSON.stringify([user, attributes]);
     const known = this.verdicts.get(key);
     if (known !== undefined && known.untilMs >= this.host.clock.nowMs()) return known;
     if (this.verdicts.size > 1000) this.verdicts.clear();
+
     const verdict = {
       ...(yield* this.ask(user, attributes)),
       untilMs: this.host.clock.nowMs() + rememberedMs,
@@ -174,6 +182,7 @@ export class DelegatedAccess {
       metadata: {},
       spec: { user: name, ...(uid === undefined ? {} : { uid }), groups, extra, ...about },
     };
+
     try {
       const answer = (yield* this.client.raw(
         'POST',
@@ -182,6 +191,7 @@ export class DelegatedAccess {
       )).body as {
         readonly status?: { readonly allowed?: boolean; readonly reason?: string };
       };
+
       return { allowed: answer.status?.allowed === true, reason: answer.status?.reason ?? '' };
     } catch (error) {
       if (isRequestError(error)) return { allowed: false, reason: error.message };
@@ -194,10 +204,12 @@ export class DelegatedAccess {
 function userOfHeaders({ headers }: HttpRequest): User | undefined {
   const name = headers['x-remote-user'] ?? '';
   if (name === '') return undefined;
+
   const uid = headers['x-remote-uid'] ?? '';
   const extra = Object.keys(headers)
     .filter((each) => each.startsWith(extraPrefix))
     .map((each) => [percentDecode(each.slice(extraPrefix.length)), listOf(headers[each])] as const);
+
   return {
     name,
     ...(uid === '' ? {} : { uid }),
@@ -209,8 +221,10 @@ function userOfHeaders({ headers }: HttpRequest): User | undefined {
 
 function describeAccess(attributes: Attributes): string {
   if ('path' in attributes) return `${attributes.verb} path ${JSON.stringify(attributes.path)}`;
+
   const { verb, resource, group, namespace } = attributes;
   const scopeText =
     namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`;
+
   return `${verb} resource ${JSON.stringify(resource)} in API group ${JSON.stringify(group)} ${scopeText}`;
 }

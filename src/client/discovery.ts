@@ -82,5 +82,6 @@ export function readAggregated(document: GroupDiscoveryList): Mapping[] {
       }
     }
   }
+
   return found;
 }

@@ -11,10 +11,12 @@ function record(messages: readonly string[]): readonly string[] | string {
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', namespace: 'default' } };
     for (const message of messages) recorder.event(pod, 'Warning', 'Failed', message);
     yield* host.clock.sleep(5000);
+
     const { items } = yield* client.list<Event>(
       { group: '', version: 'v1', resource: 'events' },
       'default',
     );
+
     return items.map(({ count, message }) => `${count} ${message}`);
   });
 }

@@ -123,6 +123,7 @@ class Broadcaster {
     for (;;) {
       const recorded = yield* queue.take();
       if (recorded === undefined) return;
+
       const history = this.historyOf(recorded);
       if (this.options.form === 'events.k8s.io') yield* this.sendNew(recorded, history);
       else if (takeToken(history, recorded.wallMs)) yield* this.sendCore(recorded, history);
@@ -149,12 +150,14 @@ class Broadcaster {
     const lastTimestamp = formatTime(recorded.wallMs);
     if (known !== undefined) {
       known.count++;
+
       const patch = { count: known.count, lastTimestamp, message };
       const gone = yield* this.retrying(() =>
         this.client.patch(refs.events, namespace, known.name, strategicPatch, patch),
       );
       if (!gone) return;
     }
+
     const name = this.eventName(object, recorded.wallMs);
     const { component, instance } = this.options;
     const event: ApiObject & Record<string, unknown> = {
@@ -203,6 +206,7 @@ class Broadcaster {
       // Isomorphic events become a series. Only the first repeat is written immediately; later ones
       // wait for the next refresh.
       if (known.count > 2 && recorded.wallMs - known.firstMs < seriesGapMs) return;
+
       const patch = {
         series: { count: known.count, lastObservedTime: formatMicroTime(recorded.wallMs) },
       };
@@ -211,6 +215,7 @@ class Broadcaster {
       );
       if (!gone) return;
     }
+
     const name = this.eventName(object, recorded.wallMs);
     const event: ApiObject & Record<string, unknown> = {
       apiVersion: 'events.k8s.io/v1',
@@ -240,6 +245,7 @@ class Broadcaster {
    */
   private eventName(object: ApiObject, wallMs: number): string {
     this.serial++;
+
     const nanos = BigInt(Math.floor(wallMs * 1000)) * 1000n + BigInt(this.serial % 1000);
     return `${object.metadata.name}.${nanos.toString(16)}`;
   }
@@ -257,6 +263,7 @@ class Broadcaster {
         yield* this.host.clock.sleep(attempt === 0 ? 10_000 * this.host.random.next() : 10_000);
       }
     }
+
     return false;
   }
 }
@@ -282,6 +289,7 @@ function groupOf(
     (each) => each.reason === reason && each.type === type && each.detail === detail,
   );
   if (known !== undefined) return known;
+
   const group = { type, reason, detail, messages: [], sent: [], lastMs: wallMs };
   history.groups = history.groups.concat(group);
   return group;

@@ -21,16 +21,19 @@ function* start(host: Host) {
   const requests: string[] = [];
   const times: number[] = [];
   const events = host.tasks.mailbox<unknown>();
+
   function note(verb: string, { query }: RequestOptions): void {
     requests.push(`${verb} ${query?.['resourceVersion'] ?? 'latest'}`);
     times.push(host.clock.nowMs());
     if (server.isDown) throw new NetworkError('ECONNREFUSED', 'connection refused');
   }
+
   function* receive(): Task<unknown> {
     const event = yield* events.take();
     if (event instanceof NetworkError) throw event;
     return event;
   }
+
   const client = {
     *list(_ref: unknown, _namespace: string, options: RequestOptions) {
       note('list', options);
@@ -54,12 +57,15 @@ function* start(host: Host) {
     { indexers },
   );
   yield* informer.waitForSync();
+
   const changes: string[] = [];
   informer.onChange(({ type, object }) => changes.push(`${type} ${object.metadata.name}`));
+
   function* send(...sent: readonly unknown[]): Task<void> {
     for (const event of sent) events.put(event);
     yield* host.clock.sleep(5000);
   }
+
   yield* send();
   return { server, informer, requests, times, changes, send };
 }
@@ -81,6 +87,7 @@ it('keeps its lists and indexes in step with the events', () =>
       informer.list('default').length,
       informer.byIndex('app', 'web').length,
     ]).toEqual([2, 2, 2]);
+
     const moved = pod('a', '3', 'db');
     yield* send({ type: 'MODIFIED', object: moved }, { type: 'DELETED', object: pod('b', '4') });
     expect([informer.list(), informer.list('default'), informer.byIndex('app', 'db')]).toEqual([
@@ -115,6 +122,7 @@ it('keeps its objects while the server is down, backs off to between 30 and 60 s
     yield* send(reset);
     yield* host.clock.sleep(600_000);
     expect(informer.list()).toHaveLength(2);
+
     const [previousMs = 0, lastMs = 0] = times.slice(-2);
     expect(lastMs - previousMs).toBeGreaterThanOrEqual(30_000);
     expect(lastMs - previousMs).toBeLessThan(60_000);

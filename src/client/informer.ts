@@ -164,6 +164,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
         else yield* this.backOff();
         continue;
       }
+
       const hasExpired = yield* this.watchUntilLost();
       resourceVersion = hasExpired ? '' : this.lastResourceVersion || '0';
     }
@@ -209,13 +210,16 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
             stream.close();
             throw new ApiError(event.object as unknown as Status);
           }
+
           this.apply(event);
         }
+
         this.stream = undefined;
       } catch (error) {
         this.stream = undefined;
         if (isExpired(error)) return true;
         this.noteFailure(error);
+
         // If the server is down or throttling, or the stream broke, resume the watch from the same
         // resource version.
         const again =
@@ -224,19 +228,23 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
               error.code === 'ECONNRESET' ||
               error.code === 'ETIMEDOUT'
             : isTooManyRequests(error);
+
         if (!again) {
           yield* this.backOff();
           return false;
         }
+
         if (seen === 0 || this.host.clock.nowMs() - startedMs < 1000) yield* this.backOff();
         continue;
       }
+
       if (seen === 0 && this.host.clock.nowMs() - startedMs < 1000) {
         // "very short watch": the server is unhealthy, so relist after a delay.
         yield* this.backOff();
         return false;
       }
     }
+
     return false;
   }
 
@@ -257,6 +265,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     const nowMs = this.host.clock.nowMs();
     if (nowMs - this.lastFailureMs > backoffResetMs) this.backoffMs = minBackoffMs;
     this.lastFailureMs = nowMs;
+
     const delayMs = this.backoffMs * (1 + this.host.random.next());
     this.backoffMs = Math.min(this.backoffMs * 2, maxBackoffMs);
     yield* this.host.clock.sleep(delayMs);
@@ -277,6 +286,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
       if (version !== undefined) this.lastResourceVersion = version;
       return;
     }
+
     if (event.type === 'DELETED') this.remove(keyOf(object), object);
     else this.set(keyOf(object), object);
     if (version !== undefined) this.lastResourceVersion = version;
@@ -290,6 +300,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
         item.kind === undefined || item.kind === '' ? { ...item, apiVersion, kind } : item;
       const key = keyOf(object);
       kept.add(key);
+
       const old = this.objects.get(key);
       if (
         old !== undefined &&
@@ -299,6 +310,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
         continue;
       this.set(key, object);
     }
+
     if (kept.size === this.objects.size) return;
     for (const [key, object] of [...this.objects]) if (!kept.has(key)) this.remove(key, object);
   }
@@ -308,6 +320,7 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     this.objects.set(key, object);
     this.all = undefined;
     this.index(key, object, old);
+
     const change: Change<T> = { type: old === undefined ? 'add' : 'update', object, old };
     for (const handler of this.handlers) handler(change);
   }
@@ -318,12 +331,14 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     this.objects.delete(key);
     this.all = undefined;
     this.index(key, undefined, old);
+
     const change: Change<T> = { type: 'delete', object, old };
     for (const handler of this.handlers) handler(change);
   }
 
   private namespaces(): Map<string, Map<string, T>> {
     if (this.byNamespace !== undefined) return this.byNamespace;
+
     const made = (this.byNamespace = new Map<string, Map<string, T>>());
     for (const [key, object] of this.objects)
       if (object.metadata.namespace !== undefined)
@@ -363,10 +378,12 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
   ): void {
     for (const value of before) {
       if (values.includes(value)) continue;
+
       const bucket = index.get(value);
       bucket?.delete(key);
       if (bucket?.size === 0) index.delete(value);
     }
+
     for (const value of values) {
       let bucket = index.get(value);
       if (bucket === undefined) index.set(value, (bucket = new Map()));

@@ -64,10 +64,12 @@ export function readKubeconfig(
   } catch (error) {
     throw new Error(`error loading config file "${path}": ${(error as Error).message}`);
   }
+
   const contextName = context ?? document['current-context'] ?? '';
   const chosen = document.contexts?.find((each) => each.name === contextName)?.context ?? {};
   if (context !== undefined && document.contexts?.some((each) => each.name === context) !== true)
     throw new Error(`context "${context}" does not exist`);
+
   const clusterName = stringOrEmpty(chosen['cluster']);
   const userName = stringOrEmpty(chosen['user']);
   const cluster = document.clusters?.find((each) => each.name === clusterName)?.cluster ?? {};
@@ -76,8 +78,10 @@ export function readKubeconfig(
   const data = (owner: Readonly<Record<string, unknown>>, field: string): string | undefined => {
     const inline = owner[`${field}-data`];
     if (typeof inline === 'string' && inline !== '') return decodeBase64(inline) ?? '';
+
     const file = owner[field];
     if (typeof file !== 'string' || file === '') return undefined;
+
     const full = file.startsWith('/') ? file : folder + file;
     const content = readFile(full);
     if (content === undefined)
@@ -86,6 +90,7 @@ export function readKubeconfig(
       );
     return content;
   };
+
   const authority = data(cluster, 'certificate-authority');
   const certificate = data(user, 'client-certificate');
   const key = data(user, 'client-key');

@@ -12,6 +12,7 @@ import { createApiClient } from './rest-client.ts';
 
 function start() {
   const log: { what: 'leads' | 'lost' | 'ended'; machine: string; atMs: number }[] = [];
+
   function* main(host: Host): Task<number> {
     const machine = host.hostname;
     const client = createApiClient(host, {
@@ -19,10 +20,12 @@ function start() {
       tls: admin,
       userAgent: 'candidate',
     });
+
     function* run(): Task<void> {
       log.push({ what: 'leads', machine, atMs: host.clock.nowMs() });
       yield* host.tasks.latch().wait();
     }
+
     const what = yield* runLeaderElection(host, client, {
       lease: 'test',
       namespace: 'kube-system',
@@ -32,6 +35,7 @@ function start() {
     log.push({ what, machine, atMs: host.clock.nowMs() });
     return 1;
   }
+
   const program = { name: 'candidate', main };
   const { world, run } = startTestApiserver(
     1,
@@ -45,6 +49,7 @@ function start() {
     })),
   );
   world.run(30_000);
+
   const leader = log[0]?.machine ?? '';
   const lease = () =>
     run((client) =>

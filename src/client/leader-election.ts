@@ -60,6 +60,7 @@ export function* runLeaderElection(
 ): Task<'lost' | 'ended'> {
   const elector = new Elector(host, client, options);
   yield* elector.acquire();
+
   const running: TaskHandle<void> = host.tasks.spawn(`${options.lease} leading`, options.run());
   const first = yield* host.tasks.race<'lost' | 'ended'>(elector.renewUntilLost(), ended(running));
   return first.value;
@@ -94,6 +95,7 @@ class Elector {
     while (!(yield* this.tryAcquireOrRenew(Infinity))) {
       yield* this.host.clock.sleep(this.retryPeriodMs * (1 + 1.2 * this.host.random.next()));
     }
+
     const { lease, namespace, identity } = this.options;
     this.host.trace.emit<ClientEvent>({
       type: 'lease.acquired',
@@ -116,6 +118,7 @@ class Elector {
     do {
       yield* this.host.clock.sleep(this.retryPeriodMs);
     } while (yield* this.renewBeforeDeadline());
+
     this.host.trace.emit<ClientEvent>({
       type: 'lease.lost',
       lease: `${namespace}/${lease}`,
@@ -125,6 +128,7 @@ class Elector {
     this.host.output.error(
       `"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"\n"leaderelection lost"\n`,
     );
+
     return 'lost';
   }
 
@@ -132,9 +136,11 @@ class Elector {
     const deadlineMs = this.host.clock.nowMs() + this.renewDeadlineMs;
     while (this.host.clock.nowMs() < deadlineMs) {
       if (yield* this.tryAcquireOrRenew(deadlineMs)) return true;
+
       const pauseMs = Math.min(this.retryPeriodMs, deadlineMs - this.host.clock.nowMs());
       if (pauseMs > 0) yield* this.host.clock.sleep(pauseMs);
     }
+
     return false;
   }
 
@@ -160,6 +166,7 @@ class Elector {
       renewTime: now,
       leaseTransitions: 0,
     };
+
     try {
       // Fast path for the holder: renew the last observed lease without reading it again.
       const own = this.observed;
@@ -183,12 +190,14 @@ class Elector {
               { timeoutMs: this.requestTimeoutMs(deadlineMs) },
             ),
           );
+
           return true;
         } catch (error) {
           if (!(error instanceof ApiError)) throw error;
           this.log('Failed to update lease optimistically, falling back to slow path', error);
         }
       }
+
       let current: Lease;
       try {
         current = yield* this.client.get<Lease>(refs.leases, namespace, lease, {
@@ -209,8 +218,10 @@ class Elector {
             { timeoutMs: this.requestTimeoutMs(deadlineMs) },
           ),
         );
+
         return true;
       }
+
       const seen = this.observed;
       if (
         seen === undefined ||
@@ -223,6 +234,7 @@ class Elector {
         this.observed = current;
         if (!sameRecord) this.observedMs = this.host.clock.nowMs();
       }
+
       const holder = current.spec.holderIdentity ?? '';
       const heldMs = (current.spec.leaseDurationSeconds ?? 15) * 1000;
       if (
@@ -233,6 +245,7 @@ class Elector {
         this.reportHolder(holder);
         return false;
       }
+
       const transitions = (current.spec.leaseTransitions ?? 0) + (holder === identity ? 0 : 1);
       const spec = {
         ...current.spec,
@@ -248,6 +261,7 @@ class Elector {
           { timeoutMs: this.requestTimeoutMs(deadlineMs) },
         ),
       );
+
       return true;
     } catch (error) {
       if (!isRequestError(error)) throw error;

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readOptions } from './options.ts';
 
 const known = 'q|quiet n|lines= p?';
+
 function read(line: string, stopsAtOperand = false): string {
   const { flags, lists, operands } = readOptions(line.split(' '), known, { stopsAtOperand });
   return [

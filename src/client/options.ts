@@ -29,6 +29,7 @@ const parseKnown = memoize(
       const entry = { name: names[0] ?? '', arity: arities.get(option.slice(-1)) ?? 'none' };
       return names.map((name) => [name.length === 1 ? `-${name}` : `--${name}`, entry] as const);
     });
+
     return new Map(entries);
   },
 );
@@ -60,6 +61,7 @@ export function readOptions(
       values.set(name, value);
       lists.set(name, [...(lists.get(name) ?? []), value]);
     }
+
     return { flags, values, lists, operands: scanned.operands };
   } catch (error) {
     if (!(error instanceof ScanError)) throw error;

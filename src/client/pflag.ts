@@ -148,11 +148,13 @@ function check(spec: FlagSpec, value: string): void {
     else if (spec.type === 'int' && Math.abs(Number(value)) > 2147483647)
       problem = `strconv.ParseInt: parsing "${value}": value out of range`;
   }
+
   if (spec.type === 'duration' && parseDuration(value) === undefined)
     problem = /^[+-]?[\d.]+$/.test(value)
       ? `time: missing unit in duration "${value}"`
       : `time: invalid duration "${value}"`;
   if (problem === undefined) return;
+
   const name = spec.short === undefined ? `--${spec.name}` : `-${spec.short}, --${spec.name}`;
   throw new FlagError(`invalid argument "${value}" for "${name}" flag: ${problem}`);
 }
@@ -168,6 +170,7 @@ export function parseFlags(
     byName.set(spec.name, spec);
     if (spec.short !== undefined) byShort.set(spec.short, spec);
   }
+
   const specOf = (given: string): FlagSpec | undefined =>
     given.startsWith('--')
       ? byName.get(given.slice(2).replaceAll('_', '-'))
@@ -188,5 +191,6 @@ export function parseFlags(
     values.set(spec.name, [...(values.get(spec.name) ?? []), value]);
     return [spec.name, value] as const;
   });
+
   return new ParsedFlags(byName, values, operands, operandsBeforeDash, given);
 }

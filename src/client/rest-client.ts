@@ -97,15 +97,18 @@ class RestClient implements ClosableApiClient {
     this.host = host;
     this.options = options;
     this.server = options.server.replace(/\/+$/, '');
+
     const secure = this.server.startsWith('https://');
     let target = this.server.replace(/^https?:\/\//, '');
     if (!target.startsWith('unix:') && !/:\d+$/.test(target)) target += secure ? ':443' : ':80';
+
     const keepAlive = options.keepAlive ?? defaultKeepAlive;
     this.http = new HttpClient(host, target, {
       family: options.family ?? 'client',
       ...(secure ? { tls: options.tls ?? {} } : {}),
       keepAlive,
     });
+
     const headers: Record<string, string> = merged(jsonHeaders, {
       'user-agent': options.userAgent ?? host.process,
     });
@@ -119,6 +122,7 @@ class RestClient implements ClosableApiClient {
       for (const [name, values] of Object.entries(options.impersonate.extra ?? {}))
         headers[`impersonate-extra-${name}`] = values.join(',');
     }
+
     this.baseHeaders = headers;
     this.bodyHeaders = { ...headers, 'content-type': 'application/json' };
   }
@@ -247,6 +251,7 @@ class RestClient implements ClosableApiClient {
       options?.body,
       options,
     );
+
     return { status: response.status, headers: response.headers, body: response.body };
   }
 
@@ -266,6 +271,7 @@ class RestClient implements ClosableApiClient {
       headers: this.headers(options, options?.body !== undefined),
       ...(options?.body === undefined ? {} : { body: options.body }),
     };
+
     try {
       const stream = yield* this.http.open(request, {
         ...definedFields({
@@ -279,6 +285,7 @@ class RestClient implements ClosableApiClient {
         // The error's body arrived with the response head.
         throw refusalOf(stream.response);
       }
+
       return stream as ApiStream;
     } catch (error) {
       throw this.explain(error, method, path);
@@ -292,6 +299,7 @@ class RestClient implements ClosableApiClient {
       if (token !== undefined && token !== '')
         headers = { ...headers, authorization: `Bearer ${token}` };
     }
+
     return options?.headers === undefined ? headers : { ...headers, ...options.headers };
   }
 
@@ -330,16 +338,20 @@ class RestClient implements ClosableApiClient {
         yield* this.host.clock.sleep(1000);
         continue;
       }
+
       if (response.status < 400) return response;
+
       const retryAfter = response.headers['retry-after'];
       const retryable =
         retryAfter !== undefined &&
         (response.status === 429 || response.status >= 500) &&
         attempt < maxRetries;
+
       if (retryable && this.host.clock.nowMs() + Number(retryAfter) * 1000 < deadlineMs) {
         yield* this.host.clock.sleep(Number(retryAfter) * 1000);
         continue;
       }
+
       throw refusalOf(response);
     }
   }
@@ -354,6 +366,7 @@ class RestClient implements ClosableApiClient {
   private explain(error: unknown, method: string, path: string): unknown {
     if (!(error instanceof NetworkError)) return error;
     this.count(method, '<error>');
+
     const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
     return new NetworkError(error.code, `${verb} "${this.server}${path}": ${error.message}`);
   }
@@ -365,15 +378,18 @@ function splitQuery(
 ): [string, readonly (readonly [string, string])[]] {
   const mark = path.indexOf('?');
   if (mark < 0 && extra === undefined) return [path, noQuery];
+
   const query: [string, string][] = [];
   if (mark >= 0) {
     for (const part of path.slice(mark + 1).split('&')) {
       if (part === '') continue;
+
       const equals = part.indexOf('=');
       const name = equals < 0 ? part : part.slice(0, equals);
       query.push([queryDecode(name), equals < 0 ? '' : queryDecode(part.slice(equals + 1))]);
     }
   }
+
   if (extra !== undefined)
     for (const name of Object.keys(extra)) query.push([name, extra[name] as string]);
   return [mark < 0 ? path : path.slice(0, mark), query];
@@ -397,10 +413,12 @@ function refusalOf(response: HttpResponse): ApiError {
       details: {},
       code: 404,
     });
+
   const message =
     typeof body === 'string' && body !== ''
       ? body.trim()
       : `the server responded with the status code ${response.status} but did not return more information`;
+
   return new ApiError({
     kind: 'Status',
     apiVersion: 'v1',
@@ -427,5 +445,6 @@ function reasonOf(code: number): string {
     503: 'ServiceUnavailable',
     504: 'Timeout',
   };
+
   return reasons[code] ?? '';
 }

@@ -21,10 +21,12 @@ export function runtimeCaller(http: HttpClient): CallRuntime {
       { method: 'POST', path: `/runtime.v1.${method}`, body: request },
       { note: method, timeoutMs: 60_000 },
     );
+
     if (answer.status >= 400) {
       const { code, message } = answer.body as { readonly code: string; readonly message: string };
       throw new RuntimeError(`rpc error: code = ${code} desc = ${message}`);
     }
+
     return answer.body as never;
   };
 }

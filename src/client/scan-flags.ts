@@ -91,5 +91,6 @@ export function scanFlags(words: readonly string[], syntax: FlagSyntax): Scanned
       return { flags, operands: [word, ...rest], operandsBeforeDash: -1 };
     else operands.push(word);
   }
+
   return { flags, operands, operandsBeforeDash: -1 };
 }

@@ -100,6 +100,7 @@ export class ServiceProxy extends ServiceEndpoints {
     const endpoint = chosen ?? endpoints[turn % endpoints.length];
     if (endpoint === undefined) return ['-', this.#errorPage(503)];
     if (chosen === undefined) this.#turns.set(service, turn + 1);
+
     const client = new HttpClient(this.#host, endpoint, {
       family: 'data',
       timeoutMs: 60_000,
@@ -111,6 +112,7 @@ export class ServiceProxy extends ServiceEndpoints {
       'x-real-ip': address,
       'x-forwarded-host': request.headers['host'] ?? '',
     };
+
     try {
       return [
         endpoint,

@@ -13,6 +13,7 @@ export function drawTable(header: readonly string[], rows: readonly (readonly st
     `│${header.map((name, i) => ` ${center(name, widths[i] as number)} `).join('│')}│`,
     line('├', '┼', '┤'),
   ];
+
   for (const row of rows) {
     const cells = widths.map((width, i) => {
       const text = row[i] ?? '';
@@ -20,6 +21,7 @@ export function drawTable(header: readonly string[], rows: readonly (readonly st
     });
     out.push(`│ ${cells.join(' │ ')} │`);
   }
+
   out.push(line('└', '┴', '┘'));
   return out.join('\n') + '\n';
 }
@@ -39,6 +41,7 @@ export function humanBytes(bytes: number): string {
     value /= 1000;
     unit++;
   }
+
   if (unit === 0) return `${bytes} B`;
   return `${value < 10 ? String(Math.floor(value * 10 + 0.5) / 10) : String(Math.floor(value + 0.5))} ${units[unit] as string}`;
 }

@@ -10,11 +10,14 @@ describe('work queue', () => {
         queue.add('a');
         queue.add('a');
         queue.add('b');
+
         const taken = [yield* queue.take()];
         queue.add('a');
         taken.push(yield* queue.take());
+
         const before = queue.length;
         queue.done('a');
+
         const after = queue.length;
         taken.push(yield* queue.take());
         return [taken, before, after];
@@ -29,12 +32,14 @@ describe('work queue', () => {
         queue.addAfter('soon', 100);
         queue.addAfter('late', 200);
         queue.addAfter('late', 900);
+
         const seen: string[] = [];
         for (let i = 0; i < 2; i++) {
           const key = (yield* queue.take()) as string;
           seen.push(`${key}@${Math.round(host.clock.nowMs())}`);
           queue.done(key);
         }
+
         return seen;
       }),
     ).toEqual(['soon@100', 'late@200']);
@@ -46,10 +51,12 @@ describe('work queue', () => {
         const at: number[] = [];
         for (let i = 0; i < 5; i++) {
           queue.addRateLimited('a');
+
           const key = (yield* queue.take()) as string;
           at.push(Math.round(host.clock.nowMs()));
           queue.done(key);
         }
+
         const retries = queue.retries('a');
         queue.forget('a');
         return [at, retries, queue.retries('a')];
@@ -67,6 +74,7 @@ describe('work queue', () => {
             queue.shutDown();
           })(),
         );
+
         return (yield* queue.take()) ?? 'ended';
       }),
     ).toBe('ended');

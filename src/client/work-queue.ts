@@ -82,12 +82,14 @@ class Queue implements WorkQueue {
     if (this.closed) return;
     this.counts.retries++;
     if (!(delayMs > 0)) return this.add(key);
+
     const atMs = this.host.clock.nowMs() + delayMs;
     const known = this.delayed.findIndex((each) => each.key === key);
     if (known >= 0) {
       if ((this.delayed[known] as Delayed).atMs <= atMs) return;
       this.delayed.splice(known, 1);
     }
+
     let at = this.delayed.length;
     while (at > 0 && (this.delayed[at - 1] as Delayed).atMs > atMs) at--;
     this.delayed.splice(at, 0, { key, atMs, order: this.order++, cause: this.host.trace.cause });
@@ -98,6 +100,7 @@ class Queue implements WorkQueue {
   addRateLimited(key: string): void {
     const failed = this.failures.get(key) ?? 0;
     this.failures.set(key, failed + 1);
+
     let backoffMs = this.baseDelayMs;
     for (let i = 0; i < failed && backoffMs < this.maxDelayMs; i++) backoffMs *= 2;
     const nowMs = this.host.clock.nowMs();
@@ -107,6 +110,7 @@ class Queue implements WorkQueue {
     );
     this.filledMs = nowMs;
     this.tokens -= 1;
+
     const bucketMs = this.tokens >= 0 ? 0 : (-this.tokens * 1000) / this.retriesPerSecond;
     this.addAfter(key, Math.max(Math.min(backoffMs, this.maxDelayMs), bucketMs));
   }
@@ -127,12 +131,14 @@ class Queue implements WorkQueue {
         disarm: (waiter) => this.forgetWaiter(waiter),
       };
     }
+
     const key = this.ready[this.head] as string;
     this.head++;
     if (this.head > 512 && this.head * 2 > this.ready.length) {
       this.ready.splice(0, this.head);
       this.head = 0;
     }
+
     const cause = this.dirty.get(key) ?? 0;
     this.dirty.delete(key);
     this.processing.add(key);
@@ -142,6 +148,7 @@ class Queue implements WorkQueue {
 
   done(key: string): void {
     this.processing.delete(key);
+
     const cause = this.dirty.get(key);
     if (cause === undefined) return;
     this.ready.push(key);
@@ -176,6 +183,7 @@ class Queue implements WorkQueue {
         const due = this.delayed.shift() as Delayed;
         this.addWithCause(due.key, due.cause);
       }
+
       const next = this.delayed[0];
       yield* next === undefined ? bell.take() : bell.take(next.atMs - nowMs);
     }

@@ -134,9 +134,11 @@ export function assembleCluster(
   const optionsOf = (plan: MachinePlan): MachineOptions => {
     const own = machineOptions(context, plan);
     if (cloud === undefined) return own;
+
     const machine = cloudMachine(context, cloud, plan, own);
     return plan.role === 'worker' ? withUnitFiles(machine) : machine;
   };
+
   const cloudApi =
     cloud === undefined
       ? []
@@ -196,10 +198,12 @@ function withRelay(
 /** `world` and `context` aren't called until the cluster is running. */
 function spareWorkers(first: Topology, world: () => World, context: () => Context): Spares {
   let known = first;
+
   function present(): Topology {
     const names = new Set(world().machines.map(({ name }) => name));
     return withMachinesWhere(known, (name) => names.has(name));
   }
+
   return {
     nextName: () => spareWorker(present())?.name,
     take(wanted) {
@@ -217,6 +221,7 @@ function spareWorkers(first: Topology, world: () => World, context: () => Contex
         if (machine.readFile(edgeConfigPath) !== undefined)
           machine.writeFile(edgeConfigPath, edgeConfig(topology));
       }
+
       return machineOptions({ ...context(), topology, hosts: hostsFile(topology) }, plan);
     },
     isRemovable: (name) =>
@@ -289,6 +294,7 @@ const reachable: ReadonlySet<MachinePlan['role']> = new Set(['master', 'worker',
 function machineOptions(context: Context, plan: MachinePlan): MachineOptions {
   const options = roleOptions(context, plan);
   if (!reachable.has(plan.role)) return options;
+
   const machine = { ...options, units: [...(options.units ?? []), { program: 'sshd' }] };
   // A cloud first replaces some units.
   return context.topology.cloud === undefined ? withUnitFiles(machine) : machine;

@@ -87,6 +87,7 @@ describe.each(snapshotNames)('the boot snapshot %s', (name) => {
   it('gives the objects of a boot, and the same processes', () => {
     const [stored, booted] = [fromStored(name), new Observed(name, { seed: 1 })];
     expect(comparable(stored)).toEqual(comparable(booted));
+
     const processesOf = ({ world }: Observed) =>
       world.machines.map((machine) =>
         machine
@@ -102,6 +103,7 @@ describe('a cluster from a boot snapshot', () => {
   it('begins at its stored time, and tells in its trace what etcd holds', () => {
     const start = bootSnapshots.get('default', defaultEpochMs);
     expect(createCluster('default', { seed: 1, start }).world.nowMs).toBe(bootSnapshotMs);
+
     const cluster = fromStored('default');
     const state = cluster.world.view('m-k8s', 'etcd', 'state') as { keys: Map<string, number> };
     expect([...cluster.objects.keys()].sort()).toEqual([...state.keys.keys()].sort());
@@ -122,6 +124,7 @@ describe('a cluster from a boot snapshot', () => {
         .filter(({ spec }) => spec.nodeName === node)
         .map(({ status }) => status?.containerStatuses?.[0]?.restartCount);
     expect(restartsOn('w1-k8s')).toEqual([0, 0]);
+
     const machine = cluster.world.machine('w1-k8s');
     machine.powerOff();
     machine.powerOn();
@@ -144,6 +147,7 @@ describe('a cluster from a boot snapshot', () => {
     const before = drawn();
     cluster.world.addSpare({}).powerOn();
     cluster.run('kubectl delete pods --all -A; sleep 60');
+
     const isStatic = (pod: Pod) => pod.metadata.generateName === undefined;
     // The containers of a static pod outlive its mirror pod.
     const kept = cluster.pods
@@ -157,6 +161,7 @@ describe('a cluster from a boot snapshot', () => {
     );
     expect(serials).toHaveLength(10);
     expect(cluster.run('kubectl get nodes')).toMatch(/w4-k8s +Ready/);
+
     const all = [...before, ...after, ...serials];
     expect(all.filter((each, at) => all.indexOf(each) !== at)).toEqual([]);
   });
@@ -167,6 +172,7 @@ describe('a cluster from a boot snapshot', () => {
       cluster.run('kubectl delete pods --all -n kube-system');
       return cluster.world.hash;
     };
+
     const [first, other, again] = [hashOf(3), hashOf(4), hashOf(3)];
     expect(again).toBe(first);
     expect(other).not.toBe(first);

@@ -71,6 +71,7 @@ function ownShell(world: World, name: string, process: string): Reader {
 function remoteShell(world: World, name: string, process: string): Reader | undefined {
   const latest = findInnerShell(world, name, process);
   if (latest === undefined) return undefined;
+
   const { state, disk, isOnMachine, hasTool } = latest.view;
   const tools = applets.keys().filter(hasTool);
   const commands = [...builtins.keys(), ...tools, ...(isOnMachine ? packages : [])];
@@ -84,6 +85,7 @@ export const completeOn: Completer = (world, name, process, line, cursor, names)
       : remoteShell(world, name, process);
   // If a command other than a shell is reading the input, there is nothing to complete.
   if (reader === undefined) return { from: cursor, options: [] };
+
   const { machine, shell, disk, commands } = reader;
   const config = readKubeconfig(disk.read(`${shell.home}/.kube/config`));
   const contexts = config?.contexts ?? [];

@@ -38,11 +38,13 @@ export function preloadedImages(plan: MachinePlan, topology: Topology): Record<s
     for (const reference of registryImages().keys())
       if (reference.startsWith(testImagePrefix) || reference.startsWith('registry.k8s.io/etcd:'))
         wanted.push(reference);
+
   const files: Record<string, unknown> = {};
   for (const reference of wanted) {
     const found = registryImages().get(reference);
     if (found !== undefined) files[`/var/lib/containerd/images/${reference}`] = found;
   }
+
   return files;
 }
 
@@ -51,6 +53,7 @@ let images: ReadonlyMap<string, ImageContent> | undefined;
 /** Every cataloged image, by its full reference. */
 function registryImages(): ReadonlyMap<string, ImageContent> {
   if (images !== undefined) return images;
+
   const all = new Map<string, ImageContent>();
   for (const entry of catalog)
     for (const tag of entry.tags)

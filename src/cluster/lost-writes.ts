@@ -27,6 +27,7 @@ export function lostWrites(
   for (const [key, versions] of histories) {
     const last = versions.at(-1);
     if (last === undefined || last.revision <= snapshotRevision) continue;
+
     const known = versions.filter((each) => each.revision <= snapshotRevision).at(-1);
     const isNew = known === undefined || known.value === null;
     // A key that was created and deleted after the snapshot isn't lost.
@@ -35,5 +36,6 @@ export function lostWrites(
       lost.push({ key, what: isNew ? 'created' : change, revision: last.revision });
     }
   }
+
   return lost.sort((a, b) => ascending(a.key, b.key));
 }

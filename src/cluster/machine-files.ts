@@ -66,6 +66,7 @@ export function edgeConfig(topology: Topology): EdgeConfig {
     (machine) =>
       machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneSchedulable),
   );
+
   return {
     nodes: behind.map((machine) => machine.address),
     serviceCidr: topology.serviceCidr,
@@ -83,6 +84,7 @@ export function adminConf({ plan, signer, topology }: Context): string {
     organizations: [group],
     usages: ['client auth'],
   });
+
   return kubeconfigFile({
     server: `https://${plan.endpoint}`,
     ca: signer.authorities.ca.certificate,
@@ -97,6 +99,7 @@ export function runtimeUnits({ topology }: Context) {
   const { unit, daemon } = runtimeOf(topology);
   const adapter =
     topology.runtime === 'docker' ? [{ program: 'cri-dockerd', name: 'cri-docker' }] : [];
+
   return [{ program: 'containerd', name: unit, argv0: daemon }, ...adapter];
 }
 
@@ -115,9 +118,11 @@ export function kubeletUnit({ topology }: Context, plan: MachinePlan) {
     args.push(
       `--node-labels=topology.kubernetes.io/region=region-1,topology.kubernetes.io/zone=${plan.zone}`,
     );
+
   const env: Record<string, string> = topology.instantRuntime
     ? { TERRARIUM_VOLUME_ROUND_MS: '0' }
     : {};
+
   return { program: 'kubelet', args, env };
 }
 
@@ -131,11 +136,14 @@ export function masterUnits(context: Context, plan: MachinePlan) {
         ? controlPlaneComponents
         : controlPlaneComponents.filter((each) => each !== 'etcd'),
     );
+
   const units = [...runtimeUnits(context), kubeletUnit(context, plan)];
   if (plan.slot !== 0) return units;
+
   const masters = topology.controlPlaneHasNodes
     ? controlPlaneMachines(topology).map((each) => each.name)
     : [];
+
   return [
     ...units,
     {
@@ -165,9 +173,11 @@ const hasNetworkUnits = (topology: Topology): boolean =>
 
 export function networkUnits(topology: Topology, plan: MachinePlan) {
   if (!hasNetworkUnits(topology)) return [];
+
   const { podRouter, podCidr } = topology;
   const env: Record<string, string> =
     podRouter === undefined ? {} : { POD_ROUTER: podRouter, CALICO_IPV4POOL_CIDR: podCidr };
+
   return [
     {
       program: 'kube-proxy',
@@ -198,6 +208,7 @@ export function bareFiles(
             .join(''),
         }
       : {};
+
   return { ...runtimeFiles(topology), ...manifest, ...preloadedImages(machine, topology) };
 }
 
@@ -238,6 +249,7 @@ export function controlPlaneUnits(
       initialCluster: etcdMachinesOf(topology),
       state: 'new',
     });
+
     return {
       program: component,
       args: component === 'etcd' ? [...args, ...(topology.etcdArgs ?? [])] : args,
@@ -292,6 +304,7 @@ export function unitKubeconfig(
     organizations: [],
     usages: ['client auth'],
   });
+
   return kubeconfigFile({
     server: `https://${plan.endpoint}`,
     ca: signer.authorities.ca.certificate,

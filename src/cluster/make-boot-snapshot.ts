@@ -46,14 +46,17 @@ export function makeBootSnapshot(
   const onTrace = ({ machine, process, data }: TraceEvent): void => {
     if (podEvents.has(data.type)) events.push({ place: { machine, process }, data });
   };
+
   const etcd = createEtcd((member) => members.push(member));
   const { world, topology } = create({ seed, extraPrograms: [etcd], onTrace });
   assert(topology.cloud === undefined, 'a managed cluster cannot be stored');
   world.run(bootSnapshotMs - 2 * jobMs);
 
   freezeAllButEtcd(world);
+
   const leader = members.find((member) => member.isLeader);
   assert(leader !== undefined, 'etcd has no leader when its cluster is stored');
+
   const cleaning = leader.host.tasks.spawn('clean up', cleanUp(leader));
   world.run(bootSnapshotMs - jobMs);
   assert(cleaning.done, 'etcd was not cleaned up in time');
@@ -66,6 +69,7 @@ export function makeBootSnapshot(
     world: withoutLeftovers(world.save()),
     events: [describeKeys(leader), ...events],
   };
+
   return stringifyShared(start);
 }
 
@@ -112,5 +116,6 @@ function describeKeys({ store, host, config, applied }: EtcdServer): EarlierEven
     index: applied,
     changes,
   };
+
   return { place: { machine: host.machine, process: host.process }, data };
 }

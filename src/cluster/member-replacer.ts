@@ -33,6 +33,7 @@ export const memberReplacer: Program = {
     const flags = args.slice(split + 1);
     yield* host.clock.sleep(parseFlags(args.slice(0, split), []).number('after-ms', 0));
     yield* stop(host, os);
+
     const given = parseFlags(flags, []);
     const [name, ownUrl, dataDir] = [
       given.get('name') ?? '',
@@ -44,6 +45,7 @@ export const memberReplacer: Program = {
       .filter(([each]) => each !== name)
       .map(([, url]) => url.replace(/^https:\/\/(.*):2380$/, '$1:2379'));
     host.disk.remove(dataDir);
+
     const members = yield* exchange(host, others, ownUrl);
     const initial = members.map(
       (each) => `${each.peerUrls[0] === ownUrl ? name : each.name}=${each.peerUrls[0]}`,
@@ -87,6 +89,7 @@ function* exchange(host: Host, others: readonly string[], ownUrl: string): Task<
       const after = yield* call(host, endpoint, 'MemberAdd', { peerUrls: [ownUrl] });
       if (after !== undefined) return after;
     }
+
     yield* host.clock.sleep(retryMs);
   }
 }
@@ -109,6 +112,7 @@ function* call(
       { method: 'POST', path: `/etcdserverpb.Cluster/${method}`, body },
       { timeoutMs: 8000, note: method },
     );
+
     return response.status < 400
       ? (response.body as { readonly members: readonly Member[] }).members
       : undefined;

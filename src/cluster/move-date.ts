@@ -33,6 +33,7 @@ const timePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 export function parseAtDate(text: string, seed: number, epochMs: number): BootSnapshot {
   const byMs = epochMs - defaultEpochMs;
   assert(byMs % 1000 === 0, 'a boot snapshot is moved by a part of a second');
+
   const secrets = drawSecrets(seed, epochMs);
   const movePem = memoize((pem: string) => moveCertificate(pem, byMs, secrets));
   const moveCertificates = (value: string) => value.replace(certificatePattern, movePem);
@@ -59,6 +60,7 @@ export function parseAtDate(text: string, seed: number, epochMs: number): BootSn
     ...machine,
     files: machine.files.map(withNewChecksum),
   }));
+
   return { ...start, world: { ...start.world, machines } };
 }
 
@@ -70,6 +72,7 @@ const dayOf = (wallMs: number): string => formatTime(wallMs).slice(0, 10);
 function moveTime(time: string, byMs: number): string {
   const wallMs = parseTime(time) as number;
   if (!isDuringBoot(wallMs)) return time;
+
   const secondsLength = 'YYYY-MM-DDThh:mm:ss'.length;
   return formatTime(wallMs + byMs).slice(0, secondsLength) + time.slice(secondsLength);
 }
@@ -83,6 +86,7 @@ function moveCertificate(pem: string, byMs: number, { authorities }: Secrets): s
     old !== undefined && issuer !== undefined,
     'no CA of the cluster has signed a certificate',
   );
+
   const moved = { ...old, notBeforeMs: old.notBeforeMs + byMs, notAfterMs: old.notAfterMs + byMs };
   return encodeCertificate(signCertificate(moved, issuer.privateKey));
 }
@@ -91,6 +95,7 @@ function moveCertificate(pem: string, byMs: number, { authorities }: Secrets): s
 function moveToken(token: string, bySeconds: number, { serviceAccountKey }: Secrets): string {
   const claims = decodeToken(token, [publicKeyOf(serviceAccountKey)]);
   if (claims === undefined || !('exp' in claims)) return token;
+
   const { exp, iat, nbf, 'kubernetes.io': own } = claims;
   const moved: TokenClaims = {
     ...claims,
@@ -100,11 +105,13 @@ function moveToken(token: string, bySeconds: number, { serviceAccountKey }: Secr
     'kubernetes.io':
       own.warnafter === undefined ? own : { ...own, warnafter: own.warnafter + bySeconds },
   };
+
   return encodeToken(moved, serviceAccountKey);
 }
 
 function withNewChecksum(file: SavedFile): SavedFile {
   if (!file.path.endsWith('.snap')) return file;
+
   const { snapshot } = file.value as { readonly snapshot: Snapshot };
   return { ...file, value: writeSnapshot(snapshot) };
 }

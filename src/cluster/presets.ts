@@ -130,6 +130,7 @@ export function createTopology(
 ): Topology {
   const topology =
     typeof what === 'string' ? plainTopology(what, options) : shapedTopology('shape', what);
+
   return options.equipped === true && topology.addons ? { ...topology, equipped: true } : topology;
 }
 
@@ -140,10 +141,12 @@ export function createTopology(
 export function spareWorker(topology: Topology, wanted: WantedSpare = {}): MachinePlan | undefined {
   if (topology.cloud !== undefined || topology.hardWay === true || topology.podRouter !== undefined)
     return undefined;
+
   const isFree = (plan: MachinePlan): boolean =>
     !topology.machines.some(({ name, address }) => name === plan.name || address === plan.address);
   const plan = workers(maxMeshNodes, (n) => `w${n}-k8s`, 4, 8).find(isFree);
   if (plan === undefined) return undefined;
+
   const zones = [...new Set(topology.machines.flatMap(({ zone }) => zone ?? []))];
   const { name, cores, memoryBytes } = wanted;
   return {
@@ -182,6 +185,7 @@ function plainTopology(preset: PresetName, options: PresetOptions): Topology {
       controlPlaneSchedulable: true,
     };
   }
+
   if (preset === 'conformance') {
     const master = machine('master', 0, 'control-plane', '192.168.1.10', 4, 8);
     const nodes = workers(options.nodes ?? 3, (n) => `node-${n}`, 1, 3.75);
@@ -198,6 +202,7 @@ function plainTopology(preset: PresetName, options: PresetOptions): Topology {
       ...(isLarge ? { podRouter: router.address, podCidr: largePodCidr } : {}),
     };
   }
+
   const shape = shapes[preset] as ClusterShape;
   const topology = shapedTopology(preset, { ...shape, workers: options.nodes ?? shape.workers });
   if (preset === 'upgrade') return { ...topology, version: previousVersion };

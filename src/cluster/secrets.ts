@@ -20,5 +20,6 @@ export function drawSecrets(seed: number, epochMs: number): Secrets {
   const authorities = Object.fromEntries(
     authoritySpecs.map((spec) => [spec.name, createAuthority(random, spec, epochMs)]),
   ) as unknown as Authorities;
+
   return { authorities, serviceAccountKey: random.hex(32), random };
 }

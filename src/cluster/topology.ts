@@ -89,14 +89,17 @@ export interface Topology {
 export function controlPlaneMachines(topology: Topology): readonly MachinePlan[] {
   return topology.machines.filter((machine) => machine.role === 'master');
 }
+
 /** Where etcd's members run: on dedicated machines, or on the control plane nodes (stacked). */
 export function etcdMachinesOf(topology: Topology): readonly MachinePlan[] {
   const apart = topology.machines.filter((machine) => machine.role === 'etcd');
   return apart.length > 0 ? apart : controlPlaneMachines(topology);
 }
+
 export function workersOf(topology: Topology): readonly MachinePlan[] {
   return topology.machines.filter((machine) => machine.role === 'worker');
 }
+
 export function nodesOf(topology: Topology): readonly MachinePlan[] {
   return topology.machines.filter(
     (machine) =>

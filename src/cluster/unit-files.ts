@@ -47,5 +47,6 @@ export function withUnitFiles(machine: MachineOptions): MachineOptions {
     else if (unit.restart !== false)
       files[`${folder}/${name}.service`] = serviceText(name, [argv0, ...args]);
   }
+
   return { ...machine, files };
 }

@@ -54,6 +54,7 @@ export function applyAssumptions(
   return objects.map((object) => {
     if (object.kind === 'NetworkPolicy') return admitVisitors(object);
     if (!workloads.includes(refOfObject(object)) || /Job$/.test(object.kind)) return object;
+
     const told = annotate(object, assumptions);
     return hasUnknownDisks || isOfRealCluster(object) ? withoutClaims(told) : told;
   });
@@ -128,6 +129,7 @@ function withoutClaims(object: ApiObject): ApiObject {
     [...(templateFields[object.kind] ?? []), 'spec', 'volumes'],
     free,
   );
+
   return claims.length === 0 ? changed : withValue(changed, ['spec', 'volumeClaimTemplates'], []);
 }
 

@@ -57,6 +57,7 @@ export class Blame {
   outageOf(workload: Workload): Cause | undefined {
     for (const { uid } of workload.pods) this.owners.set(uid, workload.ref);
     if (this.cluster.serving(workload).length > 0 || wantedOf(workload) === 0) return undefined;
+
     const cause = this.explainOutage(workload);
     this.outages.set(workload.ref, { cause, atMs: this.cluster.nowMs });
     return cause;
@@ -73,16 +74,19 @@ export class Blame {
   explain({ name, error, failedCall }: LostRequest): Cause {
     const { cluster } = this;
     this.findOutages();
+
     const owner = failedCall?.pod && this.before.get(this.owners.get(failedCall.pod.uid) ?? '');
     if (failedCall?.pod !== undefined && owner !== undefined) {
       const isHeadless = cluster.app.catalog
         .list('Service')
         .every(({ object }) => !failedCall.address?.startsWith(`${object.spec?.clusterIP}:`));
+
       return (
         this.recentOutage(owner, isHeadless ? dnsMs : 1500) ??
         this.explainPod(owner, failedCall.pod, isHeadless)
       );
     }
+
     const suspects = this.findSuspects(failedCall, name);
     const first = <T>(find: (workload: Workload) => T | undefined) =>
       suspects.map(find).find((found) => found !== undefined);
@@ -93,6 +97,7 @@ export class Blame {
       first((workload) => this.explainTroubledPod(workload)) ??
       first((workload) => this.recentOutage(workload, dnsMs));
     if (cause !== undefined) return cause;
+
     const dead = cluster.failedNodes.filter((node) => !cluster.isOn(node));
     if (dead.length > 0 && cluster.nowMs - this.startMs < noticedMs)
       return this.cause('cluster-network', 'usual', undefined, { node: dead.join(', ') });
@@ -143,6 +148,7 @@ export class Blame {
         for (const callee of calls.get(workload.ref) ?? [])
           services.add(app.catalog.find(callee) as Entry<Service> | undefined);
       }
+
     return [...suspects];
   }
 
@@ -158,6 +164,7 @@ export class Blame {
         ? cluster.nowMs - exitedMs <= requestMs
         : pods.some((pod) => pod.uid === uid && isReady(pod)),
     );
+
     return troubled && this.explainPod(workload, troubled, false);
   }
 
@@ -166,16 +173,21 @@ export class Blame {
     const { cluster } = this;
     if (!cluster.isOn(history.node))
       return this.cause('dead-node', 'usual', workload, { node: history.node });
+
     const pod = cluster.workload(workload.ref)?.pods.find(({ uid }) => uid === history.uid);
     if (pod === undefined || !isAlive(pod)) {
       if (isHeadless) return this.cause('stale-address', 'usual', workload, {});
+
       const hasHook = workload.spec.containers.some(
         ({ lifecycle }) => lifecycle?.preStop !== undefined,
       );
+
       return this.cause('stops-early', hasHook ? 'hook' : 'usual', workload, {});
     }
+
     const killed = this.explainKill(workload, [history]);
     if (killed !== undefined) return killed;
+
     const isBack = history.startedMs > history.exitedMs && isReady(pod);
     return history.exitedMs === 0 || isBack
       ? this.explainNotListening(workload)
@@ -186,6 +198,7 @@ export class Blame {
     const hasProbe = workload.spec.containers.some(
       ({ readinessProbe }) => readinessProbe !== undefined,
     );
+
     return this.cause('not-listening', hasProbe ? 'probe' : 'usual', workload, {});
   }
 
@@ -197,6 +210,7 @@ export class Blame {
       ) ?? {};
     if (killed === undefined) return undefined;
     if (killed.by === 'memory') return this.cause('out-of-memory', 'usual', workload, {});
+
     const probe = killed.by;
     const callee = this.findFailingCallee(workload);
     return callee === undefined
@@ -215,6 +229,7 @@ export class Blame {
         this.outages.has(each.ref) &&
         services.some((service) => service?.namespace === each.namespace && selects(service, each)),
     );
+
     return callee && this.cluster.nameOf(callee);
   }
 
@@ -223,6 +238,7 @@ export class Blame {
       .map(({ resources }) => resources?.limits?.['cpu'])
       .find((each) => each !== undefined);
     if (limit === undefined) return undefined;
+
     const now = this.cluster.workload(workload.ref) ?? workload;
     const [autoscaler] = autoscalersOf(this.cluster.app, now);
     const isBlind = workload.spec.containers.some(
@@ -241,6 +257,7 @@ export class Blame {
     const pods = now.pods.filter((pod) => !hasEnded(pod));
     const killed = this.explainKill(now, this.historiesOf(now));
     if (killed !== undefined) return killed;
+
     const preempted = this.explainPreemption(was);
     if (preempted !== undefined) return preempted;
     if (!sameData(templateOf(was), templateOf(now))) return this.explainUpdate(now, pods);
@@ -248,16 +265,20 @@ export class Blame {
       const isAlways = now.spec.containers.some(
         ({ imagePullPolicy }) => imagePullPolicy === 'Always',
       );
+
       return this.cause('cannot-pull', isAlways ? 'always' : 'usual', now, {});
     }
+
     const nodes = [
       ...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? '')),
     ];
     if (nodes.every((node) => cluster.failedNodes.includes(node)))
       return this.explainPlacement(was, nodes);
+
     const callee = this.findFailingCallee(now);
     if (callee !== undefined) return this.cause('probe-hides', 'usual', now, { callee });
     if (wantedOf(was) === 1) return this.cause('one-pod', 'usual', now, {});
+
     // The drill's fault doesn't explain it, so use the diagnosis to find what the pods are waiting
     // for.
     const problem = findProblems(cluster.app, 0).find((each) => isAbout(each, now.ref));
@@ -271,6 +292,7 @@ export class Blame {
       (pod) => trace.preemptors.get(`${pod.namespace}/${pod.name}`) ?? [],
     );
     if (key === undefined) return undefined;
+
     const [namespace = '', name = ''] = key.split('/');
     const pod = app.catalog.get('Pod', namespace, name);
     const other = this.cluster.nameOf((pod && app.workloadOf(pod)) ?? { namespace, name });
@@ -281,9 +303,11 @@ export class Blame {
   private explainUpdate(workload: Workload, pods: readonly Entry<Pod>[]): Cause {
     const { strategy } = (workload.object as Deployment).spec ?? {};
     if (strategy?.type === 'Recreate') return this.cause('recreate', 'usual', workload, {});
+
     const count = wantedOf(workload);
     if (workload.kind !== 'Deployment' && count === 1)
       return this.cause('one-pod', 'update', workload, {});
+
     const allowed = strategy?.rollingUpdate?.maxUnavailable ?? 0;
     const unavailable =
       typeof allowed === 'number' ? allowed : Math.floor((Number.parseInt(allowed) * count) / 100);

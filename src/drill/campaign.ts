@@ -116,6 +116,7 @@ export async function runDrills(
     results: cases.map(({ drill, target }) => ({ drill, target, outcomes: [], isDone: false })),
   };
   onChange(report);
+
   const queue = new Queue(
     workers.map((worker) => async (job) => {
       const trial = await worker(job);
@@ -137,6 +138,7 @@ export async function runDrills(
       report = { ...report, results: report.results.with(index, result) };
       onChange(report);
     };
+
     for (let round = 0; round < (dependsOnLuck ? plan.seeds : 1); round++) {
       const { outcome } = await queue.run(2 * round, {
         job: 'drill',
@@ -144,12 +146,14 @@ export async function runDrills(
         case: each,
       });
       if (outcome === undefined) continue;
+
       const outcomes = [...result.outcomes, outcome];
       const [failed, warned] = ['fails', 'warns'].map((verdict) =>
         outcomes.find((tried) => computeVerdict(tried, maxLost) === verdict),
       );
       update({ outcomes, shown: failed ?? warned ?? outcomes[0] });
       if (outcome !== failed || !plan.triesRepairs) continue;
+
       // The first repair does not wait for the other drills, so that the user gets a first result
       // quickly.
       const rank = failures++ === 0 ? -1 : 1;
@@ -157,8 +161,10 @@ export async function runDrills(
         offer: await findOffer(plan, survey, each, outcome, (job) => queue.run(rank, job)),
       });
     }
+
     update({ isDone: true });
   }
+
   await Promise.all(cases.map(runCase));
   return report;
 }
@@ -192,6 +198,7 @@ async function findOffer(
     );
     const more = propose(applyEdits(subject.objects, last.edits), causes, tried.drill);
     if (more.edits.length === 0) break;
+
     const edits = [...last.edits, ...more.edits];
     const setup = {
       subject: { ...subject, objects: applyEdits(subject.objects, edits) },
@@ -208,6 +215,7 @@ async function findOffer(
     last = { steps: distinct([...last.steps, ...more.steps]), edits, outcome };
     if (helps(best?.outcome ?? failed, outcome, maxLost)) best = last;
   }
+
   return best;
 }
 
@@ -242,15 +250,18 @@ export type DrillWorker = <Work extends Job | DigestJob>(job: Work) => Promise<A
 export async function addDigests(report: Report, workers: readonly DrillWorker[]): Promise<Report> {
   const results = [...report.results];
   const waiting = [...results.entries()];
+
   async function work(worker: DrillWorker): Promise<void> {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [index, result] = next;
       if (result.shown === undefined) continue;
+
       const { run, momentMs } = linkedReplayOf(result.shown, report.plan.subject.objects);
       const digest = await worker({ job: 'digest', run, momentMs });
       results[index] = { ...result, shown: { ...result.shown, digest } };
     }
   }
+
   await Promise.all(workers.map(work));
   return { ...report, results };
 }

@@ -77,6 +77,7 @@ export class DrillCluster extends ClusterView {
   isComplete(workload: Workload): boolean {
     const { health } = healthOf(this.app, workload);
     if (/Job$/.test(workload.kind)) return health !== 'running';
+
     const present = workload.pods.filter((pod) => !hasEnded(pod));
     return (
       ['ready', 'stopped', 'done'].includes(health) &&
@@ -100,6 +101,7 @@ export class DrillCluster extends ClusterView {
     const index = this.trace.exitCodes.length;
     terminals.take();
     this.do({ do: 'run', machine: 'laptop', line, ...(file === undefined ? {} : { file }) });
+
     let printed = '';
     return {
       exitCode: () => this.trace.exitCodes[index],
@@ -137,6 +139,7 @@ export class DrillCluster extends ClusterView {
       this.onTick();
       if (condition()) return true;
     }
+
     return false;
   }
   /**
@@ -151,6 +154,7 @@ export class DrillCluster extends ClusterView {
       if (pods !== last.pods) last = { pods, atMs: this.nowMs };
       return this.nowMs - last.atMs > this.stuckAfterMs;
     };
+
     this.until(() => condition() || isStuck(), longestWaitMs);
     return condition();
   }
@@ -162,6 +166,7 @@ export class DrillCluster extends ClusterView {
     const startMs = this.nowMs;
     if (!this.untilOrStuck(() => this.workloads.every((workload) => this.isComplete(workload))))
       return undefined;
+
     const tookMs = this.nowMs - startMs;
     // A request that has just started may still fail.
     this.wait(1500);

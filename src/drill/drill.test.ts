@@ -88,6 +88,7 @@ it('visits what no request reaches, and leaves out what does not work', () => {
   });
   expect(calls).toContainEqual({ caller: 'default/web', callees: ['db.data'] });
   expect(troubles.map(say)).toEqual([expect.stringContaining('typo uses image ngnix')]);
+
   const crashed = cases.filter(({ drill }) => drill === 'crash').map(({ target }) => target.name);
   expect(crashed).toEqual(['data/db', 'default/cache', 'default/web', 'default/worker']);
   expect(holds(report)).toBe(false);
@@ -123,6 +124,7 @@ it('replays with the same losses, and tells the story of the fault if nothing wa
     told: { step: 1 },
     differs: false,
   });
+
   let lost = 0;
   let firstLostMs = Infinity;
   live.world.onTrace(({ atMs, data }) => {
@@ -146,8 +148,10 @@ it('keeps Secrets and markup out of every report and link', () => {
   );
   const linked = JSON.stringify(decodeLink(worded.results[1]?.link?.split('#run=')[1] ?? '').value);
   expect(linked).toContain('url: db.data.svc:80');
+
   const markup = printHtml(worded, say, { page, language: 'en' }) + printJunit(worded);
   expect(markup).not.toContain('<script>');
+
   const all = markup + linked + JSON.stringify(worded) + printTable(worded, false);
   for (const value of [password, secret.data.url]) expect(all).not.toContain(value);
 });

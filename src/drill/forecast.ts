@@ -57,6 +57,7 @@ export function applyEdit(
   cluster.drilled = [
     ...new Set([...cluster.drilled, ...workloads.filter((ref) => !/^(Cron)?Job\//.test(ref))]),
   ];
+
   const listPods = () =>
     cluster.workloads.flatMap(({ pods }) => pods.filter(isAlive).map(({ uid }) => uid));
   const before = listPods();
@@ -67,6 +68,7 @@ export function applyEdit(
   const tookMs = cluster.settle();
   if (line.exitCode() !== 0)
     return { remark: texts.refused({ message: line.errors().trim().split('\n').at(-1) ?? '' }) };
+
   const after = listPods();
   const added = after.filter((uid) => !before.includes(uid)).length;
   const gone = before.filter((uid) => !after.includes(uid)).length;

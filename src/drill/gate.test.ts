@@ -110,18 +110,21 @@ it('lists a problem once, names its template, hides passwords, and lets it be ac
       repair: { proof: expect.stringContaining('shop/templates/web.yaml') },
     },
   ]);
+
   const place = decodeLink(results[0]?.link?.split('#run=')[1] ?? '').value as LinkedRun;
   const { run, momentMs = 0, landmark = {} } = place;
   const live = new LiveRun(openCluster, run);
   live.advance(momentMs);
   expect(landmark.digest).toBeDefined();
   expect(findLandmark(live, momentMs, landmark).differs).toBe(false);
+
   const linked = JSON.stringify(place);
   expect(linked).toContain('postgres://me:hidden@db.example.com');
   expect(linked + JSON.stringify(results)).not.toContain('hunter2');
   expect(findCredentialsLeft(report, worded).places).toEqual([]);
 
   expect(holds(report)).toBe(false);
+
   const accepted = ['recreate Deployment/default/web'];
   expect(holds(await drillHere(text, { only: ['image'], accepted }))).toBe(true);
 });

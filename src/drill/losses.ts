@@ -40,6 +40,7 @@ export class Losses {
   countRequest(request: LostRequest): void {
     const { nowMs } = this.cluster;
     this.lostAtMs.push(nowMs);
+
     const tally = this.tallyOf(this.blame.explain(request));
     tally.lost++;
     tally.lastLostMs = nowMs;
@@ -53,6 +54,7 @@ export class Losses {
       tally.downMs += nowMs - this.outagesCountedMs;
       tally.lastDownMs = nowMs;
     }
+
     this.outagesCountedMs = nowMs;
   }
 

@@ -78,6 +78,7 @@ export function markAccepted(outcome: Outcome, accepted: readonly string[]): Out
   const findings = outcome.findings
     .map(mark)
     .sort((a, b) => Number(a.isAccepted ?? false) - Number(b.isAccepted ?? false));
+
   return { ...outcome, findings, obstacle: outcome.obstacle && mark(outcome.obstacle) };
 }
 

@@ -28,6 +28,7 @@ it.each(pairs.slice(0, isLong ? undefined : 1))(
         repair === undefined ? undefined : expect.arrayContaining([`repair.${repair}`]),
       );
     }
+
     const twin = await drillHere(careful, { only: [drill] }, preset);
     expect(twin.results).not.toEqual([]);
     expect(holds(twin)).toBe(true);

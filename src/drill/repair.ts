@@ -72,5 +72,6 @@ export function mayRunTwice({ object, spec }: RepairTarget): boolean {
     spec.volumes?.some(
       ({ persistentVolumeClaim, hostPath }) => (persistentVolumeClaim ?? hostPath) !== undefined,
     ) === true;
+
   return object.kind === 'Deployment' && !hasDisk && !names.some((name) => storeName.test(name));
 }

@@ -41,6 +41,7 @@ export interface Proposal {
 function findTarget(objects: readonly ApiObject[], ref: string): RepairTarget | undefined {
   const object = objects.find((each) => refOfObject(each) === ref);
   if (object === undefined) return undefined;
+
   const template = templateFields[object.kind] ?? [];
   const { metadata, spec } = valueAt(object, template) as PodTemplateSpec;
   const neighbors = objects.filter((each) => each.metadata.namespace === object.metadata.namespace);
@@ -72,5 +73,6 @@ export function propose(
         steps.push(withDetails(repair.title(), { workload: cause.workloadName }));
       edits.push(...more);
     }
+
   return { steps, edits };
 }

@@ -76,6 +76,7 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
       'application.yaml',
       objects.filter((object) => !definitions.includes(object)),
     );
+
     // A copy uses its own field manager, because kubectl's would rewrite the annotation that a
     // later `kubectl apply` uses to decide what to remove.
     return cluster.run(
@@ -83,11 +84,13 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
       file,
     );
   };
+
   if (definitions.length > 0)
     cluster.run(
       'kubectl apply --server-side -f crds.yaml && kubectl wait --for=condition=Established -f crds.yaml',
       printFile('crds.yaml', definitions),
     );
+
   let applied = applyAll();
   cluster.drilled = objects.filter(isWorkload).map(refOfObject);
   cluster.stuckAfterMs = slackMs + Math.max(0, ...cluster.workloads.map(findLongestPauseMs));
@@ -96,19 +99,23 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
     cluster.settle();
     applied = applyAll();
   }
+
   cluster.untilOrStuck(() =>
     cluster.workloads.every(
       (workload) => cluster.isComplete(workload) && !awaitsAutoscaler(cluster.app, workload),
     ),
   );
+
   const refusal = applied.exitCode() === 0 ? undefined : applied.errors();
 
   cluster.drilled = subject.workloads;
+
   const lasting = cluster.workloads.filter(isDrillable);
   const unhealthy = lasting.filter((workload) => !cluster.isComplete(workload));
   cluster.drilled = lasting
     .filter((workload) => !unhealthy.includes(workload))
     .map(({ ref }) => ref);
+
   // Also wait for the ports, because a pod without a readiness probe is ready before it listens.
   const mayListen = ({ uid }: Entry) => cluster.trace.podHistories.get(uid)?.listeners.size !== 0;
   const served = () =>
@@ -117,10 +124,12 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
     () => served().every(({ spec, pods }) => spec.hostNetwork === true || pods.every(mayListen)),
     cluster.stuckAfterMs,
   );
+
   const troubles = [
     ...unhealthy.map((workload) => explainUnhealthy(cluster, workload)),
     ...startVisitors(cluster, subject, assumptions.ratePerSecond),
   ];
+
   return { cluster, refusal, troubles };
 }
 
@@ -163,6 +172,7 @@ function findLongestPauseMs({ spec, object, template }: Workload): number {
   const startsMs = spec.containers.map(
     (each) => parseStandInAnnotations(annotations, each).behavior['listens-after'] ?? 0,
   );
+
   return (
     1000 * (Math.max(spec.terminationGracePeriodSeconds ?? 0, ...seconds) + minReadySeconds) +
     Math.max(0, ...startsMs.filter(Number.isFinite))
@@ -206,6 +216,7 @@ function findServices(
       service.object.spec?.selector === undefined
     )
       return false;
+
     const selected = app.selectedBy(service);
     return selected.length === 0
       ? isEntrance(service, subject)
@@ -226,13 +237,16 @@ function startVisitors(
   const troubles: Sentence[] = [];
   const errors = new Map<string, string>();
   cluster.trace.onLost = ({ name, error }) => errors.set(name, error);
+
   const sendAndWait = (all: readonly Visitors[]): void => {
     for (const visitors of all) cluster.send(visitors, ratePerSecond);
     errors.clear();
     if (all.length > 0) cluster.wait(firstRequestsMs);
   };
+
   // kube-proxy may take a second to pick up the last pod.
   cluster.wait(1500);
+
   let waiting = findServices(cluster, subject);
   for (
     let next = chooseNext(cluster, subject, waiting);
@@ -242,6 +256,7 @@ function startVisitors(
     for (const { calls } of cluster.trace.podHistories.values()) calls.clear();
     const first = next.map((service) => visitorsOf(cluster, service));
     sendAndWait(first);
+
     // A server that does not speak HTTP closes the connection, so it gets plain TCP instead.
     const all = first.map((each): Visitors =>
       errors.get(each.name) === 'EOF' ? { ...each, protocol: 'tcp' } : each,
@@ -255,6 +270,7 @@ function startVisitors(
         troubles.push(explainRefusal(cluster, visitors, error));
       }
     }
+
     cluster.calls = followCalls(cluster, (ratePerSecond * firstRequestsMs) / 1000 / 2);
     waiting = waiting.filter(
       (each) =>
@@ -262,6 +278,7 @@ function startVisitors(
         cluster.app.selectedBy(each).some(({ ref }) => !cluster.calls.has(ref)),
     );
   }
+
   return troubles;
 }
 
@@ -276,6 +293,7 @@ function chooseNext(
 ): readonly Entry<Service>[] {
   const entrances = waiting.filter((service) => isEntrance(service, subject));
   if (entrances.length > 0) return entrances;
+
   const ownerOf = (service: Entry<Service>) => app.selectedBy(service)[0]?.ref;
   const named = waiting
     .flatMap((service) => app.selectedBy(service))
@@ -315,6 +333,7 @@ function visitorsOf(cluster: DrillCluster, service: Entry<Service>): Visitors {
     cluster.run('kubectl apply -f visitors.yaml && sleep 2', printFile('visitors.yaml', [twin]));
     address = cluster.app.catalog.get('Service', namespace, metadata.name)?.object.spec?.clusterIP;
   }
+
   return { name: `${name}.${namespace}`, service: service.ref, target: `${address}:${port?.port}` };
 }
 
@@ -332,6 +351,7 @@ function explainRefusal(
       for (const each of [workload, ...app.callsOf(workload).map((call) => call.service)])
         reached.add(each?.ref ?? ref);
   }
+
   const problem = cluster.problemsOf([...reached]).find(({ level }) => level === 'broken');
   return problem === undefined ? troubleTexts.requests({ service: name, error }) : problem.sentence;
 }
@@ -364,6 +384,7 @@ function followCalls(
   const services = new Set(
     visitors.map(({ service }) => app.catalog.find(service) as Entry<Service>),
   );
+
   for (const service of services)
     for (const { ref, namespace, pods } of app.selectedBy(service)) {
       const counts = new Map<string, number>();
@@ -379,5 +400,6 @@ function followCalls(
       );
       for (const callee of callees) services.add(callee);
     }
+
   return calls;
 }

@@ -118,6 +118,7 @@ export class TraceReader {
           this.keys.put(key, { revision: data.revision, atMs, value, event: id });
           if (!key.startsWith('/registry/events/')) this.latest = undefined;
         }
+
         return;
       case 'net.failed': {
         const backend =
@@ -129,6 +130,7 @@ export class TraceReader {
           pod: this.byAddress.get(backend.replace(/:\d+$/, '')),
           reason: data.code,
         });
+
         return;
       }
       case 'workload.called': {
@@ -183,6 +185,7 @@ export class TraceReader {
       }
       case 'net.listening': {
         this.observations.see(event);
+
         const history = this.byAddress.get(data.ip);
         history?.listeners.add(process);
         if (history !== undefined) this.byProcess.set(`${machine}/${process}`, history);

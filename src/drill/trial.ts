@@ -96,11 +96,13 @@ export class JobExecutor {
         ? this.spare.prepared
         : setUp(this.open, setup);
     this.spare = job.job === 'survey' ? { setup, prepared } : undefined;
+
     const { cluster } = prepared;
     const survey = describe(prepared);
     if (job.job === 'survey') return { survey };
     if (job.job === 'forecast')
       return { survey, outcome: observe(cluster, () => applyEdit(cluster, job.edit, setup)) };
+
     const drill = drills[job.case.drill];
     const target =
       drill.targetsNodes === true
@@ -118,6 +120,7 @@ export class JobExecutor {
 function aimAt(cluster: DrillCluster, node: string, aim: Ref | undefined): string {
   const nodes =
     cluster.workload(aim ?? '')?.pods.flatMap(({ object }) => object.spec.nodeName ?? []) ?? [];
+
   return nodes.includes(node) ? node : (nodes[0] ?? node);
 }
 
@@ -126,10 +129,12 @@ function describe({ cluster, refusal, troubles }: PreparedCluster): Survey {
     drills[drill]
       .targets(cluster)
       .map((target) => ({ drill, target, dependsOnLuck: drills[drill].dependsOnLuck }));
+
   const hostOf = (service: Ref, from: string): string => {
     const { namespace, name } = parseRef(service);
     return namespace === from ? name : `${name}.${namespace}`;
   };
+
   const reached = cluster.workloads.filter(({ ref }) => cluster.calls.has(ref));
   const unvisited = cluster.workloads.filter(({ ref }) => !cluster.calls.has(ref));
   return {
@@ -158,7 +163,9 @@ export function observe(cluster: DrillCluster, perform: () => DrillEnd): Outcome
     cluster.lastLostMs = cluster.nowMs;
     losses.countRequest(request);
   };
+
   cluster.onTick = () => losses.countOutages();
+
   const ending = perform();
 
   const ownInputs = recorded.run.inputs.slice(inputsBefore);

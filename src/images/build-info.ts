@@ -46,6 +46,7 @@ export function buildFamily(version: string): Family {
     minor,
     platform,
   };
+
   return family(
     'gauge',
     'kubernetes_build_info',

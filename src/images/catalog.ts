@@ -93,6 +93,7 @@ function testImages(): readonly CatalogImage[] {
     tags: readonly string[],
     more: Partial<CatalogImage> = {},
   ): CatalogImage => image(testImagePrefix + name, program, sizeMegabytes, tags, more);
+
   return [
     test('agnhost', 'agnhost', 50, minors(2, 20, 80), {
       args: ['pause'],

@@ -36,6 +36,7 @@ const shells = ['sh', 'ash', 'bash'];
 /** The usual tools that the image lacks; undefined if that is not known. */
 export function findMissingTools(repository: string, tag: string): readonly string[] | undefined {
   if (repository.startsWith('gcr.io/distroless/') && !tag.includes('debug')) return shells;
+
   const row = Object.hasOwn(rows, repository) ? rows[repository] : undefined;
   const family = row !== undefined && tag.includes('alpine') ? 'alpine' : row?.family;
   // nginx's Alpine variant is built on the slim one, and only the former adds curl.
@@ -69,6 +70,7 @@ export function toolAvailability(
   readInstalled: () => string | undefined,
 ): 'held' | 'lent' | 'missing' {
   if (missingTools?.includes(name) !== true) return 'held';
+
   const installed = readInstalled();
   if (shells.includes(name)) return installed?.split('\n').includes(name) ? 'held' : 'missing';
   // Packages are not named after their tools, so any of them may have installed this one.

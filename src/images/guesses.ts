@@ -45,6 +45,7 @@ export function guessesOf(host: Host): Guesses | undefined {
     const facts = readImageFacts(host.env);
     byProcess.set(host.tasks, facts?.declaredBy && new Guesses(host, facts));
   }
+
   return byProcess.get(host.tasks);
 }
 
@@ -159,6 +160,7 @@ export class Guesses {
     const holds = (folder: string) => `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);
     if (disk.exists(path) || removedFiles?.includes(path) === true) return false;
     if (expected?.configMapPaths?.some(holds) === true) return false;
+
     // A Secret without keys is a placeholder for an operator to fill in.
     const secret = expected?.secretPaths?.find(holds);
     if (secret !== undefined) return !disk.list(secret).some((file) => !file.includes('/.'));
@@ -181,6 +183,7 @@ export class Guesses {
     if (saysNotSimulated(text) || errors.all.includes(notJudged))
       return this.guess(`the real ${program.replace(/^.*\//, '')}`);
     if (text === '' || /permission denied|read-only file system/i.test(text)) return;
+
     const saysMissing = /no such file|nonexistent|is not a directory/i.test(text);
     const file = operands
       .map((word) => word.replace(/^--?[\w-]+=/, ''))

@@ -79,6 +79,7 @@ export function openPorts(
           function* (request, peer) {
             host.usage.cpuMs += 0.2;
             if (work !== undefined) yield* work();
+
             const reply = answer(request, peer.remote, Number(port));
             const response = 'status' in reply ? reply : yield* reply;
             log(request, response, peer.remote);
@@ -94,6 +95,7 @@ export function openPorts(
       return false;
     }
   }
+
   return true;
 }
 
@@ -141,6 +143,7 @@ export function* serveTasks(
       ),
     );
   }
+
   yield* terminate.wait();
   yield* host.clock.sleep(20);
   return 0;

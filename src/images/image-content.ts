@@ -73,6 +73,7 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   const env: Record<string, string> = { ...image.env };
   if (image.versionVariable !== undefined) env[image.versionVariable] = version;
   if (image.newest !== undefined || image.server !== undefined) env['TERRARIUM_VERSION'] = version;
+
   const content: { -readonly [Key in keyof ImageContent]: ImageContent[Key] } = {
     program: start,
     args: image.args ?? [],
@@ -86,13 +87,16 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (image.startScript !== undefined)
     Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
   if (Object.keys(held).length > 0) content.programs = held;
+
   const missingTools = findMissingTools(image.repository, tag);
   if (missingTools !== undefined) content.missingTools = missingTools;
+
   const database = findDatabaseImage(`${image.repository}:${tag}`);
   if (database !== undefined) content.volume = declaredVolumeOf(database);
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;
+
   const entryPoint =
     image.wrapped === true
       ? { '/usr/local/bin/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n' }
@@ -118,6 +122,7 @@ export function inventContent(
       sizeBytes: Math.round((2 + size * 60) * 1_000_000 * 0.6 ** at),
     };
   });
+
   return {
     program: standIn,
     args: [],

@@ -24,6 +24,7 @@ export const imageServer: Program = {
       host.output.error(`${needs.otherwise}\n`);
       return 1;
     }
+
     const flagged = findAddressesInFlags(args, host.env);
     const addresses =
       flagged.length > 0 && server.ports !== undefined
@@ -35,12 +36,15 @@ export const imageServer: Program = {
     reportIgnored(host, findIgnoredFlags(server, args));
     for (const line of server.log ?? []) host.output.write(`${fill(host, line, known)}\n`);
     if (server.exitCode !== undefined) return server.exitCode;
+
     const isConfigured =
       server.isConfigurable === true && (args.length > 0 || host.disk.mountPoints.some(isVolume));
     if (!isConfigured || facts === undefined)
       return yield* serve(host, server, addresses, known, false);
+
     const inferred = inferPorts(facts, args, host.env);
     traceAssumed(host, 'ports', facts.image);
+
     const usual = (server.ports ?? []).map((port): AppPort => ({ port }));
     // Offer TLS on every port and make all ports optional, because the configuration may change
     // both.
@@ -50,6 +54,7 @@ export const imageServer: Program = {
       tls,
       isOptional: true,
     }));
+
     return yield* serve(host, server, all, known, true);
   },
 };
@@ -64,6 +69,7 @@ function findIgnoredFlags(server: ServerDescription, args: readonly string[]): r
     const value = args.slice(at + 1, at + 2).filter((next) => !next.startsWith('-'));
     return findAddressesInFlags([arg, ...value], {}).length === 0;
   });
+
   return otherFlags(rest).filter(
     (flag) => !description.includes(`{flag:${flag.replace(/^-+/, '')}`),
   );
@@ -105,11 +111,13 @@ function* serve(
       .sort()
       .join('\n'),
   });
+
   return yield* serveApp(
     host,
     ports,
     (request, remote): HttpResponse => {
       count++;
+
       const page =
         findPage(server.pages ?? {}, request.path) ?? (answersEveryPath ? 'OK' : undefined);
       if (page === undefined)
@@ -118,6 +126,7 @@ function* serve(
           headers: { 'content-type': 'text/plain' },
           body: '404 page not found\n',
         };
+
       const body = fill(host, page, requestValues(request, remote, 200));
       return { status: 200, headers: { 'content-type': typeOf(body) }, body };
     },
@@ -132,9 +141,11 @@ function* serve(
 
 function findPage(pages: Readonly<Record<string, string>>, path: string): string | undefined {
   if (Object.hasOwn(pages, path)) return pages[path];
+
   const key = Object.keys(pages).find(
     (each) => each.endsWith('*') && path.startsWith(each.slice(0, -1)),
   );
+
   return key === undefined ? undefined : pages[key];
 }
 
@@ -158,6 +169,7 @@ function valuesOf(host: Host, args: readonly string[], image: string): Values {
     const match = /^--?([\w.-]+)(?:=([\s\S]*))?$/.exec(arg);
     if (match !== null) values[`flag:${match[1] as string}`] = match[2] ?? args[at + 1] ?? '';
   });
+
   return values;
 }
 

@@ -25,6 +25,7 @@ export function findAddressesInFlags(
   const add = (port: number, ip?: string): void => {
     if (port > 0 && port < 65536) found.set(port, ip === undefined ? { port } : { port, ip });
   };
+
   args.forEach((arg, at) => {
     const match = /^--?([\w.-]*(?:port|addr|address|listen|bind)[\w.-]*)(?:=(.*))?$/i.exec(arg);
     if (
@@ -32,6 +33,7 @@ export function findAddressesInFlags(
       /^-p(?!ort)|server|url|upstream|backend|advertise/i.test(match[1] as string)
     )
       return;
+
     const [, name = '', port] =
       /^(?:\w+:\/\/)?(?:\[?(.*?)\]?:)?(\d{2,5})$/.exec(match[2] ?? args[at + 1] ?? '') ?? [];
     if (['', '0.0.0.0', '::', '*'].includes(name)) add(Number(port));
@@ -68,5 +70,6 @@ export function inferPorts(
     const ip = expected.anyPort === 'all' ? '' : '127.0.0.1';
     ports.set('*', { port: '*', ip, isOptional: true });
   }
+
   return [...ports.values()];
 }

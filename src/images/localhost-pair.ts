@@ -14,6 +14,7 @@ export function localhostPairFiles(): Readonly<Record<string, string>> {
     // In the year 2084.
     notAfterMs: 3_600_000_000_000,
   });
+
   return {
     '/localhost.crt': encodeCertificate(pair.certificate),
     '/localhost.key': encodePrivateKey(pair.privateKey),

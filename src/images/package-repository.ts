@@ -68,5 +68,6 @@ export function packageFiles(): Record<string, string> {
       files[`${folder}/${file}`] = stanza;
     }
   }
+
   return files;
 }

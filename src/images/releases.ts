@@ -65,5 +65,6 @@ export function packageVersion(disk: Pick<Disk, 'readText'>, name: string): stri
   const match = new RegExp(`^Package: ${name}\\n(?:.+\\n)*?Version: ([\\d.]+)-`, 'm').exec(
     disk.readText(packageStatusPath) ?? '',
   );
+
   return match === null ? kubernetesVersion : `v${match[1] ?? ''}`;
 }

@@ -42,6 +42,7 @@ function accounts(shell: string, noLogin: string, noGroup: string): Files {
     '/etc/group': `root:x:0:\n${noGroup}:x:65534:\n`,
   };
 }
+
 const debianAccounts = accounts('/bin/bash', '/nonexistent:/usr/sbin/nologin', 'nogroup');
 
 export function debianFiles(tag: string): Files {

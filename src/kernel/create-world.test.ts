@@ -24,6 +24,7 @@ const echo = program('echo', function* (host) {
     if (connection === undefined) return;
     host.tasks.spawn('serve', serve(connection));
   }
+
   function* serve(
     connection: Exclude<
       ReturnType<Host['network']['dial']> extends Task<infer C> ? C : never,
@@ -89,6 +90,7 @@ describe('world', () => {
     world.spawn('a', { program: 'client' });
     world.run(100);
     expect(answer).toBe('echo hello');
+
     const byId = new Map(events.map((event) => [event.id, event]));
     const chain: string[] = [];
     for (
@@ -237,11 +239,13 @@ describe('world', () => {
       world.spawn('a', { program: 'writer' });
       world.run(100);
       world.machine('a').powerOff();
+
       const wal = world.machine('a').readFile('/wal') as unknown[];
       expect(wal[0]).toBe('one');
       expect(world.machine('a').readFile('/hard')).toBe(1);
       lost.push(3 - wal.filter((each) => typeof each === 'string').length);
     }
+
     expect(new Set(lost)).toEqual(new Set([0, 1, 2]));
   });
 
@@ -281,6 +285,7 @@ describe('world', () => {
       world.run(waitMs + 10_000);
       return world.machine('a').readFile('/settings');
     };
+
     expect(new Set(Array.from({ length: 20 }, (_, seed) => read(seed + 1)))).toEqual(
       new Set(found),
     );
@@ -372,6 +377,7 @@ describe('world', () => {
       world.run(10_000);
       return world.hash;
     };
+
     expect(run(1)).toBe(run(1));
     expect(run(1)).not.toBe(run(2));
   });
@@ -390,6 +396,7 @@ describe('world', () => {
           })(),
         );
         seen.push(yield* host.tasks.timeout(100, box.take()));
+
         const first = yield* host.tasks.race(host.clock.sleep(30), host.clock.sleep(20));
         seen.push(first.index, host.clock.nowMs());
       }),

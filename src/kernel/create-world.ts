@@ -115,6 +115,7 @@ export class SimWorld implements World, KernelWorld {
   addMachine(options: MachineOptions): SimMachine {
     if (this.byName.has(options.name)) throw new Error(`machine ${options.name} exists`);
     if (this.byAddress.has(options.address)) throw new Error(`address ${options.address} is taken`);
+
     const machine = new SimMachine(this, options);
     this.byName.set(machine.name, machine);
     this.byAddress.set(machine.address, machine);
@@ -147,6 +148,7 @@ export class SimWorld implements World, KernelWorld {
 
   addSpare(wanted: WantedSpare): Machine {
     if (this.spares?.nextName() === undefined) throw new Error('no spare machine');
+
     const machine = this.addMachine(this.spares.take(wanted));
     const { name, address, zone } = machine;
     this.emit({ machine: name, process: '' }, { type: 'machine.added', name, address, zone });
@@ -186,6 +188,7 @@ export class SimWorld implements World, KernelWorld {
       due.fire();
       if (stopWhen !== undefined && stopWhen()) return;
     }
+
     if (untilMs > queue.nowMs && untilMs !== Infinity) queue.nowMs = untilMs;
   }
 
@@ -211,6 +214,7 @@ export class SimWorld implements World, KernelWorld {
   emit(place: Place, data: TraceData | KernelEvent): number {
     const cause = this.runner.cause;
     assert(cause <= this.lastEvent, 'an event is older than its cause');
+
     const id =
       data.type === 'net.message'
         ? this.countEvent(
@@ -247,6 +251,7 @@ export class SimWorld implements World, KernelWorld {
       for (const action of this.awaitedEvents.get(type) ?? []) this.fabric.later(0, action);
       this.awaitedEvents.delete(type);
     }
+
     return hash;
   }
 
@@ -316,6 +321,7 @@ export class SimWorld implements World, KernelWorld {
         remote: end.remote,
       });
     }
+
     return open;
   }
 }

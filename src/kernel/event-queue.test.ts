@@ -14,6 +14,7 @@ test('events come by time, then by insertion, also with many ties and across swe
       if (random.below(3) === 0) timer.dead = true;
       else waiting.push(timer);
     }
+
     const due = waiting.sort((a, b) => a.atMs - b.atMs).splice(0, 150);
     expect(due.map(() => queue.take(Infinity)?.seq)).toEqual(due.map(({ seq }) => seq));
   }

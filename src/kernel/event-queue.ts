@@ -40,6 +40,7 @@ export class EventQueue {
       const due = this.ring[(this.head + i) & (this.ring.length - 1)] as ScheduledEvent;
       if (!due.dead) yield due;
     }
+
     for (const due of this.heap) if (!due.dead) yield due;
   }
 
@@ -62,6 +63,7 @@ export class EventQueue {
       this.now(due);
       return;
     }
+
     let at = Math.round((this.nowMs + delayMs) * 1000) / 1000;
     if (!(at > this.nowMs)) at = Math.round(this.nowMs * 1000 + 1) / 1000;
     due.atMs = at;
@@ -76,6 +78,7 @@ export class EventQueue {
       if (!next.dead) break;
       this.shift();
     }
+
     while (this.heap.length > 0 && (this.heap[0] as ScheduledEvent).dead) this.pop();
     return this.length > 0 ? this.nowMs : Math.max(this.nowMs, this.firstTimerMs);
   }
@@ -93,6 +96,7 @@ export class EventQueue {
       const woken = this.shift();
       if (!woken.dead) return woken;
     }
+
     const at = this.peekMs();
     if (at > untilMs || at === Infinity) return undefined;
     if (this.firstTimerMs <= at) {
@@ -100,6 +104,7 @@ export class EventQueue {
       this.nowMs = at;
       return this.pop();
     }
+
     return this.shift();
   }
 
@@ -143,6 +148,7 @@ export class EventQueue {
   private push(due: ScheduledEvent): void {
     const { heap, times } = this;
     if (heap.length >= this.sweepAt) this.sweep();
+
     const { atMs } = due;
     let i = heap.length;
     while (i > 0) {
@@ -151,6 +157,7 @@ export class EventQueue {
       this.put(i, heap[parent] as ScheduledEvent, times[parent] as number);
       i = parent;
     }
+
     this.put(i, due, atMs);
   }
 
@@ -182,6 +189,7 @@ export class EventQueue {
         earliest = heap[child] as ScheduledEvent;
         earliestMs = childMs;
       }
+
       this.put(i, earliest, earliestMs);
       if (least === i) return;
       i = least;

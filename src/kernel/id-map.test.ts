@@ -14,6 +14,7 @@ test('holds what a Map holds, in the order of the ids', () => {
       else if (step % 3 === 0) each.delete(id);
       else each.set(id, step);
     }
+
     expect(map.values()).toEqual([...model].sort(([a], [b]) => a - b).map(([, value]) => value));
     expect([map.size, map.get(step % 13)]).toEqual([model.size, model.get(step % 13)]);
   }

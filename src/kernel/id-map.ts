@@ -70,6 +70,7 @@ export class IdMap<T> {
       if ((this.ids[middle] as number) < id) low = middle + 1;
       else high = middle;
     }
+
     return low;
   }
 }

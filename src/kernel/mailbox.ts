@@ -23,11 +23,13 @@ export class SimMailbox<T> implements Mailbox<T> {
 
   put(item: T, cause = this.runner.cause): void {
     if (this.closed) return;
+
     const waiter = this.waiters.shift();
     if (waiter !== undefined) {
       waiter.settle(item, cause);
       return;
     }
+
     this.items.push(item);
     this.causes.push(cause);
   }
@@ -38,6 +40,7 @@ export class SimMailbox<T> implements Mailbox<T> {
 
   poll(): T | undefined {
     if (this.size === 0) return undefined;
+
     const item = this.items[this.head] as T;
     const cause = this.causes[this.head] as number;
     this.head++;
@@ -50,6 +53,7 @@ export class SimMailbox<T> implements Mailbox<T> {
       this.causes = this.causes.slice(this.head);
       this.head = 0;
     }
+
     if (cause !== 0) this.runner.cause = cause;
     return item;
   }
@@ -57,6 +61,7 @@ export class SimMailbox<T> implements Mailbox<T> {
   close(): void {
     if (this.closed) return;
     this.closed = true;
+
     const { waiters } = this;
     this.waiters = [];
     for (const waiter of waiters) waiter.settle(undefined, 0);
@@ -122,6 +127,7 @@ export class SimLatch implements Latch {
     if (this.isSet) return;
     this.isSet = true;
     this.cause = this.runner.cause;
+
     const { waiters } = this;
     this.waiters = [];
     for (const waiter of waiters) waiter.wake(undefined, this.cause);

@@ -31,10 +31,12 @@ export class SubjectRandoms {
     const hash = hashText(subject);
     const count = this.counts.get(hash) ?? 0;
     this.counts.set(hash, count + 1);
+
     // A 32-bit state would give two objects in a large cluster the same uid.
     const state = [0, 1, 2, 3].map(
       (lane) => hashText(`${lane} ${count} ${subject} ${this.seed}`) | 0,
     );
+
     return new SeededRandom(xoroshiro128plusFromState(state));
   }
 }
@@ -66,6 +68,7 @@ class SeededRandom implements Random {
           (octets[bits & 255] as string),
       );
     }
+
     return words.join('').slice(0, digits);
   }
   letters(length: number, alphabet: string): string {

@@ -75,15 +75,19 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
       owner.parked.push(this);
       return;
     }
+
     assert(this.pending, 'a task is stepped although nothing has woken it');
+
     const runner = this.runner;
     const before = runner.current;
     runner.current = this;
+
     const value = this.value;
     const failing = this.failing;
     this.value = undefined;
     this.failing = false;
     this.wait = undefined;
+
     let result: IteratorResult<Wait, unknown>;
     try {
       result = failing ? this.generator.throw(value) : this.generator.next(value);
@@ -93,16 +97,19 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
       this.finish({ error });
       return;
     }
+
     runner.current = before;
     if (result.done === true) {
       this.finish({ value: result.value });
       return;
     }
+
     if (this.done) {
       // It canceled itself while running, so it ends at this yield.
       this.close();
       return;
     }
+
     this.pending = false;
     this.wait = result.value;
     result.value.arm(this);
@@ -153,6 +160,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
   private close(): void {
     this.wait?.disarm(this);
     this.wait = undefined;
+
     const before = this.runner.current;
     this.runner.current = this;
     try {
@@ -173,6 +181,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
       this.owner.panic(outcome.error);
       return;
     }
+
     this.wakeJoiners();
   }
 
@@ -180,6 +189,7 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
     const joiners = this.joiners;
     if (joiners === undefined) return;
     this.joiners = undefined;
+
     const outcome = this.outcome;
     for (const waiter of joiners) {
       if (outcome !== undefined && 'error' in outcome) waiter.fail(outcome.error, this.cause);
@@ -214,6 +224,7 @@ export class Runner {
       record.drop();
       return record;
     }
+
     owner.tasks.set(record.id, record);
     this.queue.now(record);
     return record;

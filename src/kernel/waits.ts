@@ -24,6 +24,7 @@ export abstract class WaitOnce<T> implements Wait {
   next(value?: unknown): IteratorResult<Wait, T> {
     if (this.begun) return { done: true, value: value as T };
     this.begun = true;
+
     const ready = this.ready();
     if (ready !== undefined) return { done: true, value: ready.value };
     return { done: false, value: this };

@@ -73,6 +73,7 @@ export function setupRun(lesson: Lesson, empty: Run, upMs: number): TimedRun {
     ...((lesson.task ?? lesson.incident) === undefined ? [] : [setupLog]),
   ];
   if (secrets.length === 0) return { run, atMs };
+
   const removal = { atMs: atMs + removalMs / 2, command: quietly(`rm -f ${secrets.join(' ')}`) };
   return { run: { ...run, inputs: [...run.inputs, removal] }, atMs: atMs + removalMs };
 }
@@ -93,6 +94,7 @@ export function withActions(
     if (command !== undefined) inputs.push({ atMs, command: adapt(command) });
     if (action.do === 'wait') atMs += action.ms;
   }
+
   return { run: { ...start.run, inputs }, atMs };
 }
 
@@ -104,6 +106,7 @@ export function withSetupAt(lesson: Lesson, stepIndex: number): Lesson {
   const cluster = lesson.steps
     .slice(0, stepIndex + 1)
     .findLast((step) => step.cluster !== undefined)?.cluster;
+
   return cluster === undefined
     ? lesson
     : { ...lesson, setup: { ...lesson.setup, cluster, apply: [], actions: [], until: undefined } };
@@ -132,6 +135,7 @@ function findMachine(name: string, view: Records): string {
     if (name === '@scheduler-leader' && record.lease === 'kube-system/kube-scheduler')
       return record.machine;
   }
+
   return name;
 }
 
@@ -149,6 +153,7 @@ export function commandOf(
     }
     case 'apply': {
       if (!isHidden(action.file)) return applyLine(action.file);
+
       const name = action.file.slice(1);
       return { ...applyLine(name), file: { name, text: lesson.files[action.file] ?? '' } };
     }

@@ -22,6 +22,7 @@ function introducedBy({ staging, solution, speed }: LessonStep): readonly Lesson
  */
 export function controlsAt(lesson: Lesson | undefined, index: number): ReadonlySet<LessonControl> {
   if (lesson === undefined) return new Set();
+
   const controls = new Set(lesson.steps.slice(0, index + 1).flatMap(introducedBy));
   if (lesson.steps[index]?.staging.controls.includes('health') === true) controls.add('health');
   return controls;
@@ -40,11 +41,13 @@ export type TerminalSize = 'small' | 'medium' | 'full';
 export function terminalSizeAt({ steps }: Lesson, index: number): TerminalSize {
   const pictures = steps.slice(0, index + 1).flatMap(({ staging }) => staging.picture ?? []);
   if (pictures.at(-1) === 'terminal') return 'full';
+
   const step = steps[index];
   const readsOutput = step?.checks.some(({ body }) => 'texts' in body) === true;
   const isBrief = step?.solution.some(
     (action) =>
       action.do === 'run' && /\b(curl|printenv|can-i|whoami)\b| -- (cat|ls) /.test(action.line),
   );
+
   return readsOutput && !isBrief && step.staging.holds === undefined ? 'medium' : 'small';
 }

@@ -105,6 +105,7 @@ describe.each(course)('the lesson $id', (lesson) => {
     expect(lesson.steps[0]?.staging.picture).toBeDefined();
     expect(last.id).toBe(nowYou);
     expect([...offered(lesson, last, 'run'), ...offered(lesson, last, 'fill')]).toEqual([]);
+
     // Only text that the lesson doesn't print can prove that the learner looked it up.
     const awaited = last.checks.flatMap(({ body }) => ('texts' in body ? body.texts : []));
     const known = JSON.stringify([lesson.prose, lesson.files]);

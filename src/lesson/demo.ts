@@ -25,6 +25,7 @@ function withManifestAsFile(action: Action): readonly DemoAction[] {
   const text = /^kubectl apply -f - <<'EOF'\n([^]*\n)EOF$/.exec(line)?.[1];
   const name = /^ {2}name: ([\w-]+)$/m.exec(text ?? '')?.[1];
   if (text === undefined || name === undefined) return [action];
+
   const file = `${name}.yaml`;
   return [
     { do: 'write-file', file, text },
@@ -62,6 +63,7 @@ function findRange(text: string, pattern: string): readonly [number, number] | u
     start ??= at;
     end = at + part.length;
   }
+
   return [start ?? 0, end];
 }
 
@@ -97,6 +99,7 @@ export function resolveDemoAction(
     command: { do: 'save', machine: 'laptop', files: [{ name, text: after }] } as const,
     edit: { name, before, after },
   });
+
   switch (action.do) {
     case 'write-file':
       return save(action.file, lesson.files[action.file] ?? '', action.text);
@@ -106,6 +109,7 @@ export function resolveDemoAction(
     }
     case 'edit-open': {
       if (view.editor === undefined) return undefined;
+
       const { machine, editor, what: name, text: before } = view.editor;
       const after = replaceIn(before, action.replace);
       return {

@@ -51,6 +51,7 @@ it('gives points by goal, and none for goals that are met by doing nothing', () 
     const verdict = Object.fromEntries(goals.map((met, at) => [at, { met, now: undefined }]));
     return countPoints([{ id: '', seed: 0, domain: '', verdict, given: ['0'] }]).points;
   };
+
   expect(pointsFor(true, true, true, true, true)).toBe(1);
   expect(pointsFor(true, true, true, true, false)).toBe(0.75);
   expect(pointsFor(true, false, false)).toBe(0);

@@ -72,10 +72,12 @@ export function drawQuestions(
     const wanted = percents[Math.floor((at * percents.length + offset) / count)] as Domain;
     const domain = [wanted, ...domains].find((each) => tasksOf(each).length > 0);
     if (domain === undefined) break;
+
     const task = tasksOf(domain)[roll(tasksOf(domain).length)] as TaskHead;
     unused.delete(task);
     questions.splice(roll(at + 1), 0, { id: task.id, seed: roll(maxSeed), domain: domain.id });
   }
+
   return questions;
 }
 
@@ -94,6 +96,7 @@ export function pointsOf({
   given = [],
 }: Pick<Question, 'verdict' | 'given'>): number {
   if (isSolved(verdict)) return 1;
+
   const goals = Object.entries(verdict);
   const met = goals.filter(([, goal]) => goal.met).length;
   const share = (met - given.length) / Math.max(1, goals.length - given.length);

@@ -43,6 +43,7 @@ export function countDueHints(
   actions: number,
 ): number {
   if (isUnassistedStep(lesson, step) && lesson.incident === undefined) return 0;
+
   // Finding the cause of an outage takes many commands.
   const triesPerHint = lesson.incident === undefined ? 4 : 12;
   return hintsOf(step).filter(
@@ -62,6 +63,7 @@ export function longestWaitMs({ solution }: LessonStep): number {
  */
 export function speedOfWait({ speed }: LessonStep, passedMs: number, isWatched: boolean): number {
   if (speed !== undefined && isWatched) return speed;
+
   let doubling = 4;
   for (let ms = 2000; ms <= passedMs; ms *= 2) doubling *= 2;
   return Math.min(topSpeed, isWatched ? doubling : Math.max(64, 8 * doubling));

@@ -149,6 +149,7 @@ export class LessonChecker {
     this.watched = memory && { memory, turns: [] };
     this.seenInTools.clear();
     this.forgetRun(view);
+
     const goals = step.checks.filter((check) => !isTried(lesson, check));
     return { key: step.id, goals, pauses: step.pause, memory };
   }
@@ -165,6 +166,7 @@ export class LessonChecker {
       const step = steps[at] as LessonStep;
       const values = this.answers.get(step.id);
       if (step.ask === undefined || values === undefined) continue;
+
       const { shownBy } = step.ask;
       const shownAt = shownBy === '' ? at : steps.findIndex((each) => each.id === shownBy);
       if (this.index > shownAt) return undefined;
@@ -176,6 +178,7 @@ export class LessonChecker {
         isShown: this.index === shownAt && isStepDone,
       };
     }
+
     return undefined;
   }
 
@@ -186,6 +189,7 @@ export class LessonChecker {
     const step = this.step;
     if (step === undefined) return undefined;
     if (view.watched?.key === step.id) this.watched = view.watched;
+
     const checks = step.checks.map((check) =>
       isTried(this.lesson, check) ? this.recall(check) : this.readReport(check, view),
     );
@@ -252,6 +256,7 @@ export class LessonChecker {
     const output = view.printed
       .map(({ id, text }) => (id > this.printedBefore ? text : ''))
       .join('');
+
     return texts.some((text) => output.includes(text) || inspected.includes(text));
   }
 
@@ -259,6 +264,7 @@ export class LessonChecker {
     const { id, body, forMs = 0 } = goal;
     if (body.word === 'shown' && body.texts.some((text) => view.inspected?.includes(text)))
       this.seenInTools.add(id);
+
     const tracked = this.memory?.tracked.find(([other]) => other === id)?.[1];
     const { state, now, trueSinceMs = 0 } = tracked ?? untracked(goal);
     const leftMs = state === 'amber' ? Math.max(0, trueSinceMs + forMs - view.nowMs) : 0;

@@ -28,8 +28,10 @@ function wordsOf(blocks: readonly Block[]): number {
     if (block.kind === 'scene') return block.text;
     return block.kind === 'list' ? block.items.map(say).join(' ') : say(block.inlines);
   });
+
   return text.join(' ').split(/\s+/).filter(Boolean).length;
 }
+
 const runsOf = (section: StepProse | undefined): readonly string[] =>
   JSON.stringify(section).match(
     /"kind":"(?:(?:run|fill)","line|scene","story)":"(?:[^"\\]|\\.)*"/g,
@@ -52,6 +54,7 @@ describe.each(lessonIds)('lesson %s', (id) => {
           step,
         ).toBeLessThanOrEqual(lesson.task === undefined ? maxWords : maxTaskWords);
     }
+
     for (const step of ids) expect(runsOf(ko?.steps[step]), step).toEqual(runsOf(en?.steps[step]));
     expect(runsOf(ko?.end)).toEqual(runsOf(en?.end));
   });
@@ -67,6 +70,7 @@ describe.each(lessonIds)('lesson %s', (id) => {
     expect(JSON.stringify(lesson.prose), 'Markdown has split a command').not.toMatch(
       /\{(run|fill|label)\}/,
     );
+
     for (const language of ['en', 'ko'])
       for (const [, key = ''] of JSON.stringify(lesson.prose[language]).matchAll(
         /"kind":"label","key":"([^"]+)"/g,
@@ -129,6 +133,7 @@ it("a setup's missing image cannot be pulled", () => {
   });
   const page = new HeadlessPage();
   page.prepare(value as Lesson, 1);
+
   const shop = [...page.records()].find(
     (record) => record.table === 'pod' && record.name === 'shop',
   );
@@ -157,6 +162,7 @@ describe('canaries: the gate itself fails where it should', () => {
       isFinished: false,
       stuckAt: expect.stringContaining('delete') as string,
     });
+
     const [, remove, , less] = good.steps;
     const three = { ...(less?.checks[0] as Lesson['steps'][0]['checks'][0]), id: 'three' };
     const easy = {

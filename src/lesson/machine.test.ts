@@ -47,6 +47,7 @@ steps:
   - {id: wait, pause: true, checks: [{id: unplaced, pods: {node: none}}]}`,
     'en.md': `---\ntitle: t\n---\n## wait\n- unplaced: x\n- seen: x\n## end\nx\n\n- try: x`,
   }).value as Lesson;
+
   const pauseOf = (speed: number, paintMs: number) => {
     const learner = new Learner(brief);
     const { page, machine } = learner;
@@ -54,10 +55,12 @@ steps:
     page.paintMs = paintMs;
     page.speed = speed;
     learner.type('kubectl run web --image=nginx');
+
     const pod = [...page.records()].find((each) => each.table === 'pod' && each.name === 'web');
     expect([machine.state.step?.done, pod]).toMatchObject([true, { node: '' }]);
     return page.nowMs;
   };
+
   expect(pauseOf(500, 1000)).toBe(pauseOf(0.1, 0));
 });
 
@@ -84,6 +87,7 @@ it('counts a verdict only for the run that was tried, and leaves that run alone'
   expect(goalsOf(learner)).toBe('untried,untried wanted');
 
   learner.type('kubectl create configmap second');
+
   const [hash, printed] = [page.hash, page.printed.length];
   machine.check();
   expect([page.hash, page.printed.length, machine.state.step?.done]).toEqual([hash, printed, true]);

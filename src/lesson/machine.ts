@@ -178,6 +178,7 @@ export class LessonMachine {
    */
   restartStep(): void {
     if (this.current === undefined) return;
+
     const { checker, start, tutor } = this.current;
     if (this.attemptState.isStuck || this.needsRebuild || tutor?.wasUnsolvableAtStart === true)
       return this.open(checker.place);
@@ -211,6 +212,7 @@ export class LessonMachine {
       lesson.setup.cluster,
       this.attemptState.attempt.seed ?? lesson.setup.seed,
     );
+
     return setupRun(lesson, run, atMs);
   }
 
@@ -260,8 +262,10 @@ export class LessonMachine {
     // The learner may be viewing a time before the step started.
     if (current === undefined || before.hasLeftLessonRun || this.view.nowMs < before.stepStartedMs)
       return;
+
     const state = current.checker.update(this.view);
     if (state === undefined) return;
+
     const { clues } = this.lesson.incident ?? {};
     if (clues !== undefined && before.stepIndex === 0)
       current.outage.update(
@@ -273,6 +277,7 @@ export class LessonMachine {
     if (state.done && before.step?.done !== true) this.succeed(current, before.step === undefined);
     this.updateAdvice(current, state);
     if (this.current !== current) return;
+
     const summary = JSON.stringify([
       this.run?.inputs.length,
       current.checker.memory === undefined,
@@ -309,6 +314,7 @@ export class LessonMachine {
     const isCurrent = run !== undefined && memory !== undefined && view.watched !== undefined;
     if (isListening && isCurrent)
       tutor?.update({ state, turns, memory, now: { run, atMs: this.endMs } });
+
     const advice = (isListening && (isCurrent || !state.done) && tutor?.advice) || noAdvice;
     const hasActed = view.inputs > start.run.inputs.length;
     // During an outage, we don't reveal whether waiting will help. A learner who has changed
@@ -329,6 +335,7 @@ export class LessonMachine {
 
   private save({ checker, step, start }: CurrentStep): void {
     if (this.attemptState.rebuildsTo !== undefined) return;
+
     const inputs = this.run?.inputs.slice(start.run.inputs.length) ?? [];
     const { memory } = checker;
     const work = memory && { inputs, atMs: this.endMs, memory };
@@ -355,6 +362,7 @@ export class LessonMachine {
     const { step, place } = checker;
     if (step === undefined || this.run === undefined) return;
     this.leaveStep();
+
     const watch = checker.begin(this.view, resumed?.work.memory);
     const rebuildsTo =
       place.step < (this.attemptState.rebuildsTo ?? 0) ? this.attemptState.rebuildsTo : undefined;
@@ -369,9 +377,11 @@ export class LessonMachine {
     this.dependencies.onStep(step);
     this.dependencies.control({ control: 'watch', watch });
     this.dependencies.control({ control: 'speed', speed: step.speed ?? 1 });
+
     // A reload must not unpause a step whose goals are met.
     const isHeld = step.pause && checker.update(this.view)?.done === true;
     this.dependencies.control({ control: isHeld ? 'pause' : 'play' });
+
     const start = resumed?.start ?? { run: this.run, atMs: this.endMs };
     const beganRealMs = this.dependencies.realMs();
     this.current = {
@@ -409,6 +419,7 @@ export class LessonMachine {
 
   nextStep(): void {
     if (this.current === undefined) return;
+
     const { checker, tutor, wasShown } = this.current;
     this.hasDeviated ||= !wasShown && tutor?.hasDeviated === true;
     checker.advance();
@@ -437,6 +448,7 @@ export class LessonMachine {
       trialOf(current.step, run, current.start.atMs, this.endMs),
       (outcome) => {
         if (this.current !== current) return;
+
         // Without an outcome, the goals stay unchecked, and the checker doesn't retry automatically.
         const verdict = outcome === undefined ? {} : verdictOf(this.lesson, current.step, outcome);
         if (restarts === this.restarts) current.checker.accept(verdict, run.inputs.length);
@@ -462,6 +474,7 @@ export class LessonMachine {
       !mayNeedHint(attemptState.step)
     )
       return;
+
     const actions = this.view.inputs - current.start.run.inputs.length;
     if (
       countDueHints(
@@ -504,6 +517,7 @@ export class LessonMachine {
     const { current } = this;
     if (current === undefined || current.wait !== undefined) return;
     this.updateState({ isSkipping: true });
+
     const { step } = current;
     const ms =
       this.lesson.incident === undefined ? longestWaitMs(step) + graceMs(step) : incidentSkipMs;
@@ -524,6 +538,7 @@ export class LessonMachine {
     // A rebuild doesn't count as help that the learner requested.
     if (this.attemptState.rebuildsTo === undefined) this.updateAttempt({ usedShowMe: true });
     this.noteHelp();
+
     const grace: Action = { do: 'wait', ms: graceMs(current.step) };
     const end = (): void => {
       const isStuck = this.attemptState.step?.done === false && !this.attemptState.isChecking;
@@ -535,6 +550,7 @@ export class LessonMachine {
       if (isStuck) this.save(current);
       else if (this.attemptState.rebuildsTo !== undefined) this.nextStep();
     };
+
     const performNext = ([action, ...rest]: readonly DemoAction[], actedMs = 0): void => {
       if (this.current !== current) return;
       if (this.attemptState.step?.done === true) return end();
@@ -548,6 +564,7 @@ export class LessonMachine {
         );
       else this.demonstrate(current, action, (atMs) => performNext(rest, atMs));
     };
+
     const isWatched = this.attemptState.rebuildsTo === undefined && this.lesson.task === undefined;
     performNext([...(isWatched ? demoOf(current.step) : current.step.solution), grace]);
   }
@@ -588,6 +605,7 @@ export class LessonMachine {
   private updateFastForward(current: CurrentStep, { done, trial }: StepState): void {
     const { wait, step } = current;
     if (wait === undefined) return;
+
     const isEnded = done || trial === 'due' || this.view.nowMs >= wait.untilMs;
     const isWatched =
       !this.dependencies.skipsAtFullSpeed() && this.attemptState.rebuildsTo === undefined;
@@ -630,6 +648,7 @@ function isSameCluster(a: Run, b: Run): boolean {
 function beginsWith(run: Run, start: Run): boolean {
   const isKept = ({ atMs, command }: RecordedInput, at: number) =>
     run.inputs[at]?.atMs === atMs && run.inputs[at].command.do === command.do;
+
   return isSameCluster(run, start) && start.inputs.every(isKept);
 }
 

@@ -33,6 +33,7 @@ function viewOf(...times: readonly number[]): LessonView {
     ratePerSecond: 5,
     seconds,
   } as const;
+
   return {
     inputs: 0,
     watched: undefined,

@@ -24,6 +24,7 @@ export function incidentOfDay(
 ): { readonly lesson: Lesson; readonly seed: number } | undefined {
   const lesson = incidents.toSorted((a, b) => ascending(a.id, b.id))[day % incidents.length];
   if (lesson === undefined) return undefined;
+
   const seeds = verifiedSeeds(lesson);
   return { lesson, seed: seeds[Math.floor(day / incidents.length) % seeds.length] as number };
 }
@@ -121,6 +122,7 @@ export class OutageLog {
         (sum, { atMs, failed }) => (atMs > paged && atMs <= untilMs ? sum + failed : sum),
         0,
       );
+
     return milestoneKinds
       .filter((kind) => times[kind] <= recovered)
       .map((kind) => ({ kind, atMs: times[kind], lost: lostUntil(times[kind]) }));

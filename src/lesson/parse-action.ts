@@ -46,6 +46,7 @@ export function readAction(action: Reader): readonly Action[] {
       action.fail(
         'needs one of the words run, apply, power-off, power-on, kill, freeze, thaw, traffic, isolate, clock, one-of, missing-image, heal-all, wait',
       );
+
       return [];
   }
 }
@@ -57,6 +58,7 @@ export function readDemoAction(action: Reader): readonly DemoAction[] {
     const file = action.field('edit').text();
     return [{ do: 'edit-file', file, from: action.field('from').text(file), replace }];
   }
+
   if (action.field('copy').exists)
     return [{ do: 'paste', line: action.field('run').text(), copy: action.field('copy').text() }];
   return changes.exists

@@ -70,7 +70,9 @@ export function readBody(check: Reader): CheckBody {
     check.fail(`needs one of the words ${words.join(', ')}`);
     return nothing;
   }
+
   check.only([word, ...modifiers]);
+
   const body = check.field(word);
   const namespace = () => body.field('namespace').text('default');
   switch (word) {
@@ -95,6 +97,7 @@ export function readBody(check: Reader): CheckBody {
         'image',
         'count',
       ]);
+
       return {
         word,
         namespace: namespace(),
@@ -170,11 +173,13 @@ export function readBody(check: Reader): CheckBody {
       return { word, texts: body.alternatives() };
     case 'process': {
       body.only(['machine', 'name', 'state']);
+
       const state = body.field('state').text('running');
       if (state !== 'running' && state !== 'frozen' && state !== 'exited') {
         body.field('state').fail('running, frozen or exited is expected');
         return nothing;
       }
+
       return {
         word,
         machine: body.field('machine').text(),
@@ -229,8 +234,10 @@ function readPrinted(body: Reader): CheckBody {
 
 function readTry(body: Reader): CheckBody {
   body.only(['run', 'limit', 'exit', 'has', 'lacks', 'is', 'visitors']);
+
   const visitors = body.field('visitors');
   visitors.only(['target', 'rate', 'lost']);
+
   const rate = visitors.field('rate').number(10);
   if (!(rate >= 1 && rate <= 100)) visitors.field('rate').fail('1 to 100 is expected');
   return {

@@ -46,6 +46,7 @@ export function parseLesson(written: LessonFiles, variant?: number): Parsed<Less
   const seed = variant ?? template.field('setup').field('seed').number(1);
   if (!Number.isSafeInteger(seed) || seed < 0)
     template.field('setup').field('seed').fail('a whole number from 0 is expected');
+
   const isVaried = problems.length === 0 && template.field('vary').exists;
   const files = isVaried ? applyVariant(written, template.field('vary'), seed) : written;
   const root = isVaried ? readYaml(files, problems) : template;
@@ -65,8 +66,10 @@ export function parseLesson(written: LessonFiles, variant?: number): Parsed<Less
     'steps',
   ]);
   if (root.field('format').number() !== 1) root.field('format').fail('only format 1 is known');
+
   const setup = root.field('setup');
   setup.only(['cluster', 'seed', 'equipped', 'apply', 'do', 'until']);
+
   const lesson: Lesson = {
     id: root.field('id').text(),
     minutes: root.field('minutes').number(5),
@@ -139,6 +142,7 @@ function readIncident(incident: Reader): Lesson['incident'] {
 function readTask(task: Reader): Lesson['task'] {
   if (!task.exists) return undefined;
   task.only(['kind', 'items']);
+
   const kind = taskKinds.find((each) => each === task.field('kind').value);
   if (kind === undefined) task.fail(`its kind is one of ${taskKinds.join(', ')}`);
   return { kind: kind ?? 'build', items: task.field('items').texts() };
@@ -165,6 +169,7 @@ function checkTried(lesson: Lesson, root: Reader): void {
       if (['printed', 'shown', 'moment', 'repaired'].includes(body.word))
         steps.fail(`a task has no goal "${body.word}"`);
     }
+
     for (const { staysRed } of wrong)
       if (!checks.some(({ id }) => id === staysRed))
         steps.fail(`stays-red names no goal: "${staysRed}"`);
@@ -202,11 +207,13 @@ function readAllProse(
   for (const [name, text] of Object.entries(files)) {
     const match = /^([a-z]{2})\.md$/.exec(name);
     if (match === null) continue;
+
     const language = match[1] as string;
     const parsed = parseProse(text, name, language);
     problems.push(...parsed.problems);
     if (parsed.value !== undefined) prose[language] = parsed.value;
   }
+
   return prose;
 }
 
@@ -222,6 +229,7 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
         problems.push({ file: name, line: 0, message: `step "${step.id}" has no section` });
         continue;
       }
+
       const wanted = step.ask === undefined ? [] : [...step.ask.options, 'why'];
       if (step.checks.length > 0) wanted.push('seen');
       for (const { id } of [...step.checks, ...step.hints]) wanted.push(id);
@@ -241,8 +249,10 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
             message: `step "${step.id}" has a text for "${id}", which lesson.yaml does not know`,
           });
     }
+
     if (prose.end.blocks.length === 0)
       problems.push({ file: name, line: 0, message: 'section "end" does not say the idea' });
+
     const last = lesson.incident === undefined ? 'try' : 'real';
     if (lesson.task === undefined && prose.end.texts[last] === undefined)
       problems.push({ file: name, line: 0, message: `section "end" has no text for "${last}"` });
@@ -271,6 +281,7 @@ function readStep(step: Reader, isTask: boolean): LessonStep {
     'wrong',
     ...stagingWords,
   ]);
+
   const ask = step.field('ask');
   const speed = step.field('speed');
   const pause = step.field('pause').value === true;
@@ -304,6 +315,7 @@ function readStep(step: Reader, isTask: boolean): LessonStep {
 
 function readAsk(ask: Reader): Ask {
   ask.only(['options', 'answer', 'order', 'shown-by']);
+
   const shownBy = ask.field('shown-by').text('');
   if (ask.field('order').exists) {
     const answer = ask.field('order').texts();
@@ -314,6 +326,7 @@ function readAsk(ask: Reader): Ask {
       shownBy,
     };
   }
+
   const options = ask.field('options').texts();
   const answer = ask.field('answer').text();
   if (!options.includes(answer)) ask.field('answer').fail(`"${answer}" is none of the options`);
@@ -322,6 +335,7 @@ function readAsk(ask: Reader): Ask {
 
 function readHint(hint: Reader): Hint {
   hint.only(['id', 'after', 'tries']);
+
   const tries = hint.field('tries');
   return {
     id: hint.field('id').text(),

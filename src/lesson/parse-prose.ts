@@ -39,6 +39,7 @@ export function parseProse(text: string, file: string, language: string): Parsed
         },
       ],
     };
+
   const problems: Problem[] = [];
   const tree = processor.parse(text) as unknown as Node;
   const front = readFront(tree, file, problems);
@@ -66,9 +67,11 @@ export function parseProse(text: string, file: string, language: string): Parsed
       else steps[id] = { blocks, texts };
       continue;
     }
+
     if (node.type === 'list' && texts !== undefined) {
       if (readTexts(node, texts)) continue;
     }
+
     const block = toBlock(node);
     if (block?.kind === 'scene' && !stories.includes(block.story))
       problems.push({
@@ -78,6 +81,7 @@ export function parseProse(text: string, file: string, language: string): Parsed
       });
     if (block !== undefined) blocks.push(block);
   }
+
   if (front.title === '')
     problems.push({ file, line: 1, message: 'the front matter needs a title' });
   return {
@@ -102,6 +106,7 @@ function readFront(
   } catch (error) {
     problems.push({ file, line: 1, message: (error as Error).message });
   }
+
   const record = (typeof value === 'object' && value !== null ? value : {}) as Record<
     string,
     unknown
@@ -122,6 +127,7 @@ function readTexts(list: Node, texts: Record<string, readonly Inline[]>): boolea
     const match =
       first?.kind === 'text' ? /^([a-z0-9][a-z0-9-]*):\s*([\s\S]*)$/.exec(first.text) : null;
     if (match === null) return undefined;
+
     const [, id = '', begin = ''] = match;
     return { id, inlines: begin === '' ? rest : [{ kind: 'text' as const, text: begin }, ...rest] };
   });
@@ -150,6 +156,7 @@ function toBlock(node: Node): Block | undefined {
   if (node.type === 'code' && node.lang === 'scene')
     return { kind: 'scene', story: node.meta ?? '', text: node.value ?? '' };
   if (node.type === 'code') return { kind: 'code', text: node.value ?? '' };
+
   const text = plain(node);
   return text === '' ? undefined : { kind: 'paragraph', inlines: [{ kind: 'text', text }] };
 }
@@ -162,6 +169,7 @@ function toInlines(nodes: readonly Node[]): readonly Inline[] {
     else if (node.type === 'inlineCode') inlines.push({ kind: 'code', text: node.value ?? '' });
     else inlines.push(...splitRuns(plain(node)));
   }
+
   return inlines;
 }
 
@@ -174,12 +182,14 @@ function splitRuns(text: string): readonly Inline[] {
   let at = 0;
   for (const match of text.matchAll(/\[([^\]]+)\]\{(run|fill|label)\}/g)) {
     if (match.index > at) inlines.push({ kind: 'text', text: text.slice(at, match.index) });
+
     const [, inner = '', kind] = match;
     inlines.push(
       kind === 'run' || kind === 'fill' ? { kind, line: inner } : { kind: 'label', key: inner },
     );
     at = match.index + match[0].length;
   }
+
   if (at < text.length) inlines.push({ kind: 'text', text: text.slice(at) });
   return inlines;
 }

@@ -48,6 +48,7 @@ export class Reader {
           (pair) => pair.key?.value === name,
         )?.value
       : undefined;
+
     return new Reader(
       this.problems,
       this.lines,
@@ -62,6 +63,7 @@ export class Reader {
       this.fail('a list is expected');
       return [];
     }
+
     return this.node.items.map(
       (item, index) =>
         new Reader(this.problems, this.lines, item as Node, `${this.path}[${index}]`),
@@ -102,11 +104,13 @@ export class Reader {
   /** `60s`, `5m`, `1.5h`. */
   duration(): number | undefined {
     if (!this.exists) return undefined;
+
     const match = /^(-?\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(this.text());
     if (match === null) {
       this.fail('a duration like 20s or 5m is expected');
       return undefined;
     }
+
     return (
       Number(match[1]) *
       { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }[match[2] as 'ms' | 's' | 'm' | 'h']
@@ -125,17 +129,20 @@ export class Reader {
   /** A number, or `>=3`, or `>=99%`. */
   comparison(fallback: Comparison): Comparison {
     if (!this.exists) return fallback;
+
     const match = /^(>=|<=|!=|>|<|=)?\s*(\d+(?:\.\d+)?)%?$/.exec(this.text());
     if (match === null) {
       this.fail('a number or a comparison like ">=3" is expected');
       return fallback;
     }
+
     return { op: (match[1] ?? '=') as Comparison['op'], value: Number(match[2]) };
   }
 
   /** `app=web,tier=front` or a map. */
   labels(): Readonly<Record<string, string>> {
     if (!this.exists) return {};
+
     const value = this.value;
     if (typeof value === 'object' && value !== null)
       return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, String(each)]));

@@ -16,6 +16,7 @@ const files = filesOf('declare');
 it('a recording is solved by what the teacher did, and not by waiting', () => {
   const page = new HeadlessPage();
   page.prepare(unpackLesson(packLesson(files)).value as Lesson, 1);
+
   const after = (command: Command): Mark => {
     page.command(command);
     page.pass(8000, () => false);
@@ -26,6 +27,7 @@ it('a recording is solved by what the teacher did, and not by waiting', () => {
       printed: page.printed.at(-1)?.text ?? '',
     };
   };
+
   const typed = (line: string) => ({ do: 'run', machine: 'laptop', line }) as const;
   const applied = (text = '') => ({
     ...typed('kubectl apply -f web.yaml'),
@@ -54,6 +56,7 @@ it('a recording is solved by what the teacher did, and not by waiting', () => {
   };
   const { value, problems } = unpackLesson(packLesson(draftLesson(page.run, marks, words)));
   expect(problems).toEqual([]);
+
   const goals = value?.steps.map(({ checks }) => checks.map(({ body }) => body.word).join());
   expect(goals).toEqual(['ready', 'ready', 'printed', 'object', 'process', 'machines']);
   expect(play(value as Lesson, { probes: true })).toMatchObject({ isFinished: true, tooEasy: [] });

@@ -183,6 +183,7 @@ export function draftTask(
     textsOf(goals, words),
     `## end\n${words.end}\n`,
   ];
+
   return recording.folder(
     { id: 'my-task', task: { kind: 'build' }, setup, steps: [step] },
     prose,
@@ -212,6 +213,7 @@ function actionOf(
       if (stdin !== undefined || downloads !== undefined || file?.name.includes('/') === true)
         return undefined;
       if (file === undefined) return { run: line, on: machine === 'laptop' ? undefined : machine };
+
       const mark = hides && line === `kubectl apply -f ${file.name}` ? '_' : '';
       const isFree = (files[mark + file.name] ?? file.text) === file.text;
       const name = mark + (isFree ? file.name : `${Object.keys(files).length + 1}-${file.name}`);
@@ -256,6 +258,7 @@ function changesBetween(before: Mark, after: Mark): readonly Goal[] {
         text: `${kind} ${name}: NotFound`,
       });
     }
+
   return changed.slice(0, maxGoals);
 }
 
@@ -278,6 +281,7 @@ function factsOf({ records }: Mark): readonly Goal[] {
     check: { machines: { role, on: false, count: off(role) } },
     text: `${role} off: ${off(role)}`,
   }));
+
   return [...power, ...records.flatMap((record) => factOf(record, records) ?? [])];
 }
 
@@ -295,10 +299,13 @@ function factOf(record: SceneRecord, records: readonly SceneRecord[]): Goal | un
     const { machine, program: name, state } = record;
     return { check: { process: { machine, name, state } }, text: `${machine} ${name}: ${state}` };
   }
+
   if (!isUserCreated(record)) return undefined;
+
   const { kind, namespace, name } = record;
   if (kind !== 'Deployment')
     return { check: { object: { kind, namespace, name } }, text: `${kind} ${name}` };
+
   const { now } = measure(
     { word: 'ready', deployment: name, namespace, count: { op: '>=', value: 0 } },
     { records: () => records },

@@ -55,6 +55,7 @@ const heldCloseUps = [
 /** Parses `loop`, or a name with its subject: `annotated/securityContext`. */
 function readHolds(field: Reader): Staging['holds'] {
   if (!field.exists) return undefined;
+
   const [name, about] = field.text().split('/');
   const closeUp = heldCloseUps.find((each) => each === name);
   if (closeUp === undefined) field.fail(`one of ${heldCloseUps.join(', ')} is expected`);
@@ -66,10 +67,12 @@ export function readStaging(step: Reader): Staging {
   const picture = stepPictures.find((each) => each === named.value);
   if (named.exists && picture === undefined)
     named.fail(`one of ${stepPictures.join(', ')} is expected`);
+
   const detail = step.field('draws');
   const draws = mapDetails.find((each) => each === detail.value);
   if (detail.exists && draws === undefined)
     detail.fail(`one of ${mapDetails.join(', ')} is expected`);
+
   const lit = step.field('lit').alternatives();
   const file = step.field('manifest');
   const introduced = step.field('controls');
@@ -130,6 +133,7 @@ export function findLit(subject: string, view: Records): readonly ElementId[] {
       .map(elementIdOf);
   if (!/^[A-Z]/.test(subject))
     return records.flatMap((record) => findOnMachine(subject, record) ?? []);
+
   const [kind, ...path] = subject.split('/');
   const namespaces = path.length > 1 ? path.slice(0, 1) : ['default', ''];
   const found = new Set(
@@ -179,6 +183,7 @@ export function findCloseUp(
   const named = elementIds.flatMap(
     (elementId) => stored.find((each) => elementIdOf(each) === elementId) ?? [],
   );
+
   switch (picture) {
     case 'machines':
     case 'apps':
@@ -234,10 +239,12 @@ function findOnMachine(subject: string, record: SceneRecord): ElementId | undefi
     return record.table === 'machine' && matches(machine, record.name)
       ? machineElementId(record.name)
       : undefined;
+
   const isNamed =
     record.table === 'process' &&
     matches(machine, record.machine) &&
     record.name.split('/')[0] === program;
+
   return isNamed ? componentElementId(record.machine, program) : undefined;
 }
 
@@ -271,6 +278,7 @@ export function excerpt(text: string, marks: readonly string[]): readonly Excerp
       )
     )
       continue;
+
     let depth = depths[at] ?? 0;
     for (let below = at; below === at || (depths[below] ?? 0) > depth; below++) marked.add(below);
     // An under-indented line belongs to the list item above it, which it must line up with.
@@ -282,6 +290,7 @@ export function excerpt(text: string, marks: readonly string[]): readonly Excerp
       depth = own;
     }
   }
+
   return lines.flatMap((line, at) =>
     marked.has(at) || shown.has(at)
       ? [{ number: at + 1, text: line, isMarked: marked.has(at) }]

@@ -60,14 +60,17 @@ const maxDeeds = 2;
 function describeChange({ kind, name, what, isOwned, fields }: NetChange, script: string) {
   if (isOwned || !script.includes(name)) return [];
   if (what !== 'changed') return texts[what]({ kind, name });
+
   const value = Object.values(fields).findLast((each) => each.length > 1 && script.includes(each));
   return value === undefined ? texts.changed({ kind, name }) : texts.set({ kind, name, value });
 }
 
 function describeExpected({ is, has, lacks, exit }: CheckBody & { word: 'try' }, output: string) {
   if (is !== undefined) return is === '' ? texts.expectedNothing() : texts.expected({ text: is });
+
   const unwanted = lacks.find((text) => output.includes(text));
   if (unwanted !== undefined) return texts.expectedNo({ text: unwanted });
+
   const text = has.find((each) => !output.includes(each));
   if (text !== undefined) return texts.expected({ text });
   return exit.op === '=' && exit.value === 0 ? texts.expectedSuccess() : texts.expectedFailure();
@@ -103,6 +106,7 @@ export function describeTry(
     changes.some(({ kind, what, isOwned }) => kind === 'Pod' && what === 'deleted' && isOwned);
   const said = changes.flatMap((change) => describeChange(change, script)).slice(0, maxDeeds);
   if (hasReplaced) said.push(texts.replaced());
+
   // If an object is missing, the script exits before sending its request or running its command in
   // a pod.
   const hasEndedEarly = /^Error from server \(NotFound\)/m.test(value);

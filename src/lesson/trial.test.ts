@@ -29,6 +29,7 @@ it('is not fooled by the laptop, and says what it saw', () => {
     '_web.yaml': filesOf('all-green')['web.yaml'] ?? '',
   });
   expect(problems).toEqual([]);
+
   const lines = [
     'echo 42 > answer; kubectl set image deployment/web nginx=nginx:1.28',
     'kubectl delete service web; kubectl expose deployment web',

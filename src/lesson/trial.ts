@@ -94,6 +94,7 @@ export function verdictOf(lesson: Lesson, { checks }: LessonStep, outcome: Trial
     if (body.word === 'lost') return checkVisits(body.count, outcome.served);
     return measure(body, { records: () => outcome.records });
   };
+
   return Object.fromEntries(
     checks.filter((check) => isTried(lesson, check)).map((check) => [check.id, checker(check)]),
   );
@@ -127,6 +128,7 @@ function checkTry(
     (is === undefined || text === is);
   if (met && visitors !== undefined && served !== undefined)
     return checkVisits(visitors.lost, served);
+
   // An error message starts with what went wrong, so truncate a long line at the end.
   const shorten = (line: string) =>
     line.length > shown.characters
@@ -163,6 +165,7 @@ function checkKept(
     const now = after.find((each) => isMeant(each, old.metadata?.name));
     if (now === undefined || now.metadata?.deletionTimestamp !== undefined)
       return changed(object, '');
+
     const field = fields.find(
       (path) => !sameData(valueAt(old, path.split('.')), valueAt(now, path.split('.'))),
     );
@@ -171,6 +174,7 @@ function checkKept(
     // spec alone and serve from a different workload.
     if (isScaledToZero(now) && !isScaledToZero(old)) return changed(object, 'spec.replicas');
   }
+
   return { met: true, now: undefined };
 }
 

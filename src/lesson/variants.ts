@@ -58,6 +58,7 @@ function draw(
     return [
       [name, String(Number(range[1]) + roll(Math.max(1, Number(range[2]) - Number(range[1]) + 1)))],
     ];
+
   const items = entry.items();
   const item = items[roll(items.length)];
   if (item === undefined) return [];

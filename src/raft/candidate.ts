@@ -25,6 +25,7 @@ export function stepCandidate(raft: RaftCore, m: RaftMessage): boolean {
     case 'MsgVoteResp': {
       // Ignore late responses: pre-votes on a candidate, votes on a pre-candidate.
       if ((m.type === 'MsgPreVoteResp') !== (raft.role === 'pre-candidate')) return true;
+
       const result = raft.countVote(m.from, !m.reject);
       if (result === 'won') {
         if (raft.role === 'pre-candidate') raft.campaign('election');

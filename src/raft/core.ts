@@ -133,6 +133,7 @@ export class RaftCore {
       incoming: [...conf.voters].sort(byCode),
       outgoing: [...conf.votersOutgoing].sort(byCode),
     };
+
     const voters = jointIds(this.voters);
     const learners = conf.learners.filter((id) => !voters.includes(id));
     const before = this.progress;
@@ -147,6 +148,7 @@ export class RaftCore {
         progress = this.newProgress(id, 0, Math.max(this.log.lastIndex, 1), isLearner);
         progress.recentActive = before.size > 0;
       }
+
       progress.isLearner = isLearner;
       this.progress.set(id, progress);
     }
@@ -170,6 +172,7 @@ export class RaftCore {
       this.term = term;
       this.vote = '';
     }
+
     this.leader = '';
     this.electionElapsed = 0;
     this.heartbeatElapsed = 0;
@@ -189,6 +192,7 @@ export class RaftCore {
         ),
       );
     }
+
     this.pendingConfIndex = 0;
     this.uncommittedBytes = 0;
     this.reads = new ReadOnly();
@@ -221,6 +225,7 @@ export class RaftCore {
     this.reset(this.term);
     this.leader = this.id;
     this.role = 'leader';
+
     const own = this.progress.get(this.id) as Progress;
     own.becomeReplicate();
     own.recentActive = true;
@@ -249,6 +254,7 @@ export class RaftCore {
     const isPre = kind === 'pre';
     if (isPre) this.becomePreCandidate();
     else this.becomeCandidate();
+
     const term = isPre ? this.term + 1 : this.term;
     for (const id of jointIds(this.voters)) {
       // Like any vote, the member's own vote counts only once it is on disk.
@@ -281,6 +287,7 @@ export class RaftCore {
       active.set(id, id === this.id || progress.recentActive);
       if (id !== this.id) progress.recentActive = false;
     }
+
     return jointVote(this.voters, active) === 'won';
   }
 
@@ -298,6 +305,7 @@ export class RaftCore {
     const ownTerm = m.type === 'MsgProp' || m.type === 'MsgReadIndex' ? 0 : this.term;
     const term = isVote ? m.term : ownTerm;
     invariant(!isVote || term > 0, `term should be set when sending ${m.type}`);
+
     const sent = stamped(m, from, term);
     if (afterAppend.has(m.type)) this.responses.push(sent);
     else {
@@ -310,6 +318,7 @@ export class RaftCore {
   admit(entries: readonly Entry[]): boolean {
     const { sizeOf, maxUncommittedBytes } = this.options;
     if (sizeOf === undefined || maxUncommittedBytes === undefined) return true;
+
     const bytes = entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
     if (
       bytes > 0 &&
@@ -332,12 +341,14 @@ export class RaftCore {
   private withinBytes(entries: readonly Entry[]): readonly Entry[] {
     const { sizeOf, maxBytesPerMessage } = this.options;
     if (sizeOf === undefined || maxBytesPerMessage === undefined) return entries;
+
     let bytes = 0;
     for (const [count, entry] of entries.entries()) {
       bytes += sizeOf(entry);
       // A message always carries at least one entry, however large.
       if (count > 0 && bytes > maxBytesPerMessage) return entries.slice(0, count);
     }
+
     return entries;
   }
 
@@ -359,10 +370,12 @@ export class RaftCore {
   maybeSendAppend(to: MemberId, sendIfEmpty: boolean): boolean {
     const progress = this.progress.get(to);
     if (progress === undefined || progress.isPaused) return false;
+
     const { log } = this;
     const previous = progress.next - 1;
     const logTerm = log.term(previous);
     if (logTerm === undefined) return this.maybeSendSnapshot(progress);
+
     const mayCarry = progress.state !== 'replicate' || !progress.isFull;
     const entries = mayCarry
       ? this.withinBytes(
@@ -371,6 +384,7 @@ export class RaftCore {
       : [];
     if (entries.length === 0 && !sendIfEmpty) return false;
     this.send(message('MsgApp', to, { index: previous, logTerm, entries, commit: log.committed }));
+
     const { sizeOf } = this.options;
     progress.sent(
       entries.length,
@@ -380,11 +394,13 @@ export class RaftCore {
       progress.sentCommit,
       Math.min(log.committed, previous + entries.length),
     );
+
     return true;
   }
 
   private maybeSendSnapshot(progress: Progress): boolean {
     if (!progress.recentActive) return false;
+
     const snapshot = this.options.snapshot();
     if (snapshot === undefined) return false;
     progress.becomeSnapshot(snapshot.index);
@@ -399,6 +415,7 @@ export class RaftCore {
   broadcastHeartbeat(context = this.reads.lastContext): void {
     for (const id of this.members) {
       if (id === this.id) continue;
+
       const progress = this.progress.get(id) as Progress;
       // Never send a commit index beyond the follower's match index.
       const commit = Math.min(progress.match, this.log.committed);

@@ -45,11 +45,13 @@ export function handleAppend(raft: RaftCore, m: RaftMessage): void {
     raft.send(message('MsgAppResp', m.from, { index: log.committed }));
     return;
   }
+
   const last = log.maybeAppend(m.index, m.logTerm, m.commit, m.entries);
   if (last !== undefined) {
     raft.send(message('MsgAppResp', m.from, { index: last }));
     return;
   }
+
   const hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex), m.logTerm);
   raft.send(
     message('MsgAppResp', m.from, {
@@ -78,6 +80,7 @@ export function handleSnapshot(raft: RaftCore, m: RaftMessage): void {
 function restore(raft: RaftCore, snapshot: Snapshot): boolean {
   const { log } = raft;
   if (snapshot.index <= log.committed || raft.role !== 'follower') return false;
+
   const { conf } = snapshot;
   const known = [...conf.voters, ...conf.learners, ...conf.votersOutgoing];
   if (!known.includes(raft.id)) return false;
@@ -86,6 +89,7 @@ function restore(raft: RaftCore, snapshot: Snapshot): boolean {
     log.commitTo(snapshot.index);
     return false;
   }
+
   log.restore(snapshot);
   raft.progress.clear();
   raft.adoptConf(conf);

@@ -20,6 +20,7 @@ export function stepLeader(raft: RaftCore, m: RaftMessage): boolean {
       return readIndex(raft, m);
     default:
   }
+
   const progress = raft.progress.get(m.from);
   if (progress === undefined) return true;
   switch (m.type) {
@@ -53,6 +54,7 @@ function propose(raft: RaftCore, m: RaftMessage): boolean {
   // Drop the proposal if this leader was removed from the group or is transferring leadership.
   if (!raft.progress.has(raft.id) || raft.leadTransferee !== '') return false;
   if (!raft.admit(m.entries)) return false;
+
   const items: { type: Entry['type']; data: unknown }[] = [];
   let index = raft.log.lastIndex;
   for (const entry of m.entries) {
@@ -67,10 +69,13 @@ function propose(raft: RaftCore, m: RaftMessage): boolean {
         items.push({ type: 'normal', data: undefined });
         continue;
       }
+
       raft.pendingConfIndex = index;
     }
+
     items.push({ type: entry.type, data: entry.data });
   }
+
   raft.appendEntries(items);
   raft.broadcastAppend();
   return true;
@@ -88,8 +93,10 @@ function handleAppendResponse(raft: RaftCore, m: RaftMessage, progress: Progress
       if (progress.state === 'replicate') progress.becomeProbe();
       raft.sendAppend(m.from);
     }
+
     return;
   }
+
   // Even if the match index does not advance, the response ends a probe, because the logs match
   // there.
   if (!progress.maybeUpdate(m.index) && !(progress.match === m.index && progress.state === 'probe'))
@@ -112,6 +119,7 @@ function handleAppendResponse(raft: RaftCore, m: RaftMessage, progress: Progress
   while (raft.maybeSendAppend(m.from, false)) {
     // Sends until the inflight window is full.
   }
+
   if (m.from === raft.leadTransferee && progress.match === raft.log.lastIndex)
     raft.sendTimeoutNow(m.from);
 }
@@ -122,6 +130,7 @@ function handleHeartbeatResponse(raft: RaftCore, m: RaftMessage, progress: Progr
   // An earlier message may have been lost.
   if (progress.match < raft.log.lastIndex || progress.state === 'probe') raft.sendAppend(m.from);
   if (m.context === undefined) return;
+
   const acks = raft.reads.acknowledge(m.from, m.context);
   if (acks === undefined || jointVote(raft.voters, acks) !== 'won') return;
   for (const read of raft.reads.advance(m.context)) answerRead(raft, read.request, read.index);
@@ -135,6 +144,7 @@ function readIndex(raft: RaftCore, m: RaftMessage): boolean {
     answerRead(raft, m, raft.log.committed);
     return true;
   }
+
   // The leader does not know the true commit index until it commits an entry of its own term.
   if (raft.hasCommittedInTerm) startRead(raft, m);
   else raft.earlyReads.push(m);
@@ -150,6 +160,7 @@ function startRead(raft: RaftCore, m: RaftMessage): void {
 
 function releaseEarlyReads(raft: RaftCore): void {
   if (raft.earlyReads.length === 0 || !raft.hasCommittedInTerm) return;
+
   const waiting = raft.earlyReads;
   raft.earlyReads = [];
   for (const m of waiting) startRead(raft, m);

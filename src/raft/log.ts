@@ -69,6 +69,7 @@ export class RaftLog {
    */
   slice(from: number, to: number, limit = Infinity): readonly Entry[] | undefined {
     if (from < this.first) return undefined;
+
     const end = Math.min(to, this.lastIndex, from + limit - 1);
     if (from > end) return none;
     return this.entries.slice(from - this.first, end - this.first + 1);
@@ -93,6 +94,7 @@ export class RaftLog {
     entries: readonly Entry[],
   ): number | undefined {
     if (!this.matches(index, term)) return undefined;
+
     const last = index + entries.length;
     const conflict = entries.find((entry) => !this.matches(entry.index, entry.term));
     if (conflict !== undefined) {
@@ -102,6 +104,7 @@ export class RaftLog {
       );
       this.append(entries.slice(conflict.index - index - 1));
     }
+
     this.commitTo(Math.min(committed, last));
     return last;
   }
@@ -113,10 +116,12 @@ export class RaftLog {
       start.index > this.committed,
       `after(${start.index - 1}) is out of range [committed(${this.committed})]`,
     );
+
     if (start.index <= this.lastIndex) {
       this.entries.length = start.index - this.first;
       if (this.stable >= start.index) this.stable = start.index - 1;
     }
+
     invariant(
       start.index === this.lastIndex + 1,
       `missing log entries [last: ${this.lastIndex}, append at: ${start.index}]`,
@@ -138,6 +143,7 @@ export class RaftLog {
       if (here === undefined) return { index: at, term: 0 };
       if (here <= term) return { index: at, term: here };
     }
+
     return { index: 0, term: 0 };
   }
 

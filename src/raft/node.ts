@@ -86,8 +86,10 @@ export class RaftNode {
         raft.electionElapsed = 0;
         this.campaign();
       }
+
       return;
     }
+
     raft.heartbeatElapsed++;
     if (raft.electionElapsed >= raft.options.electionTicks) {
       raft.electionElapsed = 0;
@@ -95,6 +97,7 @@ export class RaftNode {
       // Abandon a transfer that took too long, and accept proposals again.
       if (raft.role === 'leader') raft.leadTransferee = '';
     }
+
     if (raft.role === 'leader' && raft.heartbeatElapsed >= raft.options.heartbeatTicks) {
       raft.heartbeatElapsed = 0;
       stepLeader(raft, message('MsgBeat', raft.id, { from: raft.id }));
@@ -148,6 +151,7 @@ export class RaftNode {
       raft.becomeFollower(raft.term, '');
       return result.conf;
     }
+
     // A smaller quorum may commit more entries, and new members need a first append.
     if (raft.maybeCommit()) raft.broadcastAppend();
     else for (const id of raft.members) if (id !== raft.id) raft.maybeSendAppend(id, false);
@@ -187,6 +191,7 @@ export class RaftNode {
    */
   ready(): Ready | undefined {
     if (this.pendingReady !== undefined || !this.hasReady) return undefined;
+
     const { raft } = this;
     const { log } = raft;
     const soft = this.softState;
@@ -235,8 +240,10 @@ export class RaftNode {
     if (raft.messages.length > 0 || raft.responses.length > 0 || raft.readStates.length > 0)
       return true;
     if (log.hasUnstable || log.hasNextCommitted || log.pendingSnapshot !== undefined) return true;
+
     const soft = this.previousSoftState;
     if (soft.leader !== raft.leader || soft.role !== raft.role) return true;
+
     const hard = this.previousHardState;
     return hard.term !== raft.term || hard.vote !== raft.vote || hard.commit !== log.committed;
   }
@@ -245,14 +252,18 @@ export class RaftNode {
   advance(ready: Ready): void {
     invariant(ready === this.pendingReady, 'advance of a Ready that is not in hand');
     this.pendingReady = undefined;
+
     const { raft } = this;
     const { log } = raft;
     if (ready.snapshot !== undefined) log.snapshotSettled(ready.snapshot.index);
+
     const last = ready.entries.at(-1);
     if (last !== undefined) log.stableTo(last.index, last.term);
+
     const applied = ready.committedEntries.at(-1);
     if (applied !== undefined && applied.index > log.applied) log.appliedTo(applied.index);
     if (raft.role === 'leader') raft.settleUncommitted(ready.committedEntries);
+
     const own = this.ownResponses;
     this.ownResponses = noMessages;
     for (const m of own) this.take(m);
@@ -338,6 +349,7 @@ export class RaftNode {
       this.handleVoteRequest(m);
       return true;
     }
+
     if (raft.role === 'leader') return stepLeader(raft, m);
     if (raft.role === 'follower') return stepFollower(raft, m);
     return stepCandidate(raft, m);
@@ -358,6 +370,7 @@ export class RaftNode {
         raft.send(message('MsgPreVoteResp', m.from, { term: raft.term, reject: true }));
       return false;
     }
+
     if (m.type === 'MsgVote' || m.type === 'MsgPreVote') {
       // A member that heard from a leader recently ignores vote requests, except during a
       // leadership transfer.
@@ -365,9 +378,11 @@ export class RaftNode {
         raft.checkQuorum && raft.leader !== '' && raft.electionElapsed < raft.options.electionTicks;
       if (inLease && m.context !== campaignTransfer) return false;
     }
+
     if (m.type === 'MsgPreVote') return true; // A pre-vote request doesn't change the term.
     // A pre-vote is granted for the next term.
     if (m.type === 'MsgPreVoteResp' && !m.reject) return true;
+
     const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap';
     raft.becomeFollower(m.term, isFromLeader ? m.from : '');
     return true;

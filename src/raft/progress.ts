@@ -92,6 +92,7 @@ export class Progress {
         this.inflightSizes.push(bytes);
         this.inflightBytes += bytes;
       }
+
       // A full window lets one more message through after each heartbeat response.
       this.paused = this.isFull;
     } else if (count > 0) this.paused = true;
@@ -127,6 +128,7 @@ export class Progress {
       this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
       this.paused = false;
     }
+
     this.sentCommit = Math.min(this.sentCommit, this.next - 1);
     return true;
   }

@@ -24,6 +24,7 @@ function playRun(seed: number, size: number, spare: number): void {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return Math.floor((state / 2 ** 32) * bound);
   };
+
   const ids = Array.from({ length: size + spare }, (_, i) => `m${i + 1}`);
   const founders = ids.slice(0, size);
   // A member that joins later starts from an empty log, and so from the log's initial membership.
@@ -92,12 +93,14 @@ function playRun(seed: number, size: number, spare: number): void {
       member.up = false;
       return;
     }
+
     if (ready.snapshot !== undefined) {
       member.snapshot = ready.snapshot;
       member.entries = [];
       member.applied = [...(ready.snapshot.data as string[])];
       member.conf = ready.snapshot.conf;
     }
+
     if (ready.hardState !== undefined) member.hard = ready.hardState;
     if (ready.entries.length > 0)
       member.entries = [
@@ -115,6 +118,7 @@ function playRun(seed: number, size: number, spare: number): void {
       if (entry.type === 'conf-change')
         member.conf = member.node.applyConfChange(entry.data as ConfChangeEntry) ?? member.conf;
     }
+
     member.node.advance(ready);
     if (member.node.isLeader) {
       const known = leaders.get(member.node.term);
@@ -123,6 +127,7 @@ function playRun(seed: number, size: number, spare: number): void {
       );
       leaders.set(member.node.term, id);
     }
+
     if (member.applied.length > 0 && below(60) === 0) {
       const { applied, firstIndex } = member.node.status;
       if (applied > firstIndex && applied <= (member.entries.at(-1)?.index ?? 0)) {
@@ -144,12 +149,14 @@ function playRun(seed: number, size: number, spare: number): void {
     member.conf = member.snapshot.conf;
     member.up = true;
   };
+
   const drawChange = (): ConfChangeEntry => {
     const kinds = ['add-voter', 'add-learner', 'remove'] as const;
     const changes = Array.from({ length: 1 + below(3) }, (): ConfChange => ({
       kind: kinds[below(3)] as ConfChange['kind'],
       member: ids[below(ids.length)] as string,
     }));
+
     // Only a second entry can leave an explicit joint configuration, so propose one occasionally.
     return {
       changes: below(4) === 0 ? [] : changes,
@@ -167,8 +174,10 @@ function playRun(seed: number, size: number, spare: number): void {
         if (calm || below(20) === 0) {
           restart(id, member);
         }
+
         continue;
       }
+
       if (below(3) === 0) member.node.tick();
       if (!calm && below(12) === 0) member.node.propose(`${id}-${round}`);
       if (!calm && below(300) === 0)
@@ -177,24 +186,29 @@ function playRun(seed: number, size: number, spare: number): void {
       for (let i = 0; i < 4; i++) settle(id, member);
       if (!calm && below(400) === 0) member.up = false;
     }
+
     for (let i = wire.length; i > 0; i--) {
       const at = calm ? 0 : below(wire.length);
       const m = wire[at] as RaftMessage;
       const fate = calm ? 9 : below(20);
       if (fate !== 1) wire.splice(at, 1); // 1: it will come again
+
       const isLost = fate === 0 || fate === 2;
       // The host must report whether a snapshot was delivered.
       if (m.type === 'MsgSnap') members.get(m.from)?.node.reportSnapshot(m.to, isLost);
       if (isLost) continue;
+
       const target = members.get(m.to);
       if (target?.up === true) target.node.step(m);
     }
   }
+
   for (let round = 0; round < 100; round++)
     for (const [id, member] of members) {
       if (!member.up) {
         restart(id, member);
       }
+
       member.node.tick();
       for (let i = 0; i < 4; i++) settle(id, member);
       for (const m of wire.splice(0)) {
@@ -202,6 +216,7 @@ function playRun(seed: number, size: number, spare: number): void {
         members.get(m.to)?.node.step(m);
       }
     }
+
   // Every voter in the newest configuration has all but the last few entries.
   const newest = [...members.values()].sort(
     (a, b) => b.applied.length - a.applied.length,

@@ -18,8 +18,10 @@ function play(text: string): string {
       if (comments.length > 0) out.push(comments.join('\n'));
       continue;
     }
+
     out.push([...comments, command, '----', scene.run(command)].join('\n'));
   }
+
   return out.join('\n\n') + '\n';
 }
 

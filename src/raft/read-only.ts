@@ -30,12 +30,14 @@ export class ReadOnly {
   /** Removes and returns this confirmed read and all earlier ones. */
   advance(context: string): readonly PendingRead[] {
     if (!this.pending.has(context)) return [];
+
     const done: PendingRead[] = [];
     for (const [key, read] of this.pending) {
       done.push(read);
       this.pending.delete(key);
       if (key === context) break;
     }
+
     return done;
   }
 

@@ -460,6 +460,7 @@ function pluralOf(kind: string): string {
   if (kind.endsWith('s')) return `${kind}es`.toLowerCase();
   return (kind.endsWith('y') ? `${kind.slice(0, -1)}ies` : `${kind}s`).toLowerCase();
 }
+
 const singular: ReadonlyMap<string, string> = new Map(
   kinds.split(/\s+/).map((kind) => [pluralOf(kind), kind]),
 );
@@ -610,6 +611,7 @@ export function describeEvent(event: TraceEvent): Sentence | undefined {
     case 'scheduler.decided': {
       if (data.node === '')
         return schedulerTexts.unschedulable({ pod: data.pod, message: data.message });
+
       const candidates = data.feasibleCount;
       return candidates < 2
         ? schedulerTexts.only({ pod: data.pod, node: data.node })

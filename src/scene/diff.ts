@@ -19,6 +19,7 @@ export function isEmptyDiff(diff: SceneDiff): boolean {
 /** Converts changes into the form that is sent to the page. */
 export function toDiff(changes: Changes): SceneDiff {
   if (changes.size === 0) return emptyDiff;
+
   const added: SceneRecord[] = [];
   const updated: SceneRecord[] = [];
   const removed: SceneRecord[] = [];
@@ -28,6 +29,7 @@ export function toDiff(changes: Changes): SceneDiff {
     } else if (after === undefined) removed.push(before);
     else if (before !== after) updated.push(after);
   }
+
   return { added, updated, removed };
 }
 
@@ -46,6 +48,7 @@ export function squash(all: Map<string, Change>, later: Changes): Map<string, Ch
     if (before === change.after) all.delete(id);
     else all.set(id, { before, after: change.after });
   }
+
   return all;
 }
 
@@ -58,7 +61,9 @@ export function sameData(a: unknown, b: unknown): boolean {
     for (let at = 0; at < a.length; at++) if (!sameData(a[at], b[at])) return false;
     return true;
   }
+
   if (Array.isArray(b)) return false;
+
   const left = a as Readonly<Record<string, unknown>>;
   const right = b as Readonly<Record<string, unknown>>;
   let count = 0;
@@ -66,6 +71,7 @@ export function sameData(a: unknown, b: unknown): boolean {
     count++;
     if (!(key in right) || !sameData(left[key], right[key])) return false;
   }
+
   for (const _ in right) count--;
   return count === 0;
 }

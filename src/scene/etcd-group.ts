@@ -33,6 +33,7 @@ const isOnSide = (
 export function separates({ kind, from, to }: FaultRule, a: string, b: string): boolean {
   const crosses = (one: string, other: string) =>
     isOnSide(from, to, one) && isOnSide(to, from, other);
+
   return kind === 'cut' && (crosses(a, b) || crosses(b, a));
 }
 
@@ -64,6 +65,7 @@ export function findLargestGroup(
     const winsTie = group.length === largest.length && group.includes(leader);
     if (group.length > largest.length || winsTie) largest = group;
   }
+
   return largest;
 }
 
@@ -90,6 +92,7 @@ export function etcdAfter(
     if (record.raft?.role === 'leader') leader = record.machine;
     if (record.machine !== gone) alive.push(record.machine);
   }
+
   return {
     members: members.sort(),
     together: findLargestGroup(alive, cuts, leader).toSorted(),

@@ -32,18 +32,21 @@ export function computeGaps(
   const add = (counts: Map<string, number>, owner: ObjectRecord['owner'], count: number): void => {
     if (owner !== null) counts.set(owner.uid, (counts.get(owner.uid) ?? 0) + count);
   };
+
   const rolling = new Set<string>();
   for (const { owner, wantedPods = 0 } of objects) {
     if (owner === null || wantedPods === 0) continue;
     if (owned.has(owner.uid)) rolling.add(owner.uid);
     add(owned, owner, wantedPods);
   }
+
   const unready = new Map<string, number>();
   for (const { owner, mark, phase } of pods) {
     if (mark === 'terminating' || isTerminalPhase(phase)) continue;
     add(owned, owner, 1);
     if (mark !== 'ready') add(unready, owner, 1);
   }
+
   for (const { owner, uid } of objects) add(unready, owner, unready.get(uid) ?? 0);
   return objects
     .flatMap((object) => {

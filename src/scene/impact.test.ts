@@ -23,11 +23,13 @@ function start(preset: PresetName) {
     live.perform(parseAction(action));
     live.advance(live.nowMs + seconds * 1000);
   };
+
   live.advance(60_000);
   act(
     'kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80',
     20,
   );
+
   return {
     act,
     records,
@@ -47,6 +49,7 @@ describe('one master', () => {
 
   test('a pod with an owner comes back, and a bare one does not', () => {
     act('kubectl run bare --image=nginx', 10);
+
     const [owned] = pods('web-') as [PodRecord];
     expect(forecast(owned.id)).toMatch(
       /ReplicaSet web-\w+ creates a new one\. Without it, Service web keeps 2 of 3 endpoints/,
@@ -61,6 +64,7 @@ describe('one master', () => {
       const objects = records().filter((each) => each.table === 'object');
       return computeGaps(objects, pods('')).find(({ object }) => object.name === 'web');
     };
+
     expect(web()).toMatchObject({ wanted: 3, present: 3, unready: 0, isRolling: false });
     act('kubectl set image deployment/web nginx=nginx:1.99', 5);
     expect(web()).toMatchObject({ wanted: 3, present: 4, unready: 1, isRolling: true });

@@ -123,6 +123,7 @@ const forecastTexts = defineTexts('forecast', {
  */
 export function selects(object: ObjectRecord | undefined, pod: PodRecord): boolean {
   if (object?.namespace !== pod.namespace || object.selector === null) return false;
+
   const labels = Object.entries(object.selector);
   // An empty selector matches all pods for a policy, and none for a Service.
   return (
@@ -144,9 +145,12 @@ export function forecastLoss(
     const losses = lost.state === 'running' ? forecastProcess(records, lost) : [];
     return losses.length === 0 ? [] : [...losses, forecastTexts.restarted()];
   }
+
   if (!lost.on) return [];
+
   const outside = forecastOutside(lost);
   if (outside !== undefined) return [outside];
+
   const servers = processesNamed(records, 'kube-apiserver');
   return [
     ...forecastEtcd(records, lost.name),
@@ -204,6 +208,7 @@ function forecastProcess(
 function forecastEtcd(records: readonly SceneRecord[], machine: string): readonly Sentence[] {
   const { members, together, needed } = etcdAfter(records, { machine });
   if (!members.includes(machine)) return [];
+
   const loss = together.length === 0 ? forecastTexts['no-member'] : forecastTexts['no-majority'];
   return [
     (together.length >= needed ? forecastTexts.majority : loss)({
@@ -223,6 +228,7 @@ function forecastApi(records: readonly SceneRecord[], machine: string): Sentence
     servers.filter((server) => !isCutOff(server)),
     machine,
   );
+
   return (left === 0 ? forecastTexts['no-api'] : forecastTexts.api)({ left, all: servers.length });
 }
 
@@ -241,6 +247,7 @@ function forecastServices(
     (record): record is PodRecord =>
       record.table === 'pod' && record.mark === 'ready' && !off.has(record.node),
   );
+
   return records
     .filter(
       (record): record is ObjectRecord => record.table === 'object' && record.kind === 'Service',
@@ -269,9 +276,11 @@ function forecastSuccessor({ owner, isStatic, mark, phase }: PodRecord): readonl
   if (isStatic) return [forecastTexts['static-pod']()];
   if (isTerminalPhase(phase)) return [];
   if (owner === null) return [forecastTexts['bare-pod']()];
+
   const replaces = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'].includes(
     owner.kind,
   );
+
   return replaces && mark !== 'terminating'
     ? [forecastTexts.replaced({ kind: owner.kind, name: owner.name })]
     : [];

@@ -17,6 +17,7 @@ function findHeld(about: string, listings: readonly string[]) {
     story: () => ({ steps, line: '' }) as unknown as Story,
     closeUp: (subject: unknown) => subject as AnnotatedModel,
   };
+
   return findKeyMoment(scene, { closeUp: 'annotated', about, fromMs: 0 })?.sentence.params['text'];
 }
 

@@ -58,6 +58,7 @@ export function findKeyMoment(scene: Sources, query: KeyMomentQuery): KeyMoment 
   const inputs = scene.moments.all.filter(
     ({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs && atMs <= toMs,
   );
+
   for (const { id: root } of inputs.slice(-maxInputs).reverse()) {
     const { steps = [], line = '' } = scene.story(root) ?? {};
     const candidates = steps.filter(({ closeUp }) => matches(closeUp, query));
@@ -65,13 +66,16 @@ export function findKeyMoment(scene: Sources, query: KeyMomentQuery): KeyMoment 
     // outcome in the last step.
     const step = candidates.at(query.closeUp === 'change' ? 0 : -1);
     if (step?.closeUp === undefined) continue;
+
     const isAboutUser = step.closeUp.name === 'request' && query.about === 'authenticate';
     const subject = isAboutUser ? { ...step.closeUp, gate: 'authenticate' as const } : step.closeUp;
     const model = scene.closeUp(subject, step.atMs, step.event);
     if (model === undefined) continue;
+
     const user = isAboutUser && model.name === 'request' ? model.user?.name : undefined;
     const sentence = user === undefined ? step.sentence : authenticated({ user });
     return { root, line, sentence, model };
   }
+
   return undefined;
 }

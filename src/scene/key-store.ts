@@ -46,6 +46,7 @@ export class KeyStore {
     if (versions === undefined) this.keys.set(key, [version]);
     else {
       versions.push(version);
+
       const keepsFewer =
         this.keys.size > largeStore.keys && key.startsWith('/registry/leases/kube-node-lease/');
       const limit = keepsFewer ? largeStore.maxVersions : maxVersions;
@@ -72,6 +73,7 @@ export class KeyStore {
       const version = versions[n] as KeyVersion;
       if (version.atMs <= atMs) return version.value ?? undefined;
     }
+
     return undefined;
   }
 
@@ -108,10 +110,12 @@ function entryAt(
       count = 0;
       continue;
     }
+
     if (count === 0) createRevision = version.earlier?.createRevision ?? version.revision;
     count = version.earlier?.version ?? count + 1;
     found = version;
   }
+
   return found === undefined
     ? undefined
     : { key, value: found.value, createRevision, modRevision: found.revision, version: count };

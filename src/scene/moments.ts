@@ -124,6 +124,7 @@ export class Moments {
 
   take(): readonly Moment[] {
     if (this.fresh.length === 0) return nothing;
+
     const fresh = this.fresh;
     this.fresh = [];
     return fresh;
@@ -151,6 +152,7 @@ export class Moments {
   private becauseOf(event: TraceEvent, lane: Moment['lane']): EventId {
     const root = this.trace.root(event.id);
     if (root === event.id) return 0;
+
     const trouble = this.lastTrouble;
     const recent =
       trouble !== undefined && event.atMs - trouble.atMs < attributionWindowMs ? trouble.id : 0;
@@ -254,6 +256,7 @@ export class Moments {
       default:
         break;
     }
+
     if (
       this.leaderless !== undefined &&
       !this.leaderless.told &&
@@ -293,6 +296,7 @@ export class Moments {
   private server(event: TraceEvent, place: string, ready: boolean): void {
     if (ready) this.readyServers.add(place);
     else this.readyServers.delete(place);
+
     const up = this.readyServers.size > 0;
     if (up === this.apiUp) return;
     this.apiUp = up;
@@ -317,6 +321,7 @@ export class Moments {
         member.leads = false;
         this.evaluateQuorum(event, name);
       }
+
     for (const place of [...this.readyServers])
       if (matches(place)) this.server(event, place, false);
   }
@@ -383,6 +388,7 @@ export class Moments {
       case 'deployments':
       case 'statefulsets': {
         if (after === null) break;
+
         const { spec, status } = after as Partial<Deployment>;
         const name = `${parts.namespace}/${parts.name}`;
         const whole =
@@ -437,6 +443,7 @@ export class Moments {
       this.pods.delete(name);
       return;
     }
+
     if (
       pod.metadata?.deletionTimestamp !== undefined &&
       before?.metadata?.deletionTimestamp === undefined
@@ -449,6 +456,7 @@ export class Moments {
       if (taint !== undefined && this.once(`evicted ${node}`, event.atMs))
         this.add(event, 'pod', 'bad', momentTexts['pods-evicted']({ node }));
     }
+
     const status = podStatusText(pod);
     const failing =
       pod.metadata?.deletionTimestamp === undefined &&
@@ -457,20 +465,24 @@ export class Moments {
       );
     const known = this.pods.get(name);
     if (known === undefined && !failing) return;
+
     const state = known ?? { status: '', toldMs: -Infinity, failing: false };
     // A node under pressure can reject dozens of pods in a row. One marker represents them all.
     const isNews = (): boolean =>
       status !== 'Evicted' || this.once(`refused ${pod.spec?.nodeName ?? ''}`, event.atMs);
+
     if (failing && !state.failing && event.atMs - state.toldMs > samePodMs && isNews()) {
       this.add(event, 'pod', 'bad', momentTexts['pod-failing']({ pod: name, status }));
       state.toldMs = event.atMs;
     }
+
     const ready = isReady(pod);
     if (failing) state.failing = true;
     else if (state.failing && ready) {
       state.failing = false;
       this.add(event, 'pod', 'good', momentTexts['pod-recovered']({ pod: name }));
     }
+
     state.status = status;
     this.pods.set(name, state);
   }

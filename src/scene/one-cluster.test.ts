@@ -16,6 +16,7 @@ const pod = (name: string, container: object, spec: object = {}) =>
   object('Pod', name, {
     spec: { containers: [{ name: 'main', image: 'busybox', ...container }], ...spec },
   });
+
 function web({ name = 'web', replicas = 2, ...changes }: Record<string, unknown> = {}) {
   const labels = { app: name };
   const containers = [
@@ -26,8 +27,10 @@ function web({ name = 'web', replicas = 2, ...changes }: Record<string, unknown>
     selector: { matchLabels: labels },
     template: { metadata: { labels }, spec: { containers } },
   };
+
   return object('Deployment', String(name), { spec }, 'apps/v1');
 }
+
 const settings = object('ConfigMap', 'settings', { data: { mode: 'fast' } });
 const secret = (word: string) => object('Secret', 'login', { stringData: { word } });
 const shop = pod(
@@ -187,6 +190,7 @@ describe('why a thing is as it is', () => {
   const records = () => [...bench.live.scene.store.records()];
   const pods = () => records().filter((each) => each.table === 'pod');
   const podNamed = (start: string) => pods().find(({ name }) => name.startsWith(start))!;
+
   function why(id: string): string {
     const tables = {
       machines: new Map(
@@ -206,6 +210,7 @@ describe('why a thing is as it is', () => {
       ),
       pods: new Map(pods().map((each) => [each.id, each])),
     };
+
     return say('en', reasonFor(tables, id));
   }
 

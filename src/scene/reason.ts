@@ -159,6 +159,7 @@ export interface Tables {
 export function reasonFor({ machines, nodes, pods, processes }: Tables, id: string): Sentence {
   const pod = pods.get(id);
   if (pod !== undefined) return reasonForPod(pod, nodes.get(pod.node));
+
   const process = processes.get(id);
   const machine = machines.get(process?.machine ?? id.replace(/^machine:/, ''));
   if (machine === undefined) return reasonTexts.object();
@@ -167,6 +168,7 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
   if (machine.provider !== undefined && machine.role === 'master') return reasonTexts.managed();
   if (machine.role === 'traffic') return reasonTexts.visitors();
   if (machine.role !== 'master' && machine.role !== 'worker') return reasonTexts.outside();
+
   const node = nodes.get(machine.name);
   if (node?.ready === 'True' && node.pressure !== undefined)
     return reasonTexts[`node-${node.pressure}`]();
@@ -182,6 +184,7 @@ function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
     });
   if (pod.node === '') return reasonTexts['pod-unscheduled']();
   if (pod.status === 'Evicted') return reasonTexts['pod-evicted']({ node: pod.node });
+
   const unpulled = pod.containers.find((container) => container.reason.includes('Image'));
   if (pod.mark === 'failing' && unpulled !== undefined)
     return reasonTexts['pod-image']({ image: unpulled.image });
@@ -215,6 +218,7 @@ function reasonForProcess(
       ? reasonTexts.leaderless()
       : reasonTexts.follows({ node: raft.leader });
   }
+
   if (lease !== '') return reasonTexts.lease();
   if (standby) return reasonTexts.standby();
   return (pod === null ? reasonTexts.service : reasonTexts['in-pod'])();

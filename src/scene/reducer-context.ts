@@ -45,6 +45,7 @@ export class ReducerContext {
   link(processId: string, podId: string): void {
     const record = this.store.get(processId);
     if (record?.table !== 'process') return;
+
     let all = this.podProcesses.get(podId);
     if (all === undefined) this.podProcesses.set(podId, (all = new Set()));
     all.add(processId);

@@ -34,6 +34,7 @@ function play(
   let nowMs = 0;
   list.forEach(({ name, value, afterMs }, event) => {
     nowMs += afterMs;
+
     const id = `fault:${name}`;
     if (value === undefined) {
       store.remove(id, nowMs, event + 1);
@@ -42,10 +43,12 @@ function play(
       store.put(record(name, value), nowMs, event + 1);
       whole.set(id, record(name, value));
     }
+
     const last = moments.at(-1) as { atMs: number; scene: string };
     if (last.atMs === nowMs) last.scene = text(whole.values());
     else moments.push({ atMs: nowMs, scene: text(whole.values()) });
   });
+
   return moments;
 }
 
@@ -69,6 +72,7 @@ describe('the scene store', () => {
           expect(text(page.values())).toBe(moment.scene);
           expect(text(store.shownRecords())).toBe(moment.scene);
         }
+
         applyDiff(page, store.moveToEnd());
         expect(text(page.values())).toBe(moments.at(-1)?.scene);
       }),
@@ -85,15 +89,18 @@ describe('the scene store', () => {
         for (const [at, { atMs }] of moments.entries()) {
           if (atMs < store.oldestMs) continue;
           applyDiff(page, store.moveTo(atMs));
+
           const first = moments.findLastIndex((earlier) => earlier.atMs <= atMs - 1000);
           const recent = [
             ...(first < 0 ? [''] : []),
             ...moments.slice(Math.max(0, first), at + 1).map(({ scene }) => scene),
           ];
           expect(recent).toContain(text(page.values()));
+
           const before = store.recordsBefore(atMs);
           if (before !== undefined) expect(text(before)).toBe(moments[at - 1]?.scene ?? '');
         }
+
         applyDiff(page, store.moveToEnd());
         expect(text(page.values())).toBe(moments.at(-1)?.scene);
         expect(store.size).toBeLessThanOrEqual(8);

@@ -82,9 +82,11 @@ export class SceneStore {
     if (atMs !== this.pendingMs) this.close();
     this.pendingMs = atMs;
     this.changeCount++;
+
     const known = this.pending.get(id);
     this.pending.set(id, { before: known === undefined ? before : known.before, after });
     if (event === 0) return;
+
     const origin = this.provenance.get(id);
     this.provenance.set(id, {
       created: before === undefined ? event : (origin?.created ?? event),
@@ -116,10 +118,12 @@ export class SceneStore {
       half,
       (a, b) => a > this.droppedUntilMs && Math.floor(a / grainMs) === Math.floor(b / grainMs),
     );
+
     const excess = (half >> 1) - (count - this.entries.length);
     if (excess <= 0) return;
     this.droppedUntilMs = (this.entries[excess] as Entry).atMs;
     this.merge(excess + 1, () => true);
+
     const known = new Set([
       ...this.live.keys(),
       ...this.entries.flatMap(({ changes }) => [...changes.keys()]),
@@ -141,6 +145,7 @@ export class SceneStore {
         if (at < this.shownEntries) shownEntries--;
       } else merged.push({ atMs, changes: new Map(changes) });
     }
+
     this.shownEntries = shownEntries;
     this.entries = [...merged, ...this.entries.slice(count)];
   }
@@ -215,17 +220,20 @@ export class SceneStore {
       if ((this.entries[middle] as Entry).atMs <= atMs) low = middle + 1;
       else high = middle;
     }
+
     return low;
   }
 
   private show(count: number): SceneDiff {
     if (count === this.shownEntries) return toDiff(new Map());
+
     const goal = new Map<string, SceneRecord | undefined>();
     for (let at = this.shownEntries; at < count; at++)
       for (const [id, change] of (this.entries[at] as Entry).changes) goal.set(id, change.after);
     for (let at = this.shownEntries - 1; at >= count; at--)
       for (const [id, change] of (this.entries[at] as Entry).changes) goal.set(id, change.before);
     this.shownEntries = count;
+
     const changes = new Map<string, Change>();
     for (const [id, after] of goal) {
       const before = this.shown.get(id);
@@ -234,6 +242,7 @@ export class SceneStore {
       if (after === undefined) this.shown.delete(id);
       else this.shown.set(id, after);
     }
+
     return toDiff(changes);
   }
 }

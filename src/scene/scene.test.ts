@@ -136,6 +136,7 @@ describe('folds', () => {
         conditions: [{ type: 'Ready', status: 'True' }],
       },
     });
+
     const asking = (name: string, phase: string) =>
       pod(name, {
         spec: {
@@ -421,6 +422,7 @@ describe('moments', () => {
     trace.at(1000).emit('m1/', { type: 'machine.off', name: 'm1' });
     trace.at(2000);
     role('m2', 'leader', 'm2');
+
     const keys = () => trace.scene.moments.all.map((moment) => moment.sentence.key);
     expect(keys()).toEqual(['moment.etcd-leader', 'moment.etcd-leader']);
     trace.at(3000).emit('m2/', { type: 'machine.off', name: 'm2' });

@@ -92,6 +92,7 @@ export class Scene {
   constructor(setup: SceneSetup) {
     this.store = new SceneStore();
     this.moments = new Moments(this.trace);
+
     const { trace, store, keys, observations, requests } = this;
     this.effects = new EffectLog({ trace, store, keys, observations, requests });
     this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
@@ -103,6 +104,7 @@ export class Scene {
       this.context.byPid.set(`${machine}:${pid}`, record.id);
       this.context.put(record);
     }
+
     this.store.moveToEnd();
   }
 
@@ -110,6 +112,7 @@ export class Scene {
   see(event: TraceEvent): void {
     const { type } = event.data;
     if (type === 'net.message') return this.seeMessage(event);
+
     const isRoot = type === 'shell.line' || type === 'gateway.request' || this.isInput(event);
     const source = sourceOf(type);
     const ofStore = source === 'etcd' || source === 'apiserver';
@@ -119,6 +122,7 @@ export class Scene {
       this.trace.add(event, false);
       return;
     }
+
     const root = this.trace.add(
       event,
       isRoot,
@@ -164,11 +168,13 @@ export class Scene {
       this.effects.begin(event);
       this.moments.line(event);
     }
+
     this.onRoot?.(event);
   }
 
   private seeMessage(event: TraceEvent): void {
     this.trace.add(event, false);
+
     const message = event.data as MessageEvent;
     if (message.note === 'TLS finished') this.identify(event, message);
     if (message.family === 'raft') {
@@ -177,10 +183,12 @@ export class Scene {
       this.requests.see(event);
       this.effects.seeResponse(event, message);
     }
+
     if (message.family === 'data') {
       this.observations.seeMessage(event.atMs, message);
       this.effects.seeMessage(event, message);
     }
+
     if (
       !this.families.has(message.family) ||
       (message.from.machine === message.to.machine && message.from.process === message.to.process)
@@ -241,6 +249,7 @@ export class Scene {
       default:
         break;
     }
+
     this.moments.see(event);
     if (podEventSources.has(source)) this.addToPodHistory(event);
   }
@@ -249,6 +258,7 @@ export class Scene {
   private addToPodHistory(event: TraceEvent): void {
     const { pod } = event.data as { readonly pod?: unknown };
     if (typeof pod !== 'string' || !isPermanent(event, event.data.type, 1)) return;
+
     let life = this.podHistories.get(pod);
     if (life === undefined) this.podHistories.set(pod, (life = []));
     life.push(event.id);
@@ -279,6 +289,7 @@ export class Scene {
   private authenticated(event: TraceEvent): void {
     const data = event.data as TracedEvent & { readonly type: 'apiserver.authenticated' };
     if (data.method === 'certificate') return;
+
     const id = this.trace.ancestor(event.id, 'net.message', 4);
     const message = this.trace.event(id)?.data as MessageEvent | undefined;
     if (message !== undefined && message.to.process === event.process)
@@ -323,11 +334,13 @@ export class Scene {
         (this.podHistories.get(pod) ?? []).flatMap((id) => this.trace.event(id) ?? []),
       historyOf: (uid, container, time) => this.observations.historyOf(uid, container, time),
     };
+
     return new Snapshot(history, atMs, this.trace.event(event), event);
   }
 
   takeFlights(): readonly TraceEvent[] {
     if (this.flights.length === 0) return noEvents;
+
     const flights = this.flights;
     this.flights = [];
     return flights;
@@ -340,8 +353,10 @@ export class Scene {
   /** The causal chain that led to a record or an event, oldest first. */
   why(of: string | EventId): readonly WhyStep[] {
     if (typeof of === 'number') return why(this.trace, of);
+
     const origin = this.store.origin(of);
     if (origin === undefined) return [];
+
     const record = this.store.get(of);
     if (record?.table !== 'pod')
       return why(
@@ -350,6 +365,7 @@ export class Scene {
           ? origin.latest
           : origin.created,
       );
+
     // The chain that created the pod, followed by its later events.
     const since = this.podHistories.get(`${record.namespace}/${record.name}`) ?? [];
     return [
@@ -417,6 +433,7 @@ class Revisions {
           const open = this.proposed.get(data.key)?.slice(1 - maxProposals) ?? [];
           this.proposed.set(data.key, [...open, { event: event.id, index: data.index }]);
         }
+
         return event.cause;
       case 'etcd.revision': {
         const known = this.events.get(data.revision);

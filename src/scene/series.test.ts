@@ -29,6 +29,7 @@ function seriesOf(rows: readonly Row[]): readonly Series[] {
         0,
       );
   }
+
   return computeSeries(store.history());
 }
 

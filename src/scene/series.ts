@@ -31,6 +31,7 @@ function workloadOf({ namespace, name, owner, labels }: PodRecord): string {
     owner === null || owner.kind === 'Node'
       ? name
       : owner.name.replace(`-${labels['pod-template-hash']}`, '');
+
   return namespace === 'default' ? workload : `${namespace}/${workload}`;
 }
 
@@ -73,19 +74,23 @@ export function computeSeries(
       const id = `${measure} ${subject}`;
       const series = all.get(id) ?? { id, measure, subject, points: [] };
       all.set(id, series);
+
       const { points } = series;
       const value = (points.at(-1)?.[1] ?? 0) + sign * amount;
       if (points.at(-1)?.[0] === atMs) points.pop();
       if (points.at(-1)?.[1] !== value) points.push([atMs, value]);
     }
   };
+
   for (const { atMs, changes } of history)
     for (const { before, after } of changes.values()) {
       add(before, atMs, -1);
       add(after, atMs, 1);
     }
+
   const rank = ({ measure, subject }: Series) =>
     measures.indexOf(measure) + (subject.includes('/') ? measures.length : 0);
+
   return [...all.values()].sort((a, b) => rank(a) - rank(b));
 }
 
@@ -108,6 +113,7 @@ export function findPeriods(
     if (isOpen && !holds(value)) last.toMs = atMs;
     else if (!isOpen && holds(value)) periods.push({ fromMs: atMs });
   }
+
   return periods;
 }
 
@@ -133,5 +139,6 @@ export function diffSeries(
     const atMs = times.find((ms) => valueAt(actual, ms) !== valueAt(changed, ms));
     return atMs === undefined ? [] : [{ atMs, actual, changed }];
   });
+
   return differences.sort((a, b) => a.atMs - b.atMs);
 }

@@ -50,8 +50,10 @@ export class TraceStore {
     const { id } = event;
     const cause = isRoot ? 0 : itsCause;
     assert(id > this.last && cause < id, 'the scene gets events out of order');
+
     const index = id >> chunkBits;
     if (index !== this.chunkIndex) this.enter(index);
+
     const at = id & chunkMask;
     const inherited = cause === 0 ? 0 : this.root(cause);
     const root = isRoot ? id : inherited;
@@ -78,6 +80,7 @@ export class TraceStore {
       this.typeNames.push(type);
       this.typeCodes.set(type, code);
     }
+
     return code;
   }
 
@@ -87,6 +90,7 @@ export class TraceStore {
   keep(event: TraceEvent): void {
     this.kept.set(event.id, event);
     if (this.kept.size <= maxKept) return;
+
     let drop = maxKept >> 2;
     for (const id of this.kept.keys()) {
       if (drop-- === 0) break;
@@ -126,6 +130,7 @@ export class TraceStore {
     for (let at = id, steps = 0; at !== 0 && steps < maxSteps; at = this.cause(at), steps++) {
       if (this.chunks[at >> chunkBits]?.types[at & chunkMask] === code) return at;
     }
+
     return 0;
   }
 

@@ -32,6 +32,7 @@ function chainOf(trace: TraceStore, of: EventId): readonly EventId[] {
 /** Whether `cause` is in the causal chain of `of`. */
 export function leadsTo(trace: TraceStore, cause: EventId, of: EventId): boolean {
   if (cause === 0) return false;
+
   let steps = 0;
   for (let at = of; at >= cause && steps < maxSteps; at = trace.cause(at), steps++)
     if (at === cause) return true;
@@ -82,6 +83,7 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
     const id = chain[n] as EventId;
     const event = trace.event(id);
     if (event === undefined) continue;
+
     const data = event.data as TracedEvent;
     if (data.type === 'apiserver.authenticated') user = data.user;
     // How a controller became the leader does not explain this change, so the explanation starts
@@ -90,9 +92,12 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
       steps.length = 0;
       continue;
     }
+
     if (isIncidental(data) && !isLast) continue;
+
     const description = describeStep(event, user);
     if (description === undefined) continue;
+
     const last = steps.at(-1);
     if (
       last !== undefined &&
@@ -108,6 +113,7 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
       sentence: description,
     });
   }
+
   return steps;
 }
 
@@ -118,6 +124,7 @@ function describeWrite(
 ): Sentence | undefined {
   const { kind, name, resource } = objectOfKey(key);
   if (resource === 'events' || resource === 'leases') return undefined;
+
   const who = displayNameOf(user);
   return who === '' ? undefined : writeTexts[change]({ who, kind, name });
 }
@@ -127,8 +134,10 @@ function describeStep(event: TraceEvent, user: string): Sentence | undefined {
   const data = event.data as TracedEvent;
   if (data.type === 'apiserver.stored') return describeWrite(user, data.key, data.change);
   if (data.type !== 'etcd.revision') return describeEvent(event);
+
   const change = data.changes[0];
   if (change === undefined) return undefined;
+
   const write = change.prev === null ? 'create' : 'update';
   return describeWrite(user, change.key, change.value === null ? 'delete' : write);
 }

@@ -33,6 +33,7 @@ export class AccessRules {
     const host = nameOf(given);
     if (!this.allowed.has(host))
       return `the host ${JSON.stringify(host)} is not served here; name it with --allow-host`;
+
     const site = incoming.headers['sec-fetch-site'];
     // Other sites may link here, but may not load resources from here.
     if (
@@ -40,6 +41,7 @@ export class AccessRules {
       incoming.headers['sec-fetch-mode'] !== 'navigate'
     )
       return 'requests from other sites are not served here';
+
     const { origin } = incoming.headers;
     if (origin === undefined) return undefined;
     try {
@@ -59,6 +61,7 @@ export class AccessRules {
     } catch {
       // Not a URL, so treat it as a foreign origin.
     }
+
     return `requests from the origin ${JSON.stringify(origin)} are not served here`;
   }
 }

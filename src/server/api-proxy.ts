@@ -73,9 +73,11 @@ export async function startApiProxy(
       };
     return clients.identify(incoming.socket, head);
   };
+
   const answer = guardRequests((incoming, outgoing) => {
     const foreign = rules.refuse(incoming);
     if (foreign !== undefined) return sendStatus(outgoing, 403, 'Forbidden', foreign);
+
     const { control } = options;
     if (control !== undefined && incoming.url?.startsWith(controlPath) === true)
       return answerControl(control, admit, incoming, outgoing);
@@ -85,6 +87,7 @@ export async function startApiProxy(
   const portTls = new PortTls(identity, clients);
   const servers: Server[] = [];
   setDefaultHighWaterMark(false, socketBufferBytes);
+
   const open = async (server: Server, port: number): Promise<number> => {
     server.keepAliveTimeout = 60_000;
     server.requestTimeout = 0;
@@ -99,12 +102,14 @@ export async function startApiProxy(
     servers.push(server);
     return await listen(server, port, options.host);
   };
+
   const close = (): void => {
     for (const server of servers) {
       server.close();
       server.closeAllConnections();
     }
   };
+
   try {
     const https =
       options.https === undefined
@@ -127,6 +132,7 @@ export async function startApiProxy(
       options.http === undefined
         ? undefined
         : await open(createServer({ maxHeaderSize }, answer), options.http);
+
     return { https, http, close };
   } catch (error) {
     close();
@@ -154,6 +160,7 @@ async function receive(
 ): Promise<void> {
   const head = admit(incoming, headOf(incoming));
   if ('code' in head) return sendStatus(outgoing, head.code, head.reason, head.message);
+
   const bytes = await readBytes(incoming, maxBodyBytes);
   if (bytes === 'gone') return;
   if (bytes === 'too large')
@@ -167,6 +174,7 @@ async function receive(
   // Every response has an audit id, even without auditing. The API server's own id overrides this
   // one.
   outgoing.setHeader('audit-id', head.headers['audit-id'] ?? randomUUID());
+
   const hasSigningRequests = issued.concerns(head.path);
   const isProtobuf = needsProtobuf(incoming);
   const whole = withBody(
@@ -184,6 +192,7 @@ async function receive(
   const listener = isProtobuf ? asProtobuf(writer) : writer;
   const failed = failingWrites?.take(whole);
   if (failed?.isDone === false) return answerWithError(listener, failed.error);
+
   const request = requests.begin(
     hasSigningRequests && whole.body !== undefined
       ? { ...whole, body: issued.incoming(whole.body) }

@@ -51,6 +51,7 @@ export function behaviorPolicy(
     mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression } }],
     reinvocationPolicy: 'Never',
   };
+
   return [
     { apiVersion, kind: 'MutatingAdmissionPolicy', metadata, spec },
     {

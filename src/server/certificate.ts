@@ -21,6 +21,7 @@ export interface Certified {
 function distinguishedName(commonName: string, organizations: readonly string[] = []): Buffer {
   const part = (id: string, value: string): Buffer =>
     set(sequence(objectId(id), der(0x0c, Buffer.from(value, 'utf8'))));
+
   return sequence(
     ...organizations.map((each) => part('2.5.4.10', each)),
     part('2.5.4.3', commonName),
@@ -93,6 +94,7 @@ export function issue(authority: Certified, options: CertificateOptions): Certif
     names: options.names ?? [],
     ...fromNow(365 * dayMs),
   });
+
   return { certificatePem, keyPem: keyPem(privateKey) };
 }
 

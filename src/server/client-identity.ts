@@ -26,10 +26,12 @@ export class ClientIdentity {
       const { authorization: _, ...headers } = head.headers;
       return { ...head, headers, certificate: kubeconfigCertificate };
     }
+
     if ((socket as TLSSocket).encrypted !== true)
       return head.headers['authorization'] === undefined
         ? { ...head, certificate: kubeconfigCertificate }
         : head;
+
     const shown = (socket as TLSSocket).getPeerX509Certificate();
     return shown === undefined
       ? head

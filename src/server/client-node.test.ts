@@ -26,6 +26,7 @@ beforeAll(async () => {
     onCrash: (error) => (crash = error),
   });
   cutter = new Cutter(Number(new URL(served.url).port));
+
   const port = await cutter.listen();
   config = new k8s.KubeConfig();
   config.loadFromFile(served.kubeconfig);
@@ -57,6 +58,7 @@ afterAll(() => {
 describe('@kubernetes/client-node', () => {
   it('lists, creates, replaces, refuses, deletes', async () => {
     expect((await core.listNode()).items.map((node) => node.metadata?.name)).toContain('m-k8s');
+
     const made = await core.createNamespacedConfigMap({
       namespace: 'default',
       body: { metadata: { name: 'one' }, data: { a: '한글' } },
@@ -77,8 +79,10 @@ describe('@kubernetes/client-node', () => {
     await expect(
       core.readNamespacedConfigMap({ namespace: 'default', name: 'absent' }),
     ).rejects.toMatchObject({ code: 404 });
+
     const first = await core.listConfigMapForAllNamespaces({ limit: 2 });
     expect(first.items).toHaveLength(2);
+
     const rest = await core.listConfigMapForAllNamespaces({
       limit: 500,
       _continue: first.metadata?._continue as string,
@@ -102,6 +106,7 @@ describe('@kubernetes/client-node', () => {
       },
     };
     await apps.createNamespacedDeployment({ namespace: 'default', body });
+
     const patch = (content: object, strategy: k8s.PatchStrategy, more: object = {}) =>
       apps.patchNamespacedDeployment(
         { namespace: 'default', name: 'd', body: content, ...more },
@@ -119,6 +124,7 @@ describe('@kubernetes/client-node', () => {
       (await patch({ metadata: { labels: { b: '2', a: null } } }, k8s.PatchStrategy.MergePatch))
         .metadata?.labels,
     ).toEqual({ b: '2' });
+
     const strategic = await patch(
       {
         spec: {
@@ -138,6 +144,7 @@ describe('@kubernetes/client-node', () => {
       'c',
       'e',
     ]);
+
     const apply = {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
@@ -147,6 +154,7 @@ describe('@kubernetes/client-node', () => {
     await expect(
       patch(apply, k8s.PatchStrategy.ServerSideApply, { fieldManager: 'other' }),
     ).rejects.toMatchObject({ code: 409 });
+
     const forced = await patch(apply, k8s.PatchStrategy.ServerSideApply, {
       fieldManager: 'other',
       force: true,
@@ -179,6 +187,7 @@ describe('@kubernetes/client-node', () => {
       'ADDED watched',
       'DELETED watched',
     ]);
+
     const expired = await new Promise<string>((resolve) => {
       void watch.watch(
         '/api/v1/namespaces/default/configmaps',
@@ -236,8 +245,10 @@ describe('@kubernetes/client-node', () => {
           .catch(reject);
         stdin?.end(input);
       });
+
       return { out: out.text(), err: err.text(), status };
     };
+
     expect(await run(['sh', '-c', 'echo 한글; echo oops >&2'])).toMatchObject({
       out: '한글\n',
       err: 'oops\n',
@@ -270,6 +281,7 @@ describe('@kubernetes/client-node', () => {
         (await core.readNamespacedPodStatus({ namespace: 'default', name: 'ticker' })).status
           ?.phase === 'Running',
     );
+
     const out = collect();
     await new k8s.Log(config).log('default', 'ticker', 'c', out.stream, { follow: true });
     await until(() => out.text().includes('tick 2'));
@@ -277,6 +289,7 @@ describe('@kubernetes/client-node', () => {
     expect(
       await core.readNamespacedPodLog({ namespace: 'default', name: 'ticker', tailLines: 1 }),
     ).toMatch(/^tick \d+\n$/);
+
     const attached = collect();
     const socket = await new k8s.Attach(config).attach(
       'default',
@@ -297,6 +310,7 @@ describe('@kubernetes/client-node', () => {
   it('speaks the older protocols of WebSockets, as the conformance suite does: exec by channel.k8s.io, logs by binary.k8s.io', async () => {
     const options: RequestOptions = {};
     await config.applyToHTTPSOptions(options);
+
     const talk = (path: string, protocol: string) =>
       new Promise<Buffer[]>((resolve, reject) => {
         const got: Buffer[] = [];
@@ -321,6 +335,7 @@ describe('@kubernetes/client-node', () => {
     expect(Buffer.concat(await talk('log?container=web', 'binary.k8s.io')).toString()).toContain(
       'ready for start up\n',
     );
+
     // The Python client capitalizes its flag values, and waits for an initial empty message on the
     // channel it reads.
     const inCapitals = await talk(
@@ -341,6 +356,7 @@ describe('@kubernetes/client-node', () => {
   it('gets 304 for discovery and OpenAPI when it sends the ETag', async () => {
     const options: RequestOptions = {};
     await config.applyToHTTPSOptions(options);
+
     const get = (path: string, headers: Record<string, string>) =>
       new Promise<{ status: number | undefined; headers: Record<string, unknown>; length: number }>(
         (resolve, reject) => {
@@ -359,6 +375,7 @@ describe('@kubernetes/client-node', () => {
             .end();
         },
       );
+
     for (const [path, accept] of [
       ['/apis', 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'],
       ['/openapi/v2', 'application/json'],
@@ -370,6 +387,7 @@ describe('@kubernetes/client-node', () => {
         'Accept',
         true,
       ]);
+
       const again = await get(path, { accept, 'if-none-match': String(whole.headers['etag']) });
       expect([
         again.status,
@@ -411,9 +429,11 @@ describe('@kubernetes/client-node', () => {
       namespace: 'default',
       body: { metadata: { name: 'tester' }, spec },
     });
+
     const phase = async () =>
       (await core.readNamespacedPodStatus({ namespace: 'default', name: 'tester' })).status?.phase;
     await until(async () => (await phase()) === 'Running');
+
     const input = new PassThrough();
     const out = collect();
     await new k8s.PortForward(config).portForward(
@@ -453,6 +473,7 @@ describe('@kubernetes/client-node', () => {
         (await core.readNamespacedPodStatus({ namespace: 'default', name: 'server' })).status
           ?.phase === 'Running',
     );
+
     const pod = { namespace: 'default', name: 'server' };
     const ca = Buffer.from(config.getCurrentCluster()?.caData ?? '', 'base64');
     const good = await getOverTls(config, pod, 8443, '/hostname', {
@@ -535,6 +556,7 @@ describe('@kubernetes/client-node', () => {
     expect(await read('metrics/cadvisor')).toMatch(
       /^container_memory_working_set_bytes\{container="etcd",image="[^"]+",name="\w+",namespace="kube-system",pod="etcd-m-k8s"\} [1-9]\d* \d+$/m,
     );
+
     const pods = await core.listNamespacedPod({
       namespace: 'kube-system',
       labelSelector: 'k8s-app=kube-proxy',

@@ -105,6 +105,7 @@ export class ClusterControl {
   ) {
     this.run = run;
     this.pump = pump;
+
     const names = () => run.world.machines.map(({ name }) => name);
     const machine = v.lazy(() =>
       v.picklist(
@@ -219,6 +220,7 @@ export class ClusterControl {
         ? new ControlError(`the cluster refused it: ${error.message}`)
         : error;
     }
+
     this.pump.wake();
   }
 
@@ -239,15 +241,18 @@ export class ClusterControl {
       terminals.see(event);
       hasPrompt = true;
     });
+
     try {
       this.perform(command);
       await this.pump.skip(timeoutMs, () => hasPrompt);
+
       const outputs = terminals.take().filter(({ machine }) => machine === command.machine);
       const text = (kind: string) =>
         outputs.map((output) => (output.kind === kind ? output.text : '')).join('');
       const exitCode = outputs.find(({ kind }) => kind === 'exit')?.exitCode;
       if (exitCode !== undefined)
         return { stdout: text('stdout'), stderr: text('stderr'), exitCode };
+
       const reason = hasPrompt
         ? 'is incomplete'
         : `did not finish within ${formatDuration(timeoutMs)} of simulated time`;
@@ -293,9 +298,11 @@ export class ClusterControl {
       throw new ControlError(
         'a managed cluster grows by its node group, and any other up to 100 workers',
       );
+
     const name = wanted ?? world.spareName;
     if (world.machines.some((each) => each.name === name))
       throw new ControlError(`there is already a machine "${name}"`);
+
     const node = {
       apiVersion: 'v1',
       kind: 'Node',
@@ -361,6 +368,7 @@ export class ClusterControl {
 
   private kill(machine: string, program: string | undefined): void {
     if (program === undefined) return this.perform({ do: 'power', machine, on: false });
+
     const running = this.run.world
       .machine(machine)
       .processes()

@@ -24,6 +24,7 @@ export async function answerControl(
   if (head.certificate !== kubeconfigCertificate)
     return sendStatus(outgoing, 401, 'Unauthorized', 'use the credentials in the kubeconfig');
   if (head.method !== 'POST') return sendStatus(outgoing, 405, 'MethodNotAllowed', 'use POST');
+
   const bytes = await readBytes(incoming, maxBodyBytes);
   if (bytes === 'gone') return;
   if (bytes === 'too large')

@@ -23,6 +23,7 @@ export function objectId(text: string): Buffer {
     for (let left = arc >>> 7; left > 0; left >>>= 7) groups.unshift((left & 0x7f) | 0x80);
     bytes.push(...groups);
   }
+
   return der(0x06, Buffer.from(bytes));
 }
 

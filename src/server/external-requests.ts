@@ -62,6 +62,7 @@ export class ExternalRequests {
     this.listeners.set(id, listener);
     // Buffer synchronous responses until the caller has the request's handle.
     this.isBeginning = true;
+
     const command: ExternalCommand = { do: 'request', id, request };
     const part = unreadablePart(command);
     try {
@@ -70,10 +71,12 @@ export class ExternalRequests {
     } finally {
       this.isBeginning = false;
     }
+
     if (this.waiting.length > 0) setImmediate(() => this.deliverWaiting());
     return {
       send: (data) => {
         if (!this.listeners.has(id)) return;
+
         const command: ExternalCommand = { do: 'request-data', id, data };
         const part = unreadablePart(command);
         if (part === undefined) return this.inlet.perform(command);

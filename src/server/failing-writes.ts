@@ -40,11 +40,13 @@ export class FailingWrites {
   /** Consumes one failure from the oldest rule that matches the request. */
   take(head: ExternalRequestHead): FailedWrite | undefined {
     if (this.orders.length === 0) return undefined;
+
     const info = parseRequestInfo({ ...head, body: undefined });
     const isWrite =
       writeVerbs.some((verb) => verb === info.verb) && info.query.get('dryRun') === undefined;
     if (!isWrite || ['exec', 'attach', 'portforward', 'proxy'].includes(info.subresource))
       return undefined;
+
     const name = info.name || nameInBody(head.body);
     const order = this.orders.find(
       (each) =>
@@ -57,6 +59,7 @@ export class FailingWrites {
     this.orders = this.orders
       .map((each) => (each === order ? { ...each, times: each.times - 1 } : each))
       .filter(({ times }) => times > 0);
+
     return {
       error:
         order.failure === 'conflict'

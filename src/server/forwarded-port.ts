@@ -39,6 +39,7 @@ const parser = createServer(
 parser.keepAliveTimeout = 0;
 parser.requestTimeout = 0;
 parser.headersTimeout = 0;
+
 const connections = new WeakMap<Duplex, ForwardedPort>();
 
 /** One connection to one port of a pod. */
@@ -107,6 +108,7 @@ export class ForwardedPort {
       else if (httpStart.test(data.toString('latin1', 0, 8))) this.parse(this.duplex);
       else this.decoder = new StringDecoder('utf8');
     }
+
     if (this.decoder !== undefined) return this.request.send({ text: this.decoder.write(data) });
     this.duplex.push(data);
   }
@@ -141,12 +143,14 @@ export class ForwardedPort {
     const bytes = await readBytes(incoming, maxBodyBytes);
     if (bytes === 'too large') return void outgoing.writeHead(413).end();
     if (bytes === 'gone' || this.done) return void outgoing.destroy();
+
     const stream = this.nextStream;
     this.nextStream += 2;
     this.answers.set(
       stream,
       writeAnswer(outgoing, () => outgoing.destroy()),
     );
+
     const head = this.identified(headOf(incoming));
     this.request.send({
       http: withBody(
@@ -164,6 +168,7 @@ export class ForwardedPort {
   private identified(head: ExternalRequestHead): ExternalRequestHead {
     const { secure } = this;
     if (secure === undefined) return head;
+
     const { certificate, ...rest } = this.tls.identify(secure.socket, head);
     if (!secure.shown) this.request.send({ tls: { certificate: certificate ?? '' } });
     secure.shown = true;
@@ -187,6 +192,7 @@ export class ForwardedPort {
       if (this.lastAnswer !== undefined) this.awaitLastAnswer();
       return;
     }
+
     if ('error' in frame) return this.fail(frame.error);
     if (frame.kind === 'tls-server-hello') return this.begin(frame);
     // A plain HTTP server responds to a TLS hello with `goaway`.
@@ -196,6 +202,7 @@ export class ForwardedPort {
     )
       return this.refuse();
     if (!('stream' in frame)) return;
+
     const listener = this.answers.get(frame.stream);
     if (listener === undefined) return;
     switch (frame.kind) {
@@ -213,12 +220,14 @@ export class ForwardedPort {
       default:
         return;
     }
+
     this.answers.delete(frame.stream);
     listener.end();
   }
 
   private begin(hello: ServerHello): void {
     if (this.done || this.secure !== undefined) return;
+
     const socket = this.tls.accept(this.duplex, hello);
     socket.on('error', () => this.close());
     this.secure = { socket, shown: false };

@@ -32,6 +32,7 @@ export class FramedSocket {
       this.waiting.push(act);
       return;
     }
+
     this.busy = true;
     act();
   }

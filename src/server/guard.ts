@@ -8,6 +8,7 @@ function reportError({ method, url = '' }: IncomingMessage, error: unknown): str
   console.error(
     `a request failed, and the server goes on: ${method ?? ''} ${JSON.stringify(url.slice(0, 200))}: ${text}`,
   );
+
   return error instanceof Error ? error.message : String(error);
 }
 
@@ -23,6 +24,7 @@ export function guardRequests(
       else sendStatus(outgoing, 500, 'InternalError', `Internal error occurred: ${message}`);
     }
   };
+
   return (incoming, outgoing) => void guarded(incoming, outgoing);
 }
 

@@ -37,10 +37,12 @@ describe('a run that is kept in a file', () => {
     const configMaps = '/api/v1/namespaces/default/configmaps';
 
     expect((await client.call('GET', `/version?${'a&'.repeat(1500)}`)).status).toBe(200);
+
     const upgrade = (method: string) =>
       `${method} /api/v1/namespaces/default/pods/x/exec HTTP/1.1\r\nHost: localhost\r\n` +
       'Connection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: v4.channel.k8s.io\r\n\r\n';
     expect(await client.write(upgrade('PROPFIND'))).toMatch(/^HTTP\/1\.1 405 /);
+
     // Each of these characters takes six characters to escape in JSON.
     const entry = Buffer.concat([field(1, 'a'), field(2, '\u0001'.repeat(900_000))]);
     const created = await client.call(
@@ -62,11 +64,14 @@ describe('a run that is kept in a file', () => {
       });
       expect(answer.status).toBe(403);
     }
+
     expect((await client.call('POST', configMaps, 'x'.repeat(4 * mebibyte), admin)).status).toBe(
       413,
     );
+
     const hashes: string[] = [];
     served.world.run(served.world.nowMs);
+
     const endMs = served.world.nowMs;
     hashes.push(served.world.hash);
     served.close();
@@ -76,6 +81,7 @@ describe('a run that is kept in a file', () => {
 
     const lines = [...readLines(path)];
     expect(lines.filter((line) => 'problem' in line)).toEqual([]);
+
     const inputs = lines.flatMap((line): RecordedInput[] => ('input' in line ? [line.input] : []));
     const again = new RecordedRun(openCluster, { ...(readHead(path)?.run as Run), inputs });
     again.advance(endMs);
@@ -94,6 +100,7 @@ describe('a run that is kept in a file', () => {
       path,
       [lines[0], '{"atMs":1,"comm', unknown, ...lines.slice(1), '{"half a li'].join('\n'),
     );
+
     const served = await serveCluster(options);
     const client = proxyClient(served.url, served.kubeconfig);
     const admin = { authorization: `Bearer ${client.token}` };
@@ -102,6 +109,7 @@ describe('a run that is kept in a file', () => {
         .status,
     ).toBe(200);
     served.close();
+
     const told = served.remarks.join('\n');
     expect(told).toContain('3 things in it could not be done again');
     expect(told).toContain('line 2: it is cut off, or no JSON');
@@ -135,6 +143,7 @@ describe('the server of the page', () => {
     const client = proxyClient(served.pageUrl);
     const { status, text } = await client.call('GET', path);
     expect(status === 400 || status === 404 || text === 'the page').toBe(true);
+
     const upgrade = `GET ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`;
     expect(await client.write(upgrade)).toMatch(/^HTTP\/1\.1 40[034] /);
     expect(await client.call('GET', '/')).toEqual({ status: 200, text: 'the page' });

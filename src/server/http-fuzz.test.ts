@@ -27,6 +27,7 @@ beforeAll(async () => {
     seed: 1,
     onCrash: (error) => (crash = error),
   });
+
   const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
   authority = Buffer.from(
     /certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '',
@@ -103,12 +104,14 @@ describe('the proxy under malformed requests', () => {
       // Insert some bytes that aren't valid UTF-8.
       if (bytes !== undefined && bytes.length > 0 && i % 3 === 0)
         bytes[random.below(bytes.length)] = 0x80 | random.below(128);
+
       const answer = await send(head, bytes);
       if (answer === undefined) continue;
       answered++;
       if (answer.status >= 500 && !mayFail(head, answer))
         faults.push([answer.status, answer.body.slice(0, 300), head.method, head.path]);
     }
+
     expect(faults).toEqual([]);
     expect(answered).toBeGreaterThan(300);
   }, 60_000);
@@ -136,6 +139,7 @@ describe('the proxy under malformed requests', () => {
         else bytes[at] = random.below(256);
         if (bytes.length === 0) break;
       }
+
       const answer = await send(
         {
           method: 'POST',
@@ -147,6 +151,7 @@ describe('the proxy under malformed requests', () => {
       );
       statuses.set(answer?.status ?? 0, (statuses.get(answer?.status ?? 0) ?? 0) + 1);
     }
+
     expect([...statuses.keys()].filter((status) => status === 0 || status >= 500)).toEqual([]);
     expect(statuses.get(400)).toBeGreaterThan(50);
     expect(statuses.get(201)).toBeGreaterThan(5);

@@ -58,6 +58,7 @@ export class IssuedCertificates {
    */
   factOf(certificate: X509Certificate): string | undefined {
     if (!certificate.verify(this.authorityKey)) return undefined;
+
     const [whole] = readDer([...certificate.raw]) ?? [];
     const [body] = derParts(whole);
     const extensions = derParts(derParts(body).find(({ tag }) => tag === extensionsTag))[0];
@@ -71,15 +72,18 @@ export class IssuedCertificates {
       )
         return Buffer.from(content.bytes).toString('utf8');
     }
+
     return undefined;
   }
 
   private real(pem: string): string | undefined {
     const known = this.known.get(pem);
     if (known !== undefined) return known;
+
     const fact = decodeCertificates(pem)[0];
     const publicKey = fact === undefined ? undefined : spkiOf(fact);
     if (fact === undefined || publicKey === undefined) return undefined;
+
     const { subject, usages, dnsNames, ipAddresses, notBeforeMs, notAfterMs, serial } = fact;
     const certificate = certify(this.authority, {
       commonName: subject.commonName,

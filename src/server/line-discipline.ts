@@ -20,6 +20,7 @@ function columnsOf(character: string): number {
     (code >= 0xf900 && code <= 0xfaff) ||
     (code >= 0xff00 && code <= 0xff60) ||
     code >= 0x1f300;
+
   return wide ? 2 : 1;
 }
 
@@ -44,6 +45,7 @@ export class LineDiscipline {
         this.escape = '';
       return;
     }
+
     if (character === '\u001b') this.escape = character;
     else if (character === '\r' || character === '\n') this.enter('\n', '\r\n');
     else if (erasing.has(character)) this.erase(1);

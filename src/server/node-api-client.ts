@@ -138,6 +138,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
       options?.body === undefined || typeof options.body === 'string'
         ? options?.body
         : JSON.stringify(options.body);
+
     return new Promise((resolve, reject) => {
       const request = (secure ? httpsRequest : httpRequest)(
         {
@@ -179,6 +180,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     message: IncomingMessage,
   ): Promise<{ readonly body: unknown; readonly text: string }> {
     message.setEncoding('utf8');
+
     let text = '';
     for await (const chunk of message) text += chunk as string;
     return {
@@ -194,6 +196,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     const found = body as Partial<Status> | undefined;
     if (typeof found === 'object' && found !== null && found.kind === 'Status')
       return new ApiError({ code: status, ...(found as Status) });
+
     const text = typeof body === 'string' ? body.trim() : '';
     return new ApiError({
       kind: 'Status',
@@ -219,11 +222,13 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
       const head = headOf(message);
       const { body, text } = await readBody(message);
       if (head.status < 400) return { ...head, body, text };
+
       const retryAfter = Number(head.headers['retry-after'] ?? NaN);
       if ((head.status === 429 || head.status >= 500) && retryAfter >= 0 && attempt < 10) {
         await new Promise((resolve) => setTimeout(resolve, retryAfter * 1000));
         continue;
       }
+
       throw refusal(head.status, body);
     }
   }
@@ -236,12 +241,14 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     const message = await begin(method, path, options);
     const head = headOf(message);
     if (head.status >= 400) throw refusal(head.status, (await readBody(message)).body);
+
     const chunks = new NodeMailbox<unknown>();
     const isWatch = /[?&]watch=(true|1)/.test(path);
     let rest = '';
     message.setEncoding('utf8');
     message.on('data', (chunk: string) => {
       if (!isWatch) return chunks.put(chunk);
+
       const lines = (rest + chunk).split('\n');
       rest = lines.pop() as string;
       for (const line of lines) if (line.trim() !== '') chunks.put(JSON.parse(line) as unknown);
@@ -286,6 +293,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
       });
       socket.on('error', (error: NodeJS.ErrnoException) => reject(explain(error, 'GET', path)));
     });
+
     const stdout = new ByteTextDecoder();
     const stderr = new ByteTextDecoder();
     let greeted = 0;
@@ -299,13 +307,16 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
         else if (content.length > 0) frames.put({ error: content.toString('utf8') });
         return;
       }
+
       if (channel === 1) frames.put({ stdout: stdout.decode(content) });
       else if (channel === 2) frames.put({ stderr: stderr.decode(content) });
       else if (channel === 3) frames.put(exitOf(content.toString('utf8')));
     });
     socket.on('close', () => frames.close());
+
     const channelled = (channel: number, content: Uint8Array): Buffer =>
       Buffer.concat([Buffer.from([channel]), content]);
+
     return {
       response: { status: 101, headers: {}, body: undefined },
       receive: (timeoutMs) => frames.take(timeoutMs),
@@ -349,7 +360,9 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     } catch {
       return { error: text };
     }
+
     if (status.status === 'Success') return { exitCode: 0 };
+
     const code = status.details?.causes?.find((cause) => cause.reason === 'ExitCode')?.message;
     return code === undefined ? { error: status.message ?? text } : { exitCode: Number(code) };
   }
@@ -357,6 +370,7 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
   const unused = (): never => {
     throw new Error('kubectl asks by path');
   };
+
   return {
     get: unused,
     list: unused,
@@ -388,6 +402,7 @@ function goErrorText(
   const noSuchHost = `dial tcp: lookup ${hostname}: no such host`;
   const unknownAuthority =
     'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+
   return {
     ECONNREFUSED: `dial tcp ${address}: connect: connection refused`,
     ENOTFOUND: noSuchHost,

@@ -12,6 +12,7 @@ import { createNodeHost, runTask } from './node-host.ts';
 test('etcdutl in Node reads a snapshot that was taken out of a cluster, and makes a data directory of it', async () => {
   const cluster = createTestCluster({ members: 1, programs: [etcdctl] });
   cluster.leader();
+
   const tls = [
     '--endpoints=https://10.0.0.1:2379',
     '--cacert=/pki/ca.crt',
@@ -20,12 +21,14 @@ test('etcdutl in Node reads a snapshot that was taken out of a cluster, and make
   ];
   for (let i = 0; i < 5; i++) cluster.command('etcdctl', [...tls, 'put', `/k/${i}`, `${i}`]);
   cluster.command('etcdctl', [...tls, 'snapshot', 'save', '/snap.db']);
+
   const folder = mkdtempSync(join(tmpdir(), 'etcdutl-'));
   try {
     writeFileSync(
       join(folder, 'snap.db'),
       JSON.stringify(cluster.world.machine('client').readFile('/snap.db'), undefined, 2),
     );
+
     const run = async (...args: string[]): Promise<{ code: number; text: string }> => {
       let text = '';
       const node = createNodeHost('etcdutl');
@@ -35,8 +38,10 @@ test('etcdutl in Node reads a snapshot that was taken out of a cluster, and make
         env: { PWD: folder },
         output: { write: (part) => (text += part), error: (part) => (text += part) },
       };
+
       return { code: await runTask(etcdutl.main(host as never, args)), text };
     };
+
     expect(await run('snapshot', 'status', 'snap.db')).toMatchObject({
       code: 0,
       text: expect.stringMatching(/^[0-9a-f]+, 6, \d+, 20 kB\n$/) as string,
@@ -45,6 +50,7 @@ test('etcdutl in Node reads a snapshot that was taken out of a cluster, and make
       code: 1,
       text: 'Error: stat nowhere: no such file or directory\n',
     });
+
     const restore = [
       'snapshot',
       'restore',
@@ -70,6 +76,7 @@ test('etcdutl in Node reads a snapshot that was taken out of a cluster, and make
       code: 0,
       text: 'Finished defragmenting directory[out]\n',
     });
+
     // Flip one bit of the log.
     const wal = join(
       folder,

@@ -8,6 +8,7 @@ export function nodeFiles(disk: Disk): Disk {
   const text = (path: string): string | undefined => disk.readText(path);
   const lines = (records: readonly unknown[]): string =>
     records.map((record) => `${JSON.stringify(record)}\n`).join('');
+
   return {
     ...disk,
     read(path) {

@@ -41,6 +41,7 @@ class Running<T> implements TaskHandle<T> {
   private step(move: () => IteratorResult<Wait, T>): void {
     if (this.done) return;
     this.current = undefined;
+
     let next: IteratorResult<Wait, T>;
     try {
       next = move();
@@ -49,11 +50,13 @@ class Running<T> implements TaskHandle<T> {
       this.settle.reject(error);
       return;
     }
+
     if (next.done === true) {
       this.done = true;
       this.settle.resolve(next.value);
       return;
     }
+
     let woken = false;
     const wait = next.value;
     const once = (act: () => IteratorResult<Wait, T>): void => {
@@ -61,6 +64,7 @@ class Running<T> implements TaskHandle<T> {
       woken = true;
       queueMicrotask(() => this.step(act));
     };
+
     const waiter: Waiter = {
       wake: (value) => once(() => this.task.next(value)),
       fail: (error) => once(() => this.task.throw(error)),
@@ -93,6 +97,7 @@ export function* fromPromise<T>(promise: Promise<T>): Task<T> {
     },
     disarm: () => undefined,
   };
+
   return (yield wait) as T;
 }
 
@@ -117,6 +122,7 @@ export class NodeMailbox<T> implements Mailbox<T> {
   }
   put(item: T): void {
     if (this.closed) return;
+
     const waiter = this.waiters.shift();
     if (waiter === undefined) this.items.push(item);
     else waiter.wake(item);
@@ -124,12 +130,14 @@ export class NodeMailbox<T> implements Mailbox<T> {
   *take(timeoutMs?: number): Task<T | undefined> {
     if (this.items.length > 0) return this.items.shift();
     if (this.closed) return undefined;
+
     let timer: NodeJS.Timeout | undefined;
     const drop = (waiter: Waiter): void => {
       const at = this.waiters.indexOf(waiter);
       if (at >= 0) this.waiters.splice(at, 1);
       clearTimeout(timer);
     };
+
     const value = (yield {
       arm: (waiter) => {
         this.waiters.push(waiter);
@@ -163,6 +171,7 @@ class NodeLatch implements Latch {
   }
   *wait(): Task<void> {
     if (this.isSet) return;
+
     // A timer keeps the Node process alive when nothing else does.
     const alive = setInterval(() => undefined, 1 << 30);
     yield { arm: (waiter) => this.waiters.push(waiter), disarm: () => undefined } as Wait;
@@ -177,6 +186,7 @@ const tasks: Tasks = {
       process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
       process.exit(1);
     });
+
     return running as never;
   },
   *race(...list) {
@@ -233,6 +243,7 @@ function textOf(bytes: Buffer): string {
   const text = bytes.toString('utf8');
   return text.includes('\ufffd') ? textOfBytes(bytes) : text;
 }
+
 const bytesOf = (text: string): string | Uint8Array =>
   text.isWellFormed() ? text : bytesOfText(text);
 
@@ -267,12 +278,14 @@ const disk: Disk = {
       } catch {
         return;
       }
+
       for (const entry of entries) {
         const full = join(path, entry.name);
         if (entry.isDirectory()) walk(full);
         else found.push(full);
       }
     };
+
     walk(folder);
     return found.sort();
   },
@@ -343,6 +356,7 @@ function createInput(): Input {
     read() {
       if (!started) {
         started = true;
+
         const decoder = new ByteTextDecoder();
         process.stdin.on('data', (chunk: Buffer) => chunks.put(decoder.decode(chunk)));
         process.stdin.on('end', () => {
@@ -351,6 +365,7 @@ function createInput(): Input {
         });
         process.stdin.on('error', () => chunks.close());
       }
+
       return chunks.take();
     },
   };

@@ -50,6 +50,7 @@ it('cp carries folders with any bytes both ways', async () => {
   expect((await kubectl('wait', '--for=condition=Ready', 'pod/box', '--timeout=120s')).code).toBe(
     0,
   );
+
   const bytes = Uint8Array.from({ length: 1024 }, (_, i) => (i * 7) & 0xff);
   mkdirSync(join(folder, 'site/empty'), { recursive: true });
   writeFileSync(join(folder, 'site/all'), bytes);
@@ -70,20 +71,24 @@ it('proxy serves the API without credentials, and files beside it, to this compu
   const child = spawn(process.execPath, [...run, 'proxy', '--port=0', `--www=${folder}/back`], {
     env: { ...process.env, KUBECONFIG: served.kubeconfig },
   });
+
   try {
     const where = await new Promise<string>((resolve, reject) => {
       let output = '';
       child.stdout.on('data', (chunk) => {
         output += String(chunk);
+
         const match = /^Starting to serve on (\S+)\n/.exec(output);
         if (match !== null) resolve(match[1] as string);
       });
       child.on('close', () => reject(new Error(output)));
     });
+
     const get = async (path: string, headers: Record<string, string> = {}) => {
       const answer = await fetch(`http://${where}${path}`, { headers });
       return { status: answer.status, text: await answer.text() };
     };
+
     expect(JSON.parse((await get('/api/v1/namespaces/default/pods/box')).text)).toMatchObject({
       kind: 'Pod',
       metadata: { name: 'box' },
@@ -94,10 +99,12 @@ it('proxy serves the API without credentials, and files beside it, to this compu
     });
     expect((await get('/static/../../etc/passwd')).status).toBe(404);
     expect((await get('/api/v1/namespaces/default/pods/box/exec?command=ls')).status).toBe(403);
+
     const watch = await fetch(
       `http://${where}/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1`,
     );
     expect(await watch.text()).toContain('"type":"ADDED"');
+
     const foreign = spawnSync(
       'curl',
       [

@@ -39,6 +39,7 @@ async function edit(text: string, command: string): Promise<string | undefined> 
   const path = join(folder, 'object.yaml');
   try {
     writeFileSync(path, text, { mode: 0o600 });
+
     const code = await new Promise<number | null>((resolve) => {
       // Like kubectl: split on spaces, or use a shell if the command has quotes.
       const [program = 'vi', ...options] = command.split(' ').filter((word) => word !== '');
@@ -48,6 +49,7 @@ async function edit(text: string, command: string): Promise<string | undefined> 
       child.on('error', () => resolve(null));
       child.on('close', resolve);
     });
+
     return code === 0 ? readFileSync(path, 'utf8') : undefined;
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -71,11 +73,13 @@ async function compare(
     mkdtempSync(join(tmpdir(), 'LIVE-')),
     mkdtempSync(join(tmpdir(), 'MERGED-')),
   ];
+
   try {
     for (const { name, before, after } of files) {
       writeFileSync(join(live, name), before);
       writeFileSync(join(merged, name), after);
     }
+
     const [program = '', ...options] = wanted.split(' ');
     return await runProgram(
       program === ''
@@ -107,11 +111,13 @@ const terminal: Terminal = {
     const tell = (): void => {
       if (stdout.isTTY) resized(stdout.columns, stdout.rows);
     };
+
     const restore = (): void => {
       process.off('exit', restore);
       stdout.off('resize', tell);
       if (stdin.isTTY) stdin.setRawMode(false);
     };
+
     if (stdin.isTTY) stdin.setRawMode(true);
     // Always restore the terminal, which is unusable in raw mode.
     process.on('exit', restore);

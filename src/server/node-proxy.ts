@@ -52,6 +52,7 @@ export function serveProxy(
       response.writeHead(status, headers).end(bytesOfText(String(body)));
       return;
     }
+
     const outgoing = onward(request, route.path, headersOf(request, target));
     outgoing.on('response', (incoming) => {
       response.writeHead(incoming.statusCode ?? 502, incoming.headers);
@@ -78,6 +79,7 @@ export function serveProxy(
       return void socket.end(
         'HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n',
       );
+
     const outgoing = onward(request, route.path, {
       ...headersOf(request, target),
       connection: 'upgrade',
@@ -116,12 +118,14 @@ export function serveProxy(
         new CommandError(`listen ${where}: bind: ${reasons[error.code ?? ''] ?? error.message}`),
       );
     });
+
     const onListening = (): void => {
       const address = server.address();
       if (typeof address !== 'object' || address === null) listening(plan.unixSocket);
       else if (address.family === 'IPv6') listening(`[${address.address}]:${address.port}`);
       else listening(`${address.address}:${address.port}`);
     };
+
     if (plan.unixSocket === '')
       server.listen(plan.port, plan.address.replace(/^\[|\]$/g, ''), onListening);
     else server.listen(plan.unixSocket, onListening);

@@ -66,6 +66,7 @@ export class PageInlet implements CommandSink {
   take(incoming: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     const [path, query] = (incoming.url ?? '').split('?', 2);
     if (path !== joinPath) return false;
+
     const given = Buffer.from(new URLSearchParams(query).get(joinParameter) ?? '');
     if (
       incoming.headers.origin === undefined ||
@@ -75,6 +76,7 @@ export class PageInlet implements CommandSink {
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
       return true;
     }
+
     this.sockets.handleUpgrade(incoming, socket, head, (tab) => this.join(tab));
     return true;
   }
@@ -92,6 +94,7 @@ export class PageInlet implements CommandSink {
       before.close(1000);
       this.onGone('another tab has joined');
     }
+
     tab.on('error', () => undefined);
     tab.on('message', (data: Buffer) => this.onMessage(data.toString('utf8')));
     tab.on('close', () => {
@@ -114,8 +117,10 @@ export class PageInlet implements CommandSink {
     } catch {
       return;
     }
+
     const message = v.safeParse(messageSchema, parsed);
     if (!message.success) return;
+
     const received = message.output as FromPage;
     if (received.kind === 'restarted') this.onGone('the run was started anew');
     else this.onAnswer(received.id, received.answer);

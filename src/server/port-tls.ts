@@ -80,6 +80,7 @@ export class PortTls {
       if (this.contexts.size >= maxContexts) this.contexts.clear();
       this.contexts.set(key, context);
     }
+
     return context;
   }
 }

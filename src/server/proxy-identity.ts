@@ -25,6 +25,7 @@ export function makeIdentity(names: readonly string[], kept?: SavedIdentity): Pr
       organizations: ['kubeadm:cluster-admins'],
       usage: 'client auth',
     });
+
   return {
     authority,
     client,
@@ -48,6 +49,7 @@ export function kubeconfigText(
   const contexts: string[] = [];
   const context = (name: string, cluster: string, user: string): void =>
     void contexts.push(`- name: ${name}\n  context:\n    cluster: ${cluster}\n    user: ${user}\n`);
+
   if (urls.https !== undefined) {
     clusters.push(
       '- name: terrarium\n  cluster:\n' +
@@ -56,10 +58,12 @@ export function kubeconfigText(
     context('terrarium', 'terrarium', 'kubernetes-admin');
     context('terrarium-token', 'terrarium', 'kubernetes-admin-token');
   }
+
   if (urls.http !== undefined) {
     clusters.push(`- name: terrarium-http\n  cluster:\n    server: ${urls.http}\n`);
     context('terrarium-http', 'terrarium-http', '""');
   }
+
   return `apiVersion: v1
 kind: Config
 clusters:

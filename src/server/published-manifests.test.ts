@@ -44,19 +44,23 @@ describe.runIf(canRun)(
         onCrash,
       });
       onTestFinished(() => served.close());
+
       const flags = [`--kubeconfig=${served.kubeconfig}`, '--cache-dir=.cache/kubectl-discovery'];
       const kubectl = async (line: string): Promise<string> =>
         (await promisify(execFile)(binary, [...flags, ...line.split(' ')])).stdout;
       if (preparations[file] !== undefined) await kubectl(preparations[file]);
       expect(await kubectl(`apply -f ${folder}/${file}`)).toContain(' created');
+
       let waiting = [file];
       for (let minutes = 0; minutes < 8 && waiting.length > 0; minutes++) {
         await served.control.call('advance', { duration: '1m' });
+
         const { items } = JSON.parse(await kubectl('get deploy,sts,ds -A -o json')) as {
           items: (Deployment & DaemonSet)[];
         };
         waiting = items.filter((each) => !isReady(each)).map(({ metadata }) => metadata.name);
       }
+
       expect({ waiting, crashes }).toEqual({ waiting: [], crashes: [] });
       expect(
         (await kubectl('get pods -A --no-headers')).replace(/.* (Running|Completed) .*\n/g, ''),

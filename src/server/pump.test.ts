@@ -16,6 +16,7 @@ function bench(speed: number) {
   vi.stubGlobal('setTimeout', plan);
   vi.stubGlobal('setImmediate', (work: () => void) => plan(work));
   vi.stubGlobal('clearTimeout', () => undefined);
+
   const world = {
     nowMs: 0,
     costMs: 0,
@@ -28,6 +29,7 @@ function bench(speed: number) {
         realMs += this.costMs;
         for (let index = 0; index < 128; index++) if (stop()) return;
       }
+
       this.nowMs = untilMs;
     },
   };
@@ -37,14 +39,17 @@ function bench(speed: number) {
     throw error;
   });
   pump.start();
+
   const send = (id: number) => pump.performOnTime({ do: 'request-end', id });
   const until = (endMs: number): void => {
     while (next !== undefined && next.atMs <= endMs) {
       realMs = Math.max(realMs, next.atMs);
       next.work();
     }
+
     realMs = Math.max(realMs, endMs);
   };
+
   return { world, until, send, performed };
 }
 

@@ -85,6 +85,7 @@ export class Pump {
       this.onCrash(error);
       return;
     }
+
     this.wake();
   }
 
@@ -105,6 +106,7 @@ export class Pump {
   private get isLagging(): boolean {
     const dueMs =
       this.baseVirtualMs + (performance.now() - this.baseRealMs) * Math.min(this.speed, 1);
+
     return Math.min(dueMs, this.limitMs) - this.world.nowMs > maxLagMs;
   }
 
@@ -143,6 +145,7 @@ export class Pump {
         (isCutShort ||= this.hasNewLimit || ((++count & 127) === 0 && performance.now() > endMs)) ||
         isDone(),
     );
+
     return isCutShort;
   }
 
@@ -161,6 +164,7 @@ export class Pump {
         this.onCrash(error);
         throw error;
       }
+
       this.start();
       await new Promise((resolve) =>
         this.world.nowMs >= limitMs ? setTimeout(resolve, minSleepMs) : setImmediate(resolve),
@@ -172,12 +176,14 @@ export class Pump {
     this.immediate = undefined;
     this.timer = undefined;
     if (this.stopped) return;
+
     const began = performance.now();
     const clockMs = this.baseVirtualMs + (began - this.baseRealMs) * this.speed;
     const gradualMs = this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor;
     const goalMs = Math.min(clockMs, this.limitMs, this.held.length > 0 ? Infinity : gradualMs);
     this.goalMs = goalMs;
     this.lastCheckMs = began;
+
     let late: boolean;
     try {
       late = this.runSlice(goalMs);
@@ -186,6 +192,7 @@ export class Pump {
       this.onCrash(error);
       return;
     }
+
     if (late) {
       // If the world lags, it catches up one second immediately and the rest gradually.
       const { nowMs } = this.world;
@@ -193,10 +200,13 @@ export class Pump {
         this.goalMs = Math.min(goalMs, nowMs + 1000 * this.speed);
         this.baseVirtualMs -= Math.max(0, clockMs - nowMs - maxDebtMs * this.speed);
       }
+
       this.releaseHeld();
       return this.wake();
     }
+
     if (this.held.length > 0) return this.releaseHeld();
+
     const dueMs =
       (this.world.nextEventMs - goalMs) /
       (goalMs < clockMs ? this.speed * catchUpFactor : this.speed);

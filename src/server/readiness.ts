@@ -29,6 +29,7 @@ export class Readiness {
 
   see(event: TraceEvent): void {
     if (event.data.type !== 'etcd.revision') return;
+
     const data = event.data as unknown as {
       readonly revision: number;
       readonly changes: readonly { readonly key: string; readonly value: unknown }[];
@@ -58,11 +59,13 @@ export class Readiness {
     if (this.waitingNodes.size > 0) return false;
     for (const key of requiredKeys) if (!this.seen.has(key)) return false;
     if (!this.addons) return true;
+
     let dns = 0;
     for (const [key, ready] of this.pods) {
       if (!ready) return false;
       if (/\/(coredns|kube-dns)-/.test(key)) dns++;
     }
+
     return dns > 0;
   }
 

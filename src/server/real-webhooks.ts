@@ -60,6 +60,7 @@ async function ask(call: WebhookCall): Promise<WebhookAnswer> {
     ];
     // Any later error truncates the response, which `readBytes` reports.
     sent.on('error', () => undefined);
+
     const bytes = await readBytes(response, maxAnswerBytes);
     if (typeof bytes !== 'string')
       return { status: response.statusCode ?? 0, body: bytes.toString() };

@@ -42,6 +42,7 @@ export class RemoteCommand {
   constructor(requests: ExternalRequests, head: ExternalRequestHead, channels: Channels) {
     this.channels = channels;
     this.attached = head.path.endsWith('/attach');
+
     const tty = isOn(head.query, 'tty');
     if (tty)
       this.terminal = new LineDiscipline({

@@ -36,6 +36,7 @@ export function headOf(
       continue;
     headers[name] = Array.isArray(value) ? value.join(', ') : value;
   }
+
   return { method: method as ExternalRequestHead['method'], path, query, headers };
 }
 
@@ -45,6 +46,7 @@ export function headOf(
  */
 export function withBody(head: ExternalRequestHead, bytes: Buffer): ExternalRequestHead {
   if (bytes.length === 0) return head;
+
   const type = ((head.headers['content-type'] ?? '').split(';')[0] ?? '').trim();
   if (type === 'application/vnd.kubernetes.protobuf') {
     const read = readProtobuf(bytes);
@@ -52,6 +54,7 @@ export function withBody(head: ExternalRequestHead, bytes: Buffer): ExternalRequ
       ? { ...head, body: read.json }
       : { ...head, bytes: bytes.toString('base64'), unread: read };
   }
+
   if (type.includes('protobuf') || type.includes('cbor'))
     return { ...head, bytes: bytes.toString('base64') };
   return { ...head, body: bytes.toString('utf8') };

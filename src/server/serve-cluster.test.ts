@@ -105,6 +105,7 @@ describe('the proxy', () => {
       (await call('PUT', `${path}/jane/approval`, { headers, body: JSON.stringify(approved) }))
         .status,
     ).toBe(200);
+
     const watched = await call('GET', `${path}?watch=true&fieldSelector=metadata.name%3Djane`, {
       until: (text) => text.includes('"certificate"'),
     });
@@ -116,12 +117,14 @@ describe('the proxy', () => {
     expect(x509.subject).toBe('O=developers\nCN=jane');
     expect(x509.checkPrivateKey(createPrivateKey(keyPem))).toBe(true);
     expect(Math.abs(Date.parse(x509.validTo) - Date.now() - 86_400_000)).toBeLessThan(3_600_000);
+
     // A second read returns the same certificate, and writing it back restores the simulated one.
     const read = await call('GET', `${path}/jane`);
     expect(issued(read.text)).toBe(cert);
     expect((await call('PUT', `${path}/jane/status`, { headers, body: read.text })).text).toContain(
       Buffer.from(cert).toString('base64'),
     );
+
     const as = { cert, key: keyPem, headers: { authorization: '' } };
     const who = json(
       await call('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {
@@ -141,6 +144,7 @@ describe('the proxy', () => {
     expect(json(await call('GET', '/api/v1/nodes', as)).message).toBe(
       'nodes is forbidden: User "jane" cannot list resource "nodes" in API group "" at the cluster scope',
     );
+
     // A forged certificate from another CA is rejected, not treated as anonymous.
     const forged = certify(makeAuthority(), {
       commonName: 'kubernetes-admin',
@@ -300,11 +304,13 @@ describe('the proxy', () => {
         )
       ).status,
     ).toBe(201);
+
     const path = '/apis/example.com/v1/namespaces/default/widgets';
     await vi.waitFor(async () => expect((await call('GET', path)).status).toBe(200), {
       timeout: 30_000,
       interval: 100,
     });
+
     const widget = JSON.stringify({
       apiVersion: 'example.com/v1',
       kind: 'Widget',
@@ -336,6 +342,7 @@ describe('the proxy', () => {
       reason: 'UnsupportedMediaType',
       code: 415,
     });
+
     // A custom resource's Scale is a built-in kind, so it may be protobuf.
     const scale = body(
       'autoscaling/v1',
@@ -378,8 +385,10 @@ describe('the proxy', () => {
       const { code, reason, message } = json(
         await call(method, to, { body: content, headers: { 'content-type': type } }),
       );
+
       return [code, reason, message];
     };
+
     const bad = (message: string) => [400, 'BadRequest', message];
     expect(await answer('hello')).toEqual(
       bad(
@@ -399,6 +408,7 @@ describe('the proxy', () => {
         'Unheard in version "v1" cannot be handled as a ConfigMap: no kind "Unheard" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"',
       ),
     );
+
     const unsupported = [
       415,
       'UnsupportedMediaType',
@@ -430,6 +440,7 @@ describe('the proxy', () => {
       body: JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'later' } }),
       headers: { 'content-type': 'application/json' },
     });
+
     const lines = (await watching).text
       .trim()
       .split('\n')
@@ -456,6 +467,7 @@ describe('the proxy', () => {
     expect(
       (await call('POST', path, { body: review, headers: { ...headers, authorization: '' } })).text,
     ).toContain('system:anonymous');
+
     const shown = await call('POST', path, {
       body: review,
       headers: { ...headers, authorization: '' },
@@ -468,6 +480,7 @@ describe('the proxy', () => {
   it('records its requests, so that a replay has the same history', () => {
     const { run, world } = served;
     expect(run.inputs.length).toBeGreaterThan(10);
+
     // Round-trip it, as a file or a link would.
     const { run: made, inputs = [] } = readRun(JSON.parse(JSON.stringify(run)));
     const again = new RecordedRun(openCluster, {
@@ -530,6 +543,7 @@ describe('the proxy', () => {
         },
       }),
     });
+
     const issued = (
       await call('GET', `${requests}?watch=true&fieldSelector=metadata.name%3Dkim`, {
         until: (text) => text.includes('"certificate"'),

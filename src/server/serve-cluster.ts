@@ -87,8 +87,10 @@ const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmedi
 export async function serveCluster(options: ServeOptions): Promise<ServedCluster> {
   // The descriptions for `kubectl explain`. The page doesn't load them.
   provideDescriptions((await import('#api/generated/descriptions.ts')).descriptions);
+
   const saved = options.stateFile === undefined ? undefined : readHead(options.stateFile);
   if (saved !== undefined && options.chosen === true) compare(options, saved.run);
+
   // A boot snapshot can only be shifted by whole seconds.
   const wallMs = Date.now() - bootMs - (options.startsAgoMs ?? 0);
   const epochMs = Math.floor(wallMs / 1000) * 1000;
@@ -115,11 +117,13 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
       `${options.stateFile ?? 'the snapshot'} holds a cluster that began without the webhook port ${unrelayed}`,
     );
   run.recording = options.record === true;
+
   const clockMs = (): number => bootMs + (performance.now() - beganMs);
   const lines =
     saved === undefined ? linesOf(options.snapshot) : readLines(options.stateFile as string);
   const replayed = lines === undefined ? undefined : await replay(run, lines, options.onReplay);
   if (replayed === undefined) await boot(run, clockMs);
+
   const identity = makeIdentity(
     [
       'localhost',
@@ -139,8 +143,10 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
   );
   run.gatewayClient.onAnswer = (id, answer) => requests.take(id, answer);
   callRealWebhooks(run.opened.webhooks, pump, options.webhookPorts ?? []);
+
   const staysInThePast = options.startsAgoMs !== undefined;
   if (staysInThePast) pump.keepToRealTime(Date.now() - run.world.epochMs);
+
   const control = new ClusterControl(run, pump, { staysInThePast });
   for (const image of options.missingImages ?? []) run.perform({ do: 'missing-image', image });
   const opened = await startApiProxy(requests, {
@@ -152,6 +158,7 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
     ...(options.allowedHosts === undefined ? {} : { allowedHosts: options.allowedHosts }),
   });
   pump.start(replayed === undefined ? clockMs() : undefined);
+
   const notice = options.onNotice ?? (() => undefined);
   const saver =
     options.stateFile === undefined
@@ -193,6 +200,7 @@ function compare(options: ServeOptions, run: Run): void {
   const differs = (['preset', 'seed', 'nodes'] as const).filter(
     (name) => options[name] !== undefined && options[name] !== run[name],
   );
+
   if (differs.length > 0) {
     const differences = differs
       .map((name) => `--${name} is ${run[name] ?? 'not set'} there, not ${options[name] ?? ''}`)
@@ -218,6 +226,7 @@ function startupNotes(
       'plain HTTP asks nobody who they are: every program of this machine is the administrator there',
     );
   if (replayed === undefined) return lines;
+
   const { inputs, momentMs, problems } = replayed;
   lines.push(
     `continued ${options.stateFile ?? ''}: ${inputs} inputs, ${Math.round(momentMs / 1000)} virtual seconds; its clock goes on where it stood`,
@@ -257,6 +266,7 @@ async function boot(run: RecordedRun, nowMs: () => number): Promise<void> {
     world.run(world.nowMs + sliceMs);
     if (world.nowMs % 2000 === 0) await yieldToEventLoop();
   }
+
   // The trace is no longer needed.
   world.onTrace(undefined as never);
   world.run(Math.max(world.nowMs, nowMs()));
@@ -286,18 +296,22 @@ async function replay(
       problems.push(line.problem);
       continue;
     }
+
     const untilMs = 'input' in line ? line.input.atMs : line.momentMs;
     while (run.nowMs < untilMs) {
       run.advance(Math.min(untilMs, run.nowMs + 4 * sliceMs));
       tell?.(run.nowMs);
       await yieldToEventLoop();
     }
+
     if (!('input' in line)) continue;
+
     const { command } = line.input;
     run.replay(line.input);
     inputs++;
     if (command.do === 'request') lastId = Math.max(lastId, command.id);
   }
+
   for (const { atMs, refusal } of run.leftOut)
     problems.push(`at ${Math.round(atMs)} ms: ${refusal.key} ${JSON.stringify(refusal.params)}`);
   return { inputs, momentMs: run.nowMs, lastId, openIds: run.gatewayClient.openIds(), problems };

@@ -51,6 +51,7 @@ export async function serveWithPage(options: PageOptions): Promise<ServedPage> {
   inlet.onAnswer = (id, answer) => requests.take(id, answer);
   inlet.onGone = (why) => requests.failAll(why);
   inlet.onJoin = () => options.onJoin?.();
+
   const rules = new AccessRules([options.host, ...(options.allowedHosts ?? [])]);
   const serveFile = pageServer(options.folder);
   const page = createServer(
@@ -66,6 +67,7 @@ export async function serveWithPage(options: PageOptions): Promise<ServedPage> {
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
   });
   page.on('upgrade', upgrade);
+
   const opened = await startApiProxy(requests, {
     host: options.host,
     https: options.port,

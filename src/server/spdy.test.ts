@@ -66,6 +66,7 @@ describe('SPDY/3.1', () => {
     session.receive(bytes.subarray(-30));
     // zlib runs on its own threads, so wait as long as it takes.
     await vi.waitFor(() => expect(finished).toBe(true), { timeout: 60_000 });
+
     const stream = streams[0] as SpdyStream;
     expect([stream.headers.get('streamtype'), stream.headers.get('port'), heard]).toEqual([
       'data',
@@ -74,6 +75,7 @@ describe('SPDY/3.1', () => {
     ]);
     stream.write(Buffer.from('yo'));
     stream.finish();
+
     const out = Buffer.concat(written).toString('hex');
     expect(out.startsWith('80030002')).toBe(true);
     expect(out).toContain('0000000100000002796f');

@@ -121,6 +121,7 @@ export class SpdySession {
       const length = this.pending.readUInt32BE(4) & 0xffffff;
       if (length > maxFrameBytes) return this.close();
       if (this.pending.length < 8 + length) return;
+
       const frame = this.pending.subarray(0, 8 + length);
       this.pending = this.pending.subarray(8 + length);
       this.chain = this.chain.then(() => this.take(frame)).catch(() => this.close());
@@ -144,6 +145,7 @@ export class SpdySession {
 
   private async take(frame: Buffer): Promise<void> {
     if (this.closed) return;
+
     const flags = frame[4] as number;
     const content = frame.subarray(8);
     if (((frame[0] as number) & 0x80) === 0) {
@@ -152,6 +154,7 @@ export class SpdySession {
       if ((flags & finFlag) !== 0) stream?.onFinish();
       return;
     }
+
     switch (frame.readUInt16BE(2)) {
       case kinds.synStream:
         return await this.open(content, flags);
@@ -186,6 +189,7 @@ export class SpdySession {
       this.carrier.write(control(kinds.rstStream, 0, word(id), word(3)));
       return;
     }
+
     let finished = false;
     const stream: SpdyStream = {
       id,
@@ -218,8 +222,10 @@ export class SpdySession {
     await new Promise<void>((resolve, reject) =>
       this.inflate.write(block, (error) => (error ? reject(error) : resolve())),
     );
+
     const bytes = Buffer.concat(this.inflated);
     if (bytes.length > maxFrameBytes) throw new Error('headers are too long');
+
     const headers = new Map<string, string>();
     let at = 0;
     const text = (): string => {
@@ -228,6 +234,7 @@ export class SpdySession {
       at += 4 + length;
       return bytes.toString('utf8', at - length, at);
     };
+
     const count = bytes.readUInt32BE(0);
     at = 4;
     for (let i = 0; i < count; i++) headers.set(text().toLowerCase(), text());
@@ -240,6 +247,7 @@ export class SpdySession {
       this.deflate.write(word(0));
       this.deflate.flush(constants.Z_SYNC_FLUSH, () => resolve());
     });
+
     return Buffer.concat(this.deflated);
   }
 }

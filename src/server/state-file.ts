@@ -57,25 +57,30 @@ function* linesOf(path: string): Generator<string | undefined> {
     length += part.length;
     if (length <= maxLineBytes) parts.push(part);
   };
+
   const take = (): string | undefined => {
     const text = length > maxLineBytes ? undefined : Buffer.concat(parts).toString('utf8');
     parts = [];
     length = 0;
     return text;
   };
+
   try {
     for (;;) {
       const buffer = Buffer.allocUnsafe(pieceBytes);
       const piece = buffer.subarray(0, readSync(file, buffer));
       if (piece.length === 0) break;
+
       let from = 0;
       for (let end = piece.indexOf(newline); end >= 0; end = piece.indexOf(newline, from)) {
         add(piece.subarray(from, end));
         from = end + 1;
         yield take();
       }
+
       add(piece.subarray(from));
     }
+
     if (length > 0) yield take();
   } finally {
     closeSync(file);
@@ -89,11 +94,13 @@ function parseHead(path: string, text: string | undefined) {
   } catch (error) {
     throw new Error(`${path} cannot be read as a saved run: ${(error as Error).message}`);
   }
+
   const state = v.safeParse(headSchema, value);
   if (!state.success)
     throw new Error(
       `${path} is no saved run: ${v.getDotPath(state.issues[0]) ?? 'it'}: ${state.issues[0].message}`,
     );
+
   const { run, inputs = [], problem } = readRun(state.output.run);
   if (run === undefined) throw new Error(`${path} is no saved run: ${problem ?? ''}`);
   if (inputs.length > 0) throw new Error(`${path} is no saved run: its first line holds inputs`);
@@ -106,6 +113,7 @@ function parseHead(path: string, text: string | undefined) {
  */
 export function readHead(path: string): SavedHead | undefined {
   if (!existsSync(path) || statSync(path).size === 0) return undefined;
+
   const [first] = linesOf(path);
   const { run, identity } = parseHead(path, first);
   return { run, identity };
@@ -131,8 +139,10 @@ function parseLine(text: string | undefined): unknown {
 
 function readLine(value: unknown, place: string): SavedLine {
   if (value === undefined) return { problem: `${place}: it is cut off, or no JSON` };
+
   const reached = v.safeParse(reachedSchema, value);
   if (reached.success) return reached.output;
+
   const { input, problem = '' } = readInput(value);
   return input === undefined ? { problem: `${place}: ${problem}` } : { input };
 }
@@ -169,6 +179,7 @@ export class StateWriter {
     try {
       // Remove any leftovers from an interrupted write.
       ftruncateSync(file, this.size);
+
       const bytes = Buffer.from(
         `${this.endsWithNewline(file) ? '' : '\n'}${lines.join('\n')}\n`,
         'utf8',
@@ -181,6 +192,7 @@ export class StateWriter {
         ftruncateSync(file, this.size);
         throw error;
       }
+
       this.size += bytes.length;
     } finally {
       closeSync(file);
@@ -190,6 +202,7 @@ export class StateWriter {
   /** A killed process may leave a partial line. */
   private endsWithNewline(file: number): boolean {
     if (this.size === 0) return true;
+
     const last = Buffer.alloc(1);
     readSync(file, last, 0, 1, this.size - 1);
     return last[0] === newline;

@@ -48,6 +48,7 @@ describe('a disk that fills up', () => {
         recorded.perform({ do: 'run', machine: 'laptop', line: lines.at(-1) as string });
       }
     };
+
     const saved = () =>
       [...readLines(path)].flatMap((line) =>
         'input' in line && line.input.command.do === 'run' ? [line.input.command.line] : [],

@@ -54,6 +54,7 @@ export class StateSaver {
         this.file.append(piece);
         this.unsaved = this.unsaved.slice(piece.length);
       }
+
       this.file.append([JSON.stringify({ momentMs: this.run.nowMs })]);
     } catch (error) {
       if (!this.isFailing)
@@ -63,6 +64,7 @@ export class StateSaver {
       this.isFailing = true;
       return false;
     }
+
     if (this.isFailing) this.say(`saved to ${this.path} again`);
     this.isFailing = false;
     return true;

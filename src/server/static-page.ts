@@ -16,11 +16,13 @@ export function pageServer(folder: string): RequestListener {
         response.setHeader('cache-control', 'public, max-age=31536000, immutable');
     },
   });
+
   return (incoming, outgoing) => {
     if (incoming.method !== 'GET' && incoming.method !== 'HEAD') {
       outgoing.writeHead(405, { 'content-type': 'text/plain' }).end('only the page is served here');
       return;
     }
+
     // Articles on other origins load it as a module, which needs CORS.
     if (incoming.url === '/embed.js') outgoing.setHeader('access-control-allow-origin', '*');
     // The page never requests ranges, and sirv throws on one that ends before it starts.

@@ -49,6 +49,7 @@ export function attachStreams(
   const proxy = new StreamProxy(requests, portTls);
   const take: TakeUpgrade = (incoming, socket, early) => {
     if (elsewhere(incoming, socket, early)) return;
+
     const head = admit(incoming, headOf(incoming));
     if ('code' in head)
       return reject(
@@ -59,6 +60,7 @@ export function attachStreams(
       );
     proxy.take(new Upgrade(incoming, socket, early), head);
   };
+
   server.on('upgrade', guardUpgrades(take));
 }
 
@@ -144,6 +146,7 @@ class StreamProxy {
       else this.portsBySocket(upgrade, head);
       return;
     }
+
     if (upgrade.to !== 'spdy/3.1')
       return reject(
         upgrade.socket,
@@ -151,6 +154,7 @@ class StreamProxy {
         `unable to upgrade: ${upgrade.to} is not spoken here`,
         'text/plain',
       );
+
     const protocol = upgrade.choose(command ? ['v4.channel.k8s.io'] : [spdyPortProtocol]);
     if (protocol === undefined)
       return reject(
@@ -206,6 +210,7 @@ class StreamProxy {
       },
     });
     upgrade.socket.on('close', () => command.hangUp());
+
     const take = (data: Buffer): void => {
       const channel = data[0];
       if (channel === stdinChannel) command.stdin(data.subarray(1));
@@ -231,6 +236,7 @@ class StreamProxy {
             typeof body === 'string' ? body : JSON.stringify(body ?? ''),
             'application/json',
           );
+
         const ws = this.acceptSocket(upgrade);
         ws.on('close', () => request.hangUp());
         out = new FramedSocket(ws);
@@ -301,6 +307,7 @@ class StreamProxy {
   private portsByTunnel(upgrade: Upgrade, head: ExternalRequestHead): void {
     this.checkThen(upgrade.socket, head, (ticket) => {
       delete upgrade.incoming.headers['sec-websocket-protocol'];
+
       const ws = this.acceptSocket(upgrade, this.tunnels);
       this.carryPorts((onStream) => {
         const session = new SpdySession(
@@ -323,6 +330,7 @@ class StreamProxy {
       socket.write(
         `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
       );
+
       const session = new SpdySession(
         { write: (data) => void socket.write(data), close: () => void socket.end() },
         onStream,
@@ -352,6 +360,7 @@ class StreamProxy {
       if (held === undefined) act();
       else held.push(act);
     };
+
     const channels: Channels = {
       accept: () => {
         session = this.spdyOver(
@@ -367,6 +376,7 @@ class StreamProxy {
             stream.onData = (data) => command.resize(data.toString('utf8'));
           wanted.delete(type);
           if (wanted.size > 0 || held === undefined) return;
+
           const heldActions = held;
           held = undefined;
           for (const act of heldActions) act();
@@ -402,11 +412,14 @@ class StreamProxy {
         errors.set(id, stream);
         return;
       }
+
       const error = errors.get(id);
       errors.delete(id);
+
       const port = Number(stream.headers.get('port'));
       if (error === undefined || !Number.isInteger(port) || port < 1 || port > 65_535)
         return stream.reset();
+
       const forward = new ForwardedPort(
         this.requests,
         this.portTls,

@@ -22,6 +22,7 @@ export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean
  */
 export function needsProtobuf({ url = '', headers }: IncomingMessage): boolean {
   if (headers.accept !== protobufType) return false;
+
   const group = url.startsWith('/api/v1/') ? '' : /^\/apis\/([^/]+)\/[^/]+\/./.exec(url)?.[1];
   // Exclude signing requests, whose certificates are rewritten as text on the way out.
   return (
@@ -65,6 +66,7 @@ export function writeAnswer(
     translate === undefined
       ? bytes
       : Buffer.from(translate(Buffer.from(bytes).toString('utf8')), 'utf8');
+
   return {
     respond: (answer) => {
       isJson = begin(outgoing, answer, translated, indented);
@@ -93,6 +95,7 @@ function begin(
   delete headers['content-length'];
   delete headers['transfer-encoding'];
   delete headers['connection'];
+
   const bytes = body === undefined ? undefined : translated(bytesOf(body, indented));
   if (headers['content-type'] === undefined && bytes !== undefined)
     headers['content-type'] =
@@ -127,6 +130,7 @@ export function bytesOf(body: unknown, indented = false): Uint8Array {
 export function frameBytes(frame: unknown, isJson: boolean): Uint8Array {
   if (frame instanceof Uint8Array) return frame;
   if (typeof frame === 'string') return isJson ? Buffer.from(frame, 'utf8') : bytesOfText(frame);
+
   // Strip the trace cause from watch events.
   const { type, object } = frame as { readonly type?: unknown; readonly object?: unknown };
   return Buffer.from(

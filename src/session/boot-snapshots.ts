@@ -36,6 +36,7 @@ export class BootSnapshots {
 
   get(name: SnapshotName, epochMs: number): BootSnapshot {
     if (epochMs !== defaultEpochMs) return parseAtDate(this.text(name), bootSeed, epochMs);
+
     const start = this.parsed.get(name) ?? (parseShared(this.text(name)) as BootSnapshot);
     this.parsed.set(name, start);
     return start;

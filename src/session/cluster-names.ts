@@ -43,6 +43,7 @@ function custom(keys: KeyStore, atMs: number): readonly Resource[] {
     (key) => {
       const spec = (keys.at(key, atMs) as CustomResourceDefinition | undefined)?.spec;
       if (spec?.names?.plural === undefined) return [];
+
       const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
       return {
         plural,

@@ -14,6 +14,7 @@ export function validateCommand(world: World, command: Command): Refusal | undef
   if (isAction(command)) return validateAction(world, command);
   // An external request is never rejected here; its client gets the error instead.
   if (!('machine' in command)) return undefined;
+
   const missing = requireMachine(world, command.machine);
   if (missing !== undefined) return missing;
   if (command.do !== 'edit') return requirePower(world, command.machine);

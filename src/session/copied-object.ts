@@ -103,6 +103,7 @@ function portableSpec({ kind, spec }: Copied): Fields | undefined {
       return { ...spec, ephemeralContainers: undefined };
     case 'Job': {
       if (spec['manualSelector'] === true) return spec;
+
       const template = spec['template'] as { readonly metadata?: StoredMeta };
       const metadata = { ...template.metadata, labels: unbound(template.metadata?.labels) };
       return { ...spec, selector: undefined, template: { ...template, metadata } };

@@ -13,6 +13,7 @@ export function computeDigest({ scene, terminals }: LiveRun, atMs: number): stri
   const records = scene.store.recordsBefore(atMs);
   const printed = terminals.printed.sumBefore(atMs);
   if (records === undefined || printed === undefined) return undefined;
+
   const facts = records.flatMap((record) => factsOf(record)?.join(' ') ?? []).sort();
   return hashText([...facts, printed].join('\n'))
     .toString(16)

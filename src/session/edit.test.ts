@@ -25,16 +25,20 @@ function type(driver: Driver, line: string): void {
       opened(driver) !== undefined,
   );
 }
+
 /** Only the laptop's terminal output, because other machines may be busy too. */
 const shown = (driver: Driver): readonly TerminalOutput[] =>
   driver.terminal.filter(({ machine }) => machine === 'laptop');
+
 /** The currently open editor. */
 function opened(driver: Driver): TerminalOutput | undefined {
   const last = shown(driver).findLast(
     ({ kind }) => kind === 'edit' || kind === 'edited' || kind === 'exit',
   );
+
   return last?.kind === 'edit' ? last : undefined;
 }
+
 function leave(driver: Driver, change: (text: string) => string): void {
   const open = opened(driver);
   if (open?.edit === undefined) throw new Error('no editor is open');
@@ -50,6 +54,7 @@ function leave(driver: Driver, change: (text: string) => string): void {
   });
   driver.pass(5000, () => shown(driver).at(-1)?.kind === 'exit' || opened(driver) !== undefined);
 }
+
 const said = (driver: Driver): string =>
   shown(driver)
     .slice(shown(driver).findLastIndex(({ kind }) => kind === 'line'))
@@ -68,6 +73,7 @@ function editing(): Driver {
       /^# Please edit[\s\S]*\napiVersion: apps\/v1\n[\s\S]*replicas: 1\n/,
     ),
   });
+
   return driver;
 }
 
@@ -79,8 +85,10 @@ describe('kubectl edit', () => {
     type(driver, 'kubectl get deployment web -o jsonpath={.spec.replicas}');
     expect(said(driver)).toBe('2');
     driver.control({ control: 'pause' });
+
     const recorded = driver.query({ query: 'run' }) as Run;
     expect(recorded.inputs.map(({ command }) => command.do)).toEqual(['run', 'run', 'edit', 'run']);
+
     const again = new Driver(openCluster);
     again.control({
       control: 'start',
@@ -133,6 +141,7 @@ describe('kubectl edit', () => {
       });
       driver.pass(3000);
     };
+
     const merged = editing();
     meanwhile(merged, 'kubectl label deployment web by=others');
     leave(merged, (text) => text.replace('replicas: 1', 'replicas: 2'));

@@ -9,6 +9,7 @@ import { release } from './release.ts';
 /** Like `encodeLink`, but returns undefined if the run is too large to fit in a usable link. */
 export function encodeLinkIfItFits(linked: LinkedRun): string | undefined {
   if (strToU8(JSON.stringify({ release, ...linked })).length > maxLinkBytes) return undefined;
+
   const packed = encodeLink(linked);
   return packed.length > maxLinkCharacters ? undefined : packed;
 }

@@ -66,14 +66,17 @@ export class Frames {
     const { player } = this;
     const { live } = player;
     if (live === undefined || !player.isDirty) return;
+
     const now = this.realMs();
     const sinceMs = now - this.lastRealMs;
     const busyMs = Math.max(busyFrameMs, live.scene.store.recordCount * busyFrameMsPerRecord);
     if (!isUrgent && sinceMs < (player.isPlaying && player.isBehind ? busyMs : frameMs)) return;
     player.isDirty = false;
+
     const { store } = live.scene;
     const diff: SceneDiff = player.isPast ? store.moveTo(player.shownMs) : store.moveToEnd();
     this.measure(sinceMs);
+
     const story = withCloseUp(live, player.cursor.takeUpdate(player.findStory, player.isSearching));
     const frame: Frame = {
       seq: ++this.seq,
@@ -93,6 +96,7 @@ export class Frames {
     player.skippedMs = undefined;
     for (const output of live.terminals.take()) this.send({ kind: 'terminal', output });
     this.lastRealMs = now;
+
     const isNews =
       !isEmptyDiff(diff) ||
       frame.flights.length > 0 ||
@@ -114,6 +118,7 @@ export class Frames {
       if (!isPlaying) this.actualSpeed = 0;
       return;
     }
+
     const speed = moved / sinceMs;
     this.actualSpeed = this.actualSpeed === 0 ? speed : this.actualSpeed * 0.8 + speed * 0.2;
   }
@@ -134,6 +139,7 @@ function flightOf(event: TraceEvent): Flight {
 function withCloseUp({ scene }: LiveRun, told: ShownStory | null | undefined) {
   if (!told) return told;
   if (told.isAtEnd) return { ...told, closeUp: told.story.end?.summary };
+
   const modelOf = ({ closeUp, atMs, event }: StoryStep) =>
     closeUp && scene.closeUp(closeUp, atMs, event);
   const step = told.story.steps.at(-1);

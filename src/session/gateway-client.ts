@@ -53,6 +53,7 @@ export class GatewayClient {
 
   private begin(id: number, head: ExternalRequestHead): void {
     if (this.streams.has(id)) return;
+
     const requests = this.requests();
     const late = new LateBody(head);
     this.bodies.set(id, late);
@@ -60,13 +61,16 @@ export class GatewayClient {
       this.dropBody(id);
       return this.answer(id, { answer: 'fail', message: `machine ${this.machine} has no power` });
     }
+
     const upstream = this.world.mailbox<unknown>();
     this.streams.set(id, upstream);
+
     const done = (answer: ExternalResponse): void => {
       this.streams.delete(id);
       this.dropBody(id);
       this.answer(id, answer);
     };
+
     requests.put(
       {
         request: requestOf(head, late),
@@ -112,7 +116,9 @@ export class GatewayClient {
       this.finish(id);
       this.answer(id, { answer: 'fail', message: 'the gateway has ended' });
     }
+
     if (!this.world.machine(this.machine).on) return undefined;
+
     const requests = this.world.mailbox<ExternalRequest>();
     this.inbox.requests = requests;
     this.process = this.world.spawn(this.machine, { program: 'gateway', privileged: true });
@@ -198,6 +204,7 @@ function bodyOf({ headers, body = '', bytes, unread }: ExternalRequestHead): unk
       unread?.apiVersion,
       unread?.kind,
     );
+
   const type = ((headers['content-type'] ?? '').split(';')[0] as string).trim();
   if (type !== '' && !type.endsWith('json') && type !== 'application/vnd.kubernetes.protobuf')
     return body;

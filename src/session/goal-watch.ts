@@ -80,6 +80,7 @@ export class GoalWatch {
     this.checkpoints = this.checkpoints.filter(
       ({ atMs, inputs }) => atMs <= live.nowMs && inputs <= live.inputCount,
     );
+
     const last = this.checkpoints.at(-1);
     this.tracker = new GoalTracker(this.watch.goals, last?.memory ?? startMemory(this.view));
     this.turns = last?.turns ?? [];
@@ -97,6 +98,7 @@ export class GoalWatch {
     const changes = live.scene.store.changeCount + live.scene.moments.all.length;
     if (changes === this.seenChanges && live.nowMs < tracker.dueMs) return false;
     this.seenChanges = changes;
+
     const wasMet = tracker.isMet;
     if (!tracker.update(this.view)) return false;
     this.keep();
@@ -123,6 +125,7 @@ export class GoalWatch {
     live.terminals.onPrint = (place, text) => {
       this.tracker.print(text);
       this.seenChanges = -1;
+
       const shell = `${place.machine}/${shellName(place)}`;
       const turn = this.running.get(shell);
       if (turn !== undefined)
@@ -151,6 +154,7 @@ export class GoalWatch {
     // A second command in the same terminal runs in parallel with the first. We can't tell which
     // one finishes, so stop tracking the first one here.
     this.end(shell, undefined);
+
     const { lastCommand: last } = this.live;
     const saved = last?.do === 'run' && last.file !== undefined ? { file: last.file } : {};
     this.running.set(shell, this.begin({ do: 'run', machine, line: event.line, ...saved }, input));
@@ -162,6 +166,7 @@ export class GoalWatch {
     this.running.delete(shell);
     if (turn.command.do === 'run') this.tracker.endCommand(turn.command.line, turn.output);
     this.seenChanges = -1;
+
     const manifest = this.manifestOf(turn.command);
     const wrongIndent = exitCode === 1 ? findWrongIndent(manifest ?? '') : undefined;
     const wrongType = exitCode === 1 ? findWrongType(manifest ?? '') : undefined;
@@ -174,8 +179,10 @@ export class GoalWatch {
 
   private manifestOf(command: Command): string | undefined {
     if (command.do !== 'run') return undefined;
+
     const name = / -f[ =](?:\.\/)?(\w[\w./-]*)/.exec(command.line)?.[1];
     if (name === undefined) return /<<.*\n([^]*)\n\w+\s*$/.exec(command.line)?.[1];
+
     const text = this.live.world.machine(command.machine).readFile(`${home}/${name}`);
     return typeof text === 'string' ? text : undefined;
   }

@@ -11,6 +11,7 @@ export function makeLandmark(live: LiveRun, atMs: number, told: ToldStep | undef
   const steps = story?.steps.slice(0, told?.step) ?? [];
   const step = steps.at(-1);
   if (origin === undefined || step === undefined) return { digest: computeDigest(live, atMs) };
+
   const tells = step.sentence.key;
   const part = story?.partOf === undefined ? {} : { object: story.subjects?.[0] };
   return {
@@ -38,6 +39,7 @@ export function findLandmark(
   const differsAt = (ms: number): boolean =>
     digest !== undefined && digest !== computeDigest(live, ms);
   if (place === undefined) return { told: undefined, isStepAhead: false, differs: differsAt(atMs) };
+
   const root = live.rootOf(place.input, place.line);
   const whole = root === undefined ? undefined : live.scene.story(root);
   if (place.tells === undefined)
@@ -46,6 +48,7 @@ export function findLandmark(
       isStepAhead: root === undefined,
       differs: differsAt(atMs),
     };
+
   const part = whole?.objectStories?.find(({ object }) => object === place.object);
   const story = place.object === undefined ? whole : part && live.scene.story(part.root);
   if (story === undefined)
@@ -54,6 +57,7 @@ export function findLandmark(
       isStepAhead: root === undefined || whole?.isOver === false,
       differs: true,
     };
+
   const step = stepsThatTell(story.steps, place.tells)[place.repeat];
   if (step === undefined) {
     // Another release may split the same story into different steps, one of which may show the same
@@ -66,6 +70,7 @@ export function findLandmark(
       differs: same === -1 && differsAt(atMs),
     };
   }
+
   return {
     told: { root: story.root, step: story.steps.indexOf(step) + 1 },
     isStepAhead: false,

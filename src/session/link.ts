@@ -165,11 +165,13 @@ export function decodeLink(text: string): {
       'link.too-long',
       `this link is too long: ${link.length} characters, at most ${maxLinkCharacters}`,
     );
+
   const bytes = decodeBase64Bytes(
     link.replaceAll('-', '+').replaceAll('_', '/') + '='.repeat((4 - (link.length % 4)) % 4),
   );
   if (bytes === undefined)
     return problem('link.damaged', 'this link is damaged: a part of it is missing');
+
   let value: unknown;
   try {
     const room = new Uint8Array(maxLinkBytes);
@@ -177,12 +179,14 @@ export function decodeLink(text: string): {
   } catch {
     return problem('link.damaged', 'this link is damaged: a part of it is missing or was changed');
   }
+
   const version = (value as { readonly run?: { readonly version?: unknown } } | null)?.run?.version;
   if (typeof version === 'number' && version > protocolVersion)
     return problem(
       'link.newer-version',
       `this link was made by a newer version (${version}); this page knows ${protocolVersion}`,
     );
+
   const parsed = v.safeParse(linkSchema, value);
   if (!parsed.success) {
     const part = v.getDotPath(parsed.issues[0]) ?? 'it';
@@ -192,6 +196,7 @@ export function decodeLink(text: string): {
       { part },
     );
   }
+
   const linked = cleaned(parsed.output);
   const impossible = findImpossible(linked);
   return impossible === undefined ? { value: linked, problems: [] } : { problems: [impossible] };
@@ -208,6 +213,7 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
       params: { days, most: maxDays },
     };
   }
+
   const { nodes = 0 } = run;
   if (nodes > maxPageNodes)
     return {
@@ -215,6 +221,7 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
       message: `this link asks for ${nodes} nodes; a page shows at most ${maxPageNodes}`,
       params: { nodes, most: maxPageNodes },
     };
+
   let topology = createTopology(run.shape ?? run.preset, run);
   if (new Set(topology.machines.map((machine) => machine.name)).size < topology.machines.length)
     return {
@@ -234,6 +241,7 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
     if (command.do === 'remove-worker')
       topology = withMachinesWhere(topology, (name) => name !== command.machine);
   }
+
   return undefined;
 }
 
@@ -248,9 +256,11 @@ export function readRun(value: unknown): {
     return {
       problem: `it was made by a newer version (${version}); this one knows ${protocolVersion}`,
     };
+
   const parsed = v.safeParse(savedRunSchema, value);
   if (!parsed.success)
     return { problem: `${v.getDotPath(parsed.issues[0]) ?? 'it'}: ${parsed.issues[0].message}` };
+
   const { inputs, ...made } = parsed.output;
   return { run: cleaned({ run: { ...made, inputs: [] } }).run, inputs };
 }

@@ -50,6 +50,7 @@ export class LiveRun extends RecordedRun {
 
   constructor(open: OpenWorld, run: Run) {
     super(open, run);
+
     const { world, opened, terminals } = this;
     const records = world.machines.map((machine): MachineRecord => {
       const plan = opened.machines.find((each) => each.name === machine.name);
@@ -74,19 +75,24 @@ export class LiveRun extends RecordedRun {
         .map(({ name, program, pid }) => ({ machine: machine.name, name, program, pid })),
     );
     this.scene = new Scene({ epochMs: world.epochMs, machines: records, processes });
+
     const { scene } = this;
     scene.clock = () => world.nowMs;
     scene.onRoot = (event) => {
       this.lastRoot = event;
+
       const input = this.playedCount - 1;
       this.rootsByInput.set(input, [...(this.rootsByInput.get(input) ?? []), event.id]);
     };
+
     terminals.onOutput = (place, stream, text) => {
       const shell = { machine: place.machine, process: shellName(place) };
       scene.effects.seeOutput(shell, world.nowMs, { type: 'printed', stream, text });
     };
+
     world.onTrace((event) => {
       scene.see(event);
+
       const { type } = event.data;
       if (this.watchedFamily !== undefined && type === 'net.message')
         this.countDeparture(event.data as MessageEvent);
@@ -124,6 +130,7 @@ export class LiveRun extends RecordedRun {
     const atMs = this.record(command);
     this.lastCommand = command;
     this.onCommand?.(command);
+
     const before = scene.trace.last;
     const mark = isAction(command) ? describeAction(world, command) : undefined;
     this.lastRoot = undefined;
@@ -135,14 +142,17 @@ export class LiveRun extends RecordedRun {
     } finally {
       scene.inputOpen = false;
     }
+
     const root = this.rootSince(before);
     if (root !== undefined && mark !== undefined) {
       const { level, sentence } = mark;
       scene.moments.input(root, level === 'info' ? 'input' : 'fault', level, sentence);
+
       const [undo] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
       if (level !== 'info')
         scene.effects.beginFault(root, { sentence, isRepair: level === 'good', undo });
     }
+
     world.run(world.nowMs);
     return { event: root?.id ?? this.rootSince(before)?.id ?? scene.trace.last, atMs };
   }

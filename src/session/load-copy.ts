@@ -50,9 +50,11 @@ export function loadCopy({
     });
     line = `${apply} copy-crds.yaml && kubectl wait --for=condition=Established -f copy-crds.yaml; ${line}`;
   }
+
   const nodes = Object.entries(extendedResources).filter(
     ([, capacity]) => Object.keys(capacity).length > 0,
   );
+
   if (nodes.length > 0) {
     const items = nodes.map(([name, capacity]) => ({
       apiVersion: 'v1',
@@ -68,6 +70,7 @@ export function loadCopy({
     });
     line = `${line}; ${apply} copy-nodes.yaml --subresource=status --field-manager=device-plugin`;
   }
+
   if (manifest !== '')
     commands.push({
       do: 'run',
@@ -75,6 +78,7 @@ export function loadCopy({
       line,
       file: { name: 'copy.yaml', text: manifest },
     });
+
   const atMs = openingMs('default');
   return {
     run: { ...settings, inputs: commands.map((command) => ({ atMs, command })) },

@@ -14,10 +14,12 @@ it('lists the writes made after a snapshot, both before and after the disks are 
     epochMs: 1_767_225_600_000,
     inputs: [],
   });
+
   const run = (machine: string, line: string, ms: number): void => {
     live.perform({ do: 'run', machine, line });
     live.advance(live.nowMs + ms);
   };
+
   const ask = (snapshot: string): LostWrites | undefined =>
     answer(live, { query: 'lost-writes', machine: 'm-k8s', snapshot }, Infinity) as
       | LostWrites
@@ -28,6 +30,7 @@ it('lists the writes made after a snapshot, both before and after the disks are 
       .map(({ key, what }) => `${key.slice(key.lastIndexOf('/') + 1)} ${what}`);
   live.advance(60_000);
   run('laptop', 'kubectl create configmap old; kubectl create configmap other', 8000);
+
   const pki = '/etc/kubernetes/pki/etcd';
   run(
     'm-k8s',
@@ -40,6 +43,7 @@ it('lists the writes made after a snapshot, both before and after the disks are 
     'kubectl create configmap new; kubectl delete configmap old; kubectl create configmap brief; kubectl delete configmap brief; kubectl label configmap other a=b',
     15_000,
   );
+
   const expected = ['new created', 'old deleted', 'other changed'];
   expect(about(ask('/root/backup.db'))).toEqual(expected);
   live.perform({ do: 'wipe-disk', machine: 'm-k8s', folder: '/var/lib/etcd' });

@@ -12,6 +12,7 @@ function started(): Driver {
   driver.control({ control: 'start', run, untilMs: 30_000, playing: true, speed: 1 });
   return driver;
 }
+
 const inFlight = (driver: Driver): readonly InFlightMessage[] =>
   driver.query({ query: 'in-flight', family: 'raft' }) as readonly InFlightMessage[];
 
@@ -20,6 +21,7 @@ describe('messages in flight', () => {
     const driver = started();
     driver.control({ control: 'next-message', family: 'raft' });
     expect(driver.frame.playing).toBe(false);
+
     const [first] = inFlight(driver);
     expect(first?.from.process).toBe('etcd');
     expect(first?.arriveMs).toBeGreaterThan(driver.frame.nowMs);
@@ -31,6 +33,7 @@ describe('messages in flight', () => {
     driver.control({ control: 'play' });
     driver.pass(2000);
     driver.control({ control: 'pause' });
+
     const hash = driver.query({ query: 'hash' });
     const again = new Driver(openCluster);
     const recorded = driver.query({ query: 'run' }) as Run;
@@ -47,6 +50,7 @@ describe('messages in flight', () => {
   it('one that is held arrives later', () => {
     const driver = started();
     driver.control({ control: 'next-message', family: 'raft' });
+
     const [first] = inFlight(driver);
     driver.command({ do: 'message', id: first?.id ?? 0, action: 'delay', delayMs: 400 });
     expect(inFlight(driver).find((each) => each.id === first?.id)?.arriveMs).toBeCloseTo(
@@ -58,6 +62,7 @@ describe('messages in flight', () => {
   it('one that has arrived is refused', () => {
     const driver = started();
     driver.control({ control: 'next-message', family: 'raft' });
+
     const [first] = inFlight(driver);
     driver.control({ control: 'play' });
     driver.pass(1000);
@@ -82,6 +87,7 @@ describe('messages in flight', () => {
         if (message.from.machine === before.leader)
           driver.command({ do: 'message', id: message.id, action: 'drop' });
     }
+
     expect(raft().term).toBeGreaterThan(before.term);
     expect(raft().leader).not.toBe(before.leader);
   });

@@ -18,11 +18,13 @@ function start(choice: Pick<Run, 'proxyMode' | 'runtime'>) {
     ...choice,
   };
   expect(decodeLink(encodeLink({ run })).value?.run).toEqual(run);
+
   const laptop = laptopOf(openCluster(run).world);
   laptop.pass(20);
   laptop.sh(
     'kubectl create deployment web --image=traefik/whoami --replicas=3; kubectl expose deployment web --port=80; sleep 15',
   );
+
   const address = laptop.sh('kubectl get svc web -o jsonpath={.spec.clusterIP}');
   const node = (line: string): string => laptop.ask(`ssh minikube '${line}'`);
   const expectRoundRobin = (): void => {
@@ -30,6 +32,7 @@ function start(choice: Pick<Run, 'proxyMode' | 'runtime'>) {
     expect(new Set(pods).size).toBe(3);
     expect(pods.slice(3)).toEqual(pods.slice(0, 6));
   };
+
   return { ...laptop, node, address, expectRoundRobin };
 }
 
@@ -66,6 +69,7 @@ it('nftables and Docker', () => {
   expect(node('docker logs $(docker ps -qf name=k8s_kube-proxy)')).toContain(
     'Using nftables Proxier',
   );
+
   const id = node('docker ps -qf name=k8s_whoami').slice(0, 12);
   expect(sh('kubectl describe pods')).toContain(`docker://${id}`);
   node(`docker kill ${id}`);

@@ -39,6 +39,7 @@ export function openWith(create: CreateCluster, starts = new BootSnapshots(creat
       epochMs: run.epochMs,
       ...definedFields({ nodes, equipped, proxyMode, runtime, webhookPorts, start }),
     });
+
     return {
       world,
       gateway,

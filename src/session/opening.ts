@@ -23,6 +23,7 @@ export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
     inputs: [],
     ...(nodes === undefined ? {} : { nodes }),
   };
+
   return snapshotNameOf({ ...run, start: 'stored' }) === undefined
     ? run
     : { ...run, start: 'stored' };

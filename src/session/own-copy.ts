@@ -28,6 +28,7 @@ const rank = ({ kind }: Copied): number =>
 export function copyOwnCluster(live: LiveRun): OwnCopy | undefined {
   const settings = { ...live.run, inputs: [] };
   if (settings.preset === 'bare') return undefined;
+
   const changed = findChanged(live);
   // A cloud disk exists only at its provider, so its claim gets a new, empty one.
   const cloudVolumes = changed.filter(
@@ -53,11 +54,13 @@ export function copyOwnCluster(live: LiveRun): OwnCopy | undefined {
     withoutData.push(...found.filter((file) => !kept.includes(file)).map(({ path }) => path));
     if (kept.length > 0) files[machine] = kept;
   }
+
   const print = (areDefinitions: boolean): string =>
     objects
       .filter(({ kind }) => (kind === 'CustomResourceDefinition') === areDefinitions)
       .map((object) => printYaml(JSON.parse(JSON.stringify(object))))
       .join('---\n');
+
   return {
     settings,
     definitions: print(true) || undefined,
@@ -76,6 +79,7 @@ function findChanged({ run, scene: { keys } }: LiveRun): readonly Copied[] {
   return [...keys.keysUnder('/registry/')].flatMap((key) => {
     const object = keys.at(key, Infinity);
     if (!isWorthCopying(object)) return [];
+
     const before = keys.at(key, untouchedMs);
     // A node that the user or an autoscaler added has no machine in a new cluster.
     if (!isWorthCopying(before)) return object.kind === 'Node' ? [] : [portable(object)];
@@ -106,6 +110,7 @@ function findFiles(
     const all = folders.flatMap((folder) => node.saveFiles(folder));
     found.set(node.name, all);
   }
+
   // The copy is applied with the new cluster's own kubeconfig.
   const home = world.machines.find(({ name }) => name === 'laptop')?.saveFiles('/root') ?? [];
   return found.set(
@@ -152,7 +157,9 @@ function isPlainData(file: SavedFile): boolean {
     isPlain &&= isObject
       ? Object.getPrototypeOf(value) === Object.prototype
       : !['function', 'bigint'].includes(typeof value);
+
     return isPlain ? value : undefined;
   });
+
   return isPlain;
 }

@@ -36,9 +36,11 @@ export function packetPath(live: LiveRun, from: string, to: string): PacketPath 
   const start = startOf(live, world, from);
   if (start === undefined)
     return { outcome: 'unknown', hops: [], problem: `${from} is neither a pod nor a machine` };
+
   const target = targetOf(live, start, to);
   if (target === undefined)
     return { outcome: 'unknown', hops: [], problem: `${to} is no address and no Service` };
+
   const random: Random = createRandom(1, 'packet-path', from, to);
   const found = route(
     { machineByAddress: (address) => world.machineByAddress(address), nowMs: world.nowMs, random },
@@ -53,6 +55,7 @@ export function packetPath(live: LiveRun, from: string, to: string): PacketPath 
       hops,
       ...(found.dropped === undefined ? {} : { droppedBy: found.dropped.policies }),
     };
+
   const { namespace, ip, port } = found;
   const listener = world.fabric.listenerAt(namespace, 'tcp', ip, port);
   if (listener !== undefined)
@@ -85,11 +88,13 @@ function startOf(live: LiveRun, world: SimWorld, from: string): Namespace | unde
     )
       continue;
     if (record.node === '' || record.ip === '') return undefined;
+
     const node = world.machine(record.node);
     for (const namespace of node.namespaces.values())
       if (namespace.addresses.includes(record.ip)) return namespace;
     return node.host;
   }
+
   return undefined;
 }
 
@@ -104,6 +109,7 @@ function targetOf(
   const port = colon < 0 ? '' : text.slice(colon + 1);
   if (/^\d+\.\d+\.\d+\.\d+$/.test(name))
     return { address: `${name}:${port === '' ? '80' : port}`, hops: [] };
+
   const machine = live.world.machines.find((each) => each.name === name);
   if (machine !== undefined)
     return {
@@ -117,6 +123,7 @@ function targetOf(
         },
       ],
     };
+
   const [service = '', namespace = 'default'] = name.split('.');
   const stored = live.scene.keys.at(
     `/registry/services/specs/${namespace}/${service}`,
@@ -124,6 +131,7 @@ function targetOf(
   ) as StoredService | undefined;
   const address = stored?.spec?.clusterIP;
   if (address === undefined || address === '' || address === 'None') return undefined;
+
   const wanted = port === '' ? String(stored?.spec?.ports?.[0]?.port ?? 80) : port;
   return {
     address: `${address}:${wanted}`,

@@ -129,6 +129,7 @@ export class Player {
       this.showPast(next !== undefined && next <= live.nowMs ? next : undefined);
       return;
     }
+
     live.step();
     this.watch?.update();
     this.shownMs = live.nowMs;
@@ -162,6 +163,7 @@ export class Player {
       this.pause();
       return this.seek(first.atMs - 1);
     }
+
     this.nextStep();
     if (this.target?.kind === 'story') this.target = { ...this.target, stopsBefore: true };
   }
@@ -175,6 +177,7 @@ export class Player {
     const story = cursor.story(this.findStory);
     if (live === undefined || cursor.root === undefined || this.target?.kind === 'story') return;
     this.pause();
+
     const step = cursor.next(this.findStory);
     if (step !== undefined) {
       cursor.forward();
@@ -214,6 +217,7 @@ export class Player {
     if (live === undefined) return;
     // In a story, skip to the next step instead.
     if (cursor.root !== undefined && !cursor.isAtEnd) return this.nextStep();
+
     const moments = live.scene.moments.all;
     if (this.isPast)
       return this.showPast(moments.find((moment) => moment.atMs > this.shownMs)?.atMs);
@@ -268,6 +272,7 @@ export class Player {
       const isOver = this.search(live, target);
       return this.obeyWatch() || isOver;
     }
+
     if (!this.isPlaying) return false;
     if (this.isPast) this.passPast(live, passedMs);
     else this.passLive(live, passedMs);
@@ -284,6 +289,7 @@ export class Player {
       this.speed = speedLimit.thenSpeed;
       this.speedLimit = undefined;
     }
+
     if (watch?.takePause() !== true) return false;
     this.pause();
     this.toLive();
@@ -324,6 +330,7 @@ export class Player {
       this.lastInteresting = live.scene.interesting;
       this.lastInterestingMs = live.nowMs;
     }
+
     return live.nowMs - this.lastInterestingMs > idleAfterMs;
   }
 
@@ -349,6 +356,7 @@ export class Player {
     this.target = undefined;
     live.watchedFamily = undefined;
     this.isPlaying = target.kind === 'moment' && target.thenPlay;
+
     const searchedMs = live.nowMs - (target.untilMs - searchLimitMs);
     if (target.kind === 'moment') this.skippedMs = searchedMs;
     if (target.kind === 'story') {
@@ -356,6 +364,7 @@ export class Player {
       else if (target.stopsBefore === true) this.showBeforeStory();
       else this.nextStep();
     }
+
     return true;
   }
 

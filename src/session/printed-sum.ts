@@ -30,6 +30,7 @@ export class PrintedSum {
       const words = line.replace(volatile, '').replace(/\s+/g, '');
       if (words !== '') sum = (sum + hashText(words)) >>> 0;
     }
+
     if (marks.at(-1)?.atMs === atMs) marks.pop();
     marks.push({ atMs, sum });
     if (marks.length > maxMarks) marks.splice(0, maxMarks >> 2);

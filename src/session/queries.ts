@@ -109,6 +109,7 @@ function findLost(
     | undefined;
   const revision = file?.snapshot?.store?.revision;
   if (revision === undefined) return undefined;
+
   const { keys } = live.scene;
   const wiped = live.run.inputs
     .filter(
@@ -122,6 +123,7 @@ function findLost(
   const histories = [...keys.keysUnder('')].map(
     (key) => [key, keys.versions(key).filter((version) => version.atMs <= untilMs)] as const,
   );
+
   return { revision, writes: lostWrites(histories, revision) };
 }
 
@@ -129,6 +131,7 @@ function inFlight(live: LiveRun, family: TrafficClass): readonly InFlightMessage
   const between = live.world
     .inFlight()
     .filter((each) => each.family === family && each.from.machine !== each.to.machine);
+
   return between.map(({ id, from, to, note, arriveMs }) => ({
     id,
     from,
@@ -150,9 +153,11 @@ function findObject(
   const tail = query.namespace === '' ? `/${query.name}` : `/${query.namespace}/${query.name}`;
   for (const key of keys.keysUnder('/registry/')) {
     if (!key.endsWith(tail)) continue;
+
     const value = keys.at(key, atMs) as Stored | undefined;
     // An encrypted object is stored as text.
     if (typeof value !== 'object') continue;
+
     const parts = parseKey(key, value);
     if (
       parts === undefined ||
@@ -162,6 +167,7 @@ function findObject(
     )
       continue;
     if (parts.group !== group && query.apiVersion !== '' && parts.group !== '') continue;
+
     const versions = keys.versions(key);
     let revision = 0;
     for (const version of versions) if (version.atMs <= atMs) revision = version.revision;
@@ -170,6 +176,7 @@ function findObject(
       metadata: { ...value.metadata, resourceVersion: String(revision) },
     }) as Answers['object'];
   }
+
   return undefined;
 }
 
@@ -182,6 +189,7 @@ function listObjects(
   const stored = [...keys.keysUnder('/registry/')].map(
     (key) => keys.at(key, atMs) as Stored | undefined,
   );
+
   return plain(
     stored.filter((value) => value?.kind !== undefined && kinds?.includes(value.kind) !== false),
   ) as Answers['objects'];
@@ -219,14 +227,17 @@ function listKeys(
       more = true;
       break;
     }
+
     found.push({ ...entry, value: plain(entry.value) });
   }
+
   return { revision: keys.revision, keys: found, more };
 }
 
 function readMessage(live: LiveRun, id: number): Answers['message'] {
   const event = live.scene.trace.event(id);
   if (event?.data.type !== 'net.message') return undefined;
+
   const { from, to, note, arriveMs, body } = event.data as MessageEvent;
   return {
     id,
@@ -249,8 +260,10 @@ function readLogs(
 ): readonly LogLine[] {
   const record = live.scene.store.get(`process:${machine}/${process}`);
   if (record?.table !== 'process' || record.pod === null) return [];
+
   const pod = live.scene.store.get(record.pod);
   if (pod?.table !== 'pod') return [];
+
   const container = process.split('/')[0] as string;
   const host = live.world.machine(machine);
   const wanted = `${pod.namespace}_${pod.name}_`;
@@ -279,6 +292,7 @@ export function plain(value: unknown, depth = 0): unknown {
     if (typeof value === 'function' || typeof value === 'symbol') return undefined;
     return typeof value === 'bigint' ? Number(value) : value;
   }
+
   if (depth > deepest) return undefined;
   if (Array.isArray(value)) return value.map((item) => plain(item, depth + 1));
   if (value instanceof Map)
@@ -286,10 +300,12 @@ export function plain(value: unknown, depth = 0): unknown {
       [...value].map(([key, item]) => [String(key), plain(item, depth + 1)]),
     );
   if (value instanceof Set) return [...value].map((item) => plain(item, depth + 1));
+
   const copy: Record<string, unknown> = {};
   for (const [key, item] of Object.entries(value)) {
     const inner = plain(item, depth + 1);
     if (inner !== undefined) copy[key] = inner;
   }
+
   return copy;
 }

@@ -57,6 +57,7 @@ export class RecordedRun {
     this.base = snapshotNameOf(run) === undefined ? booted : run;
     this.waiting = [...run.inputs];
     this.opened = open(run);
+
     const { world, machines, gateway } = this.opened;
     this.world = world;
     this.startMs = world.nowMs;
@@ -66,6 +67,7 @@ export class RecordedRun {
       gateway,
       machines.find((machine) => machine.role === 'client')?.name ?? 'laptop',
     );
+
     this.gatewayClient.onOver = (id, bodyWasRead) => {
       const kept = this.openRequests.get(id);
       this.openRequests.delete(id);
@@ -118,6 +120,7 @@ export class RecordedRun {
       this.replay(next);
       if (stopWhen !== undefined && stopWhen()) return;
     }
+
     this.world.run(untilMs, stopWhen);
   }
 
@@ -128,6 +131,7 @@ export class RecordedRun {
       this.advance(next.atMs);
       return true;
     }
+
     return this.world.step();
   }
 
@@ -156,8 +160,10 @@ export class RecordedRun {
   protected record(command: Command): number {
     const { world } = this;
     world.run(world.nowMs);
+
     const refusal = validateCommand(world, command);
     if (refusal !== undefined) throw new RefusedCommand(refusal);
+
     const atMs = world.nowMs;
     this.keep({ atMs, command });
     return atMs;

@@ -18,6 +18,7 @@ export class ReplayProgress {
     const { reports } = this;
     if (realMs - (reports.at(-1)?.realMs ?? -Infinity) < reportMs) return undefined;
     reports.push({ realMs, nowMs });
+
     const oldest = reports.length > reportsPerEstimate ? reports.shift() : undefined;
     const isKnown =
       oldest !== undefined &&

@@ -63,6 +63,7 @@ function pods(driver: Driver): PodRecord[] {
     (record): record is PodRecord => record.table === 'pod' && record.namespace === 'default',
   );
 }
+
 const ready = (driver: Driver) => pods(driver).filter((pod) => pod.mark === 'ready').length;
 
 describe('a session', () => {
@@ -75,19 +76,23 @@ describe('a session', () => {
         (record) => record.table === 'node' && record.ready === 'True',
       ),
     ).toHaveLength(4);
+
     const used = [...driver.scene.values()].flatMap((record) =>
       record.table === 'node' ? [record] : [],
     );
+
     for (const node of used) {
       // A node uses some, but not all, of its CPU and memory.
       expect(node.used.memoryBytes).toBeGreaterThan(300 << 20);
       expect(node.used.memoryBytes).toBeLessThan(node.capacity.memoryBytes);
     }
+
     expect(used.find((node) => node.name === 'm-k8s')?.used.cpuMilli).toBeGreaterThan(0);
     driver.pass(1000);
     expect(driver.frame.nowMs).toBeGreaterThan(upMs + 9000);
     expect(driver.frame.actualSpeed).toBeCloseTo(10, 0);
     driver.control({ control: 'pause' });
+
     const { nowMs } = driver.frame;
     driver.pass(1000);
     expect(driver.frame.nowMs).toBe(nowMs);
@@ -99,6 +104,7 @@ describe('a session', () => {
     const driver = started();
     const root = apply(driver);
     driver.pass(20_000, () => ready(driver) === 2);
+
     const text = driver.terminal.map((output) => output.text).join('\n');
     expect(text).toContain('deployment.apps/web created');
     expect(text).toContain('service/web created');
@@ -106,6 +112,7 @@ describe('a session', () => {
       true,
     );
     driver.pass(1000);
+
     const { steps } = driver.query({ query: 'story', root }) as Story;
     expect([...new Set(steps.map(({ beat }) => beat))]).toEqual([
       'request',
@@ -116,6 +123,7 @@ describe('a session', () => {
       'ready',
       'service',
     ]);
+
     const why = driver.query({ query: 'why', of: (pods(driver)[0] as PodRecord).id }) as readonly {
       readonly sentence: { readonly key: string };
     }[];
@@ -129,9 +137,11 @@ describe('a session', () => {
       driver.frames.findLast((frame) => frame.story !== undefined)?.story ?? undefined;
     expect(told()?.story.root).toBe(event);
     expect(told()?.story.steps).toHaveLength(1);
+
     const heldMs = driver.frame.nowMs;
     driver.pass(2000);
     expect(driver.frame.nowMs).toBe(heldMs);
+
     const sentences: string[] = [];
     while (told()?.isAtEnd !== true && sentences.length < 40) {
       // Each step happens at the displayed moment, and the picture shows nothing later.
@@ -139,6 +149,7 @@ describe('a session', () => {
       sentences.push(told()?.story.steps.at(-1)?.sentence.key ?? '');
       driver.control({ control: 'next-step' });
     }
+
     expect(sentences.length).toBeGreaterThanOrEqual(15);
     expect(ready(driver)).toBe(2);
     driver.pass(500);
@@ -175,6 +186,7 @@ describe('a session', () => {
     const beforeMs = driver.frame.nowMs;
     driver.command({ do: 'run', machine: 'laptop', line: 'sleep 1' }, true);
     driver.control({ control: 'next-step' });
+
     const told = driver.frames.findLast((frame) => frame.story)?.story;
     expect(told).toMatchObject({ isAtEnd: true, story: { steps: [{ id: 'local-command:#0' }] } });
     expect(driver.frame.nowMs - beforeMs).toBeLessThan(5000);
@@ -208,12 +220,14 @@ describe('a session', () => {
     apply(driver);
     driver.pass(3000);
     driver.control({ control: 'pause' });
+
     const end = driver.picture();
     const endMs = driver.frame.nowMs;
     driver.control({ control: 'seek', toMs: upMs });
     expect(driver.picture()).toEqual(boot);
     expect(driver.frame.endMs).toBe(endMs);
     driver.control({ control: 'seek', toMs: 12_345 });
+
     const early = driver.picture();
     driver.control({ control: 'seek', toMs: upMs + 500 });
     driver.control({ control: 'seek', toMs: 12_345 });
@@ -243,6 +257,7 @@ describe('a session', () => {
     driver.command({ do: 'power', machine: 'w2-k8s', on: false });
     driver.pass(2000);
     driver.control({ control: 'seek', toMs: upMs + 15_000 });
+
     const atMs = driver.frame.nowMs;
     const answer = driver.command({ do: 'power', machine: 'w1-k8s', on: false });
     expect(answer).toMatchObject({ kind: 'accepted', atMs });
@@ -250,8 +265,10 @@ describe('a session', () => {
     driver.control({ control: 'play' });
     driver.pass(2000);
     driver.control({ control: 'pause' });
+
     const forked = driver.query({ query: 'run' }) as Run;
     expect(forked.inputs.map((input) => input.command.do)).toEqual(['run', 'power']);
+
     const again = new Driver(openCluster);
     again.control({
       control: 'start',
@@ -299,8 +316,10 @@ describe('a session', () => {
     const driver = started();
     driver.command({ do: 'power', machine: 'w2-k8s', on: false });
     driver.control({ control: 'next-moment' });
+
     const last = driver.moments.at(-1);
     expect(last?.sentence.key).toMatch(/node-silent|node-not-ready/);
+
     const fault = driver.moments.find((moment) => moment.sentence.key === 'input.power-off');
     expect(last?.because).toBe(fault?.id);
   });
@@ -313,6 +332,7 @@ describe('a session', () => {
     const way = () =>
       driver.query({ query: 'path', from: coredns.id, to: '192.168.1.10:6443' }) as PacketPath;
     expect(way()).toMatchObject({ outcome: 'reached', process: 'kube-apiserver' });
+
     const policy = {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
@@ -326,6 +346,7 @@ describe('a session', () => {
       stdin: JSON.stringify(policy),
     });
     driver.pass(1000);
+
     const { outcome, droppedBy, hops } = way();
     expect({ outcome, droppedBy, last: hops.at(-1) }).toMatchObject({
       outcome: 'lost',
@@ -356,6 +377,7 @@ describe('a session', () => {
     expect(
       driver.query({ query: 'view', machine: 'm-k8s', process: 'etcd', view: 'raft' }),
     ).toMatchObject({ role: 'leader' });
+
     const way = (to: string) => driver.query({ query: 'path', from: 'w1-k8s', to }) as PacketPath;
     expect(way('kube-dns.kube-system:53')).toMatchObject({
       outcome: 'reached',
@@ -377,6 +399,7 @@ describe('a session', () => {
       hops: expect.arrayContaining([expect.objectContaining({ machine: 'm-k8s', kind: 'closed' })]),
     });
     expect(way('nobody.default:80')).toMatchObject({ outcome: 'unknown', hops: [] });
+
     // Before anything was typed.
     const offered = (line: string) =>
       (

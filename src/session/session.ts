@@ -133,10 +133,12 @@ export class Session {
   receive(message: ToSession): void {
     const endsReplay =
       message.kind === 'control' && ['start', 'cancel-replay'].includes(message.control.control);
+
     if (this.replay !== undefined && !endsReplay && message.kind !== 'query') {
       this.queued.push(message);
       return;
     }
+
     this.guard(() => {
       switch (message.kind) {
         case 'command':
@@ -189,6 +191,7 @@ export class Session {
       if (player.isPast) player.toLive();
       return this.act(live, id, command, false);
     }
+
     // A story only reviews the past. A command issued during one applies to the present and
     // discards nothing.
     if (player.cursor.root !== undefined) player.toLive();
@@ -206,8 +209,10 @@ export class Session {
         onCancel: () =>
           this.send({ kind: 'refused', id, refusal: { key: 'cancelled', params: {} } }),
       });
+
       return;
     }
+
     this.act(live, id, command, startsStory);
   }
 
@@ -223,6 +228,7 @@ export class Session {
       if (!(error instanceof RefusedCommand)) throw error;
       this.send({ kind: 'refused', id, refusal: error.refusal });
     }
+
     this.show(true);
   }
 
@@ -231,6 +237,7 @@ export class Session {
       return void this.trials.push({ id, work: runTrial(this.open, query.trial) });
     if (query.query === 'try-repair')
       return void this.trials.push({ id, work: tryRepair(this.open, query.trial) });
+
     const { player } = this;
     const live = player.live ?? this.replay?.live;
     this.send({
@@ -332,6 +339,7 @@ export class Session {
     player.watch = undefined;
     player.cursor.begin(undefined);
     this.spare = keepsSpare === true ? new Spare(this.open) : undefined;
+
     const atMs = untilMs ?? run.inputs.at(-1)?.atMs ?? 0;
     this.begin(run, atMs, landmark === undefined ? {} : this.arriveAt(landmark, atMs));
   }
@@ -355,11 +363,13 @@ export class Session {
   private undo(): void {
     const run = this.player.live?.run;
     if (run === undefined) return;
+
     // Also remove the files that the command downloaded.
     const lastAt = run.inputs.findLastIndex(({ command }) => command.do !== 'download');
     const fork = this.forks.at(-1);
     if (fork !== undefined && lastAt <= fork.shared)
       return this.begin(fork.run, fork.endMs, { ...keepsOldRun, then: () => this.forks.pop() });
+
     const last = run.inputs[lastAt];
     if (last !== undefined)
       this.begin({ ...run, inputs: run.inputs.slice(0, lastAt) }, last.atMs, keepsOldRun);
@@ -385,6 +395,7 @@ export class Session {
   /** Opens a run and replays it up to `untilMs`. The page keeps showing the old run until then. */
   private begin(given: Run, untilMs: number, hooks: ReplayHooks): void {
     this.player.leave();
+
     const run = { ...given, version: protocolVersion };
     const live = this.spare?.take(run, untilMs) ?? new LiveRun(this.open, run);
     this.replay = { ...hooks, live, untilMs, progress: new ReplayProgress() };
@@ -408,6 +419,7 @@ export class Session {
       player.pause();
       return this.endReplay({ live: replay.live, untilMs: replay.live.nowMs });
     }
+
     this.replay = undefined;
     this.send({ kind: 'replay-cancelled' });
     replay.onCancel();
@@ -444,6 +456,7 @@ export class Session {
     this.refillSpare(live);
     this.player.touch();
     this.show(true);
+
     const { queued } = this;
     this.queued = [];
     for (const message of queued) this.receive(message);
@@ -457,6 +470,7 @@ export class Session {
    */
   advance(): void {
     if (this.isDead) return;
+
     const now = this.realMs();
     const passedMs = Math.min(maxPassMs, Math.max(0, now - this.lastRealMs));
     this.lastRealMs = now;

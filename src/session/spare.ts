@@ -37,6 +37,7 @@ export class Spare {
       this.untilMs = last?.atMs ?? 0;
       this.world = last && this.take({ ...run, inputs: run.inputs.slice(0, -1) }, last.atMs);
     }
+
     this.world?.advance(this.untilMs, shouldStop);
   }
 

@@ -83,6 +83,7 @@ export class StoryCursor {
       this.sent = undefined;
       return had ? null : undefined;
     }
+
     const { sent, at, isAtEnd } = this;
     const isSame =
       sent !== undefined &&
@@ -92,6 +93,7 @@ export class StoryCursor {
       sent.isSearching === isSearching &&
       sent.story.isOver === (story.isOver && at + 1 === story.steps.length);
     if (isSame) return undefined;
+
     const steps = story.steps.slice(0, at + 1);
     const nowMs = steps.at(-1)?.atMs ?? 0;
     const beforeMs = steps.at(-2)?.atMs ?? nowMs;
@@ -106,6 +108,7 @@ export class StoryCursor {
       isAtEnd,
       isSearching,
     };
+
     return this.sent;
   }
 

@@ -29,6 +29,7 @@ function send(command: Command): readonly TerminalOutput[] {
   driver.pass(300);
   return driver.terminal.slice(before);
 }
+
 const printed = (outputs: readonly TerminalOutput[]): string =>
   outputs.map(({ kind, text }) => (kind.startsWith('std') ? text : '')).join('');
 const type = (line: string, place = first): string => printed(send({ do: 'run', ...place, line }));
@@ -65,6 +66,7 @@ test('vi on a node opens in the terminal of its ssh; :w writes, and :q! leaves t
     text: 'old\n',
     edit: { machine: 'w1-k8s', what: 'a' },
   });
+
   const editor = { do: 'edit', machine: 'w1-k8s', editor: opened?.edit?.editor ?? 0 } as const;
   expect(send({ ...editor, text: 'new\n', staysOpen: true })).toMatchObject([
     { ...second, kind: 'written' },
@@ -78,6 +80,7 @@ test('vi in a container needs a terminal, and opens again with a text that it ca
   type('kubectl run box --image=busybox -- sleep 999');
   driver.pass(40_000);
   expect(type('kubectl exec box -- vi /tmp/a')).toContain('not a terminal');
+
   const write = (opened: TerminalOutput | undefined) =>
     send({
       do: 'edit',
@@ -89,6 +92,7 @@ test('vi in a container needs a terminal, and opens again with a text that it ca
   expect(
     printed(write(send({ do: 'input', ...first, text: 'vi /tmp/a; cat /tmp/a\n' }).at(-1))),
   ).toContain('mine\n');
+
   const again = write(
     send({
       do: 'input',
@@ -189,6 +193,7 @@ test('!! and !$ repeat, and a here-document is one entry of the history', () => 
   expect(type('!! c')).toBe('echo a b c\na b c\n');
   expect(type(`echo !$ '!!'`)).toBe(`echo c '!!'\nc !!\n`);
   expect(type('!nothing')).toBe('bash: !nothing: event not found\n');
+
   const lines = send({ do: 'run', ...first, line: 'cat <<E\n!!\nE' });
   expect(lines.flatMap(({ historyEntry }) => historyEntry ?? [])).toEqual([
     '',
@@ -229,6 +234,7 @@ test('curl from the laptop to a cluster IP gets a hint', () => {
 
 test('all of it plays again as it was', () => {
   driver.control({ control: 'pause' });
+
   const again = new Driver(openCluster);
   again.control({
     control: 'start',

@@ -58,6 +58,7 @@ export class Terminals {
 
   take(): readonly TerminalOutput[] {
     if (this.fresh.length === 0) return none;
+
     const fresh = this.fresh;
     this.fresh = [];
     return fresh;
@@ -72,6 +73,7 @@ export class Terminals {
     const output = { machine, ...definedFields({ terminal }), ...content, text };
     this.printed.add(this.world.nowMs, text);
     this.length += text.length;
+
     const last = this.fresh.at(-1);
     if (
       isPrinted &&
@@ -86,6 +88,7 @@ export class Terminals {
       this.fresh.push(output);
       this.outputs.push(output);
     }
+
     if (this.outputs.length > maxOutputs || this.length > maxPrintedLength) this.dropOldest();
   }
 
@@ -105,6 +108,7 @@ export class Terminals {
       dropped.add(output);
       this.length -= output.text.length;
     }
+
     outputs.splice(0, dropped.size);
     this.fresh = this.fresh.filter(
       (output) => !dropped.has(output) || (output.kind !== 'stdout' && output.kind !== 'stderr'),
@@ -149,6 +153,7 @@ export class Terminals {
         this.onOutput?.(place, kind, text);
       },
     });
+
     return { place, process, input, isBeside };
   }
 
@@ -169,12 +174,14 @@ export class Terminals {
     const busyMs = this.busyMs(this.shell(place, false, copyOf));
     const isBeside = busyMs !== undefined && (stdin !== undefined || busyMs >= longRunningMs);
     if (busyMs !== undefined && !isBeside) return this.type(place, `${line}\n`);
+
     const { input } = this.shell(place, isBeside);
     input.put(`${mayFetch === true ? canFetchCode : ''}${line}\n`);
     if (stdin !== undefined) {
       input.put(stdin.endsWith('\n') || stdin === '' ? stdin : `${stdin}\n`);
       input.put(endOfInput);
     }
+
     if (isBeside) input.close();
   }
 
@@ -204,6 +211,7 @@ export class Terminals {
   edit({ machine, editor, text, staysOpen, other }: Command & { readonly do: 'edit' }): void {
     findEditor(this.world, machine, editor)?.put(definedFields({ text, staysOpen, other }));
     if (other !== undefined) return;
+
     const kind = staysOpen === undefined ? 'edited' : 'written';
     this.showInEditor(machine, editor, { kind, text: text ?? '' });
   }
@@ -226,10 +234,12 @@ export class Terminals {
       const reply = { message: data.message, ...definedFields({ text: data.text }) };
       return this.showInEditor(event.machine, data.editor, { kind: 'reply', text: '', reply });
     }
+
     const shell = this.shells.findLast(
       ({ place, process }) => place.machine === event.machine && process.name === event.process,
     );
     if (shell === undefined) return;
+
     const { place, isBeside } = shell;
     const showLine = (text: string, entry: string): void =>
       this.show(place, {

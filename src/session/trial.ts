@@ -43,12 +43,15 @@ export function* runTrial(open: OpenWorld, trial: Trial): Work<TrialOutcome> {
   const untouched = laptop.saveFiles('/');
   // An input at exactly `sinceMs` counts as the user's work.
   yield* copy.pass(sinceMs - 1);
+
   const files = laptop.saveFiles(home).filter(({ path }) => !path.includes('/.'));
   yield* copy.pass(sinceMs);
+
   const before = copy.objects(kinds);
   const visitors = copy.countVisitors('client');
   const rehearsed = rehearsal && (yield* rehearse(copy, trial, rehearsal, files));
   if (rehearsal === undefined) yield* copy.pass(untilMs + settleMs);
+
   const found = {
     rehearsed,
     before,
@@ -57,6 +60,7 @@ export function* runTrial(open: OpenWorld, trial: Trial): Work<TrialOutcome> {
     served: visitors(),
   };
   resetLaptop(laptop, untouched);
+
   const tried: ScriptResult[] = [];
   for (const each of tries) tried.push(yield* attempt(copy, each));
   return { ...found, tried };
@@ -71,10 +75,12 @@ function* rehearse(
   const { scene } = copy;
   yield* copy.pass(fromMs);
   if (restoresFiles) copy.world.machine('laptop').restoreFiles(files);
+
   const changesBefore = changesSince(scene.keys, sinceMs);
   const problemsBefore = findProblems(scene.applicationAt(copy.nowMs));
   const goals = new GoalWatch(watch, copy);
   copy.afterEvent = () => goals.update();
+
   const mayEndEarly = tries.length + kinds.length === 0;
   yield* copy.pass(untilMs, () => mayEndEarly && goals.isMet);
   copy.afterEvent = undefined;
@@ -103,6 +109,7 @@ function resetLaptop(laptop: Machine, untouched: readonly SavedFile[]): void {
 
 function* attempt(copy: Copy, { script, limitMs, visitors }: Try): Work<ScriptResult> {
   if (visitors === undefined) return yield* runScript(copy, script, limitMs);
+
   const { world } = copy;
   const send = (ratePerSecond: number) =>
     applyAction(world, { do: 'traffic', name: 'judge', target: visitors.target, ratePerSecond });
@@ -110,10 +117,13 @@ function* attempt(copy: Copy, { script, limitMs, visitors }: Try): Work<ScriptRe
     if (machine.name === 'traffic' && !machine.on) machine.powerOn();
   send(visitors.rate);
   yield* copy.pass(world.nowMs + 1000);
+
   const served = copy.countVisitors('judge');
   yield* copy.pass(world.nowMs + visitMarginMs);
+
   const ended = yield* runScript(copy, script, limitMs);
   yield* copy.pass(world.nowMs + visitMarginMs);
+
   const tried = { ...ended, served: served() };
   send(0);
   return tried;
@@ -131,6 +141,7 @@ export function* runScript(copy: Copy, script: string, limitMs: number): Work<Sc
     onOutput: (_stream, text) => (output = (output + text).slice(-maxOutput)),
   });
   yield* copy.pass(copy.nowMs + limitMs, () => shell.exit !== undefined);
+
   const exitCode = shell.exit?.code;
   if (exitCode === undefined) shell.signal('SIGKILL');
   return { exitCode, output, changes: changesSince(copy.scene.keys, sinceMs) };
@@ -155,6 +166,7 @@ export class Copy extends LiveRun {
     const stored = [...keys.keysUnder('/registry/')].map(
       (key) => keys.at(key, Infinity) as Stored | undefined,
     );
+
     return stored.filter((each): each is Stored => kinds.includes(each?.kind ?? ''));
   }
 
@@ -174,6 +186,7 @@ export class Copy extends LiveRun {
       sum.ok += second.ok;
       sum.lost += second.failed;
     });
+
     return () => ({ ok: sum.ok, lost: sum.lost, wasStopped: sum.longestGapMs > 2000 });
   }
 }

@@ -33,9 +33,11 @@ export function editedObjects(catalog: Catalog, edits: readonly Edit[]) {
   for (const edit of edits) {
     const stored = catalog.find(edit.object)?.object;
     if ('add' in edit || stored === undefined) continue;
+
     const before = changed.get(edit.object) ?? asManifest(stored);
     changed.set(edit.object, withValue(before, edit.field, edit.value));
   }
+
   return { added, changed: [...changed.values()] };
 }
 
@@ -57,6 +59,7 @@ function* watch(
   let left: Problem | undefined;
   for (let [quiet, endMs] = [0, copy.nowMs + watchMs]; quiet < quietLooks && copy.nowMs < endMs;) {
     yield* copy.pass(copy.nowMs + lookEveryMs);
+
     const { problems, health } = diagnoseNow(copy);
     left = problems.find(
       (each) =>
@@ -66,6 +69,7 @@ function* watch(
     );
     quiet = health.state === 'well' ? quiet + 1 : 0;
   }
+
   return left;
 }
 
@@ -73,16 +77,19 @@ function* watch(
 export function* tryRepair(open: OpenWorld, trial: RepairTrial): Work<RepairOutcome> {
   const copy = new Copy(open, trial.run);
   yield* copy.pass(trial.untilMs);
+
   const { catalog } = copy.scene.applicationAt(copy.nowMs);
   const { problems } = diagnoseNow(copy);
   const problem = problems.find(
     ({ rule, object }) => rule === trial.rule && object === trial.object,
   );
   if (problem?.repair === undefined) return { verdict: 'gone' };
+
   const others = problems.filter((each) => each !== problem);
   const edits = problem.repair;
   const { added, changed } = editedObjects(catalog, edits);
   if (added.length > 0) yield* runScript(copy, sendScript('create', added), commandLimitMs);
+
   const stored = [...new Set(edits.map(({ object }) => object))].flatMap((ref) => {
     const entry = catalog.find(ref);
     return entry === undefined ? [] : asManifest(entry.object);
@@ -102,5 +109,6 @@ export function* tryRepair(open: OpenWorld, trial: RepairTrial): Work<RepairOutc
     if (left === undefined)
       return { verdict: 'helps', edits, stored, needsRecreation: command !== 'replace' };
   }
+
   return { verdict: 'fails', left: left.title };
 }

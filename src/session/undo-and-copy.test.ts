@@ -38,6 +38,7 @@ it('undoes from the spare without replaying, to the history that a replay gives,
   driver.command(line('kubectl create ns first'));
   rest();
   driver.command(line('kubectl create ns second'));
+
   const hash = driver.query({ query: 'hash' });
   const run = driver.query({ query: 'run' });
 
@@ -52,10 +53,12 @@ it('undoes from the spare without replaying, to the history that a replay gives,
   rest();
   driver.command(line('kubectl create ns third'));
   rest();
+
   const stepsBefore = worlds.map(({ steps }) => steps);
   driver.control({ control: 'undo' });
   expect(worlds.map(({ steps }) => steps)).toEqual(stepsBefore);
   expect(driver.run).toEqual(run);
+
   const replayed = new LiveRun(openCluster, driver.run ?? newRun('single'));
   replayed.advance(driver.frame.nowMs);
   expect(driver.query({ query: 'hash' })).toBe(replayed.world.hash);
@@ -93,7 +96,9 @@ it('stops a rewind at the oldest moment that is kept, and shows what was true th
     world.run(second * 1000);
     world.machine('laptop').setSkew(second);
   }
+
   driver.control({ control: 'seek', toMs: 61_000 });
+
   const { nowMs, oldestMs } = driver.frame;
   expect(oldestMs).toBeGreaterThan(61_000);
   expect(nowMs).toBe(oldestMs);
@@ -149,6 +154,7 @@ it("a copy has the person's objects and files and the data of volumes, and runs 
       .flatMap(({ kind, text: printed }) => (kind === 'line' ? [] : printed))
       .join('');
   };
+
   const original = new LiveRun(openCluster, { ...newRun('default'), equipped: true });
   original.advance(60_000);
   type(
@@ -170,6 +176,7 @@ it("a copy has the person's objects and files and the data of volumes, and runs 
     original,
     'echo mine > notes.txt; kubectl -n shop exec db-0 -- sh -c "echo orders > /data/table; chmod 600 /data/table"',
   );
+
   const copy = copyOwnCluster(original);
   if (copy === undefined) throw new Error('no copy');
   expect(copy.withoutData).toEqual([]);
@@ -181,6 +188,7 @@ it("a copy has the person's objects and files and the data of volumes, and runs 
   );
   second.advance(momentMs);
   expect(second.terminals.outputs.filter(({ kind }) => kind === 'stderr')).toEqual([]);
+
   const look = [
     'cat notes.txt',
     'kubectl -n shop exec db-0 -- sh -c "cat /data/table; stat -c %a /data/table"',

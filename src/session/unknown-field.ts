@@ -25,6 +25,7 @@ function placesIn(definition: Definition, path: readonly string[] = []): readonl
     const struct = name === 'status' || path.length === maxDepth ? undefined : structOf(shape);
     return struct === undefined ? [] : placesIn(struct, [...path, name]);
   });
+
   return [{ path, definition }, ...inner];
 }
 
@@ -40,6 +41,7 @@ function findHome(name: string, parent: readonly string[], places: readonly Plac
     .flatMap(({ path, definition }) => (definition.fields.has(name) ? [path] : []))
     .filter((path) => !startsWith(parent, [...path, name]))
     .sort((a, b) => a.length - b.length);
+
   return (
     paths.find((path) => path.at(-1) === parent.at(-1)) ??
     paths.find((path) => path.length === parent.length + 1 && startsWith(path, parent)) ??
@@ -52,10 +54,12 @@ export function findUnknownField(manifest: string): UnknownField | undefined {
   const { problems } = checkYaml(manifest);
   const problem = problems.find(({ key }) => key.startsWith('yaml.unknown-field'));
   if (problem === undefined || problems.some(({ params }) => 'problem' in params)) return undefined;
+
   const document = [...parseYamlNodes(manifest)].findLast(({ start }) => start.line < problem.line);
   const object = document && (toValue(document) as { apiVersion: string; kind: string });
   const root = object && findKindDefinition(object.apiVersion, object.kind);
   if (root === undefined) return undefined;
+
   const { field, near } = problem.params;
   const parent = String(field)
     .replaceAll(/\[\d+]/g, '')

@@ -18,6 +18,7 @@ const isValid = (lines: readonly string[]): boolean =>
 export function findWrongIndent(text: string): WrongIndent | undefined {
   const lines = text.split('\n');
   if (lines.length > maxLines || isValid(lines)) return undefined;
+
   const repairs = lines.flatMap((line, at) => {
     const indents = shifts.map((shift) => indentOf(line) + shift).filter((each) => each >= 0);
     const moved = line.trim() === '' ? [] : indents.map((each) => ' '.repeat(each) + line.trim());
@@ -27,6 +28,7 @@ export function findWrongIndent(text: string): WrongIndent | undefined {
   // If either of two lines could be at fault, picking one would be a guess.
   const [repair] = repairs;
   if (repair === undefined || repairs.length > 1) return undefined;
+
   const { at, right } = repair;
   const column = indentOf(right);
   const aboveAt = lines
@@ -35,6 +37,7 @@ export function findWrongIndent(text: string): WrongIndent | undefined {
   const above = lines[aboveAt];
   const isSibling =
     above !== undefined && !right.trim().startsWith('-') && keyColumnOf(above) === column;
+
   return {
     line: at + 1,
     key: keyOf(right),

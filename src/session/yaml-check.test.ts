@@ -21,6 +21,7 @@ describe("the editor's check of a text", () => {
     expect(checkYaml('kind: Pod\nmetadata:\n\tname: x\n').problems).toMatchObject([
       { line: 3, key: 'yaml.tab' },
     ]);
+
     const { problems } = checkYaml(
       `{${pod}, spec: {containers: [{name: a, imagePullPolicy: always}]}}`,
     );

@@ -31,6 +31,7 @@ class Checker {
   /** Whether this check could find new problems. */
   private isNew(node: YamlNode, against: Definition | 'document'): boolean {
     if (this.problems.length >= maxProblems) return false;
+
     const before = this.checked.get(node);
     if (before === undefined) this.checked.set(node, new Set([against]));
     else if (before.has(against)) return false;
@@ -46,6 +47,7 @@ class Checker {
     severity: 'error' | 'warning' = 'error',
   ): void {
     if (this.problems.length >= maxProblems) return;
+
     const { start } = node;
     const oneLine = node.kind === 'scalar' && node.end.line === start.line;
     this.problems.push({
@@ -70,6 +72,7 @@ class Checker {
         'an object is expected: apiVersion, kind, metadata',
         {},
       );
+
     const apiVersion = textOf(child(node, 'apiVersion'));
     const kind = textOf(child(node, 'kind'));
     if (apiVersion === undefined)
@@ -82,6 +85,7 @@ class Checker {
       if (items?.kind === 'sequence') for (const item of items.items) this.document(item);
       return;
     }
+
     const definition = findKindDefinition(apiVersion, kind);
     if (definition === undefined) {
       this.add(
@@ -91,9 +95,12 @@ class Checker {
         { kind, apiVersion },
         'warning',
       );
+
       return;
     }
+
     this.struct(node, definition, '');
+
     const metadata = child(node, 'metadata');
     const name =
       metadata === undefined
@@ -111,11 +118,14 @@ class Checker {
     path: string,
   ): void {
     if (!this.isNew(node, definition)) return;
+
     const seen = new Set<string>();
     for (const { key, value } of node.entries) {
       if (this.problems.length >= maxProblems) return;
+
       const name = key.kind === 'scalar' ? key.text : '';
       if (name === '<<') continue;
+
       const field = definition.fields.get(name);
       const here = path === '' ? name : `${path}.${name}`;
       if (seen.has(name))
@@ -134,10 +144,12 @@ class Checker {
         this.choice(value, enumOf(definition, field), here);
       }
     }
+
     // An empty struct is accepted. Required fields are checked only once it has an entry.
     for (const field of definition.fields.values()) {
       if (!field.required || seen.has(field.name) || node.entries.length === 0) continue;
       if (path === '' && field.name === 'metadata') continue;
+
       const here = path === '' ? field.name : `${path}.${field.name}`;
       if (path.startsWith('status')) continue;
       this.add(node, 'yaml.missing-field', `${here} is missing`, { field: here });
@@ -157,6 +169,7 @@ class Checker {
       allowed.includes(value)
     )
       return;
+
     const params = { field, allowed: allowed.filter((each) => each !== '').join(', ') };
     this.add(
       node,
@@ -198,6 +211,7 @@ class Checker {
     path: string,
   ): void {
     if (kind === 'any' || kind === 'raw-extension' || kind === 'fields') return;
+
     const value = node.kind === 'scalar' ? toValue(node) : undefined;
     const type = typeof value;
     const isNumber = type === 'number';
@@ -267,11 +281,13 @@ function closestField(name: string, fields: Iterable<string>): string | undefine
       best = field;
     }
   }
+
   return best;
 }
 
 function distance(a: string, b: string, limit: number): number {
   if (Math.abs(a.length - b.length) >= limit) return limit;
+
   let row = Array.from({ length: b.length + 1 }, (_, at) => at);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
@@ -285,6 +301,7 @@ function distance(a: string, b: string, limit: number): number {
       );
     row = next;
   }
+
   return row[b.length] as number;
 }
 
@@ -298,6 +315,7 @@ export function checkYaml(text: string): { readonly problems: readonly YamlProbl
     for (const node of parseYamlNodes(text)) checker.document(node);
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
+
     const { line, column } = error.mark;
     checker.problems.push({
       line: line + 1,
@@ -310,6 +328,7 @@ export function checkYaml(text: string): { readonly problems: readonly YamlProbl
       params: { problem: error.problem },
     });
   }
+
   return { problems: checker.problems };
 }
 

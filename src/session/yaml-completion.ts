@@ -21,6 +21,7 @@ interface Line {
 function readLine(text: string): Line | undefined {
   const match = /^(\s*)((?:-\s+)*)([^\s:#][^:]*)?(:.*)?$/.exec(text.replace(/\s+$/, ''));
   if (match === null || text.trim() === '' || text.trim().startsWith('#')) return undefined;
+
   const indent = (match[1] as string).length;
   const dashes = match[2] as string;
   return {
@@ -67,6 +68,7 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
           { label: 'spec', insert: 'spec:\n  ' },
         ];
   if (home === undefined) return [];
+
   const used = siblings(lines, at, keyColumn);
   return [...home.fields.values()]
     .filter(
@@ -99,11 +101,13 @@ function pathTo(
       limit = line.indent + 0.5;
       continue;
     }
+
     if (line.keyColumn < limit && line.key !== '') {
       path.unshift(line.key);
       limit = line.isItem ? line.indent + 0.5 : line.keyColumn;
     }
   }
+
   return path;
 }
 
@@ -119,6 +123,7 @@ function siblings(lines: readonly string[], at: number, keyColumn: number): Read
       if (step === -1 && line.isItem && line.indent < keyColumn) break;
     }
   }
+
   return used;
 }
 
@@ -131,6 +136,7 @@ function walk(root: Definition, path: readonly string[]): Definition | undefined
     if (shape?.kind !== 'struct') return undefined;
     definition = findDefinition(shape.definition);
   }
+
   return definition;
 }
 
@@ -146,6 +152,7 @@ function offerValues(
       label: version,
       insert: version,
     }));
+
   const field = home?.fields.get(name);
   const values = home === undefined || field === undefined ? undefined : enumOf(home, field);
   if (values !== undefined) return values.map((value) => ({ label: value, insert: value }));

@@ -63,10 +63,12 @@ function onlyFileIn(text = ''): string | undefined {
 export function isManifest(text: string): boolean {
   if (text.startsWith('{'))
     return ['apiVersion', 'kind', 'metadata'].every((key) => text.includes(`"${key}"`));
+
   const isWorkload = /^kind: *(Pod|Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job) *$/m.test(
     text,
   );
   if (isWorkload && !text.includes('containers')) return false;
+
   const keys = [/^apiVersion:/m, /^kind:/m, /^(metadata|items):/m, /\b(name|generateName)"?:/];
   return keys.every((key) => key.test(text));
 }
@@ -81,9 +83,11 @@ function isIllustration(text: string): boolean {
 export function parseBlock(source: BlockSource): Block | undefined {
   const language = source.language?.toLowerCase() ?? '';
   if (source.isSkipped === true || outputLanguage.test(language)) return undefined;
+
   const text = normalize(source.text);
   const isWindows = windowsLanguage.test(language);
   if (isWindows && !text.split('\n').every((line) => portableLine.test(line))) return undefined;
+
   const comment = /^(?:#!.*\n)?(?:---\n)?(?:#|\/\/) *(?:[\w ]+: *)?(\S+) *\n/.exec(text)?.[1];
   const title = onlyFileIn(source.caption) ?? onlyFileIn(comment);
   if (title?.endsWith('.sh') === true) return { kind: 'file', name: title, text };
@@ -93,17 +97,20 @@ export function parseBlock(source: BlockSource): Block | undefined {
   if (!startsAsYaml && (isShell || looseLanguage.test(language))) {
     const script = text.startsWith('#!') ? onlyFileIn(source.intro) : undefined;
     if (script !== undefined) return { kind: 'file', name: script, text };
+
     const commands = findCommands(text, isShell);
     // Printed variables look like assignments.
     const isPrinted =
       !isShell && commands.every((command) => /^\w+=(?!"?(\$\(|`)[a-z])\S*$/.test(command));
     if (commands.length > 0 && !isPrinted) return { kind: 'shell', commands };
   }
+
   if (isIllustration(text)) return undefined;
   if (title !== undefined) return { kind: 'file', name: title, text };
 
   const intro = source.intro?.slice(-500) ?? '';
   if (announcesOutput.test(intro)) return undefined;
+
   const name = onlyFileIn(intro);
   // Save only whole files. A fragment's intro also names a file, but saving the fragment would
   // overwrite it.
@@ -135,13 +142,16 @@ export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined
     if (block?.kind === 'file') earlier += ` ${block.name}`;
     if (block?.kind === 'shell') earlier += ` ${block.commands.join(' ')}`;
     if (block?.kind === 'file') return { ...block, name: localName(block.name, commands) };
+
     const next = blocks[at + 1];
     const script = normalize(sources[at]?.text ?? '');
     if (block !== undefined && script.startsWith('#!') && next?.kind === 'shell') {
       const name = /chmod \S+ (?:\.\/)?([\w./-]+)/.exec(next.commands[0] ?? '')?.[1];
       if (name !== undefined) return { kind: 'file', name, text: script };
     }
+
     if (block?.kind !== 'manifest' || next?.kind !== 'shell') return block;
+
     const paths = manifestArguments(next.commands[0] ?? '');
     const name = onlyFileIn(paths.map((path) => path.replace(/^https?:.*\//, '')).join(' '));
     return name === undefined || earlier.includes(name) ? block : { ...block, kind: 'file', name };

@@ -15,6 +15,7 @@ export function claimsOf(command: string): string[] {
   if (verb === 'port-forward')
     return (line.match(/(?<= )\d+(?=[: ]|$)/g) ?? []).map((port) => `port ${port}`);
   if (verb !== 'run' || !line.includes(' --rm')) return [];
+
   const withoutValues = line.replace(/ (--(image|restart|labels|namespace|env)|-[nl]) +\S+/g, '');
   const name = / run +(?:-\S+ +)*([a-z\d]\S*)/.exec(withoutValues)?.[1];
   return name === undefined ? [] : [`pod ${name}`];

@@ -27,6 +27,7 @@ function startsWithKnownProgram(line: string): boolean {
 
 function looksLikeCommand(line: string): boolean {
   if (startsWithKnownProgram(line) || /^\s*[A-Za-z_]\w*=/.test(line)) return true;
+
   const isTableRow = /^\S+( {2,}|\t)/.test(line);
   const isResult = /^[\w.]+(\/\S+| "\S+") ([a-z]+ed|successfully)\b/.test(line);
   return (
@@ -61,6 +62,7 @@ function scan(code: string): { isOpen: boolean; delimiters: string[] } {
     if (token === ')' && parentheses > 0) parentheses--;
     previous = token;
   }
+
   const isOpen = compounds > 0 || parentheses > 0 || ['\\', '|', '&&'].includes(previous);
   return { isOpen, delimiters };
 }
@@ -76,6 +78,7 @@ function takeCommand(first: string, rest: string[], hasPrompt: boolean): string 
     lines.push(line.trimEnd());
     code.push(line.trimEnd());
     if (line.trimEnd().endsWith('\\')) continue;
+
     const { isOpen, delimiters } = scan(code.join('\n'));
     while (heredocs < delimiters.length && rest.length > 0) {
       const body = nextLine() ?? '';
@@ -83,8 +86,10 @@ function takeCommand(first: string, rest: string[], hasPrompt: boolean): string 
       lines.push(isEnd ? body.trim() : body);
       if (isEnd) heredocs++;
     }
+
     if (!isOpen) break;
   }
+
   return lines.join('\n');
 }
 
@@ -109,6 +114,7 @@ function afterPrompt(line: string, prompt: RegExp): string | undefined {
   // curl's progress table starts with `% Total`.
   if (command === line || isBlankOrComment(command) || /^Total /.test(command)) return undefined;
   if (prompt === shellPrompt) return command;
+
   const isProse = /^(if|for|while|until|make|go) /.test(command);
   return startsWithKnownProgram(command) && !isProse ? command : undefined;
 }
@@ -126,7 +132,9 @@ export function findCommands(text: string, isShell: boolean): string[] {
       commands.push(takeCommand(prompted, rest, true));
       isInOutput = true;
     }
+
     if (prompt !== undefined || prompted !== undefined || isBlankOrComment(line)) continue;
+
     const isKnown: boolean =
       (!isInOutput || /^(\S+ \S|exit$)/.test(line)) && startsWithKnownProgram(line);
     const isPlausible = isShell ? looksLikeCommand(line) : /^\w+=["'$`]/.test(line);
@@ -134,6 +142,7 @@ export function findCommands(text: string, isShell: boolean): string[] {
     if (!isInOutput) commands.push(takeCommand(line.trim(), rest, false));
     else if (commands.length === 0) break;
   }
+
   // Drop JSON. A leading brace starts JSON far more often than a group of commands.
   return commands.filter((command) => !/^\{\s*["{.]/.test(command));
 }

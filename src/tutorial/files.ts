@@ -12,6 +12,7 @@ export function inputPaths(command: string): string[] {
   const written = [...line.matchAll(/(?:> *|tee | -[oO] )(?:\.\/)?([\w./-]+)/g)].map(
     ([, path]) => path,
   );
+
   return [...new Set([...manifestArguments(command), ...others])].filter(
     (path) => !/[:$*]/.test(path) && !written.includes(path),
   );
@@ -27,6 +28,7 @@ export function homeName(path: string, directory: string): string | undefined {
     if (part === '..') parts.pop();
     else if (part !== '' && part !== '.') parts.push(part);
   }
+
   const name = parts.slice(1).join('/');
   return `/${parts[0]}` === home && (name === '' || isHomeName(name)) ? name : undefined;
 }

@@ -52,14 +52,18 @@ function generatedKinds(name: string, line: string): readonly string[] {
 /** Generated names that don't exist here, although objects with the same prefix do. */
 export function findForeignNames(line: string, objects: readonly ApiObject[]): Placeholder[] {
   if (!/\b(kubectl|k) (?!run |create )/.test(line)) return [];
+
   // The pod created by `kubectl debug node/NAME` also has the node in its name.
   const stem = (name: string) =>
     name.replace(generatedSuffix, '').replace(/(?<=^node-debugger)-.*/, '');
+
   return [...new Set(line.match(/[a-z][a-z\d-]+/g))].flatMap((text) => {
     if (stem(text) === text || namesOf(objects).includes(text)) return [];
+
     const choices = generatedKinds(text, line)
       .flatMap((kind) => namesOf(ofKind(objects, kind)))
       .filter((name) => stem(name) !== name && stem(name) === stem(text));
+
     return choices.length === 0 ? [] : { text, choices };
   });
 }
@@ -73,6 +77,7 @@ const offer = (text: string, choices: readonly string[], at: number): Placeholde
 export function findForeignNodes(line: string, objects: readonly ApiObject[]): Placeholder[] {
   const nodes = namesOf(ofKind(objects, 'Node'));
   if (!/^(kubectl|k) /.test(line) || nodes.length === 0) return [];
+
   const operands = nodeOperands.exec(line)?.[1]?.trim().split(/ +/) ?? [];
   return operands.filter((text) => !nodes.includes(text)).map((text, at) => offer(text, nodes, at));
 }
@@ -87,9 +92,11 @@ export function findForeignAddresses(
   all: readonly ApiObject[],
 ): Placeholder[] {
   if (!/\b(curl|wget|nc|ping|telnet|nslookup|dig) /.test(line)) return [];
+
   const offered = addressesOf(reachable);
   const known = addressesOf(all);
   const [node = ''] = known.Node;
+
   function choicesFor(host: string, port: string | undefined): readonly string[] {
     const isLocal = host === 'localhost' || host === '127.0.0.1';
     if (!isLocal && !exampleAddress.test(host)) return [];
@@ -102,12 +109,15 @@ export function findForeignAddresses(
     if (isLocal) return [];
     if (new RegExp(`(nslookup +\\S+ +|@)${host}`).test(line))
       return addressesOf(all.filter(({ metadata }) => metadata.name === 'kube-dns')).Service;
+
     const { Pod: pods, Service: services, external } = offered;
     const hosts = /^(10\.244|172\.17)\./.test(host)
       ? [...pods, ...services]
       : [...external, ...services, ...pods];
+
     return hosts.map((each) => (port === undefined ? each : `${each}:${port}`));
   }
+
   const addresses = line.match(/(?<=[\s@]|\/\/)(localhost|\d+(\.\d+){3})(:\d+)?(?![\w.:])/g);
   return [...new Set(addresses)]
     .map((text) => ({ text, choices: choicesFor(text.replace(/:.*/, ''), text.split(':')[1]) }))

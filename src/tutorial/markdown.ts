@@ -40,6 +40,7 @@ function readBlock(node: Code, above: readonly Nodes[]): MarkdownBlock {
 /** All code blocks in document order, including those in lists and quotes. */
 export function findMarkdownBlocks(tree: Nodes): MarkdownBlock[] {
   if (!('children' in tree)) return [];
+
   const children: readonly Nodes[] = tree.children;
   return children.flatMap((child, at) =>
     child.type === 'code'

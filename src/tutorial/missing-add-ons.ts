@@ -54,6 +54,7 @@ export function findMissingAddOns(objects: readonly ApiObject[], output: string)
       isMissing: has('Ingress') && !has('IngressClass'),
     },
   ];
+
   return needs
     .filter(({ isMissing }) => isMissing)
     .map(

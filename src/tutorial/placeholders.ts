@@ -70,6 +70,7 @@ function suggest(text: string, command: string, objects: readonly ApiObject[]): 
       ? addresses[kind]
       : addresses.external;
   }
+
   const previous =
     before
       .trim()
@@ -109,6 +110,7 @@ function objectsInReach(command: string, objects: readonly ApiObject[]): ApiObje
  */
 function findUnsetNames(command: string, variables: readonly string[]): string[] {
   if (!/^(kubectl|k|curl|wget) /.test(command)) return [];
+
   const line = commandLine(command).replace(/'[^']*'|\\\$|[|;&][^]*/g, '');
   return (line.match(/\$\{[A-Z_]+_(NAME|IP)\}|\$[A-Z_]+_(NAME|IP)\b/g) ?? []).filter(
     (text) => !variables.includes(text.replace(/\W/g, '')),

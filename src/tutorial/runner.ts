@@ -51,6 +51,7 @@ const maxSettleMs = 90_000;
 function isChanging({ metadata, spec, status }: Pod): boolean {
   if (metadata.deletionTimestamp !== undefined) return true;
   if (spec?.nodeName === undefined || /Succeeded|Failed/.test(status?.phase ?? '')) return false;
+
   const containers = [
     ...(status?.initContainerStatuses ?? []),
     ...(status?.containerStatuses ?? []),
@@ -99,6 +100,7 @@ export class Runner {
       .map(({ container, step }) => `"${step}" in container ${container}`)
       .map((what) => `${notSimulated(what, 'It was assumed to succeed.')}\n`)
       .concat(findMissingAddOns(objects, run.state.output));
+
     for (const note of notes) {
       if (!this.reportedGaps.has(note)) run.print(note);
       this.reportedGaps.add(note);
@@ -110,11 +112,13 @@ export class Runner {
     for (const [at, original] of texts.entries()) {
       // Wait for new pods to start, as they did while the author typed the commands one by one.
       if (at > 0 && needsRunningPod.test(commandLine(original))) await this.settle(run);
+
       const text = run.isStopped ? undefined : await this.fillIn(original, reader);
       if (text === undefined || run.isStopped) {
         run.isStopped = true;
         break;
       }
+
       if (block.kind === 'file') await this.save(block.name, text, run, reader);
       else if (block.kind === 'manifest')
         await this.execute('kubectl apply -f -', run, reader, text);
@@ -135,6 +139,7 @@ export class Runner {
     // rollout.
     for (let quiet = 0; quiet < 2 && this.cluster.nowMs() < untilMs && run?.isStopped !== true;) {
       await this.wait(400);
+
       const pods = (await this.cluster.query({ query: 'objects', kinds: ['Pod'] })) ?? [];
       quiet = (pods as readonly Pod[]).some(isChanging) ? 0 : quiet + 1;
     }
@@ -161,6 +166,7 @@ export class Runner {
       objects ?? [],
       isInner ? undefined : (variables ?? []),
     ).filter((each) => this.holderOf(each.text.replace(/.*:/, 'port ')) === undefined);
+
     return placeholders.length === 0 ? text : reader.fillIn(text, placeholders);
   }
 
@@ -174,9 +180,11 @@ export class Runner {
     for (const path of inputPaths(command)) {
       const name = homeName(path, this.current.directory);
       if (name === undefined) continue;
+
       const present = (await this.cluster.query({ query: 'files' })) ?? {};
       const names = new Set(Object.keys(present).map((each) => homeName(each, '~')));
       if (names.has(name)) continue;
+
       const isManifest = /\.(ya?ml|json)$/.test(name) && manifestArguments(command).includes(path);
       const found = await reader.findFiles(name, isManifest);
       const files = found.filter((file) => !names.has(file.name));
@@ -193,12 +201,14 @@ export class Runner {
     const holder = this.holderOf(claim);
     if (holder === undefined) return;
     run.print(`Terrarium: ending the earlier command that uses ${claim}.\n`);
+
     const { place, innerPrompt } = holder;
     await this.cluster.send(
       innerPrompt === undefined
         ? { do: 'interrupt', ...place }
         : { do: 'input', ...place, text: 'exit\n' },
     );
+
     const untilMs = this.cluster.nowMs() + maxSettleMs;
     while (holder.isBusy && !run.isStopped && this.cluster.nowMs() < untilMs)
       await this.cluster.tick();
@@ -212,17 +222,21 @@ export class Runner {
   ): Promise<void> {
     const isInner = this.isAtInnerPrompt && stdin === undefined && !laptopOnly.test(line);
     if (!isInner) await this.supplyFiles(line, reader);
+
     const claims = claimsOf(line);
     for (const claim of claims) await this.release(claim, run);
     if (run.isStopped) return;
+
     const copyOf = this.current.isBusy && !isInner ? this.current.number : undefined;
     if (copyOf !== undefined) this.current = this.terminal(Math.max(...this.terminals.keys()) + 1);
+
     const terminal = this.current;
     // Print the inner prompt, to show the reader that this command doesn't run on the laptop.
     if (isInner) run.print(`${run.events.length === 0 ? terminal.innerPrompt : ''}${line}\n`);
     else this.claims.set(terminal, claims);
     terminal.markBusy();
     run.attach(terminal);
+
     const command: Command = isInner
       ? { do: 'input', ...terminal.place, text: `${line}\n` }
       : { do: 'run', ...terminal.place, line, mayFetch: true, ...definedFields({ stdin, copyOf }) };
@@ -241,6 +255,7 @@ export class Runner {
       const url = terminal.wantedUrl;
       if (url !== undefined) {
         terminal.wantedUrl = undefined;
+
         const text = await reader.download(url, place);
         if (run.terminals.has(terminal))
           await cluster.send({ do: 'download', ...place, url, ...definedFields({ text }) });
@@ -257,6 +272,7 @@ export class Runner {
       } else if (terminal.isEditing && !run.state.isInteractive) {
         run.setInteractive(true);
       }
+
       await cluster.tick();
     }
   }

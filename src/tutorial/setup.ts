@@ -14,6 +14,7 @@ export interface Setup {
 function addOnBlocks(name: string): Block[] {
   if (!Object.hasOwn(addOns, name))
     throw new Error(`add-ons: "${name}" isn't one of ${Object.keys(addOns).join(', ')}.`);
+
   const { kinds, manifest } = addOns[name as AddOn];
   return [kinds, manifest].flatMap((text) =>
     text === undefined ? [] : { kind: 'manifest', text },

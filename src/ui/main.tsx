@@ -36,6 +36,7 @@ const startTextsOf = (page: Page): Promise<void> =>
 
 const container = document.getElementById('root');
 if (container === null) throw new Error('index.html has no #root');
+
 const root = createRoot(container);
 
 function mount(content: ReactNode): void {
@@ -71,16 +72,19 @@ async function showSimulation(): Promise<void> {
   const page = new Page({ ...browser, openPort: workerPort });
   const texts = startTextsOf(page);
   setTimeout(preloadTerminal, preloadAfterMs);
+
   // An embed starts itself when it comes into view.
   const startsNow = page.address.embed === undefined;
   const starting = Promise.allSettled([startsNow && startPage(page, texts), texts]);
   if (hasWorkToRestore(page)) await renderWhileRestoring(page, starting, texts);
+
   const [started] = await starting;
   if (started.status === 'rejected') {
     if (isLoadError(started.reason)) throw started.reason;
     // After any other failure the user can still start another cluster.
     page.errors.report(started.reason);
   }
+
   render(page, <App />);
 }
 

@@ -20,6 +20,7 @@ export function withTag(
   const etag = `"${hash}"`;
   const own = { etag, vary: 'Accept', 'cache-control': 'public' };
   if (headers['if-none-match'] === etag) return { status: 304, headers: own };
+
   const response = make();
   return { ...response, headers: { ...response.headers, ...own } };
 }
@@ -45,6 +46,7 @@ export function serveContent(
           .some((each) => each.trim() === '*' || each.trim().replace(/^W\//, '') === etag);
   if (!same)
     return { ...response, headers: { ...response.headers, etag, 'last-modified': lastModified } };
+
   const { 'content-type': _, ...headers } = response.headers;
   return { status: 304, headers: { ...headers, etag } };
 }

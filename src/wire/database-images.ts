@@ -89,6 +89,7 @@ export function findDatabaseImage(image: string): DatabaseImage | undefined {
     .split(':');
   const database = databaseImages.get(name);
   if (database !== postgres) return database;
+
   // Since 18, each major version has its own directory, and the volume is one level up.
   const major = Number(/^\d+/.exec(tag)?.[0] ?? newestPostgres);
   if (major < 18) return postgres;

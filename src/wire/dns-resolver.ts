@@ -56,6 +56,7 @@ export function parseResolvConf(text: string): ResolverConfig {
       if (name === 'attempts' && number > 0) attempts = number;
     }
   }
+
   return { servers, searches, ndots, timeoutMs, attempts };
 }
 
@@ -72,6 +73,7 @@ const parseHosts = memoize((text: string): ReadonlyMap<string, readonly string[]
     for (const name of new Set(names.map((each) => each.toLowerCase())))
       addresses.set(name, [...(addresses.get(name) ?? []), address]);
   }
+
   return addresses;
 });
 
@@ -81,6 +83,7 @@ const isIpv4 = (address: string): boolean => !address.includes(':');
 /** The fully qualified names to query, in order. */
 export function computeCandidates(name: string, config: ResolverConfig): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
+
   const dots = name.split('.').length - 1;
   const searched = config.searches.map((domain) => `${name}.${domain}`);
   return dots >= config.ndots ? [name, ...searched] : [...searched, name];
@@ -121,6 +124,7 @@ export function* resolveFully(
     if (local.length > 0) return { fullName: name, values: local };
     if (name === 'localhost') return { fullName: name, values: ['127.0.0.1'] };
   }
+
   return yield* lookUp(host, name, type);
 }
 
@@ -156,13 +160,16 @@ function* search(host: Host, config: ResolverConfig, name: string, type: DnsQuer
   // On a machine without name servers, the hosts file lists every external host, so any other name
   // doesn't exist.
   if (config.servers.length === 0) throw new DnsError(`lookup ${name}: no such host`, true, false);
+
   let lastServer = '';
   for (const candidate of computeCandidates(name, config)) {
     const { server, records } = yield* askServers(host, config, name, { name: candidate, type });
     lastServer = server;
+
     const values = records.filter((record) => record.type === type).map((record) => record.value);
     if (values.length > 0) return { fullName: candidate, values };
   }
+
   throw new DnsError(`lookup ${name} on ${lastServer}:53: no such host`, true, false);
 }
 
@@ -201,6 +208,7 @@ function* askServers(
       else return { server, records: got.answer.records };
     }
   }
+
   // A machine without a name server can only resolve the names in its hosts file.
   throw new DnsError(
     `lookup ${name} on ${last.server}:53: ${last.failure}`,
@@ -224,6 +232,7 @@ function* ask(
       family: 'dns',
       timeoutMs,
     });
+
     try {
       connection.send(query, `${query.type} ${query.name}`, 'dns');
       for (;;) {
@@ -231,6 +240,7 @@ function* ask(
         const answer = (leftMs > 0 ? yield* connection.receive(leftMs) : undefined) as
           | DnsAnswer
           | undefined;
+
         if (answer === undefined) {
           if (!connection.open && connection.error !== undefined)
             return {
@@ -242,6 +252,7 @@ function* ask(
             timedOut: true,
           };
         }
+
         if (answer.id === query.id) return { answer, timedOut: false };
       }
     } finally {
@@ -250,6 +261,7 @@ function* ask(
   } catch (error) {
     const code = (error as { code?: string }).code;
     if (code === undefined) throw error;
+
     // UDP has no connect step, so Go reports the failure as a read from a local port.
     const own = `${server.startsWith('127.') ? '127.0.0.1' : host.network.address}:${32_768 + host.random.below(28_000)}`;
     if (code === 'ECONNREFUSED')

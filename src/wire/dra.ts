@@ -67,6 +67,7 @@ export function* callPlugin<M extends keyof DraPlugin>(
   const connection = yield* host.network.dial(`unix:${socket}`, { family: 'runtime' });
   try {
     connection.send({ method, request }, method);
+
     const reply = (yield* connection.receive(timeoutMs)) as
       | { readonly result: Result<M>; readonly error?: string }
       | undefined;
@@ -93,6 +94,7 @@ function* answer(peer: Connection, plugin: Partial<DraPlugin>): Task<void> {
   const call = (yield* peer.receive()) as
     | { readonly method: keyof DraPlugin; readonly request: never }
     | undefined;
+
   try {
     const task =
       call !== undefined && Object.hasOwn(plugin, call.method)
@@ -103,5 +105,6 @@ function* answer(peer: Connection, plugin: Partial<DraPlugin>): Task<void> {
     if (!(error instanceof DeviceError)) throw error;
     peer.send({ error: error.message });
   }
+
   peer.close();
 }

@@ -61,6 +61,7 @@ const noFiles: EditorReply = { message: notSimulated('other files in this editor
 export function* editText(host: Host, request: EditRequest, files?: EditorFiles): Task<string> {
   const steps = host.tasks.mailbox<EditorStep>();
   host.trace.expose(view, () => steps);
+
   const open = (again?: Partial<EditorEvent>) =>
     host.trace.emit<EditorEvent>({ type: 'editor.opened', editor: host.pid, ...request, ...again });
   const cause = open();
@@ -75,14 +76,17 @@ export function* editText(host: Host, request: EditRequest, files?: EditorFiles)
         host.trace.emit<EditorReplyEvent>({ type: 'editor.replied', editor: host.pid, ...reply });
         continue;
       }
+
       if (text !== undefined) {
         const problem = files?.write(text);
         if (problem !== undefined) {
           open({ text, problem });
           continue;
         }
+
         written = text;
       }
+
       if (staysOpen === undefined) return written;
     }
   } finally {
@@ -104,5 +108,6 @@ export function findEditor(
     .find(({ pid }) => pid === editor);
   const steps =
     process && (world.view(machine, process.name, view) as Mailbox<EditorStep> | undefined);
+
   return steps?.closed === false ? steps : undefined;
 }

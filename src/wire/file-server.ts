@@ -25,12 +25,14 @@ export function answerFile(
     };
   if (whole !== '/' && !disk.exists(whole))
     return { status: 404, headers: plain, body: '404 page not found\n' };
+
   const below = disk.list(whole).map((each) => each.slice(whole === '/' ? 1 : whole.length + 1));
   const names = [
     ...new Set(
       below.map((each) => (each.includes('/') ? `${each.slice(0, each.indexOf('/'))}/` : each)),
     ),
   ];
+
   return {
     status: 200,
     headers: { 'content-type': 'text/html; charset=utf-8' },

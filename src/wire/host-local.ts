@@ -23,6 +23,7 @@ export interface AddressStore {
 export function decideAddress(store: AddressStore, subnet: string): string | undefined {
   const range = usableRange(subnet);
   if (range === undefined) return undefined;
+
   const count = range.last - range.first + 1;
   const begin = store.last >= range.first && store.last < range.last ? store.last + 1 : range.first;
   for (let step = 0; step < count; step++) {
@@ -30,5 +31,6 @@ export function decideAddress(store: AddressStore, subnet: string): string | und
     const address = formatIpv4(number);
     if (store.taken[address] === undefined) return address;
   }
+
   return undefined;
 }

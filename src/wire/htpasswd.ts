@@ -29,6 +29,7 @@ export function hashApr1(passwordText: string, saltText: string): string {
     for (let letter = 0; letter <= group.length; letter++)
       text += saltAlphabet.charAt((value >> (6 * letter)) & 63);
   }
+
   return `$apr1$${saltText}$${text}`;
 }
 

@@ -139,11 +139,13 @@ export class HttpClient {
       // A caller that is canceled while waiting abandons the request.
       if (exchange.response === undefined && !exchange.ended) this.abandon(link, id, exchange);
     }
+
     const response = exchange.response as HttpResponse;
     if (!exchange.responseOpen) {
       link.exchanges.delete(id);
       return response;
     }
+
     // The caller expects a complete body, so buffer the stream.
     const parts: unknown[] = [];
     for (;;) {
@@ -151,6 +153,7 @@ export class HttpClient {
       if (part === undefined) break;
       parts.push(part);
     }
+
     link.exchanges.delete(id);
     if (exchange.failure !== undefined) throw exchange.failure;
     return {
@@ -172,16 +175,19 @@ export class HttpClient {
     } finally {
       if (exchange.response === undefined && !exchange.ended) this.abandon(link, id, exchange);
     }
+
     if (!exchange.responseOpen) {
       exchange.ended = true;
       exchange.inbox?.close();
       link.exchanges.delete(id);
     }
+
     return new ClientStream(link, id, exchange, options.family);
   }
 
   close(): void {
     this.closed = true;
+
     const link = this.link;
     this.link = undefined;
     link?.connection.close();
@@ -195,9 +201,11 @@ export class HttpClient {
   private start(link: Link, request: RequestCall, options: CallOptions, open: boolean): Exchange {
     const id = link.next;
     link.next += 2;
+
     const exchange = new Exchange();
     if (open) exchange.inbox = this.host.tasks.mailbox<unknown>();
     link.exchanges.set(id, exchange);
+
     const full = isWhole(request)
       ? request
       : {
@@ -212,6 +220,7 @@ export class HttpClient {
       options.note ?? `${request.method} ${request.path}`,
       options.family,
     );
+
     return exchange;
   }
 
@@ -235,6 +244,7 @@ export class HttpClient {
         }
       }
     }
+
     if (exchange.response === undefined) {
       link.exchanges.delete(id);
       throw exchange.failure ?? new NetworkError('ECONNRESET', 'EOF');
@@ -255,8 +265,10 @@ export class HttpClient {
   private *connect(options: CallOptions): Task<Link> {
     for (;;) {
       if (this.closed) throw new NetworkError('ECONNRESET', 'http: client is closed');
+
       const link = this.usableLink();
       if (link !== undefined) return link;
+
       const waiters = this.dialWaiters;
       if (waiters === undefined) break;
       yield {
@@ -264,6 +276,7 @@ export class HttpClient {
         disarm: (waiter) => void waiters.delete(waiter),
       };
     }
+
     const waiters = new Set<Waiter>();
     this.dialWaiters = waiters;
     try {
@@ -288,6 +301,7 @@ export class HttpClient {
         address = `${found}${target.slice(colon)}`;
       }
     }
+
     const dialTimeoutMs =
       this.options.dialTimeoutMs ?? Math.min(options.timeoutMs ?? 30_000, 30_000);
     const family = this.options.family;
@@ -295,6 +309,7 @@ export class HttpClient {
       timeoutMs: dialTimeoutMs,
       ...definedFields({ family, keepAlive: this.options.keepAlive }),
     });
+
     if (this.options.tls !== undefined) {
       let done = false;
       try {
@@ -304,6 +319,7 @@ export class HttpClient {
         if (!done) connection.close();
       }
     }
+
     const link: Link = {
       connection,
       exchanges: new IdMap(),
@@ -330,11 +346,13 @@ export class HttpClient {
         connection.close();
         return;
       }
+
       if (frame.kind === 'goaway') {
         link.draining = true;
         if (this.link === link) this.link = undefined;
         continue;
       }
+
       const exchange = exchanges.get(frame.stream);
       if (exchange === undefined) continue;
       switch (frame.kind) {
@@ -369,6 +387,7 @@ export class HttpClient {
           break;
       }
     }
+
     if (link.exchanges.size > 0)
       this.fail(
         link,
@@ -393,6 +412,7 @@ function* resolveOrFail(host: Host, name: string): Task<string> {
   } catch (error) {
     throw new NetworkError('EHOSTUNREACH', `dial tcp: ${(error as Error).message}`);
   }
+
   throw new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`);
 }
 
@@ -418,6 +438,7 @@ class ClientStream implements HttpStream {
   *receive(timeoutMs?: number): Task<unknown> {
     const inbox = this.exchange.inbox;
     if (inbox === undefined) return undefined;
+
     const data: unknown = yield* inbox.take(timeoutMs);
     if (data === undefined && this.exchange.failure !== undefined && inbox.size === 0)
       throw this.exchange.failure;

@@ -110,12 +110,15 @@ function* serveConnection(
             '400',
           );
         }
+
         options.onHandshakeError?.(connection.remote, accepted.problem ?? 'EOF');
         return;
       }
+
       if (accepted.certificate !== undefined)
         peer = { remote: peer.remote, local: peer.local, certificate: accepted.certificate };
     }
+
     for (;;) {
       const frame = (first ?? (yield* connection.receive())) as HttpFrame | string | undefined;
       first = undefined;
@@ -124,6 +127,7 @@ function* serveConnection(
         yield* serveText(connection, frame, (request) => answerTyped(host, handler, request, peer));
         return;
       }
+
       // A database client uses a different protocol, so the server closes the connection.
       if ('protocol' in frame) return;
       switch (frame.kind) {
@@ -194,6 +198,7 @@ function recover(host: Host, peer: Peer, error: unknown): HttpResponse {
   host.output.error(
     `http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
   );
+
   const cause = error instanceof Error ? error.message : String(error);
   return {
     status: 500,
@@ -218,6 +223,7 @@ function* serveRequest(
   } catch (error) {
     reply = recover(host, peer, error);
   }
+
   if (!('run' in reply)) {
     connection.send(
       { kind: 'response', stream: id, response: reply, open: false } satisfies HttpFrame,
@@ -226,6 +232,7 @@ function* serveRequest(
     streams.delete(id);
     return;
   }
+
   const stream =
     streams.get(id) ??
     new ServerStream(host, connection, id, options.streamFamily?.(frame.request));

@@ -35,6 +35,7 @@ export function formatResponseHead(response: HttpResponse): string {
   const headers = Object.entries(response.headers).map(
     ([name, value]) => `${name.replace(/(^|-)[a-z]/g, (c) => c.toUpperCase())}: ${value}\r\n`,
   );
+
   return `HTTP/1.1 ${response.status} ${formatReason(response.status)}\r\n${headers.join('')}\r\n`;
 }
 
@@ -69,24 +70,31 @@ const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as 
 function parseRequestText(text: string): ParsedText {
   const lineEnd = text.indexOf('\n');
   if (lineEnd < 0) return { kind: 'incomplete' };
+
   const line = /^([A-Z]+) (\S+) HTTP\/1\.([01])\r?$/.exec(text.slice(0, lineEnd));
   const method = methods.find((each) => each === line?.[1]);
   if (line === null || method === undefined) return { kind: 'malformed' };
+
   const headEnd = /\n\r?\n/.exec(text);
   if (headEnd === null) return { kind: 'incomplete' };
+
   const headers: Record<string, string> = {};
   for (const header of text.slice(lineEnd + 1, Math.max(headEnd.index, lineEnd + 1)).split('\n')) {
     if (header.trim() === '') continue;
+
     const colon = header.indexOf(':');
     if (colon <= 0) return { kind: 'malformed' };
     headers[header.slice(0, colon).toLowerCase()] = header.slice(colon + 1).trim();
   }
+
   const isFirstVersion = line[3] === '0';
   if (!isFirstVersion && headers['host'] === undefined)
     return { kind: 'malformed', problem: 'missing required Host header' };
+
   const bodyStart = headEnd.index + headEnd[0].length;
   const bodyEnd = bodyStart + (Number(headers['content-length'] ?? 0) || 0);
   if (text.length < bodyEnd) return { kind: 'incomplete' };
+
   const [path = '', search = ''] = (line[2] as string).split('?');
   return {
     kind: 'request',
@@ -130,12 +138,14 @@ export function* serveText(
       connection.send(formatBadRequest(parsed.problem), '400');
       return;
     }
+
     if (parsed.kind === 'incomplete') {
       const more = yield* connection.receive();
       if (typeof more !== 'string') return;
       text += more;
       continue;
     }
+
     const response = yield* answer(parsed.request);
     const body = formatBody(response.body);
     const headers = {

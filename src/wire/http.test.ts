@@ -54,6 +54,7 @@ const serverProgram = (clientAuth: 'request' | 'require' | 'plain'): Program => 
             },
           };
         }
+
         return {
           status: 200,
           headers: {},
@@ -62,6 +63,7 @@ const serverProgram = (clientAuth: 'request' | 'require' | 'plain'): Program => 
       },
       clientAuth === 'plain' ? {} : { tls: { own: server, trust: [ca.certificate], clientAuth } },
     );
+
     return 0;
   },
 });
@@ -85,6 +87,7 @@ function run(
             if (!(error instanceof NetworkError)) throw error;
             result = `${error.code}: ${error.message}`;
           }
+
           return 0;
         },
       },
@@ -127,6 +130,7 @@ describe('http over the simulated network', () => {
           if (data === undefined) break;
           seen.push(data);
         }
+
         return [seen, stream.open, host.clock.nowMs() < 400];
       }),
     ).toEqual([[{ i: 0 }, { i: 1 }, { i: 2 }], false, true]);

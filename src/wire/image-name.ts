@@ -26,6 +26,7 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
     rest = rest.slice(0, at);
     if (!/^[a-z0-9]+:[0-9a-f]{32,}$/.test(digest)) return { problem: 'invalid reference format' };
   }
+
   let tag: string | undefined;
   const colon = rest.lastIndexOf(':');
   if (colon > rest.lastIndexOf('/')) {
@@ -33,6 +34,7 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
     rest = rest.slice(0, colon);
     if (!/^\w[\w.-]{0,127}$/.test(tag)) return { problem: 'invalid reference format' };
   }
+
   const slash = rest.indexOf('/');
   const first = slash < 0 ? '' : rest.slice(0, slash);
   const hasRegistry =
@@ -43,6 +45,7 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
       first.toLowerCase() !== first);
   let registry = hasRegistry ? first : 'docker.io';
   if (registry === 'index.docker.io' || registry === 'registry-1.docker.io') registry = 'docker.io';
+
   let repository = hasRegistry ? rest.slice(slash + 1) : rest;
   if (registry === 'docker.io' && !repository.includes('/')) repository = `library/${repository}`;
   if (repository.toLowerCase() !== repository)
@@ -52,6 +55,7 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
   if (!/^[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*(\/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)*$/.test(repository))
     return { problem: 'invalid reference format' };
   if (tag === undefined && digest === undefined) tag = 'latest';
+
   const canonical = `${registry}/${repository}${tag === undefined ? '' : `:${tag}`}${digest === undefined ? '' : `@${digest}`}`;
   return { registry, repository, tag, digest, canonical };
 }

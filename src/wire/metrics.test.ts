@@ -7,6 +7,7 @@ describe('the text format of Prometheus', () => {
     requests.add('500\nGET');
     requests.add('200\nGET');
     requests.add('200\nGET');
+
     const text = metricsText([
       family('gauge', 'zoo_size', 'Animals.', 3),
       family('counter', 'requests_total', 'By code.', requests.samples(['code', 'method'])),

@@ -37,6 +37,7 @@ export class Histogram {
   observe(value: number, key = ''): void {
     let found = this.measured.get(key);
     if (found === undefined) this.measured.set(key, (found = { counts: [], sum: 0 }));
+
     let at = 0;
     while (value > this.boundOf(at)) at++;
     found.counts[at] = (found.counts[at] ?? 0) + 1;
@@ -120,6 +121,7 @@ export function metricsText(families: readonly Family[]): string {
   const nonEmpty = families
     .filter(({ samples }) => samples.length > 0)
     .sort((a, b) => ascending(a.name, b.name));
+
   return nonEmpty
     .map(
       ({ name, type, help, samples }) =>
@@ -182,6 +184,7 @@ function samplesText(name: string, samples: readonly Sample[]): string {
       text += `${name}${braced} ${numberText(value)}${atMs === undefined ? '' : ` ${Math.round(atMs)}`}\n`;
       continue;
     }
+
     const bucket = `${name}_bucket{${pairs === '' ? '' : `${pairs},`}le="`;
     let below = 0;
     buckets.bounds.forEach(
@@ -189,6 +192,7 @@ function samplesText(name: string, samples: readonly Sample[]): string {
     );
     text += `${bucket}+Inf"} ${value}\n${name}_sum${braced} ${numberText(buckets.sum)}\n${name}_count${braced} ${value}\n`;
   }
+
   return text;
 }
 

@@ -57,6 +57,7 @@ export const isWholeRepository = ({ name }: MissingImage): boolean => !/[:@][^/]
 export function findMissingImage(image: string, table = missingImages): MissingImage | undefined {
   const asked = parseImageName(image);
   if ('problem' in asked) return undefined;
+
   const row = table.find((each) => {
     const listed = parseImageName(each.name);
     if (

@@ -66,6 +66,7 @@ function* connect(host: Host, server: string, path: string): Task<Session | stri
       keepAlive,
     });
     connection.send(path, `mount ${path}`);
+
     const answer = (yield* connection.receive()) as MountAnswer | undefined;
     if (answer !== undefined && 'files' in answer) return { ...answer, connection };
     connection.close();
@@ -92,14 +93,17 @@ export function* mountNfs(
   if (typeof first === 'string') return first;
   host.disk.remove(folder);
   host.disk.setAttributes(folder, { mode: 0o777 });
+
   const copy = new Copy(host, folder);
   copy.adopt(first);
+
   function* keepUp(): Task<void> {
     for (let session = first; ; session = yield* connect(host, server, path)) {
       if (typeof session !== 'string') yield* copy.follow(session);
       yield* host.clock.sleep(redialMs);
     }
   }
+
   return { isReadOnly: first.isReadOnly, task: host.tasks.spawn('nfs', keepUp()) };
 }
 
@@ -135,6 +139,7 @@ class Copy {
   /** Returns when the connection closes. */
   *follow(session: Session): Task<void> {
     this.adopt(session);
+
     const numberOfLast = new Map<string, number>();
     try {
       yield* this.host.tasks.race(

@@ -36,6 +36,7 @@ function* join(
       if (!(error instanceof NetworkError)) throw error;
     }
   }
+
   client.close();
 }
 

@@ -55,9 +55,11 @@ export function decodeToken(
   const last = token.lastIndexOf('.');
   const first = token.indexOf('.');
   if (first < 0 || last <= first) return undefined;
+
   const content = token.slice(0, last);
   const signature = token.slice(last + 1);
   if (!publicKeys.some((key) => verifySignature(content, signature, key))) return undefined;
+
   const json = decodeBase64Url(token.slice(first + 1, last));
   if (json === undefined) return undefined;
   try {

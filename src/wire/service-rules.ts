@@ -60,6 +60,7 @@ function hash(text: string, length = 16): string {
     .join('')
     .slice(0, length);
 }
+
 const split = (address: string): [string, string] => [
   address.slice(0, address.lastIndexOf(':')),
   address.slice(address.lastIndexOf(':') + 1),
@@ -80,16 +81,19 @@ export function tableText(name: keyof Tables, rules: readonly string[]): string 
   for (const rule of new Set(rules)) {
     const chain = rule.slice(0, rule.indexOf(' '));
     chains.set(chain, `${chains.get(chain) ?? ''}-A ${rule}\n`);
+
     // A chain without rules exists if another rule jumps to it.
     const target = / -[jg] (\w+-\S+)$/.exec(rule)?.[1];
     if (target !== undefined && !chains.has(target)) chains.set(target, '');
   }
+
   const builtIn = builtInChains[name];
   const own = [...chains.keys()].filter((chain) => !builtIn.includes(chain)).sort();
   const heads = [
     ...builtIn.map((chain) => `:${chain} ACCEPT [0:0]\n`),
     ...own.map((chain) => `:${chain} - [0:0]\n`),
   ];
+
   return `*${name}\n${heads.join('')}${[...builtIn, ...own].map((chain) => chains.get(chain) ?? '').join('')}COMMIT\n`;
 }
 
@@ -129,6 +133,7 @@ function serviceChains(rules: readonly NatService[]): Tables {
     ...rules.flatMap(natRules),
     `KUBE-SERVICES ${last} -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS`,
   ];
+
   return { filter: [...filterEntryRules, ...rejects], nat };
 }
 
@@ -139,6 +144,7 @@ const isLocalOnly = ({ kind, masquerade }: NatService): boolean =>
 function natRules(rule: NatService): readonly string[] {
   const { name, transport, backends, kind, clusterCidr, affinitySeconds } = rule;
   if (backends.length === 0) return [];
+
   const id = hash(name + transport);
   const chain = `KUBE-${isLocalOnly(rule) ? 'SVL' : 'SVC'}-${id}`;
   const label = kind === 'node port' ? name : `${name} ${kind ?? 'cluster IP'}`;
@@ -171,6 +177,7 @@ function natRules(rule: NatService): readonly string[] {
       `${endpoint} -p ${transport} ${comment(name)}${sticky} -m ${transport} -j DNAT --to-destination ${backend}`,
     );
   }
+
   return lines;
 }
 
@@ -180,6 +187,7 @@ function renderIpvs(rules: readonly NatService[]): string {
     'Prot LocalAddress:Port Scheduler Flags',
     '  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn',
   ];
+
   for (const rule of rules) {
     const persistence =
       rule.affinitySeconds === undefined ? '' : ` persistent ${rule.affinitySeconds}`;
@@ -187,6 +195,7 @@ function renderIpvs(rules: readonly NatService[]): string {
     for (const backend of rule.backends)
       lines.push(`  -> ${backend.padEnd(28)} Masq    1      0          0`);
   }
+
   return `${lines.join('\n')}\n`;
 }
 
@@ -198,6 +207,7 @@ function nftSet(head: string, type: string, elements: readonly string[]): string
     elements.length === 0
       ? []
       : [`elements = { ${[...new Set(elements)].join(',\n\t\t\t     ')} }`];
+
   return nftBlock(head, [`type ${type}`, ...list]);
 }
 
@@ -260,6 +270,7 @@ function renderNftables(rules: readonly NatService[], podAddresses: readonly str
     nftBlock('chain reject-chain', ['reject']),
     ...new Set(chains),
   ];
+
   return `table ip kube-proxy {\n${blocks.join('\n')}}\n`;
 }
 

@@ -39,6 +39,7 @@ function header(name: string, size: number, type: string): string {
     octal(0, 7) +
     pad(prefix, 155) +
     '\0'.repeat(12);
+
   return before + octal(sumOf(before) + sumOf(after) + 8 * 32, 6) + ' ' + after;
 }
 
@@ -59,6 +60,7 @@ function sumOf(text: string): number {
         (0x80 | ((code >> 6) & 63)) +
         (0x80 | (code & 63));
   }
+
   return sum;
 }
 
@@ -69,6 +71,7 @@ function block(name: string, content: string, type: string): string {
     byteLengthOf(name) > 100 && name.lastIndexOf('/', 155) <= 0
       ? block('././@LongLink', `${name}\0`, 'L')
       : '';
+
   return (
     long +
     header(name, size, type) +
@@ -95,14 +98,17 @@ export function readArchive(archive: string): readonly ArchiveEntry[] | undefine
   while (at < archive.length) {
     const end = indexAfterBytes(archive, at, blockBytes);
     if (end === undefined) return undefined;
+
     const head = archive.slice(at, end);
     if (/^\0*$/.test(head)) return entries;
+
     const field = (from: number, bytes: number): string => {
       const start = indexAfterBytes(head, 0, from) ?? 0;
       return head
         .slice(start, indexAfterBytes(head, start, bytes) ?? head.length)
         .replace(/\0[\s\S]*$/, '');
     };
+
     const size = parseInt(field(124, 12).trim() || '0', 8);
     const contentEnd = Number.isNaN(size) ? undefined : indexAfterBytes(archive, end, size);
     const next =
@@ -110,6 +116,7 @@ export function readArchive(archive: string): readonly ArchiveEntry[] | undefine
         ? undefined
         : indexAfterBytes(archive, end, Math.ceil(size / blockBytes) * blockBytes);
     if (contentEnd === undefined || next === undefined) return undefined;
+
     const content = archive.slice(end, contentEnd);
     const type = field(156, 1);
     const prefix = field(257, 5) === 'ustar' ? field(345, 155) : '';
@@ -122,10 +129,12 @@ export function readArchive(archive: string): readonly ArchiveEntry[] | undefine
           : (/(?:^|\n)\d+ path=([^\n]*)\n/.exec(content)?.[1] ?? named);
       continue;
     }
+
     named = undefined;
     if (type === '5') entries.push({ name: name.replace(/\/+$/, ''), folder: true, content: '' });
     else if (type === '0' || type === '' || type === '7')
       entries.push({ name, folder: false, content });
   }
+
   return undefined;
 }

@@ -53,6 +53,7 @@ export function digest(text: string): string {
     h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
     out += ((h ^ (h >>> 16)) >>> 0).toString(16).padStart(8, '0');
   }
+
   return out;
 }
 
@@ -131,6 +132,7 @@ export function issueCertificate(
     dnsNames: request.dnsNames ?? [],
     ipAddresses: request.ipAddresses ?? [],
   };
+
   return {
     certificate: signCertificate(unsigned, authority?.privateKey ?? privateKey),
     privateKey,
@@ -160,6 +162,7 @@ const verified = new WeakMap<Certificate, WeakMap<Certificate, boolean>>();
 function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
   let known = verified.get(certificate);
   if (known === undefined) verified.set(certificate, (known = new WeakMap()));
+
   let answer = known.get(authority);
   if (answer === undefined) {
     answer =
@@ -174,6 +177,7 @@ function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
           ));
     known.set(authority, answer);
   }
+
   return answer;
 }
 
@@ -193,6 +197,7 @@ function nameProblem({ ipAddresses, dnsNames }: Certificate, name: string): stri
       return `x509: cannot validate certificate for ${name} because it doesn't contain any IP SANs`;
     return `x509: certificate is valid for ${ipAddresses.join(', ')}, not ${name}`;
   }
+
   if (
     dnsNames.some(
       (each) =>
@@ -229,12 +234,14 @@ export function verifyPeer(
     timeProblem(certificate, expected.wallMs) ??
     (expected.serverName === undefined ? undefined : nameProblem(certificate, expected.serverName));
   if (problem !== undefined) return problem;
+
   const authority = expected.trust.find(
     (each) =>
       isSignedBy(certificate, each) ||
       (each.serial === certificate.serial && each.signature === certificate.signature),
   );
   if (authority === undefined) return 'x509: certificate signed by unknown authority';
+
   const authorityProblem = timeProblem(authority, expected.wallMs);
   if (authorityProblem !== undefined) return authorityProblem;
   if (certificate.usages.length > 0 && !certificate.usages.includes(expected.usage))
@@ -268,11 +275,13 @@ const maxCachedPems = 256;
 function decodePem<T>(label: PemLabel, text: string): readonly T[] {
   let ofLabel = read.get(label);
   if (ofLabel === undefined) read.set(label, (ofLabel = new Map()));
+
   let found = ofLabel.get(text);
   if (found === undefined) {
     if (ofLabel.size >= maxCachedPems) ofLabel.clear();
     ofLabel.set(text, (found = readPem(label, text)));
   }
+
   return found as readonly T[];
 }
 
@@ -287,6 +296,7 @@ function readPem(label: PemLabel, text: string): readonly unknown[] {
       // Skip a corrupt block.
     }
   }
+
   return found;
 }
 
@@ -296,6 +306,7 @@ export const decodeCertificates = (text: string): readonly Certificate[] => {
   const ours = decodePem<Certificate>('CERTIFICATE', text);
   return ours.length > 0 ? ours : readForeignCertificates(text);
 };
+
 export const encodePrivateKey = (privateKey: string): string =>
   encodePem('RSA PRIVATE KEY', { privateKey });
 export const decodePrivateKey = (text: string): string | undefined =>
@@ -313,6 +324,7 @@ export function loadKeyPair(host: Pick<Host, 'disk'>, certFile: string, keyFile:
   const certificate = decodeCertificates(readFile(host, certFile))[0];
   if (certificate === undefined)
     throw new Error('tls: failed to find any PEM data in certificate input');
+
   const privateKey = decodePrivateKey(readFile(host, keyFile));
   if (privateKey === undefined) throw new Error('tls: failed to find any PEM data in key input');
   if (publicKeyOf(privateKey) !== certificate.publicKey)
@@ -374,11 +386,13 @@ export function* clientHandshake(
     } satisfies TlsMessage,
     'TLS client hello',
   );
+
   const answer = (yield* connection.receive(handshakeTimeoutMs)) as { kind?: string } | undefined;
   if (answer === undefined) {
     if (connection.open) throw new TlsError('net/http: TLS handshake timeout');
     throw brokenConnection(connection);
   }
+
   if (answer.kind === 'tls-alert')
     throw new TlsError(`remote error: tls: ${(answer as TlsMessage & { kind: 'tls-alert' }).text}`);
   if (answer.kind === 'tls-relayed') return undefined;
@@ -386,10 +400,12 @@ export function* clientHandshake(
     throw new TlsError('http: server gave HTTP response to HTTPS client');
   if (answer.kind !== 'tls-server-hello')
     throw new TlsError('tls: first record does not look like a TLS handshake');
+
   const hello = answer as TlsMessage & { kind: 'tls-server-hello' };
   if (identity.trust !== undefined) {
     if (hello.certificate === undefined || hello.proof !== hello.certificate.publicKey)
       throw refuse(connection, 'bad certificate', 'tls: server did not present a certificate');
+
     const problem = verifyPeer(hello.certificate, {
       trust: identity.trust,
       wallMs: host.clock.wallMs(),
@@ -399,6 +415,7 @@ export function* clientHandshake(
     if (problem !== undefined)
       throw refuse(connection, 'bad certificate', `tls: failed to verify certificate: ${problem}`);
   }
+
   if (hello.certificate !== undefined) identity.inspect?.(hello.certificate);
   connection.send(finishedWith(hello.asksCertificate ? identity.own : undefined), 'TLS finished');
   return hello.certificate;
@@ -436,6 +453,7 @@ export function* serverHandshake(
       plain: hello,
       problem: 'tls: first record does not look like a TLS handshake',
     };
+
   const own = identity.ownFor?.(hello.serverName) ?? identity.own;
   connection.send(
     {
@@ -446,11 +464,13 @@ export function* serverHandshake(
     } satisfies TlsMessage,
     'TLS server hello',
   );
+
   const finished = (yield* connection.receive(handshakeTimeoutMs)) as TlsMessage | undefined;
   if (finished === undefined) return { ok: false, problem: 'EOF' };
   if (finished.kind === 'tls-alert')
     return { ok: false, problem: `remote error: tls: ${finished.text}` };
   if (finished.kind !== 'tls-finished') return { ok: false, problem: 'tls: unexpected message' };
+
   const certificate = finished.certificate;
   if (certificate === undefined || clientAuth === 'none') {
     if (clientAuth !== 'require') return { ok: true };
@@ -458,8 +478,10 @@ export function* serverHandshake(
       { kind: 'tls-alert', text: 'certificate required' } satisfies TlsMessage,
       'TLS alert: certificate required',
     );
+
     return { ok: false, problem: "tls: client didn't provide a certificate" };
   }
+
   let problem: string | undefined =
     finished.proof === certificate.publicKey
       ? undefined
@@ -472,7 +494,9 @@ export function* serverHandshake(
     });
     if (problem !== undefined) problem = `tls: failed to verify certificate: ${problem}`;
   }
+
   if (problem === undefined) return { ok: true, certificate };
+
   const alert = alertFor(problem);
   connection.send({ kind: 'tls-alert', text: alert } satisfies TlsMessage, `TLS alert: ${alert}`);
   return { ok: false, problem };

@@ -32,6 +32,7 @@ function blocks(label: RegExp, text: string): readonly (readonly number[])[] {
       : undefined;
     if (bytes !== undefined && bytes[0] === derTag.sequence) found.push(bytes);
   }
+
   return found;
 }
 
@@ -55,17 +56,21 @@ export function readForeignKey(text: string): string | undefined {
     const secret = sha256HexOf(bytes).slice(0, 16);
     if (inner.length >= 9)
       return `rsa:${hex(trimmed(inner[1]?.bytes ?? []))}:${hex(inner[2]?.bytes ?? [])}/${secret}`;
+
     const point = derParts(inner.find((part) => part.tag === 0xa1))[0];
     if (point !== undefined) return `p256:${hex(point.bytes.slice(1))}/${secret}`;
   }
+
   return undefined;
 }
 
 function readCertificate(bytes: readonly number[]): Certificate | undefined {
   const [content, , signature] = derParts(readDer(bytes)?.[0]);
   if (content === undefined || signature === undefined) return undefined;
+
   const parts = [...derParts(content)];
   if (parts[0]?.tag === 0xa0) parts.shift();
+
   const [serial, , issuer, validity, subject, key, ...rest] = parts;
   const publicKey = readPublicKey(key);
   const [notBefore, notAfter] = derParts(validity);
@@ -76,6 +81,7 @@ function readCertificate(bytes: readonly number[]): Certificate | undefined {
     notAfter === undefined
   )
     return undefined;
+
   const named = readName(subject);
   const extensions = readExtensions(rest.find((part) => part.tag === 0xa3));
   return {
@@ -99,10 +105,12 @@ function encodedFirst(bytes: readonly number[]): readonly number[] {
   const head = (at: number): { readonly from: number; readonly length: number } => {
     const first = bytes[at + 1] ?? 0;
     if (first < 0x80) return { from: at + 2, length: first };
+
     let length = 0;
     for (let i = 0; i < (first & 0x7f); i++) length = length * 256 + (bytes[at + 2 + i] ?? 0);
     return { from: at + 2 + (first & 0x7f), length };
   };
+
   const start = head(0).from;
   const inner = head(start);
   return bytes.slice(start, inner.from + inner.length);
@@ -114,10 +122,12 @@ function readName(value: DerValue | undefined): ReadonlyMap<string, readonly str
     for (const pair of derParts(set)) {
       const [type, text] = derParts(pair);
       if (type === undefined || text === undefined) continue;
+
       const id = derOid(type);
       found.set(id, [...(found.get(id) ?? []), decodeUtf8(text.bytes)]);
     }
   }
+
   return found;
 }
 
@@ -125,8 +135,10 @@ function readPublicKey(value: DerValue | undefined): string | undefined {
   const [algorithm, bits] = derParts(value);
   const type = derParts(algorithm)[0];
   if (type === undefined || bits === undefined) return undefined;
+
   const content = bits.bytes.slice(1);
   if (derOid(type) === '1.2.840.10045.2.1') return `p256:${hex(content)}`;
+
   const [modulus, exponent] = derParts(readDer(content)?.[0]);
   return modulus === undefined || exponent === undefined
     ? undefined
@@ -140,6 +152,7 @@ function readTime({ tag, bytes }: DerValue): number {
   const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = (
     /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)/.exec(whole) ?? []
   ).map(Number);
+
   return fromCivil(year, month, day, hour, minute, second);
 }
 
@@ -152,11 +165,13 @@ function readExtensions(
     dnsNames: [] as string[],
     ipAddresses: [] as string[],
   };
+
   for (const extension of derParts(derParts(value)[0])) {
     const parts = derParts(extension);
     const type = parts[0];
     const content = parts[parts.length - 1];
     if (type === undefined || content === undefined) continue;
+
     const inner = readDer(content.bytes)?.[0];
     switch (derOid(type)) {
       case '2.5.29.19':
@@ -167,6 +182,7 @@ function readExtensions(
           if (derOid(usage) === '1.3.6.1.5.5.7.3.1') found.usages.push('server auth');
           if (derOid(usage) === '1.3.6.1.5.5.7.3.2') found.usages.push('client auth');
         }
+
         break;
       case '2.5.29.17':
         for (const name of derParts(inner)) {
@@ -176,6 +192,7 @@ function readExtensions(
         }
     }
   }
+
   return found;
 }
 
@@ -202,6 +219,7 @@ export function verifyForeignSignature(
         BigInt(`0x${padded}`)
     );
   }
+
   return kind === 'p256' && verifyEcdsa(digest, signature, first);
 }
 

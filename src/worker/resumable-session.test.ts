@@ -18,6 +18,7 @@ function startWithout(missing: string | undefined, isErrorCaught = false) {
     assert(isErrorCaught, 'not downloaded');
     return undefined;
   };
+
   const session = new ResumableSession(
     {
       open: openWith((what, options) => assembleCluster(what, options, find)),
@@ -58,8 +59,10 @@ function play(missing?: string, isErrorCaught = false) {
       waits++;
       arrive();
     }
+
     tick();
   }
+
   session.receive({ kind: 'query', id: 2, query: { query: 'hash' } });
   return { sent, waits };
 }

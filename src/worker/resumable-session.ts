@@ -64,6 +64,7 @@ export class ResumableSession {
 
   private call(run: () => void): void {
     if (this.log === undefined) return run();
+
     const call: Call = { run, clockReadings: [], sentCount: 0 };
     this.log.push(call);
     this.perform(call);
@@ -89,6 +90,7 @@ export class ResumableSession {
       if (++current.sent <= current.call.sentCount) return;
       current.call.sentCount++;
     }
+
     this.options.send(message);
   }
 }

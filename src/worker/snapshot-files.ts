@@ -17,6 +17,7 @@ export class StartFiles {
   async load(run: RunSettings): Promise<void> {
     const name = snapshotNameOf(run);
     if (name === undefined || this.texts.has(name)) return;
+
     const file = await files[name]?.().catch(() => undefined);
     if (file !== undefined) this.texts.set(name, file.default);
   }

@@ -35,6 +35,7 @@ const reportCrash = (error: unknown): void => send({ kind: 'crashed', message: S
 
 const startFiles = new StartFiles();
 bootSnapshots.readFile = startFiles.read;
+
 const session = new ResumableSession(
   { open: openCluster, send, realMs: () => performance.now(), budgetMs },
   isCodeMissing,
@@ -93,6 +94,7 @@ function schedule(): void {
 }
 
 let lastTickMs = 0;
+
 function nextPaintMs(): number {
   return Math.max(0, paintMs - (performance.now() - lastTickMs));
 }
@@ -103,9 +105,11 @@ function tick(): void {
   session.advance();
   schedule();
 }
+
 soon.port1.onmessage = tick;
 
 let trials: JobExecutor | undefined;
+
 async function runJob(job: Job | DigestJob): Promise<void> {
   await loadDeferredCode();
   trials ??= new (drills().JobExecutor)(openCluster);
@@ -122,6 +126,7 @@ function runOf(message: ToWorker): RunSettings | undefined {
 
 async function receive(message: ToWorker): Promise<void> {
   if (message.kind !== 'job' && asksForDownload(message)) startDownload();
+
   const run = runOf(message);
   if (run !== undefined) await startFiles.load(run);
   if (message.kind === 'job') return runJob(message.job);

@@ -39,6 +39,7 @@ describe('a cluster after its boot', () => {
     it(`${preset}: every node is Ready and kube-system holds exactly what belongs there, Running`, () => {
       const { world } = createCluster(preset, { seed: 1 });
       world.run(60_000);
+
       const nodes = rows(kubectl(world, 'get', 'nodes'));
       expect(nodes.map(([name, status]) => `${name} ${status}`).sort()).toEqual(
         [...masters, ...workers].map((name) => `${name} Ready`).sort(),

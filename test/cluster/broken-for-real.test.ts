@@ -72,6 +72,7 @@ describe('images', () => {
 describe('servers', () => {
   it('one that is bound to the loopback answers only its own pod', () => {
     start('local', '--image=python -- python -m http.server --bind 127.0.0.1');
+
     const address = sh('kubectl get pod local -o jsonpath={.status.podIP}');
     expect(sh('kubectl exec local -- curl -sI localhost:8000')).toContain('200 OK');
     expect(ask(`ssh w1-k8s curl -sS ${address}:8000`)).toContain('curl: (7) Failed to connect');
@@ -81,6 +82,7 @@ describe('servers', () => {
     sh(
       `kubectl create configmap conf --from-literal=nginx.conf='events {} http { include mime.types; server {} }'`,
     );
+
     const volume = '{name: v, configMap: {name: conf}}';
     const mount = (rest: string) => `image: nginx, volumeMounts: [{name: v, mountPath: ${rest}}]`;
     pod('hidden', mount('/etc/nginx'), volume);
@@ -95,6 +97,7 @@ describe('servers', () => {
   it('Postgres does not start in the root of a new cloud disk', () => {
     const cloud = laptopOf(createCluster('gke', { seed: 1, nodes: 1 }).world);
     cloud.pass(60);
+
     const database = (
       subPath: string,
     ): string => `{apiVersion: v1, kind: Pod, metadata: {name: db}, spec: {
@@ -133,6 +136,7 @@ describe('the offered ingress-nginx', () => {
 
   it('refuses a body of more than a megabyte, unless the Ingress allows it', () => {
     world.machine('laptop').writeFile('/tmp/big', 'x'.repeat(2_000_000));
+
     const post = 'curl -s -o /dev/null -w %{http_code} -d @/tmp/big w1-k8s:30080';
     until(post, /^413$/);
     annotate('proxy-body-size=8m');

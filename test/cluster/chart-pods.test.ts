@@ -47,6 +47,7 @@ function pod(
     })),
     ...more,
   };
+
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -111,6 +112,7 @@ const charts = [
 
 beforeAll(() => {
   pass(40);
+
   const maps = Object.entries({ conf: files, init: initScripts }).map(([name, data]) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -214,6 +216,7 @@ it.each([
 
 it('a script on a volume needs the right to be executed', () => {
   sh(`kubectl create configmap plain --from-literal='a.sh=#!/bin/sh'`);
+
   const container = {
     name: 'c',
     image: 'busybox',

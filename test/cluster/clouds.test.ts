@@ -6,6 +6,7 @@ import { createCluster } from '#cluster/create-cluster.ts';
 import { laptopOf, type Laptop } from '../testing/laptop.ts';
 
 const clusters = new Map<ProviderId, Laptop>();
+
 /** Tests for the same provider share a cluster. */
 function on(provider: ProviderId): Laptop {
   const laptop = clusters.get(provider) ?? laptopOf(createCluster(provider, { seed: 1 }).world);
@@ -20,6 +21,7 @@ function systemPods({ sh }: Laptop): string[] {
   const names = rows.map((row) =>
     row.replace(/(-gke-demo\S+|(-[b-df-hj-np-tv-z2-9]{6,10})?-\w{5}) +(\S+) +Running +0 .*/, ' $3'),
   );
+
   return [...new Set(names)]
     .map((name) => `${name} x${names.filter((each) => each === name).length}`)
     .sort();
@@ -63,6 +65,7 @@ describe('EKS', () => {
     sh(
       'kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80 --type=LoadBalancer',
     );
+
     const name = until(
       'kubectl get svc web -o jsonpath={.status.loadBalancer.ingress[0].hostname}',
       /elb.amazonaws.com$/,
@@ -99,6 +102,7 @@ describe('EKS', () => {
     sh(
       'kubectl set resources deploy big --requests=cpu=1; kubectl scale deploy big --replicas=4; sleep 20',
     );
+
     const instance = /ip-\S+/.exec(sh('aws ec2 describe-instances | grep pending'))?.[0] ?? '';
     world.addFault('no route', { kind: 'cut', from: [instance], to: ['*'] });
     pass(930);
@@ -172,6 +176,7 @@ describe('AKS', () => {
       'No space left on device',
     );
     expect(sh('kubectl exec deploy/db -- df -h /data')).toMatch(/\/dev\/sdb +1.0G .* 100% \/data/);
+
     const request = (storage: string) =>
       sh(
         `kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"${storage}"}}}}'`,
@@ -183,6 +188,7 @@ describe('AKS', () => {
     request('3Gi');
     until('kubectl describe pvc data', /Capacity: +1Gi[^]*FileSystemResizePending/, 15);
     expect(sh('kubectl get pv; az disk list')).toMatch(/ 3Gi [^]* 3 /);
+
     const done = until(
       'kubectl describe pvc data',
       /ExternalExpanding[^]*Resizing[^]*ResizeRequired[^]*ResizeSuccessful/,
@@ -279,6 +285,7 @@ describe('GKE', () => {
     expect(sh('kubectl get ingress --no-headers')).toMatch(
       /^other +nginx +\* +80 .*\nsite +<none> +\S+ +203.0.113.100 /,
     );
+
     const get = (path: string): string =>
       ask(
         `curl -s -m 2 --cacert c --resolve site.example:443:203.0.113.100 https://site.example${path}`,
@@ -296,6 +303,7 @@ describe('GKE', () => {
     sh(
       'kubectl create deploy lb --image=nginx; kubectl expose deploy lb --port=80 --type=LoadBalancer',
     );
+
     const change = (spec: object): string =>
       sh(`kubectl patch svc lb -p '${JSON.stringify({ spec })}'`);
     change({ loadBalancerSourceRanges: ['192.168.1.0/24'] });
@@ -346,6 +354,7 @@ describe('GKE', () => {
         `kubectl cordon -l ${selector}; kubectl run ${zone} --image=nginx --overrides='${overrides}'`,
       );
     }
+
     until('kubectl get pods -l run --no-headers | grep -c us-central.*Running', /^2/, 240);
     expect(sh('kubectl get nodes --no-headers | wc -l')).toBe('5\n');
   });

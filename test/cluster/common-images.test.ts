@@ -44,6 +44,7 @@ it('sixty images run, and the missing ones do not', () => {
     applyAction(world, { do: 'missing-image', image });
   sh(world, 'laptop', `kubectl apply -f - <<'EOF'\n${manifest}EOF\n`);
   world.run(world.nowMs + 240_000);
+
   const path = '{.metadata.name} {.status.containerStatuses[0].state}';
   const lines = sh(
     world,

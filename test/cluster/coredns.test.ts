@@ -31,6 +31,7 @@ beforeAll(() => {
 
 it('reloads, rewrites, and serves a second block', () => {
   expect(inBox('nslookup api.example')).toContain('NXDOMAIN');
+
   const second = 'corp:53 {\n hosts {\n 10.9.8.7 db.corp\n }\n template ANY ANY\n}\n';
   configure(
     original.replace(

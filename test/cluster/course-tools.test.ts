@@ -17,6 +17,7 @@ function startPod(name: string, node: string, volume: string): void {
   const spec = `{nodeName: ${node}, terminationGracePeriodSeconds: 0, containers: [${container}], volumes: [{name: v, ${volume}}]}`;
   apply(`{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: ${spec}}`);
 }
+
 const inPod = (name: string, line: string): string =>
   sh(
     `kubectl wait --for=condition=Ready pod/${name} >/dev/null; kubectl exec ${name} -- sh -c '${line}'`,
@@ -191,6 +192,7 @@ describe('openssl', () => {
       'openssl genrsa -out kim.key 2048; openssl req -new -key kim.key -subj /CN=kim/O=dev -out kim.csr',
     );
     expect(sh('openssl req -in kim.csr -noout -text')).toContain('Subject: O=dev, CN=kim');
+
     const spec = `{request: ${sh('base64 -w 0 kim.csr').trim()}, signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}`;
     apply(
       `{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: kim}, spec: ${spec}}`,
@@ -248,6 +250,7 @@ it('the preset `upgrade` is one release behind', () => {
   expect(old.sh('kubectl get nodes')).toMatch(
     /m-k8s +Ready .* v1\.35\.0\nw1-k8s +Ready .* v1\.35\.0\n/,
   );
+
   const onMaster = (line: string): string => shOn(old.world, 'm-k8s', line);
   onMaster("apt-mark unhold kubeadm; apt-get update; apt-get install -y kubeadm='1.36.2-*'");
   expect(onMaster('kubeadm upgrade plan')).toContain('kubeadm upgrade apply v1.36.2');
@@ -265,6 +268,7 @@ describe('the tasks of kubernetes.io', () => {
       pass(15);
       return sh('kubectl get node w1-k8s -o jsonpath={.status.allocatable}');
     };
+
     expect(allocatableAfter('"4"')).toContain('"a.test/b":"4"');
     expect(allocatableAfter('null')).not.toContain('a.test/b');
   });

@@ -80,6 +80,7 @@ it('gives each pod of a burst its own device, and the next pod the first one tha
   until('kubectl describe pod a', /FailedResourceClaimCreation.*resource claim template "own"/, 5);
   apply(template);
   running(6);
+
   const results = sh(
     `kubectl get resourceclaims -o jsonpath='{.items[*].status.allocation.devices.results}'`,
   ).split(' ');

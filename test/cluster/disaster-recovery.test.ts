@@ -40,6 +40,7 @@ function historiesOf(
       if ((versions.at(-1)?.revision ?? 0) < revision) versions.push({ revision, value });
     }
   }
+
   return histories;
 }
 
@@ -55,16 +56,19 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
       if (event.data.type === 'etcd.revision') events.push(event);
     },
   });
+
   const kubectl = (line: string): string => {
     const { code, text } = run(world, 'laptop', 'kubectl', line.split(' '), 60_000);
     expect(code, `kubectl ${line}: ${text}`).toBe(0);
     return text;
   };
+
   const shell = (machine: string, line: string): string => {
     const { code, text } = run(world, machine, 'sh', ['-c', line], 120_000);
     expect(code, `${machine}: ${line}: ${text}`).toBe(0);
     return text;
   };
+
   const until = (what: string, done: () => boolean, limitMs = 300_000): void => {
     const end = world.nowMs + limitMs;
     while (!done()) {
@@ -72,6 +76,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
       world.run(world.nowMs + 2000);
     }
   };
+
   const ready = (replicas: number): boolean =>
     run(
       world,
@@ -85,6 +90,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
   kubectl('create deployment web --image=nginx:1.27 --replicas=2');
   kubectl('create configmap before --from-literal=a=1');
   until('web is ready', () => ready(2));
+
   const laptop = world.machine('laptop');
   laptop.writeFile(
     backupManifestPath,
@@ -103,6 +109,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     /Complete/.test(kubectl('get jobs -n kube-system --no-headers')),
   );
   kubectl('delete cronjob etcd-backup -n kube-system');
+
   const keeper = masters.find(
     (name) => world.machine(name).readFile(`${backupFolder}/snapshot.db`) !== undefined,
   ) as string;
@@ -114,6 +121,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
   kubectl('delete configmap before');
   kubectl('scale deployment web --replicas=4');
   until('web has grown', () => ready(4));
+
   const before = Number(
     kubectl('get --raw /api/v1/namespaces/default').match(/"resourceVersion":"(\d+)"/)?.[1] ?? 0,
   );
@@ -123,6 +131,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     world.machine(name).powerOff();
     world.machine(name).wipeDisk('/var/lib/etcd');
   }
+
   const lost = lostWrites(historiesOf(events), snapshotRevision);
   expect(lost).toContainEqual(
     expect.objectContaining({ key: '/registry/configmaps/default/after', what: 'created' }),
@@ -151,16 +160,20 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     // The snapshot is copied to every control plane node.
     world.machine(name).writeFile(`${backupFolder}/snapshot.db`, snapshot);
   }
+
   world.run(world.nowMs + 5000);
+
   const initial = masters.map((name) => `${name}=https://${addressOf(name)}:2380`).join(',');
   for (const name of masters) {
     shell(name, 'systemctl start kubelet');
+
     const text = shell(
       name,
       `rm -rf /var/lib/etcd; etcdutl snapshot restore ${backupFolder}/snapshot.db --data-dir /var/lib/etcd --name ${name} --initial-cluster ${initial} --initial-advertise-peer-urls https://${addressOf(name)}:2380 --bump-revision 1000000 --mark-compacted`,
     );
     expect(text).toContain('restored snapshot');
   }
+
   for (const name of masters) shell(name, 'mv /root/manifests/*.yaml /etc/kubernetes/manifests/');
   until(
     'the API answers',
@@ -182,6 +195,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
       .split('\n')
       .every((line) => / Ready /.test(line)),
   );
+
   // Kubelets run only what's in the snapshot: two of the four web pods.
   const containers = (): number =>
     ['w1-k8s', 'w2-k8s'].reduce(
@@ -196,6 +210,7 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
   until('pods that nobody remembers are gone', () => containers() === 2);
   kubectl('scale deployment web --replicas=3');
   until('the cluster works on', () => ready(3) && containers() === 3);
+
   const members = run(world, 'm1-k8s', 'etcdctl', [
     '--endpoints=https://127.0.0.1:2379',
     '--cacert=/etc/kubernetes/pki/etcd/ca.crt',

@@ -9,6 +9,7 @@ import { laptopOf } from '../testing/laptop.ts';
 it('is built, pushed and pulled, and its tag is used again', () => {
   const { world } = createCluster('default', { seed: 5, nodes: 1 });
   world.run(60_000);
+
   const laptop = (script: string): string => sh(world, 'laptop', script);
   const build = (text: string): string =>
     `echo '${text}' > index.html && docker build -t ann/site:1 . 2>&1`;
@@ -38,15 +39,19 @@ it('is built, pushed and pulled, and its tag is used again', () => {
     'docker.io',
     'mkdir -p /etc/registry && echo "docker.io/ann/ ann:new" > /etc/registry/private',
   );
+
   const secret = (password: string): string =>
     `kubectl delete secret pull --ignore-not-found >/dev/null; kubectl create secret docker-registry pull --docker-server=docker.io --docker-username=ann --docker-password=${password} >/dev/null`;
+
   const state = (name: string): string => {
     const overrides = `{"spec":{"imagePullSecrets":[{"name":"pull"}]}}`;
     laptop(
       `kubectl run ${name} --image=ann/site:1 --image-pull-policy=Always --overrides='${overrides}'; sleep 15`,
     );
+
     return laptop(`kubectl get pod ${name} --no-headers`).split(/\s+/)[2] ?? '';
   };
+
   laptop(secret('old'));
   expect(state('four')).toMatch(/^(ErrImagePull|ImagePullBackOff)$/);
   laptop(secret('new'));
@@ -60,11 +65,13 @@ it('an image of own code is played on its exposed port; a registry wants the rig
   const { world } = createCluster('default', { seed: 5, nodes: 1 });
   const { sh, ask, pass, until } = laptopOf(world);
   pass(60);
+
   const image = 'gcr.io/ann/app:1';
   sh(
     `printf 'FROM node:20\\nWORKDIR /app\\nCOPY Dockerfile .\\nEXPOSE 3000\\nCMD ["node","src/server.js"]' > Dockerfile`,
   );
   sh(`docker build -t ${image} . && docker login gcr.io -u ann -p old && docker push ${image}`);
+
   let count = 0;
   const startsWith = (password: string): boolean => {
     const name = `app-${++count}`;
@@ -76,8 +83,10 @@ it('an image of own code is played on its exposed port; a registry wants the rig
     sh(
       `kubectl run ${name} --image=${image} --image-pull-policy=Always --overrides='${overrides}'`,
     );
+
     return until(`kubectl get pod ${name}`, /Running|ImagePull/).includes('Running');
   };
+
   expect(['old', 'wrong', ''].map(startsWith)).toEqual([true, false, false]);
   expect(sh('kubectl logs app-1')).toMatch(/cannot run your own code.*listens on 3000\n/);
   expect(sh('kubectl exec app-1 -- sh -c "pwd; ls; curl -s localhost:3000/healthz"')).toBe(
@@ -101,6 +110,7 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
   const { sh, ask, pass, until } = laptopOf(createCluster('default', { seed: 5, nodes: 1 }).world);
   pass(60);
   sh('docker login -u ann -p x');
+
   const start = (name: string, step: string, spec = {}): void => {
     sh(
       `printf 'FROM nginx\\nRUN echo hi > /usr/share/nginx/html/index.html\\nRUN ${step}\\nUSER nginx' > Dockerfile`,
@@ -108,6 +118,7 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
     sh(`docker build -t ann/${name} . && docker push ann/${name}`);
     sh(`kubectl run ${name} --image=ann/${name} --overrides='${JSON.stringify({ spec })}'`);
   };
+
   start(
     'owner',
     'touch /var/run/nginx.pid && chown -R nginx:nginx /var/cache/nginx /var/run/nginx.pid',
@@ -118,6 +129,7 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
   sh(
     `printf 'FROM busybox\\nRUN echo a > /a; ln -s a /b; ln -s /root/.kube/config /c\\nRUN cat /b; cat /c\\nRUN echo later' > Dockerfile`,
   );
+
   const failed = ask('docker build -t links .; echo $?; docker images');
   expect(failed).toMatch(
     /\na\ncat: \/c: No such file.*\nERROR: .*cat \/c" did not complete successfully: exit code: 1\n.*\n1\n/,
@@ -133,6 +145,7 @@ it('RUN changes files and owners, so that nginx can run as its own user', () => 
 it('a build has stages and arguments, and no step starts a server', () => {
   const { sh, pass, until } = laptopOf(createCluster('default', { seed: 5, nodes: 1 }).world);
   pass(60);
+
   const dockerfile = `ARG BASE=node:20
 FROM --platform=linux/amd64 \${BASE} AS site
 ARG TEXT=none

@@ -87,6 +87,7 @@ it('lists the volumes of a pod as mounts', () => {
     volumes: [{name: d, emptyDir: {}}, {name: s, secret: {secretName: s}}],
     containers: [{name: c, image: busybox, command: [sleep, 1d],
       volumeMounts: [{name: d, mountPath: /data}, {name: s, mountPath: /secret}]}]}}`);
+
   const text = until('kubectl exec m -- mount', /^overlay on \/ type overlay \(rw/);
   expect(text).toContain('/dev/sda1 on /data type ext4 (rw,');
   expect(text).toContain('tmpfs on /secret type tmpfs (ro,');
@@ -132,6 +133,7 @@ it("serves the folder that Python's http.server is given", () => {
 
 it('prints the names of ls in columns only at a terminal', () => {
   expect(sh('kubectl exec web -- ls /usr/share/nginx/html')).toBe('50x.html\nindex.html\n');
+
   const { screen } = attend('exec -it web -- ls /usr/share/nginx/html');
   expect(screen.text).toBe('50x.html  index.html\n');
 });
@@ -153,6 +155,7 @@ it("fails a sidecar's tail -f, unless another container may write the file", () 
       {name: mounted, image: busybox, command: [tail, -f, /logs/app.log],
         volumeMounts: [{name: logs, mountPath: /logs}]},
       {name: unmounted, image: busybox, command: [tail, -f, /logs/app.log]}]}}`);
+
   const states = `kubectl get pod tails -o json | jq -c '.status.containerStatuses[1:] | map(.state | keys[0])'`;
   until(states, /^\["running","terminated"\]/);
 });

@@ -13,6 +13,7 @@ it('all three members lose their data, and one snapshot brings the cluster back'
   }));
   pass(30);
   sh('kubectl create configmap before');
+
   const credentials =
     '--endpoints=https://127.0.0.1:2379 --cacert=$p/ca.crt --cert=$p/server.crt --key=$p/server.key';
   sh(
@@ -33,6 +34,7 @@ it('all three members lose their data, and one snapshot brings the cluster back'
     );
     sh(`ssh ${name} mv etcd.yaml /etc/kubernetes/manifests/`);
   }
+
   expect(until('kubectl get configmaps --request-timeout=5s', /before/)).not.toContain('after');
   sh('kubectl create deployment web --image=nginx');
   until('kubectl get deployment web', /1\/1/);

@@ -86,6 +86,7 @@ it('traffic stays on its node with PreferSameNode, and in its zone with PreferSa
 ---
 {apiVersion: v1, kind: Service, metadata: {name: near}, spec: {selector: {a: near}, ports: [{port: 9376}], trafficDistribution: PreferSameNode}}`);
   sh('kubectl rollout status ds/near; sleep 3');
+
   const address = sh('kubectl get svc near -o jsonpath={.spec.clusterIP}');
   const answering = (): number =>
     new Set(

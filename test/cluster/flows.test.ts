@@ -35,6 +35,7 @@ function kindOf({ user, verb, resource, code }: Request): string {
     .replace('system:serviceaccount:kube-system:', '')
     .replace(/^system:node:.*/, 'kubelet')
     .replace(/^system:(kube-)/, '$1');
+
   return `${actor} ${verb} ${resource}${code === 404 ? ' 404' : ''}`;
 }
 
@@ -57,6 +58,7 @@ function recorded(flow: Flow): Request[] {
   const { requests } = readRecording<{ readonly requests: readonly Request[] }>(
     `flows/${flow}.json`,
   );
+
   return requests.filter(counts);
 }
 
@@ -324,6 +326,7 @@ class Session {
       this.kubectl('get', 'pods', '-o', `jsonpath={.items[0].${field}}`);
     this.play('apply-deployment', 20_000, () => this.kubectl('apply', '-f', '/root/web.yaml'));
     this.play('scale-up', 20_000, () => this.kubectl('scale', 'deployment', 'web', '--replicas=4'));
+
     const pod = firstPod('metadata.name');
     this.play('delete-pod', 20_000, () => this.kubectl('delete', 'pod', pod, '--wait=false'));
     this.play('rolling-update', 30_000, () =>
@@ -332,11 +335,13 @@ class Session {
     this.play('scale-down', 20_000, () =>
       this.kubectl('scale', 'deployment', 'web', '--replicas=1'),
     );
+
     const node = firstPod('spec.nodeName');
     this.play('drain', 20_000, () => this.kubectl('drain', node, '--ignore-daemonsets'));
     this.kubectl('uncordon', node);
     this.kubectl('scale', 'deployment', 'web', '--replicas=6');
     this.world.run(this.world.nowMs + 40_000);
+
     const kubelet = this.world
       .machine('node-2')
       .processes()
@@ -372,6 +377,7 @@ describe('the requests that follow', () => {
           (kind) => !real.has(kind) && !explained(extra, flow).includes(kind),
         ),
       }).toEqual({ missing: [], extra: [] });
+
       const exact = (found: ReadonlyMap<string, number>): string[] =>
         [...found]
           .filter(([kind]) => real.has(kind) && ours.has(kind) && !byProgress.test(kind))
@@ -397,6 +403,7 @@ describe('the requests that follow', () => {
   // the reference.
   test('delete-pod: match those of a drain, from the eviction on', () => {
     expect(recorded('delete-pod')).toEqual([]);
+
     const others = (requests: readonly Request[]): string[] =>
       [...countKinds(requests).keys()]
         .filter(
@@ -417,6 +424,7 @@ describe('the requests that follow', () => {
         !(firstOf(made(flow), cause) <= firstOf(made(flow), effect)),
     );
     expect(wrong).toEqual([]);
+
     const broken = causal.filter(([flow, cause, effect]) => {
       const causes = made(flow).filter((each) => kindOf(each) === cause);
       return !made(flow).some(
@@ -431,6 +439,7 @@ describe('the requests that follow', () => {
     const times = (requests: readonly Request[]) => {
       const at = (kind: string): number[] =>
         requests.filter((each) => kindOf(each) === kind).map((each) => each.atMs);
+
       return {
         unknown: at('node-controller update nodes/status')[0] ?? NaN,
         taints: at('node-controller patch nodes'),
@@ -438,12 +447,14 @@ describe('the requests that follow', () => {
         created: at('replicaset-controller create pods'),
       };
     };
+
     const real = times(recorded('node-failure'));
     const ours = times(made('node-failure'));
     for (const each of [real, ours]) {
       expect(each.unknown).toBeGreaterThan(40_000);
       expect(each.unknown).toBeLessThan(56_000);
     }
+
     const sinceUnknown = (each: typeof real) =>
       [...each.taints, ...each.deletions, ...each.created].map((atMs) => atMs - each.unknown);
     const [a, b] = [sinceUnknown(ours), sinceUnknown(real)];

@@ -49,6 +49,7 @@ function pod(name: string, container: object, restartPolicy: string): object {
     containers: [{ name, image: unknown, volumeMounts, ...container }],
     volumes: [{ name: 'certs', secret: { secretName: 'empty' } }],
   };
+
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, annotations }, spec };
 }
 
@@ -57,6 +58,7 @@ beforeAll(() => {
   laptop.world.onTrace(({ data }) => {
     if (data.type === 'workload.assumed') assumed.push(data as AssumedEvent);
   });
+
   const items = [
     ...tasks.map(([image, command], at) => pod(`task-${at}`, { image, command }, 'Never')),
     ...Object.entries(servers).map(([name, container]) => pod(name, container, 'Always')),

@@ -17,6 +17,7 @@ function apply(kind: string, metadata: string, spec: string, version = 'v1'): vo
   expect(laptop.apply(yaml)).toMatch(/(created|configured)\n$/);
   laptop.pass(1);
 }
+
 const route = (rules: string): void =>
   apply('HTTPRoute', 'name: try', `parentRefs: [{name: public}], rules: [${rules}]`);
 const listen = (listeners: string): void =>
@@ -41,6 +42,7 @@ it('the example splits traffic by weight and by header', () => {
   expect(laptop.sh('kubectl get gc,gtw,httproute')).toMatch(
     /gateway-controller +True[^]*public +traefik +True[^]*\["shop.example"\]/,
   );
+
   const answers = Array.from({ length: 10 }, () => /Version: (\d)/.exec(get('/', shop))?.[1]);
   expect(answers.sort().join('')).toBe('1111111122');
   expect(get('/', `${shop} -H X-Tester:yes`)).toContain('Version: 2');
@@ -52,6 +54,7 @@ it('publishes the address of its Service, and then writes nothing', () => {
     `kubectl patch svc -n traefik traefik --subresource=status -p '{"status":{"loadBalancer":{"ingress":[{"ip":"10.9.8.7"}]}}}'`,
   );
   laptop.until('kubectl get gtw', /10.9.8.7/, 5);
+
   const before = laptop.sh('kubectl get gateway-api -o yaml');
   laptop.sh('sleep 2; kubectl create namespace team; sleep 2');
   expect(laptop.sh('kubectl get gateway-api -o yaml')).toBe(before);
@@ -75,6 +78,7 @@ it('the most specific match wins', () => {
       )
       .join(),
   );
+
   const requests = [
     ['/ab'],
     ['/a/c', '-X POST'],
@@ -97,6 +101,7 @@ it('filters change the request and the response', () => {
     {type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: /}}},
     {type: RequestHeaderModifier, requestHeaderModifier: {add: [{name: A, value: two}], remove: [B]}},
     {type: ResponseHeaderModifier, responseHeaderModifier: {set: [{name: C, value: three}]}}]}`);
+
   const text = get('/old/page', '-H a:one -H b:secret');
   expect(text).toMatch(/c: three[^]*GET \/page [^]*a: one,two/i);
   expect(text).not.toContain('secret');
@@ -121,6 +126,7 @@ it('another namespace needs the consent of the listener and of the backend', () 
   expect(reasons('httproute far -n traefik')).toBe('NotAllowedByListeners RefNotPermitted');
   listen('{name: http, protocol: HTTP, port: 80, allowedRoutes: {namespaces: {from: All}}}');
   expect(get('/')).toContain('HTTP/1.1 500');
+
   const from = '{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: traefik}';
   apply(
     'ReferenceGrant',
@@ -143,6 +149,7 @@ it('a listener needs an entry point, a common hostname and, for HTTPS, its secre
     'openssl req -x509 -nodes -keyout k -out c -subj /CN=shop -addext "subjectAltName = DNS:shop.example"',
   );
   laptop.sh('kubectl create secret tls shop --key=k --cert=c; sleep 1');
+
   const address = laptop.sh('kubectl get node minikube -o jsonpath={.status.addresses[0].address}');
   const ask = (name: string, flags: string): string =>
     laptop.ask(`curl ${flags} --resolve ${name}:30444:${address} https://${name}:30444`);

@@ -168,6 +168,7 @@ data: {tls.crt: {{ b64enc $own.Cert }}, tls.key: {{ b64enc $own.Key }}, ca: {{ b
   sh(`helm install tls /charts/tls; minikube addons enable ingress
     kubectl create ingress shop --rule='shop.example/*=shop:80,tls=shop-tls'
     kubectl get secret shop-tls -o jsonpath={.data.ca} | base64 -d > /tmp/ca.crt`);
+
   const curl = 'curl -sS --resolve shop.example:443:$(minikube ip) https://shop.example';
   until(`${curl} --cacert /tmp/ca.crt`, /503 Service Temporarily Unavailable/);
   expect(ask(curl)).toContain('curl: (60)');

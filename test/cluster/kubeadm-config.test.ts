@@ -6,6 +6,7 @@ import { run, sh } from '../testing/commands.ts';
 
 const { world } = createCluster('bare', { seed: 1 });
 world.run(5000);
+
 const onMaster = (script: string): string =>
   run(world, 'm1-k8s', 'bash', ['-c', `cd /root; ${script}`], 900_000).text;
 const withFile = (text: string, script: string): string =>
@@ -60,6 +61,7 @@ it('runs one phase: an add-on, or a certificate that is missing', () => {
   expect(
     onMaster('kubeadm init phase addon kube-proxy --config c.yaml; kubectl get ds -A -o name'),
   ).toContain('daemonset.apps/kube-proxy');
+
   const renew = 'kubeadm init phase certs apiserver --apiserver-cert-extra-sans 192.0.2.7';
   const addressesAfter = (script: string) =>
     decodeCertificates(onMaster(`${script} >/dev/null; cat /etc/kubernetes/pki/apiserver.crt`))[0]

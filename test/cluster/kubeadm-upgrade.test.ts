@@ -31,6 +31,7 @@ function makeOldCluster(
   );
   expect(made).toContain('[init] Using Kubernetes version: v1.35.0');
   kubectl(world, 'apply -f /root/calico.yaml');
+
   const key = /Using certificate key:\n([0-9a-f]{64})/.exec(made)?.[1] ?? '';
   const join = sh(world, 'm1-k8s', 'kubeadm token create --print-join-command').trim();
   for (const machine of masters.slice(1))
@@ -52,6 +53,7 @@ function watch(
     privileged: true,
     onOutput: (_, text) => answers.push(...text.split('\n').filter((line) => line !== '')),
   });
+
   return { answers, stop: () => process.signal('SIGKILL') };
 }
 
@@ -78,6 +80,7 @@ describe('kubeadm upgrade', () => {
     );
     kubectl(world, 'create service nodeport web --tcp=80:80 --node-port=30080');
     kubectl(world, 'rollout status deployment web');
+
     const served = watch(
       world,
       "curl -s -m 3 -o /dev/null -w '%{http_code}\\n' http://192.168.1.11:30080/ || echo failed",
@@ -94,6 +97,7 @@ describe('kubeadm upgrade', () => {
     expect(run(world, 'm1-k8s', 'kubeadm', words('upgrade apply v1.37.0 -y')).text).toContain(
       'Specified version to upgrade to "v1.37.0" is too high; kubeadm can upgrade only 1 minor version at a time',
     );
+
     const low = run(world, 'm1-k8s', 'kubeadm', words('upgrade apply v1.35.0 -y'));
     expect(low.code).toBe(1);
     expect(low.text).toContain(
@@ -141,6 +145,7 @@ describe('kubeadm upgrade', () => {
       );
       upgradeKubelet(world, worker);
     }
+
     const nodes = kubectl(world, 'get nodes');
     for (const node of ['m1-k8s', 'w1-k8s', 'w2-k8s'])
       expect(nodes).toMatch(new RegExp(`${node} +Ready .*v1\\.36\\.2\\n`));
@@ -156,6 +161,7 @@ describe('kubeadm upgrade', () => {
 
     // Nothing can be installed while the repository is down.
     world.machine('registry.k8s.io').powerOff();
+
     const away = run(world, 'm1-k8s', 'bash', ['-c', 'apt-get install -y kubeadm=1.36.2-2.1']);
     expect(away.text).toContain('E: Unable to fetch some archives');
     expect(sh(world, 'm1-k8s', 'kubeadm version -o short')).toBe('v1.35.0\n');
@@ -168,6 +174,7 @@ describe('kubeadm upgrade', () => {
     // If the kubelet does nothing, the manifests are rolled back.
     sh(world, 'm1-k8s', newKubeadm);
     sh(world, 'm1-k8s', 'systemctl stop kubelet');
+
     const stuck = run(world, 'm1-k8s', 'kubeadm', words('upgrade apply v1.36.2 -y'), 600_000);
     expect(stuck.text).toContain(
       'kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component etcd on Node m1-k8s did not change after 5m0s',

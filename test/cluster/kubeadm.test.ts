@@ -19,6 +19,7 @@ function eventually(world: World, line: string, pattern: RegExp, timeoutMs = 120
     if (pattern.test(text)) return;
     world.run(world.nowMs + 2000);
   }
+
   expect(text).toMatch(pattern);
 }
 
@@ -26,14 +27,17 @@ describe('kubeadm', () => {
   it('takes a worker out and back in with a fresh token; the kubelet gets its certificate by TLS bootstrap', () => {
     const { world } = createCluster('default', { seed: 1 });
     world.run(60_000);
+
     const reset = kubeadm(world, 'w3-k8s', 'reset --force');
     expect(reset, reset.text).toMatchObject({ code: 0 });
     expect(kubectl(world, 'delete node w3-k8s')).toContain('deleted');
+
     const asked = kubeadm(world, 'm-k8s', 'token create --print-join-command');
     expect(asked.text).toMatch(
       /^kubeadm join 192\.168\.1\.10:6443 --token [a-z0-9]{6}\.[a-z0-9]{16} --discovery-token-ca-cert-hash sha256:[0-9a-f]{64} \n$/,
     );
     expect(kubeadm(world, 'm-k8s', 'token list').text).toContain('authentication,signing');
+
     const joined = run(world, 'w3-k8s', 'kubeadm', words(asked.text).slice(1));
     expect(joined, joined.text).toMatchObject({ code: 0 });
     eventually(world, 'get nodes', /w3-k8s +Ready/);
@@ -51,6 +55,7 @@ describe('kubeadm', () => {
       ).text,
     ).toContain('[ERROR Port-10250]: Port 10250 is in use');
     kubeadm(world, 'w1-k8s', 'reset --force');
+
     const unknown = kubeadm(
       world,
       'w1-k8s',
@@ -58,6 +63,7 @@ describe('kubeadm', () => {
     );
     expect(unknown.code).toBe(1);
     expect(unknown.text).toContain("couldn't validate the identity of the API Server");
+
     const token = kubeadm(world, 'm-k8s', 'token create').text.trim();
     const pinned = kubeadm(
       world,
@@ -71,6 +77,7 @@ describe('kubeadm', () => {
   it('takes a master out of three and back in: its etcd member leaves, comes as a learner and is promoted', () => {
     const { world } = createCluster('ha', { seed: 3 });
     world.run(60_000);
+
     const members = () =>
       run(world, 'm1-k8s', 'etcdctl', [
         '--endpoints=https://127.0.0.1:2379',
@@ -81,10 +88,12 @@ describe('kubeadm', () => {
         'list',
       ]).text;
     expect(members().trim().split('\n')).toHaveLength(3);
+
     const reset = kubeadm(world, 'm3-k8s', 'reset --force');
     expect(reset, reset.text).toMatchObject({ code: 0 });
     expect(members().trim().split('\n')).toHaveLength(2);
     kubectl(world, 'delete node m3-k8s');
+
     const key = 'a'.repeat(64);
     const uploaded = kubeadm(
       world,
@@ -92,12 +101,14 @@ describe('kubeadm', () => {
       `init phase upload-certs --upload-certs --certificate-key ${key}`,
     );
     expect(uploaded, uploaded.text).toMatchObject({ code: 0 });
+
     const command = kubeadm(
       world,
       'm1-k8s',
       `token create --print-join-command --certificate-key ${key}`,
     ).text;
     expect(command).toContain('--control-plane --certificate-key');
+
     const joined = run(world, 'm3-k8s', 'kubeadm', words(command).slice(1), 240_000);
     expect(joined, joined.text).toMatchObject({ code: 0 });
     world.run(world.nowMs + 5000);
@@ -111,6 +122,7 @@ describe('kubeadm', () => {
   it('tells when certificates expire; an expired kubelet certificate costs the node, a new one brings it back', () => {
     const { world } = createCluster('default', { seed: 4 });
     world.run(60_000);
+
     const table = kubeadm(world, 'm-k8s', 'certs check-expiration').text;
     expect(table).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC +364d +ca +no$/m);
     expect(table).toMatch(/^etcd-ca +Dec 30, 2035 00:00 UTC +9y +no$/m);
@@ -130,6 +142,7 @@ describe('kubeadm', () => {
     world.machine('w1-k8s').kill('kubelet');
     world.run(world.nowMs + 60_000);
     expect(kubectl(world, 'get nodes')).toMatch(/w1-k8s +NotReady/);
+
     const fresh = run(world, 'm-k8s', 'kubeadm', [
       'kubeconfig',
       'user',
@@ -143,6 +156,7 @@ describe('kubeadm', () => {
   it('renews every certificate, also when nothing answers any more because they expired', () => {
     const { world } = createCluster('default', { seed: 5 });
     world.run(60_000);
+
     const yearMs = 366 * 86_400_000;
     for (const machine of world.machines) machine.setSkew(yearMs);
     world.run(world.nowMs + 120_000);
@@ -152,6 +166,7 @@ describe('kubeadm', () => {
     expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(
       /^apiserver +.*<invalid>/m,
     );
+
     const renewed = kubeadm(world, 'm-k8s', 'certs renew all');
     expect(renewed, renewed.text).toMatchObject({ code: 0 });
     expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(
@@ -181,30 +196,36 @@ describe('kubeadm', () => {
   it('makes a cluster of bare machines: init, a network, two more masters, a worker', () => {
     const { world } = createCluster('bare', { seed: 6 });
     world.run(5000);
+
     const made = kubeadm(
       world,
       'm1-k8s',
       'init --control-plane-endpoint=192.168.1.9:6443 --pod-network-cidr=10.244.0.0/16 --upload-certs',
     );
     expect(made, made.text).toMatchObject({ code: 0 });
+
     const onMaster = (...args: string[]): string =>
       run(world, 'm1-k8s', 'kubectl', ['--kubeconfig=/etc/kubernetes/admin.conf', ...args]).text;
     expect(onMaster('get', 'nodes')).toMatch(/m1-k8s +NotReady +control-plane/);
     expect(onMaster('apply', '-f', '/root/calico.yaml')).toContain(
       'daemonset.apps/calico-node created',
     );
+
     const [forMasters = '', command = ''] = made.text.match(/kubeadm join .*/g) ?? [];
     for (const master of ['m2-k8s', 'm3-k8s']) {
       const joined = run(world, master, 'kubeadm', words(forMasters).slice(1), 240_000);
       expect(joined, joined.text).toMatchObject({ code: 0 });
     }
+
     const worker = run(world, 'w1-k8s', 'kubeadm', words(command).slice(1));
     expect(worker, worker.text).toMatchObject({ code: 0 });
     world.run(world.nowMs + 60_000);
+
     const nodes = onMaster('get', 'nodes');
     for (const node of ['m1-k8s', 'm2-k8s', 'm3-k8s', 'w1-k8s'])
       expect(nodes).toMatch(new RegExp(`${node} +Ready`));
     expect(onMaster('get', 'pods', '-n', 'kube-system')).toMatch(/etcd-m3-k8s +1\/1 +Running/);
+
     // A second init is rejected before it changes anything.
     const again = kubeadm(world, 'm1-k8s', 'init');
     expect(again.code).toBe(1);

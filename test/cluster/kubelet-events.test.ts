@@ -239,6 +239,7 @@ it('a ConfigMap is mounted read-only, follows a change late, and outlives its ob
   sh('kubectl wait --for=condition=Ready pod/viewer pod/empty');
   expect(sh('kubectl exec empty -- ls /v')).toBe('');
   expect(ask('kubectl exec viewer -- touch /v/b')).toContain('Read-only file system');
+
   const change = (value: number) =>
     sh(
       `kubectl patch cm late -p '{"data":{"a":"${value}"}}' >/dev/null; sleep 1; kubectl exec viewer -- cat /v/a`,
@@ -269,6 +270,7 @@ it('the keys of a volume are links into ..data, which leads to a new folder afte
     ),
   );
   sh('kubectl wait --for=condition=Ready pod/linked');
+
   const version = inPod('sleep 2; readlink /v/..data').trim();
   expect(version).toMatch(/^\.\.2026(_\d\d){5}\.\d+$/);
   for (let look = 0; look < 8; look++) expect(inPod('readlink /v/..data').trim()).toBe(version);
@@ -301,6 +303,7 @@ it('/var/log/containers links to the log of each container, and a collector need
   expect(sh('ssh minikube ls -l /var/log/containers')).toMatch(
     / half_default_c-\w{64}.log -> .var.log.pods.default_half_[-\w]+.c.0.log/,
   );
+
   const read = (name: string, of: string): string =>
     ask(`kubectl exec ${name} -- sh -c 'cat /var/log/containers/${of}_*'`);
   expect(read('whole', 'linked')).toMatch(/^2026\S+ stdout F /);
@@ -323,6 +326,7 @@ it('a local volume keeps the fsGroup of the pod that mounted it first', () => {
       ),
     ).toBe('10\n');
   }
+
   expect(eventsOf('group10')).not.toContain('Warning');
   expect(eventsOf('group20')).toContain(
     'Warning AlreadyMountedVolume: The requested fsGroup is 20, but the volume disk has GID 10.',
@@ -334,6 +338,7 @@ it('a resize is told from start to end, or why it waits', () => {
     pod('sized', 'resources: {requests: {cpu: 100m}}') +
       pod('neighbour', 'resources: {requests: {cpu: "1"}}'),
   );
+
   const resize = (cpu: string) =>
     sh(
       `kubectl patch pod sized --subresource resize -p '{"spec":{"containers":[{"name":"c","resources":{"requests":{"cpu":"${cpu}"}}}]}}'; sleep 25`,
@@ -341,6 +346,7 @@ it('a resize is told from start to end, or why it waits', () => {
   sh('kubectl wait --for=condition=Ready pod/sized');
   resize('200m');
   resize(sh('kubectl get node minikube -o jsonpath={.status.allocatable.cpu}'));
+
   const summary =
     '{"containers":[{"name":"c","resources":{"requests":{"cpu":"200m"}}}],"generation":2}';
   expect(eventsOf('sized').match(/^\w+ Resize.*/gm)).toEqual([
@@ -392,6 +398,7 @@ it.each([
     ),
   );
   until(`kubectl get pod ${name} -o jsonpath={.status.phase}`, /Succeeded/, 15);
+
   const counts =
     '{.status.containerStatuses[0].restartCount} {.status.initContainerStatuses[0].restartCount} ';
   expect(sh(`kubectl get pod ${name} -o jsonpath='${counts}'; kubectl logs ${name} -c c`)).toBe(

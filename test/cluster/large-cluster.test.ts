@@ -19,6 +19,7 @@ it.runIf(process.env['LONG_TESTS'] === '1').each([
   (preset, w7, w101) => {
     const { sh, ask, pass, world } = laptopOf(createCluster(preset, { seed: 1, nodes: 101 }).world);
     pass(40);
+
     const image = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
     for (const [pod, node] of Object.entries({ w7, w101 }))
       sh(
@@ -60,6 +61,7 @@ it('workers join in waves, and get their policies from Typha', () => {
   sh(
     'kubectl expose pod w7; kubectl label pod w50 role=friend; kubectl wait --for=condition=Ready pods --all; sleep 2',
   );
+
   const fetchFrom = (pod: string) => ask(`kubectl exec ${pod} -- curl -sS -m 1 w7`);
   expect(fetchFrom('w50')).toContain('Welcome');
   expect(fetchFrom('w101')).toContain('curl: (28)');

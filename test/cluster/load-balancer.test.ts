@@ -13,12 +13,15 @@ it('only a node with a speaker answers for an address, and a flag without effect
     apply(manifest);
     pass(2);
   }
+
   sh(
     'kubectl run web --image=nginx; for n in 1 2 3 4 5 6; do kubectl expose pod web --name=s$n --port=80 --type=LoadBalancer; done',
   );
+
   const served =
     'for ip in $(kubectl get services -o jsonpath={..ingress[0].ip}); do curl -s -m 1 $ip; done | grep -c "<title>"';
   until(served, /^6\n/, 60);
+
   const spec = {
     nodeSelector: { 'kubernetes.io/hostname': 'w1-k8s' },
     containers: [{ name: 'speaker', args: ['--lb-class=a'] }],

@@ -53,6 +53,7 @@ describe('metrics-server', () => {
     expect(shell(world, 'kubectl top pods')).toMatch(
       /^NAME +CPU\(cores\) +MEMORY\(bytes\) *\nweb-\S+ +0m +6Mi *\nweb-\S+ +0m +6Mi *\n$/,
     );
+
     const nodes = shell(world, 'kubectl top nodes');
     expect(nodes).toMatch(/^NAME +CPU\(cores\) +CPU\(%\) +MEMORY\(bytes\) +MEMORY\(%\) *\n/);
     expect(nodes.split('\n')).toHaveLength(5);

@@ -25,12 +25,14 @@ it('traffic by name goes on with two masters off, with all off, and after', () =
     seed: 1,
     onTrace: ({ data }) => {
       if (data.type !== 'traffic.second') return;
+
       const second = data as unknown as { readonly ok: number; readonly failed: number };
       ok += second.ok;
       failed += second.failed;
     },
   });
   world.run(45_000);
+
   const nodes = kubectl(
     world,
     'get',
@@ -57,6 +59,7 @@ it('traffic by name goes on with two masters off, with all off, and after', () =
   for (const master of ['m1-k8s', 'm2-k8s']) world.machine(master).powerOff();
   const before = ok;
   world.run(world.nowMs + 120_000);
+
   const refused = kubectl(
     world,
     'create',

@@ -8,6 +8,7 @@ function start(): Laptop {
   laptop.pass(30);
   return laptop;
 }
+
 const pod = (name: string, container: string, spec = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: c, ${container}}], ${spec}}}\n---\n`;
 const hog = (size: string): string =>

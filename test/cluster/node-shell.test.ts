@@ -21,8 +21,10 @@ function start(line: string): {
     input,
     onOutput: (_, part) => (output += part),
   });
+
   return { input, text: () => output, ended: () => process.exit !== undefined };
 }
+
 function shell(line: string, maxMs = 60_000): string {
   const running = start(line);
   world.run(world.nowMs + maxMs, running.ended);
@@ -44,6 +46,7 @@ describe('ssh', () => {
       world.run(world.nowMs + 1000);
       session.input.put(line);
     }
+
     world.run(world.nowMs + 1000, session.ended);
     expect(session.text()).toBe(
       'root@w1-k8s:~# root@w1-k8s:/tmp# w1-k8s\nroot@w1-k8s:/tmp# logout\nConnection to w1-k8s closed.\nlaptop\n',
@@ -127,19 +130,23 @@ describe("a node's tools", () => {
     shell(
       `kubectl run web --image=nginx -l app=web ${overrides}; kubectl create service nodeport web --tcp=80 --node-port=30080; sleep 15`,
     );
+
     const pod = shell('kubectl get pod web -o jsonpath={.status.podIP}');
     expect(shell('curl -so /dev/null w1-k8s:30080; ssh w1-k8s conntrack -L --dport 30080')).toMatch(
       new RegExp(
         `^tcp .* TIME_WAIT src=192.168.1.5 dst=192.168.1.101 .* src=${pod} dst=192.168.1.101 sport=80 `,
       ),
     );
+
     const spec = '{podSelector: {}, ingress: [{from: [{podSelector: {}}], ports: [{port: 80}]}]}';
     shell(
       `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}, spec: ${spec}}' | kubectl apply -f -; sleep 2`,
     );
+
     const saved = shell('ssh w1-k8s iptables-save');
     // Calico names the device after the SHA-1 of "default.web".
     expect(shell('ssh w1-k8s ip route')).toContain(`${pod} dev cali68caf03a5f4 scope link`);
+
     const chain = /-A cali-tw-cali68caf03a5f4 -j (cali-pi-\S+)\n.*RETURN\n.*-j DROP/.exec(
       saved,
     )?.[1];

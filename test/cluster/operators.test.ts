@@ -53,6 +53,7 @@ const definition = (kind: string, group: string): string =>
       ],
     },
   });
+
 /** A webhook for the ConfigMaps with the label `hook: NAME`. It has no caBundle. */
 const webhook = (name: string, namespace: string, annotations: object = {}): string => {
   const hook = {
@@ -65,6 +66,7 @@ const webhook = (name: string, namespace: string, annotations: object = {}): str
       { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
     ],
   };
+
   return object(
     'admissionregistration.k8s.io/v1',
     'ValidatingWebhookConfiguration',
@@ -73,6 +75,7 @@ const webhook = (name: string, namespace: string, annotations: object = {}): str
     { annotations },
   );
 };
+
 const callWebhook = (name: string): string =>
   apply(object('v1', 'ConfigMap', name, {}, { labels: { hook: name } }));
 const install = (namespace: string, ...objects: readonly string[]): void =>
@@ -82,6 +85,7 @@ const probing = (path: string, port: number) => ({ readinessProbe: { httpGet: { 
 beforeAll(() => {
   pass(40);
   sh('kubectl create ns op && kubectl create ns app && kubectl -n op create sa op');
+
   const rules = [
     {
       apiGroups: [
@@ -97,6 +101,7 @@ beforeAll(() => {
   ];
   install('op', object('rbac.authorization.k8s.io/v1', 'ClusterRole', 'op', { rules }));
   sh('kubectl create clusterrolebinding op --clusterrole op --serviceaccount op:op');
+
   const account = { serviceAccountName: 'op' };
   const api = {
     group: 'api.acme.io',
@@ -128,6 +133,7 @@ beforeAll(() => {
       },
     ),
   );
+
   const shared = { volumeMounts: [{ name: 'v', mountPath: '/shared' }] };
   const exporter = {
     name: 'exporter',
@@ -264,6 +270,7 @@ it("Istio's gateways start in any namespace: they get the root certificate, and 
   install('op', service('istiod'), istiod, hook);
   pass(30);
   sh('kubectl create ns edge && sleep 2');
+
   const containers = [
     { name: 'c', image: 'auto', volumeMounts: [{ name: 'v', mountPath: '/root-cert' }] },
   ];

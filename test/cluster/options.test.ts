@@ -67,6 +67,7 @@ it('every command refuses an option that it does not know', () => {
     const { code, text } = run(world, 'laptop', program, [...args, '--no-such-option'], 1000);
     const isRefused =
       (code ?? 0) !== 0 && (text.includes('no-such-option') || withFewForms.includes(line));
+
     return isRefused ? [] : `${line}: ${code} ${text}`;
   });
   expect(careless).toEqual([]);
@@ -166,6 +167,7 @@ it("the inspector's lines reach the stand-ins of a Deployment and of a single po
   sh(
     'kubectl create deployment shop --image=shop:1; kubectl run alone --image=shop:1; kubectl wait --for=condition=Ready pod/alone',
   );
+
   const set = { kind: 'ReplicaSet', name: 'shop-1', uid: 'set' };
   const objects = [{ uid: 'set', owner: { kind: 'Deployment', name: 'shop', uid: 'top' } }];
   for (const owner of [set, null])

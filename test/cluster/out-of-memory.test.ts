@@ -62,6 +62,7 @@ test("containers without limits share the world's budget, and have it again when
   const start = (name: string) =>
     `kubectl run ${name} -l big=yes --image=busybox --restart=Never -- sh -c '${text(3)}; a=$s; b=$s; sleep 999'`;
   laptop.sh(`for n in 1 2 3 4 5 6 7; do ${start('big$n')}; done; sleep 20`);
+
   const states = laptop.sh('kubectl get pods -l big').match(/Running|OOMKilled/g);
   expect(states?.toSorted().join(' ')).toBe(
     'OOMKilled OOMKilled Running Running Running Running Running',
@@ -95,6 +96,7 @@ test('a log is rotated, and whoever follows it misses nothing after that', () =>
   laptop.sh(
     `kubectl run chatty --image=busybox --restart=Never -- sh -c '${script}'; kubectl wait --for=condition=Ready pod/chatty`,
   );
+
   const followed = laptop.sh('kubectl logs -f chatty');
   expect(followed.split('\n').map(({ length }) => length)).toEqual([
     ...Array<number>(12).fill(2 ** 20),
@@ -127,6 +129,7 @@ test('a pod of 1,000 containers is refused, also as a template, and one of 100 i
   expect(
     create({ apiVersion: 'v1', kind: 'Pod', spec: { containers: list(1000, 'c') } }),
   ).toContain(refusal);
+
   const template = {
     spec: { restartPolicy: 'Never', containers: list(1, 'c'), initContainers: list(100, 'i') },
   };

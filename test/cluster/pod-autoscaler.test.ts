@@ -15,6 +15,7 @@ describe('horizontal pod autoscaling', () => {
   it('reports missing metrics, then follows the load', () => {
     const { world } = createCluster('default', { seed: 5, nodes: 2 });
     world.run(60_000);
+
     const shell = (script: string): string => sh(world, 'laptop', script);
     const wait = (seconds: number): void => world.run(world.nowMs + seconds * 1000);
     const [generator = '', ...quiet] = example.split('---\n').toReversed();
@@ -31,6 +32,7 @@ describe('horizontal pod autoscaling', () => {
     expect(shell('kubectl get hpa --no-headers')).toMatch(/cpu: 0%\/60% +1 +8 +1 /);
     shell(`kubectl apply -f - <<'EOF'\n${generator}EOF`);
     wait(180);
+
     const [, use = '', replicas = ''] =
       /cpu: (\d+)%\/60% +1 +8 +(\d+) /.exec(shell('kubectl get hpa --no-headers')) ?? [];
     expect([Number(use) > 40 && Number(use) < 80, Number(replicas) > 3]).toEqual([true, true]);
@@ -39,6 +41,7 @@ describe('horizontal pod autoscaling', () => {
     );
     shell('kubectl delete pod crowd --now');
     wait(240);
+
     // The highest recommendation from the last five minutes still applies.
     const needed = Math.ceil((Number(replicas) * Number(use)) / 60);
     const kept = Number(shell('kubectl get deployment thumbnails -o jsonpath={.spec.replicas}'));

@@ -9,6 +9,7 @@ const restarts = (pod: string) =>
 
 beforeAll(() => {
   pass(40);
+
   const containers = [
     {
       name: 'shell',
@@ -87,6 +88,7 @@ it('a container that does not start has an empty log, cannot be a target, and is
   ).toBe('');
   sh('kubectl debug broken --image=busybox --target=broken');
   expect(debugState('broken')).toContain('invalid target container');
+
   const before = restarts('broken');
   pass(45);
   expect(restarts('broken')).not.toBe(before);
@@ -129,6 +131,7 @@ it('/proc and netstat show the processes of the same namespace', () => {
 
 it('uname agrees with the Node, and chroot enters the node', () => {
   expect(sh('kubectl get nodes -o wide')).toContain(inWeb('apart', 'uname -r').trim());
+
   const [pod] =
     /node-debugger\S+/.exec(
       sh('kubectl debug node/w1-k8s --image=busybox -- sleep 99; sleep 10'),

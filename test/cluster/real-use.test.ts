@@ -49,6 +49,7 @@ it('F3: built-in kinds warn', () => {
     'spec.template.spec.containers[0].env[1]: hides previous definition of "A", which may be dropped when using apply',
     'spec.template.spec.containers[0].ports[1]: duplicate port definition with spec.template.spec.containers[0].ports[0]',
   ]);
+
   const backend = 'spec: {defaultBackend: {service: {name: x, port: {number: 80}}}}';
   expect(
     warnings(
@@ -105,6 +106,7 @@ it('F5: a probe that cannot run has no result', () => {
 
 it('F6: a file mounted by subPath keeps its content', () => {
   sh('kubectl create configmap conf --from-literal=a.txt=one');
+
   const mounts = '[{name: v, mountPath: /dir}, {name: v, mountPath: /file/a.txt, subPath: a.txt}]';
   apply(
     pod(
@@ -130,6 +132,7 @@ it.each([
   (command, spec, seconds) => {
     apply(pod('nap', `image: nginx, command: ${command}`, spec));
     ready();
+
     const startedMs = world.nowMs;
     sh('kubectl delete pod nap');
     expect((world.nowMs - startedMs) / 1000).toBeCloseTo(seconds, -1);
@@ -141,6 +144,7 @@ it('F8: an aggregated API that is down answers in plain text', () => {
   insecureSkipTLSVerify: true,
     service: {name: none, namespace: kube-system}}`;
   apply(object('apiregistration.k8s.io/v1 APIService', 'v1beta1.metrics.k8s.io', spec));
+
   const answer = ask('sleep 1; kubectl get --raw /apis/metrics.k8s.io/v1beta1/pods');
   sh('kubectl delete apiservice v1beta1.metrics.k8s.io');
   expect(answer).toBe(
@@ -171,12 +175,14 @@ it('F10: Endpoints group the ports that the same pods serve', () => {
       object('v1 Service', 'w', `spec: {selector: {app: w}, ports: ${ports}}`),
   );
   ready();
+
   const subsets = `kubectl get endpoints w -o jsonpath='{range .subsets[*]}({.ports[*].name}: {.addresses[*].targetRef.name}){end}'`;
   until(subsets, /^(?=[^]*\(a: a\))(?=[^]*\(b c: [ab] [ab]\))/);
 });
 
 it('F12: a NetworkPolicy that denies all also stops DNS', () => {
   sh('kubectl run a --image=busybox -- sleep 3600');
+
   const lookup = 'kubectl exec a -- nslookup kubernetes.default.svc.cluster.local';
   until(lookup, /10\.96\.0\.1\n/);
   apply(
@@ -228,6 +234,7 @@ it('the server copies an AppArmor annotation into its field and drops a repeated
     ),
     `metadata.annotations[${key}]: deprecated since v1.30; use the "appArmorProfile" field instead`,
   ]);
+
   const stored = apply(
     yaml,
     `--dry-run=server -o jsonpath='{.metadata.ownerReferences[*].uid}|{..appArmorProfile.localhostProfile}'`,
@@ -327,6 +334,7 @@ it.each(['', '/pods/a'])(
   'F18: a stale precondition stops the deletion of a namespace%s',
   (below) => {
     apply(pod('a', 'image: nginx'));
+
     const path = `/api/v1/namespaces/case-${serial}${below}`;
     expect(
       ask(`echo '{"preconditions":{"resourceVersion":"1"}}' | kubectl delete --raw ${path} -f -`),

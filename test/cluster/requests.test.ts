@@ -72,8 +72,10 @@ it("the seeds' checker notices a picture that has missed a pod", () => {
     whole.see(event);
     if (event.atMs < 60_000) partial.see(event);
   };
+
   const { world } = createCluster('default', { seed: 1, onTrace });
   world.run(60_000);
+
   const objects = [runtimeClass, ...pods.slice(0, 20)].map((object) => JSON.stringify(object));
   sh(world, 'laptop', `kubectl apply -f - <<'EOF'\n${objects.join('\n---\n')}\nEOF\nsleep 5`);
   expect(whole.describeMismatch(world)).toBeUndefined();

@@ -119,6 +119,7 @@ describe('the API server', () => {
       '--feature-gates=WatchList=true,PodsAPI=true',
       `--enable-admission-plugins=${plugins}`,
     );
+
     const notice =
       'Terrarium does not simulate these settings of kube-apiserver: --tls-min-version, the feature gate PodsAPI=true, the admission plugin AlwaysDeny.';
     expect(onLaptop('kubectl get events --field-selector reason=NotSimulated')).toContain(notice);

@@ -25,6 +25,7 @@ function pod(
     spec: { containers, ...spec },
   };
 }
+
 const service = (name: string, port = 80, more: object = {}): object => ({
   apiVersion: 'v1',
   kind: 'Service',
@@ -34,11 +35,13 @@ const service = (name: string, port = 80, more: object = {}): object => ({
 const env = (values: Record<string, string>): object => ({
   env: Object.entries(values).map(([name, value]) => ({ name, value })),
 });
+
 function create(...objects: readonly object[]): void {
   expect(laptop.apply(objects.map((each) => JSON.stringify(each)).join('\n---\n'))).not.toMatch(
     /error/i,
   );
 }
+
 const visit = (name: string): string =>
   laptop.ask(`kubectl exec box -- curl -s -m 20 -w '%{http_code}' ${name}`);
 
@@ -46,6 +49,7 @@ const visit = (name: string): string =>
 function traceVisit(name: string): { readonly status: string; readonly calls: readonly string[] } {
   const events = new Map<number, TraceEvent>();
   laptop.world.onTrace((event) => void events.set(event.id, event));
+
   const status = visit(name).slice(-3);
   const comesFromVisit = (event: TraceEvent | undefined): boolean =>
     event !== undefined &&
@@ -53,6 +57,7 @@ function traceVisit(name: string): { readonly status: string; readonly calls: re
   const calls = [...events.values()].filter(
     (event) => event.data.type === 'workload.called' && comesFromVisit(event),
   );
+
   return {
     status,
     calls: calls.map(({ process, data }) => {
@@ -64,6 +69,7 @@ function traceVisit(name: string): { readonly status: string; readonly calls: re
 
 beforeAll(() => {
   laptop = laptopOf(startCluster());
+
   const settings = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -154,6 +160,7 @@ it('starts, ends and stops as the annotations say', () => {
     pod('once', {}, {}, never),
     pod('wrong', {}, { fails: 'often' }, never),
   );
+
   const states = (): string =>
     laptop.sh(`kubectl get pods slow crash once wrong --no-headers | awk '{ print $2, $3 }'`);
   laptop.pass(20);

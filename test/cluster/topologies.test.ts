@@ -12,6 +12,7 @@ const viewsOf = (world: World, topology: Topology): (RaftView | undefined)[] =>
       .machine(machine.name)
       .processes()
       .find((each) => each.program === 'etcd');
+
     return process === undefined
       ? undefined
       : (world.view(machine.name, process.name, 'raft') as RaftView | undefined);
@@ -35,6 +36,7 @@ describe('topologies', () => {
   it('external etcd: members on machines of their own; masters die and come back, the store does not notice', () => {
     const { world, topology } = createCluster('external-etcd', { seed: 1, nodes: 1 });
     world.run(45_000);
+
     const views = viewsOf(world, topology);
     expect(etcdMachinesOf(topology).map((each) => each.name)).toEqual([
       'e1-k8s',
@@ -48,6 +50,7 @@ describe('topologies', () => {
         .processes()
         .some((each) => each.program === 'etcd'),
     ).toBe(false);
+
     const nodes = kubectl(world, 'get', 'nodes', '--no-headers')
       .text.trim()
       .split('\n')
@@ -64,6 +67,7 @@ describe('topologies', () => {
   it('stretched: zones as node labels, and a commit costs a round trip between them', () => {
     const { world, topology } = createCluster('stretched', { seed: 1 });
     world.run(45_000);
+
     const zones = kubectl(
       world,
       'get',
@@ -93,6 +97,7 @@ describe('topologies', () => {
       const { world, topology } = createCluster({ masters, workers: 0 }, { seed: 3 });
       world.run(20_000);
       expect(viewsOf(world, topology).filter((view) => view?.leader !== '')).toHaveLength(masters);
+
       const machines = etcdMachinesOf(topology).map((each) => each.name);
       for (const name of machines.slice(0, mayFail)) world.machine(name).powerOff();
       world.run(world.nowMs + 10_000);

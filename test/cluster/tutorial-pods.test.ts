@@ -6,6 +6,7 @@ import { laptopOf } from '../testing/laptop.ts';
 const { sh, ask, pass, apply, until } = laptopOf(createCluster('default', { seed: 1 }).world);
 
 let count = 0;
+
 /** Starts a pod that is never restarted, and returns its name. */
 function start(container: object, volumes: readonly object[] = []): string {
   const name = `pod-${++count}`;
@@ -16,6 +17,7 @@ function start(container: object, volumes: readonly object[] = []): string {
   pass(30);
   return name;
 }
+
 const statusOf = (pod: string) =>
   sh(`kubectl get pod ${pod} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
 const inBox = (script: string) => ask(`kubectl exec -i box -- sh <<'EOF'\n${script}\nEOF\n`);
@@ -286,6 +288,7 @@ it('a memory limit counts the children of the main process, and what exec starts
       resources: { limits: { memory: '100Mi' } },
     });
   expect(statusOf(limited('stress -m 2 --vm-bytes 60M; echo done'))).toBe('0/1 OOMKilled');
+
   const pod = limited('sleep 999');
   sh(`kubectl exec ${pod} -- stress -m 1 --vm-bytes 60M -t 3`);
   expect(ask(`kubectl exec ${pod} -- stress -m 1 --vm-bytes 200M`)).toContain('exit code 137');
@@ -388,6 +391,7 @@ it("cp and mv give a new file its source's mode", () =>
 
 it("only a pod with hostIPC shares the node's /dev/shm", () => {
   sh("ssh w1-k8s 'mkdir -p /dev/shm; echo shared > /dev/shm/note'");
+
   const read = (hostIPC: boolean) => {
     const overrides = JSON.stringify({ spec: { hostIPC, nodeName: 'w1-k8s' } });
     const pod = `ipc-${hostIPC}`;
@@ -395,6 +399,7 @@ it("only a pod with hostIPC shares the node's /dev/shm", () => {
     sh(`kubectl wait --for=condition=Ready pod/${pod}`);
     return ask(`kubectl exec ${pod} -- cat /dev/shm/note`);
   };
+
   expect(read(true)).toBe('shared\n');
   expect(read(false)).toContain('No such file');
 });
@@ -405,6 +410,7 @@ it("resizing a pod's own limit reaches the containers that inherit it", () => {
     containers: [{name: a, image: redis, resources: {limits: {cpu: 100m}}},
       {name: b, image: nginx, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]}}`);
   sh('kubectl wait --for=condition=Ready pod/whole');
+
   const resize = (amounts: object) =>
     ask(
       `kubectl patch pod whole --subresource resize -p '${JSON.stringify({ spec: { resources: { requests: amounts, limits: amounts } } })}'`,

@@ -37,6 +37,7 @@ spec:
 describe('volumes', () => {
   const { world } = createCluster('default', { seed: 7 });
   world.run(60_000);
+
   const shell = (script: string): string => sh(world, 'laptop', script);
   const apply = (yaml: string): void => void shell(`kubectl apply -f - <<'EOF'\n${yaml}EOF`);
   const messages = (kind: string, name: string): string =>
@@ -95,11 +96,13 @@ describe('volumes', () => {
   it('are made by a provisioner, and go with their claims', () => {
     apply(`${storage}---\n${readFileSync('src/ui/panels/editor/examples/database.yaml', 'utf8')}`);
     world.run(world.nowMs + 60_000);
+
     const node = shell('kubectl get pod postgres-0 -o jsonpath={.spec.nodeName}');
     expect(shell('kubectl get pod postgres-0 --no-headers')).toMatch(/^postgres-0 +1\/1 +Running/);
     expect(messages('PersistentVolumeClaim', 'data-postgres-0')).toMatch(
       /^(?:WaitFor.*\n)*(?:Provisioning: External provisioner is provisioning volume for claim "default\/data-postgres-0"|ExternalProvisioning: Waiting for a volume to be created either by the external provisioner 'rancher.io\/local-path'.*)\n/,
     );
+
     const folder = shell(
       `kubectl get pv -o jsonpath='{.items[?(@.spec.storageClassName=="local-path")].spec.hostPath.path}'`,
     );

@@ -44,6 +44,7 @@ const names = (list: unknown): string[] =>
 
 beforeAll(() => {
   bench = new ConformanceBench('default');
+
   const labels = { app: 'sample-apiserver', apiserver: 'true' };
   const etcdUrl = 'http://127.0.0.1:2379';
   bench.create(
@@ -162,6 +163,7 @@ describe('the sample API server behind the aggregator', () => {
     for (const name of ['a', 'b']) bench.done('POST', flunders, flunder(name));
     bench.ok('DELETE', `${flunders}?labelSelector=sample-label%3Dtrue`);
     expect(names(bench.ok('GET', flunders))).toEqual([]);
+
     // The objects are stored only in the sample server's own etcd.
     const pod = bench.value('pods -l app=sample-apiserver', '.items[0].metadata.name');
     bench.done('POST', flunders, flunder('kept'));
@@ -270,6 +272,7 @@ describe('the sample API server behind the aggregator', () => {
       '{"fischerReference":"ban","referenceType":"Fischer"}',
       60_000,
     );
+
     // Both report v1alpha1 as their storage version.
     const hashOf = (version: string): unknown =>
       (bench.ok('GET', `${group}/${version}`).resources as readonly Json[]).find(
@@ -309,6 +312,7 @@ describe('the sample API server behind the aggregator', () => {
       { metadata: { labels: { 'e2e-apiservice': 'patched' } } },
       'strategic-merge',
     );
+
     const withCondition = (type: string): Json => {
       const { status } = bench.done('GET', `${apiService}/status`);
       return {
@@ -318,6 +322,7 @@ describe('the sample API server behind the aggregator', () => {
         ],
       };
     };
+
     bench.done('PUT', `${apiService}/status`, {
       ...bench.done('GET', apiService),
       status: withCondition('StatusUpdated'),
@@ -335,6 +340,7 @@ describe('the sample API server behind the aggregator', () => {
         }[]
       ).map(({ type }) => type),
     ).toEqual(['Available', 'StatusUpdated', 'StatusPatched']);
+
     const current = bench.done('GET', apiService);
     bench.done('PUT', apiService, {
       ...current,

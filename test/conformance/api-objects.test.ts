@@ -9,6 +9,7 @@ let bench: ConformanceBench;
 beforeAll(() => {
   bench = new ConformanceBench('conformance');
 });
+
 const ok: ConformanceBench['ok'] = (...question) => bench.ok(...question);
 const merge = { 'content-type': 'application/merge-patch+json' };
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -140,6 +141,7 @@ describe('API operations', () => {
       expect(ok('GET', `/apis/${apiVersion}`).resources.map((each: Body) => each.name)).toEqual(
         expect.arrayContaining([resource, ...(status === undefined ? [] : [`${resource}/status`])]),
       );
+
       const object = {
         apiVersion,
         kind,
@@ -149,8 +151,10 @@ describe('API operations', () => {
       const [, , made] = [0, 1, 2].map(() => ok('POST', path, object));
       const one = `${path}/${made.metadata.name}`;
       expect(ok('GET', one).metadata.uid).toBe(made.metadata.uid);
+
       const list = ok('GET', `${path}?${listed}`);
       expect(list.items).toHaveLength(3);
+
       const watch = bench.watch(
         `${path}?watch=true&resourceVersion=${list.metadata.resourceVersion}&fieldSelector=metadata.name%3D${made.metadata.name}`,
       );
@@ -167,6 +171,7 @@ describe('API operations', () => {
         metadata: { annotations: { patched: 'true' } },
         ...(patch === undefined ? {} : { spec: patch }),
       });
+
       const found = ok('GET', one);
       const updated = ok('PUT', one, {
         ...found,
@@ -203,6 +208,7 @@ describe('API operations', () => {
             merge,
           ).status.conditions.map((each: Body) => each.type),
         ).toContain('PatchStatusFailed');
+
         const now = ok('GET', `${one}/status`);
         expect(
           ok('PUT', `${one}/status`, {
@@ -214,6 +220,7 @@ describe('API operations', () => {
           }).status.conditions.map((each: Body) => each.type),
         ).toEqual(expect.arrayContaining(['PatchStatusFailed', 'StatusUpdateFailed']));
       }
+
       ok('DELETE', one);
       expect(bench.ask('GET', one).status).toBe(404);
       expect(ok('GET', `${path}?${listed}`).items).toHaveLength(2);
@@ -237,6 +244,7 @@ describe('API operations', () => {
       kind: 'CertificateSigningRequest',
       metadata: { uid: metadata.uid },
     });
+
     const patched = ok(
       'PATCH',
       `${one}/approval`,
@@ -250,6 +258,7 @@ describe('API operations', () => {
       patched.status.conditions.map((each: Body) => each.type),
       patched.metadata.annotations.patchedapproval,
     ]).toEqual([['ApprovalPatch'], 'true']);
+
     const approved = ok('PUT', `${one}/approval`, {
       ...patched,
       status: {
@@ -264,6 +273,7 @@ describe('API operations', () => {
       'ApprovalPatch',
       'Approved',
     ]);
+
     const signed = ok(
       'PATCH',
       `${one}/status`,
@@ -277,6 +287,7 @@ describe('API operations', () => {
       base64(foreignPairs.ec.certificate),
       'true',
     ]);
+
     const updated = ok('PUT', `${one}/status`, {
       ...signed,
       status: {
@@ -328,6 +339,7 @@ describe('policies', () => {
         ...(type === 'validating' ? { validationActions: ['Deny'] } : {}),
       },
     });
+
   const setUp = (type: 'validating' | 'mutating', name: string, spec: Json): string => {
     const path = bench.namespace(name, { [name]: 'true' }).replace('/api/v1', '/apis/apps/v1');
     ok('POST', `${admission}/${type}admissionpolicies`, {
@@ -337,6 +349,7 @@ describe('policies', () => {
     bind(type, name);
     return path;
   };
+
   const denied = (path: string, body: Json): void =>
     bench.until(
       () => {
@@ -361,6 +374,7 @@ describe('policies', () => {
     denied(plain, deployment('marker-deployment', 1));
     ok('POST', `${plain}/deployments`, deployment('replicated', 2));
     ok('POST', `${plain}/replicasets`, deployment('non-replicated', 1));
+
     const variables = setUp('validating', 'vap-variables', {
       variables: [
         { name: 'replicas', expression: 'object.spec.replicas' },
@@ -400,6 +414,7 @@ describe('policies', () => {
       'admission-policy',
       30_000,
     );
+
     const numbered = setUp('mutating', 'map-replicas', {
       failurePolicy: 'Fail',
       reinvocationPolicy: 'Never',

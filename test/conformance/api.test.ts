@@ -45,6 +45,7 @@ describe('lists and watches', () => {
       if (token === '') expect(list.metadata.remainingItemCount).toBeUndefined();
       else expect(list.metadata.remainingItemCount + found).toBe(total);
     } while (token !== '');
+
     expect(found).toBe(total);
     expect(ok('GET', `${path}?limit=401`).items).toHaveLength(total);
 
@@ -53,17 +54,22 @@ describe('lists and watches', () => {
       metadata: { name: 'zz' },
       template: { spec: { containers: [{ name: 'test', image: 'test2' }] } },
     });
+
     const { resourceVersion: now } = ok('DELETE', `${path}/zz`).metadata;
     // The suite waits for the API server's own compaction, which runs every five minutes.
     bench.compact(Number(now));
+
     const answer = bench.ask('GET', `${path}?limit=4&continue=${first.metadata.continue}`);
     expect([answer.status, answer.body.reason]).toEqual([410, 'Expired']);
+
     const fresh = answer.body.metadata.continue;
     expect(fresh).toBeTruthy();
+
     let page = ok('GET', `${path}?limit=4&continue=${fresh}`);
     expect(page.items.map((each: Body) => each.metadata.name)).toEqual([4, 5, 6, 7].map(name));
     expect(page.metadata.resourceVersion).not.toBe(first.metadata.resourceVersion);
     expect(page.metadata.remainingItemCount).toBe(total - 8);
+
     const { resourceVersion } = page.metadata;
     found = 8;
     while (page.metadata.continue !== undefined) {
@@ -71,6 +77,7 @@ describe('lists and watches', () => {
       expect(page.metadata.resourceVersion).toBe(resourceVersion);
       for (const item of page.items) expect(item.metadata.name).toBe(name(found++));
     }
+
     expect(found).toBe(total);
   });
 
@@ -86,6 +93,7 @@ describe('lists and watches', () => {
     const set = (name: string, change: Json): Body =>
       ok('PUT', `${path}/${name}`, { ...ok('GET', `${path}/${name}`), ...change });
     make('one', 'a');
+
     const firstUpdate = set('one', { data: { mutation: '1' } });
     const second = set('one', { data: { mutation: '2' } });
     ok('DELETE', `${path}/one`);
@@ -95,6 +103,7 @@ describe('lists and watches', () => {
     expect(a.said()).toEqual(['ADDED one', 'MODIFIED one', 'MODIFIED one', 'DELETED one']);
     expect(b.said()).toEqual(['ADDED two', 'DELETED two']);
     expect(both.said()).toEqual([...a.said(), ...b.said()]);
+
     const again = watch('w%3Da', firstUpdate.metadata.resourceVersion);
     bench.sleep(1000);
     expect(again.events.map(({ type, object }) => [type, object.data?.mutation])).toEqual([
@@ -143,7 +152,9 @@ describe('lists and watches', () => {
       bench.sleep(200);
       others.push(open(first.events.at(-1)?.object.metadata.resourceVersion ?? from));
     }
+
     bench.sleep(1000);
+
     const revisions = first.events.map(({ object }) => object.metadata.resourceVersion);
     expect(revisions).toHaveLength(8);
     others.forEach((each, n) =>
@@ -181,6 +192,7 @@ describe('Namespaces', () => {
       'kubernetes.io/metadata.name': 'changed',
     });
     expect(ok('GET', `${path}/status`).status.phase).toBe('Active');
+
     const condition = (type: string): Json => ({
       type,
       status: 'True',
@@ -201,6 +213,7 @@ describe('Namespaces', () => {
       patched.metadata.annotations['e2e-patched-ns-status'],
       patched.status.conditions.at(-1).reason,
     ]).toEqual(['changed', 'E2E']);
+
     const status = ok('GET', `${path}/status`);
     expect(
       ok('PUT', `${path}/status`, {
@@ -211,6 +224,7 @@ describe('Namespaces', () => {
         },
       }).status.conditions.map((each: Body) => each.type),
     ).toEqual(['StatusPatch', 'StatusUpdate']);
+
     const found = ok('GET', path);
     expect(
       ok('PUT', path, {
@@ -218,6 +232,7 @@ describe('Namespaces', () => {
         metadata: { ...found.metadata, labels: { ...found.metadata.labels, changed: 'updated' } },
       }).metadata.labels['changed'],
     ).toBe('updated');
+
     const fake = 'e2e.example.com/fakeFinalizer';
     expect(
       ok('PUT', `${path}/finalize`, {
@@ -264,8 +279,10 @@ describe('Namespaces', () => {
     );
     bench.sleep(45_000);
     ok('GET', `${path}/configmaps/test-configmap`);
+
     const pod = ok('GET', `${path}/pods/test-pod`);
     expect(pod.metadata.deletionTimestamp).toBeDefined();
+
     const { finalizers: _, ...metadata } = pod.metadata;
     ok('PUT', `${path}/pods/test-pod`, { ...pod, metadata });
     bench.until(() => String(bench.ask('GET', `${path}/pods/test-pod`).status), '404', 30_000);
@@ -320,12 +337,14 @@ describe('ResourceQuota', () => {
     const quota = `${path}/resourcequotas/test-quota`;
     ok('POST', `${path}/resourcequotas`, { metadata: { name: 'test-quota' }, spec: { hard } });
     used(quota, ['resourcequotas'], ['1']);
+
     const configMaps = ok('GET', `${path}/configmaps`).items.length;
     used(
       quota,
       ['configmaps', 'secrets', 'replicationcontrollers', 'count/replicasets.apps'],
       [String(configMaps), '0', '0', '0'],
     );
+
     const service = (name: string, type: string): Json => ({
       metadata: { name },
       spec: { type, ports: [{ port: 80, targetPort: 80 }] },
@@ -438,6 +457,7 @@ describe('ResourceQuota', () => {
     scoped('not-terminating', 'NotTerminating', all);
     scoped('besteffort', 'BestEffort', { pods: '5' });
     scoped('not-besteffort', 'NotBestEffort', { pods: '5' });
+
     const of = (name: string): string => `${path}/resourcequotas/${name}`;
     for (const name of ['terminating', 'not-terminating', 'besteffort', 'not-besteffort'])
       used(of(name), ['pods'], ['0']);
@@ -471,6 +491,7 @@ describe('ResourceQuota', () => {
     expect(
       ok('PUT', of('life'), { ...made, spec: { hard: { cpu: '2', memory: '1Gi' } } }).spec.hard,
     ).toEqual({ cpu: '2', memory: '1Gi' });
+
     const watch = bench.watch(`${path}/resourcequotas?watch=true&labelSelector=e2e%3Drq`);
     expect(
       ok(
@@ -486,11 +507,13 @@ describe('ResourceQuota', () => {
       metadata: { labels: { life: 'patched' } },
       spec: { hard: { memory: '750Mi' } },
     });
+
     const status = ok('GET', `${of('life')}/status`);
     expect(
       ok('PUT', `${of('life')}/status`, { ...status, status: { hard: status.spec.hard } }).status
         .hard,
     ).toEqual(status.spec.hard);
+
     const repatched = ok(
       'PATCH',
       `${of('life')}/status`,

@@ -41,6 +41,7 @@ function job(name: string, command: readonly string[], spec: Json, restartPolicy
     },
   };
 }
+
 const indexed = { completionMode: 'Indexed' };
 const once = 'if [[ -r /data/foo ]]\nthen\nexit 0\nelse\ntouch /data/foo\nexit 1\nfi';
 
@@ -156,6 +157,7 @@ for (const preset of ['default', 'conformance'] as const) {
         /Complete|Failed\b(?!Target)/,
         300_000,
       );
+
       const [type, reason] = condition.split(' ');
       const seen = bench.get<{
         readonly status: Json & {
@@ -206,6 +208,7 @@ for (const preset of ['default', 'conformance'] as const) {
           spec: { replicas: 2, selector: { app: 'basic-rc' }, template: template('basic-rc') },
         },
       );
+
       for (const app of ['basic-rs', 'basic-rc']) {
         bench.until(jsonpath(`pods -l app=${app}`, '.items[*].status.phase'), 'Running Running');
         for (const pod of bench.value(`pods -l app=${app}`, '.items[*].metadata.name').split(' '))
@@ -274,6 +277,7 @@ for (const preset of ['default', 'conformance'] as const) {
           'False',
         );
       }
+
       bench.kubectl('scale statefulset ss burst --replicas=3');
       bench.until(jsonpath('statefulset burst', '.status.replicas'), '3');
       bench.world.run(bench.world.nowMs + 10_000);
@@ -401,9 +405,11 @@ for (const preset of ['default', 'conformance'] as const) {
       expect(bench.logs('logs-generator', '--tail=1', '--timestamps')).toMatch(
         /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z /,
       );
+
       const lines = (since: string): number =>
         bench.logs('logs-generator', `--since=${since}`).split('\n').length;
       expect(lines('1s')).toBeLessThan(lines('24h'));
+
       const front = (query: string): string =>
         bench.kubectl(
           `get --raw /api/v1/namespaces/default/services/frontend/proxy/guestbook?${query}`,
@@ -437,6 +443,7 @@ for (const preset of ['default', 'conformance'] as const) {
         ),
       );
       bench.ready('token');
+
       const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
       expect(bench.exec('token', 'cat', `${folder}/token`).text).toMatch(
         /^[\w-]+\.[\w-]+\.[\w-]+$/,

@@ -13,6 +13,7 @@ let bench: ConformanceBench;
 beforeAll(() => {
   bench = new ConformanceBench('conformance');
 });
+
 const ok: ConformanceBench['ok'] = (...question) => bench.ok(...question);
 const strategic = { 'content-type': 'application/strategic-merge-patch+json' };
 
@@ -24,6 +25,7 @@ describe('sig-auth', () => {
       metadata: { name: 'testserviceaccount', labels: { life: 'true' } },
     });
     expect(ok('GET', `${accounts}/testserviceaccount`).metadata.uid).toBe(made.metadata.uid);
+
     const watch = bench.watch(
       `${accounts}?watch=true&labelSelector=life%3Dtrue&timeoutSeconds=180`,
     );
@@ -38,6 +40,7 @@ describe('sig-auth', () => {
         (each: Body) => each.automountServiceAccountToken,
       ),
     ).toEqual([false]);
+
     const found = ok('GET', `${accounts}/testserviceaccount`);
     expect(
       ok('PUT', `${accounts}/testserviceaccount`, { ...found, automountServiceAccountToken: true })
@@ -46,6 +49,7 @@ describe('sig-auth', () => {
 
     ok('POST', accounts, { metadata: { name: 'mount' } });
     ok('POST', accounts, { metadata: { name: 'nomount' }, automountServiceAccountToken: false });
+
     const mounts = (
       name: string,
       serviceAccountName: string,
@@ -63,10 +67,12 @@ describe('sig-auth', () => {
           },
         ),
       );
+
       return (pod.spec.containers[0].volumeMounts ?? []).filter(
         (each: Body) => each.mountPath === '/var/run/secrets/kubernetes.io/serviceaccount',
       ).length;
     };
+
     expect([
       mounts('a', 'mount'),
       mounts('b', 'mount', true),
@@ -161,6 +167,7 @@ describe('sig-auth', () => {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: role },
       subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'oidc' }],
     });
+
     for (const [name, audience, phase] of [
       ['validator', 'oidc-discovery-test', 'Succeeded'],
       ['others', 'another-audience', 'Failed'],
@@ -256,6 +263,7 @@ describe('Events', () => {
         (each: Body) => each.metadata.name,
       ),
     ).toEqual(['event-test']);
+
     const own = ({
       metadata: { resourceVersion: _r, managedFields: _m, ...metadata },
       ...rest
@@ -264,6 +272,7 @@ describe('Events', () => {
     const repeated = { series: { count: 2, lastObservedTime: '2017-09-19T13:49:11.000000Z' } };
     ok('PATCH', `${events}/event-test`, repeated, strategic);
     expect(own(ok('GET', `${events}/event-test`))).toEqual({ ...own(before), ...repeated });
+
     const series = {
       ...own(before),
       series: { count: 100, lastObservedTime: '2017-09-19T13:49:16.000000Z' },
@@ -274,6 +283,7 @@ describe('Events', () => {
     ok('POST', core, old('old-test', 'constant'));
     expect(ok('GET', `/api/v1/events?${constant}`).items).toHaveLength(1);
     ok('PATCH', `${core}/old-test`, { message: 'This is a test event - patched' }, strategic);
+
     const patched = ok('GET', `${core}/old-test`);
     expect(patched.message).toBe('This is a test event - patched');
     // The lifecycle test sets a series on the old kind.
@@ -307,6 +317,7 @@ describe('sig-cli', () => {
     expect(output.code, output.text).toBe(0);
     return output.text;
   };
+
   /** Each group of expected words must appear on one line of the text, in order. */
   const shows = (text: string, ...wanted: readonly (readonly string[])[]): void => {
     for (const words of wanted)
@@ -322,6 +333,7 @@ describe('sig-cli', () => {
 
   it('kubectl describe, expose, patch, label, replace, run, diff and cluster-info', () => {
     bench.namespace('cli');
+
     const labels = { app: 'agnhost', role: 'primary' };
     k(
       'create -f ' +
@@ -357,6 +369,7 @@ describe('sig-cli', () => {
         }),
     );
     k('wait pod -l app=agnhost --for=condition=Ready --timeout=60s');
+
     const pod = k('get pods -l app=agnhost -o name').trim();
     shows(
       k(`describe ${pod}`),
@@ -435,6 +448,7 @@ describe('sig-cli', () => {
         { port, targetPort: 6379 },
       ]);
     }
+
     k('patch', pod, '-p', '{"metadata":{"annotations":{"x":"y"}}}');
     expect(k('get', pod, '-o', 'jsonpath={.metadata.annotations.x}')).toBe('y');
     k(`label ${pod} testing-label=testing-label-value`);
@@ -444,6 +458,7 @@ describe('sig-cli', () => {
 
     k(`run e2e-test-httpd-pod --image=${httpd} --labels=run=e2e-test-httpd-pod`);
     k('wait pod e2e-test-httpd-pod --for=condition=Ready --timeout=60s');
+
     const replaced = bench.file(k('get pod e2e-test-httpd-pod -o json').replace(httpd, busybox));
     const image = (): string =>
       k('get', 'pod', 'e2e-test-httpd-pod', '-o', 'jsonpath={.spec.containers[0].image}');
@@ -472,6 +487,7 @@ describe('sig-cli', () => {
         },
       });
     k(`create -f ${deployment(httpd)}`);
+
     const diff = bench.kubectl(`-n cli diff -f ${deployment(busybox)}`);
     expect([diff.code, diff.text]).toEqual([1, expect.stringContaining(httpd)]);
     expect(diff.text).toContain(busybox);

@@ -19,6 +19,7 @@ function start(container: Json = {}, spec: Json = {}) {
   bench.ready(name);
   return { name, run: (script: string): string => bench.exec(name, 'sh', '-c', script).text };
 }
+
 const privileged = { securityContext: { privileged: true } };
 
 it("/proc/self/status shows the container's seccomp profile, or else the pod's", () => {
@@ -102,6 +103,7 @@ it('a UDP client follows its Service from no backend to one and then another', (
   laptop.apply(
     '{apiVersion: v1, kind: Service, metadata: {name: udp}, spec: {selector: {udp: a}, ports: [{port: 80, protocol: UDP}]}}',
   );
+
   const client = start({
     command: [
       'sh',
@@ -109,6 +111,7 @@ it('a UDP client follows its Service from no backend to one and then another', (
       'for i in $(seq 30); do echo hostname | nc -u -w 5 -p 12345 udp 80; echo; done',
     ],
   });
+
   for (let round = 0; round < 2; round++) {
     const { name } = start({ args: ['netexec', '--udp-port=80'] });
     laptop.sh(`kubectl label pod ${name} udp=a`);
@@ -125,6 +128,7 @@ it("a UDP client of a node port follows the Service's new target port", () => {
   laptop.sh(
     'kubectl expose pod two-ports --type=NodePort --protocol=UDP --port=80 --target-port=8080',
   );
+
   const nodePort = bench.value('service two-ports', '.spec.ports[0].nodePort');
   const client = start({
     command: [
@@ -178,6 +182,7 @@ it('traffic policy Local drops packets on nodes without a pod, also while the po
     ports: [{ port: 80, nodePort: 30_077 }],
   };
   bench.create({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+
   const calls = [
     'curl w1-k8s:30077',
     'curl w2-k8s:30077',
@@ -185,6 +190,7 @@ it('traffic policy Local drops packets on nodes without a pod, also while the po
     'ssh w1-k8s curl 10.96.0.77',
     'ssh w2-k8s curl 10.96.0.77',
   ];
+
   for (const change of ['true', `kubectl delete pod ${name} --wait=false`]) {
     laptop.sh(`${change}; sleep 2`);
     expect(calls.map((call) => Number(laptop.ask(`${call} -sm1 -o /dev/null; echo $?`)))).toEqual([
@@ -213,6 +219,7 @@ spec: {policyName: own-node, validationActions: [Deny]}`);
   laptop.sh(
     'kubectl create rolebinding edit --clusterrole=edit --serviceaccount=default:default; kubectl create cm other',
   );
+
   const { run } = start({ image: 'bitnami/kubectl', command: ['sleep', '1000'] });
   expect(run('kubectl create cm w1-k8s')).toBe('configmap/w1-k8s created\n');
   expect(run('kubectl auth whoami')).toMatch(/node-name +\[w1-k8s\]/);
@@ -225,6 +232,7 @@ spec: {policyName: own-node, validationActions: [Deny]}`);
     expect(run(`kubectl ${line}`), line).toContain('w1-k8s may not change');
   const asAccount = `kubectl --token=${laptop.sh('kubectl create token default').trim()}`;
   expect(run(`${asAccount} delete cm other`)).toContain('no node');
+
   // The official test creates an object that it previously read, so the object has a
   // resourceVersion.
   const body = JSON.stringify(bench.get('cm other'));
@@ -242,6 +250,7 @@ it('OpenAPI v3 has no empty list or map that Go would drop in a round trip', () 
 
 it('Services: from ExternalName to a NodePort with two named ports', () => {
   laptop.sh('kubectl create service externalname multi --external-name=example.com');
+
   const ports = ['a', 'b'].map((name, at) => ({
     name,
     targetPort: name,
@@ -250,6 +259,7 @@ it('Services: from ExternalName to a NodePort with two named ports', () => {
   }));
   const spec = { type: 'NodePort', externalName: null, selector: { app: 'multi' }, ports };
   bench.done('PATCH', '/api/v1/namespaces/default/services/multi', { spec }, 'merge');
+
   const pods = ports.map(
     ({ name }, at) =>
       start({
@@ -258,6 +268,7 @@ it('Services: from ExternalName to a NodePort with two named ports', () => {
       }).name,
   );
   laptop.sh(`kubectl label pods ${pods.join(' ')} app=multi; sleep 2`);
+
   const { run } = start();
   expect(ports.map(({ port }) => run(`curl multi:${port}/hostname`))).toEqual(pods);
   expect(ports.map(({ nodePort }) => laptop.sh(`curl w2-k8s:${nodePort}/hostname`))).toEqual(pods);
@@ -266,6 +277,7 @@ it('Services: from ExternalName to a NodePort with two named ports', () => {
 
 it("kubectl in a pod uses the pod's account and namespace, unless a flag or a kubeconfig overrides them", () => {
   laptop.sh('kubectl create serviceaccount viewer');
+
   const { name, run } = start(
     { image: 'bitnami/kubectl', command: ['sleep', '9999'], args: [] },
     { serviceAccountName: 'viewer' },

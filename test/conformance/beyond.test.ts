@@ -75,6 +75,7 @@ describe('kubectl', () => {
     );
     bench.create(podOf('silent', { tester: { args: ['port-forward-tester'], env } }));
     bench.ready('silent');
+
     const line =
       'kubectl port-forward silent 5556:80 >/dev/null & sleep 2; nc -z localhost 5556; sleep 2; kubectl logs silent; kill %1';
     expect(run(line)).toContain('Expected to read 3 bytes from client, but got 0 instead');
@@ -109,6 +110,7 @@ describe('Services', () => {
     bench.ready('slow');
     bench.ready('client');
     bench.sleep(2000);
+
     const healthPort = bench.value('service slow-local', '.spec.healthCheckNodePort');
     const ask = (url: string): string =>
       bench.exec('client', 'curl', '-s', '-m', '5', '-w', ' %{http_code}', url).text;
@@ -156,6 +158,7 @@ describe('nodes', () => {
   it('list the pods that run, as the runtime sees them', () => {
     bench.create(podOf('listed', { main: { args: ['pause'] } }, { nodeName: 'w1-k8s' }));
     bench.ready('listed');
+
     const listed = (): string =>
       JSON.stringify(bench.ok('GET', '/api/v1/nodes/w1-k8s:10250/proxy/runningpods/'));
     expect(listed()).toMatch(
@@ -207,6 +210,7 @@ describe('volumes', () => {
     bench.phase(name, 'Succeeded');
     return bench.logs(name);
   };
+
   const file = '/test-volume/test-file';
 
   it.each([0, 1001])('new files have the group of fsGroup, made by user %i', (runAsUser) => {
@@ -290,6 +294,7 @@ describe('API', () => {
 
   it('the API server says how its health checks come out', () => {
     bench.ok('GET', '/livez');
+
     const { body } = bench.ask('GET', '/metrics/slis');
     expect(body).toContain('kubernetes_healthcheck{name="ping",type="livez"} 1\n');
     expect(body).toMatch(
@@ -303,6 +308,7 @@ describe('API', () => {
       status: 200,
       body: expect.stringContaining('<a href="pods/">pods/</a>') as string,
     });
+
     const folder =
       /href="(kube-system_calico-node[^"]+)"/.exec(String(logs('pods/').body))?.[1] ?? '';
     expect(logs(`pods/${folder}calico-node/0.log`).body).toMatch(

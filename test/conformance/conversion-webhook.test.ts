@@ -84,6 +84,7 @@ for (const [preset, kind] of [
           ),
         '1',
       );
+
       const text = { type: 'string' };
       const version = (name: string, storage: boolean, fields: readonly string[]): Json => ({
         name,
@@ -134,10 +135,12 @@ for (const [preset, kind] of [
           },
         },
       });
+
       const [v1, v2] = ['v1', 'v2'].map(
         (each) => `/apis/stable.example.com/${each}/namespaces/default/hosts`,
       ) as [string, string];
       bench.until(() => String(bench.ask('GET', v2).status), '200', 20_000);
+
       const hostOf = (path: string, name: string, fields: Json): Json => ({
         apiVersion: path.split('/').slice(2, 4).join('/'),
         kind: 'Host',
@@ -197,6 +200,7 @@ for (const [preset, kind] of [
         host: 'localhost',
         port: '8080',
       });
+
       const found = bench.ok('GET', definition);
       bench.ok('PUT', definition, {
         ...found,
@@ -207,6 +211,7 @@ for (const [preset, kind] of [
       });
       bench.ok('POST', v2, hostOf(v2, 'name2', { host: 'localhost', port: '9090' }));
       bench.sleep(1000);
+
       const shapes = (list: string, ...fields: string[]): unknown =>
         bench
           .ok('GET', list)

@@ -38,6 +38,7 @@ describe('FieldValidation', () => {
     ).toContain(
       'strict decoding error: duplicate field "spec.replicas", unknown field "spec.other"',
     );
+
     const warned = bench.ask(
       'POST',
       '/apis/apps/v1/namespaces/default/deployments?dryRun=All',
@@ -96,8 +97,10 @@ describe('FieldValidation', () => {
         yaml,
       ),
     ).toContain('.unknownField: field not declared in schema');
+
     const loose = define(bench, 'validation.example.com', 'looses', anything);
     ok('PATCH', apply(loose.path), cr('Loose', '  unknown: uk1\n'), yaml, 201);
+
     const keeping = define(bench, 'validation.example.com', 'keepings', {
       type: 'object',
       properties: {
@@ -178,6 +181,7 @@ describe('CustomResourceDefinition', () => {
 
     const status = ok('GET', `${definitions}/${watched.name}/status`);
     expect(status.spec).toEqual(watched.crd.spec);
+
     const updated = ok('PUT', `${definitions}/${watched.name}/status`, {
       ...status,
       status: {
@@ -189,6 +193,7 @@ describe('CustomResourceDefinition', () => {
       },
     });
     expect(updated.status.conditions.map((each: Body) => each.message)).toContain('updated');
+
     const patched = ok(
       'PATCH',
       `${definitions}/${watched.name}/status`,
@@ -313,17 +318,22 @@ describe('CustomResourcePublishOpenAPI', () => {
       },
     },
   };
+
   /** A version's published schema, without the server's additions. */
   const published = (definition: string): Body => {
     const found = ok('GET', '/openapi/v2').definitions[definition];
     if (found === undefined) return undefined;
+
     const { 'x-kubernetes-group-version-kind': _, properties, ...rest } = found;
     if (properties === undefined) return rest;
+
     const { metadata: _m, apiVersion: _a, kind: _k, ...own } = properties;
     return { ...rest, properties: own };
   };
+
   const named = (group: string, version: string, kind: string): string =>
     `${group.split('.').reverse().join('.')}.${version}.${kind}`;
+
   const until = (definition: string, is: unknown): void => {
     bench.until(() => String(isDeepStrictEqual(published(definition), is)), 'true', 30_000);
     expect(published(definition)).toEqual(is);
@@ -360,6 +370,7 @@ describe('CustomResourcePublishOpenAPI', () => {
     until(named(group, 'v4', 'Multi'), foo);
     until(named(group, 'v3', 'Multi'), undefined);
     until(named(group, 'v2', 'Multi'), foo);
+
     const served = ok('GET', `${definitions}/${both.name}`);
     ok('PUT', `${definitions}/${both.name}`, {
       ...served,
@@ -396,12 +407,14 @@ describe('CustomResourcePublishOpenAPI', () => {
       { scope: 'Namespaced', versions: ['v1'] },
     );
     define(bench, group, 'blanks', anything, { scope: 'Namespaced', versions: ['v1'] });
+
     const contents: Readonly<Record<string, Json>> = {
       Foo: { spec: { bars: [{ name: 'test-bar' }] } },
       Nested: { spec: { a: null, b: [{ c: 'd' }] } },
       Root: { a: { b: [{ c: 'd' }] } },
       Blank: { a: { b: [{ c: 'd' }] } },
     };
+
     for (const [kind, content] of Object.entries(contents)) {
       const file = bench.file({
         kind,
@@ -409,11 +422,13 @@ describe('CustomResourcePublishOpenAPI', () => {
         metadata: { name: 'test-cr' },
         ...content,
       });
+
       for (const verb of ['create', 'apply']) {
         expect(bench.kubectl(`${verb} -f ${file}`).text, `${verb} ${kind}`).toContain('created');
         expect(bench.kubectl(`delete ${kind.toLowerCase()}s test-cr`).code).toBe(0);
       }
     }
+
     const explain = (what: string): string => bench.kubectl('explain', what).text;
     expect(explain('foos')).toMatch(
       /DESCRIPTION:.*Foo CRD for Testing.*FIELDS:.*apiVersion.*<string>.*APIVersion defines.*spec.*<Object>.*Specification of Foo/s,

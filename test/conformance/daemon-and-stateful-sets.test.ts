@@ -63,6 +63,7 @@ describe('workloads', () => {
       bench.until(() => onNodes(name), [...nodes()].sort().join());
     const revisions = (name: string): readonly TestObject[] =>
       items(`${apps}/controllerrevisions?labelSelector=daemonset-name%3D${name}`);
+
     /**
      * Find the revision whose data exactly matches Go's serialization of the DaemonSet's template.
      */
@@ -75,6 +76,7 @@ describe('workloads', () => {
       expect(found).toHaveLength(1);
       return found[0] as TestObject;
     };
+
     const make = (name: string, more: Json = {}): void => {
       bench.done(
         'POST',
@@ -82,6 +84,7 @@ describe('workloads', () => {
         set('DaemonSet', name, { 'daemonset-name': name }, more),
       );
     };
+
     const labelNode = (node: string, color: string | null): void => {
       bench.done('PATCH', `/api/v1/nodes/${node}`, {
         metadata: { labels: { 'daemonset-color': color } },
@@ -93,6 +96,7 @@ describe('workloads', () => {
       everywhere('simple');
       bench.done('DELETE', `${core}/pods/${daemons('simple')[0]?.metadata.name ?? ''}`);
       everywhere('simple');
+
       const failed = daemons('simple')[0] as TestObject;
       bench.done('PUT', `${core}/pods/${failed.metadata.name}/status`, {
         ...failed,
@@ -101,8 +105,10 @@ describe('workloads', () => {
       });
       gone(`${core}/pods/${failed.metadata.name}`);
       everywhere('simple');
+
       const first = current('simple');
       expect(first['revision']).toBe(1);
+
       const hashes = (): string =>
         [
           ...new Set(
@@ -138,6 +144,7 @@ describe('workloads', () => {
       everywhere('simple');
       expect(current('simple')['revision']).toBe(2);
       expect(hashes()).toBe(current('simple').metadata.labels?.['controller-revision-hash']);
+
       const ds = get(`${apps}/daemonsets/simple`);
       expect(ds.status['desiredNumberScheduled']).toBe(ds.status['currentNumberScheduled']);
     });
@@ -169,6 +176,7 @@ describe('workloads', () => {
       bench.done('PATCH', `${apps}/daemonsets/back`, {
         spec: { template: { spec: { containers: [{ name: 'app', image: 'foo:non-existent' }] } } },
       });
+
       const imagesOf = (): readonly string[] =>
         daemons('back').map(
           ({ metadata, spec }) =>
@@ -178,6 +186,7 @@ describe('workloads', () => {
         () => String(imagesOf().filter((each) => each.endsWith('foo:non-existent')).length),
         '1',
       );
+
       const kept = imagesOf().filter((each) => each.endsWith(httpd));
       expect(kept).toHaveLength(nodes().length - 1);
       bench.done('PATCH', `${apps}/daemonsets/back`, {
@@ -190,6 +199,7 @@ describe('workloads', () => {
     it('the lifecycle of a ControllerRevision', () => {
       make('history');
       everywhere('history');
+
       const initial = revisions('history')[0] as TestObject;
       expect(initial.metadata.ownerReferences?.[0]?.kind).toBe('DaemonSet');
       expect(
@@ -197,6 +207,7 @@ describe('workloads', () => {
           metadata: { labels: { [initial.metadata.name]: 'patched' } },
         }).metadata.labels,
       ).toMatchObject({ [initial.metadata.name]: 'patched' });
+
       const { metadata } = initial;
       bench.done('POST', `${apps}/controllerrevisions`, {
         ...initial,
@@ -211,8 +222,10 @@ describe('workloads', () => {
       expect(revisions('history')).toHaveLength(2);
       bench.done('DELETE', `${apps}/controllerrevisions/${metadata.name}`);
       bench.sleep(5000);
+
       const left = revisions('history');
       expect(left.map((each) => each.metadata.name)).toEqual(['history-second']);
+
       const second = left[0] as TestObject;
       bench.done('PUT', `${apps}/controllerrevisions/history-second`, {
         ...second,
@@ -255,6 +268,7 @@ describe('workloads', () => {
       spec: conflicting,
     });
     bench.phase('test-pod', 'Running');
+
     const seen = bench.watch(`${core}/pods?watch=true&labelSelector=app%3Devicted`).events;
     bench.done(
       'POST',
@@ -295,11 +309,13 @@ describe('workloads', () => {
       ),
     );
     bench.until(field(path, 'readyReplicas'), '3');
+
     const first = get(path).status;
     expect([first['currentRevision'], first['currentReplicas']]).toEqual([
       first['updateRevision'],
       3,
     ]);
+
     const hashes = (): string =>
       [0, 1, 2]
         .map((n) =>
@@ -333,6 +349,7 @@ describe('workloads', () => {
     bench.sleep(3000);
     bench.until(() => `${field(path, 'readyReplicas')()} ${field(path, 'replicas')()}`, '3 3');
     expect(hashes()).toBe('old,old,new');
+
     const now = get(path).status;
     expect([now['currentReplicas'], now['updatedReplicas'], now['currentRevision']]).toEqual([
       2,
@@ -359,6 +376,7 @@ describe('workloads', () => {
       },
     });
     bench.sleep(5000);
+
     const images = (): string =>
       [0, 1, 2]
         .map(
@@ -378,6 +396,7 @@ describe('workloads', () => {
     );
     bench.done('PATCH', `${path}/scale`, { spec: { replicas: 0 } });
     bench.until(field(path, 'replicas'), '0');
+
     const added = seen
       .filter(({ type }) => type === 'ADDED')
       .map(({ object }) => String(object.metadata.name))
@@ -406,6 +425,7 @@ describe('workloads', () => {
         hostPath: { path: '/tmp/kept' },
       },
     });
+
     const node =
       items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
     const spec = {
@@ -444,6 +464,7 @@ describe('workloads', () => {
         },
       ),
     );
+
     const output = (): string =>
       running('app=keeper') === 1 ? bench.exec('keeper-0', 'cat', '/data/log').text : '';
     bench.until(output, 'again\n');

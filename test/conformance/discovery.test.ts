@@ -8,6 +8,7 @@ let bench: ConformanceBench;
 beforeAll(() => {
   bench = new ConformanceBench('conformance');
 });
+
 const ok: ConformanceBench['ok'] = (...question) => bench.ok(...question);
 
 describe('discovery', () => {
@@ -39,6 +40,7 @@ describe('discovery', () => {
           groupVersion,
         });
     }
+
     const named = (list: string): readonly string[] =>
       ok('GET', list).resources.map((each: Body) => each.name);
     expect(named('/apis/apiextensions.k8s.io/v1')).toEqual(
@@ -66,6 +68,7 @@ describe('discovery', () => {
         'apiregistration.k8s.io/v1/apiservices',
       ]),
     );
+
     const { name } = define(bench, 'group7xq.example.com', 'testcrds', anything, {
       scope: 'Namespaced',
     });

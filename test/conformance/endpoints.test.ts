@@ -147,6 +147,7 @@ for (const preset of ['default', 'conformance'] as const) {
           }),
         ),
       );
+
       const servicesWithEndpoints = (): string =>
         String(
           names.filter(

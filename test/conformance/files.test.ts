@@ -174,6 +174,7 @@ for (const preset of ['default', 'conformance'] as const) {
       expect(say('as-user', 'touch /host/file')).toBe('touch: /host/file: Permission denied');
       expect(say('as-group', 'cat /hidden/data-1')).toBe('value-1');
       expect(say('as-root', 'cat /hidden/data-1; echo > /host/file; ls /host')).toBe('value-1file');
+
       // Tokens are readable by the user that the containers run as, and by the pod's group.
       const token = (pod: string): string =>
         say(pod, 'stat -L -c "%A %u %g" /var/run/secrets/kubernetes.io/serviceaccount/token');
@@ -241,6 +242,7 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.create(secret('making', { 'data-1': 'value-3' }));
       bench.kubectl('label pod updates key3=value3');
       bench.kubectl('annotate --overwrite pod updates builder=foo');
+
       const says = (container: string, text: string | RegExp): void =>
         bench.until(
           () => bench.logs('updates', '-c', container, '--tail=4'),

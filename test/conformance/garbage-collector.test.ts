@@ -69,8 +69,10 @@ describe('Garbage collector', () => {
         String(replicas),
         30_000,
       );
+
       return made;
     };
+
     const gone = rc('gone', 2);
     ok('DELETE', `${rcs}/gone`, options('Background', gone.metadata.uid));
     bench.until(() => `${count(rcs)} ${count(pods)}`, '0 0', 60_000);
@@ -136,6 +138,7 @@ describe('Garbage collector', () => {
     bench.until(() => String(count(sets)), '1', 60_000);
     ok('DELETE', `${deployments}/first`, options('Background', first.metadata.uid));
     bench.until(() => `${count(deployments)} ${count(sets)}`, '0 0', 60_000);
+
     const second = ok('POST', deployments, deployment('second', 2));
     bench.until(() => String(ok('GET', sets).items[0]?.status.replicas), '2', 60_000);
     ok('DELETE', `${deployments}/second`, options('Orphan', second.metadata.uid));

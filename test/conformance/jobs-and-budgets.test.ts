@@ -96,6 +96,7 @@ describe('workloads', () => {
           pod,
         ),
       );
+
       const phases = (): string =>
         pods('job=disrupted')
           .map(({ status }) => String(status['phase']))
@@ -103,6 +104,7 @@ describe('workloads', () => {
           .sort()
           .join();
       bench.until(phases, 'Running,Succeeded,Succeeded,Succeeded');
+
       const victim =
         pods('job=disrupted').find(({ status }) => status['phase'] === 'Running')?.metadata.name ??
         '';
@@ -118,6 +120,7 @@ describe('workloads', () => {
     it('adopts orphans and releases pods; is deleted with its pods; carries names and indexes', () => {
       bench.done('POST', `${batch}/jobs`, job('adopt', { parallelism: 2, completions: 2 }, pause));
       bench.until(() => String(running('job=adopt')), '2');
+
       const pod = pods('job=adopt')[0] as TestObject;
       const owner = (): string =>
         (get(`${core}/pods/${pod.metadata.name}`).metadata.ownerReferences ?? [])
@@ -200,6 +203,7 @@ describe('workloads', () => {
       ).toMatchObject({
         'e2e-job-label': 'manage',
       });
+
       const made = get(path);
       expect(
         bench.done('PUT', path, {
@@ -228,6 +232,7 @@ describe('workloads', () => {
         job('by-hand', { parallelism: 1, completions: 1, backoffLimit: 2 }, pause),
       );
       bench.until(field(`${batch}/jobs/by-hand`, 'active'), '1');
+
       const patched = bench.done(
         'PATCH',
         status,
@@ -247,6 +252,7 @@ describe('workloads', () => {
         'merge',
       );
       expect(patched.metadata.annotations).toMatchObject({ patchedstatus: 'true' });
+
       const now = get(status);
       const later = conditionsOf(now).map((condition) =>
         condition.type === 'CustomConditionType'
@@ -315,6 +321,7 @@ describe('workloads', () => {
       const counts = (): string =>
         ['concurrent', 'suspended', 'forbid', 'replace'].map((name) => active(name).length).join();
       bench.until(counts, '1,0,1,1', 90_000);
+
       const [forbidden, replaced] = [active('forbid')[0]?.name, active('replace')[0]?.name];
       bench.until(counts, '2,0,1,1', 90_000);
       bench.until(
@@ -362,6 +369,7 @@ describe('workloads', () => {
       bench.done('POST', path, budget('one', { minAvailable: '1%' }, { e2e: 'pdb' }));
       bench.until(field(`${path}/one`, 'observedGeneration'), '1');
       bench.done('PATCH', `${path}/one`, { spec: { minAvailable: '2%' } }, 'strategic-merge');
+
       const one = get(`${path}/one`);
       bench.done('PUT', `${path}/one`, { ...one, spec: { ...one.spec, minAvailable: '3%' } });
       bench.until(field(`${path}/one`, 'observedGeneration'), '3');
@@ -386,6 +394,7 @@ describe('workloads', () => {
           'merge',
         ).status['disruptedPods'],
       ).toEqual({ one: '2027-03-01T00:00:00Z' });
+
       const now = get(`${path}/one`);
       expect(
         bench.done('PUT', `${path}/one/status`, {
@@ -404,6 +413,7 @@ describe('workloads', () => {
       bench.done('POST', `${apps}/replicasets`, replicas('block', 3));
       bench.done('POST', `${policy}/poddisruptionbudgets`, budget('block', { minAvailable: 3 }));
       bench.until(field(path, 'currentHealthy'), '3');
+
       const name = pods('pdb=block')[0]?.metadata.name ?? '';
       expect(evict(name)).toMatchObject({
         status: 429,
@@ -413,6 +423,7 @@ describe('workloads', () => {
       bench.until(() => String(evict(name).status), '201', 30_000);
       bench.done('PATCH', path, { spec: { minAvailable: 3 } });
       bench.until(field(path, 'currentHealthy'), '3');
+
       const other =
         pods('pdb=block').find(({ metadata }) => metadata.deletionTimestamp === undefined)?.metadata
           .name ?? '';

@@ -28,15 +28,18 @@ describe('network policies', () => {
   const address = (pod: string): string => bench.value(`pod ${pod} -n shop`, '.status.podIP');
   const exec = (pod: string, ...command: string[]): string =>
     bench.kubectl('exec', '-n', 'shop', pod, '--', ...command).text.trim();
+
   /** `open`, or the first word of agnhost's error for a failed connection. */
   const connect = (from: string, target: string): string => {
     const text = exec(from, '/agnhost', 'connect', target, '--timeout=1s');
     return text === '' ? 'open' : (text.split(':')[0] as string);
   };
+
   const apply = (...objects: Json[]): void => {
     bench.create(...objects);
     bench.sleep(500);
   };
+
   const clear = (): void => {
     expect(bench.kubectl('delete netpol --all -n shop').code).toBe(0);
     bench.sleep(500);
@@ -46,6 +49,7 @@ describe('network policies', () => {
     bench = new ConformanceBench('default');
     bench.world.onTrace((event) => void (event.data.type === 'net.dropped' && drops.push(event)));
     bench.namespace('shop');
+
     const server = {
       args: ['netexec', '--http-port=80'],
       ports: [{ name: 'web', containerPort: 80 }],
@@ -77,6 +81,7 @@ describe('network policies', () => {
       'TIMEOUT',
     ]);
     expect(connect('cart', `${address('carts-db')}:81`)).toBe('TIMEOUT');
+
     const fell = drops.find(
       ({ data }) => (data as { readonly source?: string }).source === address('orders'),
     );
@@ -94,6 +99,7 @@ describe('network policies', () => {
 
   it('are additive: one denies all, others allow their peers, and probes still arrive', () => {
     apply(fromPods('all', ['cortex']), fromPods('cart', ['front-end', 'orders'], 80));
+
     const seen = ['front-end', 'orders', 'carts-db'].map((from) =>
       connect(from, `${address('cart')}:80`),
     );
@@ -103,6 +109,7 @@ describe('network policies', () => {
       'TIMEOUT',
       'TIMEOUT',
     ]);
+
     const probed = {
       args: ['netexec', '--http-port=80'],
       readinessProbe: { httpGet: { path: '/healthz', port: 80 }, periodSeconds: 1 },
@@ -160,6 +167,7 @@ describe('network policies', () => {
 
   it('guard a pod before its containers run', () => {
     apply(policy('deny', { podSelector: {}, policyTypes: ['Egress'] }));
+
     const early = { args: ['connect', `${address('orders')}:80`, '--timeout=2s'] };
     bench.create(podOf('early', { early }, {}, { namespace: 'shop' }));
     bench.phase('early -n shop', 'Failed');

@@ -43,6 +43,7 @@ for (const preset of ['default', 'conformance'] as const) {
         readonly responses?: readonly string[];
         readonly errors?: readonly string[];
       };
+
       return [
         ...new Set([...(output.responses ?? []), ...(output.errors ?? []).map(() => 'error')]),
       ]
@@ -57,6 +58,7 @@ for (const preset of ['default', 'conformance'] as const) {
         .text.split('\n')
         .filter((line) => line !== '' && !line.includes('m-k8s'))
         .map((line) => line.slice('node/'.length));
+
       const on = (node: string): Json => ({
         nodeSelector: { 'kubernetes.io/hostname': node },
         restartPolicy: 'Always',
@@ -131,6 +133,7 @@ for (const preset of ['default', 'conformance'] as const) {
         bench.ready(pod);
       bench.world.run(bench.world.nowMs + 5000);
     });
+
     const all = (): string => nodes.map((_, index) => `netserver-${index}`).join(' ');
 
     it('Networking Granular Checks: intra-pod and node-pod communication, http and udp', () => {
@@ -171,6 +174,7 @@ for (const preset of ['default', 'conformance'] as const) {
           ports: [{ port: 80, targetPort: 8083 }],
         }),
       );
+
       const slices =
         '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices?labelSelector=kubernetes.io/service-name%3Dfresh';
       while (bench.ok('GET', slices).items[0]?.endpoints?.[0] === undefined) bench.sleep(1);
@@ -286,6 +290,7 @@ for (const preset of ['default', 'conformance'] as const) {
         ]),
         slice('by-hand-2', 'netserver-1', [{ name: 'one', port: 8083 }]),
       );
+
       const ip = bench.value('service by-hand', '.spec.clusterIP');
       bench.until(() => dial('test-container-pod', 'http', ip, 80, 20), 'netserver-0 netserver-1');
       bench.until(() => dial('test-container-pod', 'udp', ip, 80, 10), 'netserver-0');
@@ -302,6 +307,7 @@ for (const preset of ['default', 'conformance'] as const) {
             ports: [{ port: 80, targetPort: 8083 }],
           }),
         );
+
         const path = `/api/v1/namespaces/default/services/${name}`;
         const now = bench.done('GET', path);
         const { ports: _ports, selector: _selector, ...spec } = now.spec;
@@ -327,6 +333,7 @@ for (const preset of ['default', 'conformance'] as const) {
           30_000,
         );
       }
+
       const nodeIP = bench.value(
         `node ${nodes[0] as string}`,
         '.status.addresses[?(@.type=="InternalIP")].address',
@@ -337,6 +344,7 @@ for (const preset of ['default', 'conformance'] as const) {
           spec: { sessionAffinity: kind },
         });
       };
+
       affinity('None');
       bench.until(() => dial('test-container-pod', 'http', nodeIP, port, 40), all());
       affinity('ClientIP');
@@ -347,6 +355,7 @@ for (const preset of ['default', 'conformance'] as const) {
           ports: [{ name: 'http', port: 80, protocol: 'TCP', targetPort: 80 }],
         }),
       );
+
       const path = '/api/v1/namespaces/default/services/balanced/status';
       expect(
         bench.done(
@@ -362,6 +371,7 @@ for (const preset of ['default', 'conformance'] as const) {
         metadata: { annotations: { patchedstatus: 'true' } },
         status: { loadBalancer: { ingress: [{ ip: '203.0.113.1', ipMode: 'VIP' }] } },
       });
+
       const now = bench.done('GET', path);
       const conditions = [
         {
@@ -428,6 +438,7 @@ for (const preset of ['default', 'conformance'] as const) {
           .kubectl('get --raw /api/v1/namespaces/default/services/node-port:http/proxy/echo?msg=hi')
           .text.trim(),
       ).toBe('hi');
+
       const env = [
         ['SERVE_PORT_80', '<a href="/rewriteme">test</a>'],
         ['SERVE_PORT_160', 'foo'],
@@ -470,6 +481,7 @@ for (const preset of ['default', 'conformance'] as const) {
       );
       bench.ready('porter');
       bench.ready('json');
+
       const ask = (path: string): string =>
         bench.kubectl(`get --raw /api/v1/namespaces/default/${path}`).text.trim();
       bench.until(() => ask('services/porter:portname1/proxy/'), 'bar', 20_000);
@@ -499,6 +511,7 @@ for (const preset of ['default', 'conformance'] as const) {
             bench.ask(method, `${path}/some/path`).status,
           ]).toEqual([301, 200]);
       }
+
       expect(ask('pods/json/proxy/some/path')).toBe('{"Method":"GET","Body":"test"}');
     });
 
@@ -541,6 +554,7 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.ready('querier');
       bench.ready('own-servers');
       bench.world.run(bench.world.nowMs + 8000);
+
       const ask = (command: string): string =>
         bench.kubectl('exec', 'querier', '-c', 'jessie', '--', 'sh', '-c', command).text.trim();
       const ip = address('querier');
@@ -555,11 +569,13 @@ for (const preset of ['default', 'conformance'] as const) {
       expect(ask('getent hosts dns-querier.headless.default.svc.cluster.local')).toContain(ip);
       expect(ask('getent hosts dns-querier')).toContain(ip);
       expect(ask('dig +short alias.default.svc.cluster.local CNAME')).toBe('foo.example.com.');
+
       const clusterIP = bench.value('service node-port', '.spec.clusterIP');
       const reverse = `${clusterIP.split('.').reverse().join('.')}.in-addr.arpa.`;
       expect(ask(`dig +notcp +noall +answer +search ${reverse} PTR`)).toContain(
         'node-port.default.svc.cluster.local.',
       );
+
       const dashed = `${ip.replaceAll('.', '-')}.default.pod.cluster.local`;
       expect(
         ask(

@@ -58,6 +58,7 @@ describe('objects', () => {
     const created = bench.done('POST', `${path}?fieldValidation=Strict`, make(one));
     expect(bench.ask('POST', path, make(one)).status).toBe(409);
     bench.done('POST', path, make(two));
+
     const list = bench.ask('GET', `${path}?${selector}`).body as {
       readonly metadata: { readonly resourceVersion: string };
     };
@@ -102,6 +103,7 @@ describe('objects', () => {
         ),
       ),
     ).toBe('apply');
+
     const update = (sub: string, change: (now: TestObject) => object): TestObject => {
       for (;;) {
         const { status: code, body: output } = bench.ask(
@@ -114,6 +116,7 @@ describe('objects', () => {
         return output as TestObject;
       }
     };
+
     expect(
       annotated(
         update('', (now) => ({
@@ -165,6 +168,7 @@ describe('objects', () => {
     bench.done('DELETE', `${path}?${selector}`);
     bench.until(() => names(`${path}?${selector}`).join(), '', 30_000);
     bench.sleep(100);
+
     const events = seen.map(({ type, object }) => `${type} ${object.metadata.name}`);
     expect(events).toEqual(
       expect.arrayContaining([
@@ -197,6 +201,7 @@ describe('objects', () => {
       metadata: { name: 'immutable' },
       data: { 'data-1': value('1') },
     });
+
     const change = (more: Json): ReturnType<ConformanceBench['ask']> =>
       bench.ask('PUT', `${path}/immutable`, { ...get(`${path}/immutable`), ...more });
     expect(change({ data: { 'data-1': value('2') } }).status).toBe(200);
@@ -210,6 +215,7 @@ describe('objects', () => {
       },
     });
     expect(change({ immutable: false }).status).toBe(422);
+
     const now = get(`${path}/immutable`);
     expect(change({ metadata: { ...now.metadata, labels: { label1: 'value1' } } }).status).toBe(
       200,
@@ -226,6 +232,7 @@ describe('objects', () => {
       metadata: { uid: cidr.metadata.uid },
     });
     expect(items(path).length).toBeGreaterThan(0);
+
     const endpoints = get('/api/v1/namespaces/default/endpoints/kubernetes')[
       'subsets'
     ] as readonly {
@@ -269,6 +276,7 @@ describe('objects', () => {
         spec: { accessModes: ['ReadWriteOnce'], resources: quantity, storageClassName: 'pair' },
       });
     };
+
     make();
     bench.until(
       () =>

@@ -23,18 +23,22 @@ describe('pod lifecycle', () => {
   const get = (path: string): TestObject => bench.done('GET', path);
   const items = (path: string): readonly TestObject[] =>
     (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
+
   const status = (pod: string): string => {
     const { status: code, body } = bench.ask('GET', `${core}/pods/${pod}`);
     if (code === 404) return 'gone';
     if ((body as TestObject).metadata.deletionTimestamp !== undefined) return 'leaving';
     return String((body as TestObject).status['phase']);
   };
+
   const condition = (pod: string, type: string): string => {
     const found = (
       (get(`${core}/pods/${pod}`).status['conditions'] ?? []) as readonly Condition[]
     ).find((each) => each.type === type);
+
     return found === undefined ? '' : `${found.status} ${found.reason ?? ''}`;
   };
+
   const pausePod = (
     name: string,
     more: Json = {},
@@ -50,6 +54,7 @@ describe('pod lifecycle', () => {
   const post = (pod: Json): void => {
     bench.done('POST', `${core}/pods`, pod);
   };
+
   const remove = (...names: readonly string[]): void => {
     for (const name of names)
       bench.ask('DELETE', `${core}/pods/${name}`, {
@@ -75,6 +80,7 @@ describe('pod lifecycle', () => {
     });
     expect(bench.done('POST', `${core}/pods`, make('generation')).metadata.generation).toBe(1);
     bench.phase('generation', 'Running');
+
     const path = `${core}/pods/generation`;
     const update = (change: (pod: TestObject) => object): number | undefined => {
       for (;;) {
@@ -84,6 +90,7 @@ describe('pod lifecycle', () => {
         return get(path).metadata.generation;
       }
     };
+
     const spec = (more: (spec: Json) => Json) => (pod: TestObject) => ({
       ...pod,
       spec: { ...pod.spec, ...more(pod.spec) },
@@ -128,6 +135,7 @@ describe('pod lifecycle', () => {
     ).toBe('Guaranteed');
     bench.phase('qos', 'Running');
     expect(get(`${path}/qos`).status['hostIP']).toMatch(/^192\.168\./);
+
     const seen = bench.watch(`${path}?watch=true&labelSelector=time%3Dnow`).events;
     post({ ...pausePod('submit', {}, {}, { name: 'foo', time: 'now' }) });
     bench.phase('submit', 'Running');
@@ -142,6 +150,7 @@ describe('pod lifecycle', () => {
       'DeadlineExceeded',
       30_000,
     );
+
     const patched = bench.done(
       'PATCH',
       `${path}/submit/status`,
@@ -176,6 +185,7 @@ describe('pod lifecycle', () => {
       metadata: { name: 'life', labels: { 'test-pod-static': 'true' } },
     });
     bench.phase('life', 'Running');
+
     const patched = bench.done('PATCH', path, {
       metadata: { labels: { 'test-pod': 'patched' } },
       spec: {
@@ -185,6 +195,7 @@ describe('pod lifecycle', () => {
     });
     expect(patched.metadata.labels?.['test-pod']).toBe('patched');
     bench.until(() => condition('life', 'Ready'), /^True/);
+
     const now = get(`${path}/status`);
     const ready = (now.status['conditions'] as readonly Condition[]).map((each) =>
       each.type === 'Ready' ? { ...each, status: 'False' } : each,
@@ -198,6 +209,7 @@ describe('pod lifecycle', () => {
       ).find(({ type }) => type === 'Ready')?.status,
     ).toBe('False');
     bench.until(() => condition('life', 'Ready'), /^True/);
+
     const ephemeral = bench.done('PATCH', `${path}/ephemeralcontainers`, {
       spec: {
         ephemeralContainers: [
@@ -211,6 +223,7 @@ describe('pod lifecycle', () => {
       ),
     ).toEqual(['debugger']);
     bench.sleep(2000);
+
     const again = get(`${path}/ephemeralcontainers`);
     const second = bench.done('PUT', `${path}/ephemeralcontainers`, {
       ...again,

@@ -52,6 +52,7 @@ for (const preset of ['default', 'conformance'] as const) {
       );
       bench.ready('resize');
       bench.ready('resize-guaranteed');
+
       const cgroup = (pod: string, container: string): string =>
         bench
           .kubectl(
@@ -113,6 +114,7 @@ for (const preset of ['default', 'conformance'] as const) {
       expect(cgroup('resize', 'c1')).toMatch(/^4, 20000 100000, 125829120, /);
       expect(cgroup('resize', 'c2')).toBe(`2, 10000 100000, 125829120, ${score(60 * 1024 ** 2)}`);
       expect(cgroup('resize', 'c3')).toMatch(/^2, 50000 100000, max, /);
+
       // Requesting all of the node's CPU is feasible, but another pod is using some of it.
       const nodeName = bench.value('pod resize-guaranteed', '.spec.nodeName');
       const cpu = bench.value(`node ${nodeName}`, '.status.allocatable.cpu');
@@ -197,6 +199,7 @@ for (const preset of ['default', 'conformance'] as const) {
         ),
       );
       bench.ready('resize-five');
+
       const path = '/api/v1/namespaces/default/pods/resize-five';
       interface Contained {
         readonly name: string;
@@ -214,6 +217,7 @@ for (const preset of ['default', 'conformance'] as const) {
         spec: { containers: wanted.map((resources, n) => ({ name: `c${n + 1}`, resources })) },
       });
       bench.until(actual, expected, 60_000);
+
       const now = bench.done('GET', `${path}/resize`);
       const replaced = bench.done('PUT', `${path}/resize`, {
         ...now,

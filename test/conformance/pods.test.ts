@@ -139,6 +139,7 @@ for (const preset of ['default', 'conformance'] as const) {
           ),
         /Error/,
       );
+
       const mounted = {
         image: agnhost,
         args: ['pause'],
@@ -314,6 +315,7 @@ for (const preset of ['default', 'conformance'] as const) {
     it('lifecycle hooks: postStart and preStop, by exec and by HTTP, reach the server that they name', () => {
       bench.create(podOf('handler', { test: { args: ['netexec'] } }));
       bench.ready('handler');
+
       const ip = bench.value('pod handler', '.status.podIP');
       const sidecar = {
         name: 'container-redirect',
@@ -372,6 +374,7 @@ for (const preset of ['default', 'conformance'] as const) {
         podOf('server', { test: { args: ['nettest'], ports: [{ containerPort: 8080 }] } }),
       );
       bench.ready('server');
+
       const ip = bench.value('pod server', '.status.podIP');
       bench.create(
         podOf('tester', {
@@ -437,11 +440,13 @@ for (const preset of ['default', 'conformance'] as const) {
           podOf(name, { test: container }, { restartPolicy: 'Always' }),
         ),
       );
+
       const restarts = (name: string): string =>
         bench.value(`pod ${name}`, '.status.containerStatuses[0].restartCount');
       const ready = (name: string): string =>
         bench.value(`pod ${name}`, '.status.conditions[?(@.type=="Ready")].status');
       bench.ready('ready-late');
+
       const started = bench.value(
         'pod ready-late',
         '.status.containerStatuses[0].state.running.startedAt',

@@ -25,18 +25,22 @@ describe('scheduling', () => {
   const get = (path: string): TestObject => bench.done('GET', path);
   const items = (path: string): readonly TestObject[] =>
     (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
+
   const status = (pod: string): string => {
     const { status: code, body } = bench.ask('GET', `${core}/pods/${pod}`);
     if (code === 404) return 'gone';
     if ((body as TestObject).metadata.deletionTimestamp !== undefined) return 'leaving';
     return String((body as TestObject).status['phase']);
   };
+
   const condition = (pod: string, type: string): string => {
     const found = (
       (get(`${core}/pods/${pod}`).status['conditions'] ?? []) as readonly Condition[]
     ).find((each) => each.type === type);
+
     return found === undefined ? '' : `${found.status} ${found.reason ?? ''}`;
   };
+
   const pausePod = (
     name: string,
     more: Json = {},
@@ -60,9 +64,11 @@ describe('scheduling', () => {
       },
     },
   });
+
   const post = (pod: Json): void => {
     bench.done('POST', `${core}/pods`, pod);
   };
+
   const remove = (...names: readonly string[]): void => {
     for (const name of names)
       bench.ask('DELETE', `${core}/pods/${name}`, {
@@ -72,6 +78,7 @@ describe('scheduling', () => {
       });
     for (const name of names) bench.until(() => status(name), 'gone');
   };
+
   /** Set only the capacity. The kubelet computes allocatable. */
   const advertise = (node: string, name: string, amount: string): void => {
     bench.done('PATCH', `/api/v1/nodes/${node}/status`, {
@@ -161,6 +168,7 @@ describe('scheduling', () => {
     const node = nodes[1] as string;
     const here = { nodeSelector: { 'kubernetes.io/hostname': node } };
     advertise(node, 'example.com/fakecpu', '1000');
+
     const seen = bench.watch(`${core}/pods?watch=true&labelSelector=rs`).events;
     const amounts = [200, 300, 450];
     amounts.forEach((amount, index) =>
@@ -203,6 +211,7 @@ describe('scheduling', () => {
     );
     bench.until(() => String(get(`${core}/pods/pod4`).spec['nodeName'] ?? ''), node);
     bench.sleep(10_000);
+
     const made = (index: number): number =>
       seen.filter(
         ({ type, object }) =>
@@ -218,6 +227,7 @@ describe('scheduling', () => {
     expect(bench.refused('PATCH', `${path}/p1`, { value: 10 })).toMatch(
       /^422: .*value: Forbidden: may not be changed in an update/,
     );
+
     const p2 = get(`${path}/p2`);
     expect(bench.refused('PUT', `${path}/p2`, { ...p2, value: 20 })).toMatch(/^422/);
     bench.done('PATCH', `${path}/p1`, { description: 'updated description' });
@@ -239,6 +249,7 @@ describe('scheduling', () => {
         ).text,
       ).toContain('event/');
     };
+
     const free = (node: string): number => {
       const used = items('/api/v1/pods')
         .filter(({ spec }) => spec['nodeName'] === node)
@@ -248,16 +259,19 @@ describe('scheduling', () => {
               readonly resources?: { readonly requests?: { readonly cpu?: string } };
             }[],
         );
+
       const milli = (text: string | undefined): number => {
         if (text === undefined) return 0;
         return text.endsWith('m') ? Number(text.slice(0, -1)) : Number(text) * 1000;
       };
+
       return (
         milli(
           (get(`/api/v1/nodes/${node}`).status['allocatable'] as { readonly cpu: string }).cpu,
         ) - used.reduce((sum, each) => sum + milli(each.resources?.requests?.cpu), 0)
       );
     };
+
     nodes.forEach((node, index) =>
       post(
         pausePod(
@@ -273,6 +287,7 @@ describe('scheduling', () => {
     waits('additional-pod');
     waits('restricted-pod');
     remove('additional-pod', 'restricted-pod', ...nodes.map((_, index) => `filler-${index}`));
+
     const node = nodes[2] as string;
     bench.done('PATCH', `/api/v1/nodes/${node}`, {
       metadata: { labels: { 'kubernetes.io/e2e-random': '42' } },
@@ -280,6 +295,7 @@ describe('scheduling', () => {
     post(pausePod('with-labels', { nodeSelector: { 'kubernetes.io/e2e-random': '42' } }));
     bench.phase('with-labels', 'Running');
     expect(get(`${core}/pods/with-labels`).spec['nodeName']).toBe(node);
+
     const port = (name: string, hostIP: string): Json => ({
       ...podOf(
         name,
@@ -328,6 +344,7 @@ describe('scheduling', () => {
         },
       ],
     });
+
     for (const name of ['limited', 'limited-2']) {
       bench.done('POST', '/api/v1/namespaces', {
         apiVersion: 'v1',
@@ -345,6 +362,7 @@ describe('scheduling', () => {
         spec: range(list('50m', '100Mi', '100Gi')),
       });
     }
+
     const path = '/api/v1/namespaces/limited/limitranges';
     const make = (name: string, resources: Json): Json => pausePod(name, {}, resources);
     const resourcesOf = (pod: TestObject): unknown =>
@@ -364,12 +382,14 @@ describe('scheduling', () => {
         ),
       ),
     ).toEqual({ requests: list('300m', '150Mi', '150Gi'), limits: list('300m', '500Mi', '500Gi') });
+
     const [small, large] = [
       make('small', { requests: list('10m', '50Mi', '50Gi') }),
       make('large', { requests: list('600m', '600Mi', '600Gi') }),
     ];
     expect(bench.refused('POST', pods, small)).toMatch(/^403/);
     expect(bench.refused('POST', pods, large)).toMatch(/^4(03|22)/);
+
     const first = get(`${path}/limit-range`);
     bench.done('PUT', `${path}/limit-range`, { ...first, spec: range(list('9m', '49Mi', '49Gi')) });
     bench.sleep(1000);
@@ -447,12 +467,14 @@ describe('scheduling', () => {
       bench.done('PATCH', `/api/v1/nodes/${name}`, { metadata: { labels: { [name]: 'patched' } } })
         .metadata.labels?.[name],
     ).toBe('patched');
+
     let now = get(`/api/v1/nodes/${name}`);
     now = bench.done('PUT', `/api/v1/nodes/${name}`, {
       ...now,
       metadata: { ...now.metadata, labels: { ...now.metadata.labels, [name]: 'updated' } },
     });
     expect(now.metadata.labels?.[name]).toBe('updated');
+
     const statusOf = (patch: Json): TestObject =>
       bench.done('PATCH', `/api/v1/nodes/${name}/status`, patch, 'strategic-merge');
     expect(

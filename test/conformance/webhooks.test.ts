@@ -233,6 +233,7 @@ for (const [preset, kind] of [
           },
         ],
       });
+
       const test = (name: string, data: Json): string =>
         bench.kubectl(
           `create -n hooked -f ${bench.file({ apiVersion: 'stable.example.com/v1', kind: 'Test', metadata: { name }, data })}`,
@@ -246,6 +247,7 @@ for (const [preset, kind] of [
       expect(bench.value('tests.stable.example.com good -n hooked', '.data')).toBe(
         '{"mutation-stage-1":"yes","mutation-start":"yes"}',
       );
+
       const crd = {
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
@@ -304,6 +306,7 @@ for (const [preset, kind] of [
         'patch validatingwebhookconfiguration slow --type=json -p [{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]',
       );
       bench.until(() => config('slow', {}), /created/, 30_000);
+
       const bad = {
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: 'ValidatingWebhookConfiguration',
@@ -349,6 +352,7 @@ for (const [preset, kind] of [
           matchExpressions: [{ key: 'skip-me', operator: 'NotIn', values: ['yes'] }],
         },
       });
+
       for (const [type, path] of [
         ['Mutating', 'mutating'],
         ['Validating', 'validating'],
@@ -376,14 +380,17 @@ for (const [preset, kind] of [
           });
         const listed = `/apis/admissionregistration.k8s.io/v1/${path}webhookconfigurations?labelSelector=listed%3Dyes`;
         expect(bench.ok('GET', listed).items).toHaveLength(2);
+
         const data = type === 'Mutating' ? {} : { 'webhook-e2e-test': 'webhook-disallow' };
         const made = (labels: Json): string => {
           const answer = bench.ask('POST', '/api/v1/namespaces/hooked/configmaps', {
             metadata: { generateName: 'listed-', labels },
             data,
           });
+
           return `${answer.status} ${answer.body.metadata?.labels?.['added-label'] ?? ''}`;
         };
+
         bench.until(() => made({ a: 'b' }), type === 'Mutating' ? '201 yes' : '400 ', 20_000);
         expect(made({ 'skip-me': 'yes' })).toBe('201 ');
         bench.ok('DELETE', listed);
@@ -420,6 +427,7 @@ for (const [preset, kind] of [
           ...(properties('v1')['spec'] as Json),
         },
       });
+
       const path = '/apis/stable.example.com/v1/namespaces/hooked/versioneds';
       bench.until(() => String(bench.ask('GET', path).status), '200', 20_000);
       configure(
@@ -447,6 +455,7 @@ for (const [preset, kind] of [
       bench.ok('PATCH', definition, properties('v2'), {
         'content-type': 'application/merge-patch+json',
       });
+
       const patched = bench.ok(
         'PATCH',
         `${path}/cr-instance-1`,

@@ -93,6 +93,7 @@ describe('workloads', () => {
         ),
       );
       complete('recreate');
+
       const seen = bench.watch(
         `${apps}/deployments?watch=true&fieldSelector=metadata.name=recreate`,
       ).events;
@@ -134,6 +135,7 @@ describe('workloads', () => {
           `${running('name=cleanup-pod')} ${get(`${apps}/replicasets/rollover`).status['readyReplicas'] as number}`,
         '1 1',
       );
+
       const { resourceVersion } = (bench.ask('GET', `${core}/pods`).body as TestObject).metadata;
       const created = bench.watch(
         `${core}/pods?watch=true&labelSelector=name=cleanup-pod&resourceVersion=${resourceVersion}`,
@@ -224,12 +226,14 @@ describe('workloads', () => {
         ),
       );
       complete('web');
+
       const first = get(
         `${apps}/replicasets/${items(`${apps}/replicasets?labelSelector=name=httpd`)[0]?.metadata.name ?? ''}`,
       ).metadata.name;
       bench.done('PATCH', `${apps}/deployments/web`, {
         spec: { template: { spec: { containers: [{ name: 'app', image: 'webserver:404' }] } } },
       });
+
       const sizes = (): string =>
         items(`${apps}/replicasets?labelSelector=name=httpd`)
           .map(
@@ -239,6 +243,7 @@ describe('workloads', () => {
           .sort()
           .join();
       bench.until(sizes, 'new 5 5 0,old 8 8 8');
+
       const scale = get(`${apps}/deployments/web/scale`);
       expect(scale).toMatchObject({
         kind: 'Scale',
@@ -335,10 +340,12 @@ describe('workloads', () => {
         ),
       );
       bench.until(() => (running(`e2e=testing-${resource}`) > 0 ? 'yes' : 'no'), 'yes');
+
       const seen = bench.watch(
         `${apps}/${resource}?watch=true&labelSelector=e2e%3Dtesting-${resource}`,
       ).events;
       bench.sleep(3000);
+
       const before = get(`${path}/status`);
       bench.done('PUT', `${path}/status`, {
         ...before,
@@ -362,6 +369,7 @@ describe('workloads', () => {
         'merge',
       );
       bench.sleep(3000);
+
       const types = seen.flatMap(({ object }) =>
         conditionsOf(object as TestObject).map(({ type }) => type),
       );
@@ -397,6 +405,7 @@ describe('workloads', () => {
                 spec: { replicas: 1, selector: { name }, template: template({ name }) },
               },
         );
+
         const { uid } = get(`${path}/${name}`).metadata;
         bench.until(
           () =>
@@ -443,6 +452,7 @@ describe('workloads', () => {
               ),
         );
         bench.until(field(`${path}/${name}`, 'readyReplicas'), '1');
+
         const scale = get(`${path}/${name}/scale`);
         expect(scale).toMatchObject({ spec: { replicas: 1 }, status: { replicas: 1 } });
         expect(
@@ -484,6 +494,7 @@ describe('workloads', () => {
         kind: 'Namespace',
         metadata: { name: 'quota' },
       });
+
       const path = '/api/v1/namespaces/quota/replicationcontrollers/condition-test';
       const seen = bench.watch('/api/v1/namespaces/quota/replicationcontrollers?watch=true').events;
       bench.done('POST', '/api/v1/namespaces/quota/resourcequotas', {
@@ -509,6 +520,7 @@ describe('workloads', () => {
           template: template({ name: 'condition-test' }),
         },
       });
+
       const failure = (): string =>
         JSON.stringify(
           conditionsOf(get(path)).map(({ type, status, reason }) => [type, status, reason]),
@@ -523,6 +535,7 @@ describe('workloads', () => {
         }).status['readyReplicas'] ?? 0,
       ).toBe(0);
       bench.until(field(path, 'readyReplicas'), '2');
+
       const rc = get(path);
       bench.done('PUT', `${path}/status`, {
         ...rc,

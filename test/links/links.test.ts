@@ -26,6 +26,7 @@ function releaseWith(first: (host: Host) => Task<void>): OpenWorld {
       return yield* kubelet.main(host, args);
     },
   };
+
   return openWith((what, options) => createCluster(what, { ...options, extraPrograms: [changed] }));
 }
 
@@ -36,6 +37,7 @@ const chosen = committedLinks.filter(({ name }) =>
 describe.each(chosen)('"$name" in a later release', ({ link, outcome }) => {
   it('shows the same after a harmless extra request', () => {
     let answered = 0;
+
     function* askOnce(host: Host): Task<void> {
       const client = createApiClient(host, {
         ...loadKubeconfig(host, '/etc/kubernetes/kubelet.conf'),
@@ -45,6 +47,7 @@ describe.each(chosen)('"$name" in a later release', ({ link, outcome }) => {
       yield* client.get(refs.nodes, '', host.machine);
       answered++;
     }
+
     const later = releaseWith(function* (host) {
       host.tasks.spawn('extra', ignoring(isRequestError, askOnce(host)));
       yield* host.clock.sleep(1);

@@ -44,6 +44,7 @@ export function packedIn(link: string): string {
 function readLessonLink(packed: string): LinkedRun {
   const { value: lesson, problems } = unpackLesson(packed);
   if (lesson === undefined) throw new Error(problems[0]?.message);
+
   const { cluster, seed } = lesson.setup;
   const { run, atMs } = setupRun(lesson, newRun(cluster, seed), openingMs(cluster));
   return { run, momentMs: atMs };
@@ -51,6 +52,7 @@ function readLessonLink(packed: string): LinkedRun {
 
 export function readLink(link: string): LinkedRun {
   if (link.startsWith('#lesson-files=')) return readLessonLink(link.slice('#lesson-files='.length));
+
   const { value, problems } = decodeLink(packedIn(link));
   if (value === undefined) throw new Error(problems[0]?.message);
   return value;
@@ -61,6 +63,7 @@ export function outcomeOf(link: string, open: OpenWorld): Outcome {
   const driver = new Driver(open);
   driver.control({ control: 'start', run, untilMs: momentMs, playing: false, speed: 1, landmark });
   if (driver.crash !== undefined) throw new Error(driver.crash);
+
   const story = driver.frames.findLast((frame) => frame.story)?.story?.story;
   const told = story && { root: story.root, step: story.steps.length };
   const shown = driver.query({ query: 'landmark', atMs: momentMs, told }) as Landmark;

@@ -21,11 +21,13 @@ import {
 function makeAgain(name: string, link: string): string {
   const linked = readLink(link);
   if (linked.release !== release || linked.landmark?.digest === undefined) return link;
+
   const live = new LiveRun(openCluster, linked.run);
   const { momentMs = 0 } = linked;
   // Run slightly past the moment, because a step is known only once its burst of effects has
   // settled.
   live.advance(momentMs + 1500);
+
   const place = linked.landmark.story;
   const root = place && live.rootOf(place.input, place.line);
   const steps = live.scene.story(root ?? 0)?.steps.filter(({ atMs }) => atMs <= momentMs);
@@ -44,6 +46,7 @@ function renew(committed: CommittedLink): CommittedLink {
   if (isDeepStrictEqual(outcomeOf(committed.link, openCluster), committed.outcome))
     return committed;
   console.log(`changed: ${name}`);
+
   const link = makeAgain(name, committed.link);
   return { name, link, outcome: outcomeOf(link, openCluster) };
 }

@@ -29,6 +29,7 @@ describe.each(manifestSources)('$source manifests', ({ read }) => {
     // The guestbook: the followers return the data written to the leader.
     applyManifest(world, read('guestbook'));
     expectAllReady(world, 'default', 6);
+
     const ask = (query: string): string =>
       sh(
         world,
@@ -45,6 +46,7 @@ describe.each(manifestSources)('$source manifests', ({ read }) => {
     sh(world, 'laptop', 'kubectl create secret generic mysql-pass --from-literal=password=any');
     applyManifest(world, read('wordpress'));
     expectAllReady(world, 'default', 2);
+
     const visit = (): string =>
       sh(
         world,

@@ -39,6 +39,7 @@ function expectIngressToWork(world: World): void {
   expect(sh(world, 'laptop', 'curl -si http://192.168.1.240/ | head -n 1')).toContain(
     '404 Not Found',
   );
+
   // A Secret that is created after the controller starts is used for its host, and no other.
   const secure = 'curl -sS --resolve safe.example:443:192.168.1.240 https://safe.example/';
   sh(
@@ -58,6 +59,7 @@ function expectIngressToWork(world: World): void {
   expect(sh(world, 'laptop', 'curl -si -H "Host: safe.example" 192.168.1.240/a?b=c')).toMatch(
     / 308 [^]*https:\/\/safe.example\/a\?b=c\n/,
   );
+
   const visit = (flags = '') =>
     sh(
       world,
@@ -83,6 +85,7 @@ function expectIngressToWork(world: World): void {
   expect(
     sh(world, 'laptop', 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller --tail=1'),
   ).toContain('[default-web-8080] [default-next-8080]');
+
   const podsSeen = (flags: string) => new Set([1, 2, 3, 4].map(() => visit(flags))).size;
   sh(world, 'laptop', 'kubectl scale deploy web --replicas=2; sleep 15');
   annotate('web', 'affinity=cookie');
@@ -102,6 +105,7 @@ function expectIngressToWork(world: World): void {
   expect(sh(world, 'laptop', 'sleep 2; kubectl describe ingress web')).toMatch(
     /NotSimulated.*does not simulate nginx\S+limit-rps/,
   );
+
   const allow = (range: string) =>
     sh(
       world,
@@ -148,6 +152,7 @@ describePublished('published networks', () => {
     applyPublished(world, 'ingress-nginx');
     expectAllReady(world, 'ingress-nginx', 1);
     expectIngressToWork(world);
+
     const node = sh(
       world,
       'laptop',

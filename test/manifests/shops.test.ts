@@ -19,10 +19,12 @@ it('the ticket shop answers, obeys its policies, and fails without its Redis', (
   expect(sh(world, 'laptop', 'kubectl logs deploy/mailer')).toMatch(
     /^stand-in: nobody knows \S+mailer:3.1 here, .* it listens on 7009\n/,
   );
+
   const curl = (from: string, url: string): string => {
     const line = `exec deploy/${from} -- curl -s -m 2 -o /dev/null -w %{http_code} ${url}`;
     return run(world, 'laptop', 'kubectl', words(line)).stdout;
   };
+
   const askPayments = () => ['orders', 'mailer'].map((from) => curl(from, 'payments:7008'));
   expect(askPayments()).toEqual(['200', '200']);
   applyManifest(world, ownManifest('ticket-shop-policies'));
@@ -51,6 +53,7 @@ describePublished('published shops', () => {
     expect(sh(world, 'laptop', 'kubectl logs deploy/adservice')).toMatch(
       /^stand-in: nobody knows \S+adservice:v0.10.6 here, .* it listens on 9555\n/,
     );
+
     const visit = (url: string): string =>
       sh(
         world,
@@ -60,6 +63,7 @@ describePublished('published shops', () => {
     expect(['frontend', 'front-end.sock-shop'].map(visit)).toEqual(['200', '200']);
     sh(world, 'laptop', 'kubectl scale deployment redis-cart --replicas=0; sleep 5');
     expect(visit('frontend')).toBe('500');
+
     const reaches = (from: string): boolean =>
       run(
         world,

@@ -71,6 +71,7 @@ export class ApiTestClient {
     this.job = function* (client, host) {
       result = { value: yield* main(client, host) };
     };
+
     world.spawn('laptop', { program: 'asker' });
     world.run(world.nowMs + maxMs, () => result !== undefined);
     if (result === undefined) throw new Error('the client did not end');
@@ -112,8 +113,10 @@ export class ApiTestClient {
         if (event === undefined) break;
         events.push(event);
       }
+
       ended = true;
     };
+
     world.spawn('laptop', { program: 'asker' });
     world.run(world.nowMs + 20_000, () => opened);
     if (!opened) throw new Error('the watch did not open');

@@ -23,6 +23,7 @@ export function run(
     text += part;
     if (stream === 'stdout') stdout += part;
   };
+
   const process = world.spawn(machine, { program, args, privileged: true, onOutput });
   world.run(world.nowMs + timeoutMs, () => process.exit !== undefined);
   return { code: process.exit?.code, text, stdout };

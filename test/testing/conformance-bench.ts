@@ -133,6 +133,7 @@ export class ConformanceBench {
       '200',
       30_000,
     );
+
     return path;
   }
 
@@ -183,6 +184,7 @@ export class ConformanceBench {
     this.world
       .machine('laptop')
       .writeFile(path, typeof content === 'string' ? content : JSON.stringify(content));
+
     return path;
   }
 
@@ -209,10 +211,12 @@ export class ConformanceBench {
     let seen = see();
     const fits = (): boolean =>
       typeof expected === 'string' ? seen === expected : expected.test(seen);
+
     while (!fits() && this.world.nowMs < end) {
       this.world.run(this.world.nowMs + 1000);
       seen = see();
     }
+
     if (typeof expected === 'string') expect(seen).toBe(expected);
     else expect(seen).toMatch(expected);
   }
@@ -286,10 +290,12 @@ export function createAll(bench: ConformanceBench, rows: readonly RunToEnd[]): v
 export function checkEnd(bench: ConformanceBench, row: RunToEnd): void {
   const pod = (row.pod['metadata'] as { readonly name: string }).name;
   bench.phase(pod, /Succeeded|Failed/);
+
   const text = bench.logs(pod, '--all-containers');
   expect({ phase: bench.value(`pod ${pod}`, '.status.phase'), text }, row.test).toMatchObject({
     phase: row.phase ?? 'Succeeded',
   });
+
   for (const result of row.says) {
     if (typeof result === 'string') expect(text, row.test).toContain(result);
     else expect(text, row.test).toMatch(result);

@@ -30,4 +30,5 @@ export function laptopOf(world: World) {
     },
   };
 }
+
 export type Laptop = ReturnType<typeof laptopOf>;

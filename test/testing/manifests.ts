@@ -33,6 +33,7 @@ function podsOf(world: World, namespace: string): readonly PodRow[] {
   const lines = run(world, 'laptop', 'kubectl', ['get', 'pods', '-n', namespace, '--no-headers'])
     .stdout.trim()
     .split('\n');
+
   return lines
     .map((line) => line.split(/\s+/))
     .map(([name = '', ready = '', status = '']) => ({ name, ready, status }));
@@ -56,6 +57,7 @@ export function expectAllReady(
     world.run(world.nowMs + 10_000);
     pods = podsOf(world, namespace);
   }
+
   expect(pods.filter((pod) => !isUp(pod))).toEqual([]);
   expect(pods.length).toBeGreaterThanOrEqual(count);
 }

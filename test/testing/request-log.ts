@@ -33,6 +33,7 @@ export class RequestLog {
 
   see(event: TraceEvent): void {
     this.causes[event.id] = event.cause;
+
     const data = event.data as ApiserverEvent;
     if (data.type === 'apiserver.received')
       this.open.set(event.id, { received: data, atMs: event.atMs, user: '' });
@@ -43,6 +44,7 @@ export class RequestLog {
       const request = this.open.get(data.request);
       if (request === undefined) return;
       this.open.delete(data.request);
+
       const { received, atMs, user } = request;
       this.requests.push({
         atMs,

@@ -28,13 +28,16 @@ function typeAtTerminal(live: LiveRun, step: Step): string {
       if (exitCode !== undefined) return screenOf(step, shown, exitCode);
       if (kind !== 'line' && kind !== 'edited') shown += text;
       if (opened === undefined) continue;
+
       const changed = text.replace(edit.from, edit.to);
       live.perform({ do: 'edit', machine, editor: opened.editor, text: changed });
     }
+
     if (waitedMs === interruptMs) live.perform({ do: 'interrupt', machine });
     if (endsInPrompt(shown) && untyped.length > 0)
       live.perform({ do: 'input', machine, text: `${untyped.shift()}\n` });
   }
+
   throw new Error(`no end within ${commandMs / 1000} s: ${line}\n${shown}`);
 }
 
@@ -51,6 +54,7 @@ async function expectRecordedScreens(path: string, open: OpenWorld): Promise<voi
   const live = new LiveRun(open, dailyRun);
   live.advance(live.startMs + 60_000);
   live.perform({ do: 'save', machine, files: homeFiles });
+
   const differences: string[] = [];
   for (const step of readTranscript(path)) {
     const actual = typeAtTerminal(live, step);
@@ -58,6 +62,7 @@ async function expectRecordedScreens(path: string, open: OpenWorld): Promise<voi
     else expect.soft(actual, placeOf(path, step)).toBe(step.expected);
     live.advance(live.nowMs + betweenMs);
   }
+
   if (differences.length > 0)
     await expect(differences.join('\n')).toMatchFileSnapshot(
       `differences/daily-${basename(path, '.transcript')}.txt`,

@@ -39,6 +39,7 @@ export async function runKubectl(
     await sleep(meanwhileSeconds * 1000);
     await runOnce(program, kubeconfig, args);
   }
+
   return printed;
 }
 

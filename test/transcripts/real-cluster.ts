@@ -28,6 +28,7 @@ function nodeOf(number: number): V1Node {
     reason: 'KubeletReady',
     lastHeartbeatTime: new Date(),
   };
+
   return {
     metadata: {
       name,
@@ -61,6 +62,7 @@ function runningStatus({ spec, status }: V1Pod, podIP: string): V1PodStatus {
     imageID: '',
     state: { running: { startedAt: now } },
   };
+
   return {
     ...status,
     phase: 'Running',
@@ -84,6 +86,7 @@ async function playKubelets(api: CoreV1Api, signal: AbortSignal): Promise<void> 
       if (deletionTimestamp !== undefined)
         return api.deleteNamespacedPod({ name, namespace, gracePeriodSeconds: 0 });
       if (pod.status?.phase !== 'Pending') return undefined;
+
       const status = runningStatus(pod, `172.16.0.${(started++ % 250) + 1}`);
       return api.replaceNamespacedPodStatus({ name, namespace, body: { ...pod, status } });
     });
@@ -118,6 +121,7 @@ export async function startRealCluster(programs: string, port: number): Promise<
 
   const token = crypto.randomUUID();
   writeFileSync(join(cwd, 'tokens.csv'), `${token},kubernetes-admin,,system:masters\n`);
+
   const config = new KubeConfig();
   const cluster = {
     name: 'kubernetes',
@@ -126,6 +130,7 @@ export async function startRealCluster(programs: string, port: number): Promise<
     skipTLSVerify: false,
   };
   config.loadFromClusterAndUser(cluster, { name: 'kubernetes-admin', token });
+
   const kubeconfig = join(cwd, 'kubeconfig');
   writeFileSync(kubeconfig, config.exportConfig());
 
@@ -147,6 +152,7 @@ export async function startRealCluster(programs: string, port: number): Promise<
     --authorization-mode=Node,RBAC --service-cluster-ip-range=10.96.0.0/12 --service-account-key-file=sa.pub
     --service-account-signing-key-file=sa.key --service-account-issuer=https://kubernetes.default.svc.cluster.local`,
   );
+
   const api = config.makeApiClient(CoreV1Api);
   await retry(() => api.readNamespacedService({ name: 'kubernetes', namespace: 'default' }));
   for (const number of [1, 2, 3]) await api.createNode({ body: nodeOf(number) });

@@ -23,12 +23,14 @@ function typeAtTerminal(step: Step, env: NodeJS.ProcessEnv): Promise<string> {
     timeout: 120_000,
   });
   if (interruptMs !== undefined) setTimeout(() => terminal.stdin.write('\u0003'), interruptMs);
+
   const untyped = [...answers];
   let shown = '';
   terminal.stdout.setEncoding('utf8').on('data', (text: string) => {
     shown += text;
     if (endsInPrompt(shown) && untyped.length > 0) terminal.stdin.write(`${untyped.shift()}\r`);
   });
+
   // kubectl colors its warnings, whereas the page colors them based on their stream.
   const plain = () => shown.replace(/\u001b\[[\d;]*m/g, '');
   return new Promise((done) =>
@@ -55,6 +57,7 @@ async function record(path: string, kubectl: string): Promise<void> {
     text += printStep(step, await typeAtTerminal(step, env));
     await sleep(settleMs);
   }
+
   server.stop();
   rmSync(home, { recursive: true });
   writeFileSync(path, text);
@@ -63,6 +66,7 @@ async function record(path: string, kubectl: string): Promise<void> {
 
 const kubectl = findRealKubectl();
 if (kubectl === undefined) throw new Error('there is no real kubectl: set KUBECTL to its path');
+
 const named = process.argv.slice(2);
 const paths = named.length > 0 ? named : transcriptsOf('daily');
 await Promise.all(paths.map((path) => record(path, kubectl)));

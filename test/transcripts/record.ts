@@ -16,6 +16,7 @@ const clustersAtOnce = 3;
 const [programs, ...named] = process.argv.slice(2);
 if (programs === undefined)
   throw new Error('usage: node scripts/run.mjs test/transcripts/record.ts PROGRAMS [FILE...]');
+
 const kubectl = findRealKubectl();
 if (kubectl === undefined) throw new Error('there is no real kubectl: set KUBECTL to its path');
 
@@ -28,6 +29,7 @@ const record = async (path: string, port: number): Promise<void> => {
     );
     text += printStep(step, actualOf(step, await runKubectl(kubectl, cluster.kubeconfig, step)));
   }
+
   await cluster.stop();
   writeFileSync(path, text);
   console.log(`recorded ${path}`);

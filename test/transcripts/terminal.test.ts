@@ -16,6 +16,7 @@ async function expectRecordedAnswers(
 ) {
   const { answers } = typeTranscript(path, preset, open);
   expect(answers).not.toEqual([]);
+
   const differences: string[] = [];
   for (const { step, actual } of answers) {
     const why = step.directives.get('differs');
@@ -23,16 +24,20 @@ async function expectRecordedAnswers(
       expect.soft(actual, placeOf(path, step)).toBe(expectedOf(step));
       continue;
     }
+
     if (!why.startsWith('chance'))
       expect.soft(actual, `${placeOf(path, step)} no longer differs`).not.toBe(expectedOf(step));
     differences.push(printDifference(step, actual));
   }
+
   if (differences.length === 0) return;
+
   // A known difference must not change. `npx vitest run transcripts/terminal transcripts/daily
   // --update` regenerates these files.
   const file = `differences/${basename(path, '.transcript')}.txt`;
   const text = differences.join('\n');
   if (open === openCluster) return expect(text).toMatchFileSnapshot(file);
+
   const ofBoot = readFileSync(`test/transcripts/${file}`, 'utf8');
   expect(withoutChance(text)).toEqual(withoutChance(ofBoot));
 }

@@ -51,14 +51,17 @@ export function readTranscript(path: string): Step[] {
     const found = lines.findIndex((line, at) => at >= from && test(line));
     return found < 0 ? lines.length : found;
   };
+
   const steps: Step[] = [];
   for (let start = 0; start < lines.length;) {
     const at = find(start, (line) => line.startsWith('$ '));
     const [, command, delimiter] = /^\$ (.*?)(?:\s<<'?(\w+)'?\s*)?$/.exec(lines[at] ?? '') ?? [];
     if (command === undefined) break;
+
     const last = delimiter === undefined ? at : find(at, (line) => line === delimiter);
     if (last === lines.length)
       throw new Error(`${path}:${at + 1}: the line ${delimiter} is missing`);
+
     const end = find(last + 1, (line) => /^[#$]/.test(line));
     const directives = [
       ...lines
@@ -79,6 +82,7 @@ export function readTranscript(path: string): Step[] {
     });
     start = end;
   }
+
   return steps;
 }
 
@@ -131,6 +135,7 @@ export function actualOf(step: Step, { stdout, stderr, exitCode }: Printed): str
     errors.trim() && mask(errors).replace(/^/gm, '! '),
     exitCode === 0 ? '' : `? ${exitCode}`,
   ];
+
   return compared(mask(parts.filter((part) => part !== '').join('\n')), step);
 }
 

@@ -38,6 +38,7 @@ function quote(args: readonly string[]): string {
   const quoted = args.map((arg) =>
     /^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`,
   );
+
   return ['kubectl', ...quoted].join(' ');
 }
 
@@ -50,13 +51,16 @@ function commandLine(step: Step): string {
 function type(live: LiveRun, line: string): Printed & { readonly output: string } {
   const { terminals } = live;
   terminals.take();
+
   const last = terminals.outputs.at(-1);
   const isDone = (): boolean => {
     const now = terminals.outputs.at(-1);
     return now !== last && now?.exitCode !== undefined;
   };
+
   live.perform({ do: 'run', machine: 'laptop', line });
   live.advance(live.nowMs + commandMs, isDone);
+
   const outputs = terminals.take();
   const textOf = (...kinds: readonly string[]): string =>
     outputs
@@ -86,6 +90,7 @@ export function typeTranscript(
     inputs: [],
   });
   live.advance(live.startMs + 30_000);
+
   const commands: TypedTranscript['commands'][number][] = [];
   const answers = readTranscript(path).map((step) => {
     const typed = commandLine(step);
@@ -97,7 +102,9 @@ export function typeTranscript(
       actual = actualOf(step, printed);
       live.advance(live.nowMs + betweenMs);
     } while (actual !== expectedOf(step) && live.nowMs < untilMs);
+
     return { step, actual };
   });
+
   return { answers, commands, link: encodeLink({ run: live.run, momentMs: live.nowMs }) };
 }

@@ -27,6 +27,7 @@ export const addWorker: ActionKind<typeof schema> = {
   schema,
   validate(world, { name }) {
     if (world.spareName === undefined) return { key: 'no-spare', params: {} };
+
     const twin = world.machines.find((each) => each.name === name);
     return twin === undefined ? undefined : { key: 'name-taken', params: { machine: twin.name } };
   },

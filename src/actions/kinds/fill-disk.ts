@@ -39,6 +39,7 @@ export const fillDisk: ActionKind<typeof schema> = {
   }),
   menu({ machine, etcd }) {
     if (etcd === undefined) return [];
+
     const fill = { do: 'fill-disk', machine, folder: etcdDataFolder, full: true } as const;
     return [
       { submenu: 'disk', label: labels.fill(), actions: [fill] },

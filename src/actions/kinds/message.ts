@@ -40,6 +40,7 @@ export const message: ActionKind<typeof schema> = {
   describe(fault, world) {
     const target = world.inFlight().find((each) => each.id === fault.id);
     if (target === undefined) throw new Error(`message ${fault.id} is not in flight`);
+
     const params = { note: target.note, from: target.from.machine, to: target.to.machine };
     if (fault.action === 'drop') return { level: 'bad', sentence: texts['drop-message'](params) };
     return { level: 'bad', sentence: texts['delay-message']({ ...params, ms: fault.delayMs }) };

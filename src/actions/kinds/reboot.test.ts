@@ -15,9 +15,11 @@ it('a reboot restarts every process, is marked on the timeline, and survives in 
     inputs: [],
   });
   live.advance(30_000);
+
   const command = { do: 'reboot', machine: 'w1-k8s' } as const;
   live.perform(command);
   live.advance(60_000);
+
   const processes = live.world.machine('w1-k8s').processes();
   expect(processes.map(({ program }) => program)).toContain('kube-proxy');
   expect(processes.filter(({ startedMs }) => startedMs < 30_000)).toEqual([]);

@@ -45,6 +45,7 @@ export const rotFile: ActionKind<typeof schema, ActionOf<typeof kill>> = {
   menu(target) {
     const { machine, etcd } = target;
     if (etcd === undefined) return [];
+
     const path = `${etcdDataFolder}/member/wal`;
     return [
       {

@@ -44,6 +44,7 @@ export const skew: ActionKind<typeof schema> = {
   undo: (action) => ({ ...action, ms: 0 }),
   describe({ machine, ms }) {
     if (ms === 0) return { level: 'good', sentence: texts['clock-right']({ machine }) };
+
     const days = Math.round(ms / dayMs);
     if (days !== 0) return { level: 'bad', sentence: texts.skew({ machine, days }) };
     return {

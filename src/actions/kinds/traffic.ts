@@ -32,6 +32,7 @@ export const traffic: ActionKind<typeof schema> = {
     const process = `traffic/${name}`;
     // Changing the rate requires a new process.
     if (machine.processes().some((each) => each.name === process)) machine.kill(process);
+
     const args = [`--name=${name}`, `--target=${target}`, `--rate=${ratePerSecond}`];
     if (protocol !== undefined) args.push(`--protocol=${protocol}`);
     if (ratePerSecond > 0)

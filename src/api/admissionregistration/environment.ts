@@ -130,5 +130,6 @@ export function compileVariables(
     types.set(name, result.program?.type ?? dyn);
     problems.push(result.error);
   }
+
   return { programs, types, problems };
 }

@@ -34,6 +34,7 @@ export function validateRule(errors: FieldErrors, rule: NamedRuleWithOperations,
         invalid(`${at}.${name}`, values, `if '*' is present, must not specify other ${what}`),
       );
   };
+
   only(rule.operations, 'operations', 'operations');
   rule.operations?.forEach((operation, index) =>
     checkOneOf(errors, operation, `${at}.operations[${index}]`, operations),
@@ -49,6 +50,7 @@ export function validateRule(errors: FieldErrors, rule: NamedRuleWithOperations,
 
 function validateResources(errors: FieldErrors, resources: readonly string[], at: string): void {
   if (resources.length === 0) errors.push(required(at));
+
   const wholeResources = new Set<string>();
   const wholeSubresources = new Set<string>();
   let plain = false;
@@ -57,11 +59,13 @@ function validateResources(errors: FieldErrors, resources: readonly string[], at
       errors.push(required(`${at}[${index}]`));
       return;
     }
+
     const slash = each.indexOf('/');
     if (slash < 0) {
       plain = each !== '*';
       return;
     }
+
     const resource = each.slice(0, slash);
     const subresource = each.slice(slash + 1);
     if (wholeResources.has(resource))
@@ -102,6 +106,7 @@ export function validateMatchResources(
     if (match[name] === undefined) errors.push(required(`${at}.${name}`));
     else validateLabelSelector(errors, match[name], `${at}.${name}`);
   }
+
   for (const list of ['resourceRules', 'excludeResourceRules'] as const) {
     match[list]?.forEach((rule, index) => {
       const here = `${at}.${list}[${index}]`;
@@ -140,6 +145,7 @@ export function validateFullName(errors: FieldErrors, name: string, at: string):
     errors.push(required(at));
     return;
   }
+
   const problems = isDns1123Subdomain(name);
   if (problems.length > 0) errors.push(invalid(at, name, problems.join(',')));
   else if (name.split('.').length < 3)
@@ -157,6 +163,7 @@ export function validateReviewVersions(
     errors.push(required(at, 'must specify one of v1, v1beta1'));
     return;
   }
+
   versions.forEach((version, index) => {
     if (versions.indexOf(version) < index)
       errors.push(invalid(`${at}[${index}]`, version, 'duplicate version'));
@@ -177,6 +184,7 @@ export function validateParamKind(
     const parts = apiVersion.split('/');
     const [group, version] =
       parts.length === 1 ? ['', apiVersion] : [parts[0] as string, parts[1] as string];
+
     if (parts.length > 2)
       errors.push(
         invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`),
@@ -186,12 +194,14 @@ export function validateParamKind(
         if (problems.length > 0)
           errors.push(invalid(`${at}.apiVersion`, value, problems.join(',')));
       };
+
       if (group !== '') joined(group, isDns1123Subdomain(group));
       if (version === '')
         errors.push(invalid(`${at}.apiVersion`, apiVersion, 'version must be specified'));
       else joined(version, isDns1035Label(version));
     }
   }
+
   if (name === '') errors.push(required(`${at}.kind`));
   else {
     const problems = isDns1035Label(name.toLowerCase());

@@ -37,6 +37,7 @@ const maxAuditAnnotations = 20;
 const defaultMatch = (match: MatchResources): MatchResources => {
   const scoped = (rules: NonNullable<MatchResources['resourceRules']>) =>
     mapSame(rules, (rule) => fill(rule, { scope: '*' }));
+
   return mapField(
     mapField(
       fill(match, { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} }),
@@ -57,6 +58,7 @@ function validateSpec(errors: FieldErrors, spec: PolicySpec): void {
     if ((spec.matchConstraints.resourceRules ?? []).length === 0)
       errors.push(required('spec.matchConstraints.resourceRules'));
   }
+
   validateMatchConditions(errors, spec.matchConditions, 'spec.matchConditions');
   spec.variables?.forEach(({ name, expression }, index) => {
     const at = `spec.variables[${index}]`;
@@ -80,6 +82,7 @@ function validateValidations(
       );
     return;
   }
+
   validations?.forEach(({ expression, message, messageExpression, reason }, index) => {
     const at = `spec.validations[${index}]`;
     if ((expression ?? '').trim() === '')

@@ -40,12 +40,14 @@ export function typeCheck({ spec = {} }: AdmissionPolicy): readonly ExpressionWa
     hasAuthorizer: boolean,
   ): void => {
     if ((expression ?? '').trim() === '') return;
+
     const found = types.flatMap(({ text, type }) => {
       const { error } = compileFor(spec, type, expression as string, hasAuthorizer);
       return error === undefined ? [] : [`${text}: ${error}`];
     });
     if (found.length > 0) warnings.push({ fieldRef, warning: found.join('\n') });
   };
+
   spec.variables?.forEach(({ expression }, index) =>
     check(`spec.variables[${index}].expression`, expression, true),
   );
@@ -53,6 +55,7 @@ export function typeCheck({ spec = {} }: AdmissionPolicy): readonly ExpressionWa
     check(`spec.validations[${index}].expression`, expression, true);
     check(`spec.validations[${index}].messageExpression`, messageExpression, false);
   });
+
   return warnings;
 }
 
@@ -90,14 +93,17 @@ function matchedTypes(spec: PolicySpec): readonly CheckedType[] {
             resource.includes('/')
           )
             continue;
+
           const apiVersion = group === '' ? version : `${group}/${version}`;
           const kind = findResource(apiVersion, resource)?.kind;
           const definition = kind === undefined ? undefined : findKindDefinition(apiVersion, kind);
           if (definition === undefined) continue;
+
           const text = `${group === '' ? `/${version}` : apiVersion}, Kind=${kind as string}`;
           if (found.size < maxTypes) found.set(text, { text, type: typeOfDefinition(definition) });
         }
   }
+
   return [...found.values()].sort((a, b) => ascending(a.text, b.text));
 }
 
@@ -112,6 +118,7 @@ function typeOfDefinition(definition: Definition): CelType {
     });
     known.set(definition.name, type);
   }
+
   return type;
 }
 

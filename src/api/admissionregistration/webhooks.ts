@@ -42,6 +42,7 @@ function validateWebhook(errors: FieldErrors, webhook: Webhook, at: string): voi
   if (webhook.sideEffects === undefined)
     errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));
   else checkOneOf(errors, webhook.sideEffects, `${at}.sideEffects`, ['None', 'NoneOnDryRun']);
+
   const timeout = webhook.timeoutSeconds;
   if (timeout !== undefined && (timeout < 1 || timeout > 30))
     errors.push(
@@ -75,8 +76,10 @@ const configuration = (kind: string, resource: string, mutating: boolean) => {
           ),
         );
     });
+
     return errors;
   };
+
   return declareKind<WebhookConfiguration>({
     group: 'admissionregistration.k8s.io',
     categories: ['api-extensions'],

@@ -14,6 +14,7 @@ export function applyDefaults(value: Json, schema: SchemaNode | undefined): Json
   if (isList(value)) {
     const { items } = schema;
     if (items === undefined) return value;
+
     let changed: Json[] | undefined;
     value.forEach((item, index) => {
       // A null in a non-nullable item is replaced by the default.
@@ -26,8 +27,10 @@ export function applyDefaults(value: Json, schema: SchemaNode | undefined): Json
       changed ??= [...value];
       changed[index] = next;
     });
+
     return changed ?? value;
   }
+
   return isObject(value) ? objectDefaults(value, schema) : value;
 }
 
@@ -42,19 +45,24 @@ function objectDefaults(value: JsonObject, schema: SchemaNode): Json {
       result = withField(result, name, applyDefaults(fallback, property));
       continue;
     }
+
     if (old === undefined) {
       if (fallback !== undefined)
         result = withField(result, name, applyDefaults(fallback, property));
       continue;
     }
+
     if (!property.hasDefaults) continue;
+
     const next = applyDefaults(old, property);
     if (next !== old) result = withField(result, name, next);
   }
+
   const { additional } = schema;
   if (additional !== undefined && additional !== true && additional.hasDefaults) {
     for (const name of Object.keys(value)) {
       if (schema.properties.has(name)) continue;
+
       const old = value[name] as Json;
       const given =
         old === null && additional.props.nullable !== true && additional.props.default !== undefined
@@ -64,5 +72,6 @@ function objectDefaults(value: JsonObject, schema: SchemaNode): Json {
       if (next !== old) result = withField(result, name, next);
     }
   }
+
   return result;
 }

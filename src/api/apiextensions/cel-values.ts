@@ -72,11 +72,13 @@ export function celFieldsOf(
     if (escaped !== undefined && celTypeOf(property) !== undefined)
       fields.set(escaped, { name, node: property });
   }
+
   if (isResource) {
     fields.set('apiVersion', { name: 'apiVersion', node: stringNode });
     fields.set('kind', { name: 'kind', node: stringNode });
     fields.set('metadata', { name: 'metadata', node: metadataNode });
   }
+
   return fields;
 }
 
@@ -105,12 +107,14 @@ function shapeOf(node: SchemaNode, isRoot: boolean): Shape {
     shape = objectShape(node, isRoot);
     memo.set(node, shape);
   }
+
   return shape;
 }
 
 /** Undefined if expressions can't access such a value. */
 export function celTypeOf(node: SchemaNode, isRoot = false): CelType | undefined {
   if (node.intOrString) return types.dyn;
+
   const { format, enum: values } = node.props;
   switch (node.type) {
     case 'array': {
@@ -123,6 +127,7 @@ export function celTypeOf(node: SchemaNode, isRoot = false): CelType | undefined
         const value = celTypeOf(node.additional);
         return value === undefined ? undefined : types.mapOf(types.string, value);
       }
+
       return shapeOf(node, isRoot).type;
     }
     case 'string':
@@ -194,6 +199,7 @@ export function toCel(json: Json, node: SchemaNode, isRoot = false): CelValue {
     case 'array': {
       const { items } = node;
       if (!isList(json) || items === undefined) return fromJson(json);
+
       const keyed = node.listType === 'map' ? { keys: node.listKeys } : undefined;
       return new CelList(
         json.map((item) => toCel(item, items)),

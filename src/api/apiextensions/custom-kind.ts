@@ -83,6 +83,7 @@ function customKind(
     old === undefined
       ? validateMetadata(object.metadata, 'subdomain', namespaced, 'metadata', 'any-name')
       : validateMetadataUpdate(object.metadata, old.metadata, 'metadata', 'any-name');
+
   const check = (
     object: ApiObject,
     old?: ApiObject,
@@ -106,11 +107,14 @@ function customKind(
       errors,
       warn,
     );
+
     return errors;
   };
+
   const selectable = (version.selectableFields ?? []).map(
     ({ jsonPath }) => [jsonPath.replace(/^\./, ''), parseFieldPath(jsonPath) ?? []] as const,
   );
+
   return {
     group,
     version: version.name,
@@ -203,8 +207,10 @@ function decodeCustom(value: object, root: SchemaNode): Decoded<ApiObject> {
       return { object: object as unknown as ApiObject, strict, error: problem.message };
     throw problem;
   }
+
   unknown.push(...parts.sort());
   if (object['metadata'] === null) object = withField(object, 'metadata', undefined);
+
   const given = object['metadata'];
   if (given !== undefined && given !== null) {
     const metadata = decodeObject<Json>(given, 'meta.v1.ObjectMeta');
@@ -215,6 +221,7 @@ function decodeCustom(value: object, root: SchemaNode): Decoded<ApiObject> {
     );
     if (metadata.object !== given) object = { ...object, metadata: metadata.object };
   }
+
   strict.push(...unknown.map((path) => `unknown field ${JSON.stringify(path)}`));
   return { object: object as unknown as ApiObject, strict };
 }
@@ -230,6 +237,7 @@ function servedForm(root: SchemaNode, groupVersion: string): (object: ApiObject)
       served = applyDefaults(prune(asJson(versioned), root, true), root) as unknown as ApiObject;
       known.set(object, served);
     }
+
     return served;
   };
 }
@@ -272,6 +280,7 @@ function sameContent(a: ApiObject, b: ApiObject, hasStatus: boolean): boolean {
       continue;
     if (!sameJson(left[key], right[key])) return false;
   }
+
   return true;
 }
 
@@ -284,6 +293,7 @@ function adviseFinalizers(
   const known = [...(old?.metadata.finalizers ?? []), ...standardFinalizers];
   for (const name of new Set([...(metadata.finalizers ?? [])].sort())) {
     if (known.includes(name) || name.includes('/')) continue;
+
     const pathHint = name.includes('.') ? 'including a path (/) ' : '';
     warn(
       `metadata.finalizers: ${JSON.stringify(name)}: prefer a domain-qualified finalizer name ${pathHint}to avoid accidental conflicts with other finalizer writers`,
@@ -315,9 +325,11 @@ function validateContent(
   isStatus: boolean,
 ): void {
   if (!isStatus) return void errors.push(...validateValue(value, root, '', before));
+
   const schema = root.properties.get('status');
   const { status } = value;
   if (schema === undefined || status === undefined) return;
+
   const old = before?.value as JsonObject | undefined;
   errors.push(...validatePart(status, schema, 'status', { value: old?.['status'] }));
 }
@@ -336,6 +348,7 @@ function validateStructure(
   validateLists(value, root, '', errors);
   if (!root.hasRules) return;
   if (errors.some((each) => blockingErrorTypes.has(each.type))) return void errors.push(unchecked);
+
   const run: RuleRun = { errors, warnings: [], budget: { left: runtimeCostBudget } };
   runRules(value, root, '', run, before, true);
   for (const text of run.warnings) warn(text);
@@ -369,6 +382,7 @@ function cell(
 ): Json {
   const steps = parseJsonPath(jsonPath);
   if (typeof steps === 'string') return null;
+
   const value = findValues(asJson(object), steps)[0];
   if (value === undefined) return null;
   switch (type) {

@@ -40,6 +40,7 @@ export function customOpenApi(
       }),
       ...gvk,
     };
+
   const shown = publish(schema, dialect) as { readonly properties?: Node };
   return {
     ...shown,
@@ -62,6 +63,7 @@ export function customOpenApi(
  */
 function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
   if (dialect === 'v3') return schema as Node;
+
   const {
     nullable,
     default: _default,
@@ -74,6 +76,7 @@ function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
     additionalProperties,
     ...rest
   } = schema;
+
   if (
     schema['x-kubernetes-int-or-string'] === true ||
     (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2')
@@ -81,10 +84,12 @@ function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
     const { type: _type, ...untyped } = rest;
     return untyped as Node;
   }
+
   if (nullable === true) {
     const { type: _type, ...untyped } = rest;
     return untyped as Node;
   }
+
   return {
     ...rest,
     ...definedFields({

@@ -34,6 +34,7 @@ export const customResourceDefinitionKind = declareKind<CustomResourceDefinition
     const filled = fill(named === spec.names ? spec : { ...spec, names: named }, {
       conversion: { strategy: 'None' },
     });
+
     return filled === definition.spec ? definition : { ...definition, spec: filled };
   },
   // Adds the new storage version to status.storedVersions.

@@ -36,9 +36,12 @@ export function readEmbedded(
     const items = value.map((item, index) =>
       readEmbedded(item, schema.items, unknown, `${path}[${index}]`, false),
     );
+
     return items.every((item, index) => item === value[index]) ? value : items;
   }
+
   if (!isObject(value)) return value;
+
   let result: JsonObject = value;
   for (const name of Object.keys(value)) {
     const before = value[name] as Json;
@@ -49,6 +52,7 @@ export function readEmbedded(
     const next = readEmbedded(after, schema.field(name), unknown, childPath(path, name), false);
     if (next !== before) result = withField(result, name, next);
   }
+
   return result;
 }
 
@@ -56,9 +60,11 @@ function readIdentity(name: string, value: Json, unknown: string[], path: string
   const refuse = (problem: string): never => {
     throw new UnreadablePart(formatFieldError(invalid(path, value, problem)));
   };
+
   if ((name === 'apiVersion' || name === 'kind') && typeof value !== 'string')
     return refuse('must be a string');
   if (name !== 'metadata') return value;
+
   const metadata = decodeObject<Json>(value, 'meta.v1.ObjectMeta');
   if (metadata.error !== undefined) return refuse(metadata.error);
   unknown.push(...metadata.strict.map((text) => childPath(path, /"(.*)"$/.exec(text)?.[1] ?? '')));
@@ -90,8 +96,10 @@ export function checkEmbedded(value: JsonObject, path: string, errors: FieldErro
         ),
       );
   }
+
   const metadata = own(value, 'metadata');
   if (!isObject(metadata)) return;
+
   const { name, namespace } = metadata as unknown as ObjectMeta;
   // An embedded resource doesn't need a name.
   errors.push(

@@ -15,6 +15,7 @@ export function parseFieldPath(path: string): readonly string[] | undefined {
     parts.push((match[1] ?? match[2] ?? match[3] ?? '').replace(/\\(.)/g, '$1'));
     rest = rest.slice(match[0].length);
   }
+
   return parts.length === 0 ? undefined : parts;
 }
 
@@ -24,6 +25,7 @@ export function valueAt(object: Json | undefined, path: readonly string[]): Json
     if (!isObject(value)) return undefined;
     value = own(value, name);
   }
+
   return value;
 }
 
@@ -31,6 +33,7 @@ export function valueAt(object: Json | undefined, path: readonly string[]): Json
 export function withValueAt(object: Json, path: readonly string[], value: Json): Json {
   const [name, ...rest] = path;
   if (name === undefined) return value;
+
   const base = isObject(object) ? object : {};
   const copy: { [key: string]: Json } = { ...base };
   Object.defineProperty(copy, name, {
@@ -39,6 +42,7 @@ export function withValueAt(object: Json, path: readonly string[], value: Json):
     configurable: true,
     writable: true,
   });
+
   return copy;
 }
 
@@ -65,6 +69,7 @@ export function parseJsonPath(path: string): readonly Step[] | string {
     if (parsed.size >= parsedLimit) parsed.clear();
     parsed.set(path, steps);
   }
+
   return steps;
 }
 
@@ -83,6 +88,7 @@ function readSteps(path: string): readonly Step[] | string {
       /^\[\?\(\s*@((?:\.(?:\\.|[^.[\]\s=!<>()\\])+)+)\s*(?:(==|!=|<=|>=|<|>)\s*("[^"]*"|'[^']*'|-?\d+(?:\.\d+)?|true|false)\s*)?\)\]/.exec(
         rest,
       );
+
     if (all !== null) {
       steps.push({ kind: 'all' });
       rest = rest.slice(all[0].length);
@@ -117,6 +123,7 @@ function readSteps(path: string): readonly Step[] | string {
       return `unrecognized character in action: U+${codePoint} '${rest[0] ?? ''}'`;
     }
   }
+
   return steps;
 }
 

@@ -127,11 +127,13 @@ function changed(value: Json, path: readonly (string | number)[], to: Json | und
     return (value as readonly Json[]).map((each, index) =>
       index === first ? changed(each, rest, to) : each,
     );
+
   const record = value as { readonly [name: string]: Json };
   const entries = Object.entries(record).flatMap(([name, each]): [string, Json][] => {
     if (name !== first) return [[name, each]];
     return rest.length === 0 && to === undefined ? [] : [[name, changed(each, rest, to)]];
   });
+
   return Object.fromEntries(entries);
 }
 
@@ -158,6 +160,7 @@ function take(given: Json): CustomResourceDefinition | string {
     customResourceDefinitionKind.definition,
   );
   if (decoded.error !== undefined) return decoded.error;
+
   const whole = { ...decoded.object, metadata: decoded.object.metadata ?? { name: '' } };
   const kind = customResourceDefinitionKind;
   const filled = kind.defaults(whole);
@@ -171,8 +174,10 @@ function tryObject(kinds: readonly KindDeclaration[], given: Json): void {
     kind.custom?.openApi('v2');
     kind.custom?.openApi('v3');
     if (typeof given !== 'object' || given === null || Array.isArray(given)) continue;
+
     const decoded = kind.custom?.decode(given);
     if (decoded === undefined || decoded.error !== undefined) continue;
+
     const whole = kind.defaults({
       ...decoded.object,
       metadata: decoded.object.metadata ?? { name: '' },
@@ -203,6 +208,7 @@ describe('a random value at any path never crashes validation', () => {
   it('in an object', () => {
     const whole = take(definition);
     expect(whole).not.toBeTypeOf('string');
+
     const kinds = customKinds(whole as CustomResourceDefinition);
     fc.assert(
       fc.property(mutations(object, 4), (given) => tryObject(kinds, given)),

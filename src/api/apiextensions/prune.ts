@@ -26,8 +26,10 @@ export function prune(
       changed ??= [...value];
       changed[index] = next;
     });
+
     return changed ?? value;
   }
+
   if (!isObject(value)) return value;
   return pruneObject(value, schema, isRoot || schema.embedded, unknown, path);
 }
@@ -42,6 +44,7 @@ function pruneObject(
   let result = value;
   for (const key of Object.keys(value)) {
     if (isResource && neverPruned.has(key)) continue;
+
     const old = value[key] as Json;
     const where = path === '' ? key : `${path}.${key}`;
     const property = schema.properties.get(key);
@@ -66,5 +69,6 @@ function pruneObject(
       result = withField(result, key, undefined);
     }
   }
+
   return result;
 }

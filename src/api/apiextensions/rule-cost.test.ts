@@ -205,11 +205,13 @@ describe('the estimated cost of a rule', () => {
 describe('rules that cost too much', () => {
   const advice =
     '(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)';
+
   const refused = (schema: JSONSchemaProps): readonly string[] => {
     const errors: FieldErrors = [];
     checkRuleCosts(new SchemaNode(schema), 'schema', errors);
     return errors.map(formatFieldError);
   };
+
   const withRule = (schema: JSONSchemaProps, rule: string): JSONSchemaProps => ({
     ...schema,
     'x-kubernetes-validations': [{ rule }],

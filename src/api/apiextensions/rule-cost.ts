@@ -25,6 +25,7 @@ const known = new WeakMap<SchemaNode, Measure>();
 function measureOf(node: SchemaNode, isRoot = false): Measure {
   const memo = isRoot ? undefined : known.get(node);
   if (memo !== undefined) return memo;
+
   const measure = node.intOrString
     ? { max: textMax(node, requestBytes - 2), minBytes: 1 }
     : measureByType(node, isRoot);
@@ -63,6 +64,7 @@ function measureByType(node: SchemaNode, isRoot: boolean): Measure {
           item,
         };
       }
+
       return objectMeasure(node, isRoot);
     }
     case 'string':
@@ -83,6 +85,7 @@ function objectMeasure(node: SchemaNode, isRoot: boolean): Measure {
     )
       minBytes += name.length + 4 + measureOf(property).minBytes;
   }
+
   const fields = celFieldsOf(node, isRoot || node.embedded);
   return {
     max: 0,
@@ -134,8 +137,10 @@ interface RuleCost {
 export function checkRuleCosts(root: SchemaNode, path: string, errors: FieldErrors): void {
   const costs: RuleCost[] = [];
   collect(root, path, 1, true, costs, errors);
+
   const total = costs.reduce((sum, each) => sum + each.cost, 0);
   if (total <= schemaLimit) return;
+
   // Report the few most expensive rules, if their cost is significant.
   const expensive = costs
     .filter(({ cost }) => cost >= schemaLimit / 100)
@@ -174,6 +179,7 @@ function collect(
   errors: FieldErrors,
 ): void {
   if (!node.hasRules) return;
+
   const within = (limit: number | undefined): number | undefined =>
     times === undefined || limit === undefined ? undefined : times * Math.max(0, limit);
   for (const [name, each] of node.properties)
@@ -189,8 +195,10 @@ function collect(
       costs,
       errors,
     );
+
   const rules = node.props['x-kubernetes-validations'] ?? [];
   if (rules.length === 0) return;
+
   const measure = measureOf(node, isRoot);
   const occurs = times ?? Math.floor(requestBytes / (measure.minBytes + 1));
   rules.forEach((rule, index) => {
@@ -200,7 +208,9 @@ function collect(
         errors.push(forbidden(at, exceeds(`estimated ${part} cost`, cost, ruleLimit)));
       costs.push({ at, cost });
     };
+
     note('rule', ruleCost(node, rule, isRoot) * occurs);
+
     const { messageExpression } = rule;
     if (messageExpression !== undefined && messageExpression !== '')
       note(

@@ -33,6 +33,7 @@ function applyRule(schema: JSONSchemaProps, rule: string, value: Json): boolean 
   const node = new SchemaNode({ ...schema, 'x-kubernetes-validations': [{ rule }] });
   const { problems } = compileRules(node, true);
   if (problems.length > 0) return problems.map((each) => each.detail).join('\n');
+
   const run: RuleRun = { errors: [], warnings: [], budget: { left: 10_000_000 } };
   runRules(value, node, '', run, undefined, true);
   if (run.errors.length === 0) return true;
@@ -239,8 +240,10 @@ describe('the total cost of the rules of one object', () => {
       undefined,
       true,
     );
+
     return given.errors.map(formatFieldError);
   };
+
   const spent =
     'Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run';
 

@@ -48,6 +48,7 @@ export function compileRules(node: SchemaNode, isRoot: boolean): CompiledRules {
     rules = compileAll(node, isRoot);
     memo.set(node, rules);
   }
+
   return rules;
 }
 
@@ -68,6 +69,7 @@ export function ruleEnvironment(
 function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
   const given = node.props['x-kubernetes-validations'] ?? [];
   if (given.length === 0) return { rules: [], problems: [] };
+
   const rules: CompiledRule[] = [];
   const problems: RuleProblem[] = [];
   given.forEach((rule, index) => {
@@ -77,14 +79,17 @@ function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
     if (environment === undefined)
       return fail('rule', 'the schema of this value does not allow rules');
     if ((rule.rule ?? '').trim() === '') return fail('rule', 'rule is not specified', true);
+
     const program = environment.compile(rule.rule);
     if (program.program === undefined) return fail('rule', `compilation failed: ${program.error}`);
     if (program.program.type.kind !== 'bool' && program.program.type.kind !== 'dyn')
       return fail('rule', 'cel expression must evaluate to a bool');
+
     let message: Program | undefined;
     if (rule.messageExpression !== undefined && rule.messageExpression !== '') {
       if (rule.messageExpression.trim() === '')
         return fail('messageExpression', 'messageExpression must be non-empty if specified', true);
+
       const text = environment.compile(rule.messageExpression);
       if (text.program === undefined)
         return fail('messageExpression', `messageExpression compilation failed: ${text.error}`);
@@ -92,11 +97,13 @@ function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
         return fail('messageExpression', 'messageExpression must evaluate to a string');
       message = text.program;
     }
+
     const isTransition = program.program.names.has('oldSelf');
     if (rule.optionalOldSelf !== undefined && !isTransition)
       return fail('optionalOldSelf', 'may not be set if oldSelf is not used in rule');
     rules.push({ rule, program: program.program, message, isTransition });
   });
+
   return { rules, problems };
 }
 
@@ -125,12 +132,15 @@ export function runRules(
   if (isList(value)) {
     const { items } = node;
     if (items === undefined) return true;
+
     const before = old === undefined ? undefined : oldItems(node, old.value);
     return value.every((item, index) =>
       runRules(item, items, `${path}[${index}]`, run, before?.(item), false),
     );
   }
+
   if (!isObject(value)) return true;
+
   const before = oldFieldsOf(old);
   return Object.keys(value).every((name) => {
     const inner = node.properties.get(name);
@@ -158,24 +168,31 @@ function runRule(
   const before = old?.value;
   const isOptional = rule.optionalOldSelf === true;
   if (isTransition && before === undefined && !isOptional) return true;
+
   const self = toCel(value, node, isRoot);
   const oldSelf = (): CelValue | undefined => {
     if (before === undefined) return isOptional ? none : undefined;
+
     const converted = toCel(before, node, isRoot);
     return isOptional ? new Optional(converted) : converted;
   };
+
   const names = (name: string): CelValue | undefined => {
     if (name === 'self') return self;
     return name === 'oldSelf' ? oldSelf() : undefined;
   };
+
   const field = path === '' ? '<nil>' : path;
   const spent = (): boolean => {
     run.errors.push({ type: 'Invalid', field, value: node.type ?? '', detail: outOfBudget });
     return false;
   };
+
   if (run.budget.left <= 0) return spent();
+
   const result = cel().evaluate(program, names, run.budget);
   if (run.budget.left < 0) return spent();
+
   const shown = value !== null && typeof value === 'object' ? { valueText: '' } : { value };
   const about = ruleText(rule);
   let problem: FieldError | undefined;
@@ -196,9 +213,11 @@ function runRule(
         value: node.type ?? '',
         detail: text.refused,
       });
+
       return false;
     }
   }
+
   if (problem === undefined) return true;
   // An unchanged value only causes a warning (ratcheting).
   if (!isTransition && before !== undefined && sameJson(before, value))
@@ -230,6 +249,7 @@ function messageOf(
           refused: `no further validation rules will be run due to call cost exceeds limit for messageExpression: ${JSON.stringify(rule.messageExpression)}`,
         }
       : {};
+
   const text = typeof result.value === 'string' ? result.value.trim() : '';
   return text === '' || text.includes('\n') || text.length > 5120 ? {} : { text };
 }
@@ -266,6 +286,7 @@ function joinPath(path: string, below: string): string {
   const joined = below.replace(/\['((?:[^'\\]|\\.)*)'\]/g, (_, name: string) =>
     /^[A-Za-z_]\w*$/.test(name) ? `.${name}` : `[${name}]`,
   );
+
   return path === '' ? joined.replace(/^\./, '') : `${path}${joined}`;
 }
 

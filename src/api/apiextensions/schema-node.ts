@@ -43,6 +43,7 @@ export class SchemaNode {
       props.items === undefined || Array.isArray(props.items)
         ? undefined
         : new SchemaNode(props.items as JSONSchemaProps);
+
     const additional = props.additionalProperties;
     if (additional === undefined || additional === false) this.additional = undefined;
     else if (additional === true) this.additional = true;
@@ -50,17 +51,21 @@ export class SchemaNode {
     this.intOrString = props['x-kubernetes-int-or-string'] === true;
     this.preserve = props['x-kubernetes-preserve-unknown-fields'] === true;
     this.embedded = props['x-kubernetes-embedded-resource'] === true;
+
     const listType = props['x-kubernetes-list-type'];
     this.listType = listType === 'set' || listType === 'map' ? listType : 'atomic';
     this.listKeys = props['x-kubernetes-list-map-keys'] ?? [];
+
     const pattern = props.pattern === undefined ? undefined : compileRegex(props.pattern);
     this.pattern = pattern === undefined || 'problem' in pattern ? undefined : pattern;
+
     const many = (list: readonly JSONSchemaProps[] | undefined): readonly SchemaNode[] =>
       (list ?? []).map((each) => new SchemaNode(each));
     this.allOf = many(props.allOf);
     this.anyOf = many(props.anyOf);
     this.oneOf = many(props.oneOf);
     this.not = props.not === undefined ? undefined : new SchemaNode(props.not);
+
     const below = [...this.properties.values(), this.items, this.additional].filter(
       (each) => each instanceof SchemaNode,
     );

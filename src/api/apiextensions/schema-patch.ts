@@ -57,6 +57,7 @@ function makeSchema(node: SchemaNode): PatchSchema {
       const value = node.items?.properties.get(key)?.props.default;
       if (scalar(value)) defaults[key] = value;
     }
+
   return {
     patchStrategy: [],
     takes: node.intOrString ? 'scalar' : valueTypes[node.type ?? ''],
@@ -64,6 +65,7 @@ function makeSchema(node: SchemaNode): PatchSchema {
     field: (name) => {
       if (node.embedded && name === 'metadata') return patchSchemaOf('meta.v1.ObjectMeta');
       if (node.embedded && (name === 'apiVersion' || name === 'kind')) return text;
+
       const inner = node.field(name);
       return inner === undefined ? undefined : schemaOf(inner);
     },

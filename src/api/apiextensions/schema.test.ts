@@ -367,8 +367,10 @@ function rules(schema: JSONSchemaProps, value: Json, old?: Json): RuleRun {
     old === undefined ? undefined : { value: old },
     true,
   );
+
   return run;
 }
+
 const ruled = (
   properties: Record<string, JSONSchemaProps>,
   ...given: NonNullable<JSONSchemaProps['x-kubernetes-validations']>
@@ -490,6 +492,7 @@ describe('rules', () => {
     expect(
       rules(fixed, { spec: { a: 'x' } }, { spec: { a: 'y' } }).errors.map(formatFieldError),
     ).toEqual(['spec.a: Invalid value: "x": fixed']);
+
     const optional = ruled({
       a: {
         ...string,
@@ -525,10 +528,12 @@ describe('paths', () => {
     expect(withValueAt({ spec: { a: 1 } }, ['spec', 'b', 'c'], 2)).toEqual({
       spec: { a: 1, b: { c: 2 } },
     });
+
     const find = (path: string, value: Json): readonly Json[] | string => {
       const steps = parseJsonPath(path);
       return typeof steps === 'string' ? steps : findValues(value, steps);
     };
+
     const status = {
       conditions: [
         { type: 'Ready', status: 'True', n: 3 },

@@ -53,6 +53,7 @@ function adviseFormats(
   warn: ((text: string) => void) | undefined,
 ): void {
   if (warn === undefined || typeof schema !== 'object') return;
+
   const {
     type = '',
     format = '',
@@ -117,6 +118,7 @@ function validateVersions(
   versions.forEach(({ name }, index) => {
     validateDnsLabel(errors, name ?? '', `spec.versions[${index}].name`);
   });
+
   // Printed as Go's internal struct, which keeps the parts common to all versions elsewhere.
   const versionsError = (problem: string): FieldError =>
     invalidStruct(
@@ -146,6 +148,7 @@ function validateVersions(
     errors.push(versionsError('must contain unique version names'));
   if (versions.filter((each) => each.storage).length !== 1)
     errors.push(versionsError('must have exactly one version marked as storage version'));
+
   // A part that is identical in all versions is reported once, under its v1beta1 path.
   const same = <T>(part: (version: CustomResourceDefinitionVersion) => T): boolean =>
     versions.every((each) =>
@@ -251,6 +254,7 @@ function validateVersionSchema(
         ),
       );
   }
+
   validateSchema(schema, path, errors);
 }
 
@@ -314,6 +318,7 @@ function validateScale(
         ),
       );
   };
+
   check('specReplicasPath', ['spec']);
   check('statusReplicasPath', ['status']);
   check('labelSelectorPath', ['spec', 'status']);
@@ -332,10 +337,12 @@ function validateSelectable(
       value: fields.length,
       detail: 'must have at most 8 items',
     });
+
   const seen = new Set<string>();
   fields.forEach(({ jsonPath }, index) => {
     const at = `${path}.selectableFields[${index}].jsonPath`;
     if (!jsonPath) return void errors.push(required(at));
+
     const parts = parseFieldPath(jsonPath);
     if (parts === undefined)
       return void errors.push(
@@ -346,6 +353,7 @@ function validateSelectable(
     if (seen.has(jsonPath))
       return void errors.push({ type: 'Duplicate', field: at, value: jsonPath, detail: '' });
     seen.add(jsonPath);
+
     let schema = version.schema?.openAPIV3Schema;
     for (const part of parts) schema = schema?.properties?.[part];
     if (schema === undefined)
@@ -374,6 +382,7 @@ export function validateNames(
     if (problems.length > 0)
       errors.push(invalid(`${path}.${name}`, names[name], mixed + problems.join(',')));
   }
+
   names.shortNames?.forEach((each, index) =>
     validateDnsLabel(errors, each, `${path}.shortNames[${index}]`),
   );
@@ -405,6 +414,7 @@ function validateConversion(
       errors.push(required('spec.conversion.conversionReviewVersions'));
     return;
   }
+
   const unwanted = 'should not be set when strategy is not set to Webhook';
   if (conversion.webhook?.clientConfig !== undefined)
     errors.push(forbidden('spec.conversion.webhookClientConfig', unwanted));
@@ -445,6 +455,7 @@ function validateStored({ spec, status }: CustomResourceDefinition, errors: Fiel
   const stored = status?.storedVersions ?? [];
   if (stored.length === 0)
     errors.push(invalid('status.storedVersions', null, 'must have at least one stored version'));
+
   const storage = spec.versions?.find((each) => each.storage)?.name;
   if (stored.length > 0 && storage !== undefined && !stored.includes(storage))
     errors.push(
@@ -460,17 +471,21 @@ export function validateDefinitionUpdate(
 ): FieldErrors {
   const errors: FieldErrors = [];
   validateSpec(next.spec, old.spec, errors);
+
   const established =
     old.status?.conditions?.some(
       (each) => each.type === 'Established' && each.status === 'True',
     ) === true;
+
   const requireUnchanged = (value: unknown, before: unknown, path: string): void => {
     if (!sameJson(value, before)) errors.push(invalid(path, value, 'field is immutable'));
   };
+
   if (established) {
     requireUnchanged(next.spec.scope, old.spec.scope, 'spec.scope');
     requireUnchanged(next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
   }
+
   requireUnchanged(next.spec.group, old.spec.group, 'spec.group');
   requireUnchanged(next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
   validateStored(next, errors);
@@ -484,6 +499,7 @@ export function validateDefinitionUpdate(
         ),
       );
   });
+
   return errors;
 }
 

@@ -19,8 +19,10 @@ export function validateLists(
     value.forEach((item, index) =>
       validateLists(item, schema.items, `${path}[${index}]`, errors, false),
     );
+
     return;
   }
+
   if (!isObject(value)) return;
   if (schema.embedded && !isRoot) checkEmbedded(value, path, errors);
   for (const name of Object.keys(value))
@@ -53,14 +55,17 @@ function checkMap(
     return void errors.push(
       invalid(`${path}[${other}]`, value[other], 'must be an object for an array of list-type map'),
     );
+
   const seen = new Set<string>();
   value.forEach((item, index) => {
     if (!isObject(item)) return;
+
     const keys: { [key: string]: Json } = {};
     for (const key of [...schema.listKeys].sort()) {
       const part = own(item, key) ?? schema.items?.properties.get(key)?.props.default;
       if (part !== undefined) keys[key] = part;
     }
+
     const text = JSON.stringify(keys);
     if (seen.has(text)) errors.push(duplicate(`${path}[${index}]`, keys));
     seen.add(text);

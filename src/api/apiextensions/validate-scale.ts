@@ -16,6 +16,7 @@ export function validateScale(
   if (!isStatus) checkCount(object, specReplicasPath, errors);
   checkCount(object, statusReplicasPath, errors);
   if (labelSelectorPath === undefined) return;
+
   const found = read(object, labelSelectorPath, 'string');
   if ('problem' in found) errors.push(invalid(labelSelectorPath, '', found.problem));
 }
@@ -45,6 +46,7 @@ function read(
     if (!isObject(value)) return problem(index + 1, value, 'map[string]interface{}');
     value = own(value, name);
   }
+
   return value === undefined || goTypeOf(value) === type
     ? { value }
     : problem(names.length, value, type);

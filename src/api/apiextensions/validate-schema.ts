@@ -56,6 +56,7 @@ export function validateSchema(schema: JSONSchemaProps, path: string, errors: Fi
   checkStructure(schema, path, 'root', errors);
   // Check rules and defaults only if the schema itself is valid.
   if (errors.length > before) return;
+
   const root = new SchemaNode(schema);
   checkDefaults(root, path, errors, true);
   checkRules(root, path, errors, true);
@@ -69,6 +70,7 @@ function checkStructure(
   errors: FieldErrors,
 ): void {
   checkKeywords(schema, path, errors);
+
   const intOrString = schema['x-kubernetes-int-or-string'] === true;
   const preserve = schema['x-kubernetes-preserve-unknown-fields'] === true;
   const embedded = schema['x-kubernetes-embedded-resource'] === true;
@@ -153,6 +155,7 @@ function checkCombinations(
       ),
     );
   }
+
   if (schema.not !== undefined) checkValidationOnly(schema.not, `${path}.not`, errors);
 }
 
@@ -208,10 +211,12 @@ function checkResourceFields(schema: JSONSchemaProps, path: string, errors: Fiel
     if (properties[name] !== undefined && type !== undefined && type !== 'string')
       errors.push(invalid(`${at(name)}.type`, type, 'must be string'));
   }
+
   const { metadata } = properties;
   if (metadata === undefined) return;
   if (metadata.type !== undefined && metadata.type !== 'object')
     errors.push(invalid(`${at('metadata')}.type`, metadata.type, 'must be object'));
+
   const {
     type: _type,
     description: _description,
@@ -221,6 +226,7 @@ function checkResourceFields(schema: JSONSchemaProps, path: string, errors: Fiel
   } = metadata;
   if (fallback !== undefined)
     errors.push(forbidden(`${at('metadata')}.default`, 'must not be set in top-level metadata'));
+
   const others = Object.keys(fields ?? {}).filter(
     (name) => name !== 'name' && name !== 'generateName',
   );
@@ -249,6 +255,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
         ),
       );
   }
+
   if (listType === undefined) {
     if (keys.length > 0)
       errors.push(
@@ -259,6 +266,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
       );
     return;
   }
+
   if (!['atomic', 'map', 'set'].includes(listType))
     errors.push(notSupported(`${path}.x-kubernetes-list-type`, listType, ['atomic', 'set', 'map']));
   if (schema.type !== 'array')
@@ -269,6 +277,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
         'must be array if x-kubernetes-list-type is specified',
       ),
     );
+
   const items = schema.items as JSONSchemaProps | undefined;
   if (listType === 'set' && items !== undefined) {
     if (items.nullable === true)
@@ -299,6 +308,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
         ),
       );
   }
+
   if (listType !== 'map') {
     if (keys.length > 0)
       errors.push(
@@ -309,6 +319,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
       );
     return;
   }
+
   if (items !== undefined && items.type !== 'object')
     errors.push(
       invalid(
@@ -324,6 +335,7 @@ function checkLists(schema: JSONSchemaProps, path: string, errors: FieldErrors):
         'must not be empty if x-kubernetes-list-type is map',
       ),
     );
+
   const all = `${path}.x-kubernetes-list-map-keys`;
   if (new Set(keys).size < keys.length)
     errors.push(invalid(all, keys, 'must not contain duplicate entries'));
@@ -361,6 +373,7 @@ function checkValidationOnly(
     if (given !== undefined && given !== false)
       errors.push(forbidden(`${path}.${name}`, `must be ${word} to be structural`));
   }
+
   checkKeywords(schema, path, errors);
   if (
     schema['x-kubernetes-validations'] !== undefined &&
@@ -382,6 +395,7 @@ function checkDefaults(node: SchemaNode, path: string, errors: FieldErrors, isRo
     if (isRoot) errors.push(forbidden(`${path}.default`, 'must not be set at the root'));
     else checkDefault(node, value, `${path}.default`, errors);
   }
+
   if (!node.hasDefaults) return;
   for (const [name, each] of [...node.properties].sort(([a], [b]) => ascending(a, b)))
     checkDefaults(each, `${path}.properties[${name}]`, errors, false);
@@ -397,6 +411,7 @@ function checkDefault(node: SchemaNode, value: Json, path: string, errors: Field
     errors.push(invalid(path, value, 'must not have unknown fields'));
     return;
   }
+
   const whole = applyDefaults(value, node);
   errors.push(...validatePart(whole, node, path));
   validateLists(whole, node, path, errors, false);
@@ -413,6 +428,7 @@ function checkRules(
   uncorrelatable?: string,
 ): void {
   if (!node.hasRules) return;
+
   const { rules, problems } = compileRules(node, isRoot);
   for (const problem of problems) errors.push(ruleError(problem, path));
   for (const rule of rules) {
@@ -426,6 +442,7 @@ function checkRules(
           `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatable}`,
         ),
       );
+
     const { fieldPath = '' } = rule.rule;
     if (fieldPath.trim().includes('\n') || fieldPath.endsWith('\n'))
       errors.push(invalid(`${at}.fieldPath`, fieldPath, 'must not contain line breaks'));
@@ -450,6 +467,7 @@ function checkRules(
         required(`${at}.message`, 'message must be specified if rule contains line breaks'),
       );
   }
+
   for (const [name, each] of [...node.properties].sort(([a], [b]) => ascending(a, b)))
     checkRules(each, `${path}.properties[${name}]`, errors, false, uncorrelatable);
   if (node.items !== undefined)
@@ -497,6 +515,7 @@ function ruleText(rule: ValidationRule): string {
     FieldPath: rule.fieldPath ?? '',
     OptionalOldSelf: rule.optionalOldSelf ?? null,
   };
+
   return JSON.stringify(fields).replace(
     /[<>&]/g,
     (each) => `\\u00${each.charCodeAt(0).toString(16)}`,

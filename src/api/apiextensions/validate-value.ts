@@ -81,17 +81,20 @@ function check(
   old: Old | undefined,
 ): number {
   if (old !== undefined && old.value !== undefined && sameExactly(value, old.value)) return 1;
+
   let count = checkType(value, schema, path, errors);
   if (value === null) {
     checkEnum(value, schema, path, errors);
     return count;
   }
+
   count += 4 + checkCombinations(value, schema, path, errors, old);
   if (typeof value === 'string') count += 1 + checkString(value, schema, path, errors);
   if (typeof value === 'number') {
     checkNumber(value, schema, path, errors);
     count += 2;
   }
+
   if (isList(value)) count += 2 + checkList(value, schema, path, errors, old);
   checkEnum(value, schema, path, errors);
   if (isObject(value)) count += 1 + checkObject(value, schema, path, errors, old);
@@ -173,12 +176,14 @@ function checkNumber(
       ),
     );
   };
+
   inRange(value, 'Checked');
   if (multipleOf !== undefined) {
     inRange(multipleOf, 'MultipleOf');
     if (multipleOf > 0 && !Number.isInteger(value / multipleOf))
       errors.push(invalid(path, value, `${inBody(path)} should be a multiple of ${multipleOf}`));
   }
+
   if (minimum !== undefined) {
     inRange(minimum, 'Minimum boundary');
     if (props.exclusiveMinimum === true ? value <= minimum : value < minimum)
@@ -190,6 +195,7 @@ function checkNumber(
         ),
       );
   }
+
   if (maximum === undefined) return;
   inRange(maximum, 'Maximum boundary');
   if (props.exclusiveMaximum === true ? value >= maximum : value > maximum)
@@ -235,6 +241,7 @@ function checkList(
       (item, at) => (count += check(item, items, index(path, at), errors, before?.(item))),
     );
   }
+
   if (minItems !== undefined && value.length < minItems)
     errors.push(
       invalid(path, value.length, `${inBody(path)} should have at least ${minItems} items`),
@@ -248,6 +255,7 @@ function checkList(
 export function oldItems(schema: SchemaNode, old: Json | undefined): (item: Json) => Old {
   const before = isList(old) ? old : undefined;
   if (before === undefined || schema.listType !== 'map') return () => ({ value: undefined });
+
   const keyOf = (item: Json): string =>
     JSON.stringify(
       schema.listKeys.map((key) =>
@@ -296,6 +304,7 @@ function checkObject(
       before === undefined ? undefined : { value: own(before, name) },
     );
   }
+
   for (const name of props.required ?? [])
     if (own(value, name) === undefined) errors.push(required(childPath(path, name)));
   return found;
@@ -319,9 +328,11 @@ function checkCombinations(
 ): number {
   const { allOf, anyOf, oneOf, not } = schema;
   if (allOf.length + anyOf.length + oneOf.length === 0 && not === undefined) return 0;
+
   const quoted = JSON.stringify(path);
   const tell = (problem: string): void =>
     void errors.push(invalid(nilPath, '', `${quoted} must ${problem}`));
+
   const attempt = (each: SchemaNode): Attempt => {
     const found: FieldErrors = [];
     const { value: before } = old ?? {};
@@ -330,11 +341,13 @@ function checkCombinations(
       errors: found,
     };
   };
+
   let count = 0;
   const take = (found: Attempt): void => {
     errors.push(...found.errors);
     count += found.count;
   };
+
   const isFit = (each: Attempt): boolean => each.errors.length === 0;
   if (anyOf.length > 0) {
     const attempts = anyOf.map(attempt);
@@ -342,6 +355,7 @@ function checkCombinations(
     if (fit === undefined) tell('validate at least one schema (anyOf)');
     take(fit ?? bestAttempt(attempts));
   }
+
   if (oneOf.length > 0) {
     const attempts = oneOf.map(attempt);
     const fits = attempts.filter(isFit);
@@ -351,6 +365,7 @@ function checkCombinations(
       );
     if (fits.length < 2) take(fits[0] ?? bestAttempt(attempts));
   }
+
   const attempts = allOf.map(attempt);
   attempts.forEach(take);
   if (!attempts.every(isFit))

@@ -60,6 +60,7 @@ function validate({ metadata, spec = {} }: Unvalidated<APIService>): FieldErrors
       );
     return errors;
   }
+
   if (!service.namespace) errors.push(required('spec.service.namespace'));
   if (!service.name) errors.push(required('spec.service.name'));
   if (service.port !== undefined && (service.port < 1 || service.port > 65_535))
@@ -112,6 +113,7 @@ export const apiServiceKind = declareKind<APIService>({
         'Unknown',
       ]),
     );
+
     return errors;
   },
   columns: columns('Name Service Available Age'),

@@ -29,6 +29,7 @@ function defaultStrategy(strategy: DaemonSetUpdateStrategy | undefined): DaemonS
     return mapField(next, 'rollingUpdate', (update) =>
       fill(update, { maxUnavailable: 0, maxSurge: 0 }),
     );
+
   const rollingUpdate = fill(next.rollingUpdate ?? {}, { maxUnavailable: 1, maxSurge: 0 });
   return rollingUpdate === next.rollingUpdate ? next : { ...next, rollingUpdate };
 }
@@ -41,6 +42,7 @@ function defaultDaemonSet(set: DaemonSet): DaemonSet {
     updateStrategy === filled.updateStrategy && template === filled.template
       ? filled
       : { ...filled, updateStrategy, template };
+
   return spec === set.spec ? set : { ...set, spec };
 }
 
@@ -49,10 +51,12 @@ function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
   validateSelectorAndTemplate(errors, 'daemonset', spec.selector, spec.template);
   checkNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   checkNonNegative(errors, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
+
   const strategy = spec.updateStrategy;
   if (strategy?.type === 'RollingUpdate') {
     const at = 'spec.updateStrategy.rollingUpdate';
     if (strategy.rollingUpdate === undefined) errors.push(required(at));
+
     const { maxUnavailable, maxSurge } = strategy.rollingUpdate ?? {};
     checkNumberOrPercent(errors, maxUnavailable, `${at}.maxUnavailable`);
     checkNumberOrPercent(errors, maxSurge, `${at}.maxSurge`);

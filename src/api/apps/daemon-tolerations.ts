@@ -27,5 +27,6 @@ export function addDaemonTolerations(spec: PodSpec): PodSpec {
           fresh.key === old.key && fresh.effect === old.effect && fresh.operator === old.operator,
       ),
   );
+
   return { ...spec, tolerations: [...kept, ...added] };
 }

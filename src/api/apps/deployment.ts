@@ -24,6 +24,7 @@ import { statusCounts } from '../validation/status.ts';
 function defaultStrategy(strategy: DeploymentStrategy | undefined): DeploymentStrategy {
   const next = fill(strategy ?? {}, { type: 'RollingUpdate' });
   if (next.type !== 'RollingUpdate') return next;
+
   const rollingUpdate = fill(next.rollingUpdate ?? {}, { maxUnavailable: '25%', maxSurge: '25%' });
   return rollingUpdate === next.rollingUpdate ? next : { ...next, rollingUpdate };
 }
@@ -41,6 +42,7 @@ function defaultDeployment(deployment: Deployment): Deployment {
     strategy === filled.strategy && template === filled.template
       ? filled
       : { ...filled, strategy, template };
+
   return spec === deployment.spec ? deployment : { ...deployment, spec };
 }
 
@@ -86,6 +88,7 @@ function validateDeployment({ spec }: Deployment): readonly FieldError[] {
       );
     }
   }
+
   return errors;
 }
 

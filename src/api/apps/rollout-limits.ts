@@ -21,6 +21,7 @@ export function replicasOf(object: Deployment | ReplicaSet): number {
  */
 export function computeFenceposts(deployment: Deployment): Fenceposts {
   if (!isRollingUpdate(deployment)) return { surge: 0, unavailable: 0 };
+
   const replicas = replicasOf(deployment);
   const { maxSurge = '25%', maxUnavailable = '25%' } =
     deployment.spec.strategy?.rollingUpdate ?? {};

@@ -39,10 +39,12 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
       strategy.type === undefined
         ? fill(strategy, { type: 'RollingUpdate', rollingUpdate: {} })
         : strategy;
+
     return next.type === 'RollingUpdate'
       ? mapField(next, 'rollingUpdate', (update) => fill(update, { partition: 0 }))
       : next;
   });
+
   const template = defaultTemplate(spec.template);
   if (template !== spec.template) spec = { ...spec, template };
   spec = mapField(spec, 'volumeClaimTemplates', (claims) =>
@@ -62,6 +64,7 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
           };
     }),
   );
+
   return spec === set.spec ? set : { ...set, spec };
 }
 
@@ -74,6 +77,7 @@ function completedTemplate({
   volumeClaimTemplates = [],
 }: StatefulSetSpec): StatefulSetSpec['template'] {
   if (template.spec === undefined) return template;
+
   const names = [...new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''))];
   const { hostname: _hostname, subdomain: _subdomain, volumes = [], ...spec } = template.spec;
   const claimed = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
@@ -105,6 +109,7 @@ function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
     errors.push(
       invalid('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"),
     );
+
   const strategy = spec.updateStrategy;
   if (!strategy?.type) errors.push(required('spec.updateStrategy'));
   else if (strategy.type === 'OnDelete') {
@@ -142,6 +147,7 @@ function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
         ]),
       );
   }
+
   checkNonNegative(errors, spec.replicas, 'spec.replicas');
   checkNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   checkNonNegative(errors, spec.ordinals?.start, 'spec.ordinals.start');

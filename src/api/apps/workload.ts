@@ -26,6 +26,7 @@ export function validateSelectorAndTemplate(
 ): void {
   const before = errors.length;
   validateLabelSelector(errors, selector, 'spec.selector');
+
   const isSound = errors.length === before;
   if (selector !== undefined && isEmptySelector(selector))
     errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${kind}`));
@@ -62,6 +63,7 @@ function validateWorkloadTemplate(
     errors.push(required('spec.template'));
     return;
   }
+
   // A missing selector matches nothing, so it doesn't match the labels either.
   if (
     compares &&
@@ -76,12 +78,14 @@ function validateWorkloadTemplate(
       ),
     );
   }
+
   validateTemplate(errors, template, 'spec.template');
   if (template.spec?.restartPolicy !== undefined && template.spec.restartPolicy !== 'Always') {
     errors.push(
       notSupported('spec.template.spec.restartPolicy', template.spec.restartPolicy, ['Always']),
     );
   }
+
   if (template.spec?.activeDeadlineSeconds !== undefined)
     errors.push(
       forbidden(

@@ -34,6 +34,7 @@ const review = (
     definition: `io.k8s.api.${group.slice(0, group.indexOf('.'))}.v1.${kind}`,
     validate,
   });
+
   // They have no name to check.
   return { ...declared, validate };
 };
@@ -59,6 +60,7 @@ function checkAttributes({ metadata, spec }: Review, isLocal = false): FieldErro
         ),
       );
   }
+
   if (spec?.resourceAttributes !== undefined && spec.nonResourceAttributes !== undefined)
     errors.push(
       invalid(

@@ -62,6 +62,7 @@ function defaultAutoscaler(scaler: HorizontalPodAutoscaler): HorizontalPodAutosc
       ? behavior
       : { scaleUp, scaleDown };
   });
+
   return spec === scaler.spec ? scaler : { ...scaler, spec };
 }
 
@@ -113,6 +114,7 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
   const { type } = metric;
   if (!type) errors.push(required(`${field}.type`, 'must specify a metric source type'));
   checkOneOf(errors, type, `${field}.type`, metricTypes);
+
   const given = sources.filter(([, name]) => metric[name] !== undefined);
   for (const [, name, needs, lack] of given.slice(0, 1)) {
     const at = `${field}.${name}`;
@@ -128,8 +130,10 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
         checkText(errors, source.container, `${at}.container`, isDns1123Label);
     } else
       checkSegment(errors, source.metric.name, `${at}.metric.name`, 'must specify a metric name');
+
     const { target } = source;
     checkTarget(errors, target, `${at}.target`);
+
     const [one, other = one] = needs.split(' ') as (keyof MetricTarget)[];
     if (one === undefined || other === undefined) continue;
     if (target[one] === undefined && target[other] === undefined)
@@ -151,6 +155,7 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
         );
     }
   }
+
   const own = sources.find(([each]) => each === type)?.[1];
   if (own === undefined) errors.push(notSupported(`${field}.type`, type, metricTypes));
   else if (metric[own] === undefined)
@@ -222,6 +227,7 @@ function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldEr
       invalid('spec.maxReplicas', most, 'must be greater than or equal to `minReplicas`'),
     );
   checkReference(errors, spec.scaleTargetRef, 'spec.scaleTargetRef');
+
   const { apiVersion = '', kind } = spec.scaleTargetRef;
   if (apiVersion.indexOf('/') < 1 && kind !== 'ReplicationController')
     errors.push(
@@ -249,12 +255,14 @@ function targetText(metric: MetricSpec, current: MetricStatus | undefined): stri
       const now = current?.resource?.current ?? current?.containerResource?.current;
       if (source?.target.averageValue !== undefined)
         return `${source.name}: ${now?.averageValue ?? '<unknown>'}/${source.target.averageValue}`;
+
       const currentText =
         now?.averageUtilization === undefined ? '<unknown>' : `${now.averageUtilization}%`;
       const targetText =
         source?.target.averageUtilization === undefined
           ? '<auto>'
           : `${source.target.averageUtilization}%`;
+
       return `${source?.name ?? ''}: ${currentText}/${targetText}`;
     }
     case 'Pods':
@@ -277,6 +285,7 @@ function targetsText(
   statuses: readonly MetricStatus[] | undefined,
 ): string {
   if ((specs ?? []).length === 0) return '<none>';
+
   const all = (specs ?? []).map((metric, index) => targetText(metric, statuses?.[index]));
   return all.length > 2
     ? `${all.slice(0, 2).join(', ')} + ${all.length - 2} more...`
@@ -348,6 +357,7 @@ export const horizontalPodAutoscalerV1Kind = declareKind<AutoscalerV1>({
               resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },
             },
           ];
+
     return validateAutoscaler({ ...scaler, spec: { ...rest, metrics } } as HorizontalPodAutoscaler);
   },
   columns: scalerColumns,

@@ -51,7 +51,9 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
         ),
       );
   }
+
   checkNonNegative(errors, spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds');
+
   const zoneProblem = spec.timeZone === undefined ? undefined : timeZoneProblem(spec.timeZone);
   if (zoneProblem !== undefined) errors.push(invalid('spec.timeZone', spec.timeZone, zoneProblem));
   if (!spec.concurrencyPolicy) errors.push(required('spec.concurrencyPolicy'));
@@ -78,6 +80,7 @@ function validateCronJob({ metadata, spec }: CronJob): readonly FieldError[] {
       });
     validateJobSpec(errors, spec.jobTemplate.spec, 'spec.jobTemplate.spec');
   }
+
   checkNonNegative(errors, spec.successfulJobsHistoryLimit, 'spec.successfulJobsHistoryLimit');
   checkNonNegative(errors, spec.failedJobsHistoryLimit, 'spec.failedJobsHistoryLimit');
   if ((metadata.name ?? '').length > 52)

@@ -54,6 +54,7 @@ function parseNumber(text: string): number {
     throw new CronProblem(
       `failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`,
     );
+
   const value = Number(text);
   if (value < 0) throw new CronProblem(`negative number (${value}) not allowed: ${text}`);
   return value;
@@ -76,7 +77,9 @@ function parseRange(expression: string, bounds: Bounds): Field {
     if (high !== undefined) end = parseValue(high, bounds);
     else if (stepText === undefined) end = start;
   }
+
   if (more.length > 0) throw new CronProblem(`too many slashes: ${expression}`);
+
   const step = stepText === undefined ? 1 : parseNumber(stepText);
   if (start < bounds.min)
     throw new CronProblem(
@@ -89,6 +92,7 @@ function parseRange(expression: string, bounds: Bounds): Field {
       `beginning of range (${start}) beyond end of range (${end}): ${expression}`,
     );
   if (step === 0) throw new CronProblem(`step of range should be a positive number: ${expression}`);
+
   const values = new Set<number>();
   for (let value = start; value <= end; value += step) values.add(value);
   return { values, isAny: isStar && step === 1 };
@@ -99,6 +103,7 @@ function parseField(text: string, bounds: Bounds): Field {
     .split(',')
     .filter((part) => part !== '')
     .map((part) => parseRange(part, bounds));
+
   return {
     values: new Set(ranges.flatMap(({ values }) => [...values])),
     isAny: ranges.some(({ isAny }) => isAny),
@@ -116,13 +121,16 @@ function parseText(text: string): Schedule {
       );
     return { everyMs: Math.max(1000, everyMs) };
   }
+
   const expanded = text.startsWith('@') ? macros[text] : text;
   if (expanded === undefined) throw new CronProblem(`unrecognized descriptor: ${text}`);
+
   const fields = expanded.trim().split(/\s+/);
   if (fields.length !== 5)
     throw new CronProblem(
       `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`,
     );
+
   const [minute = '', hour = '', day = '', month = '', weekday = ''] = fields;
   return {
     minutes: parseField(minute, { min: 0, max: 59 }),
@@ -149,6 +157,7 @@ export function parseSchedule(text: string): Schedule | { readonly problem: stri
  */
 export function nextTime(schedule: Schedule, afterMs: number, zone = 'UTC'): number | undefined {
   if ('everyMs' in schedule) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
+
   let at = (Math.floor(afterMs / minuteMs) + 1) * minuteMs;
   const limit = afterMs + 5 * 366 * dayMs;
   while (at < limit) {
@@ -160,6 +169,7 @@ export function nextTime(schedule: Schedule, afterMs: number, zone = 'UTC'): num
     else if (schedule.minutes.values.has(minute)) return at;
     else at += minuteMs;
   }
+
   return undefined;
 }
 

@@ -109,6 +109,7 @@ function validateFailureRule(
       'Unknown',
     ]);
   });
+
   const refuse = (detail: string): void =>
     void errors.push({ ...invalid(field, null, detail), valueText: '' });
   if (onExitCodes !== undefined && onPodConditions.length > 0)
@@ -152,12 +153,14 @@ export function validateSuccessPolicy(
       errors.push(
         required(at, 'at least one of succeededCount or succeededIndexes must be specified'),
       );
+
     const problem = indexes === undefined ? undefined : indexesProblem(indexes, completions);
     if (problem !== undefined)
       errors.push(
         invalid(`${at}.succeededIndexes`, indexes, `error parsing succeededIndexes: ${problem}`),
       );
     if (count === undefined) return;
+
     const checkLimit = (limit: number, meaning: string): void => {
       if (count > limit)
         errors.push(
@@ -168,6 +171,7 @@ export function validateSuccessPolicy(
           ),
         );
     };
+
     checkNonNegative(errors, count, `${at}.succeededCount`);
     checkLimit(completions, 'specified completions');
     if (indexes !== undefined)

@@ -25,6 +25,7 @@ export function validateJobStatus(
   for (const name of ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const)
     checkNonNegative(errors, status[name], `status.${name}`);
   checkUncounted(errors, status);
+
   const changed = (name: keyof JobStatus): boolean => !sameJson(status[name], old[name]);
   const turned = (type: Condition): boolean => has(status, type) !== has(old, type);
   checkConditions(errors, status, turned, spec.successPolicy !== undefined);
@@ -96,6 +97,7 @@ function checkTimes(
         required('status.completionTime', 'completionTime is required for Complete jobs'),
       );
   }
+
   if (!changed('startTime') && !changed('completionTime')) return;
   if (
     startTime !== undefined &&
@@ -118,6 +120,7 @@ function checkFinished(
   turned: boolean,
 ): void {
   if (!isFinished(status)) return;
+
   const { active = 0, startTime, uncountedTerminatedPods: uncounted } = status;
   if ((turned || changed('active')) && active > 0)
     errors.push(invalid('status.active', active, 'active>0 is invalid for finished job'));
@@ -169,6 +172,7 @@ function checkIndexes(
         ),
       );
   }
+
   if (failedIndexes === undefined) return;
   if (changed('failedIndexes')) {
     const problem =
@@ -188,8 +192,10 @@ function checkIndexes(
         ),
       );
   }
+
   if (completions === undefined || (!changed('failedIndexes') && !changed('completedIndexes')))
     return;
+
   const overlap = overlapOf(completedIndexes, failedIndexes, completions);
   if (overlap !== undefined)
     errors.push(
@@ -213,6 +219,7 @@ function intervalOf(text: string, completions: number): Interval | string {
       return `cannot convert string to integer for index: ${JSON.stringify(limit)}`;
     if (Number(limit) >= completions) return `too large index: ${JSON.stringify(limit)}`;
   }
+
   const [first = 0, last = first] = limits.map(Number);
   return limits.length === 2 && first >= last
     ? `non-increasing order, previous: ${first}, current: ${last}`
@@ -228,6 +235,7 @@ export function indexesProblem(text: string, completions: number): string | unde
       return `non-increasing order, previous: ${before}, current: ${interval[0]}`;
     before = interval[1];
   }
+
   return undefined;
 }
 
@@ -259,6 +267,7 @@ function checkBackwards(
       bad(errors, `cannot disable the terminal ${type}=True condition`);
   if ((status.failed ?? 0) < (old.failed ?? 0))
     errors.push(invalid('status.failed', status.failed ?? 0, 'cannot decrease the failed counter'));
+
   // An Indexed Job whose completions equal its parallelism may scale down.
   const isElastic = spec.completionMode === 'Indexed' && spec.completions === spec.parallelism;
   if (!isElastic && (status.succeeded ?? 0) < (old.succeeded ?? 0))

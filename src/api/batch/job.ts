@@ -47,8 +47,10 @@ function defaultJob(job: Job): Job {
       ),
     ),
   );
+
   const template = defaultTemplate(spec.template);
   if (template !== spec.template) spec = { ...spec, template };
+
   let next = spec === job.spec ? job : { ...job, spec };
   const labels = template.metadata?.labels;
   if (labels !== undefined && Object.keys(next.metadata.labels ?? {}).length === 0)
@@ -72,6 +74,7 @@ const generatedLabels = ({
  */
 function withSelector(job: Job): Job {
   if (job.spec.manualSelector === true) return job;
+
   const uid = job.metadata.uid ?? '';
   const { metadata } = job.spec.template;
   // Client-supplied labels and selector are kept, so a copy of another Job is rejected.
@@ -85,6 +88,7 @@ function withSelector(job: Job): Job {
     metadata?.labels !== undefined && job.metadata.labels === metadata.labels
       ? { metadata: { ...job.metadata, labels } }
       : {};
+
   return defaultJob({
     ...job,
     ...shared,
@@ -116,6 +120,7 @@ export function validateJobSpec(errors: FieldErrors, spec: JobSpec, field: strin
   else if (spec.managedBy !== undefined)
     checkControllerName(errors, spec.managedBy, `${field}.managedBy`, 63);
   checkOneOf(errors, spec.completionMode, `${field}.completionMode`, ['NonIndexed', 'Indexed']);
+
   const isIndexed = spec.completionMode === 'Indexed';
   if (isIndexed) validateIndexLimits(errors, spec, field);
   else if ((spec.completionMode ?? 'NonIndexed') === 'NonIndexed')
@@ -135,10 +140,12 @@ export function validateJobSpec(errors: FieldErrors, spec: JobSpec, field: strin
         ),
       );
   }
+
   const replacements =
     spec.podFailurePolicy === undefined ? ['Failed', 'TerminatingOrFailed'] : ['Failed'];
   checkOneOf(errors, spec.podReplacementPolicy, `${field}.podReplacementPolicy`, replacements);
   validateTemplate(errors, spec.template, `${field}.template`);
+
   const policy = spec.template.spec?.restartPolicy;
   if (policy === undefined || policy === 'Always')
     errors.push(
@@ -167,6 +174,7 @@ function checkGeneratedSelector(errors: FieldErrors, job: Job): void {
     if (labels?.[key] === undefined) errors.push(required(at, `must be '${value}'`));
     else if (labels[key] !== value) errors.push(invalid(at, labels, `must be '${value}'`));
   }
+
   if (!matchesLabelSelector(selector, wanted))
     errors.push(invalid('spec.selector', selector, '`selector` not auto-generated'));
 }
@@ -186,6 +194,7 @@ function validateJob(job: Job): FieldErrors {
         '`selector` does not match template `labels`',
       ),
     );
+
   const lastHostname = `${job.metadata.name}-${completions - 1}`;
   if (completionMode === 'Indexed' && completions > 0 && isDns1123Label(lastHostname).length > 0)
     errors.push(
@@ -212,6 +221,7 @@ function fixedPodFields(job: Job): object {
   const spec = job.spec.template.spec ?? { containers: [] };
   const withoutResources = (containers: readonly Container[] = []) =>
     containers.map((container) => withoutFields(container, 'resources'));
+
   return {
     ...withoutFields(spec, 'nodeSelector', 'tolerations', 'schedulingGates'),
     affinity: withoutFields(spec.affinity ?? {}, 'nodeAffinity'),
@@ -274,10 +284,12 @@ const declared = declareKind<Job>({
           'can only be modified in tandem with spec.parallelism',
         ),
       );
+
     const checkPolicy = (name: 'podFailurePolicy' | 'successPolicy', struct: string): void => {
       if (!sameJson(next.spec[name], old.spec[name]))
         errors.push(invalidGoStruct(`spec.${name}`, struct, next.spec[name], 'field is immutable'));
     };
+
     immutableField(errors, next.spec.selector, old.spec.selector, 'spec.selector');
     validateTemplateUpdate(errors, next, old);
     immutableField(

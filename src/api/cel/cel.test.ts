@@ -41,6 +41,7 @@ const values: Readonly<Record<string, CelValue>> = {
 function run(text: string): Json | string {
   const compiled = environment.compile(text);
   if (compiled.program === undefined) return compiled.error;
+
   const result = evaluate(compiled.program, (each) => values[each]);
   return result.error ?? toJson(result.value);
 }

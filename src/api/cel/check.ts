@@ -34,6 +34,7 @@ export function checkExpression(
   findings?.types.forEach((each, part) =>
     findings.types.set(part, substitute(each, checker.bindings, true)),
   );
+
   return { type: substitute(type, checker.bindings, true), problems: checker.problems };
 }
 
@@ -102,6 +103,7 @@ class Checker {
           key = this.join(entry.key, this.check(entry.key), key);
           value = this.join(entry.value, this.unwrapOptional(entry.value, entry.optional), value);
         }
+
         return types.mapOf(key, value);
       }
       case 'object':
@@ -114,6 +116,7 @@ class Checker {
   private unwrapOptional(expression: Expression, optional: boolean): CelType {
     const type = this.check(expression);
     if (!optional) return type;
+
     const known = this.known(type);
     if (known.kind === 'optional') return known.item;
     if (known.kind === 'dyn' || known.kind === 'error') return known;
@@ -137,6 +140,7 @@ class Checker {
       expression.at,
       `expected type '${this.format(before)}' but found '${this.format(type)}'`,
     );
+
     return before;
   }
 
@@ -145,6 +149,7 @@ class Checker {
       if (this.locals[i]?.[0] === name) return this.locals[i]?.[1];
     const variable = this.scope.variables.get(name);
     if (variable !== undefined) return variable;
+
     const named = types.namedTypes.get(name) ?? this.scope.objects(name);
     return named === undefined ? undefined : types.typeOf(named);
   }
@@ -155,6 +160,7 @@ class Checker {
       const type = this.lookUp(whole);
       if (type !== undefined) return type;
     }
+
     const of = this.known(this.check(expression.of));
     const isOptional = expression.optional || of.kind === 'optional';
     const field = this.field(expression, of.kind === 'optional' ? of.item : of);
@@ -208,6 +214,7 @@ class Checker {
         );
       }
     }
+
     if (!this.scope.functions.has(expression.name)) {
       if (target !== undefined) this.check(target);
       for (const each of args) this.check(each);
@@ -216,11 +223,13 @@ class Checker {
         `undeclared reference to '${expression.name}' (in container '')`,
       );
     }
+
     const given = [...(target === undefined ? [] : [target]), ...args].map((each) =>
       expression.name === 'format' && each.kind === 'list'
         ? this.mixedList(each)
         : this.check(each),
     );
+
     return this.resolve(expression, expression.name, target !== undefined, given);
   }
 
@@ -234,6 +243,7 @@ class Checker {
     const fitting: Overload[] = [];
     for (const overload of this.scope.functions.overloads(name)) {
       if (overload.isMember !== isMember || overload.params.length !== args.length) continue;
+
       const attempt = this.bindings.copy();
       const { params, result: gives } = this.instantiate(overload);
       if (!params.every((each, index) => isAssignable(attempt, args[index] as CelType, each)))
@@ -248,13 +258,16 @@ class Checker {
       )
         result = types.dyn;
     }
+
     this.findings?.calls.set(expression, { name, overloads: fitting });
     if (result !== undefined) return this.known(result);
     if (args.some((each) => this.known(each).kind === 'error')) return types.errorType;
+
     const texts = args.map((each) => this.format(each));
     const applied = isMember
       ? `${texts[0]}.(${texts.slice(1).join(', ')})`
       : `(${texts.join(', ')})`;
+
     return this.report(
       expression.at,
       `found no matching overload for '${name}' applied to '${applied}'`,
@@ -267,13 +280,16 @@ class Checker {
     readonly result: CelType;
   } {
     if (![...overload.params, overload.result].some(hasParam)) return overload;
+
     const mine = new Bindings();
     const renew = (type: CelType): CelType => {
       collectParams(type, (name) => {
         if (mine.get(name) === undefined) mine.set(name, this.freshParam());
       });
+
       return substitute(type, mine, false);
     };
+
     return { params: overload.params.map(renew), result: renew(overload.result) };
   }
 
@@ -286,6 +302,7 @@ class Checker {
         `undeclared reference to '${expression.name}' (in container '')`,
       );
     }
+
     for (const field of expression.fields) {
       const value = this.unwrapOptional(field.value, field.optional);
       const wanted = type.field(field.name);
@@ -296,6 +313,7 @@ class Checker {
           `expected type of field '${field.name}' is '${this.format(wanted)}' but provided type is '${this.format(value)}'`,
         );
     }
+
     return type;
   }
 
@@ -316,8 +334,10 @@ class Checker {
       const type = this.within([[variables[0] as string, inner]], () =>
         this.check(steps[0] as Expression),
       );
+
       return name === 'optMap' ? types.optionalOf(type) : type;
     }
+
     const [first, second] = this.rangeTypes(expression, range);
     const locals: (readonly [string, CelType])[] =
       variables.length === 2
@@ -326,6 +346,7 @@ class Checker {
             [variables[1] as string, second],
           ]
         : [[variables[0] as string, range.kind === 'list' ? second : first]];
+
     return this.within(locals, () => {
       const isMapping =
         name === 'map' ||
@@ -343,6 +364,7 @@ class Checker {
           );
         }
       }
+
       switch (name) {
         case 'filter':
           return range.kind === 'list' ? range : types.listOf(first);
@@ -382,12 +404,14 @@ class Checker {
           expression.range.at,
           `expression of type '${this.format(range)}' cannot be range of a comprehension (must be list, map, or dynamic)`,
         );
+
         return [types.errorType, types.errorType];
     }
   }
 
   private within(locals: readonly (readonly [string, CelType])[], work: () => CelType): CelType {
     this.locals.push(...locals);
+
     const result = work();
     this.locals.length -= locals.length;
     return result;
@@ -427,6 +451,7 @@ function collectParams(type: CelType, visit: (name: string) => void): void {
 function macroOperator(macro: string, conditionType: string): [operator: string, operands: string] {
   if (macro === 'all') return ['_&&_', `bool, ${conditionType}`];
   if (macro === 'exists') return ['_||_', `bool, ${conditionType}`];
+
   const result = macro === 'exists_one' ? 'int' : 'list(dyn)';
   return ['_?_:_', `${conditionType}, ${result}, ${result}`];
 }

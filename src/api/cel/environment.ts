@@ -82,6 +82,7 @@ export class Environment {
   compile(text: string): Compiled {
     const { expression, problems } = parseExpression(text);
     if (expression === undefined) return { error: formatProblems(text, problems) };
+
     const checked = checkExpression(expression, this.scope);
     if (checked.problems.length > 0) return { error: formatProblems(text, checked.problems) };
     return { program: { text, type: checked.type, ...makeStep(expression, this.scope) } };
@@ -106,9 +107,11 @@ export class Environment {
   compileTo(text: string, ...wanted: readonly CelType[]): Compiled {
     const compiled = this.compile(text);
     if (compiled.program === undefined) return compiled;
+
     const { type } = compiled.program;
     if (type.kind === 'dyn' || wanted.some((each) => formatType(each) === formatType(type)))
       return compiled;
+
     const texts = wanted.map(formatType);
     return {
       error:

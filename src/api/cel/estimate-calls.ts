@@ -224,6 +224,7 @@ function compared(size: Range, type: CelType | undefined): CallEstimate {
 /** The cost of one pass over a list or a string. Lists of strings are compared string by string. */
 function traversal({ size = unknown, type, itemSize = unknown }: Argument): CallEstimate {
   if (type.kind !== 'list') return only(scale(size, walk));
+
   const isLong = type.item.kind === 'string' || type.item.kind === 'bytes';
   return only(multiply(size, isLong ? add(one, scale(itemSize, walk)) : one));
 }

@@ -67,12 +67,14 @@ class Estimator {
    */
   private extentAt(path: readonly string[]): Range | undefined {
     if (path.length === 0) return undefined;
+
     let at: Extent | undefined = this.root;
     for (const name of path.slice(1)) {
       if (name === '@items' || name === '@values') at = at?.item;
       else if (name === '@keys') at = at?.key;
       else at = at?.field?.(name);
     }
+
     return at === undefined ? undefined : { min: 0, max: at.max };
   }
 
@@ -93,6 +95,7 @@ class Estimator {
       literalSize(expression) ??
       this.extentAt(path) ??
       (isScalar(this.typeOf(expression)) ? one : last);
+
     return { cost, size, entries, path };
   }
 
@@ -119,6 +122,7 @@ class Estimator {
           (all, { size }) => union(all, size ?? unknown),
           items.length === 0 ? nothing : { min: unknown.max, max: 0 },
         );
+
         return this.finish(
           expression,
           add(fixed(listCost), ...items.map(({ cost }) => cost)),
@@ -140,6 +144,7 @@ class Estimator {
             (all, pair) => union(all, pair[which].size ?? unknown),
             parts.length === 0 ? nothing : { min: unknown.max, max: 0 },
           );
+
         return this.finish(
           expression,
           add(fixed(mapCost), ...parts.flatMap(([key, value]) => [key.cost, value.cost])),
@@ -170,6 +175,7 @@ class Estimator {
     // A presence test adds no cost.
     if (expression.test) return this.finish(expression, of.cost, []);
     if (expression.optional) return this.finish(expression, add(of.cost, one), []);
+
     const { kind } = this.typeOf(expression.of);
     const needsLookup = kind === 'map' || kind === 'object' || kind === 'param';
     return this.finish(expression, needsLookup ? add(of.cost, one) : of.cost, [
@@ -249,8 +255,10 @@ class Estimator {
       if (estimate.size !== undefined)
         size = size === undefined ? estimate.size : union(size, estimate.size);
     }
+
     const entries =
       name === '_+_' ? mergedEntries(given[0]?.entries, given[1]?.entries) : undefined;
+
     return this.finish(
       expression,
       add(target?.cost ?? nothing, argCost, cost ?? one),
@@ -264,6 +272,7 @@ class Estimator {
 
   private within<T>(locals: readonly (readonly [string, Local])[], work: () => T): T {
     this.locals.push(...locals);
+
     const result = work();
     this.locals.length -= locals.length;
     return result;
@@ -284,8 +293,10 @@ class Estimator {
         body.entries,
       );
     }
+
     if (name === 'optMap' || name === 'optFlatMap')
       return this.ofOptional(expression, range, first, last);
+
     const isList = range.entries?.isList ?? this.typeOf(expression.range).kind === 'list';
     const at = (step: string, size: Range | undefined): Local => ({
       path: [...range.path, step],
@@ -301,6 +312,7 @@ class Estimator {
             [first, key],
             [second, value],
           ];
+
     return this.within(locals, () =>
       this.fold(
         expression,
@@ -359,6 +371,7 @@ class Estimator {
       key: one,
       value: union(nothing, size ?? unknown),
     });
+
     switch (expression.name) {
       case 'all':
       case 'exists':

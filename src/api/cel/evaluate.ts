@@ -72,14 +72,17 @@ class StepCompiler {
           step: this.make(value),
           optional,
         }));
+
         return (frame) => {
           spend(frame, 10);
+
           const out: CelValue[] = [];
           for (const { step, optional } of items) {
             const value = step(frame);
             if (!optional) out.push(value);
             else if (value instanceof Optional && value.value !== undefined) out.push(value.value);
           }
+
           return new CelList(out);
         };
       }
@@ -89,14 +92,17 @@ class StepCompiler {
           value: this.make(value),
           optional,
         }));
+
         return (frame) => {
           spend(frame, 30);
+
           const out = new BuiltMap();
           for (const entry of entries) {
             const key = entry.key(frame);
             if (out.get(key) !== undefined) throw new CelError(`Failed with repeated key`);
             put(out, key, entry.value(frame), entry.optional);
           }
+
           return out;
         };
       }
@@ -107,8 +113,10 @@ class StepCompiler {
           step: this.make(value),
           optional,
         }));
+
         return (frame) => {
           spend(frame, 40);
+
           const out = new BuiltMap(type);
           for (const { name, step, optional } of fields) put(out, name, step(frame), optional);
           return out;
@@ -126,15 +134,18 @@ class StepCompiler {
         spend(frame, 1);
         return frame.locals[local] as CelValue;
       };
+
     if (this.scope.variables.has(name)) {
       this.names.add(name);
       return (frame) => {
         spend(frame, 1);
+
         const value = frame.names(name);
         if (value === undefined) throw new CelError(`no such attribute(s): ${name}`);
         return value;
       };
     }
+
     const type = types.namedTypes.get(name) ?? this.scope.objects(name);
     return type === undefined ? undefined : () => new TypeValue(type);
   }
@@ -145,6 +156,7 @@ class StepCompiler {
       const named = this.name(whole);
       if (named !== undefined) return named;
     }
+
     const of = this.make(expression.of);
     const { field, test, optional } = expression;
     // An optional access that finds nothing costs nothing.
@@ -160,9 +172,11 @@ class StepCompiler {
         if (!isMap(value)) throw noSuchOverload();
         return value.get(field) !== undefined;
       };
+
     return (frame) => {
       const value = of(frame);
       if (!optional) spend(frame, own + 1);
+
       const found = selectField(value, field, optional);
       if (optional) spend(frame, own + (found === none ? 0 : 1));
       return found;
@@ -185,6 +199,7 @@ class StepCompiler {
           this.branch(args[1] as Expression),
           this.branch(args[2] as Expression),
         ];
+
         return (frame) => {
           const value = condition(frame);
           if (typeof value !== 'boolean') throw noSuchOverload();
@@ -200,6 +215,7 @@ class StepCompiler {
           const value = of(frame);
           const at = index(frame);
           if (!optional) spend(frame, own + 1);
+
           const found = indexed(value, at, optional);
           if (optional) spend(frame, own + (found === none ? 0 : 1));
           return found;
@@ -207,6 +223,7 @@ class StepCompiler {
       }
       default:
     }
+
     const fixed = args.length === 2 ? operators[name] : undefined;
     if (fixed !== undefined && target === undefined) {
       const [left, right] = args.map((each) => this.make(each)) as [Step, Step];
@@ -220,7 +237,9 @@ class StepCompiler {
         return fixed(a, b);
       };
     }
+
     if (target === undefined) return this.invoke(name, false, args);
+
     const whole = qualifiedName(target);
     if (
       whole !== undefined &&
@@ -262,21 +281,26 @@ class StepCompiler {
     const range = this.make(expression.range);
     const depth = this.locals.length;
     this.locals.push(...variables);
+
     const inner = steps.map((each) => this.make(each));
     this.locals.length = depth;
+
     const last = inner.at(-1) as Step;
     const condition =
       inner.length === 2 || ['all', 'exists', 'exists_one', 'filter'].includes(name)
         ? inner[0]
         : undefined;
+
     const set = (frame: Frame, values: readonly CelValue[]): void => {
       for (let i = 0; i < variables.length; i++) frame.locals[depth + i] = values[i] as CelValue;
     };
+
     if (name === 'bind')
       return (frame) => {
         set(frame, [range(frame)]);
         return last(frame);
       };
+
     const hasName = expression.range.kind === 'name';
     if (name === 'optMap' || name === 'optFlatMap')
       return (frame) => {
@@ -285,13 +309,16 @@ class StepCompiler {
         // This expands to `x.hasValue() ? optional.of(... x.value() ...) : optional.none()`, with
         // an extra binding if x is not a name.
         spend(frame, hasName ? 1 : 2);
+
         const costIfPresent = name === 'optMap' ? 3 : 2;
         spend(frame, value.value === undefined ? 1 : costIfPresent);
         if (value.value === undefined) return none;
         set(frame, [value.value]);
+
         const result = last(frame);
         return name === 'optMap' ? new Optional(result) : result;
       };
+
     const pairs = variables.length === 2;
     const { before, early, end } = foldCost(name);
     const walk = (frame: Frame, visit: (key: CelValue, value: CelValue) => boolean): CelValue => {
@@ -309,6 +336,7 @@ class StepCompiler {
         const keys = value.keys();
         for (const [i, key] of keys.entries()) {
           spend(frame, before);
+
           const item = value.get(key) as CelValue;
           set(frame, pairs ? [key, item] : [key]);
           if (!visit(key, item)) continue;
@@ -319,6 +347,7 @@ class StepCompiler {
       spend(frame, end);
       return value;
     };
+
     return fold(name, walk, condition, last);
   }
 }
@@ -341,6 +370,7 @@ function fold(
     if (value) spend(frame, yes);
     return value;
   };
+
   switch (name) {
     case 'all':
     case 'exists': {
@@ -356,6 +386,7 @@ function fold(
             if (!(error instanceof CelError)) throw error;
             problem ??= error;
           }
+
           return decided;
         });
         if (decided) return decides;
@@ -370,6 +401,7 @@ function fold(
           if (test(frame)) count++;
           return false;
         });
+
         return count === 1;
       };
     case 'filter':
@@ -379,6 +411,7 @@ function fold(
           if (test(frame)) out.push(key);
           return false;
         });
+
         return new CelList(out);
       };
     case 'map':
@@ -389,6 +422,7 @@ function fold(
           if (test(frame)) out.push(last(frame));
           return false;
         });
+
         return new CelList(out);
       };
     default:
@@ -396,6 +430,7 @@ function fold(
         const out = new BuiltMap();
         walk(frame, (key) => {
           if (!test(frame)) return false;
+
           const value = last(frame);
           if (name === 'transformMap') out.put(key, value);
           else if (isMap(value)) {
@@ -407,6 +442,7 @@ function fold(
           } else throw noSuchOverload();
           return false;
         });
+
         return out;
       };
   }

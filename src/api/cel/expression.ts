@@ -75,6 +75,7 @@ export interface ObjectField {
 export function qualifiedName(expression: Expression): string | undefined {
   if (expression.kind === 'name') return expression.name;
   if (expression.kind !== 'select' || expression.test || expression.optional) return undefined;
+
   const of = qualifiedName(expression.of);
   return of === undefined ? undefined : `${of}.${expression.field}`;
 }

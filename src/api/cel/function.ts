@@ -49,6 +49,7 @@ export function declare(signature: string, call: (...args: any[]) => CelValue): 
     if (signature[open] === ')') depth++;
     else if (signature[open] === '(') depth--;
   }
+
   const head = signature.slice(0, open);
   const dot = memberDot(head);
   const receiver = dot < 0 ? [] : [readType(head.slice(0, dot))];
@@ -69,6 +70,7 @@ function memberDot(head: string): number {
     else if (head[i] === '(') depth--;
     else if (head[i] === '.' && depth === 0) return i;
   }
+
   return -1;
 }
 
@@ -84,6 +86,7 @@ function splitTypes(text: string): readonly string[] {
       current = '';
     } else current += letter;
   }
+
   if (current.trim() !== '') parts.push(current.trim());
   return parts;
 }
@@ -106,10 +109,12 @@ function readType(text: string): CelType {
         throw new Error(`no type ${text}`);
     }
   }
+
   if (/^[A-Z]$/.test(text)) return types.param(text);
   if (text === 'timestamp') return types.timestamp;
   if (text === 'duration') return types.duration;
   if (text === 'null') return types.nullType;
+
   const plain = types.namedTypes.get(text);
   return plain ?? opaqueType(text);
 }

@@ -20,13 +20,16 @@ import {
 export function selectField(value: CelValue, field: string, optional: boolean): CelValue {
   if (value instanceof Optional) {
     if (value.value === undefined) return none;
+
     const inner = value.value !== null && isMap(value.value) ? value.value.get(field) : undefined;
     return inner === undefined ? none : new Optional(inner);
   }
+
   if (value === null || !isMap(value)) {
     if (optional) return none;
     throw noSuchOverload();
   }
+
   const found = value.get(field);
   if (optional) return found === undefined ? none : new Optional(found);
   if (found === undefined) throw noSuchKey(field);
@@ -38,16 +41,20 @@ export function indexed(value: CelValue, index: CelValue, optional: boolean): Ce
     if (value.value === undefined) return none;
     return indexed(value.value, index, true);
   }
+
   if (value instanceof CelList) {
     const at = toListIndex(index);
     if (typeof at !== 'bigint')
       throw new CelError(`unsupported index type '${runtimeTypeName(typeOfValue(index))}' in list`);
+
     const found = at < 0n ? undefined : value.items[Number(at)];
     if (optional) return found === undefined ? none : new Optional(found);
     if (found === undefined) throw new CelError(`index out of bounds: ${at}`);
     return found;
   }
+
   if (value === null || !isMap(value)) throw noSuchOverload();
+
   const found = (value as CelMap).get(index);
   if (optional) return found === undefined ? none : new Optional(found);
   if (found === undefined) throw noSuchKey(keyName(index));
@@ -72,6 +79,7 @@ export function logic(decides: boolean, left: Step, right: Step): Step {
     if (typeof value !== 'boolean') throw noSuchOverload();
     return value;
   };
+
   return (frame) => {
     let first: boolean;
     try {
@@ -81,6 +89,7 @@ export function logic(decides: boolean, left: Step, right: Step): Step {
       if (read(right, frame) === decides) return decides;
       throw error;
     }
+
     return first === decides ? decides : read(right, frame);
   };
 }

@@ -124,6 +124,7 @@ class Parser {
         `Syntax error: ${isLast ? 'extraneous' : 'mismatched'} input '${rest.text}' expecting <EOF>`,
       );
     }
+
     return expression;
   }
 
@@ -160,12 +161,14 @@ class Parser {
   private ternary(): Expression {
     if (++this.depth > maxDepth)
       this.fail(this.peek(), `expression recursion limit exceeded: ${maxDepth}`);
+
     const condition = this.binary(0);
     const mark = this.accept('?');
     let result = condition;
     if (mark !== undefined) {
       const yes = this.binary(0);
       this.expect(':', "':'");
+
       const whenFalse = this.ternary();
       result = {
         kind: 'call',
@@ -175,6 +178,7 @@ class Parser {
         args: [condition, yes, whenFalse],
       };
     }
+
     this.depth--;
     return result;
   }
@@ -182,12 +186,14 @@ class Parser {
   private binary(level: number): Expression {
     const operators = levels[level];
     if (operators === undefined) return this.unary();
+
     let left = this.binary(level + 1);
     for (;;) {
       const token = this.peek();
       const text = token.kind === 'name' && token.text === 'in' ? 'in' : token.kind;
       if (!operators.includes(text)) return left;
       this.next();
+
       const right = this.binary(level + 1);
       left = {
         kind: 'call',
@@ -202,11 +208,13 @@ class Parser {
   private unary(): Expression {
     const token = this.peek();
     if (token.kind !== '!' && token.kind !== '-') return this.member();
+
     let count = 0;
     while (this.peek().kind === token.kind) {
       this.next();
       count++;
     }
+
     const following = this.peek();
     if (
       token.kind === '-' &&
@@ -217,6 +225,7 @@ class Parser {
       const negative: Token = { ...following, value: -following.value, at: token.at };
       return this.member(negative);
     }
+
     const operand = this.member();
     if (count % 2 === 0) return operand;
     return {
@@ -237,6 +246,7 @@ class Parser {
         expression = this.afterDot(expression, token);
       } else if (token.kind === '[' || token.kind === '[?') {
         this.next();
+
         const index = this.ternary();
         this.expect(']', "']'");
         expression = {
@@ -273,6 +283,7 @@ class Parser {
         optional: dot.kind === '.?',
       };
     }
+
     if (name.kind !== 'name')
       this.fail(
         name,
@@ -281,6 +292,7 @@ class Parser {
           : `Syntax error: no viable alternative at input '.${name.text}'`,
       );
     this.next();
+
     const open = dot.kind === '.' ? this.accept('(') : undefined;
     if (open === undefined)
       return {
@@ -291,6 +303,7 @@ class Parser {
         test: false,
         optional: dot.kind === '.?',
       };
+
     const args = this.list(')', "')'");
     return (
       this.memberMacro(of, name, open, args) ?? {
@@ -325,6 +338,7 @@ class Parser {
         steps: [args[2] as Expression],
       };
     }
+
     if (
       name.text === 'sortBy' &&
       args.length === 2 &&
@@ -335,6 +349,7 @@ class Parser {
       const [variable, key] = args as [Expression, Expression];
       if (variable.kind !== 'name')
         this.fail({ ...open, at: variable.at }, 'argument is not an identifier');
+
       const input: Expression = { kind: 'name', at: open.at, name: '@__sortBy_input__' };
       const keys: Expression = {
         kind: 'macro',
@@ -344,6 +359,7 @@ class Parser {
         variables: [variable.name],
         steps: [key],
       };
+
       return {
         kind: 'macro',
         at: open.at,
@@ -355,9 +371,11 @@ class Parser {
         ],
       };
     }
+
     const forms = Object.hasOwn(macros, name.text) ? macros[name.text] : undefined;
     const chosen = forms?.find(([, variables, steps]) => variables + steps === args.length);
     if (chosen === undefined) return undefined;
+
     const [macro, count, steps] = chosen;
     const variables: string[] = [];
     for (const each of args.slice(0, count)) {
@@ -370,6 +388,7 @@ class Parser {
         );
       variables.push(each.name);
     }
+
     return {
       kind: 'macro',
       at: open.at,
@@ -394,9 +413,11 @@ class Parser {
         type: token.type ?? nullType,
       };
     }
+
     switch (token.kind) {
       case '(': {
         this.next();
+
         const inner = this.ternary();
         this.expect(')', "')'");
         return inner;
@@ -435,11 +456,14 @@ class Parser {
           ? `Syntax error: mismatched input 'in' expecting ${operandStart}`
           : `reserved identifier: ${text}`,
       );
+
     const open = this.accept('(');
     if (open === undefined) return { kind: 'name', at, name: text };
+
     const args = this.list(')', "')'");
     if (text !== 'has' || args.length !== 1)
       return { kind: 'call', at: open.at, name: text, target: undefined, args };
+
     const field = args[0] as Expression;
     if (field.kind !== 'select')
       this.fail({ ...open, at: field.at }, 'invalid argument to has() macro');
@@ -464,6 +488,7 @@ class Parser {
       optional = false;
       if (this.accept(',') === undefined) break;
     }
+
     this.expect(']', "{']', ','}");
     return items;
   }
@@ -473,12 +498,14 @@ class Parser {
     let optional = firstOptional;
     while (this.peek().kind !== '}') {
       if (this.accept('?') !== undefined) optional = true;
+
       const key = this.ternary();
       const { at } = this.expect(':', "':'");
       entries.push({ at, key, value: this.ternary(), optional });
       optional = false;
       if (this.accept(',') === undefined) break;
     }
+
     this.expect('}', "{'}', ','}");
     return entries;
   }
@@ -488,6 +515,7 @@ class Parser {
     let optional = firstOptional;
     while (this.peek().kind !== '}') {
       if (this.accept('?') !== undefined) optional = true;
+
       const quoted = this.accept('quoted name');
       const name =
         quoted === undefined ? this.expect('name', 'IDENTIFIER').text : quoted.text.slice(1, -1);
@@ -496,6 +524,7 @@ class Parser {
       optional = false;
       if (this.accept(',') === undefined) break;
     }
+
     this.expect('}', "{'}', ','}");
     return fields;
   }

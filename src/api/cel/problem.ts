@@ -18,6 +18,7 @@ export function formatProblems(text: string, problems: readonly Problem[]): stri
     starts.push(offset);
     offset += line.length + 1;
   }
+
   const placed = problems.map(({ at, message }) => {
     let line = 0;
     while (line + 1 < starts.length && (starts[line + 1] as number) <= at) line++;

@@ -22,6 +22,7 @@ describe('the cost of evaluation', () => {
   const costOf = (expression: string): number | string => {
     const { program, error } = environment.compile(expression);
     if (program === undefined) return error;
+
     const budget = { left: 10_000 };
     evaluate(program, () => fromJson(self), budget);
     return 10_000 - budget.left;

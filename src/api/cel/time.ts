@@ -16,9 +16,11 @@ export function parseTimestamp(text: string): bigint {
       `parsing time ${JSON.stringify(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${JSON.stringify(text)} as "2006"`,
     );
   if (match === null) throw wrong();
+
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, sec = 0] = match
     .slice(1, 7)
     .map(Number);
+
   if (
     month < 1 ||
     month > 12 ||
@@ -31,6 +33,7 @@ export function parseTimestamp(text: string): bigint {
     const part = partOutOfRange(month, hour, minute, sec);
     throw new CelError(`parsing time ${JSON.stringify(text)}: ${part} out of range`);
   }
+
   const ms = fromCivil(year, month, day, hour, minute, sec);
   const offset = offsetMinutes(match[8] as string) ?? 0;
   return BigInt(ms / 1000 - offset * 60) * second + BigInt((match[7] ?? '').padEnd(9, '0') || '0');
@@ -44,8 +47,10 @@ function daysIn(year: number, month: number): number {
 /** `+09:00`, `-02:30`, `Z`, `UTC`, ``; undefined for named time zones, which are not supported. */
 function offsetMinutes(zone: string): number | undefined {
   if (zone === '' || zone === 'UTC' || zone === 'Z' || zone === 'z' || zone === 'GMT') return 0;
+
   const match = /^([+-]?)(\d\d):(\d\d)$/.exec(zone);
   if (match === null) return undefined;
+
   const minutes = Number(match[2]) * 60 + Number(match[3]);
   return match[1] === '-' ? -minutes : minutes;
 }
@@ -74,6 +79,7 @@ export type TimePart =
 export function timePart(nanos: bigint, part: TimePart, zone: string): bigint {
   const offset = offsetMinutes(zone);
   if (offset === undefined) throw new CelError(`unknown time zone ${zone}`);
+
   const ms = Number(nanos / 1_000_000n) + offset * 60_000;
   const civil = civilTime(ms);
   switch (part) {
@@ -119,24 +125,29 @@ export function readDuration(text: string): bigint | string {
   let rest = text.replace(/^[+-]/, '');
   if (rest === '0') return 0n;
   if (rest === '') return `time: invalid duration ${quoted}`;
+
   let nanos = 0n;
   while (rest !== '') {
     const match = /^(\d*)(?:\.(\d*))?/.exec(rest) as RegExpExecArray;
     const [number, whole = '', fraction = ''] = match;
     if (whole === '' && fraction === '') return `time: invalid duration ${quoted}`;
     rest = rest.slice(number.length);
+
     const unit = /^[^\d.]+/.exec(rest)?.[0];
     if (unit === undefined) return `time: missing unit in duration ${quoted}`;
+
     const size = Object.hasOwn(units, unit) ? units[unit] : undefined;
     if (size === undefined)
       return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
     rest = rest.slice(unit.length);
+
     const digits = fraction.slice(0, 18);
     nanos +=
       BigInt(whole === '' ? '0' : whole) * size +
       (digits === '' ? 0n : (BigInt(digits) * size) / 10n ** BigInt(digits.length));
     if (nanos > 1n << 63n) return `time: invalid duration ${quoted}`;
   }
+
   return text.startsWith('-') ? -nanos : nanos;
 }
 

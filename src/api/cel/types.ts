@@ -182,6 +182,7 @@ function occursIn(name: string, type: CelType, bindings: Bindings): boolean {
   switch (type.kind) {
     case 'param': {
       if (type.name === name) return true;
+
       const bound = bindings.get(type.name);
       return bound !== undefined && occursIn(name, bound, bindings);
     }
@@ -222,17 +223,20 @@ export function isAssignable(bindings: Bindings, from: CelType, to: CelType): bo
 
 function bind(bindings: Bindings, name: string, other: CelType, isTarget: boolean): boolean {
   if (other.kind === 'param' && other.name === name) return true;
+
   const bound = bindings.get(name);
   if (bound !== undefined) {
     const fits = isTarget
       ? isAssignable(bindings, other, bound)
       : isAssignable(bindings, bound, other);
     if (!fits) return false;
+
     // Widen the binding if it was null or narrower.
     const wider = isTarget ? joined(bound, other) : bound;
     if (wider !== bound) bindings.set(name, wider);
     return true;
   }
+
   if (occursIn(name, other, bindings)) return false;
   bindings.set(name, other);
   return true;

@@ -156,6 +156,7 @@ class JsonMap implements CelMap {
 
   get(key: CelValue): CelValue | undefined {
     if (typeof key !== 'string' || !Object.hasOwn(this.json, key)) return undefined;
+
     let value = this.known.get(key);
     if (value === undefined) {
       const json = this.json[key];
@@ -163,6 +164,7 @@ class JsonMap implements CelMap {
       value = fromJson(json);
       this.known.set(key, value);
     }
+
     return value;
   }
 
@@ -215,8 +217,10 @@ export function toJson(value: CelValue): Json {
         writable: true,
       });
     }
+
     return out;
   }
+
   throw new CelError(`unsupported conversion of ${types.formatType(typeOfValue(value))} to JSON`);
 }
 
@@ -232,6 +236,7 @@ export function typeOfValue(value: CelValue): CelType {
       return types.string;
     default:
   }
+
   if (value === null) return types.nullType;
   if (value instanceof Uint) return types.uint;
   if (value instanceof Bytes) return types.bytes;
@@ -252,12 +257,14 @@ const numeric = (value: CelValue): number | bigint | undefined => {
 /** `a == b`. Values of different types are never equal, except numbers. */
 export function equals(a: CelValue, b: CelValue): boolean {
   if (a === b) return true;
+
   const left = numeric(a);
   if (left !== undefined) {
     const right = numeric(b);
     // Loose equality is intentional: 1n == 1.0.
     return right !== undefined && left == right;
   }
+
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;
   if (a instanceof CelList) return b instanceof CelList && equalLists(a, b);
   if (a instanceof Timestamp) return b instanceof Timestamp && a.nanos === b.nanos;
@@ -281,6 +288,7 @@ export function equals(a: CelValue, b: CelValue): boolean {
     );
   if (isOpaque(a)) return isOpaque(b) && types.sameType(a.opaqueType, b.opaqueType) && a.equals(b);
   if (!isMap(a) || !isMap(b)) return false;
+
   const keys = a.keys();
   if (keys.length !== b.keys().length) return false;
   return keys.every((key) => {
@@ -291,6 +299,7 @@ export function equals(a: CelValue, b: CelValue): boolean {
 
 function equalLists(a: CelList, b: CelList): boolean {
   if (a.items.length !== b.items.length) return false;
+
   const merge = a.merge ?? b.merge;
   if (merge === undefined)
     return a.items.every((item, index) => equals(item, b.items[index] as CelValue));
@@ -313,6 +322,7 @@ export function compare(a: CelValue, b: CelValue): number | undefined {
     if (left !== left || right !== right) return Number.NaN;
     return ascending(left, right);
   }
+
   if (typeof a === 'string' && typeof b === 'string') return compareText(a, b);
   if (typeof a === 'boolean' && typeof b === 'boolean') return Number(a) - Number(b);
   if (a instanceof Timestamp && b instanceof Timestamp) return ascending(a.nanos, b.nanos);
@@ -322,14 +332,17 @@ export function compare(a: CelValue, b: CelValue): number | undefined {
       const difference = (a.bytes[i] as number) - (b.bytes[i] as number);
       if (difference !== 0) return difference < 0 ? -1 : 1;
     }
+
     return Math.sign(a.bytes.length - b.bytes.length);
   }
+
   return undefined;
 }
 
 /** Compares by code point, which matches UTF-8 byte order. */
 function compareText(a: string, b: string): number {
   if (a === b) return 0;
+
   const left = [...a];
   const right = [...b];
   for (let i = 0; i < Math.min(left.length, right.length); i++) {
@@ -337,5 +350,6 @@ function compareText(a: string, b: string): number {
       ((left[i] as string).codePointAt(0) ?? 0) - ((right[i] as string).codePointAt(0) ?? 0);
     if (difference !== 0) return difference < 0 ? -1 : 1;
   }
+
   return left.length < right.length ? -1 : 1;
 }

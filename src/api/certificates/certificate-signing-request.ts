@@ -51,6 +51,7 @@ function validateRequest({ spec, status }: CertificateSigningRequest, isNew: boo
   const errors: FieldErrors = [];
   const facts = parseSigningRequest(spec.request ?? '');
   if (typeof facts === 'string') errors.push(invalid('spec.request', spec.request ?? '', facts));
+
   const given = spec.usages ?? [];
   if (given.length === 0) errors.push(required('spec.usages'));
   given.forEach((usage, index) => {
@@ -84,6 +85,7 @@ function validateSignerName(errors: FieldErrors, signerName: string): void {
     errors.push(required(field));
     return;
   }
+
   const segments = signerName.split('/');
   const [domain = '', path = ''] = segments;
   if (segments.length !== 2) {
@@ -94,8 +96,10 @@ function validateSignerName(errors: FieldErrors, signerName: string): void {
         "must be a fully qualified domain and path of the form 'example.com/signer-name'",
       ),
     );
+
     return;
   }
+
   const labels = domain.split('.');
   for (const label of labels)
     for (const problem of isDns1123Label(label))
@@ -117,6 +121,7 @@ function validateConditions(errors: FieldErrors, conditions: Conditions): void {
   const seen = new Set<string>();
   conditions.forEach(({ type, status }, index) => {
     if (!type) errors.push(required(`${field}[${index}].type`));
+
     const allowed = (permanentConditions as readonly string[]).includes(type)
       ? ['True']
       : ['False', 'True', 'Unknown'];
@@ -158,6 +163,7 @@ function validatePart(
         refuse('modify', type);
     }
   }
+
   const was = old.status?.certificate ?? '';
   if ((next.status?.certificate ?? '') !== was) {
     if (part !== 'status')
@@ -167,6 +173,7 @@ function validatePart(
         forbidden('status.certificate', 'updates may not modify existing certificate content'),
       );
   }
+
   return errors;
 }
 

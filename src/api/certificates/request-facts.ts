@@ -30,8 +30,10 @@ export function parseSigningRequest(base64: string): RequestFacts | string {
     pem === undefined ? null : /-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/.exec(pem);
   if (block === null || block[1] !== 'CERTIFICATE REQUEST')
     return 'PEM block type must be CERTIFICATE REQUEST';
+
   const bytes = decodeBase64Bytes((block[2] ?? '').replace(/\s+/g, ''));
   if (bytes === undefined) return 'PEM block type must be CERTIFICATE REQUEST';
+
   const isJson = bytes[0] === '{'.charCodeAt(0);
   return (
     (isJson ? fromJson(decodeUtf8(bytes)) : fromDer(bytes)) ??
@@ -46,8 +48,10 @@ function fromJson(text: string): RequestFacts | undefined {
   } catch {
     return undefined;
   }
+
   const given = value as Partial<RequestFacts>;
   if (typeof given.commonName !== 'string') return undefined;
+
   const texts = (list: unknown): readonly string[] =>
     Array.isArray(list) ? list.filter((each): each is string => typeof each === 'string') : [];
   const organizations = texts(given.organizations);
@@ -88,6 +92,7 @@ function fromDer(bytes: readonly number[]): RequestFacts | undefined {
     signature?.tag !== derTag.bitString
   )
     return undefined;
+
   const names = subjectOf(subject);
   return {
     commonName: names.filter(([oid]) => oid === commonNameOid).at(-1)?.[1] ?? '',
@@ -118,6 +123,7 @@ function alternativeNames(
     emailAddresses: [] as string[],
     uris: [] as string[],
   };
+
   for (const attribute of derParts(attributes)) {
     const [type, values] = derParts(attribute);
     if (type === undefined || derOid(type) !== extensionRequestOid) continue;
@@ -134,6 +140,7 @@ function alternativeNames(
       }
     }
   }
+
   return found;
 }
 

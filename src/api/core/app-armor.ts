@@ -9,6 +9,7 @@ export const appArmorAdvice = 'deprecated since v1.30; use the "appArmorProfile"
 function profileOf(annotation = ''): AppArmorProfile | undefined {
   if (annotation === 'runtime/default') return { type: 'RuntimeDefault' };
   if (annotation === 'unconfined') return { type: 'Unconfined' };
+
   const localhostProfile = /^localhost\/(\S(.*\S)?)$/.exec(annotation)?.[1];
   return localhostProfile === undefined ? undefined : { type: 'Localhost', localhostProfile };
 }
@@ -16,6 +17,7 @@ function profileOf(annotation = ''): AppArmorProfile | undefined {
 export function withAppArmorFields(pod: Pod, warn?: (text: string) => void): Pod {
   const { annotations } = pod.metadata;
   if (annotations === undefined || pod.spec.os?.name === 'windows') return pod;
+
   const withField = (container: Container): Container => {
     const key = appArmorPrefix + container.name;
     const appArmorProfile = profileOf(annotations[key]);
@@ -25,8 +27,10 @@ export function withAppArmorFields(pod: Pod, warn?: (text: string) => void): Pod
     warn?.(`metadata.annotations[${key}]: ${appArmorAdvice}`);
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };
+
   const withFields = (containers: readonly Container[]): readonly Container[] =>
     mapSame(containers, withField);
+
   return mapField(pod, 'spec', (spec) =>
     mapField(mapField(spec, 'initContainers', withFields), 'containers', withFields),
   );

@@ -21,6 +21,7 @@ export const runtimeCapabilities =
  */
 export function capabilityMask({ privileged, capabilities }: SecurityContext): number | undefined {
   if (privileged !== true && capabilities === undefined) return undefined;
+
   const [add = [], drop = []] = [capabilities?.add, capabilities?.drop].map((names) =>
     names?.map((name) => name.toUpperCase()),
   );
@@ -28,6 +29,7 @@ export function capabilityMask({ privileged, capabilities }: SecurityContext): n
     !drop.includes('ALL') && (add.includes('ALL') || runtimeCapabilities.includes(name));
   const has = (name: string) =>
     privileged === true || (!drop.includes(name) && (add.includes(name) || isKept(name)));
+
   return allCapabilities.reduceRight((mask, name) => 2 * mask + Number(has(name)), 0);
 }
 

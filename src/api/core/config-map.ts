@@ -12,12 +12,14 @@ const maxSize = 1024 * 1024;
 function validateConfigMap(map: ConfigMap): readonly FieldError[] {
   const errors: FieldErrors = [];
   checkConfigKeys(errors, map.data, 'data');
+
   let size = 0;
   for (const key in map.data) {
     if (map.binaryData?.[key] !== undefined)
       errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     size += map.data[key]?.length ?? 0;
   }
+
   checkConfigKeys(errors, map.binaryData, 'binaryData');
   for (const key in map.binaryData) size += map.binaryData[key]?.length ?? 0;
   if (size > maxSize) errors.push(tooLong('', maxSize));
@@ -41,6 +43,7 @@ export const configMapKind = declareKind<ConfigMap>({
       if (!sameJson(next.binaryData, old.binaryData))
         errors.push(forbidden('binaryData', 'field is immutable when `immutable` is set'));
     }
+
     return [...errors, ...validateConfigMap(next)];
   },
   columns: columns('Name Data# Age'),

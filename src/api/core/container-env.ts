@@ -52,6 +52,7 @@ export function computeEnv(
     for (const key of Object.keys(data).sort())
       values.set(`${from.prefix ?? ''}${key}`, data[key] ?? '');
   }
+
   const services = computeServiceEnv(pod, sources.services);
   const lookUp = (name: string) => values.get(name) ?? services.get(name);
   let length = 0;
@@ -64,6 +65,7 @@ export function computeEnv(
     length += resolved?.length ?? 0;
     if (length > maxEnvLength) throw new ConfigError(`env ${name}: argument list too long`);
   }
+
   // Service variables come last and never override the container's own.
   for (const [name, value] of services) if (!values.has(name)) values.set(name, value);
   return [...values].map(([name, value]) => ({ name, value }));
@@ -91,11 +93,14 @@ function resolveValueFrom(
   if (from.resourceFieldRef !== undefined)
     return resourceField(pod, container, from.resourceFieldRef, sources.allocatable);
   if (from.fileKeyRef !== undefined) return valueInFile(from.fileKeyRef, sources);
+
   const ref = from.configMapKeyRef ?? from.secretKeyRef;
   if (ref === undefined) return undefined;
+
   const isSecret = from.configMapKeyRef === undefined;
   const value = referencedData(sources, isSecret ? 'secret' : 'configmap', ref)[ref.key];
   if (value !== undefined || ref.optional === true) return value;
+
   const namespace = pod.metadata.namespace ?? 'default';
   throw new ConfigError(
     `couldn't find key ${ref.key} in ${isSecret ? 'Secret' : 'ConfigMap'} ${namespace}/${ref.name}`,
@@ -132,6 +137,7 @@ function computeServiceEnv(pod: Pod, services: readonly Service[]): ReadonlyMap<
     if (!onControlPlane && !(links && service.metadata.namespace === namespace)) continue;
     for (const [name, value] of variablesOf(service)) env.set(name, value);
   }
+
   return env;
 }
 
@@ -141,6 +147,7 @@ const variablesOf = memoizeByIdentity((service: Service): ReadonlyMap<string, st
   const ports = service.spec.ports ?? [];
   const first = ports[0];
   if (ip === undefined || ip === '' || ip === 'None' || first === undefined) return env;
+
   const prefix = service.metadata.name.toUpperCase().replaceAll('-', '_');
   env.set(`${prefix}_SERVICE_HOST`, ip);
   env.set(`${prefix}_SERVICE_PORT`, String(first.port));
@@ -160,6 +167,7 @@ const variablesOf = memoizeByIdentity((service: Service): ReadonlyMap<string, st
     env.set(`${base}_PORT`, String(port.port));
     env.set(`${base}_ADDR`, ip);
   }
+
   return env;
 });
 

@@ -46,22 +46,26 @@ export function validateResources(
     if (size === 0n || quantityOf(amount).nanos % size !== 0n)
       errors.push(invalid(at, amount, `${amount} is not positive integer multiple of ${name}`));
   };
+
   for (const name in limits) {
     const at = `${field}.limits[${name}]`;
     checkName(errors, name, at);
     checkAmount(errors, name, limits[name], at);
     if (isHugePages(name)) checkHugePages(name, limits[name], at);
   }
+
   for (const name in requests) {
     const at = `${field}.requests[${name}]`;
     const [amount, limit] = [requests[name], limits?.[name]];
     checkName(errors, name, at);
     checkAmount(errors, name, amount, at);
+
     const order = limit === undefined ? -1 : compareQuantity(quantityOf(amount), quantityOf(limit));
     if (order > 0 || (order < 0 && !mayOvercommit(name)))
       reportInvalidRequest(errors, name, amount, limit, field);
     if (isHugePages(name)) checkHugePages(name, amount, at);
   }
+
   const names = Object.keys({ ...limits, ...requests });
   if (names.some(isHugePages) && !names.includes('cpu') && !names.includes('memory'))
     errors.push(forbidden(field, 'HugePages require cpu or memory'));
@@ -101,6 +105,7 @@ function checkClaims(
       errors.push(required(at));
       return;
     }
+
     if (request !== '') checkText(errors, request, `${at}.request`, isDns1123Label);
     if (before.some((each) => !each.request || request === '' || each.request === request))
       errors.push(
@@ -178,6 +183,7 @@ function validateOtherHandler(
         ),
       );
   }
+
   for (const name of others)
     errors.push(forbidden(`${field}.${name}`, 'may not specify more than 1 handler type'));
 }
@@ -194,9 +200,11 @@ export function validateProbesAndHooks(
     if (handler !== undefined)
       validateHandler(errors, handler, `${field}.lifecycle.${name}`, grace);
   }
+
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     const probe = container[name];
     if (probe === undefined) continue;
+
     const at = `${field}.${name}`;
     validateHandler(errors, probe, at, grace);
     for (const part of [

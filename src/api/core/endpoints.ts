@@ -10,6 +10,7 @@ import { checkPortNumberOrName } from './port-validation.ts';
 /** `10.0.0.1:80,10.0.0.2:80,10.0.0.3:80 + 2 more...` */
 export function endpointsText({ subsets }: Endpoints): string {
   if ((subsets ?? []).length === 0) return none;
+
   const all: string[] = [];
   for (const subset of subsets ?? []) {
     const ports = subset.ports ?? [];
@@ -18,6 +19,7 @@ export function endpointsText({ subsets }: Endpoints): string {
       for (const address of subset.addresses ?? [])
         all.push(`${address.ip.includes(':') ? `[${address.ip}]` : address.ip}:${port.port}`);
   }
+
   return truncatedList(all, 3);
 }
 
@@ -53,6 +55,7 @@ function validateEndpoints({ subsets }: Endpoints): FieldErrors {
         checkText(errors, appProtocol, `${at}.appProtocol`, isQualifiedName);
     });
   });
+
   return errors;
 }
 

@@ -115,6 +115,7 @@ export function checkResourceRef(
   )
     errors.push(notSupported(`${field}.resource`, resource, resourceFieldPaths));
   if (divisor === undefined || divisor === '0') return;
+
   const name = (resource ?? '').slice((resource ?? '').indexOf('.') + 1);
   const sorts: Readonly<Record<string, string>> = {
     cpu: 'cpu',
@@ -141,6 +142,7 @@ export function validateEnv(
 ): void {
   if (!name) errors.push(required(`${field}.name`));
   else checkText(errors, name, `${field}.name`, isRelaxedEnvVarName);
+
   // Fast path for the common cases: a plain value or a single fieldRef.
   const isPlain =
     valueFrom === undefined ||
@@ -167,6 +169,7 @@ function validateValueFrom(
     if (!ref.key) errors.push(required(`${at}.${part}.key`));
     else checkText(errors, ref.key, `${at}.${part}.key`, isConfigMapKey);
   }
+
   const given = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef].filter(
     (each) => each !== undefined,
   ).length;
@@ -192,6 +195,7 @@ export function validateEnvFrom(
     if (prefix) checkText(errors, prefix, `${field}[${index}].prefix`, isRelaxedEnvVarName);
     for (const [part, ref] of Object.entries({ configMapRef, secretRef })) {
       if (ref === undefined) continue;
+
       const at = `${field}[${index}].${part}.name`;
       if (!ref.name) errors.push(required(at));
       // Validated as a name prefix, so a trailing dash is allowed.
@@ -199,6 +203,7 @@ export function validateEnvFrom(
         for (const problem of validateName('subdomain', ref.name, true))
           errors.push(invalid(at, ref.name, problem));
     }
+
     // Reported on the whole list, as the real server does.
     if (configMapRef === undefined && secretRef === undefined)
       errors.push(invalid(field, '', 'must specify one of: `configMapRef` or `secretRef`'));

@@ -39,6 +39,7 @@ export function validateReport(
     else if (event[name].length > 128)
       errors.push(invalid(name, '', 'can have at most 128 characters'));
   }
+
   if ((event.note ?? '').length > 1024)
     errors.push(invalid('message', '', 'can have at most 1024 characters'));
   return errors;

@@ -127,6 +127,7 @@ export const eventKind = declareKind<Event>({
       reportingComponent: reportingController = '',
       message: note = '',
     } = event;
+
     return validateReport(
       { ...event, regarding, reportingController, note },
       event.metadata.namespace,

@@ -12,9 +12,11 @@ export function expandVariables(
   lookUp: (name: string) => string | undefined,
 ): string {
   if (!text.includes('$')) return text;
+
   let added = 0;
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
     if (name === undefined) return '$';
+
     const value = added > maxEnvLength ? undefined : lookUp(name);
     added += value?.length ?? 0;
     return value ?? whole;

@@ -185,6 +185,7 @@ function fieldsOf(struct: string): readonly GoField[] {
       });
     structs.set(struct, fields);
   }
+
   return fields;
 }
 
@@ -202,6 +203,7 @@ function asGo(
     if (mark === ':' && type === 'h' && json !== 'shareProcessNamespace' && json !== 'hostUsers')
       out[go] = given ?? false;
   }
+
   return out;
 }
 
@@ -285,5 +287,6 @@ export function goTemplateText(template: PodTemplateSpec): string {
         : value,
     ]),
   );
+
   return JSON.stringify({ ...metadata, Spec: dump('PodSpec', template.spec ?? {}) });
 }

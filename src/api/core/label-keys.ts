@@ -19,11 +19,13 @@ export function withOwnLabels(pod: Pod): Pod {
     (keys ?? []).flatMap((key) =>
       labels[key] === undefined ? [] : [{ key, operator, values: [labels[key]] }],
     );
+
   const extend = <T extends Term>(term: T): T => {
     const own = [
       ...conditions(term.matchLabelKeys, 'In'),
       ...conditions(term.mismatchLabelKeys, 'NotIn'),
     ];
+
     return own.length === 0
       ? term
       : mapField(term, 'labelSelector', (selector) => ({
@@ -31,18 +33,22 @@ export function withOwnLabels(pod: Pod): Pod {
           matchExpressions: [...(selector.matchExpressions ?? []), ...own],
         }));
   };
+
   const extendAll = (affinity: PodAffinity): PodAffinity => {
     const required = mapField(affinity, 'requiredDuringSchedulingIgnoredDuringExecution', (terms) =>
       mapSame(terms, extend),
     );
+
     return mapField(required, 'preferredDuringSchedulingIgnoredDuringExecution', (terms) =>
       mapSame(terms, (each) => mapField(each, 'podAffinityTerm', extend)),
     );
   };
+
   return mapField(pod, 'spec', (spec) => {
     const spread = mapField(spec, 'topologySpreadConstraints', (constraints) =>
       mapSame(constraints, extend),
     );
+
     return mapField(spread, 'affinity', (affinity) =>
       mapField(mapField(affinity, 'podAffinity', extendAll), 'podAntiAffinity', extendAll),
     );

@@ -31,12 +31,14 @@ function fillAmounts(to: Amounts | undefined, from: Amounts | undefined): Amount
     filled ??= { ...to };
     filled[name] = from[name] ?? '0';
   }
+
   return filled ?? to;
 }
 
 /** `default` falls back to `max`. `defaultRequest` falls back to `default`, then to `min`. */
 function defaultItem(item: LimitRangeItem): LimitRangeItem {
   if (item.type !== 'Container') return item;
+
   const limits = fillAmounts(item.default, item.max);
   const requests = fillAmounts(fillAmounts(item.defaultRequest, limits), item.min);
   if (limits === item.default && requests === item.defaultRequest) return item;
@@ -66,6 +68,7 @@ function validateLimitRange({ spec }: LimitRange): readonly FieldError[] {
       if (item.defaultRequest !== undefined)
         errors.push(forbidden(`${at}.defaultRequest`, "may not be specified when `type` is 'Pod'"));
     }
+
     if (
       item.type === 'PersistentVolumeClaim' &&
       item.min?.['storage'] === undefined &&
@@ -77,6 +80,7 @@ function validateLimitRange({ spec }: LimitRange): readonly FieldError[] {
           'either minimum or maximum storage value is required, but neither was provided',
         ),
       );
+
     const lists = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
     for (const list of lists)
       for (const name of Object.keys(item[list] ?? {}))
@@ -86,6 +90,7 @@ function validateLimitRange({ spec }: LimitRange): readonly FieldError[] {
     for (const name of [...new Set(lists.flatMap((list) => Object.keys(item[list] ?? {})))].sort())
       validateBounds(errors, item, name, at);
   });
+
   return errors;
 }
 
@@ -99,6 +104,7 @@ function validateBounds(errors: FieldErrors, item: LimitRangeItem, name: string,
     of(item.defaultRequest),
     of(item.maxLimitRequestRatio),
   ];
+
   const ordered = (
     low: Quantity | undefined,
     high: Quantity | undefined,
@@ -116,6 +122,7 @@ function validateBounds(errors: FieldErrors, item: LimitRangeItem, name: string,
       ),
     );
   };
+
   ordered(min, max, 'min', min, 'min', 'max');
   ordered(min, request, 'defaultRequest', request, 'min', 'default request');
   ordered(request, max, 'defaultRequest', request, 'default request', 'max');
@@ -123,12 +130,14 @@ function validateBounds(errors: FieldErrors, item: LimitRangeItem, name: string,
   ordered(min, limit, 'default', min, 'min', 'default');
   ordered(limit, max, 'default', max, 'default', 'max');
   if (ratio === undefined) return;
+
   const field = `${at}.maxLimitRequestRatio[${name}]`;
   if (compareQuantity(ratio, quantityOf('1')) < 0)
     errors.push(
       invalid(field, formatQuantity(ratio), `ratio ${formatQuantity(ratio)} is less than 1`),
     );
   if (min === undefined || max === undefined || min.nanos === 0n) return;
+
   const widest = Number(max.nanos) / Number(min.nanos);
   if (Number(ratio.nanos) / 1e9 > widest)
     errors.push(
@@ -185,11 +194,13 @@ function validateQuota({
 }: ResourceQuota): FieldErrors {
   const errors: FieldErrors = [];
   validateAmounts(errors, hard, 'spec.hard');
+
   const names = Object.keys(hard).sort().filter(isQuotaResource);
   for (const scope of scopes)
     checkScope(errors, scope, names, 'spec.scopes', 'spec.scopes', scopes);
   checkPairs(errors, scopes, scopes, 'spec.scopes');
   if (scopeSelector === undefined) return errors;
+
   const terms = scopeSelector.matchExpressions ?? [];
   const at = 'spec.scopeSelector.matchExpressions';
   // Reported on the whole list, as the real server does.
@@ -216,12 +227,14 @@ function validateQuota({
         );
     } else errors.push(invalid(`${at}.operator`, operator, 'not a valid selector operator'));
   }
+
   checkPairs(
     errors,
     terms.map(({ scopeName }) => scopeName),
     scopes,
     at,
   );
+
   return errors;
 }
 

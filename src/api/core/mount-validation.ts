@@ -93,6 +93,7 @@ function checkMountOptions(
       );
     checkRelativePath(errors, subPathExpr, `${list}.subPathExpr`);
   }
+
   checkOneOf(errors, propagation, `${list}.mountPropagation`, [
     'Bidirectional',
     'HostToContainer',

@@ -42,6 +42,7 @@ export function findNamedHosts(settings: Iterable<Setting>): readonly NamedHost[
       if (host !== undefined && found.get(id)?.isAddress !== true) found.set(id, host);
     }
   }
+
   return [...found.values()];
 }
 
@@ -49,11 +50,14 @@ function readHost(word: string, followsAddressKey: boolean): NamedHost | undefin
   const [, scheme = '', authority] = /(\w*):\/\/(?:[^@/]*@)?([^/?#]*)/.exec(word) ?? [];
   const [, host, port] = hostAndPort.exec(authority ?? word) ?? [];
   if (host === undefined || host === 'localhost') return undefined;
+
   const labels = host.split('.');
   const serviceAt = labels.includes('svc') ? labels.indexOf('svc') - 2 : 0;
   if (serviceAt < 0 || (labels.length > 2 && !labels.includes('svc'))) return undefined;
+
   const hasAddressForm = authority !== undefined || port !== undefined || labels.includes('svc');
   if (!hasAddressForm && !followsAddressKey) return undefined;
+
   const [name = '', namespace] = labels.slice(serviceAt);
   // `example.com` and `db.shop` look alike.
   const isAddress = hasAddressForm && labels.length !== 2;

@@ -38,6 +38,7 @@ export const namespaceKind = declareKind<Namespace>({
       checkText(errors, finalizer, 'spec.finalizers', isQualifiedName);
       checkStandardFinalizer(errors, finalizer, 'spec.finalizers');
     }
+
     return errors;
   },
   defaults: (namespace) => {
@@ -52,6 +53,7 @@ export const namespaceKind = declareKind<Namespace>({
           metadata: { ...metadata, labels: { ...metadata.labels, [nameLabel]: metadata.name } },
         }
       : namespace;
+
     return labelled.spec === undefined ? { ...labelled, spec: {} } : labelled;
   },
   prepareForCreate: (namespace) => {

@@ -22,6 +22,7 @@ export function requiredNodes({ nodeSelector, affinity }: NodeChoice): NodeMatch
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const hasSelector = nodeSelector !== undefined && Object.keys(nodeSelector).length > 0;
   if (!hasSelector && required === undefined) return undefined;
+
   const bySelector = hasSelector ? compileSelector({ matchLabels: nodeSelector }) : () => true;
   const terms = required?.nodeSelectorTerms.map(compileNodeTerm);
   return (name, labels) =>
@@ -36,6 +37,7 @@ export function compileNodeTerm(term: NodeSelectorTerm): NodeMatcher {
   const expressions = term.matchExpressions ?? [];
   const fields = term.matchFields ?? [];
   if (expressions.length === 0 && fields.length === 0) return () => false;
+
   const byLabels = compileRequirements(expressions);
   const byFields = compileRequirements(fields);
   return (name, labels) =>

@@ -24,6 +24,7 @@ function nodeRoles(labels: Readonly<Record<string, string>> | undefined): readon
       roles.add(key.slice(roleLabel.length));
     else if (key === 'kubernetes.io/role' && labels[key]) roles.add(labels[key] ?? '');
   }
+
   return [...roles].sort();
 }
 
@@ -42,6 +43,7 @@ function validateTaints(errors: FieldErrors, taints: NonNullable<Node['spec']>['
         'PreferNoSchedule',
         'NoExecute',
       ]);
+
     const pair = `${taint.effect}/${taint.key}`;
     if (seen.has(pair))
       errors.push({
@@ -88,6 +90,7 @@ function validateNodeStatus({ capacity, allocatable, addresses }: NodeStatus = {
     for (const [name, text] of Object.entries(amounts ?? {}))
       checkAmount(errors, name, text, `status.${part}.${name}`);
   }
+
   const seen = new Set<string>();
   addresses?.forEach(({ type, address }, index) => {
     const text = JSON.stringify({ Type: type, Address: address });
@@ -95,6 +98,7 @@ function validateNodeStatus({ capacity, allocatable, addresses }: NodeStatus = {
       errors.push({ ...duplicate(`status.addresses[${index}]`, null), valueText: text });
     seen.add(text);
   });
+
   return errors;
 }
 
@@ -134,6 +138,7 @@ export const nodeKind = declareKind<Node>({
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
     validateTaints(errors, next.spec?.taints);
+
     const cidrs = old.spec?.podCIDRs ?? [];
     if (cidrs.length > 0 && JSON.stringify(cidrs) !== JSON.stringify(next.spec?.podCIDRs ?? []))
       errors.push(

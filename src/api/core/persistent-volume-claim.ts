@@ -55,6 +55,7 @@ function alignDataSources(
   const source = dataSourceRef ?? dataSource;
   if (source === undefined || (dataSource !== undefined && dataSourceRef !== undefined))
     return claim;
+
   const isKnown = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(
     `${source.apiGroup ?? ''}/${source.kind}`,
   );
@@ -63,6 +64,7 @@ function alignDataSources(
     dataSourceRef === undefined
       ? !isKnown && old?.spec.dataSource === undefined
       : Boolean(dataSourceRef.namespace);
+
   return {
     ...claim,
     spec: isDropped
@@ -100,6 +102,7 @@ export function validateClaimSpec(
     errors.push(required(`${field}.accessModes`, 'at least 1 access mode is required'));
   validateLabelSelector(errors, spec.selector, `${field}.selector`);
   checkAccessModes(errors, modes, `${field}.accessModes`);
+
   const storage = spec.resources?.requests?.['storage'];
   if (storage === undefined) errors.push(required(`${field}.resources[storage]`));
   else if (quantityOf(storage).nanos <= 0n)
@@ -175,6 +178,7 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
       volumeAttributesClassName: isBound ? spec.volumeAttributesClassName : undefined,
     }),
   };
+
   if (!sameJson(compared, taken)) {
     const specDiff = goDiff('PersistentVolumeClaimSpec', taken, compared);
     errors.push(
@@ -184,6 +188,7 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
       ),
     );
   }
+
   if (
     had !== undefined &&
     compareQuantity(quantityOf(size), quantityOf(had)) < 0 &&
@@ -193,6 +198,7 @@ function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeC
       forbidden('spec.resources.requests.storage', 'field can not be less than status.capacity'),
     );
   }
+
   immutableField(errors, spec.volumeMode, before.volumeMode, 'volumeMode');
   if (before.volumeAttributesClassName !== undefined && !spec.volumeAttributesClassName)
     errors.push(

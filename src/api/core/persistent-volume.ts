@@ -59,11 +59,13 @@ function validateVolume({ spec }: PersistentVolume): FieldErrors {
     'Recycle',
     'Retain',
   ]);
+
   if (nodeAffinity !== undefined) {
     if (nodeAffinity.required === undefined)
       errors.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
     else validateNodeSelector(errors, nodeAffinity.required, 'spec.nodeAffinity.required');
   }
+
   const given = sources.filter((name) => spec[name] !== undefined);
   checkSources(errors, given, spec, 'spec');
   if (given[0] === 'csi' && spec.csi !== undefined) validateCsi(errors, spec.csi);
@@ -79,6 +81,7 @@ function validateVolume({ spec }: PersistentVolume): FieldErrors {
   if (spec.storageClassName)
     checkText(errors, spec.storageClassName, 'spec.storageClassName', isDns1123Subdomain);
   checkOneOf(errors, spec.volumeMode, 'spec.volumeMode', ['Block', 'Filesystem']);
+
   const { volumeAttributesClassName: attributes } = spec;
   if (attributes === '')
     errors.push(required('spec.volumeAttributesClassName', 'an empty string is disallowed'));

@@ -68,6 +68,7 @@ function validateToleration(
         "effect must be 'NoExecute' when `tolerationSeconds` is set",
       ),
     );
+
   const problems = tolerationValueProblems(operator, value);
   if (problems.length > 0) errors.push(invalid(`${at}.operator`, value, problems.join(';')));
   // The gate TaintTolerationComparisonOperators is off. Upstream lists the two anyway.
@@ -207,6 +208,7 @@ export function validateAffinity(
     checkWeight(errors, term.weight, at);
     validateNodeTerm(errors, term.preference, `${at}.preference`, true);
   });
+
   for (const name of ['podAffinity', 'podAntiAffinity'] as const) {
     affinity?.[name]?.requiredDuringSchedulingIgnoredDuringExecution?.forEach((term, index) =>
       validatePodTerm(
@@ -270,9 +272,11 @@ export function validateSpread(
           ),
         );
     }
+
     for (const part of ['nodeAffinityPolicy', 'nodeTaintsPolicy'] as const)
       checkOneOf(errors, constraint[part], `${at}.${part}`, ['Honor', 'Ignore']);
     checkLabelKeys(errors, matchLabelKeys, labelSelector, `${at}.matchLabelKeys`);
+
     // The server has already added one requirement for this key, so a second one is the user's.
     const selected = [
       ...Object.keys(labelSelector?.matchLabels ?? {}),

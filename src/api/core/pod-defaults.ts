@@ -22,6 +22,7 @@ export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotP
   // A name that cannot be parsed has no tag either.
   if (/[^\w./:-]|[A-Z][^/:]*$/.test(image.replace(/:[^/]*$/, ''))) return 'IfNotPresent';
   if (image.replace(/:[^/]*$/, '').length > 255) return 'IfNotPresent';
+
   const colon = image.lastIndexOf(':');
   const tag = colon > image.lastIndexOf('/') ? image.slice(colon + 1) : 'latest';
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
@@ -45,6 +46,7 @@ function defaultLifecycle(lifecycle: Lifecycle): Lifecycle {
   next = mapField(next, 'preStop', (handler) =>
     mapField(handler, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' })),
   );
+
   return next;
 }
 
@@ -54,12 +56,14 @@ const noResources: ResourceRequirements = {};
 function requestsFromLimits(resources: ResourceRequirements): ResourceRequirements {
   const { limits, requests } = resources;
   if (limits === undefined) return resources;
+
   let filled: Record<string, string> | undefined;
   for (const name in limits) {
     if (requests?.[name] !== undefined) continue;
     filled ??= { ...requests };
     filled[name] = limits[name] ?? '0';
   }
+
   return filled === undefined ? resources : { ...resources, requests: filled };
 }
 
@@ -70,9 +74,11 @@ function requestsFromLimits(resources: ResourceRequirements): ResourceRequiremen
 function defaultPodResources(given: ResourceRequirements, spec: PodSpec): ResourceRequirements {
   const own = withHugePages(given, spec);
   if (own.limits === undefined) return own;
+
   const missing = Object.entries(containersTotal(spec, 'requests')).filter(
     ([name]) => /^(cpu|memory)$/.test(name) && own.requests?.[name] === undefined,
   );
+
   return requestsFromLimits(
     missing.length === 0
       ? own
@@ -89,6 +95,7 @@ function withHugePages(own: ResourceRequirements, spec: PodSpec): ResourceRequir
   const missing = Object.entries(containersTotal(spec, 'limits')).filter(
     ([name]) => name.startsWith('hugepages-') && !(name in named),
   );
+
   return missing.length === 0 || Object.keys(named).length === 0
     ? own
     : { ...own, limits: { ...own.limits, ...Object.fromEntries(missing) } };
@@ -158,12 +165,14 @@ function defaultVolume(volume: Volume): Volume {
         const withToken = mapField(each, 'serviceAccountToken', (token) =>
           fill(token, { expirationSeconds: 3600 }),
         );
+
         return mapField(withToken, 'downwardAPI', (downward) =>
           mapField(downward, 'items', defaultDownwardItems),
         );
       }),
     ),
   );
+
   return (next.emptyDir ?? next.hostPath ?? next.configMap ?? next.secret ?? next.projected)
     ? next
     : defaultOtherVolumeSources(next);
@@ -190,6 +199,7 @@ function defaultOtherVolumeSources(volume: Volume): Volume {
   next = mapField(next, 'scaleIO', (source) =>
     fill(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }),
   );
+
   return mapField(next, 'image', (source) =>
     fill(source, { pullPolicy: defaultPullPolicy(source.reference) }),
   );

@@ -12,6 +12,7 @@ export function podQosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEf
   const hasOwn = counted.some(
     (name) => (spec.resources?.requests?.[name] ?? spec.resources?.limits?.[name]) !== undefined,
   );
+
   for (const { resources } of hasOwn
     ? [spec]
     : [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
@@ -23,6 +24,7 @@ export function podQosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEf
         guaranteed = false;
     }
   }
+
   if (!anything) return 'BestEffort';
   return guaranteed ? 'Guaranteed' : 'Burstable';
 }

@@ -47,6 +47,7 @@ it('is the peak of what runs while the pod starts', () => {
         peak = Math.max(peak, running + milli);
         if (stays) running += milli;
       }
+
       const spec = {
         initContainers: inits.map(({ milli, stays }) => (stays ? sidecar : asking)(`${milli}m`)),
         containers: mains.map((milli) => asking(`${milli}m`)),

@@ -42,6 +42,7 @@ export function containersTotal(
     sidecars = withSidecars;
     running = addResources(running, own(container));
   }
+
   return maxResources(running, duringInit);
 }
 
@@ -56,9 +57,11 @@ export function podTotal(
 ): ResourceList {
   const total = { ...containersTotal(spec, kind, defaults), ...spec.resources?.[kind] };
   if (spec.overhead === undefined) return total;
+
   const overhead = Object.entries(spec.overhead).filter(
     ([name]) => kind === 'requests' || quantityOf(total[name]).nanos !== 0n,
   );
+
   return addResources(total, Object.fromEntries(overhead));
 }
 

@@ -27,6 +27,7 @@ const sidecarNames = ({ spec }: Pod): string[] =>
 function pendingInitIndex(pod: Pod): number {
   const isDone = ({ name, state, started }: ContainerStatus) =>
     state?.terminated?.exitCode === 0 || (started === true && sidecarNames(pod).includes(name));
+
   return (pod.status?.initContainerStatuses ?? []).findIndex((status) => !isDone(status));
 }
 
@@ -35,6 +36,7 @@ function initText(pod: Pod): string | undefined {
   const index = pendingInitIndex(pod);
   const pending = pod.status?.initContainerStatuses?.[index];
   if (pending === undefined) return undefined;
+
   const reason = stateReason(pending) ?? 'PodInitializing';
   return reason === 'PodInitializing'
     ? `Init:${index}/${pod.spec?.initContainers?.length ?? 0}`
@@ -48,8 +50,10 @@ export function podStatusText(pod: Pod): string {
     if (reason === 'NodeLost') return 'Unknown';
     if (!isTerminalPhase(phase)) return 'Terminating';
   }
+
   const init = initText(pod);
   if (init !== undefined && !isConditionTrue(conditions, 'Initialized')) return init;
+
   const isGated = findCondition(conditions, 'PodScheduled')?.reason === 'SchedulingGated';
   const text =
     containerStatuses.map(stateReason).find(Boolean) ??
@@ -79,6 +83,7 @@ function countContainers(pod: Pod) {
   const finishTimes = counted
     .flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? [])
     .sort();
+
   return {
     ready:
       readySidecars.length +
@@ -95,6 +100,7 @@ export function podRow(pod: Pod, nowMs: number): readonly Json[] {
   const passed = gates.filter((gate) =>
     isConditionTrue(pod.status?.conditions, gate.conditionType),
   ).length;
+
   return [
     pod.metadata.name,
     `${ready}/${total}`,

@@ -45,6 +45,7 @@ export function violations(
   spec: Fields,
 ): readonly Violation[] {
   if (policy.level === 'privileged') return [];
+
   const listed = (name: string): readonly Container[] => (spec[name] ?? []) as readonly Container[];
   const pod: Subject = {
     annotations: annotations ?? {},
@@ -64,6 +65,7 @@ export function violations(
     policy.level === 'restricted'
       ? [...baseline, ...restricted]
       : [...baseline, ...baselineOnlyChecks];
+
   return checks.flatMap((check) => check(pod) ?? []);
 }
 
@@ -77,6 +79,7 @@ const containersText = (names: readonly string[]): string =>
 const unique = (values: readonly string[]): readonly string[] => [...new Set(values)].sort();
 const namesOf = (pod: Subject, test: (container: Container) => boolean): readonly string[] =>
   pod.containers.filter(test).map(({ name }) => name);
+
 /** `pod and container "a"` */
 function setters(pod: boolean, names: readonly string[]): string {
   const parts = pod ? ['pod'] : [];
@@ -95,6 +98,7 @@ const appArmorProfile: Check = (pod) => {
       ? undefined
       : String(type);
   };
+
   const bad = namesOf(pod, (container) => odd(securityOf(container)) !== undefined);
   const annotated = Object.entries(pod.annotations)
     .filter(
@@ -108,6 +112,7 @@ const appArmorProfile: Check = (pod) => {
     .sort();
   const own = odd(pod.security);
   if (own === undefined && bad.length === 0 && annotated.length === 0) return undefined;
+
   const values = [
     ...unique(
       [own, ...pod.containers.map((container) => odd(securityOf(container)))].filter(
@@ -122,6 +127,7 @@ const appArmorProfile: Check = (pod) => {
   ]
     .filter((each) => each !== '')
     .join(' and ');
+
   return {
     reason: plural('forbidden AppArmor profile', values.length),
     detail: `${offenders} must not set AppArmor profile type to ${quoted(values)}`,
@@ -161,6 +167,7 @@ function probeHosts(container: Container): readonly string[] {
     lifecycle['postStart'],
     lifecycle['preStop'],
   ].map(fieldsOf);
+
   return handlers
     .flatMap((handler) =>
       ['httpGet', 'tcpSocket'].map((how) => String(fieldsOf(handler[how])['host'] ?? '')),
@@ -170,6 +177,7 @@ function probeHosts(container: Container): readonly string[] {
 
 const hostProbes: Check = (pod) => {
   if (pod.minor < 34) return undefined;
+
   const bad = unique(namesOf(pod, (container) => probeHosts(container).length > 0));
   const hosts = unique(pod.containers.flatMap(probeHosts));
   return bad.length === 0
@@ -195,9 +203,11 @@ const procMount: Check = (pod) => {
     (securityOf(container)['procMount'] ?? 'Default') !== 'Default';
   const bad = namesOf(pod, odd);
   if (bad.length === 0 || pod.ownUsers) return undefined;
+
   const types = unique(
     pod.containers.filter(odd).map((container) => String(securityOf(container)['procMount'])),
   );
+
   return {
     reason: 'procMount',
     detail: `${containersText(bad)} must not set securityContext.procMount to ${quoted(types)}`,
@@ -212,6 +222,7 @@ const seLinuxOptions: Check = (pod) => {
     'container_kvm_t',
     ...(pod.minor >= 31 ? ['container_engine_t'] : []),
   ];
+
   const optionsOf = (
     owner: Fields,
   ): { readonly type: string; readonly user: boolean; readonly role: boolean } => {
@@ -222,12 +233,15 @@ const seLinuxOptions: Check = (pod) => {
       role: (options['role'] ?? '') !== '',
     };
   };
+
   const odd = (owner: Fields): boolean => {
     const { type, user, role } = optionsOf(owner);
     return !allowed.includes(type) || user || role;
   };
+
   const bad = namesOf(pod, (container) => odd(securityOf(container)));
   if (!odd(pod.security) && bad.length === 0) return undefined;
+
   const all = [pod.security, ...pod.containers.map(securityOf)].map(optionsOf);
   const types = unique(all.map(({ type }) => type).filter((type) => !allowed.includes(type)));
   const parts: string[] = [];
@@ -263,6 +277,7 @@ const sysctls: Check = (pod) => {
   const bad = names.filter(
     (name) => !(Object.hasOwn(safeSysctls, name) && (safeSysctls[name] as number) <= pod.minor),
   );
+
   return bad.length === 0 ? undefined : { reason: 'forbidden sysctls', detail: bad.join(', ') };
 };
 
@@ -314,6 +329,7 @@ const usualCapabilities = new Set([
 function addedBeyond(pod: Subject, allowed: (capability: string) => boolean): string | undefined {
   const bad = namesOf(pod, (container) => added(container).some((each) => !allowed(each)));
   if (bad.length === 0) return undefined;
+
   const forbidden = unique(pod.containers.flatMap(added).filter((each) => !allowed(each)));
   return `${containersText(bad)} must not include ${quoted(forbidden)} in securityContext.capabilities.add`;
 }
@@ -327,6 +343,7 @@ const hostPathVolumes: Check = ({ volumes }) => {
   const bad = volumes
     .filter((volume) => volume['hostPath'] !== undefined)
     .map((volume) => String(volume['name']));
+
   return bad.length === 0
     ? undefined
     : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoted(bad)}` };
@@ -339,9 +356,11 @@ function unconfined(pod: Subject): string | undefined {
     ![undefined, 'RuntimeDefault', 'Localhost'].includes(profileOf(owner) as string | undefined);
   const bad = namesOf(pod, odd);
   if (!odd(pod.spec) && bad.length === 0) return undefined;
+
   const types = unique(
     [pod.spec, ...pod.containers].filter(odd).map((owner) => String(profileOf(owner))),
   );
+
   return `${setters(odd(pod.spec), bad)} must not set securityContext.seccompProfile.type to ${quoted(types)}`;
 }
 
@@ -360,10 +379,12 @@ const baselineOnlyChecks: readonly Check[] = [
 
 const allowPrivilegeEscalation: Check = (pod) => {
   if (pod.isWindows || pod.minor < 8) return undefined;
+
   const bad = namesOf(
     pod,
     (container) => securityOf(container)['allowPrivilegeEscalation'] !== false,
   );
+
   return bad.length === 0
     ? undefined
     : {
@@ -374,6 +395,7 @@ const allowPrivilegeEscalation: Check = (pod) => {
 
 const capabilitiesRestricted: Check = (pod) => {
   if (pod.isWindows || pod.minor < 22) return undefined;
+
   const withoutDropAll = namesOf(
     pod,
     (container) =>
@@ -410,6 +432,7 @@ const restrictedVolumes: Check = ({ volumes }) => {
     Object.keys(volume).find((key) => key !== 'name' && volume[key] !== undefined) ?? 'emptyDir';
   const bad = volumes.filter((volume) => !unrestrictedVolumes.has(typeOf(volume)));
   if (bad.length === 0) return undefined;
+
   const types = unique(bad.map(typeOf));
   const volumeNames = quoted(bad.map((volume) => String(volume['name'])));
   const noun = plural('restricted volume type', types.length);
@@ -421,6 +444,7 @@ const restrictedVolumes: Check = ({ volumes }) => {
 
 const runAsNonRoot: Check = (pod) => {
   if (pod.ownUsers) return undefined;
+
   const own = pod.security['runAsNonRoot'];
   const explicit = namesOf(pod, (container) => securityOf(container)['runAsNonRoot'] === false);
   if (own === false || explicit.length > 0)
@@ -428,6 +452,7 @@ const runAsNonRoot: Check = (pod) => {
       reason: 'runAsNonRoot != true',
       detail: `${setters(own === false, explicit)} must not set securityContext.runAsNonRoot=false`,
     };
+
   const silent = namesOf(pod, (container) => securityOf(container)['runAsNonRoot'] === undefined);
   return own === true || silent.length === 0
     ? undefined
@@ -439,6 +464,7 @@ const runAsNonRoot: Check = (pod) => {
 
 const runAsUser: Check = (pod) => {
   if (pod.minor < 23 || pod.ownUsers) return undefined;
+
   const own = pod.security['runAsUser'] === 0;
   const bad = namesOf(pod, (container) => securityOf(container)['runAsUser'] === 0);
   return !own && bad.length === 0
@@ -448,12 +474,15 @@ const runAsUser: Check = (pod) => {
 
 const seccompRestricted: Check = (pod) => {
   if (pod.isWindows || pod.minor < 19) return undefined;
+
   const odd = unconfined(pod);
   if (odd !== undefined) return { reason: 'seccompProfile', detail: odd };
+
   const silent =
     profileOf(pod.spec) === undefined
       ? namesOf(pod, (container) => profileOf(container) === undefined)
       : [];
+
   return silent.length === 0
     ? undefined
     : {

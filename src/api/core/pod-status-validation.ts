@@ -41,6 +41,7 @@ function validateStatus({ spec, status = {} }: Pod, { status: old = {} }: Pod): 
     for (const problem of isQualifiedName(type))
       errors.push(invalid(`metadata.conditions[${index}].Type`, type, problem));
   });
+
   const nominated = status.nominatedNodeName ?? '';
   if (nominated !== '' && nominated !== old.nominatedNodeName)
     for (const problem of isDns1123Subdomain(nominated))
@@ -56,6 +57,7 @@ function validateStatus({ spec, status = {} }: Pod, { status: old = {} }: Pod): 
   });
   checkClaims(errors, status, spec);
   checkIps(errors, status.podIPs, 'podIPs');
+
   const [first] = status.hostIPs ?? [];
   if (first !== undefined && first.ip !== status.hostIP)
     errors.push(invalid('status.hostIPs[0].ip', first.ip ?? '', 'must be equal to `hostIP`'));
@@ -72,12 +74,15 @@ function checkTransitions(
   spec: PodSpec,
 ): void {
   if (spec.restartPolicy === 'Always' || mayRestartAll(spec)) return;
+
   const mayStartAgain = ({ name, state }: ContainerStatus): boolean => {
     const container = (
       part === 'initContainerStatuses' ? spec.initContainers : spec.containers
     )?.find((each) => each.name === name);
+
     return restartsAfter(spec, container ?? { name }, state?.terminated?.exitCode ?? 0);
   };
+
   old[part]?.forEach((before, index) => {
     if (before.state?.terminated === undefined || mayStartAgain(before)) return;
     for (const now of next[part] ?? [])
@@ -115,6 +120,7 @@ function checkIps(errors: FieldErrors, ips: PodStatus['podIPs'], part: 'podIPs' 
     if (parseIp(ip) === undefined) errors.push(invalid(`${at}[${index}]`, ip, notAnIp));
   });
   if (texts.length < 2) return;
+
   const families = texts.map((ip) => parseIp(ip)?.family);
   const isDual = families.includes(4) && families.includes(6);
   if (!isDual || texts.length > 2)
@@ -122,6 +128,7 @@ function checkIps(errors: FieldErrors, ips: PodStatus['podIPs'], part: 'podIPs' 
       ...invalid(at, null, 'may specify no more than one IP for each IP family'),
       valueText: shown(texts.map((IP) => ({ IP }))),
     });
+
   const seen = new Set<string>();
   texts.forEach((IP, index) => {
     if (seen.has(IP))

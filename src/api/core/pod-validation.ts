@@ -54,6 +54,7 @@ function validateContainers(
   pod: PodFacts,
 ): void {
   if (containers.length === 0) errors.push(required(field));
+
   const names = new Set<string>();
   containers.forEach((container, index) => {
     const at = `${field}[${index}]`;
@@ -108,6 +109,7 @@ function validatePodResources(errors: FieldErrors, spec: PodSpec, field: string)
     if (problems.length === before && !supported(name))
       problems.push(notSupported(at, name, ['cpu', 'hugepages-', 'memory']));
   });
+
   for (const name in resources.requests) {
     const asked = containers.reduce(
       (sum, each) => sum + quantityOf(each.resources?.requests?.[name]).nanos,
@@ -123,6 +125,7 @@ function validatePodResources(errors: FieldErrors, spec: PodSpec, field: string)
         ),
       );
   }
+
   containers.forEach(({ resources: { limits } = {} }, index) => {
     for (const name in limits) {
       const most = resources.limits?.[name];
@@ -233,8 +236,10 @@ function validateDns(
             'must provide at least one DNS nameserver when `dnsPolicy` is None',
           ),
     );
+
     return;
   }
+
   if (nameservers.length > 3)
     errors.push(
       invalid(`${field}.nameservers`, nameservers, 'must not have more than 3 nameservers'),
@@ -311,8 +316,10 @@ function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPo
         notSimulated(`a pod of more than ${maxContainers} containers`),
       ),
     );
+
     return;
   }
+
   const pod: PodFacts = {
     volumes: validateVolumes(errors, spec.volumes, `${field}.volumes`),
     spec,
@@ -352,6 +359,7 @@ function validatePodSpec(errors: FieldErrors, spec: PodSpec, field: string, isPo
   if (spec.serviceAccountName)
     checkText(errors, spec.serviceAccountName, `${field}.serviceAccountName`, isDns1123Subdomain);
   if (spec.nodeName) checkText(errors, spec.nodeName, `${field}.nodeName`, isDns1123Subdomain);
+
   const deadline = spec.activeDeadlineSeconds;
   if (deadline !== undefined && (deadline < 1 || deadline > 2_147_483_647))
     errors.push(
@@ -396,11 +404,13 @@ function validateOs(errors: FieldErrors, spec: PodSpec, field: string): void {
       name === 'linux'
         ? [['windowsOptions'], 'windows options cannot be set for a linux pod']
         : [unsupportedOnWindows.split(' '), 'cannot be set for a windows pod'];
+
     const check = (context: object | undefined, at: string): void => {
       for (const part of lacks)
         if (context !== undefined && part in context)
           errors.push(forbidden(`${at}.securityContext.${part}`, detail));
     };
+
     check(spec.securityContext, field);
     if (name === 'windows')
       for (const part of ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace'] as const)
@@ -434,6 +444,7 @@ export function validatePodAnnotations(
     )
       refuse('must be a 32bit integer');
     if (!key.startsWith(appArmorPrefix)) continue;
+
     const container = key.slice(appArmorPrefix.length);
     const all = [
       ...(spec.containers ?? []),
@@ -452,10 +463,12 @@ export function validatePod(errors: FieldErrors, { metadata, spec }: Pod): void 
   validatePodSpec(errors, spec, 'spec', true);
   spec.volumes?.forEach(({ name, ephemeral }, index) => {
     if (ephemeral === undefined || !metadata.name || isDns1123Label(name ?? '').length > 0) return;
+
     const claim = `${metadata.name}-${name}`;
     for (const problem of isDns1123Subdomain(claim))
       errors.push(invalid(`spec.volumes[${index}].name`, name, `PVC name "${claim}": ${problem}`));
   });
+
   if (!spec.serviceAccountName) {
     spec.volumes?.forEach((volume, index) =>
       volume.projected?.sources?.forEach((source, at) => {
@@ -469,6 +482,7 @@ export function validatePod(errors: FieldErrors, { metadata, spec }: Pod): void 
       }),
     );
   }
+
   for (const list of ['containers', 'initContainers'] as const) {
     spec[list]?.forEach(({ image = '' }, index) => {
       if (image !== image.trim())

@@ -65,6 +65,7 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec, gated: boolean): Pod
       ...definedFields({ nodeSelector: old.nodeSelector, affinity: old.affinity }),
     };
   }
+
   return munged;
 }
 
@@ -88,15 +89,18 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
       validatePodAnnotations(errors, pod.metadata.annotations, pod.spec, 'metadata.annotations');
     return errors;
   }
+
   validatePod(errors, pod);
   if ((pod.spec.containers ?? []).length !== old.spec.containers.length) {
     errors.push(forbidden('spec.containers', 'pod updates may not add or remove containers'));
     return errors;
   }
+
   if ((pod.spec.initContainers ?? []).length !== (old.spec.initContainers ?? []).length) {
     errors.push(forbidden('spec.initContainers', 'pod updates may not add or remove containers'));
     return errors;
   }
+
   const deadline = pod.spec.activeDeadlineSeconds;
   const oldDeadline = old.spec.activeDeadlineSeconds;
   if (deadline === undefined && oldDeadline !== undefined)
@@ -128,6 +132,7 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
     );
     validateTolerations(errors, pod.spec.tolerations, 'spec.tolerations');
   }
+
   const oldGates = old.spec.schedulingGates ?? [];
   for (const [index, { name }] of (pod.spec.schedulingGates ?? []).entries()) {
     if (!oldGates.some((gate) => gate.name === name))
@@ -138,6 +143,7 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
         ),
       );
   }
+
   if (oldGates.length > 0 && !matchesMap(old.spec.nodeSelector, pod.spec.nodeSelector))
     errors.push(
       invalid(
@@ -146,6 +152,7 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
         'only additions to spec.nodeSelector are allowed (no mutations or deletions)',
       ),
     );
+
   const munged = withoutAllowedChanges(pod.spec, old.spec, oldGates.length > 0);
   if (!sameJson(munged, old.spec))
     errors.push(forbidden('spec', `${mutableFields}\n${goDiff('PodSpec', old.spec, munged)}`));

@@ -37,6 +37,7 @@ export function validatePorts(
       if (names.has(port.name)) errors.push(duplicate(`${at}.name`, port.name));
       if (errors.length === before) names.add(port.name);
     }
+
     if (!port.containerPort) errors.push(required(`${at}.containerPort`));
     else checkPort(errors, port.containerPort, `${at}.containerPort`);
     if (port.hostPort) checkPort(errors, port.hostPort, `${at}.hostPort`);
@@ -54,6 +55,7 @@ export function checkHostPorts(
   containers.forEach(({ ports }, index) =>
     ports?.forEach(({ protocol, hostIP = '', hostPort }, at) => {
       if (!hostPort) return;
+
       const key = `${protocol}/${hostIP}/${hostPort}`;
       if (taken.has(key)) errors.push(duplicate(`${field}[${index}].ports[${at}].hostPort`, key));
       taken.add(key);

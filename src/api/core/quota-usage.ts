@@ -62,6 +62,7 @@ export function usageOf(group: string, resource: string, object: Object, wallMs:
 function isCharged(pod: Object, wallMs: number): boolean {
   const phase = (pod.status as { readonly phase?: string } | undefined)?.phase;
   if (isTerminalPhase(phase)) return false;
+
   const deletedMs = parseTime(pod.metadata.deletionTimestamp);
   return deletedMs === undefined || wallMs <= deletedMs;
 }
@@ -75,6 +76,7 @@ function addPod(usage: Map<string, Quantity>, spec: PodSpec): void {
     if (basic.has(name) || huge) usage.set(name, value);
     if (basic.has(name) || huge || name.includes('/')) usage.set(`requests.${name}`, value);
   }
+
   for (const [name, text] of Object.entries(podTotal(spec, 'limits')))
     if (basic.has(name)) usage.set(`limits.${name}`, quantityOf(text));
 }
@@ -84,6 +86,7 @@ function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined)
   const balanced = spec?.type === 'LoadBalancer';
   if (balanced) usage.set('services.loadbalancers', one);
   if (spec?.type !== 'NodePort' && !balanced) return;
+
   // A load balancer with node port allocation disabled is charged only for the ports that it
   // specifies.
   const count =
@@ -142,6 +145,7 @@ export function countedResource(name: string): {
       ? { group: '', resource: name.slice(6) }
       : { group: name.slice(dot + 1), resource: name.slice(6, dot) };
   }
+
   if (legacyCountNames.has(name)) return { group: '', resource: name };
   if (name.endsWith(devicesSuffix)) return { group: 'resource.k8s.io', resource: 'resourceclaims' };
   if (name.startsWith('services.')) return { group: '', resource: 'services' };
@@ -170,8 +174,10 @@ export function isInScopes(
   if (terms.length === 0) return true;
   if (group !== '') return false;
   if (resource === 'pods') return terms.every((term) => podMatches(object.spec as PodSpec, term));
+
   const attributes = (object.spec as { readonly volumeAttributesClassName?: string } | undefined)
     ?.volumeAttributesClassName;
+
   return (
     resource === 'persistentvolumeclaims' &&
     terms.every(
@@ -210,6 +216,7 @@ function nameMatches(name: string | undefined, { operator, values }: Term): bool
   const given = name !== undefined && name !== '';
   if (operator === 'Exists') return given;
   if (operator === 'DoesNotExist') return !given;
+
   const inside = given && (values ?? []).includes(name);
   return operator === 'In' ? inside : !inside;
 }
@@ -222,6 +229,7 @@ function crossesNamespaces({ affinity }: PodSpec): boolean {
       (each) => each.podAffinityTerm,
     ),
   ]);
+
   return terms.some(
     (term) => (term?.namespaces ?? []).length > 0 || term?.namespaceSelector !== undefined,
   );
@@ -239,6 +247,7 @@ export function missingConstraints(spec: PodSpec, hard: readonly string[]): read
       resource: name.replace(/^(requests|limits)\./, ''),
     }))
     .filter(({ resource, name }) => (resource === 'cpu' || resource === 'memory') && name !== '');
+
   return wanted
     .map(({ name, limits, resource }) => ({
       name,

@@ -46,6 +46,7 @@ function validateController({ spec }: ReplicationController): readonly FieldErro
         ),
       );
   }
+
   return errors;
 }
 
@@ -65,6 +66,7 @@ export const replicationControllerKind = declareKind<ReplicationController>({
     // The labels and selector default to the template's labels.
     if (labels !== undefined && Object.keys(next.metadata.labels ?? {}).length === 0)
       next = { ...next, metadata: { ...next.metadata, labels } };
+
     let spec = fill(next.spec ?? {}, { replicas: 1 });
     if (labels !== undefined && Object.keys(spec.selector ?? {}).length === 0)
       spec = { ...spec, selector: labels };
@@ -72,6 +74,7 @@ export const replicationControllerKind = declareKind<ReplicationController>({
       const template = defaultTemplate(spec.template);
       if (template !== spec.template) spec = { ...spec, template };
     }
+
     return spec === next.spec ? next : { ...next, spec };
   },
   validate: validateController,

@@ -20,22 +20,27 @@ const maxSize = 1024 * 1024;
 function defaultSecret(secret: Secret): Secret {
   const typed = fill(secret, { type: 'Opaque' });
   if (typed.stringData === undefined) return typed;
+
   const { stringData, ...rest } = typed;
   const encoded = Object.fromEntries(
     Object.entries(stringData).map(([key, text]) => [key, encodeBase64(text ?? '')]),
   );
+
   return { ...rest, data: { ...rest.data, ...encoded } };
 }
 
 function validateSecret(secret: Secret): readonly FieldError[] {
   const errors: FieldErrors = [];
   checkConfigKeys(errors, secret.data, 'data');
+
   let size = 0;
   for (const key in secret.data) size += Math.floor(((secret.data[key]?.length ?? 0) * 3) / 4);
   if (size > maxSize) errors.push(tooLong('data', maxSize));
+
   const needs = (key: string): void => {
     if (secret.data?.[key] === undefined) errors.push(required(`data[${key}]`));
   };
+
   switch (secret.type) {
     case 'kubernetes.io/service-account-token':
       if (!secret.metadata.annotations?.[serviceAccountNameAnnotation])
@@ -60,6 +65,7 @@ function validateSecret(secret: Secret): readonly FieldError[] {
       if (secret.data?.['username'] === undefined && secret.data?.['password'] === undefined) {
         errors.push(required('data[username]'), required('data[password]'));
       }
+
       break;
     case 'kubernetes.io/ssh-auth':
       if (!secret.data?.['ssh-privatekey']) errors.push(required('data[ssh-privatekey]'));
@@ -70,6 +76,7 @@ function validateSecret(secret: Secret): readonly FieldError[] {
       break;
     default:
   }
+
   return errors;
 }
 
@@ -107,6 +114,7 @@ export const secretKind = declareKind<Secret>({
       if (!sameJson(next.data, old.data))
         errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
     }
+
     return [...errors, ...validateSecret(next)];
   },
   columns: columns('Name Type Data# Age'),

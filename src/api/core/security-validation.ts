@@ -76,6 +76,7 @@ export function validateSecurityContext(
     );
   checkProfiles(errors, context, field);
   checkWindowsOptions(errors, context.windowsOptions, field);
+
   const addsAdmin = context.capabilities?.add?.includes('CAP_SYS_ADMIN') === true;
   if (context.allowPrivilegeEscalation === false && (context.privileged === true || addsAdmin))
     reportEscalation(errors, context, field, addsAdmin);

@@ -91,6 +91,7 @@ function checkAddresses(errors: FieldErrors, spec: ServiceSpec): void {
       );
   });
   if (errors.length > 0) return;
+
   const refuse = (field: string, value: unknown, detail: string): void =>
     void errors.push(invalid(`spec.${field}`, value, detail));
   // A headless Service without a selector may use any family.
@@ -156,6 +157,7 @@ function reportPortConflicts(errors: FieldErrors, { type, ports = [] }: ServiceS
         forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'"),
       );
   });
+
   const seen = new Set<string>();
   const isNew = (pair: string): boolean => !seen.has(pair) && seen.add(pair) !== undefined;
   ports.forEach(({ protocol, nodePort }, index) => {
@@ -238,6 +240,7 @@ function checkOldAnnotations(
         `must match annotations[${hints}] when both are specified`,
       ),
     );
+
   const key = 'service.beta.kubernetes.io/load-balancer-source-ranges';
   const ranges = annotations[key]?.trim();
   if (ranges === undefined || spec.loadBalancerSourceRanges !== undefined) return;
@@ -270,6 +273,7 @@ export function validateService({ metadata, spec }: Service): readonly FieldErro
       invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${type} services`),
     );
   if (type === 'ExternalName') checkExternalName(errors, spec);
+
   const names = new Set<string>();
   ports.forEach((port, index) =>
     validatePort(errors, port, `spec.ports[${index}]`, ports.length > 1, names),
@@ -320,6 +324,7 @@ export function validateService({ metadata, spec }: Service): readonly FieldErro
     'PreferSameZone',
     'PreferSameNode',
   ]);
+
   return errors;
 }
 
@@ -328,6 +333,7 @@ export function validateServiceUpdate(next: Service, old: Service): readonly Fie
   const [spec, before] = [next.spec, old.spec];
   if (!hasPlainAddress(spec)) checkAddresses(errors, spec);
   if (errors.length > 0) return errors;
+
   const isNamed = spec.type === 'ExternalName' || before.type === 'ExternalName';
   if (
     !isNamed &&

@@ -18,11 +18,13 @@ function defaultService(service: Service): Service {
     const { sessionAffinityConfig: _, ...rest } = spec;
     spec = rest;
   }
+
   if (spec.sessionAffinity === 'ClientIP') {
     const timeoutSeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds;
     if (timeoutSeconds === undefined)
       spec = { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } };
   }
+
   spec = mapField(spec, 'ports', (ports) =>
     mapSame(ports, (port) => {
       const next = fill(port, { protocol: 'TCP' });
@@ -74,9 +76,11 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
     const { [name]: _, ...rest } = spec;
     spec = rest as Service['spec'];
   };
+
   if (usesNodePorts(before) && !usesNodePorts(spec) && nodePortSet(before) === nodePortSet(spec)) {
     spec = { ...spec, ports: (spec.ports ?? []).map(({ nodePort: _, ...port }) => port) };
   }
+
   if (needsHealthPort(before) && needsHealthPort(spec))
     spec = fill(spec, { healthCheckNodePort: before.healthCheckNodePort as number });
   if (
@@ -90,6 +94,7 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
       without('allocateLoadBalancerNodePorts');
     if (before.loadBalancerClass === spec.loadBalancerClass) without('loadBalancerClass');
   }
+
   if (
     isReachable(before) &&
     !isReachable(spec) &&
@@ -119,8 +124,10 @@ function alignClusterIps(service: Service, old: Service): Service {
       externalTrafficPolicy: _f,
       ...rest
     } = service.spec;
+
     return clusterIP === undefined || clusterIP === oldIp ? { ...service, spec: rest } : service;
   }
+
   // A client that omits clusterIP keeps the allocated one.
   const ip = clusterIP ?? oldIp;
   const isAlone =
@@ -151,12 +158,14 @@ function keepFamilies(
     ipFamilyPolicy === undefined
   )
     return service;
+
   const spec = fill(service.spec, { ipFamilies, ipFamilyPolicy });
   // A change to SingleStack releases the second family.
   const isReleased =
     spec.ipFamilyPolicy === 'SingleStack' &&
     ipFamilyPolicy !== 'SingleStack' &&
     spec.ipFamilies?.join() === ipFamilies.join();
+
   return { ...service, spec: isReleased ? { ...spec, ipFamilies: ipFamilies.slice(0, 1) } : spec };
 }
 

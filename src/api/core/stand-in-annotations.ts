@@ -129,6 +129,7 @@ export function parseStandInAnnotations(
   // In sorted order, a container-specific annotation comes after the pod-wide one.
   for (const key of Object.keys(annotations ?? {}).sort()) {
     if (!key.startsWith(standInPrefix)) continue;
+
     const [name = '', only] = key.slice(standInPrefix.length).split('.');
     if (only === undefined ? container.isInit === true : only !== container.name) continue;
     if (!isName(name)) {
@@ -137,6 +138,7 @@ export function parseStandInAnnotations(
       );
       continue;
     }
+
     const text = annotations?.[key] ?? '';
     const value = standInAnnotations[name].read(text.trim());
     if (value === undefined)
@@ -145,5 +147,6 @@ export function parseStandInAnnotations(
       );
     else Object.assign(behavior, { [name]: value });
   }
+
   return { behavior, problems };
 }

@@ -25,6 +25,7 @@ export function computeStayMs(
     if (match === undefined) return 0;
     used.push(match);
   }
+
   let stay = Infinity;
   for (const { tolerationSeconds } of used)
     if (tolerationSeconds !== undefined)

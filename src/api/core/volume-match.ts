@@ -128,6 +128,7 @@ export function findVolume(
   );
   if (kept !== undefined) return isNear(kept) ? kept : undefined;
   if (waits && place === undefined) return undefined;
+
   const free = alive.filter(
     (volume) =>
       volume.spec.claimRef === undefined &&
@@ -137,6 +138,7 @@ export function findVolume(
         matchesLabelSelector(claim.spec.selector, volume.metadata.labels)) &&
       isNear(volume),
   );
+
   return free.sort(
     (one, other) =>
       compareQuantity(storageOf(one.spec.capacity), storageOf(other.spec.capacity)) ||

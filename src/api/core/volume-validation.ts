@@ -40,6 +40,7 @@ export function validateVolumes(
     if (known.has(volume.name)) errors.push(duplicate(`${at}.name`, volume.name));
     if (errors.length === before) known.set(volume.name, volume);
   });
+
   return known;
 }
 
@@ -95,11 +96,13 @@ export function checkSources(
       errors.push(invalid(`${at}.path`, source['path'] ?? '', 'must be an absolute path'));
     else if (first === 'csi') {
       checkDriver(errors, String(source['driver'] ?? ''), `${at}.driver`);
+
       const secret = source['nodePublishSecretRef'] as { readonly name?: string } | undefined;
       if (secret !== undefined && !secret.name && !('volumeHandle' in source))
         errors.push(required(`${at}.nodePublishSecretRef.name`));
     }
   }
+
   for (const name of others)
     errors.push(forbidden(`${field}.${name}`, 'may not specify more than 1 volume type'));
 }
@@ -145,6 +148,7 @@ function validateVolumeSource(errors: FieldErrors, volume: Volume, field: string
     checkMode(errors, source.defaultMode, `${field}.${name}.defaultMode`);
     checkItems(errors, source.items, `${field}.${name}.items`);
   }
+
   if (emptyDir?.sizeLimit !== undefined && quantityOf(emptyDir.sizeLimit).nanos < 0n)
     errors.push(
       forbidden(`${field}.emptyDir.sizeLimit`, 'SizeLimit field must be a valid resource quantity'),
@@ -259,6 +263,7 @@ function checkProjected(
   field: string,
 ): void {
   checkMode(errors, defaultMode, `${field}.defaultMode`);
+
   const paths = new Set<string>();
   sources?.forEach((source, index) => {
     const at = `${field}.sources[${index}]`;
@@ -268,6 +273,7 @@ function checkProjected(
         errors.push(invalid(field, sourceName, 'conflicting duplicate paths'));
       paths.add(path);
     };
+
     for (const [name, from] of [
       ['secret', secret],
       ['configMap', configMap],
@@ -277,6 +283,7 @@ function checkProjected(
       checkItems(errors, from.items, `${at}.${name}.items`);
       for (const { path } of from.items ?? []) checkTwice(path, from.name ?? '');
     }
+
     checkFiles(errors, downwardAPI?.items, `${at}.downwardAPI`);
     for (const { path } of downwardAPI?.items ?? []) checkTwice(path, path);
     if (token !== undefined) {
@@ -285,6 +292,7 @@ function checkProjected(
         reportInvalidExpiration(errors, seconds, `${at}.serviceAccountToken.expirationSeconds`);
       checkPath(errors, token.path, `${field}.path`);
     }
+
     if (Object.keys(source).length > 1)
       errors.push(forbidden(at, 'may not specify more than 1 volume type per source'));
   });

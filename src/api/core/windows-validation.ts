@@ -14,6 +14,7 @@ function isUserName(name: string): readonly string[] {
   if (name === '') return ['runAsUserName cannot be an empty string'];
   if (/[\x00-\x1f\x7f]/.test(name)) return ['runAsUserName cannot contain control characters'];
   if (more !== undefined) return ['runAsUserName cannot contain more than one backslash'];
+
   const problems = {
     'Domain length must be under 256 characters': domain !== undefined && domain.length >= 256,
     "Domain doesn't match the NetBios nor the DNS format":
@@ -25,6 +26,7 @@ function isUserName(name: string): readonly string[] {
       user,
     ),
   };
+
   return Object.entries(problems).flatMap(([text, applies]) =>
     applies ? [`runAsUserName's ${text}`] : [],
   );
@@ -36,6 +38,7 @@ export function checkWindowsOptions(
   field: string,
 ): void {
   if (options === undefined) return;
+
   const {
     gmsaCredentialSpecName: specName,
     gmsaCredentialSpec: spec,
@@ -72,6 +75,7 @@ export function checkHostProcesses(errors: FieldErrors, spec: PodSpec, field: st
           ),
         );
       }
+
       if (own === true) hasHostProcess = true;
       else hasOther = true;
     });

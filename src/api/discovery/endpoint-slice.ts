@@ -73,8 +73,10 @@ function validateSlice({ addressType, ...slice }: EndpointSlice): FieldErrors {
   const ports = slice.ports ?? [];
   if (!addressType) errors.push(required('addressType'));
   else checkOneOf(errors, addressType, 'addressType', ['FQDN', 'IPv4', 'IPv6']);
+
   const limit = (list: readonly unknown[], most: number, field: string): boolean =>
     list.length <= most || errors.push(tooMany(field, list.length, most)) < 0;
+
   if (limit(endpoints, 1000, 'endpoints')) {
     endpoints.forEach(({ addresses = [], nodeName, hostname, hints }, index) => {
       const at = `endpoints[${index}]`;
@@ -91,6 +93,7 @@ function validateSlice({ addressType, ...slice }: EndpointSlice): FieldErrors {
       checkHints(errors, hints.forNodes, `${at}.hints.forNodes`, isDns1123Subdomain);
     });
   }
+
   if (limit(ports, 20_000, 'ports')) {
     ports.forEach(({ name = '', protocol, appProtocol }, index) => {
       const at = `ports[${index}]`;
@@ -102,6 +105,7 @@ function validateSlice({ addressType, ...slice }: EndpointSlice): FieldErrors {
         checkText(errors, appProtocol, `${at}.appProtocol`, isQualifiedName);
     });
   }
+
   return errors;
 }
 
@@ -123,6 +127,7 @@ export const endpointSliceKind = declareKind<EndpointSlice>({
         fill(withoutFields(endpoint, 'deprecatedTopology'), { conditions: {} }),
       ),
     );
+
     return mapField(filled, 'ports', (ports) =>
       mapSame(ports, (port) => fill(port, { name: '', protocol: 'TCP' })),
     );
@@ -139,6 +144,7 @@ export const endpointSliceKind = declareKind<EndpointSlice>({
     const ports = (slice.ports ?? []).map((port) =>
       port.port === undefined ? '*' : String(port.port),
     );
+
     return [
       slice.metadata.name,
       slice.addressType,

@@ -47,6 +47,7 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
         "only the schema named 'exempt' may have matchingPrecedence 1",
       ),
     );
+
   const { type = '' } = spec.distinguisherMethod ?? {};
   if (spec.distinguisherMethod !== undefined && !distinguishers.includes(type))
     errors.push(notSupported('spec.distinguisherMethod.type', { Type: type }, distinguishers));
@@ -104,6 +105,7 @@ function validate({ metadata, spec = {} }: Unvalidated<FlowSchema>): readonly Fi
       });
     });
   });
+
   return errors;
 }
 
@@ -113,12 +115,15 @@ function validateSubject(errors: FieldErrors, subject: Subject, at: string): voi
     ['Group', 'group'],
     ['ServiceAccount', 'serviceAccount'],
   ] as const;
+
   if (!parts.some(([kind]) => kind === subject.kind)) {
     errors.push(
       notSupported(`${at}.kind`, subject.kind ?? '', ['Group', 'ServiceAccount', 'User']),
     );
+
     return;
   }
+
   for (const [kind, field] of parts) {
     if (kind !== subject.kind) {
       if (subject[field] !== undefined)
@@ -131,6 +136,7 @@ function validateSubject(errors: FieldErrors, subject: Subject, at: string): voi
       );
     else if (!subject[field].name) errors.push(required(`${at}.${field}.name`));
   }
+
   if (subject.kind === 'ServiceAccount' && subject.serviceAccount !== undefined) {
     const { name, namespace } = subject.serviceAccount;
     if (name && name !== '*')
@@ -230,6 +236,7 @@ export const flowSchemaKind = declareKind<FlowSchema>({
   row: (schema, nowMs) => {
     const dangling =
       schema.status?.conditions?.find((condition) => condition.type === 'Dangling')?.status ?? '?';
+
     return [
       schema.metadata.name,
       schema.spec?.priorityLevelConfiguration?.name ?? '',

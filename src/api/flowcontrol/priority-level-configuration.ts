@@ -32,6 +32,7 @@ function validate({ metadata, spec }: PriorityLevelConfiguration): readonly Fiel
     errors.push(
       invalid('spec.type', type, "type must be 'Exempt' if and only if name is 'exempt'"),
     );
+
   const { limited, exempt } = spec ?? {};
   if (type === 'Exempt' && limited !== undefined)
     errors.push(forbidden('spec.limited', 'must be nil if the type is not Limited'));
@@ -42,6 +43,7 @@ function validate({ metadata, spec }: PriorityLevelConfiguration): readonly Fiel
       errors.push(required('spec.limited', 'must not be empty when type is Limited'));
     else validateLimited(errors, limited);
   }
+
   for (const [at, part] of [
     ['spec.limited', limited],
     ['spec.exempt', exempt],
@@ -51,12 +53,14 @@ function validate({ metadata, spec }: PriorityLevelConfiguration): readonly Fiel
       errors.push(
         invalid(`${at}.nominalConcurrencyShares`, shares, 'must be a non-negative integer'),
       );
+
     const percent = part?.lendablePercent;
     if (percent !== undefined && (percent < 0 || percent > 100))
       errors.push(
         invalid(`${at}.lendablePercent`, percent, 'must be between 0 and 100, inclusive'),
       );
   }
+
   return errors;
 }
 
@@ -147,6 +151,7 @@ export const priorityLevelConfigurationKind = declareKind<PriorityLevelConfigura
             ),
         ),
       );
+
       return limited.type === 'Exempt'
         ? mapField(fill(limited, { exempt: {} }), 'exempt', (exempt) =>
             fill(exempt, { nominalConcurrencyShares: 0, lendablePercent: 0 }),

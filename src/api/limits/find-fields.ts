@@ -26,6 +26,7 @@ export function findUnsimulatedFields(object: Typed): readonly UnsimulatedField[
       found.push({ path, message: notSimulated(gap.what, gap.instead) });
     return true;
   });
+
   return found;
 }
 
@@ -40,27 +41,33 @@ function keepListedFields<T extends Typed>(
 ): T {
   const visit = (shape: Shape, value: unknown, path: string): unknown => {
     if (typeof value !== 'object' || value === null) return value;
+
     let result = value as Readonly<Record<string, unknown>>;
     if (shape.kind === 'list' && Array.isArray(value)) {
       const items = value.map((item, index) => visit(shape.items, item, `${path}[${index}]`));
       return items.every((item, index) => item === value[index]) ? value : items;
     }
+
     const visitMember = (name: string, inner: Shape, at: string): void => {
       const next = visit(inner, result[name], at);
       if (next !== result[name]) result = { ...result, [name]: next };
     };
+
     if (shape.kind === 'map')
       for (const name of Object.keys(result)) visitMember(name, shape.values, `${path}[${name}]`);
     if (shape.kind !== 'struct') return result;
     for (const { name, shape: inner } of fieldsTowardsListed(shape.definition)) {
       if (result[name] === undefined || result[name] === null) continue;
+
       const at = path === '' ? name : `${path}.${name}`;
       if (!isListed(shape.definition, name)) visitMember(name, inner, at);
       else if (!keeps(shape.definition, name, result[name], at))
         result = Object.fromEntries(Object.entries(result).filter(([key]) => key !== name));
     }
+
     return result;
   };
+
   const root = findKindDefinition(object.apiVersion, object.kind);
   return root === undefined
     ? object
@@ -89,6 +96,7 @@ const fieldsTowardsListed = memoize((definition: string): readonly Field[] =>
 
 function leadsToListed(definition: string, { name, shape }: Field, seen: Set<string>): boolean {
   if (isListed(definition, name)) return true;
+
   const inner = structOf(shape);
   if (name === 'status' || inner === undefined || seen.has(inner)) return false;
   seen.add(inner);

@@ -26,6 +26,7 @@ export function encodeUtf8(text: string): number[] {
         0x80 | (code & 63),
       );
   }
+
   return bytes;
 }
 
@@ -36,6 +37,7 @@ export function encodeUtf8(text: string): number[] {
 export function decodeUtf8(bytes: readonly number[], lossless = false): string {
   if (bytes.length <= maxArguments && bytes.every((byte) => byte < 0x80))
     return String.fromCharCode(...bytes);
+
   let text = '';
   for (let i = 0; i < bytes.length;) {
     const first = bytes[i] ?? 0;
@@ -47,6 +49,7 @@ export function decodeUtf8(bytes: readonly number[], lossless = false): string {
       good = (next & 0xc0) === 0x80;
       code = (code << 6) | (next & 63);
     }
+
     good =
       good &&
       !(length === 3 && (code < 0x800 || (code >= 0xd800 && code <= 0xdfff))) &&
@@ -56,6 +59,7 @@ export function decodeUtf8(bytes: readonly number[], lossless = false): string {
     else text += '\uFFFD';
     i += good ? length : 1;
   }
+
   return text;
 }
 
@@ -67,6 +71,7 @@ export function bytesOf(text: string): number[] {
     if (letter.length === 1 && code >= 0xdc80 && code <= 0xdcff) bytes.push(code - 0xdc00);
     else bytes.push(...encodeUtf8(letter));
   }
+
   return bytes;
 }
 
@@ -84,6 +89,7 @@ export function encodeBase64Bytes(bytes: readonly number[]): string {
       ((bytes[i] as number) << 16) | ((bytes[i + 1] as number) << 8) | (bytes[i + 2] as number);
     text += (pairs[bits >> 12] as string) + (pairs[bits & 4095] as string);
   }
+
   for (let i = whole; i < bytes.length; i += 3) {
     const a = bytes[i] ?? 0;
     const b = bytes[i + 1];
@@ -92,6 +98,7 @@ export function encodeBase64Bytes(bytes: readonly number[]): string {
     text += b === undefined ? '=' : alphabet.charAt(((b & 15) << 2) | ((c ?? 0) >> 6));
     text += c === undefined ? '=' : alphabet.charAt(c & 63);
   }
+
   return text;
 }
 
@@ -101,12 +108,14 @@ export function decodeBase64Bytes(text: string): number[] | undefined {
   const padding = Number(clean.endsWith('=')) + Number(clean.endsWith('=='));
   const letters = clean.slice(0, clean.length - padding);
   if (clean.length % 4 !== 0 || /[^A-Za-z0-9+/]/.test(letters)) return undefined;
+
   const bytes: number[] = [];
   for (let at = 0, bits = 0; at < letters.length; at++) {
     bits = (bits << 6) | (bitsOfLetter[letters.charCodeAt(at)] as number);
     // In each group of four, every character after the first completes a byte.
     if (at % 4 !== 0) bytes.push((bits >> (6 - 2 * (at % 4))) & 255);
   }
+
   return bytes;
 }
 

@@ -23,9 +23,11 @@ function sequenceAt(bytes: Uint8Array, at: number): number {
   for (let i = 1; i < length; i++) {
     const next = bytes[at + i];
     if (next === undefined) return -1;
+
     const [least, most] = (i === 1 ? secondByteRanges[first] : undefined) ?? [0x80, 0xbf];
     if (next < least || next > most) return 0;
   }
+
   return length;
 }
 
@@ -42,6 +44,7 @@ export class ByteTextDecoder {
       bytes.set(piece, this.held.length);
       this.held = new Uint8Array();
     }
+
     const parts: string[] = [];
     let units: number[] = [];
     for (let at = 0; at < bytes.length;) {
@@ -50,11 +53,13 @@ export class ByteTextDecoder {
         this.held = bytes.slice(at);
         break;
       }
+
       at += push(units, bytes, at, length);
       if (units.length < 4096) continue;
       parts.push(String.fromCharCode(...units));
       units = [];
     }
+
     return parts.join('') + String.fromCharCode(...units);
   }
 }
@@ -65,6 +70,7 @@ function push(units: number[], bytes: Uint8Array, at: number, length: number): n
     units.push(0xdc00 | byte(0));
     return 1;
   }
+
   if (length === 1) units.push(byte(0));
   else if (length === 2) units.push(((byte(0) & 0x1f) << 6) | (byte(1) & 0x3f));
   else if (length === 3)
@@ -78,6 +84,7 @@ function push(units: number[], bytes: Uint8Array, at: number, length: number): n
       0x10000;
     units.push(0xd800 | (code >> 10), 0xdc00 | (code & 0x3ff));
   }
+
   return length;
 }
 
@@ -94,6 +101,7 @@ function measure(text: string, at: number): { readonly bytes: number; readonly u
     const next = text.charCodeAt(at + 1);
     if (next >= 0xdc00 && next < 0xe000) return { bytes: 4, units: 2 };
   }
+
   return { bytes: unit >= 0xdc80 && unit <= 0xdcff ? 1 : 3, units: 1 };
 }
 
@@ -104,6 +112,7 @@ export function byteLengthOf(text: string): number {
     length += bytes;
     at += units;
   }
+
   return length;
 }
 
@@ -115,10 +124,12 @@ export function indexAfterBytes(text: string, from: number, count: number): numb
   let at = from;
   while (left > 0) {
     if (at >= text.length) return undefined;
+
     const { bytes, units } = measure(text, at);
     left -= bytes;
     at += units;
   }
+
   return at;
 }
 
@@ -132,6 +143,7 @@ export function bytesOfText(text: string): Uint8Array {
       size.units === 2
         ? 0x10000 + ((unit & 0x3ff) << 10) + (text.charCodeAt(at + 1) & 0x3ff)
         : unit;
+
     if (size.bytes === 1) bytes[to] = unit & 0xff;
     else {
       if (size.bytes === 2) bytes[to] = 0xc0 | (code >> 6);
@@ -140,8 +152,10 @@ export function bytesOfText(text: string): Uint8Array {
       for (let i = 1; i < size.bytes; i++)
         bytes[to + i] = 0x80 | ((code >> (6 * (size.bytes - 1 - i))) & 0x3f);
     }
+
     to += size.bytes;
     at += size.units;
   }
+
   return bytes;
 }

@@ -17,6 +17,7 @@ export function compileSelector(
   extra: readonly LabelSelectorRequirement[] = [],
 ): Matcher {
   if (selector === undefined) return nothing;
+
   const requirements: LabelSelectorRequirement[] = Object.entries(selector.matchLabels ?? {}).map(
     ([key, value]) => ({
       key,
@@ -30,6 +31,7 @@ export function compileSelector(
 
 export function compileRequirements(requirements: readonly LabelSelectorRequirement[]): Matcher {
   if (requirements.length === 0) return everything;
+
   const matchers = requirements.map(compileRequirement);
   if (matchers.length === 1) return matchers[0] ?? everything;
   return (labels) => {
@@ -47,6 +49,7 @@ function compileRequirement(requirement: LabelSelectorRequirement): Matcher {
         const only = values[0];
         return (labels) => labels[key] === only;
       }
+
       return (labels) => {
         const value = labels[key];
         return value !== undefined && values.includes(value);

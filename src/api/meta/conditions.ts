@@ -35,6 +35,7 @@ export function setCondition<C extends Condition>(
       ...(conditions ?? []),
       { ...wanted, lastTransitionTime: wanted.lastTransitionTime ?? now },
     ];
+
   const lastTransitionTime =
     old.status === wanted.status
       ? (old.lastTransitionTime ?? now)

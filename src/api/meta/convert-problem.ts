@@ -17,6 +17,7 @@ function problemOf(value: unknown, shape: Shape, type = 'string'): string | unde
     case 'struct': {
       if (typeof value !== 'object' || Array.isArray(value))
         return `cannot restore struct from: ${goKind(value)}`;
+
       const { fields } = definitionOf(shape.definition);
       return first(Object.entries(value), ([name, each]) => {
         const field = fields.get(name);
@@ -68,6 +69,7 @@ function first<T>(
     const found = problem(item);
     if (found !== undefined) return found;
   }
+
   return undefined;
 }
 

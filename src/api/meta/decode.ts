@@ -71,6 +71,7 @@ function goTypeName(shape: Shape): string {
     const parts = shape.definition.split('.');
     return `${parts[1] ?? 'v1'}.${parts[2] ?? ''}`;
   }
+
   if (shape.kind === 'list') return `[]${goTypeName(shape.items)}`;
   if (shape.kind === 'map')
     return shape.values.kind === 'quantity'
@@ -98,6 +99,7 @@ function pathOf(place: Place): string {
   const steps = stepsTo(place).map(({ step }) =>
     typeof step === 'number' ? `[${step}]` : `.${step}`,
   );
+
   return steps.join('').slice(1);
 }
 
@@ -135,6 +137,7 @@ function wrongType(
         ? `json: cannot unmarshal ${number} into Go value of type ${type}`
         : `json: cannot unmarshal ${number} into Go struct field ${fieldAt(place).goName} of type ${type}`;
   }
+
   return dropped;
 }
 
@@ -144,6 +147,7 @@ function wrongType(
  * only once.
  */
 const alreadyDecoded = new IdentityCache<string>();
+
 /**
  * Copies the fields before `end`. This avoids `delete`, which turns an object into a slow, larger
  * dictionary in V8.
@@ -157,8 +161,10 @@ function partBefore(
     if (key === end) break;
     part[key] = object[key];
   }
+
   return part;
 }
+
 /**
  * Fields that Go writes even when they are unset. It never omits a struct, and a time is a struct.
  */
@@ -192,8 +198,10 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
     );
     alwaysWrittenCache.set(of, found);
   }
+
   return found;
 }
+
 /** The value of an unset field. */
 const zeroOf = ({ shape, pointer }: Field): unknown => {
   if (pointer) return null;
@@ -201,6 +209,7 @@ const zeroOf = ({ shape, pointer }: Field): unknown => {
     return readStruct({}, shape.definition, undefined, { strict: [], error: undefined, fields: 0 });
   return zeros[shape.kind] ?? null;
 };
+
 /**
  * A struct with fewer fields than this, including nested ones, is faster to decode again than to
  * cache.
@@ -216,6 +225,7 @@ function readStruct(
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return wrongType(value, { kind: 'struct', definition: definitionName }, place, pass);
   if (alreadyDecoded.get(value) === definitionName) return value;
+
   const problems = pass.strict.length;
   const definition = definitionOf(definitionName);
   const source = value as Readonly<Record<string, unknown>>;
@@ -224,6 +234,7 @@ function readStruct(
   const fieldsBefore = pass.fields;
   for (const key in source) {
     pass.fields++;
+
     const field = definition.fields.get(key);
     if (field === undefined) {
       pass.strict.push(
@@ -232,6 +243,7 @@ function readStruct(
       fewer ??= partBefore(key, changed ?? source);
       continue;
     }
+
     const old = source[key];
     const read = readField(old, field, definitionName, place, pass);
     if (read === dropped) fewer ??= partBefore(key, changed ?? source);
@@ -241,6 +253,7 @@ function readStruct(
       changed[key] = read;
     }
   }
+
   for (const field of alwaysWrittenFields(definition, definitionName))
     if (
       (source[field.name] ?? undefined) === undefined &&
@@ -271,10 +284,12 @@ function readField(
       zeroOf(field) === null
       ? null
       : dropped;
+
   const shape = field.shape;
   // Fast path for the common case: a string that needs no change.
   if (shape.kind === 'string' && typeof value === 'string')
     return value === '' && !field.required && !field.pointer ? dropped : value;
+
   const place: Place = { parent, step: field.name, definition };
   const read = readValue(value, shape, place, pass);
   if (field.required || field.pointer || read === dropped) return read;
@@ -361,8 +376,10 @@ function readInteger(value: unknown, shape: Shape, place: Place | undefined, pas
     if (pass.error === undefined && place !== undefined) {
       pass.error = `json: cannot unmarshal ${jsonKindOf(value)} into Go struct field ${fieldAt(place).goName} of type ${goTypeName(shape)}`;
     }
+
     return dropped;
   }
+
   const limit = shape.kind === 'int32' ? 2_147_483_647 : 2 ** 63;
   return Number.isInteger(value) && value <= limit && value >= -limit - 1
     ? value
@@ -377,6 +394,7 @@ function readList(
   pass: Pass,
 ): unknown {
   if (!Array.isArray(value)) return wrongType(value, shape, place, pass);
+
   let changed: unknown[] | undefined;
   for (let index = 0; index < value.length; index++) {
     const old: unknown = value[index];
@@ -388,6 +406,7 @@ function readList(
     changed ??= [...(value as unknown[])];
     changed[index] = read === dropped ? null : read;
   }
+
   return changed ?? value;
 }
 
@@ -405,12 +424,14 @@ function readMap(
 ): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return wrongType(value, shape, place, pass);
+
   const source = value as Readonly<Record<string, unknown>>;
   let changed: Record<string, unknown> | undefined;
   let isSparse = false;
   for (const key in source) {
     const old = source[key];
     if (shape.values.kind === 'string' && typeof old === 'string') continue;
+
     const read =
       old === null
         ? emptyItem(shape.values)
@@ -424,6 +445,7 @@ function readMap(
       isSparse = true;
     } else changed[key] = read;
   }
+
   if (changed === undefined) return source;
   return isSparse ? { ...changed } : changed;
 }
@@ -432,6 +454,7 @@ function readQuantity(value: unknown): unknown {
   if (typeof value !== 'string' && typeof value !== 'number')
     throw new DecodeProblem(quantityFormatProblem);
   if (value === '') throw new DecodeProblem(quantityFormatProblem);
+
   const problem = quantityProblem(value);
   if (problem !== undefined) throw new DecodeProblem(problem);
   return canonicalQuantity(value);
@@ -442,6 +465,7 @@ function readTime(value: unknown, kind: 'time' | 'micro-time'): unknown {
     throw new DecodeProblem(
       `json: cannot unmarshal ${jsonKindOf(value)} into Go value of type string`,
     );
+
   const ms = parseTime(value);
   if (ms === undefined) throw new DecodeProblem(timeProblem(value, kind));
   if (kind === 'time') return value.length === 20 && value.endsWith('Z') ? value : formatTime(ms);
@@ -471,6 +495,7 @@ function timeProblem(text: string, kind: 'time' | 'micro-time'): string {
       return `parsing time ${JSON.stringify(text)} as "${layout}": cannot parse ${JSON.stringify(rest)} as "${name}"`;
     rest = rest.slice(match[0].length);
   }
+
   return `parsing time ${JSON.stringify(text)}: day out of range`;
 }
 

@@ -24,6 +24,7 @@ export function omitEmpty<const T extends object>(
     const value = fields[key];
     if (value && (typeof value !== 'object' || nonEmpty(value))) kept[key] = value;
   }
+
   return kept as never;
 }
 

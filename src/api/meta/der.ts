@@ -32,10 +32,12 @@ export function readDer(bytes: readonly number[]): readonly DerValue[] | undefin
       for (let i = 0; i < octets; i++) length = length * 256 + (bytes[at + i] ?? 0);
       at += octets;
     }
+
     if (at + length > bytes.length) return undefined;
     values.push({ tag, bytes: bytes.slice(at, at + length) });
     at += length;
   }
+
   return values;
 }
 
@@ -58,5 +60,6 @@ export function derOid({ bytes }: DerValue): string {
     else numbers.push(value);
     value = 0;
   });
+
   return numbers.join('.');
 }

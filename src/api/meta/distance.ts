@@ -14,8 +14,10 @@ export function distance(a: string, b: string): number {
         ),
       );
     }
+
     row = next;
   }
+
   return row[b.length] as number;
 }
 
@@ -29,6 +31,7 @@ function typoLimit(word: string, candidate: string): number {
     .split('-')
     .filter((part) => !shared.includes(part))
     .join('-');
+
   return word.length < 3 ? 1 : Math.max(2, Math.floor(length / 4));
 }
 
@@ -37,6 +40,7 @@ export function findMeant(word: string, candidates: Iterable<string>): string | 
   const near = [...candidates].map(
     (each) => [each, distance(word.toLowerCase(), each.toLowerCase())] as const,
   );
+
   return near
     .filter(([each, apart]) => each !== word && apart <= typoLimit(word, each))
     .sort(([, a], [, b]) => a - b)[0]?.[0];

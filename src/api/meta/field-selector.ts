@@ -20,13 +20,16 @@ export function parseFieldSelector(text: string): ParsedFieldSelector {
   const terms: FieldTerm[] = [];
   for (const part of splitTerms(text)) {
     if (part === '') continue;
+
     const operator = splitTerm(part);
     if (operator === undefined)
       return { problem: `invalid selector: '${text}'; can't understand '${part}'` };
+
     const value = unescapeValue(operator.value);
     if (value.problem !== undefined) return { problem: value.problem };
     terms.push({ field: operator.field, value: value.text, equal: operator.equal });
   }
+
   return { selector: terms };
 }
 
@@ -40,6 +43,7 @@ function splitTerms(text: string): string[] {
       start = i + 1;
     }
   }
+
   terms.push(text.slice(start));
   return terms;
 }
@@ -51,6 +55,7 @@ function splitTerm(part: string): { field: string; value: string; equal: boolean
     if (rest === '==') return { field: part.slice(0, i), value: part.slice(i + 2), equal: true };
     if (part[i] === '=') return { field: part.slice(0, i), value: part.slice(i + 1), equal: true };
   }
+
   return undefined;
 }
 
@@ -68,6 +73,7 @@ function unescapeValue(value: string): { text: string; problem?: undefined } | {
               : `invalid field selector: invalid escape sequence: \\${next}`,
         };
       }
+
       text += next;
       i++;
     } else if (letter === '=' || letter === ',') {
@@ -76,6 +82,7 @@ function unescapeValue(value: string): { text: string; problem?: undefined } | {
       };
     } else text += letter;
   }
+
   return { text };
 }
 

@@ -14,6 +14,7 @@ export function quote(text: string): string {
     else if (code < 0x20 || code === 0x7f) out += `\\x${code.toString(16).padStart(2, '0')}`;
     else out += c;
   }
+
   return out + '"';
 }
 
@@ -36,6 +37,7 @@ export function withQuery(
     for (const each of typeof value === 'string' ? [value] : value)
       parts.push(`${queryEscape(name)}=${queryEscape(each)}`);
   }
+
   if (parts.length === 0) return path;
   return `${path}${path.includes('?') ? '&' : '?'}${parts.join('&')}`;
 }
@@ -49,8 +51,10 @@ export function goJson(value: unknown, escapeHtml = true): string {
     const keys = Object.keys(map)
       .filter((key) => map[key] !== undefined)
       .sort(compareBytes);
+
     return `{${keys.map((key) => `${goString(key, escapeHtml)}:${goJson(map[key], escapeHtml)}`).join(',')}}`;
   }
+
   if (typeof value === 'string') return goString(value, escapeHtml);
   return JSON.stringify(value) ?? 'null';
 }
@@ -75,19 +79,23 @@ export function goJsonIndent(value: unknown, sorted = true, indent = '    ', pad
     if (value.length === 0) return '[]';
     return `[\n${value.map((item) => `${pad}${indent}${goJsonIndent(item, sorted, indent, pad + indent)}`).join(',\n')}\n${pad}]`;
   }
+
   if (value !== null && typeof value === 'object') {
     const map = value as Readonly<Record<string, unknown>>;
     let keys = Object.keys(map).filter((key) => map[key] !== undefined);
     if (sorted) keys = keys.sort(compareBytes);
     if (keys.length === 0) return '{}';
+
     const members = keys
       .map(
         (key) =>
           `${pad}${indent}${goString(key, true)}: ${goJsonIndent(map[key], sorted, indent, pad + indent)}`,
       )
       .join(',\n');
+
     return `{\n${members}\n${pad}}`;
   }
+
   return goJson(value);
 }
 
@@ -107,6 +115,7 @@ export function goSyntax(value: unknown): string {
       .map((key) => `${quote(key)}:${goSyntax(map[key])}`)
       .join(', ')}}`;
   }
+
   if (typeof value === 'string') return quote(value);
   if (typeof value === 'number') return Number.isInteger(value) ? String(value) : goNumber(value);
   return String(value);

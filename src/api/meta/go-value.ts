@@ -11,6 +11,7 @@ export function goValue(value: unknown): string {
       .map((key) => `${key}:${goValue(map[key])}`)
       .join(' ')}]`;
   }
+
   if (typeof value === 'number') return goNumber(value);
   return String(value);
 }

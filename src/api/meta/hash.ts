@@ -11,6 +11,7 @@ export function fnv32a(text: string, seed = 0x811c9dc5): number {
     if (code >= 0x80) return fnv32aBytes(encodeUtf8(text.slice(i)), hash);
     hash = Math.imul(hash ^ code, 0x01000193);
   }
+
   return hash >>> 0;
 }
 
@@ -39,10 +40,12 @@ export function canonicalText(value: unknown): string {
   if (value === null || typeof value !== 'object')
     return value === undefined ? 'null' : JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join(',')}]`;
+
   const record = value as Readonly<Record<string, unknown>>;
   const keys = Object.keys(record)
     .filter((key) => record[key] !== undefined)
     .sort();
+
   return `{${keys.map((key) => `${JSON.stringify(key)}:${canonicalText(record[key])}`).join(',')}}`;
 }
 
@@ -58,5 +61,6 @@ export function computePodTemplateHash(template: unknown, collisionCount?: numbe
     for (let i = 0; i < 8; i++) bytes.push(i < 4 ? (collisionCount >>> (8 * i)) & 255 : 0);
     hash = fnv32aBytes(bytes, hash);
   }
+
   return safeEncodeString(String(hash));
 }

@@ -7,6 +7,7 @@ export function hasDuplicateFields(text: string): boolean {
   walk(text, () => {
     found = true;
   });
+
   return found;
 }
 
@@ -36,6 +37,7 @@ export function orderOfFields(text: string): FieldOrder {
       if (!firsts.has(path)) firsts.set(path, at);
     },
   );
+
   const messageFor = (path: string): string => `duplicate field "${path}"`;
   return {
     duplicates: [...seconds.keys()],
@@ -52,6 +54,7 @@ export function orderOfFields(text: string): FieldOrder {
           .filter(([path]) => isKnown(path))
           .map(([path, at]) => ({ text: messageFor(path), at })),
       ];
+
       return places.sort((a, b) => a.at - b.at).map((each) => each.text);
     },
   };
@@ -78,6 +81,7 @@ function walk(
       .map((each) => (each.names === undefined ? `[${each.index}]` : `.${each.name}`))
       .join('')
       .replace(/^\./, '');
+
   for (let at = 0; at < text.length; at++) {
     const letter = text.charCodeAt(at);
     if (letter === 0x22) {
@@ -87,6 +91,7 @@ function walk(
       const top = open.at(-1);
       if (top?.naming !== true || top.names === undefined) continue;
       top.naming = false;
+
       const raw = text.slice(from + 1, at);
       top.name = raw.includes('\\') ? (JSON.parse(`"${raw}"`) as string) : raw;
       if (top.names.has(top.name)) onDuplicate(path, from);

@@ -15,6 +15,7 @@ export function jsonProblem(text: string): string {
     if (problem instanceof Found) return problem.message;
     throw problem;
   }
+
   return '';
 }
 

@@ -36,6 +36,7 @@ function matchesRequirement(requirement: Requirement, labels: Labels): boolean {
     case 'gt':
     case 'lt': {
       if (value === undefined || !/^[+-]?\d+$/.test(value)) return false;
+
       const wanted = Number(requirement.values[0]);
       return requirement.operator === 'gt' ? Number(value) > wanted : Number(value) < wanted;
     }
@@ -56,6 +57,7 @@ export function matchesLabelSelector(
   labels: Labels | undefined,
 ): boolean {
   if (selector === undefined) return false;
+
   const has = labels ?? noLabels;
   const wanted = selector.matchLabels;
   if (wanted !== undefined) for (const key in wanted) if (has[key] !== wanted[key]) return false;
@@ -69,12 +71,14 @@ export function matchesLabelSelector(
     if (operator === 'In' && (value === undefined || !(values ?? []).includes(value))) return false;
     if (operator === 'NotIn' && value !== undefined && (values ?? []).includes(value)) return false;
   }
+
   return true;
 }
 
 /** Whether `labels` has every label of the map. An empty or absent map matches everything. */
 export function matchesMap(wanted: Labels | undefined, labels: Labels | undefined): boolean {
   if (wanted === undefined) return true;
+
   const has = labels ?? noLabels;
   for (const key in wanted) if (has[key] !== wanted[key]) return false;
   return true;
@@ -85,6 +89,7 @@ const operators = { In: 'in', NotIn: 'notin', Exists: 'exists', DoesNotExist: '!
 /** metav1.LabelSelectorAsSelector. */
 export function toSelector(selector: LabelSelector | undefined): Selector {
   if (selector === undefined) return nothing;
+
   const requirements: Requirement[] = Object.entries(selector.matchLabels ?? {}).map(
     ([key, value]) => ({
       key,
@@ -92,6 +97,7 @@ export function toSelector(selector: LabelSelector | undefined): Selector {
       values: [value],
     }),
   );
+
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     requirements.push({
       key,
@@ -99,6 +105,7 @@ export function toSelector(selector: LabelSelector | undefined): Selector {
       values: [...(values ?? [])].sort(),
     });
   }
+
   return requirements.sort((a, b) => ascending(a.key, b.key));
 }
 
@@ -203,6 +210,7 @@ function tokenize(text: string): Token[] {
       at = end;
     }
   }
+
   tokens.push({ kind: 'end', literal: '' });
   return tokens;
 }
@@ -233,10 +241,12 @@ class SelectorParser {
           throw new SelectorProblem(`unable to parse requirement: ${error.message}`);
         throw error;
       }
+
       const after = this.consume();
       if (after.kind === 'end') return requirements;
       if (after.kind !== ',')
         throw new SelectorProblem(`found '${after.literal}', expected: ',' or 'end of string'`);
+
       const following = this.lookahead();
       if (following.kind !== 'identifier' && following.kind !== '!') {
         throw new SelectorProblem(`found '${following.literal}', expected: identifier after ','`);
@@ -264,6 +274,7 @@ class SelectorParser {
     if (absent) token = this.consume();
     if (token.kind !== 'identifier')
       throw new SelectorProblem(`found '${token.literal}', expected: identifier`);
+
     const key = token.literal;
     const keyProblems = isQualifiedName(key);
     if (keyProblems.length > 0)
@@ -271,8 +282,10 @@ class SelectorParser {
         `<nil>: Invalid value: ${JSON.stringify(key)}: ${keyProblems.join('; ')}`,
       );
     if (absent) return { key, operator: '!', values: [] };
+
     const next = this.lookahead();
     if (next.kind === 'end' || next.kind === ',') return { key, operator: 'exists', values: [] };
+
     const operator = this.operator();
     const values = operator === 'in' || operator === 'notin' ? this.values() : [this.exactValue()];
     if (operator === 'gt' || operator === 'lt') {
@@ -281,8 +294,10 @@ class SelectorParser {
           `values[0]: Invalid value: ${JSON.stringify(values[0])}: for 'Gt', 'Lt' operators, the value must be an integer`,
         );
       }
+
       return { key, operator, values };
     }
+
     const sorted = [...new Set(values)].sort();
     sorted.forEach((value, index) => {
       const problems = isValidLabelValue(value);
@@ -291,6 +306,7 @@ class SelectorParser {
           `values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${problems.join('; ')}`,
         );
     });
+
     return { key, operator, values: sorted };
   }
 
@@ -317,29 +333,35 @@ class SelectorParser {
   private values(): readonly string[] {
     const open = this.consume();
     if (open.kind !== '(') throw new SelectorProblem(`found '${open.literal}' expected: '('`);
+
     const first = this.lookahead();
     if (first.kind === ')') {
       this.consume();
       return [''];
     }
+
     if (first.kind !== 'identifier' && first.kind !== ',')
       throw new SelectorProblem(`found '${first.literal}', expected: ',', ')' or identifier`);
+
     const values = new Set<string>();
     for (;;) {
       const token = this.consume();
       if (token.kind === 'identifier') {
         values.add(token.literal);
+
         const next = this.lookahead();
         if (next.kind === ')') break;
         if (next.kind !== ',')
           throw new SelectorProblem(`found '${next.literal}', expected: ',' or ')'`);
       } else if (token.kind === ',') {
         if (values.size === 0) values.add('');
+
         const next = this.lookahead();
         if (next.kind === ')') {
           values.add('');
           break;
         }
+
         if (next.kind === ',') {
           this.consume();
           values.add('');
@@ -348,6 +370,7 @@ class SelectorParser {
         throw new SelectorProblem(`found '${token.literal}', expected: ',', or identifier`);
       }
     }
+
     this.consume();
     return [...values];
   }
@@ -355,6 +378,7 @@ class SelectorParser {
   private exactValue(): string {
     const next = this.lookahead();
     if (next.kind === 'end' || next.kind === ',') return '';
+
     const token = this.consume();
     if (token.kind !== 'identifier')
       throw new SelectorProblem(`found '${token.literal}', expected: identifier`);

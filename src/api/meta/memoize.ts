@@ -13,6 +13,7 @@ export function memoize<Key extends string | number, Result>(
   return (key) => {
     const known = results.get(key);
     if (known !== undefined) return known;
+
     const result = compute(key);
     if (results.size >= limit) results.clear();
     results.set(key, result);

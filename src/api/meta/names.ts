@@ -57,6 +57,7 @@ export function isDns1123Label(value: string): readonly string[] {
         : regexError(dns1123LabelMessage, label, 'my-name', '123-abc'),
     );
   }
+
   return problems;
 }
 
@@ -98,6 +99,7 @@ export function isDns1035Label(value: string): readonly string[] {
       ),
     );
   }
+
   return problems;
 }
 
@@ -126,11 +128,13 @@ export function isQualifiedName(value: string): readonly string[] {
       `a valid label key ${qualifiedNameRule} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ];
   }
+
   if (name.length === 0) problems.push('name part must be non-empty');
   else if (name.length > 63) problems.push(`name part ${maxLengthError(63, 'bytes')}`);
   if (!qualifiedRegexp.test(name)) {
     problems.push(`name part ${qualifiedNameRule}`);
   }
+
   return problems;
 }
 
@@ -148,6 +152,7 @@ export function isValidLabelValue(value: string): readonly string[] {
       ),
     );
   }
+
   return problems;
 }
 
@@ -164,6 +169,7 @@ export function isEnvVarName(value: string): readonly string[] {
       ),
     );
   }
+
   return [...problems, ...dotsProblems(value)];
 }
 
@@ -175,6 +181,7 @@ export function isRelaxedEnvVarName(value: string): readonly string[] {
       "a valid environment variable name must consist only of printable ASCII characters other than '='",
     ];
   }
+
   return [];
 }
 
@@ -199,12 +206,14 @@ export function isConfigMapKey(value: string): readonly string[] {
       ),
     );
   }
+
   return [...problems, ...dotsProblems(value)];
 }
 
 /** Like path.IsValidPathSegmentName, used for the names of RBAC objects. */
 export function isPathSegment(value: string): readonly string[] {
   if (value === '.' || value === '..') return [`may not be '${value}'`];
+
   const problems: string[] = [];
   for (const bad of ['/', '%']) if (value.includes(bad)) problems.push(`may not contain '${bad}'`);
   return problems;

@@ -8,12 +8,14 @@ it('describes only definitions and fields that exist, in whole sentences', () =>
   for (const [definition, fields] of ownDescriptionNames()) {
     const found = findDefinition(definition);
     expect.soft(found, definition).toBeDefined();
+
     const names = new Set(found?.fields.keys());
     for (const [field, text] of fields) {
       if (field !== '') expect.soft(names.has(field), `${definition}.${field}`).toBe(true);
       expect(text).toMatch(/^\S.*\.$/);
     }
   }
+
   expect(definitionNames().length).toBeGreaterThan(400);
 });
 

@@ -583,6 +583,7 @@ export function parseDescriptions(text: string): ParsedDescriptions {
       found.set(line.slice(1, blank), (current = new Map([['', line.slice(blank + 1)]])));
     else current.set(line.slice(0, blank), line.slice(blank + 1));
   }
+
   return found;
 }
 

@@ -30,6 +30,7 @@ function depthOf(text: string): number {
     else if (letter === 0x7b || letter === 0x5b) deepest = Math.max(deepest, ++depth);
     else if (letter === 0x7d || letter === 0x5d) depth--;
   }
+
   return deepest;
 }
 

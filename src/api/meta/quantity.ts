@@ -46,6 +46,7 @@ export const zeroQuantity: Quantity = { nanos: 0n, format: 'DecimalSI' };
 export function parseQuantity(text: string): Quantity | string {
   const match = /^([+-]?)(\d+\.?\d*|\.\d+)([A-Za-z]*)([+-]?\d*)$/.exec(text);
   if (match === null) return quantityFormatProblem;
+
   const [, sign, digits = '', letters = '', exponentDigits = ''] = match;
   let format: QuantityFormat;
   let exponent10 = 0;
@@ -68,6 +69,7 @@ export function parseQuantity(text: string): Quantity | string {
   } else {
     return quantitySuffixProblem;
   }
+
   const point = digits.indexOf('.');
   const whole = point < 0 ? digits : digits.slice(0, point) + digits.slice(point + 1);
   const fractionDigits = point < 0 ? 0 : digits.length - point - 1;
@@ -79,6 +81,7 @@ export function parseQuantity(text: string): Quantity | string {
     const divisor = 10n ** BigInt(-scale);
     nanos = (nanos + divisor - 1n) / divisor;
   }
+
   if (nanos > maxAllowed) nanos = maxAllowed;
   return { nanos: sign === '-' ? -nanos : nanos, format };
 }
@@ -94,6 +97,7 @@ function parseRemembered(text: string): Quantity | string {
     if (parsed.size >= parsedLimit) parsed.clear();
     parsed.set(text, quantity);
   }
+
   return quantity;
 }
 
@@ -103,6 +107,7 @@ function parseRemembered(text: string): Quantity | string {
  */
 export function quantityOf(value: string | number | undefined | null): Quantity {
   if (value === undefined || value === null) return zeroQuantity;
+
   const quantity = parseRemembered(typeof value === 'number' ? String(value) : value);
   return typeof quantity === 'string' ? zeroQuantity : quantity;
 }
@@ -126,6 +131,7 @@ function rememberedNumber(
   unit: bigint,
 ): number {
   if (value === undefined || value === null) return 0;
+
   const text = typeof value === 'number' ? String(value) : value;
   let amount = memo.get(text);
   if (amount === undefined) {
@@ -133,6 +139,7 @@ function rememberedNumber(
     if (memo.size >= parsedLimit) memo.clear();
     memo.set(text, amount);
   }
+
   return amount;
 }
 
@@ -149,6 +156,7 @@ export function wholeValue(value: string | number | undefined | null): number {
 /** Quantity.String(): the canonical form, `1500m`, `1Gi`, `2k`. */
 export function formatQuantity({ nanos, format }: Quantity): string {
   if (nanos === 0n) return '0';
+
   const sign = nanos < 0n ? '-' : '';
   const amount = nanos < 0n ? -nanos : nanos;
   if (format === 'BinarySI' && amount >= 1024n * giga && amount % giga === 0n) {
@@ -158,15 +166,19 @@ export function formatQuantity({ nanos, format }: Quantity): string {
       whole /= 1024n;
       step++;
     }
+
     return `${sign}${whole}${binarySuffixes[step]}`;
   }
+
   let mantissa = amount;
   let step = 0;
   while (step < decimalSuffixes.length - 1 && mantissa % 1000n === 0n) {
     mantissa /= 1000n;
     step++;
   }
+
   if (format !== 'DecimalExponent') return `${sign}${mantissa}${decimalSuffixes[step]}`;
+
   const exponent = step * 3 - 9;
   return exponent === 0 ? `${sign}${mantissa}` : `${sign}${mantissa}e${exponent}`;
 }
@@ -183,6 +195,7 @@ export function canonicalQuantity(value: string | number): string {
     if (canonical.size >= parsedLimit) canonical.clear();
     canonical.set(text, answer);
   }
+
   return answer;
 }
 
@@ -225,5 +238,6 @@ export function maxResources(a: ResourceList, b: ResourceList): ResourceList {
     if (old === undefined || compareQuantity(quantityOf(b[name]), quantityOf(old)) > 0)
       larger[name] = b[name] ?? '0';
   }
+
   return larger;
 }

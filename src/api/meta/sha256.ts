@@ -43,5 +43,6 @@ export function generatedNameHash(object: {
     name: object.metadata.name,
     type: object.kind === 'Secret' ? (object.type ?? '') : undefined,
   }).replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
   return [...sha256Hex(text).slice(0, 10)].map((c) => letters[c] ?? c).join('');
 }

@@ -43,6 +43,7 @@ function referenceShape(property: Property): string {
     const name = property.$ref.replace('#/definitions/', '');
     return special[name] ?? (anyOnes.test(name) ? 'any' : name);
   }
+
   if (property.type === 'array') return `[${referenceShape(property.items ?? {})}`;
   if (property.type === 'object' && property.additionalProperties !== undefined)
     return `{${referenceShape(property.additionalProperties)}`;
@@ -94,12 +95,14 @@ describe.skipIf(!hasDefinitions)(
             );
             continue;
           }
+
           const say = (what: string, theirValue: unknown, ourValue: unknown): void => {
             if (JSON.stringify(theirValue) !== JSON.stringify(ourValue))
               differences.push(
                 `${name}.${field} ${what}: ${JSON.stringify(theirValue)} / ${JSON.stringify(ourValue)}`,
               );
           };
+
           say('type', referenceShape(property), ourShape(known.shape));
           say('required', (theirs.required ?? []).includes(field), known.required);
           say(
@@ -116,15 +119,18 @@ describe.skipIf(!hasDefinitions)(
             property['x-kubernetes-patch-merge-key'],
             known.patchKey === '' ? undefined : known.patchKey,
           );
+
           const strategy = patchStrategiesOf(known).join(',');
           say('strategy', property['x-kubernetes-patch-strategy'] ?? '', strategy);
           if (property['x-kubernetes-map-type'] !== undefined)
             say('map type', property['x-kubernetes-map-type'], known.merge);
+
           const values =
             property.enum ?? property.items?.enum ?? property.additionalProperties?.enum;
           say('values', values, enumOf(ours, known));
         }
       }
+
       expect(differences).toEqual([]);
     });
   },

@@ -82,6 +82,7 @@ function readTexts(text: string): ReadonlyMap<string, string> {
     const space = line.indexOf(' ');
     found.set(space < 0 ? line : line.slice(0, space), space < 0 ? '' : line.slice(space + 1));
   }
+
   return found;
 }
 
@@ -93,9 +94,11 @@ export function definitionNames(): readonly string[] {
 export function findDefinition(name: string): Definition | undefined {
   const known = definitions.get(name);
   if (known !== undefined) return known;
+
   const short = shortDefinitionName(name);
   const text = texts.get(short) ?? otherTexts.get(short);
   if (text === undefined) return undefined;
+
   const definition = definitions.get(short) ?? readDefinition(short, text);
   definitions.set(short, definition);
   definitions.set(name, definition);
@@ -113,6 +116,7 @@ function readShape(code: string, home: string): Shape {
   if (scalar !== undefined) return scalar;
   if (code.startsWith('[')) return { kind: 'list', items: readShape(code.slice(1), home) };
   if (code.startsWith('{')) return { kind: 'map', values: readShape(code.slice(1), home) };
+
   const name = code.slice(1);
   return { kind: 'struct', definition: name.includes('.') ? name : `${home}.${name}` };
 }
@@ -128,12 +132,14 @@ function readDefinition(name: string, text: string): Definition {
     const shape = readShape(part.slice(colon + 1), home);
     fields.set(fieldName, readField(name, fieldName, required, shape));
   }
+
   const isObject = fields.has('apiVersion') && fields.has('kind');
   const dot = home.lastIndexOf('.');
   const packageName = home.slice(0, dot);
   const object = isObject
     ? { group: groupNames[packageName] ?? packageName, version: home.slice(dot + 1), kind }
     : undefined;
+
   return { name, fields, atomic: structTypes[name] === 'atomic', object };
 }
 
@@ -166,6 +172,7 @@ export function findKindDefinition(apiVersion: string, kind: string): Definition
     byKind = new Map();
     for (const [name, text] of texts) {
       if (!text.includes('apiVersion:s') || !text.includes('kind:s')) continue;
+
       const home = name.slice(0, name.lastIndexOf('.'));
       const dot = home.lastIndexOf('.');
       const group = groupNames[home.slice(0, dot)] ?? home.slice(0, dot);
@@ -176,6 +183,7 @@ export function findKindDefinition(apiVersion: string, kind: string): Definition
       );
     }
   }
+
   const name = byKind.get(`${apiVersion} ${kind}`);
   return name === undefined ? undefined : findDefinition(name);
 }

@@ -37,13 +37,16 @@ function changeMs(change: string, year: number): number {
 export function zoneOffsetMs(zone: string, wallMs: number): number | undefined {
   const [standard, summer = '', start, end = ''] = ruleOf(zone)?.split(',') ?? [];
   if (standard === undefined) return undefined;
+
   // POSIX offsets are positive west of Greenwich.
   const standardMs = 0 - readHours(standard);
   if (start === undefined) return standardMs;
+
   const summerMs = summer === '' ? standardMs + hourMs : 0 - readHours(summer);
   const { year } = civilTime(wallMs);
   const [startMs, endMs] = [changeMs(start, year) - standardMs, changeMs(end, year) - summerMs];
   const isSummer =
     startMs < endMs ? wallMs >= startMs && wallMs < endMs : wallMs >= startMs || wallMs < endMs;
+
   return isSummer ? summerMs : standardMs;
 }

@@ -12,6 +12,7 @@ function daysFromCivil(year: number, month: number, day: number): number {
   const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
   const dayOfEra =
     yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
+
   return era * 146_097 + dayOfEra - 719_468;
 }
 
@@ -120,6 +121,7 @@ export function parseTime(text: string | undefined | null): number | undefined {
 function readTime(text: string): number | undefined {
   const match = rfc3339.exec(text);
   if (match === null) return undefined;
+
   const [year, month, day, hour, minute, second] = match.slice(1, 7).map(Number) as [
     number,
     number,
@@ -132,6 +134,7 @@ function readTime(text: string): number | undefined {
   if (month < 1 || month > 12 || day < 1 || day > (daysOfMonth[month - 1] ?? 0) + leap)
     return undefined;
   if (hour > 23 || minute > 59 || second > 59) return undefined;
+
   const fraction = match[7] === undefined ? 0 : Number(match[7]) * 1000;
   const zone = match[8] ?? 'Z';
   let offset = 0;
@@ -141,6 +144,7 @@ function readTime(text: string): number | undefined {
       60_000 *
       (zone[0] === '-' ? -1 : 1);
   }
+
   return fromCivil(year, month, day, hour, minute, second) - offset + fraction;
 }
 
@@ -164,6 +168,7 @@ export const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 export function rfc1123(time: string | undefined | null): string {
   const ms = parseTime(time);
   if (ms === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
+
   const { weekday, day, month, year, hour, minute, second } = civilTime(ms);
   return `${weekdays[weekday]}, ${twoDigits(day)} ${months[month - 1]} ${year} ${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)} +0000`;
 }
@@ -174,29 +179,36 @@ export function humanDuration(ms: number): string {
   if (seconds < -1) return '<invalid>';
   if (seconds < 0) return '0s';
   if (seconds < 120) return `${seconds}s`;
+
   const minutes = Math.floor(seconds / 60);
   if (minutes < 10) {
     const s = seconds % 60;
     return s === 0 ? `${minutes}m` : `${minutes}m${s}s`;
   }
+
   if (minutes < 180) return `${minutes}m`;
+
   const hours = Math.floor(minutes / 60);
   if (hours < 8) {
     const m = minutes % 60;
     return m === 0 ? `${hours}h` : `${hours}h${m}m`;
   }
+
   if (hours < 48) return `${hours}h`;
   if (hours < 192) {
     const h = hours % 24;
     return h === 0 ? `${Math.floor(hours / 24)}d` : `${Math.floor(hours / 24)}d${h}h`;
   }
+
   const days = Math.floor(hours / 24);
   if (hours < 24 * 365 * 2) return `${days}d`;
+
   const years = Math.floor(days / 365);
   if (hours < 24 * 365 * 8) {
     const d = days % 365;
     return d === 0 ? `${years}y` : `${years}y${d}d`;
   }
+
   return `${years}y`;
 }
 
@@ -209,12 +221,14 @@ export function translateTimestampSince(time: string | undefined, nowMs: number)
 /** time.Duration.String(): `1h0m0s`, `1m30s`, `1.5s`, `300ms`, `0s`. */
 export function formatDuration(ms: number): string {
   if (ms === 0) return '0s';
+
   const sign = ms < 0 ? '-' : '';
   const whole = Math.abs(ms);
   const trim = (n: number): string => String(Math.round(n * 1e6) / 1e6);
   if (whole < 0.001) return `${sign}${trim(whole * 1e6)}ns`;
   if (whole < 1) return `${sign}${trim(whole * 1e3)}µs`;
   if (whole < 1000) return `${sign}${trim(whole)}ms`;
+
   const seconds = whole / 1000;
   const hours = Math.floor(seconds / 3600);
   const minutes = Math.floor(seconds / 60) % 60;
@@ -237,6 +251,7 @@ export const unitMs: Readonly<Record<string, number>> = {
 export function parseDuration(text: string): number | undefined {
   const match = /^([+-]?)((?:\d+\.?\d*|\.\d+)(?:ns|us|µs|ms|s|m|h))+$/.exec(text);
   if (match === null) return text === '0' || text === '+0' || text === '-0' ? 0 : undefined;
+
   let total = 0;
   for (const part of text.matchAll(/(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)/g))
     total += Number(part[1]) * (unitMs[part[2] ?? ''] ?? 0);

@@ -6,6 +6,7 @@ const withoutZeros = (text: string): string => text.replace(/(^|[./])0+(?=\d)/g,
 
 export function checkIp(errors: FieldErrors, ip: string, field: string): void {
   if (parseIp(ip) !== undefined) return;
+
   const mapped = /^::ffff:([\d.]+)$/i.exec(ip)?.[1] ?? '';
   const problem = ipProblem(ip, mapped);
   errors.push(invalid(field, ip, problem));
@@ -14,6 +15,7 @@ export function checkIp(errors: FieldErrors, ip: string, field: string): void {
 export function checkCidr(errors: FieldErrors, cidr: string, field: string): void {
   const range = parseCidr(cidr);
   if (range !== undefined && maskIp(range.ip, range.prefix).bits === range.ip.bits) return;
+
   const problem = cidrProblem(cidr, range);
   errors.push(invalid(field, cidr, problem));
 }

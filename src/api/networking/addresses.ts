@@ -47,9 +47,11 @@ export const serviceCidrKind = declareKind<ServiceCIDR>({
     const isAdded = before.length === 1 && cidrs.length === 2;
     if (!isAdded && cidrs.length !== before.length)
       return [invalid('spec.cidrs', next.spec?.cidrs, 'field is immutable')];
+
     const changed = before.flatMap((cidr, at) =>
       cidr === cidrs[at] ? [] : [invalid(`spec.cidrs[${at}]`, cidrs[at], 'field is immutable')],
     );
+
     return isAdded ? [...changed, ...validateCidr(next)] : changed;
   },
   columns: columns('Name CIDRs Age'),
@@ -58,6 +60,7 @@ export const serviceCidrKind = declareKind<ServiceCIDR>({
 
 function validateParent(errors: FieldErrors, { spec }: IPAddress): void {
   if (spec?.parentRef === undefined) return void errors.push(required('spec.parentRef'));
+
   const { group, resource, name, namespace } = spec.parentRef;
   if (group) checkText(errors, group, 'spec.parentRef.group', isDns1123Subdomain);
   checkSegment(errors, resource, 'spec.parentRef.resource');

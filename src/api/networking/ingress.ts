@@ -50,6 +50,7 @@ function validateBackend(
   else if (service !== undefined) {
     if (!service.name) errors.push(required(`${field}.service.name`));
     else checkText(errors, service.name, `${field}.service.name`, isDns1123Label);
+
     const { name, number } = service.port ?? {};
     if (name && number) errors.push(invalid(field, '', 'cannot set both port name & port number'));
     else if (name) checkText(errors, name, `${field}.service.port.name`, isPortName);
@@ -75,6 +76,7 @@ function validatePath(
     errors.push(required(`${field}.pathType`, 'pathType must be specified'));
     return;
   }
+
   const refuse = (detail: string): void => void errors.push(invalid(`${field}.path`, path, detail));
   const isPlain = type === 'Exact' || type === 'Prefix';
   if (!isPlain)
@@ -86,6 +88,7 @@ function validatePath(
       if (path.includes(bad)) refuse(`must not contain '${bad}'`);
     for (const bad of ['/..', '/.']) if (path.endsWith(bad)) refuse(`cannot end with '${bad}'`);
   }
+
   validateBackend(errors, backend, `${field}.backend`);
 }
 
@@ -120,6 +123,7 @@ function validateClass({ spec = {} }: IngressClass): FieldErrors {
   if (!controller) errors.push(required('spec.controller'));
   else checkControllerName(errors, controller, 'spec.controller', 250);
   if (parameters === undefined) return errors;
+
   const { scope, namespace } = parameters;
   const at = 'spec.parameters';
   checkReference(errors, parameters, at);
@@ -131,6 +135,7 @@ function validateClass({ spec = {} }: IngressClass): FieldErrors {
       errors.push(required(`${at}.namespace`, "`parameters.scope` is set to 'Namespace'"));
     else checkText(errors, namespace, `${at}.namespace`, isDns1123Label);
   }
+
   return errors;
 }
 
@@ -172,6 +177,7 @@ export const ingressKind = declareKind<Ingress>({
     const addresses = (ingress.status?.loadBalancer?.ingress ?? [])
       .map((each) => each.ip || each.hostname || '')
       .filter((each) => each !== '');
+
     return [
       ingress.metadata.name,
       ingress.spec.ingressClassName ?? none,
@@ -204,6 +210,7 @@ export const ingressClassKind = declareKind<IngressClass>({
       old.spec?.controller ?? '',
       'spec.controller',
     );
+
     return [...errors, ...validateClass(next)];
   },
   columns: columns('Name Controller Parameters Age'),

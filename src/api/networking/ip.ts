@@ -20,6 +20,7 @@ export const parseIp = memoize((text: string): Ip | undefined => {
     /^((0|[1-9]\d{0,2})\.){3}(0|[1-9]\d{0,2})$/.test(text) ||
     /^([\da-f]{0,4}:){2,8}[\da-f]{0,4}$/i.test(text);
   if (!isStrict || !ipaddr.isValid(text)) return undefined;
+
   const bytes = ipaddr.parse(text).toByteArray();
   return {
     family: bytes.length === 4 ? 4 : 6,
@@ -30,6 +31,7 @@ export const parseIp = memoize((text: string): Ip | undefined => {
 export function parseCidr(text: string): Cidr | undefined {
   const slash = text.indexOf('/');
   if (slash < 0) return undefined;
+
   const ip = parseIp(text.slice(0, slash));
   const digits = text.slice(slash + 1);
   if (ip === undefined || !/^(0|[1-9]\d{0,2})$/.test(digits) || Number(digits) > widthOf(ip.family))
@@ -48,6 +50,7 @@ export function formatIp({ family, bits }: Ip): string {
   const bytes = Array.from({ length: widthOf(family) / 8 }, (_, index) =>
     Number((bits >> BigInt(8 * index)) & 255n),
   );
+
   return ipaddr.fromByteArray(bytes.reverse()).toString();
 }
 

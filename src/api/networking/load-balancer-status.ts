@@ -35,6 +35,7 @@ export function validateIngressStatus(
   ingress?.forEach((each, index) =>
     validateIngress(errors, each, `${field}[${index}]`, () => undefined),
   );
+
   return errors;
 }
 
@@ -58,5 +59,6 @@ export function validateServiceStatus(
         errors.push(notSupported(`${at}.ipMode`, ipMode, ['Proxy', 'VIP']));
     });
   });
+
   return errors;
 }

@@ -46,6 +46,7 @@ function validatePeer(errors: FieldErrors, peer: NetworkPolicyPeer, field: strin
   validateLabelSelector(errors, peer.podSelector, `${field}.podSelector`);
   validateLabelSelector(errors, peer.namespaceSelector, `${field}.namespaceSelector`);
   if (peer.ipBlock !== undefined) checkBlock(errors, peer.ipBlock, `${field}.ipBlock`);
+
   const selects = peer.podSelector !== undefined || peer.namespaceSelector !== undefined;
   if (!selects && peer.ipBlock === undefined) errors.push(required(field, 'must specify a peer'));
   if (selects && peer.ipBlock !== undefined)
@@ -57,11 +58,14 @@ function checkBlock(errors: FieldErrors, { cidr, except }: IPBlock, field: strin
     errors.push(required(`${field}.cidr`));
     return;
   }
+
   checkCidr(errors, cidr, `${field}.cidr`);
+
   const whole = parseCidr(cidr);
   except?.forEach((each, index) => {
     const at = `${field}.except[${index}]`;
     checkCidr(errors, each, at);
+
     const part = parseCidr(each);
     if (whole === undefined || part === undefined) return;
     if (
@@ -121,6 +125,7 @@ function validatePolicy({ spec }: NetworkPolicy): readonly FieldError[] {
     if (type !== 'Ingress' && type !== 'Egress')
       errors.push(notSupported(`spec.policyTypes[${index}]`, type, ['Ingress', 'Egress']));
   });
+
   return errors;
 }
 

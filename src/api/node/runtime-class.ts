@@ -16,6 +16,7 @@ function validateRuntime({ handler, overhead, scheduling }: RuntimeClass): Field
   validateResources(errors, { limits: overhead?.podFixed ?? {} }, 'overhead', { containers: [] });
   validateLabels(errors, scheduling?.nodeSelector, 'scheduling.nodeSelector');
   validateTolerations(errors, scheduling?.tolerations, 'scheduling.tolerations.tolerations');
+
   const seen = new Set<string>();
   scheduling?.tolerations?.forEach((toleration, index) => {
     const key = goStruct('Toleration', { ...toleration, tolerationSeconds: undefined });
@@ -26,6 +27,7 @@ function validateRuntime({ handler, overhead, scheduling }: RuntimeClass): Field
       });
     seen.add(key);
   });
+
   return errors;
 }
 

@@ -27,11 +27,13 @@ function validateBudget({ spec }: PodDisruptionBudget): readonly FieldError[] {
     checkNumberOrPercent(errors, spec[name], `spec.${name}`);
     checkNotOver100(errors, spec[name], `spec.${name}`);
   }
+
   validateLabelSelector(errors, spec.selector, 'spec.selector');
   checkOneOf(errors, spec.unhealthyPodEvictionPolicy, 'spec.unhealthyPodEvictionPolicy', [
     'AlwaysAllow',
     'IfHealthyBudget',
   ]);
+
   return errors;
 }
 

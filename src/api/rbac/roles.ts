@@ -58,6 +58,7 @@ function validateRules(
       checkUrlRule(errors, rule, namespaced, `${at}.nonResourceURLs`);
       return;
     }
+
     if ((rule.apiGroups ?? []).length === 0)
       errors.push(required(`${at}.apiGroups`, 'resource rules must supply at least one api group'));
     if ((rule.resources ?? []).length === 0)
@@ -118,6 +119,7 @@ export const clusterRoleKind = declareKind<ClusterRole>({
           ),
         );
     });
+
     return errors;
   },
 });
@@ -161,6 +163,7 @@ function validateBinding(
     } else
       errors.push(notSupported(`${at}.kind`, subject.kind, ['ServiceAccount', 'User', 'Group']));
   });
+
   return errors;
 }
 

@@ -31,6 +31,7 @@ export function ruleAllows(rule: PolicyRule, attributes: RequestedAccess): boole
         (url.endsWith('*') && attributes.path.startsWith(url.slice(0, -1))),
     );
   if (!has(rule.apiGroups, attributes.group) || rule.resources === undefined) return false;
+
   const combined =
     attributes.subresource === ''
       ? attributes.resource

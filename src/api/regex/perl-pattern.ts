@@ -10,6 +10,7 @@ export function compilePerlPattern(
 ): Pattern | { readonly problem: string } {
   const regex = compileRegex((ignoresCase ? '(?i)' : '') + source);
   if (!('problem' in regex)) return regex;
+
   // Only JavaScript's engine supports backreferences and lookarounds. It backtracks, so it gets no
   // repeated group and few repetitions.
   const signs = source.replace(/\\.|\[[^\]]*\]|\(\?/g, '');

@@ -22,10 +22,12 @@ export class Regex {
   find(text: string, from = 0): Match | undefined {
     const matcher = this.compiled.matcher(text);
     if (!matcher.find(from)) return undefined;
+
     const groups = Array.from(
       { length: matcher.groupCount() + 1 },
       (_, group) => matcher.group(group) ?? undefined,
     );
+
     return { start: matcher.start(), end: matcher.end(), groups };
   }
 
@@ -40,6 +42,7 @@ export class Regex {
       if (match.end > match.start || all.at(-1)?.end !== match.start) all.push(match);
       from = match.end > match.start ? match.end : match.end + 1;
     }
+
     return all;
   }
 }
@@ -55,6 +58,7 @@ export function compileRegex(pattern: string): Regex | { readonly problem: strin
     if (known.size >= knownLimit) known.clear();
     known.set(pattern, regex);
   }
+
   return regex;
 }
 

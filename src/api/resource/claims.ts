@@ -18,6 +18,7 @@ export function claimNameOf(
   { name, resourceClaimName }: PodResourceClaim,
 ): string | null | undefined {
   if (resourceClaimName !== undefined) return resourceClaimName;
+
   const generated = pod.status?.resourceClaimStatuses?.find((each) => each.name === name);
   return generated === undefined ? undefined : (generated.resourceClaimName ?? null);
 }

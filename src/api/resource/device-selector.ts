@@ -46,6 +46,7 @@ function byDomain<T>(
     values.put(name, convert(entry));
     domains.set(domain, values);
   }
+
   return {
     isMap: true,
     get: (domain) => domains.get(domain) ?? new BuiltMap(),
@@ -71,6 +72,7 @@ export function matchDevice(program: Program, driver: string, device: Device): b
         readQuantity(String(capacity?.value ?? 0)),
       ),
     );
+
     return fields;
   });
   if (error !== undefined) return error;

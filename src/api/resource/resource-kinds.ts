@@ -24,6 +24,7 @@ function defaultAlternative<T extends ExactDeviceRequest>(given: T): T {
   const request: T = given.allocationMode ? given : { ...given, allocationMode: 'ExactCount' };
   const counted: ExactDeviceRequest =
     request.allocationMode === 'ExactCount' && !request.count ? { ...request, count: 1 } : request;
+
   return mapField(counted, 'tolerations', (list) =>
     mapSame(list, (toleration) => fill(toleration, { operator: 'Equal' })),
   ) as T;
@@ -48,6 +49,7 @@ function claimState(claim: ResourceClaim): string {
     states.push('allocated');
     if ((claim.status.reservedFor ?? []).length > 0) states.push('reserved');
   }
+
   return states.join(',');
 }
 

@@ -171,6 +171,7 @@ export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: st
     const at = `${field}.devices.constraints[${index}]`;
     const key = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
     checkReferences(constraint.requests, at);
+
     const name = constraint[key];
     if (!name)
       return void errors.push(required(`${at}.${key}`, name === '' ? 'name required' : ''));
@@ -182,6 +183,7 @@ export function validateClaimSpec(spec: ResourceClaimSpec | undefined, field: st
     checkReferences(entry.requests, at);
     checkOpaque(errors, entry, at);
   });
+
   return errors;
 }
 
@@ -233,6 +235,7 @@ export function validateClaimStatus(
         ),
       );
   });
+
   if (allocation === undefined) {
     if (reservedFor.length > 0)
       errors.push(
@@ -240,6 +243,7 @@ export function validateClaimStatus(
       );
     return errors;
   }
+
   if (
     metadata.deletionTimestamp !== undefined &&
     reservedFor.some(({ uid }) => !old.status?.reservedFor?.some((each) => each.uid === uid))
@@ -266,6 +270,7 @@ function checkNodeSelector(
   field: string,
 ): void {
   if (nodeSelector === undefined) return;
+
   const terms = nodeSelector.nodeSelectorTerms;
   validateNodeSelector(errors, nodeSelector, `${field}.nodeSelector`);
   if (terms?.length !== 1)
@@ -293,8 +298,10 @@ export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): Fie
     for (const key of ['driver', 'nodeName'] as const)
       immutableField(errors, spec[key], old.spec[key], `spec.${key}`);
   }
+
   if (spec.nodeName === '')
     errors.push(invalid('spec.nodeName', '', 'must be either unset or set to a non-empty string'));
+
   const given = (
     ['nodeName', 'nodeSelector', 'allNodes', 'perDeviceNodeSelection'] as const
   ).filter((key) => spec[key]);
@@ -316,5 +323,6 @@ export function validateSlice({ spec }: ResourceSlice, old?: ResourceSlice): Fie
       if (count > 1) errors.push(invalid(field, attribute, 'exactly one value must be specified'));
     }
   });
+
   return errors;
 }

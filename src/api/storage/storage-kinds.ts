@@ -71,6 +71,7 @@ export const csiDriverKind = declareKind<CSIDriver>({
       requiresRepublish: false,
       seLinuxMount: false,
     });
+
     return spec === driver.spec ? driver : { ...driver, spec };
   },
   // A new driver has no generation, but updates increment it.
@@ -134,6 +135,7 @@ function validateAttachment({ spec }: VolumeAttachment): FieldErrors {
     for (const problem of isDns1123Subdomain(attacher.toLowerCase()))
       errors.push(invalid('spec.attacher', attacher, problem));
   }
+
   if (inline === undefined && volume === undefined) errors.push(required('spec.source', either));
   else if (inline !== undefined && volume !== undefined)
     errors.push(forbidden('spec.source', either));

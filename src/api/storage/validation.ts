@@ -111,6 +111,7 @@ export function validateDriver({ spec }: CSIDriver, old?: CSIDriver): FieldError
     old.spec.volumeLifecycleModes,
     'spec.volumeLifecycleModes',
   );
+
   return errors;
 }
 
@@ -133,6 +134,7 @@ export function validateCsiNode({ spec }: CSINode, old?: CSINode): FieldErrors {
     drivers.map(({ name }) => name),
     (index) => `spec.drivers[${index}].name`,
   );
+
   // For an existing driver, only the number of volumes may change.
   for (const driver of drivers) {
     const before = old?.spec.drivers?.find(({ name }) => name === driver.name);
@@ -140,6 +142,7 @@ export function validateCsiNode({ spec }: CSINode, old?: CSINode): FieldErrors {
     if (before !== undefined && !sameJson(fixed, { ...before, allocatable: undefined }))
       errors.push(invalidGoStruct('spec.drivers', 'CSINodeDriver', fixed, 'field is immutable'));
   }
+
   return errors;
 }
 

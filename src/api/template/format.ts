@@ -33,6 +33,7 @@ export function sprintf(format: string, args: readonly Value[]): string {
     if (verb === '%') return '%';
     if (index !== undefined) [next, isIndexed] = [Number(index) - 1, true];
     if (next >= args.length) return `%!${verb}(MISSING)`;
+
     const text = formatted(
       verb,
       args[next++],
@@ -44,6 +45,7 @@ export function sprintf(format: string, args: readonly Value[]): string {
       ? `-${text.slice(1).padStart(Number(width) - 1, '0')}`
       : text.padStart(Number(width), '0');
   };
+
   const text = format.replace(
     /%([-+# 0]*)(\d{1,6})?(?:\.(\d{0,2}))?(?:\[(\d+)\])?([^])?/g,
     replace,
@@ -58,6 +60,7 @@ const radixes: Readonly<Record<string, number>> = { d: 10, x: 16, o: 8, b: 2 };
 
 function formatted(verb: string, value: Value, precision: number | undefined): string {
   if (verb === 'T') return goType(value);
+
   // A verb applies to each member of a collection.
   const member = (item: Value): string =>
     isNil(item) ? '<nil>' : formatted(verb, item, precision);
@@ -66,6 +69,7 @@ function formatted(verb: string, value: Value, precision: number | undefined): s
     const members = sortedEntries(value).map(([key, item]) => `${member(key)}:${member(item)}`);
     return `map[${members.join(' ')}]`;
   }
+
   return (
     scalar(verb, value instanceof Struct ? value.text : value, precision) ??
     `%!${verb}(${withType(value)})`
@@ -83,10 +87,12 @@ function scalar(verb: string, value: Value, precision: number | undefined): stri
       );
     return verb === 's' || verb === 'v' ? value.slice(0, precision) : undefined;
   }
+
   if (typeof value === 'number') {
     if (verb === 'f') return value.toFixed(precision ?? 6);
     return verb === 'v' || verb === 'g' ? goFloat(value) : undefined;
   }
+
   if (verb === 'v') return String(value ?? '<nil>');
   if (typeof value === 'bigint')
     return radixes[verb] === undefined ? undefined : value.toString(radixes[verb]);

@@ -36,6 +36,7 @@ export const builtins: Funcs = {
   slice: variadic(['any'], 'int', (value, [from = 0n, to]) => {
     if (!isList(value) && typeof value !== 'string')
       throw new CallError(`can't slice item of type ${goType(value)}`);
+
     const end = to ?? BigInt(value.length);
     if (end > value.length || from < 0 || from > end)
       throw new CallError(`index out of range: ${end > value.length ? end : from}`);
@@ -85,6 +86,7 @@ function indexed(value: Value, key: Value): Value {
       );
     return isList(value) ? value[Number(key)] : BigInt(value.charCodeAt(Number(key)));
   }
+
   if (isNil(value)) throw new CallError('index of nil pointer');
   if (!isDict(value)) throw new CallError(`can't index item of type ${goType(value)}`);
   if (typeof key !== 'string')

@@ -51,6 +51,7 @@ export function tokenize(source: Source): Token[] {
   let at = 0;
   const take = (pattern: RegExp): string | undefined => {
     pattern.lastIndex = at;
+
     const found = pattern.exec(text)?.[0];
     at += found?.length ?? 0;
     return found;
@@ -61,6 +62,7 @@ export function tokenize(source: Source): Token[] {
     for (const [type, pattern] of patterns) {
       const found = take(pattern);
       if (found === undefined) continue;
+
       const after = text.charAt(at);
       if (
         (type === 'field' || type === 'variable' || type === 'word') &&
@@ -70,8 +72,10 @@ export function tokenize(source: Source): Token[] {
         const code = after.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
         throw new ParseError(source, at, `bad character U+${code} '${after}'`);
       }
+
       return { type, text: found, start };
     }
+
     throw new ParseError(
       source,
       at,
@@ -89,6 +93,7 @@ export function tokenize(source: Source): Token[] {
     const start = at;
     const open = text.indexOf('{{', at);
     at = open < 0 ? text.length : open;
+
     const opening = take(/\{\{(?:-[ \t\r\n])?/y);
     let end = open < 0 ? text.length : open;
     while (opening?.includes('-') && end > start && ' \t\r\n'.includes(text.charAt(end - 1))) end--;
@@ -100,5 +105,6 @@ export function tokenize(source: Source): Token[] {
       while (tokens.at(-1)?.type !== 'close') tokens.push(nextInAction());
     }
   }
+
   return tokens;
 }

@@ -124,6 +124,7 @@ class Parser {
   }
   private nested<T>(read: () => T): T {
     if (++this.nesting > maxNesting) this.fail('max expression depth exceeded');
+
     const found = read();
     this.nesting--;
     return found;
@@ -142,6 +143,7 @@ class Parser {
         ...(token.type === 'text' ? [{ type: 'text', text: token.text } as const] : this.action()),
       );
     }
+
     return { nodes };
   }
 
@@ -177,9 +179,11 @@ class Parser {
     const known = this.variables.length;
     const pipeline = this.closedPipeline(type);
     this.loops += Number(type === 'range');
+
     const { nodes: body, ending } = this.nested(() => this.list());
     this.loops -= Number(type === 'range');
     if (ending === undefined) this.fail('unexpected EOF');
+
     let otherwise: Node[] = [];
     if (ending === 'else' && type !== 'range' && this.accept(type) !== undefined)
       otherwise = [this.nested(() => this.block(type))];
@@ -187,6 +191,7 @@ class Parser {
       this.close(ending);
       if (ending === 'else') otherwise = this.listToEnd();
     }
+
     this.variables.length = known;
     return { type, pipeline, body, otherwise };
   }
@@ -195,6 +200,7 @@ class Parser {
     const token = this.next();
     if (token.type !== 'string')
       this.fail(`unexpected ${JSON.stringify(token.text)} in ${keyword} clause`);
+
     const name = this.unquote(token.text);
     const pipeline =
       keyword === 'define' || this.peek().type === 'close' ? undefined : this.pipeline(keyword);
@@ -206,6 +212,7 @@ class Parser {
       this.defined.push({ name, source: this.source, nodes: this.listToEnd() });
       [this.variables, this.loops] = [variables, loops];
     }
+
     return keyword === 'define' ? [] : [{ type: 'template', name, pipeline, span }];
   }
 
@@ -223,14 +230,17 @@ class Parser {
       variables.push(this.next().text);
       if (this.accept(',') === undefined) break;
     }
+
     const operator = variables.length > 0 ? this.accept(':=', '=') : undefined;
     if (operator === undefined) [this.at, variables] = [start, []];
     this.variables.push(...variables);
+
     const commands: Command[] = [];
     while (!this.endsCommand()) {
       commands.push(this.command());
       this.accept('|');
     }
+
     if (this.peek().text === '|') this.fail(`unexpected "|" in ${context}`);
     if (commands.length === 0) this.fail(`missing value for ${context}`);
     return { variables, assigns: operator === '=', commands };
@@ -276,6 +286,7 @@ class Parser {
         ? { type, name: text }
         : this.fail(`undefined variable "${text}"`);
     if (text !== '(') this.fail(`unexpected ${JSON.stringify(text)} in operand`);
+
     const pipeline = this.nested(() => this.pipeline('parenthesized pipeline'));
     return this.accept(')') === undefined
       ? this.fail('unclosed left paren')
@@ -285,6 +296,7 @@ class Parser {
   private number(text: string): Value {
     const whole = parseGoInteger(text);
     if (whole !== undefined) return whole;
+
     // Charts write powers of two as hexadecimal floats: 0x1p20 is a mebibyte.
     const [, digits, exponent] = /^(0x[\da-f]+)p(\d{1,3})$/i.exec(text) ?? [];
     if (digits !== undefined) return Number(BigInt(digits) << BigInt(Number(exponent)));

@@ -83,6 +83,7 @@ function countParts(value: Value): number {
       open.push(item);
     }
   }
+
   return count;
 }
 
@@ -208,6 +209,7 @@ class Execution {
         if (leaving !== undefined) return leaving;
       } else return node.type;
     }
+
     return undefined;
   }
 
@@ -235,16 +237,19 @@ class Execution {
     const span = (pipeline.commands.at(-1) as Command).head;
     const entries = this.entriesOf(this.evaluate(pipeline, dot), span);
     if (entries.length === 0) return this.walk(otherwise, dot);
+
     const known = this.variables.length;
     for (const entry of entries) {
       this.spend(span);
       pipeline.variables.forEach(
         (name, at) => (this.variable(name).value = entry[at + 2 - pipeline.variables.length]),
       );
+
       const leaving = this.walk(body, entry[1]);
       this.variables.length = known;
       if (leaving === 'break') break;
     }
+
     return undefined;
   }
 
@@ -273,19 +278,23 @@ class Execution {
       if (assigns) this.variable(name).value = value;
       else this.variables.push({ name, value });
     }
+
     return value;
   }
 
   /** If the operand is the head of `command`, it gets that command's arguments and `piped`. */
   private operand(operand: Operand, dot: Value, command?: Command, piped: Piped = []): Value {
     this.spend(operand);
+
     const alone: Command = { head: operand, args: [], text: operand.text, offset: operand.offset };
     const { fields } = operand;
     if (operand.type === 'function' && fields.length === 0)
       return this.callFunction(operand.name, command ?? alone, dot, piped);
+
     const hasArguments = (command?.args.length ?? 0) + piped.length > 0;
     if (hasArguments && fields.length === 0)
       this.fail(operand, `can't give argument to non-function ${operand.text}`);
+
     let value = this.term(operand, dot, alone);
     for (const [at, name] of fields.entries()) {
       const isLast = at === fields.length - 1;
@@ -302,6 +311,7 @@ class Execution {
         this.fail(operand, `${name} is not a method but has arguments`);
       else value = this.field(value, name, operand, at > 0);
     }
+
     return value;
   }
 
@@ -346,11 +356,13 @@ class Execution {
     // `and` and `or` short-circuit at the first argument that determines the result.
     if (command.args.length + piped.length === 0)
       this.fail(command.head, `wrong number of args for ${name}: want at least 1 got 0`);
+
     let value: Value;
     for (const arg of command.args) {
       value = this.operand(arg, dot);
       if (isTrue(value) === (name === 'or')) return value;
     }
+
     return piped.length > 0 ? piped[0] : value;
   }
 
@@ -367,6 +379,7 @@ class Execution {
         command.head,
         `wrong number of args for ${name}: want ${rest ? 'at least ' : ''}${parameters.length} got ${count}`,
       );
+
     const typeAt = (at: number): Parameter => parameters[at] ?? rest ?? 'any';
     const args = command.args.map((arg, at) =>
       this.checked(this.operand(arg, dot), typeAt(at), arg),
@@ -393,10 +406,12 @@ class Execution {
   private bounded<T>(span: Span, walked: readonly Value[], work: () => T): T {
     for (const value of walked) {
       if (typeof value !== 'object') continue;
+
       const parts = countParts(value);
       if (parts > templateLimits.parts) this.fail(span, notSimulated('a value of this size'));
       this.spend(span, parts >> 6);
     }
+
     try {
       const result = work();
       if (typeof result !== 'string' || result.length <= templateLimits.length) return result;
@@ -404,11 +419,13 @@ class Execution {
       // JavaScript throws this for a string that is too long, and for a map that contains itself.
       if (!(error instanceof RangeError)) throw error;
     }
+
     return this.fail(span, notSimulated('a value of this size'));
   }
 
   private checked(value: Value, parameter: Parameter, operand: Operand, isPiped = false): Value {
     if (parameter === 'any') return value;
+
     const { name, literal, fits } = parameterTypes[parameter];
     if (fits(value)) return value;
     if (value === undefined)

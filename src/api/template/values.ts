@@ -63,6 +63,7 @@ export function fromJson(json: unknown, wholeNumbers: 'int64' | 'float64'): Valu
     return wholeNumbers === 'int64' && Number.isInteger(json) ? BigInt(json) : json;
   if (typeof json === 'string' || typeof json === 'boolean') return json;
   if (typeof json !== 'object' || json === null) return null;
+
   const entries = Object.entries(json).filter(([, item]) => item !== undefined);
   return new Map(entries.map(([key, item]) => [key, fromJson(item, wholeNumbers)]));
 }
@@ -113,6 +114,7 @@ export function variadic<const P extends readonly Parameter[], R extends Paramet
     ...args.slice(0, parameters.length),
     args.slice(parameters.length),
   ];
+
   return { parameters, rest, call: (args) => body(...(grouped(args) as Parameters<typeof body>)) };
 }
 
@@ -128,6 +130,7 @@ export function withMethods<T extends object>(owner: T, methods: Funcs): T {
 export function deepCopy<T extends Value>(value: T): T;
 export function deepCopy(value: Value): Value {
   if (!isList(value) && !isDict(value)) return value;
+
   const copy = isList(value)
     ? value.map(deepCopy)
     : new Map([...value].map(([key, item]) => [key, deepCopy(item)]));
@@ -138,5 +141,6 @@ export function deepCopy(value: Value): Value {
 export function methodOf(owner: Value, name: string): Func | undefined {
   const methods =
     typeof owner === 'object' && owner !== null ? methodsByOwner.get(owner) : undefined;
+
   return methods !== undefined && Object.hasOwn(methods, name) ? methods[name] : undefined;
 }

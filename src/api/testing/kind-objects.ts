@@ -10,6 +10,7 @@ export type Parts = {
 export const make = (apiVersion: string, kind: string, parts: Parts): ApiObject => {
   const declaration = findKind(apiVersion, kind);
   if (declaration === undefined) throw new Error(`no ${kind}`);
+
   const object = declaration.defaults({
     apiVersion,
     kind,
@@ -21,8 +22,10 @@ export const make = (apiVersion: string, kind: string, parts: Parts): ApiObject 
       ...parts.metadata,
     },
   } as unknown as ApiObject);
+
   return declaration.prepareForCreate?.(object) ?? object;
 };
+
 export const template = (labels: object, spec: object = {}): object => ({
   metadata: { labels },
   spec: { containers: [{ name: 'a', image: 'nginx:1.27' }], ...spec },

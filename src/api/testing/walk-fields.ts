@@ -12,6 +12,7 @@ export function settableFields(): ReadonlyMap<string, readonly string[]> {
   const walk = (reference: string): void => {
     const { name: definition, fields, object } = definitionOf(reference);
     if (found.has(definition)) return;
+
     const isKind = object !== undefined && fields.has('metadata');
     const own = [...fields.values()].filter(
       ({ name }) => !isKind || !['apiVersion', 'kind', 'metadata', 'status'].includes(name),
@@ -20,11 +21,13 @@ export function settableFields(): ReadonlyMap<string, readonly string[]> {
       definition,
       own.map(({ name }) => name),
     );
+
     for (const { name, shape } of own) {
       const inner = structOf(shape);
       if (inner !== undefined && !isListed(definition, name)) walk(inner);
     }
   };
+
   for (const { definition } of kinds) walk(definition);
   return found;
 }

@@ -84,12 +84,14 @@ function formatValue(value: Json | undefined): string {
 function sortKeys(value: Json): Json {
   if (Array.isArray(value)) return (value as readonly Json[]).map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;
+
   const record = value as { readonly [key: string]: Json };
   // A label selector is a struct, whose fields keep their order.
   const keys =
     Array.isArray(record['matchExpressions']) && 'matchLabels' in record
       ? ['matchLabels', 'matchExpressions']
       : Object.keys(record).sort();
+
   return Object.fromEntries(
     keys
       .filter((key) => record[key] !== undefined)
@@ -119,6 +121,7 @@ function formatFieldErrorBody({ type, value, valueText, detail, supported }: Fie
         supported === undefined || supported.length === 0
           ? detail
           : `supported values: ${supported.map((each) => JSON.stringify(each)).join(', ')}`;
+
       return `${word}: ${valueText ?? formatValue(value)}${list === '' ? '' : `: ${list}`}`;
     }
     default:

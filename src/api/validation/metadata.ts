@@ -32,6 +32,7 @@ export function validateLabels(
 ): void {
   for (const key in labels) {
     checkText(errors, key, field, isQualifiedName);
+
     const value = labels[key] ?? '';
     if (value !== '') checkText(errors, value, field, isValidLabelValue);
   }
@@ -48,6 +49,7 @@ export function validateAnnotations(
       errors.push(invalid(field, key, problem));
     size += key.length + bytesOf(annotations[key] ?? '');
   }
+
   if (size > totalAnnotationSizeLimit) errors.push(tooLong(field, totalAnnotationSizeLimit));
 }
 
@@ -73,6 +75,7 @@ function validateOwners(
   owners?.forEach((owner) => {
     validateOwner(errors, owner, field);
     if (owner.controller !== true) return;
+
     const name = `${owner.kind}/${owner.name}`;
     if (controller === undefined) controller = name;
     else
@@ -136,6 +139,7 @@ function validateFinalizers(
       invalid(field, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
     );
   }
+
   if (rule === 'standard')
     finalizers?.forEach((finalizer, index) =>
       checkStandardFinalizer(errors, finalizer, `${field}[${index}]`),
@@ -154,6 +158,7 @@ export function validateMetadata(
     for (const problem of validateName(rule, metadata.generateName, true))
       errors.push(invalid(`${field}.generateName`, metadata.generateName, problem));
   }
+
   if (!metadata.name) errors.push(required(`${field}.name`, 'name or generateName is required'));
   else
     for (const problem of validateName(rule, metadata.name))
@@ -199,6 +204,7 @@ export function validateMetadataUpdate(
     const added = (next.finalizers ?? []).filter(
       (finalizer) => !(old.finalizers ?? []).includes(finalizer),
     );
+
     if (added.length > 0) {
       errors.push(
         forbidden(
@@ -213,13 +219,16 @@ export function validateMetadataUpdate(
       );
     }
   }
+
   if (next.resourceVersion === '')
     errors.push(invalid(`${field}.resourceVersion`, '', 'must be specified for an update'));
   if (next.generateName !== old.generateName && /[/%]/.test(next.generateName ?? ''))
     checkText(errors, next.generateName, `${field}.generateName`, isPathSegment);
+
   const immutable = (name: string, a: unknown, b: unknown): void => {
     if (!sameJson(a, b)) errors.push(invalid(`${field}.${name}`, a ?? '', 'field is immutable'));
   };
+
   immutable('name', next.name, old.name);
   immutable('namespace', next.namespace, old.namespace);
   immutable('uid', next.uid, old.uid);
@@ -230,6 +239,7 @@ export function validateMetadataUpdate(
     next.deletionGracePeriodSeconds,
     old.deletionGracePeriodSeconds,
   );
+
   if (
     next.labels !== old.labels ||
     next.annotations !== old.annotations ||
@@ -238,6 +248,7 @@ export function validateMetadataUpdate(
   ) {
     validateShared(errors, next, field, finalizers);
   }
+
   return errors;
 }
 

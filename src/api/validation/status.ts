@@ -36,8 +36,10 @@ export function statusCounts(
       if ((status[name] ?? 0) > (status[than] ?? 0))
         errors.push(invalid(`status.${name}`, status[name], detail));
     };
+
     for (const name of shares) greater(name, 'replicas', 'cannot be greater than status.replicas');
     if (shares.length > 0) greater('availableReplicas', 'readyReplicas', notReady);
+
     const before = ((old.status ?? {}) as Counts)['collisionCount'];
     const now = status['collisionCount'];
     if (before !== undefined && (now ?? -1) < before)
@@ -98,5 +100,6 @@ export function conditionTypes(
     seen.add(type);
     if (type === '') errors.push(required(at, 'must not be empty'));
   });
+
   return errors;
 }

@@ -8,6 +8,7 @@ const problems = (config: WebhookClientConfig): string[] => {
   validateWebhookClient(errors, config, 'at');
   return errors.map(formatFieldError);
 };
+
 const service = (more: object): WebhookClientConfig => ({
   service: { namespace: 'a', name: 'b', ...more },
 });

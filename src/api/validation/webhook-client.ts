@@ -18,6 +18,7 @@ export function validateWebhookClient(
   else if (service !== undefined) {
     if (!service.name) errors.push(required(`${at}.service.name`));
     if (!service.namespace) errors.push(required(`${at}.service.namespace`));
+
     const port = service.port ?? 443;
     if (!Number.isInteger(port) || port < 1 || port > 65_535)
       errors.push(
@@ -35,6 +36,7 @@ function validatePath(errors: FieldErrors, path: string | undefined, at: string)
   if (path === undefined || path === '' || path === '/') return;
   if (path === '//') return void errors.push(invalid(at, path, 'segment[0] may not be empty'));
   if (!path.startsWith('/')) errors.push(invalid(at, path, "must start with a '/'"));
+
   // Skip the first character, whatever it is.
   const steps = (path.endsWith('/') ? path.slice(1, -1) : path.slice(1)).split('/');
   steps.forEach((step, index) => {
@@ -51,6 +53,7 @@ function validateUrl(errors: FieldErrors, url: string, at: string): void {
   const [, scheme, authority = '', , query, fragment] = match ?? [];
   if (scheme !== 'https')
     errors.push(invalid(at, scheme ?? '', `'https' is the only allowed URL scheme; ${form}`));
+
   const user = authority.lastIndexOf('@');
   if (authority.slice(user + 1) === '')
     errors.push(invalid(at, authority, `host must be specified; ${form}`));

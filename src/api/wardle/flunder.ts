@@ -71,6 +71,7 @@ function toV1alpha1({
   referenceType,
 }: SpecV1beta1): SpecV1alpha1 {
   if (referenceType !== 'Flunder' && referenceType !== 'Fischer') return {};
+
   const reference = referenceType === 'Flunder' ? flunderReference : fischerReference;
   return { ...(reference === undefined || reference === '' ? {} : { reference }), referenceType };
 }

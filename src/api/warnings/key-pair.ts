@@ -15,6 +15,7 @@ export function findKeyPairProblem(certificate: string, key: string): string | u
     return 'failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched';
   if (!certificates.includes('CERTIFICATE'))
     return `failed to find "CERTIFICATE" PEM block in certificate ${skipped(certificates)}`;
+
   const keys = blockTypes(key);
   if (keys.length === 0) return 'failed to find any PEM data in key input';
   if (keys.join() === 'CERTIFICATE')

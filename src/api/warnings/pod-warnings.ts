@@ -103,6 +103,7 @@ export function warnOfPod(
     (spec[list] ?? []).map((container, index) => ({ container, path: `spec.${list}[${index}]` })),
   );
   warnOfNodePlacement(warn, spec);
+
   const ignored = (key: string, since: string, field: string): void => {
     if (key in annotations)
       warn(
@@ -110,6 +111,7 @@ export function warnOfPod(
         `non-functional in v${since}+; use the "${field}" field instead`,
       );
   };
+
   ignored('scheduler.alpha.kubernetes.io/critical-pod', '1.16', 'priorityClassName');
   ignored('security.alpha.kubernetes.io/sysctls', '1.11', 'sysctls');
   ignored('security.alpha.kubernetes.io/unsafe-sysctls', '1.11', 'sysctls');
@@ -141,6 +143,7 @@ export function warnOfPod(
         '1.27',
         'seccompProfile',
       );
+
     const appArmor = appArmorPrefix + container.name;
     if (
       appArmor in annotations &&
@@ -158,6 +161,7 @@ export function warnOfPod(
         );
     }
   }
+
   warnOfPorts(warnAt, prefix, containers);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0)
     warn(
@@ -176,6 +180,7 @@ export function warnOfPod(
           matchesNoPod,
         );
   }
+
   spec.dnsConfig?.nameservers?.forEach((ip, index) =>
     warnOfIp(warn, `spec.dnsConfig.nameservers[${index}]`, ip),
   );
@@ -265,6 +270,7 @@ function warnOfPorts(
         );
       for (const other of ports.slice(0, index)) {
         if (other.containerPort !== containerPort || other.protocol !== protocol) continue;
+
         const { hostIP: otherIp = '', hostPort: otherPort = 0 } = other;
         if (hostIP === otherIp && hostPort === otherPort)
           warn(path, `duplicate port definition with ${other.path}`);

@@ -98,6 +98,7 @@ function warnOfJobSpec(
 /** The string formats in a schema that the server doesn't validate. */
 function unknownFormats(schema: unknown): readonly string[] {
   if (typeof schema !== 'object' || schema === null) return [];
+
   const { type, format, properties = {}, items, additionalProperties } = schema as JSONSchemaProps;
   const own = type === 'string' && format && !isKnownFormat(format) ? [format] : [];
   return [
@@ -124,6 +125,7 @@ function warnOfService(warn: Warn, { metadata, spec }: Service): void {
     );
   spec.externalIPs?.forEach((ip, index) => warnOfIp(warn, `spec.externalIPs[${index}]`, ip));
   warnOfIp(warn, 'spec.loadBalancerIP', spec.loadBalancerIP);
+
   const isHeadless = spec.clusterIP === 'None';
   const isName = spec.type === 'ExternalName';
   if (isHeadless && spec.loadBalancerIP)
@@ -136,6 +138,7 @@ function warnOfService(warn: Warn, { metadata, spec }: Service): void {
     else
       warn('', 'spec.externalIPs is deprecated and may no longer be implemented in some clusters');
   }
+
   if (!isName && spec.externalName)
     warn('', 'spec.externalName is ignored when spec.type is not "ExternalName"');
   if (spec.trafficDistribution === 'PreferClose')
@@ -190,6 +193,7 @@ const byKind: Readonly<Record<string, (warn: Warn, object: never, old: never) =>
   PersistentVolume(warn, volume: PersistentVolume) {
     const { spec } = volume;
     warnOfClassAnnotation(warn, volume);
+
     const options = 'volume.beta.kubernetes.io/mount-options';
     if (volume.metadata.annotations?.[options] !== undefined)
       warn(
@@ -236,6 +240,7 @@ const byKind: Readonly<Record<string, (warn: Warn, object: never, old: never) =>
   },
   Secret(warn, { type, data = {} }: Secret) {
     if (type !== 'kubernetes.io/tls') return;
+
     const problem = findKeyPairProblem(
       decodeBase64(data['tls.crt'] ?? '') ?? '',
       decodeBase64(data['tls.key'] ?? '') ?? '',

@@ -12,15 +12,18 @@ export function duplicateKeysProblem(text: string): string | undefined {
     if (node.kind === 'scalar' || seen.has(node)) return;
     seen.add(node);
     if (node.kind === 'sequence') return node.items.forEach(walk);
+
     const names = new Set<string>();
     for (const { key, value } of node.entries) {
       walk(value);
+
       const name = keyText(key);
       if (names.has(name))
         lines.push(`line ${value.start.line + 1}: key ${JSON.stringify(name)} already set in map`);
       names.add(name);
     }
   };
+
   const [first] = parseYamlNodes(text);
   if (first !== undefined) walk(first);
   return lines.length === 0

@@ -51,6 +51,7 @@ class Parser {
   /** All documents of the stream. */
   documents(): YamlNode[] {
     this.scanner.next();
+
     const found: YamlNode[] = [];
     for (;;) {
       while (this.scanner.peek().type === 'document-end') this.scanner.next();
@@ -58,6 +59,7 @@ class Parser {
       if (token.type === 'stream-end') return found;
       this.anchors = new Map();
       this.hasAliases = false;
+
       let explicit = false;
       while (token.type === 'directive') {
         this.scanner.next();
@@ -65,6 +67,7 @@ class Parser {
         if (token.type !== 'directive' && token.type !== 'document-start')
           this.fail('did not find expected <document start>', token);
       }
+
       if (token.type === 'document-start') {
         this.scanner.next();
         explicit = true;
@@ -105,6 +108,7 @@ class Parser {
     let token = this.scanner.peek();
     if (token.type === 'alias') {
       this.scanner.next();
+
       const node = this.anchors.get(token.value);
       this.hasAliases = true;
       if (node === undefined)
@@ -115,6 +119,7 @@ class Parser {
         );
       return node;
     }
+
     let anchor: string | undefined;
     let tag = '';
     const start = token.start;
@@ -125,6 +130,7 @@ class Parser {
       this.scanner.next();
       token = this.scanner.peek();
     }
+
     const node = this.content(
       token,
       block,
@@ -157,6 +163,7 @@ class Parser {
         tag,
       };
     }
+
     if (token.type === 'flow-sequence-start') return this.flowSequence();
     if (token.type === 'flow-mapping-start') return this.flowMapping();
     if (block && token.type === 'block-sequence-start') return this.blockSequence();
@@ -173,6 +180,7 @@ class Parser {
       if (token.type === 'block-end')
         return { kind: 'sequence', start, end: token.start, items, flow: false };
       if (token.type !== 'block-entry') this.fail("did not find expected '-' indicator", token);
+
       const next = this.scanner.peek();
       items.push(
         next.type === 'block-entry' || next.type === 'block-end'
@@ -189,6 +197,7 @@ class Parser {
       if (token.type !== 'block-entry')
         return { kind: 'sequence', start, end: token.start, items, flow: false };
       this.scanner.next();
+
       const next = this.scanner.peek().type;
       items.push(
         next === 'block-entry' || next === 'key' || next === 'value' || next === 'block-end'
@@ -206,22 +215,28 @@ class Parser {
         this.scanner.next();
         return { kind: 'mapping', start, end: token.start, entries, flow: false };
       }
+
       if (token.type !== 'key' && token.type !== 'value')
         this.fail('did not find expected key', token);
+
       let key = this.empty(token.start);
       if (token.type === 'key') {
         this.scanner.next();
+
         const next = this.scanner.peek().type;
         if (next !== 'key' && next !== 'value' && next !== 'block-end') key = this.node(true, true);
         token = this.scanner.peek();
       }
+
       let value = this.empty(token.start);
       if (token.type === 'value') {
         this.scanner.next();
+
         const next = this.scanner.peek().type;
         if (next !== 'key' && next !== 'value' && next !== 'block-end')
           value = this.node(true, true);
       }
+
       entries.push({ key, value });
     }
   }
@@ -232,6 +247,7 @@ class Parser {
       const token = this.scanner.peek();
       if (token.type === 'key') {
         this.scanner.next();
+
         const pair = this.flowPair(token, 'flow-sequence-end');
         items.push({
           kind: 'mapping',
@@ -242,6 +258,7 @@ class Parser {
         });
       } else items.push(this.node(false, false));
     }
+
     return { kind: 'sequence', start, end: this.scanner.next().end, items, flow: true };
   }
 
@@ -275,6 +292,7 @@ class Parser {
       next = this.scanner.peek().type;
       if (next !== 'flow-entry' && next !== end) value = this.node(false, false);
     }
+
     return { key, value };
   }
   private flowMapping(): YamlNode {
@@ -292,6 +310,7 @@ class Parser {
         entries.push({ key, value: this.empty(key.end) });
       }
     }
+
     return { kind: 'mapping', start, end: this.scanner.next().end, entries, flow: true };
   }
 }
@@ -308,11 +327,13 @@ export type YamlValue =
 export function toValue(node: YamlNode): YamlValue {
   if (node.kind === 'scalar') return toScalar(node.text, node.style, node.tag);
   if (node.kind === 'sequence') return node.items.map(toValue);
+
   const value: { [key: string]: YamlValue } = {};
   for (const entry of node.entries) {
     if (entry.key.kind === 'scalar' && entry.key.style === 'plain' && entry.key.text === '<<') {
       const merged =
         entry.value.kind === 'sequence' ? [...entry.value.items].reverse() : [entry.value];
+
       for (const each of merged) {
         const other = toValue(each);
         if (other === null || typeof other !== 'object' || Array.isArray(other))
@@ -324,10 +345,13 @@ export function toValue(node: YamlNode): YamlValue {
         for (const [key, inner] of Object.entries(other))
           if (!Object.hasOwn(value, key)) setKey(value, key, inner);
       }
+
       continue;
     }
+
     setKey(value, keyText(entry.key), toValue(entry.value));
   }
+
   return value;
 }
 
@@ -349,6 +373,7 @@ function rejectAliasBomb(root: YamlNode): void {
   const extentOf = (node: YamlNode): Extent => {
     const known = extents.get(node);
     if (known !== undefined) return known;
+
     let extent = scalarExtent;
     if (node.kind !== 'scalar') {
       let size = 1;
@@ -360,11 +385,14 @@ function rejectAliasBomb(root: YamlNode): void {
         size += inner.size;
         depth = Math.max(depth, inner.depth);
       }
+
       extent = { size, depth: depth + 1 };
     }
+
     extents.set(node, extent);
     return extent;
   };
+
   const { size, depth } = extentOf(root);
   // go-yaml reports no line number here.
   const nowhere: Mark = { index: root.start.index, line: 0, column: 0 };
@@ -389,6 +417,7 @@ function setKey(target: { [key: string]: YamlValue }, key: string, value: YamlVa
 
 export function keyText(node: YamlNode): string {
   if (node.kind !== 'scalar') throw new YamlError('invalid map key', node.start, false);
+
   const value = toScalar(node.text, node.style, node.tag);
   return value === null ? 'null' : String(value);
 }
@@ -445,6 +474,7 @@ export function splitDocuments(text: string): { readonly text: string; readonly 
       startLine = number + 1;
     } else current.push(line);
   });
+
   const last = current.join('\n');
   if (last !== '') parts.push({ text: last, line: startLine });
   return parts;

@@ -27,6 +27,7 @@ function block(
     for (const item of value as readonly unknown[]) text += `${pad}- ${inner(item, indent + 2)}`;
     return text;
   }
+
   const map = value as Readonly<Record<string, unknown>>;
   for (const key of Object.keys(map).sort(compareKeys)) {
     const item = map[key];
@@ -37,6 +38,7 @@ function block(
     else if (isMap(item) && Object.keys(item).length > 0) text += '\n' + block(item, indent + 2);
     else text += ` ${scalarOrEmpty(item, indent + 2, indent + writeKey(key).length + 2)}\n`;
   }
+
   return text;
 }
 
@@ -45,6 +47,7 @@ function inner(item: unknown, indent: number): string {
   if ((Array.isArray(item) && item.length > 0) || (isMap(item) && Object.keys(item).length > 0)) {
     return block(item as readonly unknown[], indent).slice(indent);
   }
+
   return scalarOrEmpty(item, indent, indent) + '\n';
 }
 
@@ -87,6 +90,7 @@ function writeString(text: string, indent: number, isKey: boolean, column = 0): 
   const found = analyse(text);
   if (text.includes('\n') && !isKey && found.literalAllowed) return literal(text, indent);
   if (text.includes('\n')) canPlain = false;
+
   const fold = (written: string, edges: number): string =>
     isKey ? written : folded(written, indent, column, edges);
   if (canPlain && found.plainAllowed) return fold(text, 0);
@@ -110,6 +114,7 @@ function writeString(text: string, indent: number, isKey: boolean, column = 0): 
  */
 function folded(text: string, indent: number, column: number, edges: number): string {
   if (column + text.length <= foldColumn) return text;
+
   let out = '';
   let previousSpace = false;
   const points = [...text];
@@ -128,8 +133,10 @@ function folded(text: string, indent: number, column: number, edges: number): st
       out += c;
       column++;
     }
+
     previousSpace = c === ' ';
   });
+
   return out;
 }
 
@@ -147,6 +154,7 @@ function analyse(text: string): {
   readonly literalAllowed: boolean;
 } {
   if (text === '') return { plainAllowed: false, singleAllowed: true, literalAllowed: false };
+
   let indicators = text.startsWith('---') || text.startsWith('...');
   let special = false;
   let lineBreaks = false;
@@ -181,8 +189,10 @@ function analyse(text: string): {
       previousSpace = false;
       previousBreak = false;
     }
+
     precededByBlank = isBlankAt(index);
   });
+
   const first = points[0] as string;
   const last = points[points.length - 1] as string;
   const edges = first === ' ' || last === ' ' || isBreak(first) || isBreak(last);
@@ -201,6 +211,7 @@ function literal(text: string, indent: number): string {
   let hint = text.startsWith(' ') || text.startsWith('\n') ? '2' : '';
   if (!text.endsWith('\n')) hint += '-';
   else if (text.length === 1 || text.endsWith('\n\n')) hint += '+';
+
   const pad = ' '.repeat(Math.max(indent, 2));
   const lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');
   return `|${hint}\n` + lines.map((line) => (line === '' ? '' : pad + line)).join('\n');
@@ -233,6 +244,7 @@ function doubleQuoted(text: string): string {
     else if (code <= 0xffff) out += `\\u${code.toString(16).toUpperCase().padStart(4, '0')}`;
     else out += `\\U${code.toString(16).toUpperCase().padStart(8, '0')}`;
   }
+
   return out + '"';
 }
 
@@ -250,10 +262,12 @@ function compareKeys(a: string, b: string): number {
     const p = x[i] as string;
     const q = y[i] as string;
     if (p === q) continue;
+
     const pLetter = isLetter(p);
     const qLetter = isLetter(q);
     if (pLetter && qLetter) return p < q ? -1 : 1;
     if (pLetter || qLetter) return qLetter ? -1 : 1;
+
     let xn = 0;
     let yn = 0;
     if (p === '0' || q === '0') {
@@ -265,6 +279,7 @@ function compareKeys(a: string, b: string): number {
         }
       }
     }
+
     let xi = i;
     let yi = i;
     for (; isDigit(x[xi]); xi++) xn = xn * 10 + Number(x[xi]);
@@ -273,5 +288,6 @@ function compareKeys(a: string, b: string): number {
     if (xi !== yi) return xi < yi ? -1 : 1;
     return p < q ? -1 : 1;
   }
+
   return x.length - y.length;
 }

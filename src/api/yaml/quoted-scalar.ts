@@ -5,6 +5,7 @@ import { TextCursor } from './text-cursor.ts';
 export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): string {
   const quote = style === 'single' ? "'" : '"';
   cursor.skip();
+
   let text = '';
   for (;;) {
     if (
@@ -20,6 +21,7 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
       cursor.column = 0;
       cursor.fail('found unexpected end of stream');
     }
+
     const character = cursor.at();
     if (style === 'single' && character === "'" && cursor.at(1) === "'") {
       text += "'";
@@ -45,6 +47,7 @@ export function readFoldedSpace(cursor: TextCursor, indent = 0): string {
   let blanks = '';
   for (; cursor.isBlank(); cursor.skip()) blanks += cursor.at();
   if (!cursor.isBreak()) return blanks;
+
   const firstBreak = cursor.readLine();
   const emptyLines = readEmptyLines(cursor, indent);
   return firstBreak.startsWith('\n') ? emptyLines || ' ' : firstBreak + emptyLines;
@@ -62,6 +65,7 @@ function readEmptyLines(cursor: TextCursor, indent: number): string {
     if (cursor.isBlank()) cursor.skip();
     else breaks += cursor.readLine();
   }
+
   return breaks;
 }
 
@@ -100,11 +104,14 @@ function readEscape(cursor: TextCursor): string {
     cursor.skip(2);
     return plain;
   }
+
   const digits = { x: 2, u: 4, U: 8 }[c] ?? 0;
   if (digits === 0) cursor.fail('found unknown escape character');
+
   const hex = cursor.text.slice(cursor.index + 2, cursor.index + 2 + digits);
   if (hex.length < digits || !/^[0-9a-fA-F]+$/.test(hex))
     cursor.fail('did not find expected hexdecimal number');
+
   const code = parseInt(hex, 16);
   if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff))
     cursor.fail('found invalid Unicode character escape code');

@@ -22,14 +22,17 @@ export function resolveScalar(text: string): Scalar {
   const word = words[text];
   if (word !== undefined) return word;
   if (!/^[-+.0-9]/.test(text)) return text;
+
   const plain = text.replaceAll('_', '');
   if (/^[-+]?(0|[1-9][0-9]*)$/.test(plain)) return Number(plain);
+
   const based = /^([-+]?)(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+)$/.exec(plain);
   if (based !== null) {
     const digits = based[2] as string;
     const value = /^0[0-7]/.test(digits) ? parseInt(digits, 8) : Number(digits);
     return based[1] === '-' ? -value : value;
   }
+
   if (float.test(plain)) return Number(plain);
   return text;
 }

@@ -38,6 +38,7 @@ export class Scanner extends TextCursor {
         this.staleSimpleKeys();
         needMore = this.simpleKeys.some((key) => key.possible && key.token === this.taken);
       }
+
       if (!needMore) return;
       this.fetch();
     }
@@ -68,10 +69,12 @@ export class Scanner extends TextCursor {
       this.push('stream-start', this.mark());
       return;
     }
+
     this.toNextToken();
     this.staleSimpleKeys();
     this.unroll(this.column);
     if (this.isEnd()) return this.fetchStreamEnd();
+
     const c = this.at();
     if (this.column === 0 && c === '%') return this.fetchDirective();
     if (
@@ -81,6 +84,7 @@ export class Scanner extends TextCursor {
     ) {
       return this.fetchDocumentIndicator(c === '-' ? 'document-start' : 'document-end');
     }
+
     if (c === '[' || c === '{')
       return this.fetchFlowStart(c === '[' ? 'flow-sequence-start' : 'flow-mapping-start');
     if (c === ']' || c === '}')
@@ -94,6 +98,7 @@ export class Scanner extends TextCursor {
     if (c === '|' && this.flowLevel === 0) return this.fetchBlockScalar('literal');
     if (c === '>' && this.flowLevel === 0) return this.fetchBlockScalar('folded');
     if (c === "'" || c === '"') return this.fetchFlowScalar(c === "'" ? 'single' : 'double');
+
     const indicators = '-?:,[]{}#&*!|>\'"%@`';
     if (
       !(this.isBlankOrEnd() || indicators.includes(c)) ||
@@ -102,6 +107,7 @@ export class Scanner extends TextCursor {
     ) {
       return this.fetchPlain();
     }
+
     this.fail('found character that cannot start any token');
   }
 
@@ -140,6 +146,7 @@ export class Scanner extends TextCursor {
     if (this.flowLevel > 0 || this.indent >= column) return;
     this.indents.push(this.indent);
     this.indent = column;
+
     const token: Token = { type, start: mark, end: mark, value: '' };
     if (position < 0) this.queue.push(token);
     else this.queue.splice(position - this.taken, 0, token);
@@ -172,6 +179,7 @@ export class Scanner extends TextCursor {
       this.column = 0;
       this.line++;
     }
+
     this.unroll(-1);
     this.removeSimpleKey();
     this.simpleKeyAllowed = false;
@@ -182,12 +190,14 @@ export class Scanner extends TextCursor {
     this.unroll(-1);
     this.removeSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     let value = '';
     while (!this.isBreak() && !this.isEnd()) {
       value += this.at();
       this.skip();
     }
+
     if (!/^%[A-Za-z0-9_-]+/.test(value)) this.fail('could not find expected directive name');
     this.push('directive', start, value);
   }
@@ -195,6 +205,7 @@ export class Scanner extends TextCursor {
     this.unroll(-1);
     this.removeSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     this.skip(3);
     this.push(type, start);
@@ -212,6 +223,7 @@ export class Scanner extends TextCursor {
       this.flowLevel--;
       this.simpleKeys.pop();
     }
+
     this.simpleKeyAllowed = false;
     this.pushIndicator(type);
   }
@@ -226,6 +238,7 @@ export class Scanner extends TextCursor {
         this.fail('block sequence entries are not allowed in this context');
       this.roll(this.column, -1, 'block-sequence-start', this.mark());
     }
+
     this.removeSimpleKey();
     this.simpleKeyAllowed = true;
     this.pushIndicator('block-entry');
@@ -235,6 +248,7 @@ export class Scanner extends TextCursor {
       if (!this.simpleKeyAllowed) this.fail('mapping keys are not allowed in this context');
       this.roll(this.column, -1, 'block-mapping-start', this.mark());
     }
+
     this.removeSimpleKey();
     this.simpleKeyAllowed = this.flowLevel === 0;
     this.pushIndicator('key');
@@ -256,20 +270,25 @@ export class Scanner extends TextCursor {
         if (!this.simpleKeyAllowed) this.fail('mapping values are not allowed in this context');
         this.roll(this.column, -1, 'block-mapping-start', this.mark());
       }
+
       this.simpleKeyAllowed = this.flowLevel === 0;
     }
+
     this.pushIndicator('value');
   }
   private fetchAnchor(type: 'alias' | 'anchor'): void {
     this.saveSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     this.skip();
+
     let name = '';
     while (/[A-Za-z0-9_-]/.test(this.at())) {
       name += this.at();
       this.skip();
     }
+
     if (name === '' || !(this.isBlankOrEnd() || '?:,]}%@`'.includes(this.at())))
       this.fail('did not find expected alphabetic or numeric character');
     this.push(type, start, name);
@@ -277,20 +296,24 @@ export class Scanner extends TextCursor {
   private fetchTag(): void {
     this.saveSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     let value = '';
     while (!this.isBlankOrEnd() && !(this.flowLevel > 0 && ',[]{}'.includes(this.at()))) {
       value += this.at();
       this.skip();
     }
+
     this.push('tag', start, value);
   }
 
   private fetchBlockScalar(style: 'literal' | 'folded'): void {
     this.removeSimpleKey();
     this.simpleKeyAllowed = true;
+
     const start = this.mark();
     this.skip();
+
     let chomping = 0;
     let increment = 0;
     for (let i = 0; i < 2; i++) {
@@ -303,10 +326,12 @@ export class Scanner extends TextCursor {
         this.skip();
       }
     }
+
     while (this.isBlank()) this.skip();
     if (this.at() === '#') while (!this.isBreak() && !this.isEnd()) this.skip();
     if (!this.isBreak() && !this.isEnd()) this.fail('did not find expected comment or line break');
     if (this.isBreak()) this.skipLine();
+
     let indent = increment > 0 ? Math.max(this.indent, 0) + increment : 0;
     let text = '';
     let leadingBreak = '';
@@ -323,9 +348,12 @@ export class Scanner extends TextCursor {
         if (!this.isBreak()) break;
         trailing += this.readLine();
       }
+
       if (indent === 0) indent = Math.max(most, this.indent + 1, 1);
     };
+
     breaks();
+
     let end = this.mark();
     while (this.column === indent && !this.isEnd()) {
       const trailingBlank = this.isBlank();
@@ -339,10 +367,12 @@ export class Scanner extends TextCursor {
         text += this.at();
         this.skip();
       }
+
       end = this.mark();
       leadingBreak = this.isEnd() ? '' : this.readLine();
       breaks();
     }
+
     if (chomping !== -1) text += leadingBreak;
     if (chomping === 1) text += trailing;
     this.queue.push({ type: 'scalar', start, end, value: text, style });
@@ -351,6 +381,7 @@ export class Scanner extends TextCursor {
   private fetchFlowScalar(style: 'single' | 'double'): void {
     this.saveSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     this.push('scalar', start, readQuoted(this, style), style);
   }
@@ -358,6 +389,7 @@ export class Scanner extends TextCursor {
   /** `a:b` is one scalar even inside a flow collection, as in go-yaml. */
   private endsPlainWord(): boolean {
     if (this.isBlankOrEnd()) return true;
+
     const character = this.at();
     const isInFlow = this.flowLevel > 0;
     if (character === ':')
@@ -368,6 +400,7 @@ export class Scanner extends TextCursor {
   private fetchPlain(): void {
     this.saveSimpleKey();
     this.simpleKeyAllowed = false;
+
     const start = this.mark();
     let end = start;
     let text = '';
@@ -388,10 +421,12 @@ export class Scanner extends TextCursor {
         this.skip();
         end = this.mark();
       }
+
       if (!(this.isBlank() || this.isBreak())) break;
       space = readFoldedSpace(this, indent);
       if (this.flowLevel === 0 && this.column < indent) break;
     }
+
     this.queue.push({ type: 'scalar', start, end, value: text, style: 'plain' });
     if (this.line > end.line) this.simpleKeyAllowed = true;
   }

@@ -47,6 +47,7 @@ export class CheckerSet {
       ];
       this.byType.set(type, subscribed);
     }
+
     for (const checker of subscribed) {
       const text = checker.see(event);
       if (text !== undefined)

@@ -526,6 +526,7 @@ describe('the checkers', () => {
         .sort(),
     );
   });
+
   for (const { make, broken, fine } of cases) {
     for (const [name, events] of Object.entries(broken))
       it(`"${make().name}" is violated by ${name}`, () =>

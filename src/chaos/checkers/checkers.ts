@@ -45,15 +45,19 @@ export function committedNeverChanges(): Checker {
         last.set(data.member, data.revision);
         return undefined;
       }
+
       if (data.type === 'etcd.snapshot' && data.what === 'restored') {
         last.delete(data.member);
         return undefined;
       }
+
       if (data.type !== 'etcd.revision') return undefined;
+
       const before = last.get(data.member);
       last.set(data.member, data.revision);
       if (before !== undefined && data.revision <= before)
         return `${data.member} applied revision ${data.revision} after ${before}`;
+
       const keys = data.changes
         .map((change) => `${change.value === null ? '-' : '+'}${change.key}`)
         .join(' ');
@@ -64,10 +68,13 @@ export function committedNeverChanges(): Checker {
           data.revision,
           data.changes.map((change) => change.value),
         );
+
         return undefined;
       }
+
       if (known !== keys)
         return `revision ${data.revision} is "${known}" and on ${data.member} "${keys}"`;
+
       const first = values.get(data.revision) ?? [];
       return data.changes.every((change, index) => equal(change.value, first[index]))
         ? undefined
@@ -94,7 +101,9 @@ export function changesAreSentInOrder(): Checker {
           if (key.startsWith(`${event.machine}/${data.name} `)) lastSent.delete(key);
         return undefined;
       }
+
       if (data.type !== 'apiserver.watch-sent') return undefined;
+
       const key = `${event.machine}/${event.process} ${data.key}`;
       const before = lastSent.get(key);
       lastSent.set(key, data.revision);
@@ -140,6 +149,7 @@ export function onlyAllowedConnections(): Checker {
       if (data.type !== 'net.opened' || data.remote.startsWith('unix:')) return undefined;
       if (data.family === 'dns' || data.family === 'data' || data.family === 'image')
         return undefined;
+
       const from = programs.get(`${data.from.machine}/${data.from.process}`) ?? '';
       const to = programs.get(`${data.to.machine}/${data.to.process}`) ?? '';
       if (!controlPlane.test(from) || !controlPlane.test(to)) return undefined;
@@ -158,6 +168,7 @@ export function revisionsGrow(): Checker {
     see(event) {
       const data = read(event);
       if (data.type !== 'etcd.revision' || data.revision <= greatest) return undefined;
+
       const gap = data.revision - greatest;
       greatest = data.revision;
       return gap === 1 || greatest === gap
@@ -179,10 +190,12 @@ export function noProgramPanics(): Checker {
           ? `${event.process} on ${event.machine}: ${data.message.slice(0, 300)}`
           : undefined;
       if (data.type !== 'process.exited' || data.error === undefined) return undefined;
+
       const mistake =
         /\b(TypeError|RangeError|ReferenceError|SyntaxError|AssertionFailure|BrokenInvariant)\b/.test(
           data.error,
         );
+
       return mistake
         ? `${data.name} on ${event.machine} ended with ${data.error.slice(0, 300)}`
         : undefined;
@@ -202,6 +215,7 @@ export function componentsSendValidObjects(): Checker {
       const data = read(event);
       if (data.type !== 'apiserver.refused' || /metadata\.uid: Invalid value/.test(data.message))
         return undefined;
+
       const [sender = ''] = data.userAgent?.split('/') ?? [];
       return sender !== 'kubectl' && controlPlane.test(sender)
         ? `${sender} was refused: ${data.message.slice(0, 300)}`
@@ -232,11 +246,13 @@ export function componentsAreAuthorized(): Checker {
         rolesKnownMs.delete(event.machine);
       if (data.type !== 'apiserver.authorized') return undefined;
       if (!/^system:(kube-|serviceaccount:)/.test(data.user)) return undefined;
+
       const knownMs = rolesKnownMs.get(event.machine);
       if (data.allowed) {
         if (knownMs === undefined) rolesKnownMs.set(event.machine, event.atMs + rolesUnknownMs);
         return undefined;
       }
+
       return knownMs !== undefined && event.atMs > knownMs
         ? `${data.user} may not ${data.verb} ${data.resource}`
         : undefined;

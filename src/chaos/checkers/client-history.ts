@@ -25,6 +25,7 @@ class CommittedHistory {
     this.revision = data.revision;
     for (const { key, value } of data.changes) {
       if (!key.startsWith(prefix)) continue;
+
       const name = key.slice(prefix.length);
       const change = {
         revision: data.revision,
@@ -33,6 +34,7 @@ class CommittedHistory {
         value: (value as { readonly data?: { readonly value?: string } } | null)?.data?.value,
       };
       this.changes.push(change);
+
       const list = this.byName.get(name);
       if (list === undefined) this.byName.set(name, [change]);
       else list.push(change);
@@ -87,6 +89,7 @@ export function operationsAreLinearizable(): Checker {
     if (list === undefined) histories.set(key, [operation]);
     else list.push(operation);
   };
+
   return {
     name: 'reads and writes are linearisable',
     sees: ['etcd.revision', 'checker.called', 'checker.answered', 'checker.violation'],
@@ -105,6 +108,7 @@ export function operationsAreLinearizable(): Checker {
         const called = open.get(data.id);
         if (called === undefined) return undefined;
         open.delete(data.id);
+
         const { answer } = data;
         if (answer !== undefined)
           add(called.key, {
@@ -113,6 +117,7 @@ export function operationsAreLinearizable(): Checker {
             calledMs: called.calledMs,
             returnedMs: answer === 'unknown' ? Infinity : event.atMs,
           });
+
         const { revision } = data;
         if (revision === undefined) return undefined;
         newest.set(called.key, Math.max(newest.get(called.key) ?? 0, revision));
@@ -120,6 +125,7 @@ export function operationsAreLinearizable(): Checker {
         isStale = true;
         return `${JSON.stringify(called.call)} about ${called.key}, called at ${called.calledMs.toFixed(3)} ms when revision ${called.known} had been answered, was answered revision ${revision}`;
       }
+
       return undefined;
     },
     finish() {
@@ -131,6 +137,7 @@ export function operationsAreLinearizable(): Checker {
         if (!checkLinearizable(history, null, stored).ok)
           return `no order of its ${history.length} operations was found that explains the answers about ${key}: ${firstBreak(history, stored)}`;
       }
+
       return undefined;
     },
   };
@@ -157,6 +164,7 @@ function firstBreak(history: readonly Operation[], stored: ReadonlySet<string>):
     if (checkLinearizable(until(moments[middle] as number), null, stored).ok) low = middle + 1;
     else high = middle;
   }
+
   const last = ordered.find((each) => each.returnedMs === moments[low]);
   return last === undefined
     ? 'somewhere'
@@ -176,6 +184,7 @@ export function answersAreCommitted(): Checker {
       const data = event.data as EtcdEvent | CheckerClientEvent;
       if (data.type === 'etcd.revision') agreed.see(data);
       if (data.type !== 'checker.answered') return undefined;
+
       const name = `register-${data.key}`;
       if (data.revision !== undefined) {
         const change = agreed.at(name, data.revision);
@@ -184,7 +193,9 @@ export function answersAreCommitted(): Checker {
         if (change.value !== data.value)
           return `${name} at revision ${data.revision} is "${change.value}" and was answered as "${data.value}"`;
       }
+
       if (data.atRevision === undefined) return undefined;
+
       const newest = agreed.at(name, data.atRevision);
       const wanted = newest === undefined || newest.deleted ? undefined : newest.revision;
       return wanted === data.revision
@@ -209,6 +220,7 @@ export function watchersMissNothing(): Checker {
       const data = event.data as EtcdEvent | CheckerClientEvent;
       if (data.type === 'etcd.revision') agreed.see(data);
       if (data.type !== 'checker.watched') return undefined;
+
       const { watcher, what, revision, name } = data;
       const place = places.get(watcher);
       if (what === 'listed') {
@@ -217,8 +229,10 @@ export function watchersMissNothing(): Checker {
           ? `watcher ${watcher} was at revision ${place.revision} and was given a list of ${revision}`
           : undefined;
       }
+
       if (place === undefined)
         return `watcher ${watcher} was told of revision ${revision} before it had a list`;
+
       const next = agreed.changes[place.next];
       if (what === 'BOOKMARK') {
         if (revision < place.revision)
@@ -228,6 +242,7 @@ export function watchersMissNothing(): Checker {
         place.next = agreed.after(revision);
         return `watcher ${watcher} got a bookmark of revision ${revision} but was never told of ${next.name} at ${next.revision}`;
       }
+
       if (
         next !== undefined &&
         next.revision === revision &&
@@ -238,11 +253,13 @@ export function watchersMissNothing(): Checker {
         place.revision = revision;
         return undefined;
       }
+
       const before = place.revision;
       place.next = agreed.after(revision);
       place.revision = revision;
       if (revision <= before)
         return `watcher ${watcher} was told of ${what} ${name} at revision ${revision} after ${before}`;
+
       const successor = next === undefined ? 'nothing' : `${next.name} at ${next.revision}`;
       return `watcher ${watcher} was told of ${what} ${name} at revision ${revision}; what follows ${before} is ${successor}`;
     },

@@ -38,15 +38,19 @@ export function describeDivergence(world: World, members: number): string | unde
   const states: { readonly where: string; readonly state: StateView }[] = [];
   for (const { machine, process, program } of runningProcesses(world)) {
     if (program !== 'etcd') continue;
+
     const state = world.view(machine, process, 'state') as StateView | undefined;
     if (state !== undefined) states.push({ where: machine, state });
   }
+
   if (states.length < members) return `${states.length} of ${members} etcd members run`;
+
   const first = states[0] as (typeof states)[number];
   for (const { where, state } of states) {
     const text = describeStates(first.state, state);
     if (text !== undefined) return `etcd on ${first.where} and ${where}: ${text}`;
   }
+
   const counts = countByFolder(first.state.keys);
   for (const place of runningProcesses(world)) {
     const text =
@@ -55,6 +59,7 @@ export function describeDivergence(world: World, members: number): string | unde
         : describeInformers(world, place, first.state.keys, counts);
     if (text !== undefined) return `${place.process} on ${place.machine}: ${text}`;
   }
+
   return undefined;
 }
 
@@ -66,6 +71,7 @@ function countByFolder(keys: ReadonlyMap<string, number>): ReadonlyMap<string, n
       const folder = key.slice(0, end + 1);
       counts.set(folder, (counts.get(folder) ?? 0) + 1);
     }
+
   return counts;
 }
 
@@ -97,6 +103,7 @@ function describeCaches(
     if (count !== revisions.size)
       return `its cache of ${prefix} has ${revisions.size} objects, etcd ${count}`;
   }
+
   return undefined;
 }
 
@@ -108,20 +115,25 @@ function describeInformers(
 ): string | undefined {
   for (const view of world.views(machine, process)) {
     if (!view.startsWith('informer ')) continue;
+
     const [, resource = '', namespace = ''] = view.split(' ');
     const prefix = `/registry/${folders[resource] ?? resource}/${namespace === '' ? '' : `${namespace}/`}`;
     const contents = world.view(machine, process, view) as InformerContents;
     if (!contents.synced || computed.has(resource)) continue;
+
     const root = `/registry/${folders[resource] ?? resource}/`;
     for (const [key, revision] of contents.revisions) {
       const kept = keys.get(`${root}${key}`);
       if (String(kept) !== revision)
         return `its copy of ${resource} ${key} is at ${revision}, etcd has it ${kept === undefined ? 'not at all' : `at ${kept}`}`;
     }
+
     if (contents.selects) continue;
+
     const count = counts.get(prefix) ?? 0;
     if (count !== contents.revisions.size)
       return `its copy of ${resource} has ${contents.revisions.size} objects, etcd ${count}`;
   }
+
   return undefined;
 }

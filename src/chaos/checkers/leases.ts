@@ -30,6 +30,7 @@ export function leaseHasOneHolder(): Checker {
       revision = data.revision;
       for (const { key, value } of data.changes) {
         if (!key.startsWith(prefix)) continue;
+
         const spec = (value as Lease | null)?.spec;
         const before = leases.get(key);
         const holder = spec?.holderIdentity ?? '';
@@ -47,10 +48,12 @@ export function leaseHasOneHolder(): Checker {
           holder === before.holder
         )
           continue;
+
         const sinceMs = event.atMs - before.renewedMs;
         if (sinceMs < before.durationMs)
           return `${holder} took ${key} ${sinceMs.toFixed(0)} ms after ${before.holder} had renewed it for ${before.durationMs} ms`;
       }
+
       return undefined;
     },
   };
@@ -81,9 +84,11 @@ export function deposedLeadersStop(): Checker {
   >();
   const ranFor = (each: ElectedLeader, nowMs: number): number =>
     each.ranMs + (each.runsSinceMs === undefined ? 0 : nowMs - each.runsSinceMs);
+
   const stop = (place: string): void => {
     electedLeaders.delete(place);
   };
+
   return {
     name: 'a deposed leader stops acting',
     sees: [
@@ -121,6 +126,7 @@ export function deposedLeadersStop(): Checker {
           const request = received.get(data.request);
           if (request === undefined) return undefined;
           received.delete(data.request);
+
           const leader = electedLeaders.get(request.place);
           if (
             leader?.successor === undefined ||
@@ -129,6 +135,7 @@ export function deposedLeadersStop(): Checker {
             /^(leases|events)\b/.test(request.resource)
           )
             return undefined;
+
           const ranMs = ranFor(leader, event.atMs);
           return ranMs > stepDownLimitMs
             ? `${request.place} still does ${request.verb} ${request.resource}, ${ranMs.toFixed(0)} ms of its own time after ${leader.successor} had taken ${leader.lease}`
@@ -142,12 +149,14 @@ export function deposedLeadersStop(): Checker {
             each.ranMs = 0;
             each.runsSinceMs = frozen.has(place) ? undefined : event.atMs;
           }
+
           electedLeaders.set(here, {
             lease: data.lease,
             successor: undefined,
             ranMs: 0,
             runsSinceMs: event.atMs,
           });
+
           return undefined;
         }
         case 'lease.lost': {
@@ -161,6 +170,7 @@ export function deposedLeadersStop(): Checker {
             leader.runsSinceMs = event.atMs;
             return undefined;
           }
+
           const ranMs = ranFor(leader, event.atMs);
           return ranMs > stepDownLimitMs
             ? `${here} believed in ${leader.lease} for ${ranMs.toFixed(0)} ms of its own time after ${leader.successor} had taken it`
@@ -176,10 +186,12 @@ export function deposedLeadersStop(): Checker {
             stop(place);
             frozen.delete(place);
           }
+
           return undefined;
         case 'process.frozen': {
           const place = `${event.machine}/${data.name}`;
           frozen.add(place);
+
           const leader = electedLeaders.get(place);
           if (leader?.runsSinceMs === undefined) return undefined;
           leader.ranMs += event.atMs - leader.runsSinceMs;
@@ -189,6 +201,7 @@ export function deposedLeadersStop(): Checker {
         case 'process.thawed': {
           const place = `${event.machine}/${data.name}`;
           frozen.delete(place);
+
           const leader = electedLeaders.get(place);
           if (leader === undefined) return undefined;
           // A thawed holder's deadline restarts from zero.

@@ -20,12 +20,15 @@ function bruteForce(
       )
     )
       continue;
+
     const next = stepRegister(state, operation);
     if (next === undefined) continue;
+
     const rest = new Set(left);
     rest.delete(id);
     if (bruteForce(history, next, rest)) return true;
   }
+
   return false;
 }
 
@@ -108,6 +111,7 @@ const real: fc.Arbitrary<readonly Operation[]> = fc
       ) as RegisterAnswer;
       const next = stepRegister(state, { call: fixed, answer: given }) as string | null;
       state = next;
+
       const isLost = lost === 0;
       return {
         call: fixed,
@@ -164,6 +168,7 @@ describe('linearisability of one register', () => {
       checkLinearizable([created, swapped, at(4, 5, { op: 'swap', expect: 'a', value: 'c' }, done)])
         .ok,
     ).toBe(false);
+
     // An operation without a response may take effect later, but only once.
     const unheard = at(2, Infinity, { op: 'swap', expect: 'a', value: 'x' }, 'unknown');
     expect(
@@ -271,6 +276,7 @@ describe('linearisability of one register', () => {
         returnedMs: at + 51,
       });
     }
+
     const known = checkLinearizable(history, null, stored);
     expect(known.ok).toBe(true);
     expect(known.explored).toBeLessThan(1000);

@@ -84,16 +84,19 @@ export function checkLinearizable(
       met.add(answer.value);
     if ('expect' in call) met.add(call.expect);
   }
+
   const likely = history.filter(
     ({ call, answer }) =>
       answer !== 'unknown' || (call.op !== 'read' && (call.op === 'delete' || met.has(call.value))),
   );
   const first = search(likely, initial);
   if (first.ok || likely.length === history.length) return first;
+
   const second = search(
     history.filter(({ call, answer }) => answer !== 'unknown' || call.op !== 'read'),
     initial,
   );
+
   return { ok: second.ok, explored: first.explored + second.explored };
 }
 
@@ -115,6 +118,7 @@ function search(
       const next = stepRegister(state, node.operation);
       if (next !== undefined) {
         done[node.id >> 5] = (done[node.id >> 5] as number) | (1 << (node.id & 31));
+
         const key = `${done.join()} ${next ?? ''}`;
         if (!tried.has(key)) {
           tried.add(key);
@@ -125,11 +129,14 @@ function search(
           node = head.after;
           continue;
         }
+
         done[node.id >> 5] = (done[node.id >> 5] as number) & ~(1 << (node.id & 31));
       }
+
       node = node.after;
       continue;
     }
+
     // Reached the end, or a return whose call is not placed yet: backtrack.
     const back = stack.pop();
     if (back === undefined) return { ok: false, explored };
@@ -139,6 +146,7 @@ function search(
     if (back.node.operation.returnedMs !== Infinity) mustReturn++;
     node = back.node.after;
   }
+
   return { ok: true, explored };
 }
 
@@ -161,6 +169,7 @@ function link(history: readonly Operation[]): Node {
     (a, b) =>
       ascending(a.atMs, b.atMs) || Number(a.isReturn) - Number(b.isReturn) || a.node.id - b.node.id,
   );
+
   const head: Node = {
     operation: history[0] as Operation,
     id: -1,
@@ -174,6 +183,7 @@ function link(history: readonly Operation[]): Node {
     node.before = last;
     last = node;
   }
+
   return head;
 }
 
@@ -181,14 +191,17 @@ function lift(call: Node): void {
   takeOut(call);
   takeOut(call.match as Node);
 }
+
 function unlift(call: Node): void {
   putBack(call.match as Node);
   putBack(call);
 }
+
 function takeOut(node: Node): void {
   (node.before as Node).after = node.after;
   if (node.after !== undefined) node.after.before = node.before;
 }
+
 function putBack(node: Node): void {
   (node.before as Node).after = node;
   if (node.after !== undefined) node.after.before = node;

@@ -25,6 +25,7 @@ export class Picture {
   describeMismatch(world: World): string | undefined {
     for (const { machine, process, program } of runningProcesses(world)) {
       if (program !== 'kube-scheduler') continue;
+
       // A scheduler that isn't the leader may have no cache.
       const counted = (world.view(machine, process, 'requested') ?? []) as RequestedOnNode[];
       for (const { node, ...sums } of counted) {
@@ -34,6 +35,7 @@ export class Picture {
           return `on ${node} the picture shows ${drawn}, and the scheduler counts ${print(sums)}`;
       }
     }
+
     return undefined;
   }
 }

@@ -43,6 +43,7 @@ export function podOnOneNode(): Checker {
           if (first === undefined) machines.set(data.podUid, event.machine);
           else if (first !== event.machine)
             return `pod ${names.get(data.podUid) ?? data.podUid} ran on ${first} and now runs on ${event.machine}`;
+
           const pod = names.get(data.podUid) ?? data.podUid;
           for (const each of running.values())
             if (each.pod === pod && (each.uid !== data.podUid || each.machine !== event.machine))
@@ -56,6 +57,7 @@ export function podOnOneNode(): Checker {
             pod,
             pid: data.pid,
           });
+
           return before.length > 0
             ? `container ${data.name} of pod ${pod} runs twice on ${event.machine}`
             : undefined;

@@ -15,6 +15,7 @@ export function oneLeaderPerTerm(): Checker {
     see(event) {
       const data = event.data as EtcdEvent;
       if (data.type !== 'etcd.role' || data.role !== 'leader') return undefined;
+
       const known = leaders.get(data.term);
       leaders.set(data.term, data.member);
       return known === undefined || known === data.member
@@ -48,6 +49,7 @@ export class Votes implements Checker {
       return undefined;
     for (const m of messagesOf(data.body)) {
       if (m.type !== 'MsgVoteResp' || m.reject) continue;
+
       const known = this.votes.get(`${m.from} ${m.term}`);
       this.votes.set(`${m.from} ${m.term}`, m.to);
       if (m.term >= (this.last.get(m.from)?.term ?? 0))
@@ -55,6 +57,7 @@ export class Votes implements Checker {
       if (known !== undefined && known !== m.to)
         return `${data.from.machine} (${m.from}) voted for ${known} and for ${m.to} in term ${m.term}`;
     }
+
     return undefined;
   }
 
@@ -135,6 +138,7 @@ export class RaftLogs implements Checker {
     for (const { index, term, content, previousTerm } of log.entries(from, to)) {
       const before = held.get(index);
       held.set(index, term);
+
       const place = `${index} ${term}`;
       const known = this.entries.get(place);
       if (known === undefined) this.entries.set(place, { content, previousTerm });
@@ -151,6 +155,7 @@ export class RaftLogs implements Checker {
       if (before !== undefined && before !== term && this.committed.get(index) === before)
         return `entry ${index}, committed in term ${before}, was replaced on ${member} by one of term ${term}`;
     }
+
     return undefined;
   }
 
@@ -161,8 +166,10 @@ export class RaftLogs implements Checker {
     if (index > this.lastCommitted) this.lastCommitted = index;
     if (known !== undefined && known !== term)
       return `entry ${index} was committed in term ${known}, and by ${member} in term ${term}`;
+
     const atElection = this.commitAtElection.get(`${member} ${log.term}`);
     if (term === log.term || atElection === undefined || index <= atElection) return undefined;
+
     const newest = log.entries(log.commit, log.commit)[0];
     return newest !== undefined && newest.term < log.term
       ? `${member}, leader of term ${log.term}, committed entry ${index} of term ${term} without one of its own`
@@ -171,11 +178,13 @@ export class RaftLogs implements Checker {
 
   private elected(member: string, log: LogView, term: number): string | undefined {
     this.commitAtElection.set(`${member} ${term}`, log.term === term ? log.commit : Infinity);
+
     // A member that was frozen while its votes arrived becomes leader late. It need not have
     // entries that later terms committed.
     let { lastCommitted } = this;
     while (lastCommitted > 0 && (this.committedIn.get(lastCommitted) ?? 0) >= term) lastCommitted--;
     if (lastCommitted === 0 || lastCommitted < log.firstIndex) return undefined;
+
     const here = log.entries(lastCommitted, lastCommitted)[0];
     if (!this.committed.has(lastCommitted)) return undefined;
     return here?.term === this.committed.get(lastCommitted)

@@ -41,6 +41,7 @@ const cpuMs = (): number => {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 };
+
 const result = fuzz({
   seed,
   count: whole('count', given.count),
@@ -49,6 +50,7 @@ const result = fuzz({
   ...(given.only === undefined ? {} : { only: whole('only', given.only) }),
   onProblem: ({ number, what, detail, request }) => {
     console.log(`${number}: ${what}: ${detail}`);
+
     const text = JSON.stringify(request);
     console.log(`  ${text.length > 1500 ? `${text.slice(0, 1500)}...` : text}`);
   },
@@ -59,6 +61,7 @@ const statuses = [...result.statuses]
 console.log(
   `answers ${statuses.join(', ')}; ${result.checked} stored objects validated again; slowest ${Math.round(result.slowestMs)} ms of CPU; ${((performance.now() - began) / 1000).toFixed(0)} s`,
 );
+
 let problems = result.problems.length;
 if (given.only === undefined) {
   const tried = await tryKinds({
@@ -73,5 +76,6 @@ if (given.only === undefined) {
   });
   console.log([...tried].map(([kind, count]) => `${kind}: ${count}`).join(', '));
 }
+
 console.log(`seed ${seed}: ${result.count} requests, ${problems} problems`);
 process.exit(problems > 0 ? 1 : 0);

@@ -13,6 +13,7 @@ export function hashOf(run: Run, untilMs: number): string {
     if (message.kind === 'answer') hash = String(message.answer);
     if (message.kind === 'crashed') throw new Error(message.message);
   };
+
   const session = new Session({ open: openCluster, send, realMs: () => 0 });
   session.receive({
     kind: 'control',

@@ -126,11 +126,13 @@ function report(job: Job, outcome: Outcome, isVerbose: boolean): void {
     console.log(`  replay: ${replayOf(job)}`);
     return;
   }
+
   const { result } = outcome;
   const operations = Object.entries(result.operations)
     .map(([name, count]) => `${count} ${name}`)
     .join(', ');
   if (isVerbose) printFaults(result.faults, result.faultsFromMs);
+
   const shape =
     typeof result.shape === 'string'
       ? result.shape
@@ -162,6 +164,7 @@ function linkOf(result: SimulationResult): string {
 function shrink(job: Job, result: SimulationResult): void {
   const wanted = result.violations[0]?.checker;
   console.log(`seed ${job.seed}: looking for the faults that matter ...`);
+
   let smallest = result;
   const { faults, runs } = shrinkFaults(result.faults, (candidate) => {
     const outcome = simulate({ ...optionsOf(job), faults: candidate });
@@ -185,6 +188,7 @@ class Summary {
 
   add(outcome: Outcome): void {
     if ('crash' in outcome) return;
+
     const { result } = outcome;
     this.virtualMs += result.virtualMs;
     this.events += result.events;
@@ -204,6 +208,7 @@ class Summary {
           .map(([name, count]) => `${count} ${name}`)
           .join(', ') || 'none'
       }`;
+
     return (
       `${(this.virtualMs / 3_600_000).toFixed(1)} virtual hours, ${this.events} events checked\n` +
       `faults ${list(this.faults)}\noperations ${list(this.operations)}`
@@ -236,6 +241,7 @@ class WorkerSlot {
         if (++this.done % maxSeedsPerThread === 0 || 'crash' in outcome) this.close();
         resolve({ ...outcome, seed: job.seed, wallMs: performance.now() - began });
       };
+
       worker.postMessage(job);
     });
   }
@@ -245,9 +251,11 @@ class WorkerSlot {
       workerData: 'simulate',
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
     });
+
     const crash = (crash: string): void => {
       if (this.worker === worker) this.end?.({ seed: 0, wallMs: 0, crash });
     };
+
     worker.on('message', (outcome: Outcome) => this.end?.(outcome));
     worker.on('error', (error) => crash(`the thread died: ${String(error)}`));
     worker.on('exit', (code) => crash(`the thread ended with code ${code}`));
@@ -288,8 +296,10 @@ async function runAll(
           stopped = onOutcome(jobs[shown++] as Job, outcome) === 'stop';
         }
       }
+
       if (stopped || shown === jobs.length) resolve();
     };
+
     for (const bench of benches) void work(bench);
   });
   for (const bench of benches) bench.close();
@@ -310,6 +320,7 @@ async function runSeeds(
   let failing: { readonly job: Job; readonly result: SimulationResult } | undefined;
   await runAll(jobs, threads, (job, outcome) => {
     done++;
+
     const count = countOf(outcome);
     violations += count;
     summary.add(outcome);
@@ -340,6 +351,7 @@ async function runInjected(
     fail(
       `there is no such injected bug; there are: ${injectedBugs.map((each) => each.name).join(', ')}`,
     );
+
   let caught = 0;
   for (const bug of bugs) {
     const jobs = Array.from({ length: last - first + 1 }, (_, at): Job => ({
@@ -359,6 +371,7 @@ async function runInjected(
         'crash' in outcome
           ? `crash: ${outcome.crash.split('\n')[0]}`
           : `${outcome.result.violations[0]?.checker}: ${outcome.result.violations[0]?.text}`;
+
       return 'stop';
     });
     if (found !== undefined && !isBroken) caught++;
@@ -368,6 +381,7 @@ async function runInjected(
         : `${bug.name}: ${isBroken ? 'BROKEN INJECTION in' : 'caught by'} seed ${first + seeds - 1} (${seeds} tried): ${found.slice(0, 240)}`,
     );
   }
+
   console.log(`${caught} of ${bugs.length} injected bugs caught`);
   process.exitCode = caught === bugs.length ? 0 : 1;
 }
@@ -378,9 +392,11 @@ async function main(): Promise<void> {
   if (!(minutes > 0 && minutes <= 600)) fail('--minutes must be more than 0');
   if (given.mixed && given.preset !== undefined)
     fail('--mixed draws the cluster from the seed: it does not go with --preset');
+
   const preset = given.mixed ? undefined : (given.preset ?? 'ha');
   if (preset !== undefined && !presetNames.includes(preset as PresetName))
     fail(`there is no preset ${JSON.stringify(preset)}`);
+
   const start: Pick<Job, 'start'> = given.stored ? { start: 'stored' } : {};
   const common = {
     ...start,
@@ -404,6 +420,7 @@ async function main(): Promise<void> {
     process.exitCode = countOf(outcome) > 0 ? 1 : 0;
     return;
   }
+
   await runSeeds(
     Array.from({ length: last - first + 1 }, (_, at): Job => ({ ...common, seed: first + at })),
     threads,

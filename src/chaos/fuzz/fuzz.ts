@@ -61,6 +61,7 @@ export function fuzz(options: FuzzOptions): FuzzResult {
   });
   // Discard the trace, which would exhaust memory.
   world.onTrace(() => undefined);
+
   const maker = new RequestMaker(
     createRandom(options.seed, 'fuzz'),
     kinds.map((kind) => ({
@@ -72,23 +73,28 @@ export function fuzz(options: FuzzOptions): FuzzResult {
       definition: kind.definition,
     })),
   );
+
   for (let number = 0; number < options.count; number++) {
     // Recreate valid objects for later requests to corrupt and delete.
     if (number % refillEvery === 0)
       for (const head of maker.goodOnes())
         small.run((_client, host) => exchange(host, head), { maxMs });
+
     const head = maker.next();
     if (options.only !== undefined && options.only !== number) continue;
+
     const report = (what: FuzzProblem['what'], detail: string): void => {
       const problem = { number, what, detail, request: head };
       problems.push(problem);
       options.onProblem?.(problem);
     };
+
     const send = (): { readonly response: HttpResponse | string; readonly tookMs: number } => {
       const began = options.cpuMs();
       const response = small.run((_client, host) => exchange(host, head), { maxMs });
       return { response: response as HttpResponse | string, tookMs: options.cpuMs() - began };
     };
+
     let sent: ReturnType<typeof send>;
     try {
       sent = send();
@@ -111,6 +117,7 @@ export function fuzz(options: FuzzOptions): FuzzResult {
         break;
       continue;
     }
+
     const { response, tookMs } = sent;
     slowestMs = Math.max(slowestMs, tookMs);
     if (tookMs > options.budgetMs) report('slow', `${Math.round(tookMs)} ms`);
@@ -122,21 +129,26 @@ export function fuzz(options: FuzzOptions): FuzzResult {
       report('prototype', 'Object.prototype has changed');
       break;
     }
+
     if (typeof response === 'string') {
       report('crash', response);
       continue;
     }
+
     statuses.set(response.status, (statuses.get(response.status) ?? 0) + 1);
     if (response.status >= 500 && !mayFail(head, response))
       report('status', `${response.status} ${JSON.stringify(response.body ?? '').slice(0, 600)}`);
+
     const path = storedAt(head, response);
     if (path === undefined) continue;
     checked++;
+
     const wrong = small.run((_client, host) => checkStored(host, path), { maxMs }) as
       | string
       | undefined;
     if (wrong !== undefined) report('stored', `${path}: ${wrong}`);
   }
+
   return { count: options.count, problems, statuses, checked, slowestMs };
 }
 
@@ -149,6 +161,7 @@ function* prepare(http: HttpClient): Task<void> {
       body,
     });
   };
+
   yield* create('/api/v1/namespaces', { metadata: { name: 'fuzz' } });
   for (const namespace of ['default', 'fuzz', 'kube-system'])
     yield* create(`/api/v1/namespaces/${namespace}/serviceaccounts`, {
@@ -224,6 +237,7 @@ function storedAt(head: ExternalRequestHead, response: HttpResponse): string | u
     head.query.some(([name, value]) => name === 'dryRun' && value !== '')
   )
     return undefined;
+
   const body = response.body as
     | {
         readonly kind?: string;
@@ -243,6 +257,7 @@ function storedAt(head: ExternalRequestHead, response: HttpResponse): string | u
     /;as=/.test(head.headers['accept'] ?? '')
   )
     return undefined;
+
   const parts = head.path.split('/').filter((part) => part !== '');
   const root = parts[0] === 'api' ? 2 : 3;
   const inNamespace =
@@ -264,8 +279,10 @@ function* checkStored(host: Host, path: string): Task<string | undefined> {
     if (read.status === 404 || read.status === 405) return undefined;
     if (read.status !== 200)
       return `cannot be read: ${read.status} ${JSON.stringify(read.body).slice(0, 300)}`;
+
     const again = JSON.parse(JSON.stringify(read.body)) as ApiJson;
     if (!sameJson(again, read.body as ApiJson)) return 'is no plain JSON';
+
     const put = yield* http.call({
       method: 'PUT',
       path,
@@ -283,8 +300,10 @@ function* checkStored(host: Host, path: string): Task<string | undefined> {
         0,
         600,
       );
+
       return `would not be stored again: ${put.status} ${detail}`;
     }
+
     const difference = differs(read.body, put.body);
     return difference === undefined ? undefined : `changes when it is put back: ${difference}`;
   } catch (error) {
@@ -301,11 +320,13 @@ function differs(a: unknown, b: unknown): string | undefined {
     const { managedFields: _fields, resourceVersion: _version, ...metadata } = object.metadata;
     return { ...object, metadata };
   };
+
   const left = bare(a);
   const right = bare(b);
   for (const field of new Set([...Object.keys(left), ...Object.keys(right)])) {
     if (!sameJson(left[field] as ApiJson, right[field] as ApiJson))
       return `${field}: ${JSON.stringify(left[field])?.slice(0, 400)} became ${JSON.stringify(right[field])?.slice(0, 400)}`;
   }
+
   return undefined;
 }

@@ -181,20 +181,25 @@ function changeAt(
   if (Array.isArray(value)) {
     return value.flatMap((item: Json, at): Json[] => {
       if (at !== first) return [item];
+
       const next = changeAt(item, rest, change, at);
       return next === undefined ? [] : [next];
     });
   }
+
   if (typeof value !== 'object' || value === null) return value;
+
   const entries: [string, Json][] = [];
   for (const [name, item] of Object.entries(value)) {
     if (name !== first) {
       entries.push([name, item]);
       continue;
     }
+
     const next = changeAt(item, rest, change, name);
     if (next !== undefined) entries.push([name, next]);
   }
+
   return fromEntries(entries);
 }
 
@@ -250,6 +255,7 @@ export function spoil(random: Random, value: Json): Json {
         return typeof old === 'number' ? pick(random, [-old, old * 1e6, old + 0.5]) : (old ?? null);
     }
   });
+
   return changed ?? null;
 }
 

@@ -24,6 +24,7 @@ export class RequestMaker {
   constructor(random: Random, kinds: readonly SampleKind[]) {
     this.random = random;
     this.kinds = kinds;
+
     const wanted = [
       'Pod',
       'Deployment',
@@ -44,6 +45,7 @@ export class RequestMaker {
   next(): ExternalRequestHead {
     const { random } = this;
     if (chance(random, 0.08)) return this.nonResourceRequest();
+
     const kind = pick(random, chance(random, 0.6) ? this.usual : this.kinds);
     const method = pick(random, [
       'GET',
@@ -121,6 +123,7 @@ export class RequestMaker {
       path: chance(random, 0.3) ? this.spoilPath(path) : path,
       query: [...new URLSearchParams(query), ...this.query(method)],
     };
+
     return method === 'GET' || method === 'HEAD'
       ? { ...head, headers: this.headers() }
       : { ...head, ...this.body(nastyValue(random), this.headers()) };
@@ -137,6 +140,7 @@ export class RequestMaker {
     const path = `${base}${place}/${kind.resource}${name === undefined ? '' : `/${encode(name)}`}`;
     const whole =
       name !== undefined && chance(random, 0.15) ? `${path}/${pick(random, subresources)}` : path;
+
     return chance(random, 0.03) ? this.spoilPath(whole) : whole;
   }
 
@@ -172,6 +176,7 @@ export class RequestMaker {
       const [name, values] = pick(random, queries);
       found.push([name, pick(random, values)]);
     }
+
     return found;
   }
 
@@ -223,6 +228,7 @@ export class RequestMaker {
       propagationPolicy: 'Background',
       preconditions: { uid: 'x' },
     };
+
     return chance(random, 0.3) ? { gracePeriodSeconds: 0 } : spoil(random, options);
   }
 
@@ -242,6 +248,7 @@ export class RequestMaker {
           random.letters(4 + random.below(60), 'k8s\u0000\u0001\n\u0012ab\u007f'),
         ).toString('base64'),
       };
+
     const text = JSON.stringify(value);
     return { headers: all, body: chance(random, 0.12) ? spoilText(random, text) : text };
   }
@@ -254,6 +261,7 @@ export class RequestMaker {
     const { random } = this;
     const type = pick(random, patchTypes);
     if (type === 'application/json-patch+json') return this.body(this.jsonPatch(), headers, type);
+
     const sample = sampleOf(random, kind, name);
     let value = chance(random, 0.4)
       ? sample

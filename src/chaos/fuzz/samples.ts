@@ -303,6 +303,7 @@ function named(kind: SampleKind, name: string, body: Json): Json {
     annotations: { note: 'fuzz' },
     ...(object['metadata'] as object | undefined),
   };
+
   return fromEntries([
     ...Object.entries(object).filter(
       ([field]) => field !== 'metadata' && field !== 'apiVersion' && field !== 'kind',
@@ -319,9 +320,11 @@ function structured(random: Random, shape: Shape, depth: number): Json {
     case 'struct': {
       const definition = findDefinition(shape.definition);
       if (definition === undefined || depth > 7) return {};
+
       const entries: [string, Json][] = [];
       for (const field of definition.fields.values()) {
         if (!field.required && !chance(random, depth < 2 ? 0.5 : 0.2)) continue;
+
         const values = enumOf(definition, field);
         entries.push([
           field.name,
@@ -330,6 +333,7 @@ function structured(random: Random, shape: Shape, depth: number): Json {
             : structured(random, field.shape, depth + 1),
         ]);
       }
+
       return fromEntries(entries);
     }
     case 'list':

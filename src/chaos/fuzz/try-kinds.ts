@@ -48,19 +48,23 @@ export async function tryKinds(options: KindsOptions): Promise<ReadonlyMap<strin
         } catch (error) {
           escape(error);
         }
+
         if (escaped !== undefined)
           problem = escaped instanceof Error ? (escaped.stack ?? escaped.message) : String(escaped);
         escaped = undefined;
+
         const tookMs = cpuMs() - began;
         if (problem === undefined && tookMs > budgetMs)
           problem = `took ${Math.round(tookMs)} ms of CPU`;
         if (problem !== undefined) options.onProblem(kind.name, number, problem, input);
       }
+
       kind.close?.();
       tried.set(kind.name, count);
     }
   } finally {
     process.off('uncaughtException', escape);
   }
+
   return tried;
 }

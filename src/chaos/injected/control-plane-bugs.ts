@@ -61,6 +61,7 @@ export const readsFromTheCache: Program = createKubeApiserver(({ storage, hub })
       const known = cache.ready && key.startsWith(cache.prefix) ? cache.get(key) : undefined;
       if (known !== undefined) return known;
     }
+
     return yield* get(key);
   };
 });
@@ -82,11 +83,13 @@ type Elect = typeof runLeaderElection;
 /** A leader keeps leading after it loses the lease. */
 const neverGivesUp: Elect = function* (host, client, options) {
   let started = false;
+
   function* leadForEver(): Task<void> {
     if (!started) host.tasks.spawn('leading', options.run());
     started = true;
     yield* host.tasks.latch().wait();
   }
+
   for (;;) yield* runLeaderElection(host, client, { ...options, run: leadForEver });
 };
 
@@ -100,6 +103,7 @@ const stealsTheLease: Elect = function (host, client, options) {
         : object;
     },
   });
+
   return runLeaderElection(host, buggyClient, options);
 };
 

@@ -53,6 +53,7 @@ export const readsWithoutAQuorum: Program = createEtcd((server) => {
   const { node } = server;
   const raft = raftOf(server);
   (raft as { checkQuorum: boolean }).checkQuorum = false;
+
   const canServeReads = (): boolean => raft.role === 'leader' && raft.hasCommittedInTerm;
   const ask = node.readIndex.bind(node);
   node.readIndex = (context) => {
@@ -60,6 +61,7 @@ export const readsWithoutAQuorum: Program = createEtcd((server) => {
     raft.readStates.push({ index: raft.log.committed, context });
     return true;
   };
+
   const step = node.step.bind(node);
   node.step = (m) => {
     if (m.type !== 'MsgReadIndex' || !canServeReads()) return step(m);
@@ -79,6 +81,7 @@ export const readsWithoutAQuorum: Program = createEtcd((server) => {
 export const commitsByCounting: Program = createEtcd((server) => {
   const raft = raftOf(server);
   (raft.options as { maxEntriesPerMessage?: number }).maxEntriesPerMessage = 1;
+
   const { log } = raft;
   log.maybeCommit = (index) => {
     if (index <= log.committed || log.term(index) === undefined) return false;
@@ -108,10 +111,12 @@ export const appliesBeforeCommit: Program = createEtcd((server) => {
     early.set(entry.index, entry.term);
     apply(entry, false);
   };
+
   wal.saveEntries = (entries) => {
     save(entries);
     for (const entry of entries) applyEarly(entry);
   };
+
   server.apply = (entry, silent) => {
     if (early.get(entry.index) !== entry.term) apply(entry, silent);
   };
@@ -145,6 +150,7 @@ export const acknowledgesBeforeSync: Program = {
     const sync = function* (path: string): Task<void> {
       host.tasks.spawn('late sync', lateSync(host, path));
     };
+
     return etcd.main(withDisk(host, delegate(disk, { sync })), args);
   },
 };
@@ -169,10 +175,12 @@ export const reusesItsId: Program = {
         throw new NetworkError('ECONNREFUSED', `dial tcp ${address}: connect: connection refused`);
       return yield* network.dial(address, options);
     };
+
     const buggyNetwork = Object.assign(Object.create(network) as Network, { dial });
     const program = createEtcd(() => {
       mayAsk = true;
     });
+
     return program.main(
       Object.defineProperties(Object.create(host) as Host, { network: { value: buggyNetwork } }),
       args,
@@ -189,6 +197,7 @@ export const cutsItsLogAtStart: Program = {
       const records = host.disk.readLog(path);
       if (records.length > 4) host.disk.rewriteLog(path, records.length - 3, []);
     }
+
     return etcd.main(host, args);
   },
 };

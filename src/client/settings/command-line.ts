@@ -29,6 +29,7 @@ export function readCommandLine(known: KnownNames, args: readonly string[]): Com
     },
     shortFlags: 'pflag',
   });
+
   for (const [flag, given = 'true'] of flags) {
     const name = nameOf(flag);
     const setting = settings.get(name) as Setting;
@@ -37,12 +38,14 @@ export function readCommandLine(known: KnownNames, args: readonly string[]): Com
       throw new FlagError(
         `invalid argument ${JSON.stringify(given)} for "--${name}" flag: ${problem}`,
       );
+
     const value = setting.type === 'bool' ? String(parseGoBool(given)) : given;
     words.push(`--${name}=${value}`);
     if (value === '') continue;
     if (setting.type === 'file') files.push(value);
     if (!setting.isSimulated && value !== setting.harmlessValue) gaps.add(`--${name}`);
   }
+
   return {
     flags: parseFlags([...words, '--', ...operands.filter((word) => word !== '')]),
     gaps: [...gaps],
@@ -58,6 +61,7 @@ function findValueProblem({ type }: Setting, value: string): string | undefined 
   if (type === 'float' && Number.isNaN(Number(value || 'empty'))) return syntax('ParseFloat');
   if (type === 'ip' && value !== '' && parseIp(value) === undefined)
     return `failed to parse IP: ${JSON.stringify(value)}`;
+
   const duration = type === 'duration' ? readDuration(value) : undefined;
   return typeof duration === 'string' ? duration : undefined;
 }

@@ -77,6 +77,7 @@ export function parseGates(items: readonly string[]): Readonly<Record<string, bo
         .split('=')
         .map((part) => part.trim());
       if (text === undefined) throw new PlainError(`missing bool value for ${name}`);
+
       const value = parseGoBool(text);
       if (value === undefined)
         throw new PlainError(

@@ -35,8 +35,10 @@ export const settingsOf = memoizeByIdentity(
       wordsOf(text).map((word): [string, Setting] => {
         const [, name = '', type = 'text', harmlessValue] =
           /^([^:=]+)(?::(\w+))?(?:=(.*))?$/.exec(word) ?? [];
+
         return [name, { type, isSimulated, harmlessValue }];
       });
+
     return new Map([...read(others, false), ...read(simulated, true)]);
   },
 );

@@ -33,11 +33,13 @@ export function readSettingsFile<Values>(known: KnownFile, text: string): Settin
     throw new PlainError(
       `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion ?? '')} in scheme`,
     );
+
   const settings = settingsOf(known);
   const gaps: string[] = [];
   const unknown: string[] = [];
   const hasKeysBelow = (prefix: string): boolean =>
     [...settings.keys()].some((key) => key.startsWith(prefix));
+
   const visit = (value: unknown, path: string): void => {
     const key = path.replace(/\[\d+\]/g, '[]');
     const setting = settings.get(key);
@@ -47,8 +49,10 @@ export function readSettingsFile<Values>(known: KnownFile, text: string): Settin
           `json: cannot unmarshal ${jsonType(value)} into Go struct field ${known.kind}.${key} of type ${goType}`,
         );
     };
+
     if (setting !== undefined) {
       require(setting.type);
+
       const duration =
         setting.type === 'duration' && typeof value === 'string' ? readDuration(value) : undefined;
       if (typeof duration === 'string') throw new PlainError(duration);
@@ -63,9 +67,11 @@ export function readSettingsFile<Values>(known: KnownFile, text: string): Settin
       for (const [name, member] of Object.entries(value ?? {})) visit(member, `${path}.${name}`);
     } else unknown.push(`unknown field "${path}"`);
   };
+
   for (const [name, value] of Object.entries(values)) visit(value, name);
   const strictError =
     unknown.length === 0 ? undefined : `strict decoding error: ${unknown.join(', ')}`;
+
   return { values: withoutNulls(document) as Values, gaps, strictError };
 }
 
@@ -76,12 +82,14 @@ function jsonType(value: unknown): string {
 
 function hasType(value: unknown, type: string): boolean {
   if (type === 'int') return Number.isInteger(value);
+
   const wanted: Readonly<Record<string, string>> = {
     bool: 'bool',
     float: 'number',
     list: 'array',
     map: 'object',
   };
+
   // A zero duration may omit its unit.
   return jsonType(value) === (wanted[type] ?? 'string') || (type === 'duration' && value === 0);
 }

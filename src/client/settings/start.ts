@@ -52,12 +52,15 @@ export function readSettings<Config>(
           ? `Usage:\n  ${name} [flags]\n\nFlags:\n${names.join('\n')}\n`
           : `Kubernetes ${version}\n`,
       );
+
       return 0;
     }
+
     if (flags.positional.length > 0)
       throw new FlagError(
         `"${name}" does not take any arguments, got ${JSON.stringify(flags.positional)}`,
       );
+
     const gaps = [...line.gaps, ...findGateGaps(parseGates(flags.list('feature-gates')))];
     for (const path of files) readRequiredFile(host, path);
     const config = read(flags, gaps);
@@ -66,6 +69,7 @@ export function readSettings<Config>(
     return { config, notice };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
+
     const prefix = error instanceof FlagError ? flagErrorPrefix : '';
     if (prefix === undefined) host.output.error(`Error: ${error.message}\n`);
     else klog(host, 'E', 'run.go:72', 'command failed', { err: prefix + error.message });
@@ -99,6 +103,7 @@ export function recordGaps(
   create: (event: ApiObject) => Task<unknown>,
 ): void {
   if (notice === undefined) return;
+
   const now = formatTime(host.clock.wallMs());
   const event = {
     apiVersion: 'v1',
@@ -113,6 +118,7 @@ export function recordGaps(
     lastTimestamp: now,
     count: 1,
   };
+
   function* post(): Task<void> {
     // The API server may be starting too.
     for (let attempt = 0; attempt < 30; attempt++) {
@@ -125,5 +131,6 @@ export function recordGaps(
       }
     }
   }
+
   host.tasks.spawn('not simulated', post());
 }

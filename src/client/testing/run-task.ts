@@ -9,14 +9,17 @@ import type { Task } from '#kernel/task.ts';
  */
 export function runTask<T>(task: (host: Host) => Task<T>): T {
   let outcome: { value: T } | { error: unknown } = { error: new Error('the task did not end') };
+
   function* main(host: Host): Task<number> {
     try {
       outcome = { value: yield* task(host) };
     } catch (error) {
       outcome = { error };
     }
+
     return 0;
   }
+
   const world = createWorld({ seed: 1, programs: [{ name: 'test', main }] });
   world.addMachine({ name: 'a', address: '10.0.0.1' }).powerOn();
   world.spawn('a', { program: 'test' });

@@ -18,6 +18,7 @@ export const addonManager: Program = {
     const cloud = new CloudClient(host);
     const options = host.disk.read(addonOptionsPath) as AddonOptions;
     let installed: string | undefined;
+
     function* install(): Task<void> {
       const { provider, addons } = yield* cloud.call('Describe', {});
       if (installed === addons.join()) return;
@@ -33,8 +34,10 @@ export const addonManager: Program = {
           yield* client.create(ref, namespace, object);
         }
       }
+
       installed = addons.join();
     }
+
     for (;;) {
       const problem = yield* attempt(install());
       if (problem !== undefined) host.output.error(`${problem}\n`);

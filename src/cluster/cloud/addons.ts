@@ -186,6 +186,7 @@ function storageClass(
     volumeBindingMode: mode,
     ...(canGrow ? { allowVolumeExpansion: true } : {}),
   };
+
   return addonObject({
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
@@ -231,6 +232,7 @@ class Addons {
       selector: { matchLabels: labels },
       template: { metadata: { labels }, spec: podSpec },
     };
+
     return addonObject({
       apiVersion: 'apps/v1',
       kind: kind,
@@ -271,6 +273,7 @@ class Addons {
       serviceAccountName: name,
       volumes: [{ name: 'cni-net-dir', hostPath: { path } }],
     };
+
     return [
       ...accountFor(name, 'cloud-network'),
       this.workload('DaemonSet', name, containers, { main, pod }),
@@ -299,6 +302,7 @@ class Addons {
         each.object.kind === 'Deployment'
           ? (each.object as Deployment).spec.template.spec
           : undefined;
+
       return pod === undefined
         ? [each]
         : this.deployment(name, containers, { replicas: 2, pod, main: pod.containers[0] ?? {} });

@@ -41,6 +41,7 @@ export function createDataCenter(
     min: size,
     max: Math.min(size + spareNodes, maxInstances),
   };
+
   return {
     state: {
       provider: provider.id,
@@ -75,6 +76,7 @@ export function cloudMachine(
     ...base.files,
     '/etc/resolv.conf': `nameserver ${cloudApiAddress}\n`,
   };
+
   /** Writes a kubeconfig for the user `system:<name>` and returns the flag that points to it. */
   const credentials = (name: string, ...organizations: string[]): string => {
     const user = `system:${name}`;
@@ -89,6 +91,7 @@ export function cloudMachine(
     files[path] = kubeconfigFile({ server, ca: signer.authorities.ca.certificate, user, identity });
     return `--kubeconfig=${path}`;
   };
+
   const unit = (program: string, ...args: string[]): SpawnOptions => ({
     program,
     args: [credentials(program), ...args],
@@ -96,6 +99,7 @@ export function cloudMachine(
   let units = [...(base.units ?? [])];
   if (machine.address === cloudApiAddress) {
     files[addonOptionsPath] = { plan, proxyMode };
+
     const addonManager = {
       program: 'addon-manager',
       args: [credentials('addon-manager', 'system:masters')],
@@ -127,6 +131,7 @@ export function cloudMachine(
     files['/proc/sys/kernel/osrelease'] = `${provider.kernel}\n`;
     files['/etc/containerd/config.toml'] =
       `version = 3\nruntime_version = "${provider.containerd}"\n`;
+
     if (provider.id === 'gke') {
       units.push(unit('cloud-network', `--cni-plugin=${provider.cniPlugin}`));
       files['/etc/kubernetes/manifests/kube-proxy.yaml'] = staticKubeProxy(
@@ -135,6 +140,7 @@ export function cloudMachine(
       );
     }
   }
+
   return { ...base, files, units };
 }
 
@@ -187,6 +193,7 @@ function staticKubeProxy({ plan, proxyMode }: Setup, kubeconfigFlag: string): st
     securityContext: { privileged: true },
     volumeMounts: [{ name: 'kubeconfig', mountPath: folder }],
   };
+
   return printYaml({
     apiVersion: 'v1',
     kind: 'Pod',

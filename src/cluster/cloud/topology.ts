@@ -34,6 +34,7 @@ export function cloudTopology(
 ): Topology {
   if (nodes < 1 || nodes > maxInstances)
     throw new Error(`the ${provider.id} preset has 1 to ${maxInstances} nodes, not ${nodes}`);
+
   const owned = { cores: 2, memoryBytes: 4 * gibibyte, provider: provider.name };
   const machines: readonly MachinePlan[] = [
     ...base.machines,

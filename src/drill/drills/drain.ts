@@ -36,6 +36,7 @@ function findBudget(cluster: DrillCluster, node: string): Cause | undefined {
       );
     if (budgets[0] === undefined || workload === undefined || workload.kind === 'DaemonSet')
       continue;
+
     const { expectedPods: count = 0, desiredHealthy: desired = 0 } = budgets[0].object.status ?? {};
     const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
     const budget = budgets.map(({ name }) => name).join(', ');
@@ -43,6 +44,7 @@ function findBudget(cluster: DrillCluster, node: string): Cause | undefined {
     if (desired < count) return makeCause('budget-blocks', 'waits', blamed, { budget });
     return makeCause('budget-blocks', 'usual', blamed, { budget, desired, pods: count });
   }
+
   return undefined;
 }
 
@@ -67,8 +69,10 @@ export const drain: Drill = {
     const nodes = findTargetWorkers(cluster).map(({ name }) => name);
     const remark = () =>
       remarks.drain({ nodes: nodes.length, seconds: secondsOf(cluster.nowMs - startMs) });
+
     for (const node of nodes) {
       cluster.failedNodes = [...cluster.failedNodes, node];
+
       const line = cluster.type(drainLine(node));
       if (!cluster.untilOrStuck(() => line.exitCode() !== undefined) || line.exitCode() !== 0) {
         // If the budget is only waiting for a moved pod, it's more useful to report why that pod
@@ -77,9 +81,11 @@ export const drain: Drill = {
         const stuck = budget?.variant === 'waits' ? findStuck(cluster) : undefined;
         return { remark: remark(), obstacle: stuck ?? budget ?? findStuck(cluster) };
       }
+
       cluster.wait(upgradeMs);
       cluster.run(`kubectl uncordon ${node}`);
     }
+
     const obstacle = cluster.settle() === undefined ? findStuck(cluster) : undefined;
     return { remark: remark(), obstacle };
   },

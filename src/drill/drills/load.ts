@@ -25,7 +25,9 @@ export const load: Drill = {
       for (const visitors of cluster.visitors) cluster.send(visitors, ratePerSecond * times);
       cluster.wait(stepMs);
     }
+
     cluster.untilOrStuck(() => cluster.hasStoppedLosing);
+
     const grown = cluster.workloads.find(
       (workload) => wantedOf(workload) > (before.get(workload.ref) ?? 0),
     );

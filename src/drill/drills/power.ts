@@ -31,6 +31,7 @@ export function switchOff(
     isConditionTrue(cluster.app.catalog.get('Node', '', node)?.object.status?.conditions, 'Ready');
   cluster.until(() => !machines.some(isReady), 180_000);
   cluster.wait(5000);
+
   const tolerations = pods
     .flatMap(({ object }) => object.spec.tolerations ?? [])
     .filter(({ key }) => key?.endsWith('/unreachable'));
@@ -46,6 +47,7 @@ export function switchOff(
         cluster.workloads.filter((workload) => cluster.serving(workload).length > 0).length,
     Math.min(longestWaitMs, evictionMs + (hasCloudDisks ? detachMs : 0) + cluster.stuckAfterMs),
   );
+
   return {
     remark: pods.length === 0 ? drainRemarks.empty({ node: place }) : remarks.power(),
   };

@@ -27,6 +27,7 @@ export const registry: Drill = {
     const registries = cluster.machinesOf('registry');
     for (const machine of registries) cluster.do({ do: 'power', machine, on: false });
     cluster.failedNodes = [node];
+
     // A PodDisruptionBudget may block the drain. The `drain` drill reports that.
     const line = cluster.type(`${drainLine(node)} --timeout=${outageMs / 1000}s`);
     cluster.until(
@@ -35,6 +36,7 @@ export const registry: Drill = {
         cluster.workloads.every((workload) => cluster.isComplete(workload)),
       outageMs,
     );
+
     const waiting = cluster.workloads.find(({ pods }) => pods.some(waitsForImage));
     for (const machine of registries) cluster.do({ do: 'power', machine, on: true });
     cluster.settle();

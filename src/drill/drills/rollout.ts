@@ -33,6 +33,7 @@ function updatesItself({ kind, object }: Workload): boolean {
     (object as Deployment).spec?.paused === true ||
     type === 'OnDelete' ||
     (rollingUpdate?.partition ?? 0) > 0;
+
   return ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && !isHeld;
 }
 
@@ -40,6 +41,7 @@ function updatesItself({ kind, object }: Workload): boolean {
 export function findStuck(cluster: DrillCluster): Cause | undefined {
   const workload = cluster.workloads.find((each) => !cluster.isComplete(each));
   if (workload === undefined) return undefined;
+
   const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
   const cause = makeCause('stuck', 'usual', blamed, {});
   // The diagnosis may explain why the rollout is stuck.
@@ -54,6 +56,7 @@ export function findStuck(cluster: DrillCluster): Cause | undefined {
 function findDataHazard(cluster: DrillCluster, workload: Workload): Cause | undefined {
   const storage = findDatabaseStorage(cluster.app, workload);
   if (storage === undefined) return undefined;
+
   const blamed = { ref: workload.ref, name: cluster.nameOf(workload) };
   const { directory } = storage;
   if (rolloutContendsForLock(workload, storage))
@@ -72,6 +75,7 @@ export const rollout: Drill = {
     cluster.run(
       kubectl(`rollout restart ${workload.kind.toLowerCase()}/${workload.name}`, workload),
     );
+
     const tookMs = cluster.settle();
     return {
       remark: remarks.rollout({ count: wantedOf(workload), seconds: secondsOf(tookMs) }),

@@ -19,6 +19,7 @@ export const budget: Repair = {
     const { ref, object } = target;
     const hasSeveral = name === 'one-place' || (name === 'one-pod' && mayRunTwice(target));
     if (drill !== 'drain' || !hasSeveral || budgetOf(target) !== undefined) return [];
+
     const metadata = {
       name: object.metadata.name,
       namespace: object.metadata.namespace ?? 'default',
@@ -38,10 +39,12 @@ export const looserBudget: Repair = {
   propose({ name, variant, sentence }, target) {
     const found = budgetOf(target);
     if (name !== 'budget-blocks' || variant !== 'usual' || found === undefined) return [];
+
     const { minAvailable } = (found as PodDisruptionBudget).spec ?? {};
     const pods = Math.max(2, Number(sentence.params['pods']), replicasOf(target));
     const [field, value] =
       minAvailable === undefined ? ['maxUnavailable', 1] : ['minAvailable', pods - 1];
+
     return valueAt(found, ['spec', field]) === value
       ? []
       : [{ object: refOfObject(found), field: ['spec', field], value }];

@@ -8,6 +8,7 @@ export const pause: Repair = {
   title: defineText('repair.pause', { en: 'Add a preStop delay', ko: 'preStop 대기 추가하기' }),
   propose({ name }, { ref, spec, specField }) {
     if (name !== 'stops-early') return [];
+
     const hasPorts = spec.containers.some(({ ports }) => ports !== undefined);
     const edits = spec.containers.flatMap(({ lifecycle, ports }, index): readonly Edit[] =>
       lifecycle?.preStop !== undefined || (hasPorts && ports === undefined)

@@ -9,14 +9,17 @@ export const replicas: Repair = {
   propose({ name }, target) {
     if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(target))
       return [];
+
     const autoscaler = autoscalerOf(target);
     if (autoscaler === undefined)
       return replicasOf(target) > 1
         ? []
         : [{ object: target.ref, field: ['spec', 'replicas'], value: 2 }];
+
     const low = ['minReplicas', 'maxReplicas'].filter(
       (field) => Number(valueAt(autoscaler, ['spec', field]) ?? 1) < 2,
     );
+
     return low.map((field) => ({
       object: refOfObject(autoscaler),
       field: ['spec', field],

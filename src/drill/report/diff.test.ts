@@ -13,6 +13,7 @@ function write(text: string, edit: Edit) {
   const objects = objectsIn(text).map(({ value }) =>
     withValue(value, ['metadata', 'namespace'], 'default'),
   );
+
   return writeEdits([edit], [{ name: 'web.yaml', text }], objects)[0];
 }
 

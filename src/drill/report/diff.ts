@@ -56,6 +56,7 @@ export function writeEdits(
       texts.set(source.name, write(source.text) ?? source.text);
     }
   }
+
   return [...sources, ...printed].flatMap((source) => {
     const text = texts.get(source.name) ?? source.text;
     return text === source.text
@@ -81,6 +82,7 @@ export function findTemplates(
       return /^# Source: (\S+)/m.exec(before.split(/^---/m).at(-1) ?? '')?.[1] ?? [];
     });
   });
+
   return [...new Set(templates)];
 }
 
@@ -115,6 +117,7 @@ function writeEdit(text: string, edit: Edit): string | undefined {
   const before = objectsIn(text);
   const written = findObject(before, edit.object);
   if (written === undefined) return undefined;
+
   let expected = before.map(({ value }) => value);
   let after: string;
   if ('add' in edit) {
@@ -133,6 +136,7 @@ function writeEdit(text: string, edit: Edit): string | undefined {
     expected = withValue(expected, [before.indexOf(written), ...edit.field], edit.value);
     after = setField(text, written, edit.field, edit.value);
   }
+
   const read = objectsIn(after).map(({ value }) => value);
   return sameData(read, expected) ? after : undefined;
 }
@@ -144,11 +148,14 @@ function setField(text: string, written: WrittenObject, field: Field, value: unk
     const isEmpty =
       entry !== undefined &&
       Object.keys(valueAt(written.value, field.slice(0, depth + 1)) ?? {}).length === 0;
+
     if (entry !== undefined && !isEmpty && depth < field.length - 1) {
       parent = entry.value;
       continue;
     }
+
     if (parent.kind === 'sequence' && entry === undefined) return appendItem(text, parent, value);
+
     const whole = { [step]: withValue(undefined, field.slice(depth + 1), value) };
     const isFlow = parent.kind !== 'scalar' && parent.flow;
     const [first] = parent.kind === 'mapping' ? parent.entries : [];
@@ -158,6 +165,7 @@ function setField(text: string, written: WrittenObject, field: Field, value: unk
       : indent(printYaml(whole), column, text).trim();
     if (entry !== undefined)
       return text.slice(0, entry.key.start.index) + lines + text.slice(endOfEntry(text, entry));
+
     const start = first?.key.start.index ?? 0;
     if (isFlow) return `${text.slice(0, start)}${lines}, ${text.slice(start)}`;
     // Insert a top-level spec field first, so that `replicas` precedes a long template. Append
@@ -166,6 +174,7 @@ function setField(text: string, written: WrittenObject, field: Field, value: unk
       return text.slice(0, start) + lines + indent('\n', column, text) + text.slice(start);
     return insertLines(text, endOfLine(text, endOf(text, parent)), printYaml(whole), column);
   }
+
   return text;
 }
 

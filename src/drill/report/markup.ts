@@ -23,12 +23,14 @@ export function printJunit({ results, assumptions }: WordedReport): string {
         verdict === 'fails'
           ? `<failure message="${escape(`${badge}: ${cause}`)}">${text}</failure>`
           : `${verdict === 'not-judged' ? '<skipped/>' : ''}<system-out>${text}</system-out>`;
+
       return `    <testcase classname="drill.${drill}" name="${escape(title)}">${body}</testcase>\n`;
     },
   );
   const properties = Object.entries(assumptions).map(
     ([name, value]) => `      <property name="${escape(name)}" value="${escape(value)}"/>\n`,
   );
+
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
   <testsuite name="terrarium drill" tests="${results.length}" failures="${failures}">
@@ -66,6 +68,7 @@ function printDiff(diff: string): string {
   const lines = diff
     .split('\n')
     .map((line) => `<span class="${kinds[line.charAt(0)] ?? ''}">${escape(line)}</span>`);
+
   return `<pre style="--ink:currentColor">${lines.join('\n')}</pre>`;
 }
 
@@ -98,6 +101,7 @@ export function printHtml(
   const assumed = Object.entries(assumptions).map(
     ([name, value]) => `<div><dt>${escape(name)}</dt><dd>${escape(value)}</dd></div>`,
   );
+
   return `<!doctype html>
 <html lang="${escape(language)}"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">

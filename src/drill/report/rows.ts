@@ -127,6 +127,7 @@ const mostCauses = 5;
 export function rowOf(result: Result, { plan }: Report): Row | undefined {
   const { shown, outcomes, offer } = result;
   if (shown === undefined) return undefined;
+
   const [cause, ...others] = causesOf(shown);
   const failed = outcomes.filter(
     (outcome) => computeVerdict(outcome, plan.maxLost) === 'fails',
@@ -185,6 +186,7 @@ export function rowsOf(report: Report): readonly Row[] {
     if (group === undefined) groups.set(key, [row]);
     else group.push(row);
   }
+
   return [...groups.values()].map(([first, ...others]) => {
     const drills = others.map(({ result }) => `${result?.drill} ${result?.target.name}`.trim());
     if (drills.length === 0) return first;
@@ -197,6 +199,7 @@ function badgeOf(shown: Outcome, outcomes: readonly Outcome[]): Sentence {
   if (shown.obstacle?.name === 'data-locked') return badgeTexts.dataLocked();
   if (shown.obstacle !== undefined) return badgeTexts.stuck();
   if (shown.recoveryMs === undefined) return badgeTexts.never();
+
   const [least, most] = [Math.min(...outcomes.map(lostOf)), Math.max(...outcomes.map(lostOf))];
   if (most > 0) return badgeTexts.lost({ lost: least === most ? most : `${least}–${most}` });
   if (shown.findings.length > 0) return badgeTexts.down({ seconds: secondsOf(shown.recoveryMs) });
@@ -237,6 +240,7 @@ function plotLosses(seconds: readonly number[]): Row['losses'] {
 export function wordSteps({ steps }: TestedRepair, say: Say): readonly string[] {
   const workloadsOf = (key: string) =>
     steps.filter((step) => step.key === key).map(({ params }) => params['workload']);
+
   return [...new Set(steps.map((step) => `${say(step)}: ${workloadsOf(step.key).join(', ')}`))];
 }
 
@@ -275,6 +279,7 @@ function findSpared({ steps, outcome }: TestedRepair, before: Outcome): readonly
     ...steps.map(({ params }) => params['workload']),
     ...outcome.findings.map(({ workloadName }) => workloadName),
   ];
+
   return [...new Set(lostWithNode)].filter((name) => !mentioned.includes(name));
 }
 
@@ -287,9 +292,11 @@ export function sumUp(report: Report): Sentence {
   if (report.survey.troubles.length > 0) return reportTexts.sumUnwell({ failed, drills });
   if (drills === 0) return reportTexts.sumEmpty();
   if (failed > 0) return reportTexts.sum({ failed, drills });
+
   const unjudged = report.results.filter(
     (result) => rowOf(result, report)?.verdict === 'not-judged',
   ).length;
+
   return unjudged > 0
     ? reportTexts.sumUnjudged({ unjudged, drills })
     : reportTexts.sumNone({ count: drills });

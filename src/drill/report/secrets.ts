@@ -16,6 +16,7 @@ function valuesOf(object: ApiObject): readonly (readonly [key: string, value: st
   const decoded = Object.entries(data ?? {}).map(
     ([key, value]) => [key, decodeBase64(String(value)) ?? String(value)] as const,
   );
+
   return [
     ...decoded,
     ...Object.entries(stringData ?? {}).map(([key, value]) => [key, String(value)] as const),
@@ -44,6 +45,7 @@ function mapPasswords(part: unknown, replace: (password: string) => string, key 
         : mapPasswords(each, replace),
     );
   if (typeof part !== 'object' || part === null) return part;
+
   const { name } = part as { readonly name?: unknown };
   const entries = Object.entries(part).map(([field, value]) => {
     // The setting's name is `name` for an environment variable, and the key for a ConfigMap's
@@ -52,6 +54,7 @@ function mapPasswords(part: unknown, replace: (password: string) => string, key 
     const isPassword = typeof value === 'string' && passwordName.test(String(setting));
     return [field, isPassword ? replace(value) : mapPasswords(value, replace, field)];
   });
+
   return Object.fromEntries(entries);
 }
 
@@ -84,6 +87,7 @@ export function hideInText(text: string, objects: readonly ApiObject[]): string 
     ...values.map(([, value]) => String(value).trim()),
     ...findPasswords(objects),
   ].filter(({ length }) => length >= shortestHidden);
+
   return long
     .sort((a, b) => b.length - a.length)
     .reduce((rest, value) => rest.replaceAll(value, '***'), text);
@@ -95,6 +99,7 @@ export function hideInSentence(sentence: Sentence, objects: readonly ApiObject[]
   const hidden = quotingParams.flatMap((name) =>
     name in params ? [[name, hideInText(String(params[name]), objects)] as const] : [],
   );
+
   return { ...sentence, params: { ...params, ...Object.fromEntries(hidden) } };
 }
 
@@ -107,14 +112,17 @@ export function hideInRun(run: Run, objects: readonly ApiObject[]): Run {
   const services = objects
     .filter(({ kind }) => kind === 'Service')
     .map(({ metadata }) => metadata.name);
+
   function placeholderFor(key: string, value: string): string {
     const host = findNamedHosts([{ key, value }]).find(({ name }) => services.includes(name));
     if (host === undefined) return key.startsWith('.docker') ? '{}' : 'hidden';
     return `${host.name}${host.namespace === undefined ? '' : `.${host.namespace}.svc`}${host.port === undefined ? '' : `:${host.port}`}`;
   }
+
   function hide(object: ApiObject): ApiObject {
     if (mayHoldPasswords(object)) return mapPasswords(object, () => 'hidden') as ApiObject;
     if (!isSecret(object)) return object;
+
     // Drop the annotations, which may contain the last applied manifest.
     const { annotations: _annotations, ...metadata } = object.metadata;
     const stringData = Object.fromEntries(
@@ -123,15 +131,18 @@ export function hideInRun(run: Run, objects: readonly ApiObject[]): Run {
     const { data: _data, ...rest } = object as Secret;
     return Object.assign(rest, { metadata, stringData });
   }
+
   function hideInInput({ atMs, command }: RecordedInput): RecordedInput {
     // Drop the volume data, because a database stores its password there.
     if (command.do === 'restore-files') return { atMs, command: { ...command, files: [] } };
     if (command.do !== 'run' || command.file === undefined) return { atMs, command };
+
     const documents = objectsIn(command.file.text).map(({ value }) => printYaml(hide(value)));
     return {
       atMs,
       command: { ...command, file: { ...command.file, text: documents.join('---\n') } },
     };
   }
+
   return { ...run, inputs: run.inputs.map(hideInInput) };
 }

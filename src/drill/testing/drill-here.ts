@@ -18,6 +18,7 @@ export function subjectOf(manifest: Manifest, preset: PresetName = 'default'): D
     typeof manifest === 'string'
       ? { name: 'app.yaml', text: manifest }
       : printFile('app.yaml', manifest);
+
   return readApplication([source], { ...newRun(preset), equipped: true }, 'default').subject;
 }
 
@@ -36,5 +37,6 @@ export function drillHere(
     maxLost: 0,
     triesRepairs: true,
   };
+
   return runDrills({ ...usual, ...plan }, [async (job) => trials.run(job)], () => undefined);
 }

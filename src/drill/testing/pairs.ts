@@ -74,6 +74,7 @@ export function server(
       ...pod,
     },
   };
+
   return [
     object('apps/v1', kind ?? 'Deployment', app, {
       replicas: 2,
@@ -93,6 +94,7 @@ function drawnTo(key: string, value: string, topologySpreadConstraints?: object)
   const preferred = [
     { weight: 100, preference: { matchExpressions: [{ key, operator: 'In', values: [value] }] } },
   ];
+
   return {
     pod: {
       topologySpreadConstraints,
@@ -131,6 +133,7 @@ function probedAt(path: string): readonly ApiObject[] {
       command: ['sh', '-c', 'until nc -z db 80; do sleep 2; done'],
     },
   ];
+
   return [
     ...server('db', { spec: { replicas: 1 }, told: { 'listens-after': '40s' } }),
     ...server('web', {
@@ -146,6 +149,7 @@ function onePerNode(rollingUpdate: object): readonly ApiObject[] {
   const pod = {
     affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
   };
+
   return server('web', { spec: { replicas: 3, strategy: { rollingUpdate } }, pod });
 }
 

@@ -21,6 +21,7 @@ const neededTypes =
 function reduce(data: TracedEvent): TracedEvent | undefined {
   if (data.type === 'workload.called') return data.reason === undefined ? undefined : data;
   if (data.type !== 'etcd.revision') return neededTypes.test(data.type) ? data : undefined;
+
   const changes = data.changes.filter(({ key }) => neededKeys.test(key));
   return changes.length === 0 ? undefined : { ...data, changes };
 }
@@ -41,9 +42,11 @@ export function recordDrill({ name, careless, drill, preset }: Pair): RecordedDr
         const cause = nearestKept.get(event.cause) ?? event.cause;
         nearestKept.set(event.id, data === undefined ? cause : event.id);
         if (data === undefined) return;
+
         const off = opened.world.machines.filter(({ on }) => !on).map((machine) => machine.name);
         events.push({ ...event, data, cause, off, failedNodes: cluster?.failedNodes ?? [] });
       };
+
       // Wrap the drill's listener, because a world has only one.
       const listen = opened.world.onTrace.bind(opened.world);
       opened.world.onTrace = (listener) =>
@@ -51,15 +54,19 @@ export function recordDrill({ name, careless, drill, preset }: Pair): RecordedDr
           record(event);
           listener?.(event);
         });
+
       return opened;
     };
+
     const ready = (cluster = setUp(open, setup).cluster);
     const target = drills[drill].targets(ready)[index];
     if (target === undefined) throw new Error(`"${name}" does not fail its drill`);
+
     const before = events.splice(0);
     const startMs = ready.nowMs;
     const outcome = observe(ready, () => drills[drill].perform(ready, target.id, usualAssumptions));
     if (computeVerdict(outcome, 0) !== 'fails') continue;
+
     const { epochMs, drilled, calls, nowMs: endMs, recorded } = ready;
     const { machines } = recorded.opened;
     return {

@@ -64,8 +64,10 @@ export function replayDrill(recording: RecordedDrill): readonly Finding[] {
   const cluster = new ReplayedCluster(recording);
   for (const event of recording.before) cluster.see(event);
   cluster.nowMs = recording.startMs;
+
   const losses = new Losses(cluster);
   cluster.trace.onLost = (request) => losses.countRequest(request);
+
   const waiting = [...recording.during];
   for (let nowMs = recording.startMs + tickMs; nowMs <= recording.endMs; nowMs += tickMs) {
     while (waiting[0] !== undefined && waiting[0].atMs <= nowMs)
@@ -74,5 +76,6 @@ export function replayDrill(recording: RecordedDrill): readonly Finding[] {
     cluster.trace.forgetFailedCalls(nowMs);
     losses.countOutages();
   }
+
   return losses.summarize().findings;
 }

@@ -35,6 +35,7 @@ export function findKnownImage(repository: string, tag: string): KnownImage | un
   const known = knownImages.get(
     copies.reduce((each, [prefix, original]) => each.replace(prefix, original), repository),
   );
+
   return tag.split('-').some((flavour) => known?.standInFlavours?.includes(flavour))
     ? undefined
     : known;

@@ -14,8 +14,10 @@ export function rotted(value: unknown, random: Random): unknown {
         Object.entries(value).map(([name, item]) => [name, name === key ? inner : item]),
       );
     }
+
     return '\u0001';
   }
+
   if (typeof value === 'number') return value + 2 ** random.below(8);
   if (typeof value === 'string' && value.length > 0) {
     const at = random.below(value.length);
@@ -25,5 +27,6 @@ export function rotted(value: unknown, random: Random): unknown {
       value.slice(at + 1)
     );
   }
+
   return typeof value === 'boolean' ? !value : '\u0001';
 }

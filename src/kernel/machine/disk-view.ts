@@ -50,6 +50,7 @@ function statusText(user: SpawnOptions['user'], isContainer: boolean): string {
   const sets = Object.entries({ Inh: 0, Prm: held, Eff: held, Bnd: bounding, Amb: 0 })
     .map(([name, mask]) => `Cap${name}:\t${mask.toString(16).padStart(16, '0')}\n`)
     .join('');
+
   return `${ids}${sets}NoNewPrivs:\t${Number(noNewPrivileges)}\nSeccomp:\t${hasSeccomp ? 2 : 0}\nSeccomp_filters:\t${Number(hasSeccomp)}\n`;
 }
 
@@ -119,6 +120,7 @@ export class DiskView implements Disk {
    */
   private followLinks(path: string, alsoLast: boolean): string {
     if (!this.hasLinks) return path;
+
     const parts = path.split('/');
     let done = '/';
     for (let links = 0; parts.length > 0 && links <= 40;) {
@@ -131,6 +133,7 @@ export class DiskView implements Disk {
         parts.unshift(...target.split('/'));
       }
     }
+
     return parts.length === 0 ? done : nowhere;
   }
 
@@ -183,6 +186,7 @@ export class DiskView implements Disk {
     const isVisible = ({ mountedBy, isShared, olderRoots }: Tmpfs): boolean =>
       mountedBy === this.root ||
       (isShared && (propagation !== 'None' || !olderRoots.has(this.root)));
+
     return this.disk.tmpfs.find((each) => isUnder(path, each.path) && isVisible(each));
   }
 
@@ -192,6 +196,7 @@ export class DiskView implements Disk {
    */
   private imagePaths(path: string): readonly string[] {
     if (this.imageFiles === undefined) return [];
+
     const clean = this.realPath(path);
     return Object.keys(this.imageFiles).filter(
       (each) =>
@@ -233,6 +238,7 @@ export class DiskView implements Disk {
   private writable(path: string, more = true, followsLastLink = true): string {
     if (this.disk.hasLinks && this.followLinks(path, followsLastLink) === nowhere)
       throw new Error(`open ${path}: too many levels of symbolic links`);
+
     const place = this.place(path, followsLastLink);
     const refusal = this.refusalAt(place, more);
     if (refusal !== undefined) throw new Error(`open ${path}: ${refusal}`);
@@ -249,10 +255,12 @@ export class DiskView implements Disk {
     more: boolean,
   ): ReturnType<Disk['refusesWrite']> {
     if (readOnly) return 'read-only file system';
+
     // Creating or removing a file needs write permission on its folder.
     const isAllowed =
       this.user === undefined ||
       this.may(2, more && this.disk.exists(path) ? path : parentOf(path));
+
     return isAllowed && !this.isClosed(path) ? undefined : 'permission denied';
   }
 
@@ -272,6 +280,7 @@ export class DiskView implements Disk {
   private may(bit: 2 | 4, path: string): boolean {
     const { user } = this;
     if (user === undefined || user.uid === 0) return true;
+
     const { mode, uid = 0, gid = 0 } = this.disk.attributes(path);
     if (mode === undefined) return true;
     if (uid === user.uid) return ((mode >> 6) & bit) !== 0;
@@ -284,6 +293,7 @@ export class DiskView implements Disk {
   read(path: string): unknown {
     if (path === '/proc/self/status' || path === '/proc/1/status')
       return statusText(this.user, this.root !== '/');
+
     const place = this.place(path).path;
     const own = this.disk.read(place);
     if (own !== undefined) return own;
@@ -317,6 +327,7 @@ export class DiskView implements Disk {
         return path;
       }
     }
+
     if (
       this.user !== undefined &&
       this.user.uid + this.user.gid > 0 &&
@@ -334,6 +345,7 @@ export class DiskView implements Disk {
   exists(path: string): boolean {
     const place = this.place(path).path;
     if (this.disk.exists(place) || this.imagePaths(path).length > 0) return true;
+
     const clean = normalizePath(path);
     return this.mounts.some((mount) => isUnder(mount.path, clean));
   }
@@ -341,6 +353,7 @@ export class DiskView implements Disk {
     const clean = normalizePath(folder);
     const real = this.followLinks(clean, true);
     if (real !== clean) return this.list(real).map((path) => moved(path, real, clean));
+
     const found = new Set(this.imagePaths(clean).filter((path) => path !== clean));
     const source = this.shownPlace(clean).path;
     const files = this.computed ?? this.disk;
@@ -351,6 +364,7 @@ export class DiskView implements Disk {
       for (const path of files.list(sourceOf(mount)))
         found.add(normalizePath(mount.path + path.slice(sourceOf(mount).length)));
     }
+
     return [...found].sort();
   }
   listFolders(folder: string): readonly string[] {
@@ -362,6 +376,7 @@ export class DiskView implements Disk {
       const source = this.shownPlace(top).path;
       return this.disk.listFolders(source).map((path) => moved(path, source, top));
     });
+
     return [...new Set(found)].filter((path) => path !== clean);
   }
   append(path: string, record: unknown): void {

@@ -78,6 +78,7 @@ function placeOf(sorted: readonly string[], path: string): number {
     if ((sorted[mid] as string) < path) low = mid + 1;
     else high = mid;
   }
+
   return low;
 }
 
@@ -147,6 +148,7 @@ export class MachineDisk {
         writtenSeconds,
       });
     }
+
     this.changed(path);
   }
 
@@ -188,12 +190,14 @@ export class MachineDisk {
       this.notify(path);
       return;
     }
+
     for (const each of this.list(path)) this.remove(each);
   }
 
   exists(path: string): boolean {
     if (this.files.has(path)) return true;
     if (path === '/') return this.files.size > 0;
+
     const all = this.paths();
     const prefix = path + '/';
     return all[placeOf(all, prefix)]?.startsWith(prefix) === true;
@@ -255,6 +259,7 @@ export class MachineDisk {
   private log(path: string): LogFile {
     const file = this.files.get(path);
     if (file !== undefined && file.kind === 'log') return file;
+
     const fresh: LogFile = {
       kind: 'log',
       charged: 0,
@@ -295,6 +300,7 @@ export class MachineDisk {
 
   private notify(path: string): void {
     if (this.watchers.length === 0) return;
+
     let left = false;
     for (const watcher of this.watchers) {
       if (!isUnder(path, watcher.folder)) continue;
@@ -302,9 +308,11 @@ export class MachineDisk {
         left = true;
         continue;
       }
+
       const seen = watcher.root(path);
       if (seen !== undefined) watcher.box.put(seen);
     }
+
     if (left) this.watchers = this.watchers.filter((each) => each.isAlive());
   }
 
@@ -325,6 +333,7 @@ export class MachineDisk {
       readonly length: number;
       readonly value: unknown;
     }[] = [];
+
     for (const each of this.dirtyAt(path)) {
       const file = this.files.get(each);
       if (file === undefined) continue;
@@ -333,6 +342,7 @@ export class MachineDisk {
         captured.push({ path: each, file, length: file.records.length, value: undefined });
       else captured.push({ path: each, file, length: file.version, value: file.value });
     }
+
     yield* this.runner.sleep(this.fsyncMs);
     for (const { path: each, file, length, value } of captured) {
       if (file.kind === 'log') this.settleLog(each, file, length);
@@ -396,6 +406,7 @@ export class MachineDisk {
           file.records = file.syncedRecords;
           file.syncedLength = file.records.length;
         }
+
         const loose = file.records.length - file.syncedLength;
         if (loose > 0) {
           const kept = this.random.below(loose + 1);
@@ -403,11 +414,13 @@ export class MachineDisk {
           if (kept < loose && this.random.next() < 0.5) file.records.push(torn);
         }
       }
+
       if (this.files.has(path)) {
         this.charge(file);
         this.syncNow(path);
       } else if (this.marks.get(path)?.linkTo !== undefined) this.marks.delete(path);
     }
+
     this.dirty.clear();
     this.sorted = undefined;
     this.watchers = [];
@@ -442,6 +455,7 @@ export class MachineDisk {
       file.synced = { value: file.value };
       return;
     }
+
     const at = record < 0 ? file.records.length + record : record;
     if (at >= 0 && at < file.records.length)
       file.records[at] = rotted(file.records[at], this.random);
@@ -460,6 +474,7 @@ export class MachineDisk {
     if (((attributes.mode ?? 0) & setgid) !== 0) this.hasGroupFolders = true;
     if (attributes.linkTo !== undefined) this.hasLinks = true;
     if (attributes.allocatedBytes !== undefined) this.hasAllocations = true;
+
     const before = this.marks.get(path);
     this.marks.set(path, before === undefined ? attributes : { ...before, ...attributes });
   }
@@ -471,6 +486,7 @@ export class MachineDisk {
       other.put(path, { ...(this.files.get(path) as File), charged: 0 });
       other.syncNow(path);
     }
+
     for (const [path, attributes] of this.marks)
       if (isUnder(path, folder)) other.setAttributes(path, attributes);
     this.wipe(folder);
@@ -478,6 +494,7 @@ export class MachineDisk {
 
   allocatedBytes(folder: string): number {
     if (!this.hasAllocations) return 0;
+
     const paths = this.list(folder).filter((path) => folder !== '/' || !isUnder(path, '/mnt'));
     return paths.reduce((sum, path) => sum + (this.marks.get(path)?.allocatedBytes ?? 0), 0);
   }

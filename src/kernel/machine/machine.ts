@@ -113,12 +113,14 @@ export class SimMachine implements Machine, KernelMachine {
   save(): SavedMachine {
     const isOnFirstBoot = this.on && this.bootId === 1;
     assert(isOnFirstBoot && this.disk.tmpfs.length === 0, `${this.name} cannot be saved`);
+
     const processes = [...this.table.values()]
       .filter(({ parentPid, options }) => parentPid !== initPid && !options.groupLeader)
       .map(({ pid, name, parentPid, startedMs, options }): SavedProcess => {
         const { input: _input, onOutput: _onOutput, ...plain } = options;
         return { pid, name, parentPid, startedMs, options: plain };
       });
+
     return {
       options: this.options,
       files: this.disk.save('/'),
@@ -158,6 +160,7 @@ export class SimMachine implements Machine, KernelMachine {
       this.world.withdraw(process);
       process.finished({ code: 137, signal: 'SIGKILL', finishedMs: this.world.queue.nowMs });
     }
+
     this.table.clear();
     this.names.clear();
     this.init.forget();
@@ -183,10 +186,12 @@ export class SimMachine implements Machine, KernelMachine {
     if (program === undefined)
       throw new Error(`exec: "${options.program}": executable file not found in $PATH`);
     if (!this.on) throw new Error(`${this.name} has no power`);
+
     const namespace = this.find(options.namespace);
     const incarnation = (this.incarnations.get(name) ?? 0) + 1;
     this.incarnations.set(name, incarnation);
     this.lastPid = Math.max(this.lastPid, pid);
+
     const process = new SimProcess(this, program, options, {
       id: this.world.nextProcessId(),
       pid,
@@ -198,8 +203,10 @@ export class SimMachine implements Machine, KernelMachine {
     });
     this.table.set(pid, process);
     this.names.add(name);
+
     const leader = this.table.get(options.groupLeader ?? 0);
     if (leader !== undefined) (leader.followers ??= new Set()).add(process);
+
     const cause = this.world.emit(process.place, {
       type: 'process.started',
       pid,
@@ -214,6 +221,7 @@ export class SimMachine implements Machine, KernelMachine {
 
   find(name: string | undefined): Namespace {
     if (name === undefined || name === hostNamespace) return this.host;
+
     const namespace = this.namespaces.get(name);
     if (namespace === undefined)
       throw new Error(`network namespace ${name} does not exist on ${this.name}`);
@@ -232,12 +240,15 @@ export class SimMachine implements Machine, KernelMachine {
 
   end(process: SimProcess, how: Omit<ExitStatus, 'finishedMs'>): void {
     if (process.exit !== undefined) return;
+
     const status: ExitStatus = { finishedMs: this.world.queue.nowMs, ...how };
     this.world.runner.dropAll(process);
+
     const [first, ...others] =
       process.options.pidNamespace === undefined ? [] : this.visibleTo(process);
     this.table.delete(process.pid);
     this.names.delete(process.name);
+
     const leader = this.table.get(process.options.groupLeader ?? 0);
     if (leader?.followers?.delete(process) === true)
       leader.endedFollowersCpuMs += process.usage.cpuMs;

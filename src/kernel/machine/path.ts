@@ -18,6 +18,7 @@ function makeNormal(path: string): string {
     if (part === '..') parts.pop();
     else parts.push(part);
   }
+
   return '/' + parts.join('/');
 }
 

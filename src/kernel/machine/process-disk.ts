@@ -52,13 +52,16 @@ export class ProcessDisk extends DiskView {
     | { host: Host; args: readonly string[]; name: string; rest: string; isOpen: boolean }
     | undefined {
     if (!path.startsWith('/proc/')) return undefined;
+
     const [, number, name = '', rest = '/'] =
       /^\/proc\/(\d+)\/(cmdline$|environ$|status$|root)(\/.*)?$/.exec(path) ?? [];
     const { proc, user } = this.process.host;
     const found = proc.processes().find(({ pid }) => pid === Number(number));
     if (found === undefined) return undefined;
+
     const isOpen =
       name === 'cmdline' || name === 'status' || user.uid === 0 || user.uid === found.uid;
+
     return {
       host: this.process.machine.process(found.machinePid).host,
       args: found.args,
@@ -77,12 +80,14 @@ export class ProcessDisk extends DiskView {
 
   override read(path: string): unknown {
     if (path === '/proc/meminfo') return memoryText(this.process.host.proc.hardware());
+
     const entry = this.entryAt(path);
     if (entry === undefined)
       return (
         super.read(path) ??
         (path === '/etc/hostname' ? `${this.process.host.hostname}\n` : undefined)
       );
+
     const { disk, argv0, env } = entry.host;
     if (entry.name === 'root') return disk.read(entry.rest);
     if (entry.name === 'status') return disk.read('/proc/self/status');

@@ -81,6 +81,7 @@ function inheritedOptions(parent: SpawnOptions): Omit<SpawnOptions, 'program'> {
 function childOptions(parent: SpawnOptions, { chroot, ...child }: ChildOptions): SpawnOptions {
   const options = { ...inheritedOptions(parent), ...child, env: child.env ?? parent.env ?? {} };
   if (chroot === undefined) return options;
+
   const mount = parent.mounts?.find(({ path, source }) => path === chroot && source === '/');
   if ((parent.user?.uid ?? 0) !== 0) throw new Error('Operation not permitted');
   if (mount === undefined) throw new Error("Terrarium enters only a mount of the node's root");

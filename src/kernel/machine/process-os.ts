@@ -42,6 +42,7 @@ export class ProcessOs implements OperatingSystem {
       machine.powerOff();
       fabric.later(rebootMs, () => machine.powerOn());
     };
+
     const isDelayed = inhibitor !== undefined && !inhibitor.owner.dead;
     fabric.later(isDelayed ? inhibitor.maxMs : 0, restart);
     if (!isDelayed) return;

@@ -99,10 +99,12 @@ export class SimProcess implements KernelProcess {
       cpuMs: this.usage.cpuMs + this.endedFollowersCpuMs,
       memoryBytes: this.usage.memoryBytes,
     };
+
     for (const { usage, options } of this.followers ?? []) {
       sum.cpuMs += usage.cpuMs;
       sum.memoryBytes += Math.max(0, usage.memoryBytes - baseMemoryOf(options));
     }
+
     return sum;
   }
 
@@ -114,6 +116,7 @@ export class SimProcess implements KernelProcess {
       this.usage.memoryBytes += length;
       return true;
     }
+
     const leader = machine.table.get(options.groupLeader ?? this.pid) ?? this;
     if (options.root !== undefined)
       machine.end(leader, { code: 137, signal: 'SIGKILL', isOutOfMemory: true });
@@ -127,6 +130,7 @@ export class SimProcess implements KernelProcess {
     } catch {
       // Standard error may itself be the file that is out of space.
     }
+
     this.machine.end(this, {
       code: 1,
       error:
@@ -138,6 +142,7 @@ export class SimProcess implements KernelProcess {
 
   signal(signal: Signal): void {
     if (this.exit !== undefined) return;
+
     const world = this.machine.world;
     if (signal === 'SIGKILL') this.machine.end(this, { code: 137, signal });
     else if (signal === 'SIGTERM') {

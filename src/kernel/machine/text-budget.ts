@@ -20,6 +20,7 @@ export const lengthOfValue = (value: unknown): number =>
 export function lengthOfRecord(record: unknown): number {
   const text =
     typeof record === 'object' && record !== null && 'text' in record ? record.text : record;
+
   return typeof text === 'string' ? text.length + recordLength : 0;
 }
 

@@ -42,6 +42,7 @@ export function findUnitFiles(disk: Files, name: string): readonly UnitFile[] {
     .map((folder) => `${folder}/${name}.service`)
     .find((path) => typeof disk.read(path) === 'string');
   if (main === undefined) return [];
+
   const dropIns = new Map<string, string>();
   for (const folder of unitFolders.toReversed())
     for (const path of disk.list(`${folder}/${name}.service.d`))
@@ -69,8 +70,10 @@ export function parseService(files: readonly UnitFile[]): Service {
         values.set(key, value === '' ? [] : [...(values.get(key) ?? []), value]);
     }
   }
+
   const [, amount = '100', unit = 'ms'] =
     /^(\d+)(ms|min|s|)$/.exec(values.get('RestartSec')?.at(-1) ?? '') ?? [];
+
   return {
     execStart: values.get('ExecStart') ?? [],
     environment: (values.get('Environment') ?? []).flatMap(splitWords),
@@ -99,8 +102,10 @@ export function expandCommand(
     else if (!entry.startsWith('-'))
       return 'Failed to load environment files: No such file or directory';
   }
+
   const valueOf = (name: string): string =>
     assignments.findLast((each) => each.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
+
   return splitWords(execStart[0] ?? '').flatMap((word) =>
     /^\$\w+$/.test(word)
       ? splitWords(valueOf(word.slice(1)))

@@ -28,6 +28,7 @@ function setUp() {
   });
   machine.powerOn();
   world.run(10);
+
   const state = () => os?.units().find((unit) => unit.name === 'steady')?.state;
   const control = (action: 'start' | 'stop' | 'restart') => os?.control('steady', action);
   const pid = () => os?.units().find((unit) => unit.name === 'steady')?.pid;

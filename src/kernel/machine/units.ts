@@ -116,6 +116,7 @@ export class Units {
       const { name, process, wanted, exit, isEnabled } = unit;
       const stoppedState =
         wanted && restartDelayOf(unit) !== undefined ? 'auto-restart' : 'inactive';
+
       return {
         name,
         state: process !== undefined ? 'active' : stoppedState,
@@ -133,16 +134,19 @@ export class Units {
       listServices(this.owner.disk).includes(name)
     )
       this.reload();
+
     const unit = this.all.find((each) => each.name === name);
     if (unit === undefined) throw new Error(`Unit ${name}.service not found.`);
     if (action === 'enable' || action === 'disable') {
       unit.isEnabled = action === 'enable';
       return;
     }
+
     if (action === 'stop') return this.stop(unit);
     if (this.refusesMalformed(unit))
       throw new Error(`Unit ${name}.service has a bad unit file setting.`);
     if (action === 'start') return this.start(unit);
+
     const { process } = unit;
     this.stop(unit);
     if (process === undefined || process.exit !== undefined) this.start(unit);
@@ -165,11 +169,13 @@ export class Units {
     unit.wanted = true;
     if (unit.process !== undefined) return;
     unit.turn++;
+
     const options = this.commandOf(unit);
     if (typeof options === 'string') {
       this.write(unit.name, 'systemd', 1, `${unit.name}.service: ${options}`);
       return this.exited(unit, { code: 203, finishedMs: this.owner.nowMs() });
     }
+
     const process: UnitProcess = this.owner.spawnUnit({
       ...options,
       onOutput: (stream, text) => {
@@ -191,8 +197,10 @@ export class Units {
   private commandOf({ name, options, files }: Unit): SpawnOptions | string {
     if (files.length === 0)
       return this.owner.hasProgram(options.program) ? options : 'Unit file is gone.';
+
     const words = expandCommand(this.owner.disk, parseService(files));
     if (typeof words === 'string') return words;
+
     const [path = '', ...args] = words;
     const binary = path.replace(/^(\/usr)?\/bin\//, '');
     const program = binary === (options.argv0 ?? options.program) ? options.program : binary;
@@ -205,10 +213,12 @@ export class Units {
 
   private exitMessage({ name, exit, wanted }: Unit): string {
     if (!wanted) return `Stopped ${name}.service.`;
+
     const how =
       exit?.signal === undefined
         ? `exited, status=${exit?.code === 203 ? '203/EXEC' : (exit?.code ?? 0)}`
         : `killed, signal=${exit.signal.replace('SIG', '')}`;
+
     return `${name}.service: Main process exited, code=${how}`;
   }
 
@@ -229,9 +239,11 @@ export class Units {
     unit.process = undefined;
     unit.exit = exit;
     this.write(unit.name, 'systemd', 1, this.exitMessage(unit));
+
     const delayMs = unit.isRestarting ? defaultRestartMs : restartDelayOf(unit);
     unit.isRestarting = false;
     if (!unit.wanted || delayMs === undefined) return;
+
     const { turn } = unit;
     this.owner.later(delayMs, () => {
       if (this.owner.isOn() && unit.turn === turn && unit.wanted) this.start(unit);
@@ -242,6 +254,7 @@ export class Units {
 /** Undefined if the unit stays down after its last exit. */
 function restartDelayOf({ files, options, exit }: Unit): number | undefined {
   if (files.length === 0) return options.restart === false ? undefined : defaultRestartMs;
+
   const { restart, restartMs } = parseService(files);
   return restart === 'always' || (restart !== 'no' && exit?.code !== 0) ? restartMs : undefined;
 }

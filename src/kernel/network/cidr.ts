@@ -4,13 +4,16 @@
 export function parseIpv4(text: string): number | undefined {
   const parts = text.split('.');
   if (parts.length !== 4) return undefined;
+
   let value = 0;
   for (const part of parts) {
     if (!/^\d{1,3}$/.test(part)) return undefined;
+
     const byte = Number(part);
     if (byte > 255) return undefined;
     value = value * 256 + byte;
   }
+
   return value;
 }
 
@@ -30,6 +33,7 @@ export function parseCidr(text: string): Cidr | undefined {
   const base = parseIpv4(address);
   const bits = Number(length);
   if (base === undefined || !(bits >= 0 && bits <= 32)) return undefined;
+
   const size = 2 ** (32 - bits);
   return { base: base - (base % size), bits, size };
 }

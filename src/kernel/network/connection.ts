@@ -129,10 +129,13 @@ export class Socket implements Connection {
    */
   abort(): void {
     if (!this.open) return;
+
     const peer = this.peer;
     this.shut({ code: 'ECONNRESET', message: 'use of closed network connection' });
+
     const { verdict, latencyMs } = this.carrier.planDelivery(this, peer);
     if (verdict === 'drop') return;
+
     const delay = latencyMs + (typeof verdict === 'object' ? verdict.delayMs : 0);
     const at = Math.max(this.carrier.nowMs + delay, this.lastArrivalMs);
     this.carrier.runner.queue.after(
@@ -170,6 +173,7 @@ export class Socket implements Connection {
         this.lastHeardMs = this.carrier.nowMs;
         return again(idleMs);
       }
+
       this.keepAliveTimer = new Timer(() => {
         if (timeoutMs - (this.carrier.nowMs - this.lastHeardMs) >= 0.001 || this.answers())
           return again(idleMs);
@@ -177,10 +181,12 @@ export class Socket implements Connection {
       });
       this.carrier.runner.queue.after(timeoutMs, this.keepAliveTimer);
     };
+
     const again = (delayMs: number) => {
       this.keepAliveTimer = new Timer(check);
       this.carrier.runner.queue.after(delayMs, this.keepAliveTimer);
     };
+
     again(idleMs);
   }
 
@@ -201,6 +207,7 @@ export class Socket implements Connection {
       this.outbox.push(message);
       return;
     }
+
     if (!this.launch(message) && this.transport === 'tcp') {
       this.outbox.push(message);
       this.scheduleRetry();
@@ -229,6 +236,7 @@ export class Socket implements Connection {
       );
       carrier.runner.cause = before;
     }
+
     if (lost) return false;
     this.lastArrivalMs = arriveMs;
     carrier.runner.queue.after(arriveMs - carrier.nowMs, new Delivery(this, message, cause));
@@ -237,6 +245,7 @@ export class Socket implements Connection {
 
   private scheduleRetry(): void {
     if (this.retryTimer !== undefined) return;
+
     const delayMs = Math.min(firstRetryMs * 2 ** this.retries, maxRetryMs);
     this.retries++;
     this.retryTimer = new Timer(() => {
@@ -254,8 +263,10 @@ export class Socket implements Connection {
         'ETIMEDOUT',
         `write tcp ${this.local}->${this.remote}: write: connection timed out`,
       );
+
       return;
     }
+
     while (this.outbox.length > 0) {
       if (!this.launch(this.outbox[0] as Outgoing)) return this.scheduleRetry();
       this.outbox.shift();
@@ -287,6 +298,7 @@ export class Socket implements Connection {
         new Delivery(this, delivery.message, delivery.cause),
       );
     }
+
     if (this.transport === 'tcp') this.lastArrivalMs = Math.max(this.lastArrivalMs, atMs);
   }
 
@@ -299,10 +311,12 @@ export class Socket implements Connection {
       this.sendAgain(message);
       return;
     }
+
     if (!peer.open && !peer.finSent) {
       this.answerReset(message);
       return;
     }
+
     this.retries = 0;
     peer.deliver(message, cause);
   }
@@ -320,11 +334,13 @@ export class Socket implements Connection {
    */
   private answerReset(message: Outgoing): void {
     if (!this.open) return;
+
     const { verdict, latencyMs } = this.carrier.planDelivery(this.peer, this);
     if (verdict === 'drop') {
       this.sendAgain(message);
       return;
     }
+
     const delayMs = latencyMs + (typeof verdict === 'object' ? verdict.delayMs : 0);
     this.carrier.runner.queue.after(
       delayMs,
@@ -344,12 +360,14 @@ export class Socket implements Connection {
       this.shut(undefined);
       return;
     }
+
     const waiter = this.waiter;
     if (waiter !== undefined) {
       this.waiter = undefined;
       waiter.settle(message.body, cause);
       return;
     }
+
     this.inbox.push({ body: message.body, cause });
   }
 
@@ -357,6 +375,7 @@ export class Socket implements Connection {
     this.open = false;
     this.error = error;
     this.stopTimers();
+
     const waiter = this.waiter;
     this.waiter = undefined;
     waiter?.settle(undefined, this.carrier.runner.cause);
@@ -370,11 +389,13 @@ export class Socket implements Connection {
 
   poll(): { readonly body: unknown; readonly cause: number } | undefined {
     if (this.head === this.inbox.length) return undefined;
+
     const item = this.inbox[this.head++];
     if (this.head === this.inbox.length) {
       this.inbox = [];
       this.head = 0;
     }
+
     return item;
   }
   enlist(receive: Receive): void {
@@ -422,6 +443,7 @@ class Receive extends WaitOnce<unknown> {
       if (item.cause !== 0) this.runner.cause = item.cause;
       return { value: item.body };
     }
+
     return this.end.open ? undefined : { value: undefined };
   }
   arm(waiter: Waiter): void {

@@ -66,10 +66,12 @@ function seenFrom(
     if (hop.machine === machine) original ??= [source, destination];
     else if (original !== undefined) break;
     if (!isNat(hop)) continue;
+
     const [, how, address = ''] = / (->|as) (\S+)$/.exec(hop.what) ?? [];
     if (how === 'as') source = address + port;
     else destination = address;
   }
+
   return {
     transport,
     original: original ?? [source, destination],

@@ -145,6 +145,7 @@ export class Fabric implements SocketServices, RouteWorld {
   listen(process: NetworkProcess, address: string, options: ListenOptions): SimListener {
     const transport = options.transport ?? 'tcp';
     if (address.startsWith('unix:')) return this.listenUnix(process, address, options);
+
     const { ip, port: wanted } = splitAddress(address);
     const namespace = process.namespace;
     const wildcard = ip === '' || ip === '0.0.0.0' || ip === '::' || ip === '[::]';
@@ -158,6 +159,7 @@ export class Fabric implements SocketServices, RouteWorld {
         'EADDRNOTAVAIL',
         `listen ${transport} ${address}: bind: cannot assign requested address`,
       );
+
     const port = wanted === 0 ? this.ephemeral() : wanted;
     const portText = address.endsWith(':*') ? '*' : port;
     const key = `${transport}/${portText}`;
@@ -168,6 +170,7 @@ export class Fabric implements SocketServices, RouteWorld {
         'EADDRINUSE',
         `listen ${transport} ${address}: bind: address already in use`,
       );
+
     const listener = new SimListener(this.runner, {
       address: `${wildcard ? '0.0.0.0' : ip}:${portText}`,
       ip: wildcard ? '' : ip,
@@ -204,6 +207,7 @@ export class Fabric implements SocketServices, RouteWorld {
         'EADDRINUSE',
         `listen unix ${address.slice(5)}: bind: address already in use`,
       );
+
     const listener = new SimListener(this.runner, {
       address,
       ip: address,
@@ -257,6 +261,7 @@ export class Fabric implements SocketServices, RouteWorld {
         this.traceDrop(process, { remote: address, path: result.hops }, result.dropped);
       return result;
     }
+
     const target = result.namespace.machine;
     for (const link of result.links) {
       const from = { machine: link.from.name, process: process.name };
@@ -267,6 +272,7 @@ export class Fabric implements SocketServices, RouteWorld {
       )
         return { kind: 'lost', hops: result.hops, links: result.links };
     }
+
     if (target !== process.machine && !routesBack(this, target, result.source))
       return { kind: 'lost', hops: result.hops, links: result.links };
     return result;
@@ -299,10 +305,12 @@ export class Fabric implements SocketServices, RouteWorld {
   *dial(process: NetworkProcess, address: string, options: DialOptions): Task<Socket> {
     const transport = options.transport ?? 'tcp';
     if (address.startsWith('unix:')) return yield* this.dialUnix(process, address, options);
+
     const deadline = this.nowMs + (options.timeoutMs ?? defaultDialTimeoutMs);
     const wanted: TrafficClass = options.family ?? 'control';
     const start =
       options.namespace === undefined ? process.namespace : process.machine.find(options.namespace);
+
     for (let attempt = 0; ; attempt++) {
       const found = this.tryRoute(process, transport, address, wanted, start);
       try {
@@ -318,10 +326,12 @@ export class Fabric implements SocketServices, RouteWorld {
             `dial ${transport} ${address}: connect: connection refused`,
           );
         }
+
         if (found.kind === 'reached') {
           const end = yield* this.connect(process, address, transport, options, found);
           if (end !== undefined) return end;
         }
+
         const waitMs = Math.min(
           synRetryMs[Math.min(attempt, synRetryMs.length - 1)] as number,
           deadline - this.nowMs,
@@ -371,6 +381,7 @@ export class Fabric implements SocketServices, RouteWorld {
     const roundTrip = transport === 'tcp';
     if (roundTrip) yield* this.runner.sleep(oneWayMs);
     if (!machine.on) return undefined;
+
     const listener = this.listenerAt(found.namespace, transport, found.ip, found.port);
     if (listener === undefined) {
       if (roundTrip) yield* this.runner.sleep(oneWayMs);
@@ -379,6 +390,7 @@ export class Fabric implements SocketServices, RouteWorld {
         `dial ${transport} ${address}: connect: connection refused`,
       );
     }
+
     const family = options.family ?? listener.family ?? 'control';
     const end = this.join(process, listener, {
       address,
@@ -396,6 +408,7 @@ export class Fabric implements SocketServices, RouteWorld {
 
   private *dialUnix(process: NetworkProcess, address: string, options: DialOptions): Task<Socket> {
     yield* this.runner.sleep(localLatencyMs);
+
     const listener = process.machine.sockets.get(address);
     if (listener === undefined)
       throw new NetworkError(
@@ -457,6 +470,7 @@ export class Fabric implements SocketServices, RouteWorld {
     this.ends.set(far.id, far);
     process.ends.add(near);
     server.ends.add(far);
+
     const cause = this.world.emit(process.place, {
       type: 'net.opened',
       connection: id >> 1,
@@ -505,6 +519,7 @@ export class Fabric implements SocketServices, RouteWorld {
     for (const due of this.runner.queue.planned()) if (due instanceof Delivery) all.push(due);
     const wanted = all.find((each) => each.cause === id && !each.message.fin);
     if (wanted === undefined) return false;
+
     const behind = all.filter(
       (each) =>
         each.from === wanted.from &&
@@ -520,6 +535,7 @@ export class Fabric implements SocketServices, RouteWorld {
         ? { what: 'dropped' }
         : { what: 'delayed', arriveMs: wanted.atMs + delayMs }),
     });
+
     return true;
   }
 
@@ -529,6 +545,7 @@ export class Fabric implements SocketServices, RouteWorld {
       if (!silently) listener.close();
       else listener.open = false;
     }
+
     process.listeners.clear();
     for (const end of [...process.ends]) {
       if (silently) {
@@ -536,6 +553,7 @@ export class Fabric implements SocketServices, RouteWorld {
         this.closed(end, undefined);
       } else end.abort();
     }
+
     process.ends.clear();
   }
 

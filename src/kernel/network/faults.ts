@@ -12,6 +12,7 @@ function isOnSide(side: readonly string[], otherSide: readonly string[], machine
 
 function applies(rule: FaultRule, packet: Packet): boolean {
   if (rule.family !== undefined && rule.family !== packet.family) return false;
+
   const { from, to } = packet;
   if (isOnSide(rule.from, rule.to, from.machine) && isOnSide(rule.to, rule.from, to.machine))
     return true;
@@ -32,5 +33,6 @@ export function decideVerdict(rules: Iterable<FaultRule>, packet: Packet, random
       if (random.next() < (rule.probability ?? 0.5)) return 'drop';
     } else delayMs += rule.delayMs ?? 0;
   }
+
   return delayMs > 0 ? { delayMs } : 'pass';
 }

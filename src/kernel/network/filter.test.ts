@@ -36,6 +36,7 @@ describe('a chain', () => {
   ])('%s', (_, ingress, isAccepted) => {
     const table = new FilterTable();
     table.set('test', [{ address: '10.0.1.2', ingress }]);
+
     const drop = table.findDrop('10.0.1.2', 'ingress', {
       transport: 'tcp',
       source: '10.0.0.9',
@@ -72,6 +73,7 @@ const client: Program = {
   name: 'client',
   *main(host) {
     yield* host.clock.sleep(100);
+
     const old = yield* host.network.dial('10.1.0.2:80');
     yield* host.clock.sleep(1000);
     old.send('still there');
@@ -82,6 +84,7 @@ const client: Program = {
     } catch (error) {
       said.push(`${host.machine}: ${(error as Error).message}`);
     }
+
     return 0;
   },
 };
@@ -113,10 +116,12 @@ const router: Program = {
 
 it('lets old connections and the machine itself through, drops new ones, and says where and why', () => {
   said = [];
+
   const drops: TraceEvent[] = [];
   const filters = [{ address: '10.1.0.2', ingress: { policies: ['shop/db'], rules: [] } }];
   const world = createWorld({ seed: 1, programs: [server, client, agent(filters), router] });
   world.onTrace((event) => void (event.data.type === 'net.dropped' && drops.push(event)));
+
   const units = [{ program: 'client', restart: false }];
   world
     .addMachine({

@@ -50,6 +50,7 @@ export class FilterTable {
       const chain = filters.get(address)?.[direction];
       if (chain !== undefined && !accepts(chain, direction, packet)) return chain;
     }
+
     return undefined;
   }
 }

@@ -31,6 +31,7 @@ const client = (transport: 'tcp' | 'udp'): Program => ({
 
 function setUp(transport: 'tcp' | 'udp') {
   arrivals.length = 0;
+
   const world = createWorld({ seed: 1, programs: [server(transport), client(transport)] });
   world.setLatency(() => 10);
   world.addMachine({ name: 's', address: '10.0.0.1', units: [{ program: 'server' }] }).powerOn();

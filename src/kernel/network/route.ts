@@ -48,6 +48,7 @@ export class RoutingTable {
       const cidr = parseCidr(route.destination);
       if (cidr !== undefined) parsed.push({ cidr, route });
     }
+
     this.routesByOwner.set(owner, parsed);
   }
   routes(): readonly Route[] {
@@ -105,6 +106,7 @@ export class RoutingTable {
         return kept.backend;
       }
     }
+
     const { length } = backends;
     const backend = backends[
       this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)
@@ -188,6 +190,7 @@ export function route(
     what: string,
     details?: Pick<PathHop, 'rule' | 'backend' | 'loss'>,
   ) => hops.push({ machine: machine.name, namespace, kind, what, ...details });
+
   if (isLoopback(ip) || start.addresses.includes(ip)) {
     hop(
       start.machine,
@@ -195,6 +198,7 @@ export function route(
       'local',
       isLoopback(ip) ? `lo ${ip === '' ? '127.0.0.1' : ip}` : `local ${ip}`,
     );
+
     const { host, routing, addresses } = start.machine;
     const ruleAt = (at: string) =>
       start === host ? routing.service(transport, `${at}:${port}`) : undefined;
@@ -204,6 +208,7 @@ export function route(
     if (ruleAt(ip) === undefined)
       return { kind: 'reached', namespace: start, ip, port, hops, links, source };
   }
+
   let machine = start.machine;
   /** The source address that this machine's forward chain sees, before masquerading. */
   let forwardedFrom = source;
@@ -211,9 +216,11 @@ export function route(
     const { filters } = machine.routing;
     // A machine's own processes can always reach its pods, because their packets aren't forwarded.
     if (filters.isEmpty || (start === machine.host && direction === 'ingress')) return undefined;
+
     const packet = { transport, source: forwardedFrom, target: ip, port };
     const chain = filters.findDrop(namespace.addresses[0] ?? '', direction, packet);
     if (chain === undefined) return undefined;
+
     const { policies } = chain;
     hop(
       machine,
@@ -221,6 +228,7 @@ export function route(
       'dropped',
       `${direction} ${ip}:${port} dropped by NetworkPolicy ${policies.join(', ')}`,
     );
+
     return {
       kind: 'lost',
       hops,
@@ -228,6 +236,7 @@ export function route(
       dropped: { ...packet, machine, namespace: namespace.name, direction, policies },
     };
   };
+
   if (start !== machine.host) hop(machine, start.name, 'veth', `veth of ${start.name} ${source}`);
   for (let ttl = 0; ttl < 8; ttl++) {
     const service = machine.routing.service(transport, `${ip}:${port}`);
@@ -242,10 +251,13 @@ export function route(
           `${machine.routing.mode(service)}: ${source} is outside the source ranges of ${name}: DROP`,
           { rule, loss: 'source-range' },
         );
+
         return { kind: 'lost', hops, links };
       }
+
       const backends =
         (ttl === 0 && kind !== undefined ? service.allBackends : undefined) ?? service.backends;
+
       if (backends.length === 0 && (service.allBackends?.length ?? 0) > 0) {
         hop(
           machine,
@@ -254,8 +266,10 @@ export function route(
           `${machine.routing.mode(service)}: ${name} has no local endpoints: DROP`,
           { rule, loss: 'no-local-endpoints' },
         );
+
         return { kind: 'lost', hops, links };
       }
+
       if (backends.length === 0) {
         const dropped = ttl === 0 && start !== machine.host ? drop(start, 'egress') : undefined;
         if (dropped !== undefined) return dropped;
@@ -266,8 +280,10 @@ export function route(
           `${machine.routing.mode(service)}: ${name} ${ip}:${port} has no endpoints: REJECT`,
           { rule },
         );
+
         return { kind: 'refused', hops, links };
       }
+
       const backend = machine.routing.choose(service, backends, source, world.nowMs, world.random);
       hop(
         machine,
@@ -289,23 +305,29 @@ export function route(
       // The chosen backend may itself match this machine's NAT rules, but it isn't rewritten a
       // second time.
     }
+
     if (ttl === 0 && start !== machine.host) {
       const dropped = drop(start, 'egress');
       if (dropped !== undefined) return dropped;
     }
+
     if (machine.addresses.includes(ip)) {
       hop(machine, hostNamespace, 'listen', `${ip}:${port} on ${machine.name}`);
       return { kind: 'reached', namespace: machine.host, ip, port, hops, links, source };
     }
+
     for (const namespace of machine.namespaces.values()) {
       if (!namespace.addresses.includes(ip)) continue;
+
       const dropped = drop(namespace, 'ingress');
       if (dropped !== undefined) return dropped;
       hop(machine, namespace.name, 'veth', `veth to ${namespace.name} ${ip}`);
       return { kind: 'reached', namespace, ip, port, hops, links, source };
     }
+
     const number = parseIpv4(ip);
     if (number === undefined) return { kind: 'unreachable', hops, links };
+
     const found = machine.routing.lookup(number);
     const via = found?.via;
     const next = world.machineByAddress(via ?? ip);
@@ -313,6 +335,7 @@ export function route(
       hop(machine, hostNamespace, 'lost', `no route to ${ip}`, { loss: 'no-route' });
       return { kind: 'lost', hops, links };
     }
+
     if (via !== undefined)
       hop(
         machine,
@@ -326,9 +349,11 @@ export function route(
       hop(next, hostNamespace, 'lost', `${next.name} does not answer`, { loss: 'powered-off' });
       return { kind: 'lost', hops, links };
     }
+
     machine = next;
     forwardedFrom = source;
   }
+
   hop(machine, hostNamespace, 'lost', 'time to live exceeded');
   return { kind: 'lost', hops, links };
 }
@@ -339,6 +364,7 @@ export function routesBack(world: RouteWorld, machine: RoutedMachine, source: st
   for (const namespace of machine.namespaces.values())
     if (namespace.addresses.includes(source)) return true;
   if (world.machineByAddress(source) !== undefined) return true;
+
   const number = parseIpv4(source);
   return number !== undefined && machine.routing.lookup(number)?.via !== undefined;
 }

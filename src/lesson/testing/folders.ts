@@ -31,6 +31,7 @@ export const folderOf = (id: string): string | undefined => folders.get(id) ?? t
 export function filesOf(id: string): Record<string, string> {
   const folder = folderOf(id);
   if (folder === undefined) throw new Error(`there is no lesson "${id}"`);
+
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
     statSync(join(folder, name)).isFile(),
   );
@@ -55,6 +56,7 @@ export function readOrder(): readonly Track[] {
   const { tracks } = parse(readFileSync('lessons/_order.yaml', 'utf8')) as {
     readonly tracks: readonly Omit<Track, 'lessons'>[];
   };
+
   return tracks.map((track) => ({
     ...track,
     lessons: track.chapters.flatMap(({ lessons }) => lessons),
@@ -65,6 +67,7 @@ export function headOf({ id, task, minutes, needs, prose }: Lesson): TaskHead | 
   const title = Object.fromEntries(
     Object.entries(prose).map(([language, each]) => [language, each.title]),
   );
+
   return task && { id, ...task, minutes, needs, title };
 }
 

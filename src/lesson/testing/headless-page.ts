@@ -195,6 +195,7 @@ export class HeadlessPage implements LessonView {
       this.paint();
       if (this.paintedMs === this.realMs) look();
     }
+
     return done();
   }
 

@@ -6,6 +6,7 @@ import type { Remark } from '../tutor/remark.ts';
 export function inEnglish(said: Remark | Sentence | readonly Sentence[] | undefined): string {
   const sentences =
     said && 'sentence' in said ? [said.sentence, said.detail, said.suggestion] : [said];
+
   return sentences
     .flat()
     .flatMap((each) => (each ? formatText(each.text, each.params, 'en') : []))

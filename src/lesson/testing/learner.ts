@@ -43,6 +43,7 @@ export class Learner {
         },
         trial: (trial, then) => {
           this.trials++;
+
           // A test that returns to a step's start requests the same rehearsal again.
           const key = JSON.stringify(trial);
           const outcome = this.outcomes.get(key) ?? page.try(trial);
@@ -64,6 +65,7 @@ export class Learner {
     const { page } = this;
     const before = page.inputs;
     page.command(command);
+
     const input = page.run.inputs[before];
     if (input !== undefined) this.machine.accepted(input);
     return input?.atMs;
@@ -122,5 +124,6 @@ export function playSlowly(lesson: Lesson): string | undefined {
     if (!learner.solveStep()) return id;
     learner.machine.nextStep();
   }
+
   return undefined;
 }

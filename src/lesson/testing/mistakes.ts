@@ -34,10 +34,12 @@ function replaceOne(
   const options = [...text.matchAll(pattern)].flatMap(({ 0: found, index }) => {
     const other = change(found);
     if (other === undefined || other === found) return [];
+
     const what = `${JSON.stringify(found)} → ${JSON.stringify(other)}`;
     const mutated = text.slice(0, index) + other + text.slice(index + found.length);
     return { text: mutated, what, changed: `${found} ${other}` };
   });
+
   return options.length === 0 ? undefined : options[roll(options.length)];
 }
 
@@ -69,8 +71,10 @@ const mutators = {
 /** Changes the command, or else the manifest that it applies, as if in the editor. */
 function mutate(command: Command | undefined, mutator: Mutator, around: Surroundings) {
   if (command?.do !== 'run') return [];
+
   const inLine = mutator(command.line, around);
   if (inLine !== undefined) return [{ ...inLine, command: { ...command, line: inLine.text } }];
+
   const name = /^kubectl apply -f (\S+)$/.exec(command.line)?.[1] ?? '';
   const inFile = mutator(command.file?.text ?? around.files[name] ?? '', around);
   if (inFile === undefined) return [];
@@ -97,10 +101,12 @@ export function makeMistakes(
         moves: moves.with(at, { ...move, command }),
       })),
     );
+
     return options.length === 0 ? [] : options.splice(around.roll(options.length), 1);
   });
   const [first, ...rest] = moves;
   if (first?.command === undefined || rest.length === 0) return mistakes;
+
   const what = `without ${lineOf(first.command)?.slice(0, 60) ?? first.command.do}`;
   return [
     ...mistakes,

@@ -47,16 +47,19 @@ export function play(
   const tooEasy: string[] = [];
   const stuck = (stuckAt: string): Played => ({ isFinished: false, stuckAt, tooEasy, page });
   if (!page.prepare(lesson, seed)) return stuck('setup');
+
   let run = new LessonChecker(lesson);
   let state: StepState | undefined;
   const look = (): void => {
     state = run.update(page);
   };
+
   /** The verdict if the learner also performed these actions. The page's cluster is unchanged. */
   const tryWith = (step: LessonStep, actions: readonly Action[]): Verdict => {
     const { run: tried, atMs } = withActions(lesson, { run: page.run, atMs: page.nowMs }, actions);
     return verdictOf(lesson, step, page.try(trialOf(step, tried, run.stepStartedMs, atMs)));
   };
+
   const act = (actions: readonly Action[], limitMs = Infinity): void => {
     for (const action of actions) {
       if (action.do === 'wait')
@@ -68,30 +71,36 @@ export function play(
       else page.do(action);
       look();
     }
+
     // The learner presses Check, unless that cannot complete the step.
     if (state?.trial !== 'wanted' && state?.trial !== 'due') return;
     run.accept(tryWith(state.step, []), page.inputs);
     look();
   };
+
   for (const [index, step] of lesson.steps.entries()) {
     const present = withSetupAt(lesson, index);
     if (step.cluster !== undefined) {
       page.prepare(present, seed);
       run = new LessonChecker(lesson, run.place);
     }
+
     page.control({ control: 'watch', watch: run.begin(page) });
     page.control({ control: 'play' });
     page.speed = step.speed;
     if (step.ask !== undefined) run.answer(step.ask.answer);
     look();
+
     const noteIfSolved = (what: string) => {
       if (state?.done === true) tooEasy.push(`${step.id}: ${what}`);
     };
+
     for (const [at, { id, never, hold, forMs }] of step.checks.entries()) {
       const rated = state?.checks[at]?.state;
       const isTrue = rated === 'green' || (rated === 'amber' && forMs === settlingMs);
       if (isTrue && !never && !hold) tooEasy.push(`${step.id}/${id} at the start`);
     }
+
     const solution = actionsFor(step);
     const lastAction = solution.findLastIndex((action) => action.do !== 'wait');
     if (step.speed === undefined) page.pass(readingMs, () => false, look);
@@ -116,11 +125,13 @@ export function play(
           (check) => check.id === wrong.staysRed && isTried(lesson, check),
         );
         if (!isOnCopy) act(wrong.do);
+
         const isGreen = () =>
           state?.checks.find((check) => check.id === wrong.staysRed)?.state === 'green';
         if (isOnCopy ? tryWith(step, wrong.do)[wrong.staysRed]?.met : isGreen())
           tooEasy.push(`${step.id}/${wrong.staysRed} by a wrong way`);
       }
+
       act(solution.slice(0, lastAction));
       noteIfSolved('without its last action');
       act(solution.slice(lastAction));
@@ -129,6 +140,7 @@ export function play(
     if (state?.done !== true) return stuck(`${step.id}: ${describe(state)}`);
     run.advance();
   }
+
   return { isFinished: run.isFinished, stuckAt: '', tooEasy, page };
 }
 

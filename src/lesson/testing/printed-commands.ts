@@ -37,6 +37,7 @@ function outputOf(page: HeadlessPage, line: string, limitMs = answerMs): string 
   page.control({ control: 'play' });
   page.command({ ...place, do: 'run', line });
   page.pass(limitMs, () => output() !== '');
+
   const text = output();
   page.command({ ...place, do: 'interrupt', isForced: true });
   page.pass(100, () => false);
@@ -60,9 +61,11 @@ export function findBrokenCommands(lesson: Lesson): readonly string[] {
         failures.push(`prints nothing: ${line}`);
     }
   };
+
   const { page, isFinished, stuckAt } = play(lesson, {
     onStep(step, now) {
       runPrinted(prose?.steps[step.id], now);
+
       const next = lesson.steps[lesson.steps.indexOf(step) + 1];
       const lines = printedIn(next && prose?.steps[next.id]).filter((line) => reading.test(line));
       printedBefore = new Set(lines.filter((line) => outputOf(now, line, 2000).trim() !== ''));
@@ -70,6 +73,7 @@ export function findBrokenCommands(lesson: Lesson): readonly string[] {
   });
   if (!isFinished) failures.push(`stuck at ${stuckAt}, after the printed commands`);
   runPrinted(prose?.end, page);
+
   const solved = lesson.steps
     .flatMap(({ solution }) => solution)
     .flatMap((action) => (action.do === 'run' ? [action.line] : []));

@@ -59,6 +59,7 @@ export function watchLit({ steps }: Lesson) {
     steps[index]?.staging.lit.filter((subject) =>
       isDrawn(subject, steps[index] as LessonStep, pictureAt(steps, index), page),
     ) ?? [];
+
   const onStep = (step: LessonStep, page: HeadlessPage): void => {
     const index = steps.indexOf(step);
     const drawn = [...before, ...drawnAt(index, page)];
@@ -70,6 +71,7 @@ export function watchLit({ steps }: Lesson) {
       if (model === undefined || (model.name === 'write' && !model.isCommitted))
         unlit.push(`${step.id}: the solution leaves no ${picture} to show`);
     }
+
     const { holds } = step.staging;
     if (holds !== undefined)
       held.set(step.id, { ...holds, fromMs: step.cluster ? 0 : startMs, toMs: page.nowMs });
@@ -83,7 +85,9 @@ export function watchLit({ steps }: Lesson) {
           unlit.push(`${id}: the solution leaves no ${query.closeUp} to hold`);
       held.clear();
     }
+
     before = drawnAt(index + 1, page);
   };
+
   return { onStep, unlit };
 }

@@ -29,7 +29,9 @@ export function findUntaught(course: readonly Lesson[]): readonly string[] {
         if (!mentions(shown, word)) found.add(`${id}/${step.id}: ${word}`);
       shown += JSON.stringify(section?.texts);
     }
+
     shown += JSON.stringify(prose['en']?.end);
   }
+
   return [...found];
 }

@@ -70,10 +70,12 @@ export function* verifyTask(
     const trial = attemptOf(task, actions);
     const verdict = verdictOf(task, step, finishTrial(trial));
     onVerdict?.(how, verdict, trial);
+
     const red = Object.entries(verdict).filter(([, { met }]) => !met);
     for (const [id] of red) everRed.add(id);
     return new Map(red);
   };
+
   if (step.also.length === 0 || step.wrong.length === 0)
     yield 'needs a second solution (also) and a near miss (wrong)';
   if (step.solution.some((action) => !['run', 'apply', 'wait'].includes(action.do)))

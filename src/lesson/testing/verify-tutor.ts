@@ -86,6 +86,7 @@ function isNaming({ sentence, detail }: Remark, { kind, changed }: Mistake): boo
   if (sentence.key === namingKeys[kind]) return true;
   // Repeating the whole command quotes the mistake without pointing it out.
   if (sentence.key === 'tutor.ran') return false;
+
   const split = (text: string) => text.toLowerCase().split(/[^a-z\d]+/);
   const quoted = split(Object.values({ ...detail?.params, ...sentence.params }).join(' '));
   return split(changed).some((word) => word !== '' && quoted.includes(word));
@@ -96,13 +97,16 @@ function surroundingsOf({ page }: Learner, roll: Surroundings['roll']): Surround
   for (const record of page.records()) {
     if (record.table !== 'pod' && record.table !== 'object') continue;
     if (record.namespace !== 'default' || /^(default|kube)/.test(record.name)) continue;
+
     const kind = record.table === 'pod' ? 'Pod' : record.kind;
     names.set(kind, [...(names.get(kind) ?? []), record.name]);
   }
+
   const files = Object.entries(page.files).map(([path, text]) => [
     path.slice(home.length + 1),
     text,
   ]);
+
   return { files: Object.fromEntries(files), names, roll };
 }
 
@@ -116,12 +120,14 @@ function tryMistake(
   const attempt = new Attempt(learner, step);
   const hasSpoken = () => attempt.advice.remark !== undefined;
   attempt.play(mistake.moves, hasSpoken);
+
   const { advice } = attempt;
   const { remark, deadEnd, shouldWait } = advice;
   const errors = remark === undefined ? [] : [...findMisquotes(remark, attempt)];
   const finding = { step: step.id, mistake, advice, errors };
   let result: Finding['result'] = 'missed';
   if (remark !== undefined) result = isNaming(remark, mistake) ? 'named' : 'vague';
+
   const turns = learner.page.watched?.turns ?? [];
   if (remark !== undefined && deadEnd === undefined && turns.every(isHarmless))
     return { ...finding, result };
@@ -131,15 +137,19 @@ function tryMistake(
       errors.push('it blamed work that met the goals');
     return { ...finding, result: 'harmless' };
   }
+
   if (shouldWait) errors.push('waiting did not help');
+
   const isSaidLost = attempt.advice.deadEnd !== undefined;
   // The learner rewrites the files and types the solution. A fault isn't injected twice.
   const saved = Object.entries(files).map(([name, text]) => ({ name, text }));
   if (saved.length > 0) learner.send({ do: 'save', machine: 'laptop', files: saved });
+
   const again = solution.filter(
     (move) => lineOf(move.command) !== undefined || !attempt.made.includes(move),
   );
   attempt.play(again, () => false);
+
   const isWon = attempt.finish();
   if (isWon && isSaidLost) errors.push('the solution still worked');
   if (!isWon && !isSaidLost) errors.push('it did not say that the solution no longer works');
@@ -169,7 +179,9 @@ function trySolution(
     if ((attempt.advice.remark ?? attempt.advice.deadEnd) !== undefined) ({ advice } = attempt);
     return false;
   };
+
   attempt.play(moves, listen);
+
   const errors = attempt.finish() ? [] : ['the solution did not work'];
   if ((advice.remark ?? advice.deadEnd) !== undefined) errors.push('it spoke about a solution');
   return { step: step.id, mistake: undefined, advice, result: 'harmless', errors };
@@ -194,11 +206,14 @@ export function* verifyTutor(lesson: Lesson, seed: number, percent: number): Ite
       const around = surroundingsOf(learner, roll);
       for (const mistake of makeMistakes(moves, around).filter(() => roll(100) < percent)) {
         yield tryMistake(learner, step, moves, mistake, around);
+
         const isUntouched = page.watched?.turns.every(isHarmless) === true && moves.length === 1;
         if (!isUntouched || machine.state.step?.done === true) machine.resume(start);
       }
+
       yield trySolution(learner, step, roll(100) < percent ? disguise(moves) : moves);
     }
+
     if (!learner.solveStep()) return;
     machine.nextStep();
   }

@@ -9,6 +9,7 @@ const changeOf =
     const [kind = '', name = ''] = reference.split('/');
     return { kind, namespace, name, what, isOwned: false, fields };
   };
+
 const [created, changed, deleted] = [changeOf('created'), changeOf('changed'), changeOf('deleted')];
 
 /** What the learner or the solution typed, and the changes that it made. */

@@ -168,11 +168,14 @@ function* findMisplaced(
     const isDistinct = value.length > 2 || mentions(solution, path.split('.').at(-1) ?? '');
     const isSpelledOut = isDistinct && mentions(solution, value) && mentions(typed, value);
     if (!isSpelledOut || value === theirs.name || freeField.test(path)) continue;
+
     const places = Object.keys(mine.fields).filter((each) => mine.fields[each] === value);
     // The same field of another list item is no mistake.
     if (places.some((each) => distinguish([each, path]).length === 0)) continue;
+
     const place = places.find((each) => theirs.fields[each] !== value && !freeField.test(each));
     if (place === undefined || [place, path].every((each) => ownLabel.test(each))) continue;
+
     const [field = '', wanted = ''] = distinguish([place, path]);
     yield {
       sentence: texts.misplaced({ value, field }),
@@ -190,6 +193,7 @@ function* compareFields(
   const { typed, solution, visible } = comparison;
   const { kind, name } = mine;
   yield* findMisplaced(mine, theirs, comparison);
+
   const [label] = labelsOf(mine).filter((each) => !labelsOf(theirs).includes(each));
   if (label !== undefined && typed.includes(label))
     yield against(texts.label({ kind, name, label }), labelsOf(theirs)[0] ?? '', visible);
@@ -204,6 +208,7 @@ function* compareFields(
       };
     // A value that the solution doesn't specify is a default, or comes from a controller.
     if (value === wanted || freeField.test(path) || !mentions(solution, wanted)) continue;
+
     const isLabel = ownLabel.test(path);
     if (value === undefined || !mentions(typed, value)) {
       const isAskedFor = asksFor(visible, wanted) && !mentions(typed, wanted);
@@ -221,6 +226,7 @@ function* compareFields(
     else if (!isLabel || kind === 'Service')
       yield against(texts.value({ kind, name, field, value }), wanted, visible);
   }
+
   yield* findOtherFields(mine, theirs.fields, typed);
 }
 
@@ -255,12 +261,15 @@ function compareObjects(
   const did = texts[what]({ kind, name });
   const alike = untouched.filter((each) => each.what === what);
   if (alike.some((each) => each.kind === kind && each.name === name)) return inNamespace(mine);
+
   const sibling = alike.find((each) => each.kind === kind);
   if (sibling !== undefined) return against(did, sibling.name, visible);
+
   // A copied manifest that keeps its name changes the original.
   const missing = untouched.find((each) => each.what === 'created' && each.kind === kind);
   if (what === 'changed' && missing !== undefined && asksFor(visible, missing.name))
     return { sentence: did, detail: texts.needsNew({ kind, name: missing.name }), isCertain: true };
+
   const sharesLabel = (each: NetChange) =>
     labelsOf(each).some((one) => labelsOf(mine).includes(one));
   const other = alike.find((each) => each.name === name || sharesLabel(each))?.kind;
@@ -268,8 +277,10 @@ function compareObjects(
     const needs = what === 'changed' ? texts.belongsOn : texts.asksForKind;
     return { sentence: did, detail: needs({ kind: other }), isCertain: true };
   }
+
   const target = untouched.find((each) => each.what === 'changed' && mentions(visible, each.name));
   if (target === undefined && other === undefined) return undefined;
+
   const detail = target && texts.stillSame({ kind: target.kind, name: target.name });
   return { sentence: did, detail, isCertain: false };
 }
@@ -292,14 +303,17 @@ function findSurplus(
       isCertain: true,
       surplus,
     };
+
   const deleted = extra.filter(({ what, isOwned }) => what === 'deleted' && !isOwned);
   const [first] = deleted;
   if (first === undefined || !mentions(typed, 'delete')) return undefined;
+
   const names = listed(deleted.map(({ name }) => name));
   const sentence =
     deleted.length > 1
       ? texts.deletedMany({ names })
       : texts.deleted({ kind: first.kind, name: first.name });
+
   return { sentence, isCertain: true };
 }
 
@@ -311,6 +325,7 @@ const isReported = ({ kind, name }: NetChange, printed: string): boolean =>
 export function byRecency({ mine, latest, printed }: Comparison): readonly NetChange[] {
   const recency = (change: NetChange) =>
     Number(isReported(change, printed)) + Number(mentions(latest, change.name));
+
   return mine.toSorted((a, b) => recency(b) - recency(a));
 }
 
@@ -324,20 +339,24 @@ export function findDifference(comparison: Comparison): Difference | undefined {
     const same = theirs.find((each) => isSameObject(own, each));
     if (same !== undefined) return [...compareFields(own, same, comparison)];
     if (!mentions(typed, own.name)) return [];
+
     // Where the step leaves the name open, a new object of the right kind is the solution's object.
     const renamed = untouched.find(
       ({ what, kind, name }) =>
         what === 'created' && own.what === what && own.kind === kind && !asksFor(visible, name),
     );
+
     if (renamed === undefined) {
       const peers = untouched.filter(({ kind }) => kind === own.kind);
       const misplaced = peers.flatMap((each) => [...findMisplaced(own, each, comparison)]);
       const other = compareObjects(own, untouched, visible) ?? findOtherFields(own, {}, typed);
       return [other, misplaced].flat();
     }
+
     if (renamed.namespace !== own.namespace) return [inNamespace(own)];
     return [...compareFields(own, renamed, comparison)];
   };
+
   // An earlier object that merely differs from the solution's may be perfectly fine.
   const isEarlier = (own: NetChange) =>
     !isReported(own, printed) && mine.some((each) => isReported(each, printed));
@@ -374,6 +393,7 @@ export function describeWords(
     const detail = isCertain ? texts.asksFor({ wanted }) : texts.otherWord();
     return { sentence: texts.wrote({ word }), detail, isCertain };
   }
+
   return mentions(visible, wanted)
     ? { sentence: texts.leftOut({ word: wanted }), isCertain: true }
     : undefined;

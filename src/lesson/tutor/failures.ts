@@ -418,6 +418,7 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
       sentence: texts.elsewhere({ kind, word, namespace, searched }),
       detail: texts.chooseNamespace(),
     };
+
   const namesakes = elementIds.filter((each) => each.name === word && each.namespace === searched);
   const lines = normalize(context.wanted.join(' '));
   const needed = namesakes.find((each) => mentions(lines, each.kind));
@@ -426,14 +427,17 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
     const sentence = texts.otherKind({ word, kind, other: needed.kind });
     return { sentence, detail: texts.useKind({ reference }) };
   }
+
   if (elementIds.some((each) => each.namespace === word) && word !== searched)
     return { sentence: texts.noObject({ kind, word }), detail: texts.isNamespace({ word }) };
+
   const label = ofKind
     .flatMap((each) => Object.entries('labels' in each ? each.labels : {}))
     .find(([key, value]) => word === value || word === `${key}=${value}`)
     ?.join('=');
   if (label !== undefined && (word === label || mentions(lines, '-l')))
     return { sentence: texts.noObject({ kind, word }), detail: texts.byLabel({ label }) };
+
   const other = namesakes.find((each) => 'wantedPods' in each && each.wantedPods !== undefined);
   if (other !== undefined && kind === 'Pod')
     return {
@@ -442,6 +446,7 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
     };
   if (isSameWord(word, resource))
     return { sentence: texts.noObject({ kind, word }), detail: texts.nameOnly() };
+
   const names = ofKind.map(({ name }) => name);
   const name = names.find((each) => shortPod(each) === word || shortPod(each).endsWith(`-${word}`));
   if (name !== undefined && name !== shortPod(name) && kind === 'Pod')
@@ -455,6 +460,7 @@ const exists: Reader = ([resource = '', word = ''], { printed, wanted, line: typ
   const isOwn = ['created', 'exposed'].some((done) => printed.includes(`/${word} ${done}`));
   const isSubject = mentions(wanted.join(' '), word);
   if (!isOwn) return { sentence, detail: isSubject ? texts.changeExisting() : texts.otherName() };
+
   const namespace = namespaceOf(typed);
   const line = `kubectl delete ${resource} ${word}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
   return { sentence, detail: texts.deleteFirst({ line }) };
@@ -470,11 +476,13 @@ const noHost: Reader = ([word = ''], context) => {
   const sentence = texts.noHost({ word });
   const node = elementIds.find(({ kind, name }) => kind === 'Node' && shortMachine(name) === word);
   if (node !== undefined) return { sentence, detail: texts.fullName({ name: node.name }) };
+
   const isService = elementIds.some(
     ({ kind, name }) => kind === 'Service' && name === word.split('.')[0],
   );
   if (isService && !context.line.includes('kubectl'))
     return { sentence, detail: texts.insideOnly() };
+
   const remark = unknown(texts.noHost)([word], context);
   return { ...remark, isSymptom: remark.sentence.key === sentence.key };
 };
@@ -505,6 +513,7 @@ const maxListedFields = 6;
 function describeField({ name: word, parent, validNames, meant, home }: UnknownField): Remark {
   if (home !== undefined) return { sentence: texts.wrongPlace({ word, home }) };
   if (meant !== undefined) return { sentence: texts.typo({ word, meant }) };
+
   const names = validNames.map((each) => `\`${each}\``).join(', ');
   const isListed = parent !== '' && validNames.length <= maxListedFields;
   return {
@@ -517,6 +526,7 @@ function describeField({ name: word, parent, validNames, meant, home }: UnknownF
 const unknownField: Reader = ([path = ''], context) => {
   const word = lastOf(path);
   if (context.field?.name === word) return describeField(context.field);
+
   const parent = path.replace(/\.?[^.]*$/, '');
   // The fields that enclose it aren't what the learner meant.
   const vocabulary = new Set([...context.vocabulary].filter((each) => !parent.includes(each)));
@@ -679,14 +689,19 @@ function describeIndent({ line, key, shift, under }: WrongIndent): Remark {
  */
 function findSlip(line: string, { wanted }: FailureContext): Remark | undefined {
   if (/\.\.\.(\s|$)/.test(line)) return { sentence: texts.blank() };
+
   const [sign] = /[—–“”‘’]/.exec(line) ?? [];
   if (sign !== undefined) return { sentence: texts.typographic({ word: sign }) };
+
   const spaces = compareWithout(/\s/g, line, wanted);
   if (spaces !== undefined) return { sentence: texts.spaces(spaces) };
+
   const signs = compareWithout(/[\s:;,.=-]/g, line, wanted);
   if (signs !== undefined) return { sentence: texts.typo(signs) };
+
   const ordered = findReordered(line, wanted);
   if (ordered !== undefined) return { sentence: texts.order({ line: ordered }) };
+
   const { extra = [], missing = [] } = compareWords(line, wanted) ?? {};
   const [word = '', meant = ''] = [extra[0], missing[0]];
   return isSlipOf(word, meant) ? { sentence: texts.typo({ word, meant }) } : undefined;
@@ -730,18 +745,23 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
   const isInterrupted = exitCode > 128;
   if (command.do !== 'run' || exitCode === 0 || isInterrupted) return undefined;
   if (wrongIndent !== undefined) return describeIndent(wrongIndent);
+
   const impossible = impossibleCommands.find(([form]) => form.test(normalize(command.line)));
   if (impossible !== undefined) return { sentence: impossible[1] };
   if (/kustomization\.yaml"|"Kustomization"/.test(output) && / -f /.test(command.line))
     return { sentence: texts.needsKustomize() };
+
   const slip = findSlip(command.line, context);
   if (slip !== undefined) return slip;
+
   const place = command.machine === 'laptop' ? describePlace(command.line, context) : undefined;
   if (place !== undefined) return place;
+
   // A learner who only forgot `kubectl` is better served by the sentence about that.
   const isVerb = subcommands.test(wordsOf(command.line)[0] ?? '');
   const part = isVerb ? undefined : describePart(command.line, context);
   if (part !== undefined) return part;
+
   const detail = wrongType && typeHints[wrongType.type];
   if (wrongType !== undefined && detail !== undefined)
     return { sentence: texts.wrongShape({ word: lastOf(wrongType.field) }), detail };
@@ -749,6 +769,7 @@ export function readFailure(turn: LearnerCommand, context: FailureContext): Rema
     const match = pattern.exec(output);
     if (match !== null) return read(match.slice(1), { ...context, line: command.line, field });
   }
+
   return undefined;
 }
 

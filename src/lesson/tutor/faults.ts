@@ -135,13 +135,16 @@ export function explainFault(made: readonly Fault[], context: FaultContext): rea
   const fault = made.at(-1);
   const model = wanted[made.length - 1] ?? wanted.at(-1);
   if (fault === undefined) return [];
+
   const duty = duties[fault.process ?? '']?.() ?? [];
   if (model === undefined) return [duty, texts.noFault()].flat();
+
   const { machine, process } = model;
   if (fault.process !== undefined && process !== undefined && fault.process !== process) {
     const isNamed = new RegExp(shortNames[process] ?? process, 'i').test(visible);
     return [duty, isNamed ? texts.otherTarget({ target: process }) : []].flat();
   }
+
   const named =
     wanted.every((each) => each.machine !== fault.machine) && mentions(visible, machine);
   const target = named ? [texts.otherTarget({ target: machine })] : [];
@@ -150,6 +153,7 @@ export function explainFault(made: readonly Fault[], context: FaultContext): rea
     return [texts.isWorker({ machine: fault.machine }), ...target];
   if (role === 'master' && wantedRole === 'worker')
     return [texts.isControlPlane({ machine: fault.machine }), ...target];
+
   // An earlier fault may have changed who leads.
   const standing = made.length === 1 ? describeStanding(fault, context) : undefined;
   if (standing !== undefined) return [standing];
@@ -167,12 +171,15 @@ function describeStanding({ machine }: Fault, { selector, before }: FaultContext
   );
   if (selector === '@etcd-leader' && processes.some(({ raft }) => raft?.role === 'follower'))
     return texts.wasFollower();
+
   const process = leaseHolders[selector ?? ''];
   if (processes.some(({ name, standby }) => name === process && standby))
     return texts.wasStandby({ process: process ?? '' });
+
   const hasPod = before.some(
     (each) => each.table === 'pod' && each.node === machine && each.labels['app'] === 'web',
   );
+
   return selector === '@web-node' && !hasPod ? texts.hadNoPod() : undefined;
 }
 

@@ -104,6 +104,7 @@ export function findManagedTarget(
       (name.startsWith(`${each.name}-`) || each.name === restarted),
   );
   if (owner === undefined) return undefined;
+
   const about = { kind: owner.kind, owner: owner.name };
   const isReplaced = what === 'deleted' || restarted !== undefined;
   return {
@@ -126,10 +127,12 @@ export function findOverridden(
       each.table === 'object' && each.kind === 'HorizontalPodAutoscaler' && each.name === name,
   );
   if (name !== undefined && isAutoscaled) return { sentence: texts.autoscaled({ name }) };
+
   const deleted = /^pod "(\S+)" (?:force )?deleted/m.exec(output)?.[1];
   const pod = records.find((each) => each.table === 'pod' && each.name === deleted);
   if (pod?.table !== 'pod') return undefined;
   if (pod.isStatic) return { sentence: texts.mirror({ name: pod.name }) };
+
   const parent = records.find((each) => each.table === 'object' && each.uid === pod.owner?.uid);
   const owner = (parent?.table === 'object' ? parent.owner : undefined) ?? pod.owner;
   if (owner === null || !workloadKinds.includes(owner.kind)) return undefined;
@@ -157,6 +160,7 @@ export function findWrongNamespace(
   if (turn?.exitCode !== 0 || isSetElsewhere) return undefined;
   for (const line of commandsOf(lines.at(-1) ?? '', ['&&', ';'])) {
     if (/ (-A|--all-namespaces)\b/.test(line)) continue;
+
     const used = namespaceOf(line);
     const namespaces = wanted
       .filter((each) => subjectOf(each) === subjectOf(line))
@@ -173,6 +177,7 @@ export function findWrongNamespace(
         detail: failureTexts.chooseNamespace(),
       };
   }
+
   return undefined;
 }
 
@@ -197,9 +202,11 @@ export function findSwappedPair(line: string, wanted: readonly string[]): Remark
   const pairs = [...line.matchAll(/([\w.:/-]+)=([\w.:/-]+)(?=['"\s,]|$)/g)];
   const [word] = pairs.find(([, a, b]) => a !== b && mentions(wanted.join(' '), `${b}=${a}`)) ?? [];
   if (word !== undefined) return { sentence: texts.swapped({ word }) };
+
   const names = [...line.matchAll(/(?<![\w.:-])([\w-]+)([.:])([\w-]+)(?![\w-])/g)];
   const [name] =
     names.find(([, a, sign, b]) => a !== b && mentions(wanted.join(' '), `${b}${sign}${a}`)) ?? [];
+
   return name === undefined ? undefined : { sentence: texts.reversed({ word: name }) };
 }
 
@@ -210,6 +217,7 @@ export function findRepeatedSelector(line: string): Remark | undefined {
   const isRepeated = commandsOf(line, ['&&', ';', '|']).some(
     (each) => /^(kubectl|k) /.test(each) && hasTwo(each.replace(/( -- |\$\()[^]*/, '')),
   );
+
   return isRepeated ? { sentence: texts.repeatedSelector() } : undefined;
 }
 
@@ -218,9 +226,11 @@ export function findWrongPort(line: string, view: Records): Remark | undefined {
   const target = /\b(?:curl|wget)\b.* (?:http:\/\/)?([a-z][\w-]*):(\d+)(?:\/|\s|$)/.exec(line);
   const [, host, port = ''] = target ?? [];
   if (host === undefined) return undefined;
+
   const records = [...view.records()];
   const services = records.flatMap((each) => {
     if (each.table !== 'object' || each.kind !== 'Service') return [];
+
     // A summary ends with the ports, as in `80:30080/TCP`.
     const pairs = [...each.summary.matchAll(/(\d+)(?::(\d+))?\/TCP/g)];
     return {
@@ -241,8 +251,10 @@ export function findWrongPort(line: string, view: Records): Remark | undefined {
           sentence: texts.noServicePort({ name: host, port, ports: service.ports.join(', ') }),
           detail: texts.portRoles(),
         };
+
   const isNode = records.some((each) => each.table === 'node' && each.name === host);
   if (!isNode || services.some(({ nodePorts }) => nodePorts.includes(port))) return undefined;
+
   const isInner = services.some(({ ports }) => ports.includes(port));
   if (!isInner && Number(port) < 30_000) return undefined;
   return {

@@ -51,6 +51,7 @@ it('says what had to stay as it was', () => {
     );
   expect(changed('spec')).toBe('`spec` in `Pod a` has changed, but this step has to keep it.');
   expect(changed('')).toBe('`Pod a` was deleted, but this step has to keep it.');
+
   const now = { kind: 'count', value: 3, comparison: { op: '<', value: 4 }, starting: 0 } as const;
   expect(inEnglish(describeBroken({ body: goal, never: true, now }))).toBe(
     'The number of ready `app=web` pods fell to 3.',

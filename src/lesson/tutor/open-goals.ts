@@ -50,8 +50,10 @@ export function describeBroken({ body, never, now }: OpenGoal): Sentence | undef
     const isGone = now.field === '' || now.field === 'metadata.uid';
     return isGone ? texts.keptGone({ object }) : texts.notKept({ object, field: now.field });
   }
+
   if (!never || body.word !== 'pods' || body.mark !== 'ready' || now?.kind !== 'count')
     return undefined;
+
   const selector = labelTexts(body.selector).join();
   return selector === '' ? undefined : texts.fellTo({ selector, count: now.value });
 }
@@ -60,6 +62,7 @@ export function describeBroken({ body, never, now }: OpenGoal): Sentence | undef
 export function describeNearMiss({ body, never, now }: OpenGoal, view: Records) {
   if (never || now?.kind !== 'count' || compare(now.value, now.comparison)) return undefined;
   if (body.word !== 'pods' && body.word !== 'placed') return undefined;
+
   const live = pods(view, body.namespace, body.selector).filter(
     ({ mark }) => mark !== 'terminating',
   );
@@ -68,6 +71,7 @@ export function describeNearMiss({ body, never, now }: OpenGoal, view: Records) 
     const pod = live.find(({ name, node }) => node !== '' && now.names?.includes(name));
     return pod && texts.stillThere({ name: pod.name, node: pod.node });
   }
+
   // Without a selector or names, the goal doesn't say which pods it's about.
   const isSpecific = Object.keys(body.selector).length > 0 || body.names !== undefined;
   if (!isSpecific || now.value > body.count.value) return undefined;
@@ -75,10 +79,12 @@ export function describeNearMiss({ body, never, now }: OpenGoal, view: Records) 
     const { name, node, containers } = pod;
     if (body.image !== '' && containers.every(({ image }) => image !== body.image))
       return texts.otherImage({ name, image: containers[0]?.image ?? '' });
+
     const isElsewhere = node === body.notNode || ![node, '', 'none'].includes(body.node);
     if (node !== '' && isElsewhere) return texts.otherNode({ name, node });
     if (body.mark === 'ready' && pod.mark !== 'ready') return describeUnready(pod);
   }
+
   return undefined;
 }
 

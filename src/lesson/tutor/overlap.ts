@@ -21,6 +21,7 @@ export function findOverlap(view: Records, sinceMs: number): Remark | undefined 
   const pods = [...view.records()].flatMap((pod) => {
     if (pod.table !== 'pod' || pod.owner?.kind !== 'ReplicaSet' || pod.mark === 'terminating')
       return [];
+
     const { 'pod-template-hash': hash, ...labels } = pod.labels;
     return { ...pod, labels, workload: pod.owner.name.replace(`-${hash}`, '') };
   });
@@ -34,5 +35,6 @@ export function findOverlap(view: Records, sinceMs: number): Remark | undefined 
     if (other !== undefined)
       return { sentence: texts.overlap({ name: workload, other }), detail: texts.overlapDetail() };
   }
+
   return undefined;
 }

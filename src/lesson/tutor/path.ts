@@ -53,14 +53,17 @@ export function movesOf(
     if (command !== undefined)
       moves.push(...splitCommand(command).map((part) => ({ command: part, waitMs: 0 })));
     if (action.do !== 'wait') continue;
+
     const before = moves.pop();
     moves.push({ command: before?.command, waitMs: (before?.waitMs ?? 0) + action.ms });
   }
+
   return moves;
 }
 
 function isSameCommand(a: Command | undefined, b: Command): boolean {
   if (a?.do !== 'run' || b.do !== 'run') return sameData(a, b);
+
   // In a here-document the indentation matters too.
   const textOf = (line: string) => (line.includes('<<') ? line.trim() : normalize(line));
   return a.machine === b.machine && textOf(a.line) === textOf(b.line) && sameData(a.file, b.file);
@@ -76,6 +79,7 @@ export const reportsWrite = /^\S+\/\S+ \w+ed$|" deleted/m;
 export function isHarmless({ command, output, exitCode }: LearnerCommand): boolean {
   if (command.do !== 'run' || command.file !== undefined) return false;
   if (command.line.trim() === '' || isReading(command.line)) return true;
+
   const isSingle = commandsOf(command.line).length === 1 && !/[;>]/.test(command.line);
   return exitCode !== 0 && isSingle && refusedAtOnce.test(output) && !reportsWrite.test(output);
 }
@@ -100,9 +104,11 @@ export function followPath(
         last = turn;
       }
     }
+
     if (!isStray) continue;
     deviations.push(turn);
     last = turn;
   }
+
   return { remaining: open, hasSkipped: early !== undefined, early, deviations, last, waitMs };
 }

@@ -129,6 +129,7 @@ const withSuggestion = (...list: readonly Rule[]): readonly Rule[] =>
   list.map((rule) => (evidence) => {
     const remark = rule(evidence);
     if (remark === undefined || remark.detail !== undefined) return remark;
+
     const pointer = findSuggestion(evidence);
     // Don't quote the same value twice.
     const { value } = remark.sentence.params;
@@ -176,6 +177,7 @@ export function findRemark(evidence: Evidence): Remark | undefined {
     const remark = rule(evidence);
     if (remark !== undefined) return remark;
   }
+
   return undefined;
 }
 
@@ -191,9 +193,11 @@ function workedOnManagedObject({
   const isExpected = wanted.some((line) => / delete po|rollout restart/.test(line));
   if (turn === undefined || isExpected) return undefined;
   if (turn.exitCode === 0 && (!review.waitingFails || turn !== progress.last)) return undefined;
+
   const untouched = solutionChanges.filter(
     (each) => !review.changes?.some((own) => isSameObject(own, each) && !isRestart(own)),
   );
+
   return findManagedTarget(turn, untouched);
 }
 
@@ -226,6 +230,7 @@ function wrongFault(evidence: Evidence): Remark | undefined {
   const fault = faultOf(click?.command);
   if (click === undefined || fault === undefined || !progress.deviations.includes(click))
     return undefined;
+
   const since = turns.findLastIndex((turn) => isClick(turn) && !faultOf(turn.command));
   const made = turns.slice(since + 1).flatMap(({ command }) => faultOf(command) ?? []);
   const [detail, more] = explainFault(made, faults);
@@ -245,6 +250,7 @@ function unbuiltEdit({ turns }: Evidence): Remark | undefined {
 function changeIsOverridden({ progress, wanted, faults, view }: Evidence): Remark | undefined {
   const { last, deviations } = progress;
   if (last === undefined || !deviations.includes(last)) return undefined;
+
   const verb = / (delete|scale) /.exec(lineOf(last.command) ?? '')?.[0];
   const expected = verb === ' delete ' ? / delete po|rollout restart/ : / scale /;
   if (verb === undefined || wanted.some((line) => expected.test(line))) return undefined;
@@ -259,6 +265,7 @@ function brokenGoal({ review, progress }: Evidence): Remark | undefined {
 function nearMiss(evidence: Evidence): Remark | undefined {
   const { open } = evidence.review;
   if (open === undefined || !hasTried(evidence)) return undefined;
+
   const sentence = open.goals.map((goal) => describeNearMiss(goal, open.view)).find(Boolean);
   return sentence && { sentence };
 }
@@ -271,6 +278,7 @@ function describeProblem({ object, title, facts, sentence }: Problem): Remark {
 function unappliedEdit({ turns, progress, wanted }: Evidence): Remark | undefined {
   const name = findUnapplied(turns, progress.deviations);
   if (name === undefined) return undefined;
+
   const directory = /^(.*?)\/?kustomization\.yaml$/.exec(name)?.[1];
   // Applying a base's file directly would bypass the overlay.
   const overlay = /-k \S+/.exec(wanted.join(' '))?.[0];
@@ -286,8 +294,10 @@ function problemInChangedObject(evidence: Evidence): Remark | undefined {
   const { newProblems, review, progress, solutionChanges } = evidence;
   // After a fault such as a power cut, the object changes come from the controllers.
   if (progress.deviations.at(-1)?.command.do !== 'run') return undefined;
+
   const problem = findInChanged(newProblems, review);
   if (problem === undefined) return undefined;
+
   // The solution has nothing to say about an object that it doesn't touch.
   const isOnTarget = findInChanged([problem], { changes: solutionChanges }) !== undefined;
   const suggestion = isOnTarget ? review.missingChange?.sentence : undefined;
@@ -305,11 +315,13 @@ function wrongPort({ turns, wanted, view }: Evidence): Remark | undefined {
 function failedRequest(evidence: Evidence): Remark | undefined {
   const { lastCommand, newProblems, oldProblems } = evidence;
   if (!lastCommand?.isSymptom) return undefined;
+
   const host = String(lastCommand.sentence.params['word']);
   const cause = [
     ...newProblems,
     ...(hasTried(evidence) || !evidence.isUnaided ? oldProblems : []),
   ].find(({ object }) => object.endsWith(`/${host}`));
+
   return { sentence: lastCommand.sentence, detail: lastCommand.detail ?? cause?.sentence };
 }
 
@@ -330,6 +342,7 @@ function bypassedFile({
 /** The learner has changed the broken object, and it's still broken in the same way. */
 function problemRemains(evidence: Evidence): Remark | undefined {
   if (!hasFinishedAttempt(evidence)) return undefined;
+
   const problem = findInChanged(evidence.oldProblems, evidence.review);
   return problem && describeProblem(problem);
 }
@@ -360,6 +373,7 @@ function incompleteCommand(evidence: Evidence): Remark | undefined {
   const { last } = evidence.progress;
   const line = lineOf(last?.command);
   if (last === undefined || line === undefined) return undefined;
+
   // Such a command can succeed on the laptop too. Editing a file there is often right.
   const mayBeMisplaced =
     evidence.progress.deviations.includes(last) && !/^(sed|vim?|nano|cp) /.test(line);
@@ -389,6 +403,7 @@ function outputNotAskedFor(evidence: Evidence): Remark | undefined {
 function skippedCommand({ progress }: Evidence): Remark | undefined {
   const { deviations, hasSkipped, remaining } = progress;
   if (deviations.length > 0 || !hasSkipped || remaining.length === 0) return undefined;
+
   const move = remaining[0]?.command;
   return { sentence: texts.skipped(), detail: move && suggestMove(move, []) };
 }
@@ -402,6 +417,7 @@ function findSuggestion(evidence: Evidence): Remark | undefined {
   const hasClick = evidence.progress.remaining.some(({ command }) => !lineOf(command));
   const { missingChange, changes = [] } = evidence.review;
   if (!hasClick && missingChange !== undefined) return missingChange;
+
   // Once the learner has changed the right object, it doesn't matter which command did it.
   const isOnTarget = changes.some((own) =>
     evidence.solutionChanges.some((each) => isSameObject(own, each)),
@@ -428,6 +444,7 @@ function solutionHadNoEffect({ progress, review, readFailure }: Evidence): Remar
   if (last === undefined || review.unreachable === undefined) return undefined;
   if (deviations.length > 0 || remaining.length > 0) return undefined;
   if (review.unreachable.length > 0) return readFailure(last);
+
   const line = lineOf(early ?? last.command);
   return line === undefined ? undefined : { sentence: texts.again({ line: firstLine(line) }) };
 }
@@ -447,6 +464,7 @@ function unexplainedFailure(evidence: Evidence): Remark | undefined {
   if (exitCode === 0 || exitCode > 128 || isMove || review.shouldWait) return undefined;
   if (evidence.printedGoal) return undefined;
   if (isUnaided && isReading(lineOf(turn?.command) ?? '')) return undefined;
+
   const sentence = suggestNextMove(evidence);
   return sentence && { sentence };
 }
@@ -461,6 +479,7 @@ function compareLastCommand({
 }: Evidence): Difference | undefined {
   const { last, deviations } = progress;
   if (last === undefined || !deviations.includes(last)) return undefined;
+
   const commands = commandsOf(lineOf(last.command) ?? '');
   const [nearest] = commands.flatMap((each) => compareWords(each, wanted) ?? []);
   const difference = nearest && describeWords(nearest, visible);
@@ -468,6 +487,7 @@ function compareLastCommand({
   const isName = review.changes?.some(
     ({ what, name }) => what === 'created' && name === nearest?.extra.join(' '),
   );
+
   return isName && !difference?.isCertain ? undefined : difference;
 }
 

@@ -109,6 +109,7 @@ function suggestField(
     const isDocumented = path.startsWith('spec.') && !path.startsWith('spec.selector.');
     return { sentence, detail: isDocumented ? texts.explain({ path: documented }) : undefined };
   };
+
   const open = wanted.flatMap(({ path, value }) => {
     const values = own.flatMap((each) => (each.path === path ? [each.value] : []));
     // A value that the solution doesn't spell out is a default, or comes from a controller. A
@@ -118,6 +119,7 @@ function suggestField(
       value === '' || (mentions(solution, value) && (isNamed || value.length > 2));
     const isFree = what === 'created' && freeLabel.test(path);
     if (!isSpelledOut || isFree || values.includes(value)) return [];
+
     const rank = (value === '' ? 4 : 0) + (isNamed ? 0 : 2) + (values.length === 0 ? 0 : 1);
     return { path, value, current: values[0], rank };
   });
@@ -130,14 +132,17 @@ function suggestField(
         wanted.every((each) => each.path !== path) &&
         wanted.some((each) => parentOf(each.path) === parentOf(path)),
     );
+
     return (
       extra &&
       about(texts.extra({ kind, field: shortField(extra.path), current: extra.value }), extra.path)
     );
   }
+
   const { path, value, current } = first;
   if (current && value !== '')
     return about(texts.otherValue({ kind, field: shortField(path), current }), path);
+
   const part = outermostUntouched(
     path,
     own.map((each) => each.path),
@@ -180,6 +185,7 @@ function verbOf(line: string): string {
   const inner = line.replace(/^ssh( -t)? \S+ ['"]?| -n \S+| --kubeconfig\S+/g, '');
   const verb =
     /^(kubectl|k) (rollout|set|auth|create) \w+|^(kubectl|k|helm|docker|kubeadm|systemctl|crictl) [a-z-]+|^[a-z][\w-]*(?= |$)/;
+
   return (verb.exec(inner)?.[0] ?? '').replace(/^k /, 'kubectl ');
 }
 
@@ -188,6 +194,7 @@ function flagsOf(line: string): readonly string[] {
   const own = line
     .replaceAll(/^ssh( -t)? \S+ |\$\([^)]*\)/g, '')
     .replace(/(\n| -- | \| |; | && )[^]*/, '');
+
   return normalize(own).match(/(?<= )--?[a-z][\w-]*/gi) ?? [];
 }
 
@@ -200,16 +207,20 @@ export function suggestMove(move: Command, typed: readonly string[]): Sentence |
   if (move.do === 'heal-all') return texts.heal();
   if (move.do === 'traffic') return texts.traffic();
   if (move.do !== 'run') return undefined;
+
   const verb = verbOf(move.line);
   if (verb === 'sed' || verb === 'echo') {
     const name = /([\w./-]+)['"]?$/.exec(move.line)?.[1];
     return name === undefined ? undefined : texts.file({ name });
   }
+
   const alike = typed.filter((line) => verbOf(line) === verb);
   // A person would edit where a solution patches.
   if (['', 'for', 'kubectl patch'].includes(verb)) return undefined;
+
   const prefix = move.line.startsWith('ssh ') ? 'ssh … ' : '';
   if (alike.length === 0) return texts.command({ words: prefix + verb });
+
   const flag = flagsOf(move.line).find((each) => !alike.flatMap(flagsOf).includes(each));
   return flag === undefined ? undefined : texts.command({ words: `${verb} ${flag}` });
 }

@@ -264,6 +264,7 @@ function reach(id: string, stepId: string): Learner {
     learner.machine.nextStep();
     learner.awaitStep();
   }
+
   return learner;
 }
 
@@ -276,6 +277,7 @@ it('names an unapplied file and a wrong field, also while the right command fail
   learner.type(`${call} -m 2`);
   expect(readCard(learner)).toContain('`api-service.yaml` is saved');
   learner.type('kubectl apply -f api-service.yaml');
+
   const misplaced = 'You put `8080` in `port`. In this step, it belongs in `targetPort`.';
   expect(readCard(learner)).toBe(misplaced);
   learner.send({ do: 'run', machine: 'laptop', line: call });

@@ -134,6 +134,7 @@ export class Tutor {
   update(situation: Situation): void {
     const { state, turns } = situation;
     if (this.path?.turns !== turns) this.path = { turns, progress: followPath(this.moves, turns) };
+
     const { progress } = this.path;
     this.hasDeviated ||= progress.deviations.length > 0 || progress.hasSkipped;
     if (state.checks.length === 0) this.advice = noAdvice;
@@ -193,6 +194,7 @@ export class Tutor {
         now?.kind === 'count' && difference?.surplus?.every((name) => now.names?.includes(name))
       );
     };
+
     const next = lineOf(progress.remaining[0]?.command);
     return {
       remark,
@@ -212,6 +214,7 @@ export class Tutor {
   /** The learner's own solution can meet the goals and still deserve a warning. */
   private remarkOnResult({ deviations }: Progress): Remark | undefined {
     if (deviations.length === 0) return undefined;
+
     const last = deviations.at(-1);
     const managed = last && findManagedTarget(last, this.reference?.changes ?? []);
     if (managed?.sentence.key === 'tutor.managed') return managed;
@@ -225,6 +228,7 @@ export class Tutor {
   private remarkOnLastTurn(situation: Situation, progress: Progress): Remark | undefined {
     const turn = situation.turns.at(-1);
     if (turn === undefined || turn.isRunning) return undefined;
+
     const key = `${turn.id} ${turn.atMs}`;
     if (this.lastRemark?.key !== key)
       this.lastRemark = { key, remark: this.readTurn(turn, situation, progress) };
@@ -239,17 +243,21 @@ export class Tutor {
     const { lesson, step, wanted } = this;
     const line = lineOf(turn.command);
     if (line === undefined || line.trim() === '') return undefined;
+
     const name = this.dependencies.view.findUnsaved?.(line);
     if (name !== undefined && turn.manifest !== undefined && !('file' in turn.command))
       return { sentence: texts.unsaved({ name }) };
+
     const awaited = step.checks.filter(({ body }) => 'texts' in body);
     if (this.printsGoal(turn)) return undefined;
+
     const isWanted = commandsOf(line).every((each) =>
       wanted.some((one) => normalize(one) === normalize(each)),
     );
     // Some commands in a solution are meant to fail. The review determines whether this one was.
     if (isWanted && awaited.length > 0 && !progress.hasSkipped && progress.deviations.length === 0)
       return undefined;
+
     const failure = this.readFailure(turn, turns);
     const isEarly = isWanted && lesson.task === undefined && lineOf(progress.early) === line.trim();
     // A deviation may have done the missing move in another way, such as in the editor.
@@ -259,6 +267,7 @@ export class Tutor {
     if (failure !== undefined || isWanted || lesson.task !== undefined) return failure;
     // When the learner is investigating unaided, a read-only command that finds nothing is normal.
     if (!isHarmless(turn) || !awaitsText(state) || step.id === nowYou) return undefined;
+
     const words = compareWords(line, wanted);
     const isOnlyReading = progress.remaining.length === 1 && wanted.length === 1;
     return (
@@ -284,6 +293,7 @@ export class Tutor {
   private sortProblems(): Pick<Evidence, 'newProblems' | 'oldProblems'> {
     const known = this.reference?.problems;
     if (known === undefined) return { newProblems: [], oldProblems: [] };
+
     const isKnown = ({ rule, object }: Problem) =>
       known.some((each) => each.rule === rule && each.object === object);
     const problems = (this.dependencies.view.problems ?? []).filter(
@@ -329,8 +339,10 @@ export class Tutor {
         key: '',
         shouldWait: waitMs >= longWaitMs && (isOver || isRunning || sinceMs < waitMs),
       };
+
       return;
     }
+
     // A program such as ssh or an editor takes more input while it runs. A mistake that was fixable
     // just after a command may not be once the cluster has settled.
     const key = JSON.stringify([
@@ -342,6 +354,7 @@ export class Tutor {
     if (key === this.review.key) return;
     this.review = { key: '' };
     if (this.isRehearsing || (isRunning && sinceMs < slowCommandMs)) return;
+
     const review = { key };
     this.review = review;
     this.drive(review, this.rehearse(review, situation, progress));
@@ -378,6 +391,7 @@ export class Tutor {
       // Another program may be an editor that the learner is still working in.
       if (review.shouldWait || (isRunning && progress.deviations.includes(last))) return;
     }
+
     const grace = { command: undefined, waitMs: graceMs(this.step) };
     const reference = yield* this.rehearseSolution();
     review.waitingFails = true;
@@ -385,8 +399,10 @@ export class Tutor {
       review.unreachable = reference.openGoals;
       return;
     }
+
     review.changes = waited.changesBefore;
     review.open = waited.open;
+
     const comparison = {
       mine: waited.changesBefore,
       theirs: reference.changes,
@@ -398,6 +414,7 @@ export class Tutor {
     };
     review.difference = findDifference(comparison);
     review.missingChange = suggestChange(comparison);
+
     // Don't repeat a fault that the learner has already caused.
     const lines = this.moves.filter(
       (move) => lineOf(move.command) !== undefined || remaining.includes(move),
@@ -406,6 +423,7 @@ export class Tutor {
     let { openGoals } = yield* this.play(now, memory, [...lines, { ...grace, waitMs }], true);
     if (openGoals.length > 0 && remaining.length > 0 && remaining.length < lines.length)
       ({ openGoals } = yield* this.play(now, memory, [...remaining, grace]));
+
     // The learner may have made one of the solution's objects already under another name, or
     // caused one of its faults on another machine.
     const faults = progress.deviations.flatMap(({ command }) => faultOf(command) ?? []);
@@ -414,19 +432,23 @@ export class Tutor {
       const fault = faultOf(command);
       const at = faults.findIndex((own) => fault && isSimilarFault(own, fault, this.faults.before));
       if (at >= 0) return faults.splice(at, 1).length === 0;
+
       const subject = subjectOf(lineOf(command) ?? '');
       return !subject.includes(' create ') || !made.includes(subject);
     });
+
     if (openGoals.length > 0 && rest.length > 0 && rest.length < remaining.length) {
       const result = yield* this.play(now, memory, [...rest, { ...grace, waitMs }]);
       if (result.openGoals.length === 0) openGoals = [];
     }
+
     // The solution may only need the cluster to settle, such as for a deleted pod's replacement.
     if (openGoals.length > 0) {
       const settled = [{ ...grace, waitMs }, ...lines, { ...grace, waitMs }];
       const result = yield* this.play(now, memory, settled, true);
       if (result.openGoals.length === 0) openGoals = [];
     }
+
     review.unreachable = openGoals;
   }
 
@@ -457,6 +479,7 @@ export class Tutor {
       if (command !== undefined) inputs.push({ atMs, command: inOwnTerminal(command) });
       atMs += waitMs;
     }
+
     const run: Run = { ...from.run, inputs };
     const goals = step.checks.filter((check) => !isTried(lesson, check));
     const watch = { key: step.id, goals, pauses: false, memory };
@@ -476,6 +499,7 @@ export class Tutor {
       })),
       view: { records: () => outcome.records },
     };
+
     return { ...rehearsed, openGoals: unmet.map(({ id }) => id), open };
   }
 }

@@ -22,8 +22,10 @@ export function findUnbuilt(turns: readonly Turn[]): string | undefined {
       if (line.startsWith('docker build')) [isBuilt, pending, edited.length] = [true, undefined, 0];
       else edited.push(...((editsFile.exec(line) ?? /> ?(\S+)$/.exec(line))?.slice(1) ?? []));
     }
+
     if (isBuilt) pending = edited.find((name) => !isManifest(name)) ?? pending;
   }
+
   return pending;
 }
 
@@ -39,6 +41,7 @@ export function findUnapplied(
     if (reportsWrite.test(output)) pending = undefined;
     if (command.do === 'save')
       pending = command.files.map(({ name }) => name).find(isManifest) ?? pending;
+
     // On a node, the kubelet reads the files itself.
     const mayEdit = command.do === 'run' && command.machine === 'laptop' && exitCode === 0;
     for (const line of commandsOf(lineOf(command) ?? '', ['&&', ';', '\n'])) {
@@ -47,5 +50,6 @@ export function findUnapplied(
       else if (mayEdit && isManifest(name) && deviations.includes(turn)) pending = name;
     }
   }
+
   return pending;
 }

@@ -82,6 +82,7 @@ export function findWhole(line: string, commands: readonly string[]): string | u
 /** Splits a line into commands at unquoted separators. A here-document stays whole. */
 export function commandsOf(line: string, separators = ['&&']): readonly string[] {
   if (line.includes('<<')) return [line];
+
   const commands = [''];
   for (const [piece] of line.matchAll(/'[^']*'|"(?:[^"\\]|\\.)*"|&&|[^]/g))
     commands.push(separators.includes(piece) ? '' : commands.pop() + piece);
@@ -124,6 +125,7 @@ const lettersOf = (word: string): string => [...word].sort().join('');
  */
 export function isSlipOf(word: string, meant: string): boolean {
   if (meant.length < 3 || word.replaceAll(/\d/g, '') === meant.replaceAll(/\d/g, '')) return false;
+
   const apart = distance(word.toLowerCase(), meant.toLowerCase());
   return apart <= 1 || (apart === 2 && (meant.length > 7 || lettersOf(word) === lettersOf(meant)));
 }

@@ -18,11 +18,13 @@ export const clientLoop: Program = {
     let failed = 0;
     for (let n = 1; ; n++) {
       yield* host.clock.sleep(pauseMs);
+
       const client = new HttpClient(host, target, {
         family: 'data',
         timeoutMs: 5000,
         dialTimeoutMs: 3000,
       });
+
       try {
         const response = yield* traceCall(
           host,
@@ -38,6 +40,7 @@ export const clientLoop: Program = {
       } finally {
         client.close();
       }
+
       if (n % 100 === 0) host.output.write(`${n} requests, ${failed} failed\n`);
     }
   },

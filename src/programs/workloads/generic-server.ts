@@ -13,6 +13,7 @@ export const genericServer: Program = {
         ? `${host.hostname}: started, no ports declared\n`
         : `${host.hostname}: listening on ${ports.join(', ')}\n`,
     );
+
     return yield* serveApp(
       host,
       ports,
@@ -35,6 +36,7 @@ function declaredPorts(host: Host): readonly number[] {
       if (each.containerPort !== undefined && (each.protocol ?? 'TCP') === 'TCP')
         ports.add(each.containerPort);
   }
+
   const port = Number(host.env['PORT']);
   if (port > 0 && port < 65536) ports.add(port);
   return [...ports];

@@ -9,14 +9,17 @@ export const hpaExample: Program = {
   name: 'hpa-example',
   main(host) {
     host.usage.memoryBytes = 12 * 1024 * 1024;
+
     /** Requests share one CPU and wait their turn. */
     let busyUntilMs = 0;
+
     function* reckon() {
       const nowMs = host.clock.nowMs();
       busyUntilMs = Math.max(nowMs, busyUntilMs) + workMs;
       yield* host.clock.sleep(busyUntilMs - nowMs);
       host.usage.cpuMs += workMs;
     }
+
     return serveApp(
       host,
       [80],

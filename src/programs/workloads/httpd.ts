@@ -13,6 +13,7 @@ export const httpd: Program = {
       host.output.write(`Server version: Apache/${host.env['HTTPD_VERSION'] ?? '2.4'} (Unix)\n`);
       return 0;
     }
+
     if (!host.disk.exists(documentRoot))
       host.disk.write(
         `${documentRoot}/index.html`,
@@ -38,6 +39,7 @@ export const busyboxHttpd: Program = {
       host.spawnChild({ program: busyboxHttpd.name, args: ['-f', ...args], env: host.env });
       return 0;
     }
+
     const valueOf = (option: RegExp) => args.find((_, at) => option.test(args[at - 1] ?? ''));
     const port = Number(/\d+$/.exec(valueOf(/^-[fv]*p$/) ?? '')?.[0] ?? 80);
     const home = valueOf(/^-[fv]*h$/) ?? '.';

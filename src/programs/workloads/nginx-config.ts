@@ -35,8 +35,10 @@ function parse(
     counted = at;
     return `${file}:${line}`;
   };
+
   const unexpected = (what: string, at: number) =>
     new NginxError(`unexpected ${what} in ${placeOf(at)}`);
+
   for (const { 0: word, 1: double, 2: single, index } of text.matchAll(token)) {
     const [name, ...args] = words;
     if (word === '}') {
@@ -44,6 +46,7 @@ function parse(
       open.pop();
     } else if (word === '{' || word === ';') {
       if (name === undefined || open.length > maxDepth) throw unexpected(`"${word}"`, index);
+
       const block: Directive[] = [];
       const place = placeOf(index);
       open
@@ -56,6 +59,7 @@ function parse(
     } else if (!word.startsWith('#'))
       words.push((double ?? single ?? word).replaceAll('\\n', '\n').replace(/\\(["'])/g, '$1'));
   }
+
   if (open.length > 1 || words.length > 0)
     throw unexpected('end of file, expecting "}"', text.length);
   return open[0] ?? [];
@@ -77,16 +81,19 @@ export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
   const isUnchanged = isOriginal(siteFile) && disk.list('/etc/nginx').every(isOriginal);
   const isAbsent = !disk.exists('/etc/nginx') && !disk.mountPoints.includes('/etc/nginx');
   if (file === mainFile && (isUnchanged || isAbsent)) return defaultSite;
+
   const seen = new Set([file]);
   const read = (path: string): readonly Directive[] => {
     if (seen.has(path)) return [];
     seen.add(path);
+
     const text = disk.readText(path);
     if (text !== undefined) return parse(text, path, include);
     return path === siteFile && !isOriginal(mainFile) && !disk.mountPoints.includes(siteFolder)
       ? defaultSite
       : [];
   };
+
   // Fail only if the file is missing from a volume. We know a volume's full contents, but only some
   // of the image's files.
   const requireFile = (path: string, place = ''): void => {
@@ -98,22 +105,27 @@ export function readHttpBlock(disk: Disk, file: string): readonly Directive[] {
         `open() "${path}" failed (2: No such file or directory)${place && ` in ${place}`}`,
       );
   };
+
   const include = (pattern: string, place = ''): readonly Directive[] => {
     const [folder = '', suffix] = (
       pattern.startsWith('/') ? pattern : file.replace(/[^/]*$/, () => pattern)
     ).split('/*');
     if (suffix === undefined && !/[*?[]/.test(folder)) requireFile(folder, place);
     if (suffix === undefined) return read(folder);
+
     const paths = [...disk.list(folder), `${folder}/default.conf`];
     return paths
       .filter((path) => path.endsWith(suffix) && !path.includes('/', folder.length + 1))
       .sort()
       .flatMap(read);
   };
+
   requireFile(file);
+
   const text = disk.readText(file);
   if (text === undefined && file !== mainFile)
     throw new NginxError(`open() "${file}" failed (2: No such file or directory)`);
+
   const top = text === undefined ? include(`${siteFolder}/*.conf`) : parse(text, file, include);
   // A module may define any directive.
   const unknown =
@@ -132,6 +144,7 @@ export function portsOf({ block }: Directive): readonly number[] {
   const ports = named(block, 'listen').map(({ args }) =>
     Number(/(?:^|:)(\d+)$/.exec(args[0] ?? '')?.[1] ?? 80),
   );
+
   return ports.length === 0 ? [80] : ports;
 }
 
@@ -148,6 +161,7 @@ export function findAddresses(http: readonly Directive[]): readonly ListenAddres
       if (ip === undefined || !addresses.has(port)) addresses.set(port, ip);
     }
   }
+
   return [...addresses].map(([port, ip]) => ({ port, ...definedFields({ ip }) }));
 }
 
@@ -164,6 +178,7 @@ export function findIgnored(http: readonly Directive[]): readonly string[] {
     if (name === 'location' && args[0]?.startsWith('~')) return 'location ~';
     return isIgnored(name) ? name : [];
   });
+
   return [...new Set(names)];
 }
 
@@ -176,6 +191,7 @@ export function findServer(
   const servers = named(http, 'server').filter((server) => portsOf(server).includes(port));
   const having = (name: string, word: string) =>
     servers.find(({ block }) => named(block, name).some(({ args }) => args.includes(word)));
+
   return having('server_name', hostname) ?? having('listen', 'default_server') ?? servers[0];
 }
 

@@ -58,8 +58,10 @@ export const nginx: Program = {
       host.output.error(`${text}\n`);
       return code;
     };
+
     if (args.includes('-v') || args.includes('-V'))
       return say(`nginx version: nginx/${versionOf(host)}`);
+
     const file = args.find((_, at) => args[at - 1] === '-c') ?? mainFile;
     try {
       const config = yield* loadConfig(host, file);
@@ -77,6 +79,7 @@ export const nginx: Program = {
         reportIgnored(host, ignored);
         return yield* serve(host, config);
       }
+
       // `-s quit` is common in preStop hooks. The SIGTERM that follows the hook stops the server.
       if (args.includes('reload')) host.disk.write(reloadFile, config);
       return 0;
@@ -95,6 +98,7 @@ function daemonizes({ env, disk }: Host, args: readonly string[]): boolean {
   const { isCommand, podCommand = '' } = readImageFacts(env) ?? {};
   if (isCommand !== true || !/(^|\/)nginx$/.test(podCommand) || !disk.exists(officialEntryPoint))
     return false;
+
   const files = [...disk.list('/etc/nginx'), ...args.filter((arg) => arg.startsWith('/'))];
   return ![...args, ...files.map((path) => disk.readText(path) ?? '')].some((text) =>
     /\bdaemon\s+off\b/.test(text),
@@ -130,8 +134,10 @@ function* loadConfig(host: Host, file: string): Task<Config> {
           : error;
       }
     }
+
     upstreams.push([name, servers]);
   }
+
   return { http, upstreams };
 }
 
@@ -143,6 +149,7 @@ function* loadConfig(host: Host, file: string): Task<Config> {
 function requireWritableFolders(host: Host, file: string, { http }: Config): void {
   const { disk, user } = host;
   if (!disk.exists(officialEntryPoint)) return;
+
   const requireWritable = (call: string, path: string): void => {
     // /var/run is a link to /run.
     const [mounted] = [path, `/var${path}`].filter((each) =>
@@ -159,6 +166,7 @@ function requireWritableFolders(host: Host, file: string, { http }: Config): voi
     if (refusal !== undefined || isForeign)
       throw new NginxError(`${call}() "${path}" failed (13: Permission denied)`);
   };
+
   const buffers =
     http.find(({ name }) => name.endsWith('_temp_path'))?.args[0] ?? '/var/cache/nginx/client_temp';
   requireWritable('mkdir', buffers);
@@ -185,6 +193,7 @@ function isHandedOver({ env, user }: Host, path: string): boolean {
 function serve(host: Host, config: Config): Task<number> {
   host.usage.memoryBytes = 6 * 1024 * 1024;
   host.output.write('/docker-entrypoint.sh: Configuration complete; ready for start up\n');
+
   const log = openAccessLog(host);
   let turn = 0;
   return serveApp(
@@ -208,9 +217,11 @@ function serve(host: Host, config: Config): Task<number> {
  */
 function openAccessLog({ disk, output }: Host): (line: string) => void {
   if (!disk.mountPoints.includes(logFolder)) return (line) => output.write(line);
+
   const append = (name: string, line: string): void => {
     const path = `${logFolder}/${name}`;
     if (disk.refusesWrite(path) !== undefined) return;
+
     const old = disk.readText(path) ?? '';
     try {
       disk.write(path, old.length > maxLogLength ? line : old + line);
@@ -218,6 +229,7 @@ function openAccessLog({ disk, output }: Host): (line: string) => void {
       if (!(error instanceof DiskFull)) throw error;
     }
   };
+
   append('error.log', '');
   append('access.log', '');
   return (line) => append('access.log', line);
@@ -262,6 +274,7 @@ function answer(
       ? respond(host, status, undefined, { location: text ?? code })
       : respond(host, status, text);
   }
+
   if (setting('proxy_pass') !== undefined) {
     const [target, prefix] = splitTarget(setting('proxy_pass')?.[0]);
     const servers = upstreams.find(([name]) => name === target)?.[1] ?? [];
@@ -269,14 +282,18 @@ function answer(
       prefix === undefined
         ? request.path
         : prefix + request.path.slice(location?.args.at(-1)?.length);
+
     return proxy(host, servers[turn % servers.length], { ...request, path });
   }
+
   if (request.method !== 'GET' && request.method !== 'HEAD') return respond(host, 405);
+
   const root = (setting('root')?.[0] ?? '/etc/nginx/html').replace(/\/$/, '');
   const indexes = setting('index') ?? ['index.html'];
   const paths = (setting('try_files')?.map(fill) ?? [request.path]).flatMap((path) =>
     path.endsWith('/') ? indexes.map((name) => path + name) : path,
   );
+
   for (const path of paths) {
     const content = host.disk.readText(root + path);
     if (content !== undefined) return respond(host, 200, content);
@@ -284,6 +301,7 @@ function answer(
     if (root + path === `${documentRoot}/index.html` && !host.disk.exists(documentRoot))
       return respond(host, 200, welcome);
   }
+
   // A folder without an index page exists, but may not be listed.
   const isFolder = request.path.endsWith('/') && host.disk.exists(root + request.path.slice(0, -1));
   return respond(host, isFolder && setting('try_files') === undefined ? 403 : 404);
@@ -298,16 +316,19 @@ function* proxy(
   // loop.
   const hops = Number(request.headers['max-forwards'] ?? 20);
   if (server === undefined || !(hops > 0)) return respond(host, 502);
+
   const client = new HttpClient(host, `${server.ip}:${server.port}`, {
     family: 'data',
     timeoutMs: 60_000,
     dialTimeoutMs: 60_000,
   });
+
   try {
     const call = client.call({
       ...request,
       headers: { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` },
     });
+
     return yield* traceCall(host, server, call, findServerError);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;

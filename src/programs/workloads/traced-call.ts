@@ -32,6 +32,7 @@ export function* traceCall<T>(
     trace.emit<WorkloadEvent>(
       reason === undefined ? { ...event, outcome: 'ok' } : { ...event, outcome: 'failed', reason },
     );
+
     return answer;
   } catch (error) {
     if (isUnreachable(error))

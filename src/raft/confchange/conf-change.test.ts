@@ -19,6 +19,7 @@ function slowRoles(
     if (kind === 'remove') roles.delete(member);
     else roles.set(member, kind === 'add-voter' ? 'voter' : 'learner');
   }
+
   return roles;
 }
 
@@ -55,7 +56,9 @@ describe('a change of membership', () => {
           expect(result).toEqual({ ok: false, reason: 'removed all voters' });
           return;
         }
+
         if (!result.ok) throw new Error(result.reason);
+
         const middle = result.conf;
         for (const id of middle.learners)
           expect([...middle.voters, ...middle.votersOutgoing]).not.toContain(id);
@@ -66,6 +69,7 @@ describe('a change of membership', () => {
             votersWanted.filter((id) => !conf.voters.includes(id)).length +
               conf.voters.filter((id) => !votersWanted.includes(id)).length,
           ).toBeLessThanOrEqual(1);
+
         const left = isJoint(middle)
           ? computeConf(middle, { changes: [], transition: 'auto' })
           : result;

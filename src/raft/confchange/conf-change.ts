@@ -35,8 +35,10 @@ export function isJoint(conf: ConfState): boolean {
 export function computeConf(conf: ConfState, entry: ConfChangeEntry): ConfResult {
   if (entry.changes.length === 0) return leaveJoint(conf);
   if (isJoint(conf)) return refuse('config is already joint');
+
   const next = applyAll(conf, entry.changes);
   if (next.voters.length === 0) return refuse('removed all voters');
+
   const changed = symmetricDifference(conf.voters, next.voters);
   if (entry.transition === 'auto' && changed <= 1)
     return {
@@ -93,6 +95,7 @@ function applyAll(conf: ConfState, changes: readonly ConfChange[]): ConfState {
       learnersNext.delete(member);
     }
   }
+
   return {
     voters: [...voters].sort(byCode),
     learners: [...learners].sort(byCode),

@@ -20,6 +20,7 @@ export function majorityCommitted(
       acked(voters[1] as MemberId),
       acked(voters[2] as MemberId),
     );
+
   const indexes = voters.map(acked).sort((a, b) => a - b);
   return indexes[count - ((count >> 1) + 1)] as number;
 }
@@ -34,6 +35,7 @@ export function majorityVote(
   votes: ReadonlyMap<MemberId, boolean>,
 ): VoteResult {
   if (voters.length === 0) return 'won';
+
   let yes = 0;
   let missing = 0;
   for (const id of voters) {
@@ -41,6 +43,7 @@ export function majorityVote(
     if (vote === undefined) missing++;
     else if (vote) yes++;
   }
+
   const needed = (voters.length >> 1) + 1;
   if (yes >= needed) return 'won';
   return yes + missing >= needed ? 'pending' : 'lost';

@@ -6,11 +6,13 @@ import { majorityCommitted, majorityVote } from './majority.ts';
 /** A simple reference implementation that tries every index and counts the members that have it. */
 function slowCommitted(voters: readonly string[], acked: ReadonlyMap<string, number>): number {
   if (voters.length === 0) return Infinity;
+
   let best = 0;
   for (const candidate of [0, ...acked.values()]) {
     const heads = voters.filter((id) => (acked.get(id) ?? 0) >= candidate).length;
     if (heads * 2 > voters.length && candidate > best) best = candidate;
   }
+
   return best;
 }
 
@@ -59,6 +61,7 @@ describe('quorum', () => {
         expect(jointCommitted({ incoming, outgoing: incoming }, ack)).toBe(
           majorityCommitted(incoming, ack),
         );
+
         const result = jointVote({ incoming, outgoing }, votes);
         expect(result === 'won').toBe(
           majorityVote(incoming, votes) === 'won' && majorityVote(outgoing, votes) === 'won',

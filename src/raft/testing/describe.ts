@@ -7,6 +7,7 @@ export function describeConf(conf: ConfState): string {
   const learners = conf.learners.length > 0 ? ` learners=(${conf.learners.join(' ')})` : '';
   const next =
     conf.learnersNext.length > 0 ? ` learners_next=(${conf.learnersNext.join(' ')})` : '';
+
   return `voters=(${conf.voters.join(' ')})${outgoing}${learners}${next}${conf.autoLeave ? ' autoleave' : ''}`;
 }
 
@@ -15,8 +16,10 @@ export function describeEntry(entry: Entry): string {
     const changes = (entry.data as ConfChangeEntry).changes.map(
       (each) => `${each.kind}:${each.member}`,
     );
+
     return `${entry.term}/${entry.index} ConfChange ${changes.join(' ') || 'leave-joint'}`;
   }
+
   return `${entry.term}/${entry.index} "${entry.data === undefined ? '' : String(entry.data)}"`;
 }
 

@@ -33,6 +33,7 @@ export class Scene {
     this.out = [];
     this.quiet = flags.get('quiet') === 'true';
     this.execute(command as string, args, flags);
+
     const text = this.out.join('\n');
     return text === '' ? 'ok' : text;
   }
@@ -124,6 +125,7 @@ export class Scene {
           flags.get('from'),
           Number(flags.get('count') ?? Infinity),
         );
+
         return;
       case 'stabilize':
         return this.stabilize(args.length > 0 ? args : [...this.players.keys()]);
@@ -137,6 +139,7 @@ export class Scene {
             this.cuts.add(`${b}|${a}`);
             if (flags.get('one-way') !== 'true') this.cuts.add(`${a}|${b}`);
           }
+
         return;
       case 'heal':
         // Messages sent over a cut link stay lost after healing.
@@ -173,6 +176,7 @@ export class Scene {
             `${each}: ${short[role]}${node.isLearner ? ' (Learner)' : ''} term=${term} leader=${leader === '' ? '-' : leader} last=${lastIndex} commit=${commit} applied=${applied}`,
           );
         }
+
         return;
       case 'status':
         for (const line of this.player(id).node.progress) this.say(line);
@@ -195,6 +199,7 @@ export class Scene {
     const later = player.node
       .entries(index + 1, player.applied)
       .filter((entry) => entry.type === 'normal' && entry.data !== undefined).length;
+
     return player.state.slice(0, player.state.length - later);
   }
 
@@ -247,10 +252,12 @@ export class Scene {
       this.say(describeMessage(m));
       this.wire.push(m);
     }
+
     let kept: number;
     if (how === 'before-sync') kept = 0;
     else if (how === 'after-sync') kept = Infinity;
     else kept = Number(how.slice('torn-'.length));
+
     const whole = ready.entries.slice(0, kept);
     const start = whole[0]?.index ?? Infinity;
     player.entries = [...player.entries.filter((entry) => entry.index < start), ...whole];
@@ -265,6 +272,7 @@ export class Scene {
   private restart(id: MemberId): void {
     const player = this.player(id);
     this.wire = this.wire.filter((m) => m.to !== id);
+
     const recovered: RecoveredState = {
       ...(player.hardState === undefined ? {} : { hardState: player.hardState }),
       snapshot: player.snapshot,
@@ -313,6 +321,7 @@ export class Scene {
       this.crash(id, player, ready, crash);
       return true;
     }
+
     if (ready.softState !== undefined)
       this.say(
         `State:${short[ready.softState.role]} Lead:${ready.softState.leader === '' ? '-' : ready.softState.leader}`,
@@ -324,6 +333,7 @@ export class Scene {
       );
       player.hardState = ready.hardState;
     }
+
     if (ready.snapshot !== undefined) {
       this.say(
         `Snapshot Index:${ready.snapshot.index} Term:${ready.snapshot.term} ${describeConf(ready.snapshot.conf)}`,
@@ -334,8 +344,10 @@ export class Scene {
       player.applied = ready.snapshot.index;
       player.conf = ready.snapshot.conf;
     }
+
     if (ready.entries.length > 0) {
       this.say('Entries:');
+
       const start = (ready.entries[0] as Entry).index;
       player.entries = player.entries.filter((entry) => entry.index < start);
       for (const entry of ready.entries) {
@@ -343,6 +355,7 @@ export class Scene {
         player.entries.push(entry);
       }
     }
+
     if (ready.committedEntries.length > 0) this.say('CommittedEntries:');
     for (const entry of ready.committedEntries) {
       this.say(`  ${describeEntry(entry)}`);
@@ -355,12 +368,14 @@ export class Scene {
         }
       } else if (entry.data !== undefined) player.state.push(entry.data as string);
     }
+
     const messages = [...ready.messages, ...ready.responses];
     if (messages.length > 0) this.say('Messages:');
     for (const m of messages) {
       this.say(`  ${describeMessage(m)}`);
       this.wire.push(m);
     }
+
     for (const read of ready.readStates)
       this.say(`ReadState Index:${read.index} Context:${read.context}`);
     player.node.advance(ready);
@@ -388,10 +403,12 @@ export class Scene {
         this.say(`dropped: ${describeMessage(m)}`);
         continue;
       }
+
       if (!this.players.has(m.to)) continue;
       this.say(describeMessage(m));
       this.player(m.to).node.step(m);
     }
+
     return taken.length > 0;
   }
 
@@ -403,22 +420,27 @@ export class Scene {
         const hadReady = this.players.has(id) && this.player(id).node.hasReady;
         if (hadReady) {
           this.say(`> ${id} handling Ready`);
+
           const at = this.out.length;
           this.handleReady(id);
           for (let i = at; i < this.out.length; i++) this.out[i] = `  ${this.out[i]}`;
         } else this.out.length = before;
         moved ||= hadReady;
       }
+
       for (const id of ids) {
         if (!this.wire.some((m) => m.to === id)) continue;
         this.say(`> ${id} receiving messages`);
+
         const at = this.out.length;
         this.deliver([id], [], undefined);
         for (let i = at; i < this.out.length; i++) this.out[i] = `  ${this.out[i]}`;
         moved = true;
       }
+
       if (!moved) return;
     }
+
     this.say('does not come to rest');
   }
 }

@@ -17,6 +17,7 @@ export function byteLimits(flags: ReadonlyMap<string, string>): Player['options'
     limit('inflight-bytes'),
     limit('max-uncommitted'),
   ];
+
   return definedFields({ maxBytesPerMessage, maxInflightBytes, maxUncommittedBytes });
 }
 

@@ -55,5 +55,6 @@ export function grantsOf(catalog: Catalog, entry: Entry): readonly Grant[] {
         : [];
     },
   );
+
   return grants.length === 0 && entry.kind.endsWith('Role') ? [grantOf(undefined, entry)] : grants;
 }

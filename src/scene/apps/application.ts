@@ -58,6 +58,7 @@ function wasAddedByUser(object: ApiObject): boolean {
   const isAddOn =
     'addonmanager.kubernetes.io/mode' in labels ||
     (object.kind === 'Service' ? 'k8s-app' in labels : String(priority).startsWith('system-'));
+
   return (
     !isAddOn &&
     authors.length > 0 &&
@@ -156,10 +157,12 @@ export class Application {
           isOwnedByWorkload(entry.object) ? [] : this.readWorkload(entry, template),
         ),
     );
+
     for (const workload of this.workloads) {
       append(this.byNamespace, workload.namespace, workload);
       for (const pod of workload.pods) this.byPod.set(pod.uid, workload);
     }
+
     for (const pod of catalog.list('Pod'))
       if (!hasEnded(pod) && pod.object.spec?.hostNetwork !== true)
         this.podsByIp.set(pod.object.status?.podIP ?? '', pod);
@@ -176,6 +179,7 @@ export class Application {
   private readWorkload(entry: Entry, template: Field): Workload[] {
     const { metadata, spec } = (valueAt(entry.object, template) ?? {}) as Partial<PodTemplateSpec>;
     if (spec?.containers === undefined) return [];
+
     const podsUnder = (owner: Entry): Entry<Pod>[] =>
       owner.kind === 'Pod' ? [owner as Entry<Pod>] : this.catalog.ownedBy(owner).flatMap(podsUnder);
     const pods = podsUnder(entry).sort((a, b) => createdMs(a) - createdMs(b));
@@ -204,6 +208,7 @@ export class Application {
       const { spec, status } = service.object;
       if (pod !== undefined)
         return this.endpointsOf(service).some(({ addresses }) => addresses.includes(ip));
+
       const isExternal = status?.loadBalancer?.ingress?.some((each) => each.ip === ip) === true;
       return (
         spec?.clusterIP === ip ||
@@ -272,6 +277,7 @@ export class Application {
         if (!isItself && (calls.get(key)?.basis ?? 'guessed') === 'guessed')
           calls.set(key, { ...host, field, service, basis });
       }
+
     return [...calls.values()];
   }
 
@@ -292,12 +298,14 @@ export class Application {
           return { field, hosts: [host], basis: isNamed && !isShared ? 'named' : 'guessed' };
         }),
       );
+
     const hosts = declared.flatMap((calls = []) =>
       calls.map(({ host, port }) => {
         const [name = '', namespace] = host.split('.');
         return { name, isAddress: true, ...definedFields({ namespace, port }) };
       }),
     );
+
     return [{ field, hosts, basis: 'declared' }];
   }
 
@@ -324,6 +332,7 @@ export class Application {
       this.catalog.get('ConfigMap', workload.namespace, name)?.object.data ?? {};
     const entriesOf = (name?: string) =>
       Object.entries(dataOf(name)).map(([key, value]) => ({ key, value }));
+
     for (const { container, field } of containersOf(workload)) {
       const variables = new Map<string, string>();
       const expand = (text: string) => expandVariables(text, (name) => variables.get(name));
@@ -333,6 +342,7 @@ export class Application {
         if (text !== undefined) variables.set(key, text);
         yield { field: [...field, 'env', index], settings: [{ key, value: text ?? '' }] };
       }
+
       for (const list of ['command', 'args'] as const)
         yield {
           field: [...field, list],
@@ -345,6 +355,7 @@ export class Application {
           configMap: configMapRef?.name,
         };
     }
+
     for (const [index, { configMap }] of (workload.spec.volumes ?? []).entries())
       yield {
         field: [...workload.template, 'spec', 'volumes', index],

@@ -34,6 +34,7 @@ function tryPlan(app: Application, plan: readonly ApiObject[]): AppGraph | undef
   try {
     const isClusterWide = ({ kind, metadata }: ApiObject) =>
       kind === 'Namespace' || app.catalog.get(kind, '', metadata.name ?? '') !== undefined;
+
     return planGraph(
       app,
       plan.map((object) =>

@@ -36,6 +36,7 @@ const markOf = memoizeByIdentity((pod: Pod): PodMark => {
     pod.metadata.uid ?? '',
     0,
   );
+
   return { ref: refOf('Pod', namespace, name), id, name, node, mark, status, restarts };
 });
 
@@ -47,6 +48,7 @@ export function imagesOf(spec: PodSpec | undefined): string {
   const [first = '', ...others] = (spec?.containers ?? []).map(({ image = '' }) =>
     image.replace(/@.*/, '').replace(/^.*\//, ''),
   );
+
   return others.length === 0 ? first : `${first} +${others.length}`;
 }
 
@@ -67,14 +69,17 @@ interface Version {
 function versionsOf({ catalog }: Application, workload: Workload): readonly Version[] {
   const revision = ({ object }: Entry) =>
     Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+
   if (workload.kind === 'Deployment') {
     const sets = catalog
       .ownedBy(workload, 'ReplicaSet')
       .toSorted((a, b) => revision(a) - revision(b));
     const podsOf = ({ uid }: Entry) =>
       workload.pods.filter(({ object }) => object.metadata.ownerReferences?.[0]?.uid === uid);
+
     return sets.map((owner) => ({ owner, isCurrent: owner === sets.at(-1), pods: podsOf(owner) }));
   }
+
   const byHash = new Map<string, Entry<Pod>[]>();
   for (const pod of workload.pods)
     append(byHash, pod.object.metadata.labels?.['controller-revision-hash'] ?? '', pod);
@@ -84,6 +89,7 @@ function versionsOf({ catalog }: Application, workload: Workload): readonly Vers
   const others = [...byHash]
     .filter(([hash]) => hash !== current)
     .map(([, pods]) => ({ owner: undefined, isCurrent: false, pods }));
+
   return [...others, { owner: undefined, isCurrent: true, pods: byHash.get(current) ?? [] }];
 }
 
@@ -92,6 +98,7 @@ function setsOf(workload: Workload, versions: readonly Version[]): readonly PodS
   const kind =
     { Deployment: 'ReplicaSet', StatefulSet: 'revision', DaemonSet: 'revision' }[workload.kind] ??
     'none';
+
   return shown.map(({ owner, isCurrent, pods }) => {
     // If there are too many pods to list, unhealthy ones come first.
     const listed =
@@ -154,6 +161,7 @@ export function healthOf(
     return { health: 'done', ready: 1, wanted };
   if (kind === 'Pod' && (object as Pod).status?.phase === 'Failed')
     return { health: 'failed', ready: 0, wanted };
+
   const versions = versionsOf(app, workload);
   const outdated = versions.flatMap(({ isCurrent, pods }) =>
     isCurrent ? [] : pods.filter((pod) => !isHeldBack(workload, pod)),
@@ -191,6 +199,7 @@ export function describeClaim(
   { spec, status }: PersistentVolumeClaim,
 ): string {
   if (status?.phase !== 'Bound') return status?.phase ?? '';
+
   const terms = catalog.get('PersistentVolume', '', spec?.volumeName ?? '')?.object.spec
     ?.nodeAffinity?.required?.nodeSelectorTerms;
   const place = terms?.[0]?.matchExpressions?.[0]?.values?.[0];
@@ -208,6 +217,7 @@ export function usesOf(workload: Workload): readonly Reference[] {
     workload.kind === 'StatefulSet'
       ? workload.pods.flatMap(({ object }) => referencesOf(object))
       : [];
+
   return [
     ...referencesOf(workload.object),
     ...claims.filter(({ target }) => target.startsWith('PersistentVolumeClaim/')),
@@ -218,6 +228,7 @@ function mountPathOf(workload: Workload, { field }: Reference): string {
   const volume = field.includes('volumes')
     ? valueAt(workload.object, [...field.slice(0, field.indexOf('volumes') + 2), 'name'])
     : '';
+
   return (
     containersOf(workload)
       .flatMap(({ container }) => container.volumeMounts ?? [])
@@ -245,15 +256,18 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
       (isMissing && beside.optional === true)
     )
       continue;
+
     const isClaim = entry?.kind === 'PersistentVolumeClaim';
     const detail = isClaim
       ? describeClaim(app, entry.object as PersistentVolumeClaim)
       : mountPathOf(workload, reference);
     chips.set(ref, { ref, id: entry?.id ?? '', kind, name, detail, isMissing });
   }
+
   const budgets = catalog
     .list('PodDisruptionBudget', workload.namespace)
     .filter(({ object }) => matchesLabelSelector(object.spec?.selector, workload.labels));
+
   return [
     ...chips.values(),
     ...[dataChipOf(app, workload) ?? []].flat(),
@@ -299,6 +313,7 @@ function namePeer(
     const pods = podSelector === undefined ? '*' : formatLabelSelector(podSelector);
     return spaces.length > 2 ? [`*/${pods}`] : spaces.map(({ name }) => `${name}/${pods}`);
   }
+
   return app
     .workloadsIn(namespace)
     .flatMap(({ name, labels }) => (matchesLabelSelector(podSelector, labels) ? [name] : []));
@@ -310,6 +325,7 @@ function namePeer(
 export function policyBoundaryOf(app: Application, workload: Workload): PolicyBoundary | undefined {
   const policies = policiesOf(app, workload);
   if (policies.length === 0) return undefined;
+
   const allowed = (type: 'Ingress' | 'Egress') => {
     const limiting = policies.filter(({ object }) =>
       (object.spec?.policyTypes ?? ['Ingress']).includes(type),
@@ -323,8 +339,10 @@ export function policyBoundaryOf(app: Application, workload: Workload): PolicyBo
       if (peers.length > 0) return peers.flatMap((peer) => namePeer(app, workload.namespace, peer));
       return ports.length === 0 ? ['*'] : ports.map(({ port, protocol }) => `:${port ?? protocol}`);
     });
+
     return limiting.length === 0 ? undefined : [...new Set(names)];
   };
+
   return { policies: policies.map(drawn), from: allowed('Ingress'), to: allowed('Egress') };
 }
 
@@ -346,6 +364,7 @@ export function cardOf(app: Application, workload: Workload): Card {
   const jobs = isCronJob
     ? app.catalog.ownedBy(workload, 'Job').toSorted((a, b) => createdMs(a) - createdMs(b))
     : [];
+
   return {
     ...drawn(workload),
     ...health,

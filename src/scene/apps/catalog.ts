@@ -128,6 +128,7 @@ export class Catalog {
         isCustom,
       });
     }
+
     for (const entry of [...this.byRef.values()].sort((a, b) => ascending(a.ref, b.ref))) {
       const kind = entry.isCustom ? 'custom' : entry.kind;
       append(this.lists, kind, entry);
@@ -191,6 +192,7 @@ export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalo
       : keys.versions(key).findLast((each) => each.atMs <= atMs);
     if (typeof version?.value === 'string' && version.value.startsWith('k8s:enc:'))
       encryptedKinds.add(key.startsWith('/registry/secrets/') ? 'Secret' : 'ConfigMap');
+
     // etcdctl can store any value under any key.
     const object = version?.value as ApiObject | null | undefined;
     if (
@@ -208,8 +210,10 @@ export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalo
         ]);
       continue;
     }
+
     const parts = parseKey(key, object);
     if (parts === undefined) continue;
+
     const { group, resource, namespace, name } = parts;
     objects.push([
       object.kind === 'Pod'
@@ -218,6 +222,7 @@ export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalo
       object,
     ]);
   }
+
   const catalog = new Catalog(objects, (kind) => !encryptedKinds.has(kind));
   for (const [uid, warning] of warnings) catalog.warn(uid, warning);
   return catalog;

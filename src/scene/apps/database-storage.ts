@@ -98,6 +98,7 @@ export function findDatabaseStorage(
     const official = findDatabaseImage(container.image ?? '');
     const database = official ?? guessDatabase(container);
     if (database === undefined) continue;
+
     const configured = findDirectory(app, workload, container, database);
     const directory = configured ?? database.directory;
     const declared = declaredVolumeOf(database);
@@ -111,6 +112,7 @@ export function findDatabaseStorage(
     const lasting = mounts.find((each) =>
       ['claim', 'other'].includes(placeOf(workload, each) ?? ''),
     );
+
     return {
       container,
       field: [...workload.template, 'spec', 'containers', index],
@@ -123,6 +125,7 @@ export function findDatabaseStorage(
         official !== undefined && configured !== undefined && runsServer(container, database),
     };
   }
+
   return undefined;
 }
 
@@ -130,6 +133,7 @@ export function findDatabaseStorage(
 export function losesData(storage: DatabaseStorage): boolean {
   const isMeantToLast =
     storage.unusedMount !== undefined || storage.database.isOftenEphemeral !== true;
+
   return storage.isCertain && isEphemeral(storage) && isMeantToLast;
 }
 
@@ -143,6 +147,7 @@ export function rolloutContendsForLock(
   storage: DatabaseStorage,
 ): boolean {
   if (kind !== 'Deployment' || storage.place !== 'claim' || !sharesData(storage)) return false;
+
   const { type, rollingUpdate } = (object as Deployment).spec?.strategy ?? {};
   const { maxSurge, maxUnavailable = 0 } = rollingUpdate ?? {};
   const stopsOldPodFirst =
@@ -151,6 +156,7 @@ export function rolloutContendsForLock(
     maxSurge === '0%' ||
     maxUnavailable === '100%' ||
     Number(maxUnavailable) > 0;
+
   return storage.database.locksData === true && !stopsOldPodFirst;
 }
 

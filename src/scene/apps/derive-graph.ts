@@ -96,9 +96,11 @@ class GraphBuilder {
     for (const workload of app.workloads)
       for (const { service, basis } of isRouter(workload) ? [] : app.callsOf(workload)) {
         if (service === undefined) continue;
+
         const id = this.wireTo(workload, service.ref, 'call');
         if (basis === 'guessed') this.guesses.add(id);
       }
+
     this.addRequests();
     for (const service of catalog.list('Service')) this.addAllowed(service);
     for (const { name } of catalog.list('Namespace')) this.in(name);
@@ -113,6 +115,7 @@ class GraphBuilder {
         (name === '' || isSystemNamespace(name)) && !brought.includes(name),
       ),
     );
+
     return {
       spaces: spaces
         .filter(
@@ -169,6 +172,7 @@ class GraphBuilder {
       ...pill(role, service.name, describeService(service.object)),
       endpoints: selects ? endpoints.length : undefined,
     });
+
     const served = new Set(endpoints.map(({ targetRef }) => targetRef?.name));
     const selected = app.selectedBy(service);
     for (const { ref, pods } of selected)
@@ -180,9 +184,11 @@ class GraphBuilder {
         pods.filter(({ name }) => served.has(name)).map(({ id }) => id),
       );
     if (!selects || selected.length > 0) return;
+
     const nothing = `${service.ref}#pods`;
     drawing.add({ ref: nothing, id: '', kind: 'Pod', name: '', ...pill('missing', '', '') });
     drawing.wire(service.ref, nothing, 'broken');
+
     const meant = findNearMiss(app, service);
     if (meant !== undefined) drawing.wire(nothing, meant.ref, 'near');
   }
@@ -219,6 +225,7 @@ class GraphBuilder {
           describeRule(route, reference, hosts.length > 1),
         );
       if (kind !== 'Gateway') continue;
+
       const isBeside =
         namespace === route.namespace && this.app.catalog.find(reference.target) !== undefined;
       if (isBeside) this.in(namespace).wire(reference.target, route.ref, 'route');
@@ -256,6 +263,7 @@ class GraphBuilder {
           ? client.target.replace(/:\d+$/, '').split('.')
           : [service.name, service.namespace];
       if (/^\d/.test(name)) continue;
+
       const ref = visitorsRef(namespace, client.name);
       this.in(namespace).add({
         ref,
@@ -270,15 +278,19 @@ class GraphBuilder {
         client,
       );
     }
+
     for (const call of calls) {
       const service = app.serviceAt(call.remote);
       if (service === undefined) continue;
+
       const pod = app.podAt(call.target);
       const callee = app.workloadOf(pod);
       if (pod !== undefined && callee !== undefined)
         for (const end of [pod.id, callee.ref]) this.count(wireId(service.ref, end), call);
+
       const caller = app.workloadOf(app.podAt(call.source));
       if (caller === undefined || app.selectedBy(service).includes(caller)) continue;
+
       const route = isRouter(caller)
         ? [...this.in(service.namespace).wires.values()].find(
             ({ kind, to, from }) =>
@@ -287,11 +299,13 @@ class GraphBuilder {
         : undefined;
       this.count(route?.id ?? this.wireTo(caller, service.ref, 'call'), call);
     }
+
     for (const { source, target, transport, direction, policies } of currentDrops(app)) {
       const service = transport === 'tcp' ? app.serviceAt(target) : undefined;
       const caller = app.workloadOf(app.podAt(source));
       const callee = app.workloadOf(app.podAt(target));
       if (service === undefined) continue;
+
       const dropped = {
         direction,
         policies: policies.map((policy) => policy.slice(policy.indexOf('/') + 1)),
@@ -330,12 +344,14 @@ const pill = (role: Pill['role'], title: string, detail: string) =>
 
 function describeService({ spec = {}, status }: Service): string {
   if (spec.type === 'ExternalName') return `ExternalName → ${spec.externalName}`;
+
   const [first, ...others] = spec.ports ?? [];
   const type =
     spec.clusterIP === 'None'
       ? 'headless'
       : (spec.type ?? 'ClusterIP').replace('ClusterIP', 'Service');
   if (first === undefined) return type;
+
   const port = spec.type === 'NodePort' ? (first.nodePort ?? first.port) : first.port;
   const { targetPort = first.port } = first;
   const [{ ip, hostname = '' } = {}] = status?.loadBalancer?.ingress ?? [];
@@ -347,6 +363,7 @@ function hostsOf({ kind, object }: Entry): readonly string[] {
     kind === 'Ingress'
       ? (object as Ingress).spec?.rules?.map(({ host = '' }) => host)
       : valueAt(object, ['spec', 'hostnames']);
+
   return Array.isArray(hosts) ? [...new Set(hosts.map(String))].filter((host) => host !== '') : [];
 }
 
@@ -366,9 +383,12 @@ function describeRule(
       (100 * (beside.weight ?? 1)) /
         (backends.reduce((sum, { weight = 1 }) => sum + weight, 0) || 1),
     );
+
     return backends.length > 1 ? `${String(path)} ${share} %`.trim() : String(path);
   }
+
   if (field[1] === 'defaultBackend') return '*';
+
   const canary = object.metadata.annotations?.['nginx.ingress.kubernetes.io/canary-weight'];
   const host = showsHost ? (valueAt(object, [...rule, 'host']) ?? '') : '';
   return `${String(host)}${String(valueAt(object, [...field.slice(0, 6), 'path']) ?? '/')}${canary === undefined ? '' : ` ${canary} %`}`;
@@ -395,6 +415,7 @@ function findUnused(
     if (targets.some((target) => used.has(target)))
       for (const each of [ref, ...targets]) used.add(each);
   }
+
   return looseKinds
     .flatMap((kind) => catalog.list(kind, namespace))
     .filter(
@@ -423,5 +444,6 @@ function fullestQuota({ catalog }: Application, namespace: string): Space['quota
       };
     }),
   );
+
   return all.sort((a, b) => b.share - a.share)[0];
 }

@@ -8,6 +8,7 @@ export function nodeOfVolume(volume: PersistentVolume | undefined): string | und
   const [term, ...others] = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const { values = [] } =
     term?.matchExpressions?.find(({ key }) => key === 'kubernetes.io/hostname') ?? {};
+
   return others.length === 0 && values.length === 1 ? values[0] : undefined;
 }
 
@@ -18,6 +19,7 @@ export function disksOf(catalog: Catalog): readonly Disk[] {
   const attachments = catalog
     .list('VolumeAttachment')
     .flatMap(({ object }) => (object.status?.attached === true ? [object.spec] : []));
+
   return catalog.list('PersistentVolume').flatMap((volume) => {
     const { claimRef, capacity } = volume.object.spec ?? {};
     const node =
@@ -27,6 +29,7 @@ export function disksOf(catalog: Catalog): readonly Disk[] {
       catalog.find(
         refOf('PersistentVolumeClaim', claimRef?.namespace ?? '', claimRef?.name ?? ''),
       ) ?? volume;
+
     return node === undefined
       ? []
       : [{ ref, id, kind, name, node, size: capacity?.['storage'] ?? '' }];

@@ -28,6 +28,7 @@ export function stepInto(
 ): { readonly key: YamlNode; readonly value: YamlNode } | undefined {
   if (node?.kind === 'mapping')
     return node.entries.find(({ key }) => key.kind === 'scalar' && keyText(key) === String(step));
+
   const item = node?.kind === 'sequence' ? node.items[Number(step)] : undefined;
   return item && { key: item, value: item };
 }
@@ -90,6 +91,7 @@ export function lineOf({ node }: WrittenObject, field: Field): number {
     if (next === undefined) break;
     at = next;
   }
+
   return at.key.start.line + 1;
 }
 
@@ -103,10 +105,12 @@ function linesThatDiffer(node: YamlNode, stored: unknown): readonly number[] {
   if (node.kind === 'scalar') return contains(stored, toValue(node)) ? [] : [node.start.line + 1];
   if (node.kind === 'sequence')
     return node.items.flatMap((item, index) => linesThatDiffer(item, valueAt(stored, [index])));
+
   // The server does not store `stringData` as written, and a file's `status` has no effect.
   const entries = node.entries.filter(
     ({ key }) => key.kind === 'scalar' && !['stringData', 'status', '<<'].includes(keyText(key)),
   );
+
   return entries.flatMap(({ key, value }) =>
     linesThatDiffer(value, valueAt(stored, [keyText(key)])),
   );

@@ -13,29 +13,36 @@ export function findNearMiss(app: Application, service: Entry<Service>): Workloa
   const served = new Set(
     app.catalog.list('Service', service.namespace).flatMap((each) => app.selectedBy(each)),
   );
+
   const score = (workload: Workload): number => {
     const { labels, name } = workload;
     const pairs = Object.entries(labels).map((label) => label.join('='));
     const points = Object.entries(selector).map(([key, value]) => {
       if (labels[key] === value) return 2;
+
       const isTypo = Object.hasOwn(labels, key)
         ? findMeant(value, [labels[key] ?? ''])
         : findMeant(`${key}=${value}`, pairs);
+
       return Number(isTypo !== undefined || Object.values(labels).includes(value));
     });
     // Rule out another tier of the same app, which shares some labels but has its own Service.
     if (served.has(workload) && points.includes(0) && name !== service.name) return 0;
+
     const sharesName = name.split('-')[0] === service.name.split('-')[0];
     const sharesPort = containersOf(workload)
       .flatMap(({ container }) => container.ports ?? [])
       .some(({ containerPort }) => ports.some(({ targetPort }) => targetPort === containerPort));
+
     return (
       points.reduce((sum, each) => sum + each, 0) + (Number(sharesName) + Number(sharesPort)) / 2
     );
   };
+
   const [best, second] = app
     .workloadsIn(service.namespace)
     .map((workload) => ({ workload, points: score(workload) }))
     .sort((a, b) => b.points - a.points);
+
   return best !== undefined && best.points > (second?.points ?? 0) ? best.workload : undefined;
 }

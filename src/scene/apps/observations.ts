@@ -275,6 +275,7 @@ export class Observations {
         this.listeners.add(data.ip, atMs, {
           addresses: [...new Set(this.listeners.latest(data.ip)?.addresses).add(data.address)],
         });
+
         return;
       case 'containerd.sandbox':
         // Reset the listeners, because the address may have belonged to another pod.
@@ -295,6 +296,7 @@ export class Observations {
         if (this.failures.latest(`${data.source} ${data.remote}`)?.stage === 'connect')
           this.noteResult(data, atMs, { stage: 'connect', error: '' });
         if (data.family !== 'data') return;
+
         const isFromComponent = lastingPrograms.has(event.process);
         const connection = { ...data, isNew: true, isFromComponent, sender: senderOf(event) };
         this.count(remember(this.connections, data.connection, connection), atMs).sent++;
@@ -336,6 +338,7 @@ export class Observations {
           { step: 'connection', client: data.source, address: data.remote, error: data.code },
           atMs,
         );
+
         return;
       }
       case 'net.dropped': {
@@ -358,6 +361,7 @@ export class Observations {
             )
               this.clearRefusal(ref, atMs);
           }
+
         for (const { kind, namespace, name, message } of 'rejected' in data ? data.rejected : [])
           this.refusals.add(refOf(kind, namespace, name), atMs, { message, isUnsent: true });
         return;
@@ -373,6 +377,7 @@ export class Observations {
           sent: data.ok + data.failed,
           error: this.visitorErrors.get(data.name) ?? '',
         });
+
         return;
       case 'machine.on':
       case 'machine.off':
@@ -387,6 +392,7 @@ export class Observations {
         return;
       case 'process.exited': {
         this.noteStateChange(event, data.name);
+
         const last = data.name.startsWith('traffic/')
           ? this.visitors.latest(data.name.slice('traffic/'.length))
           : undefined;
@@ -401,6 +407,7 @@ export class Observations {
           const key = this.containers.get(id);
           if (key !== undefined) this.usage.add(key, atMs, used);
         }
+
         return;
       case 'containerd.container-started':
         this.updateFacts(`${data.podUid}/${data.name}`, atMs, {
@@ -408,6 +415,7 @@ export class Observations {
           probes: {},
           ignoredSettings: '',
         });
+
         return;
       case 'workload.assumed':
         if (data.what === 'memory')
@@ -430,21 +438,25 @@ export class Observations {
           probe: data.probe,
           success: data.success,
         });
+
         return;
       case 'kubelet.container-died':
         this.deaths.add(`${data.uid}/${data.container}`, atMs, {
           exitCode: data.exitCode,
           reason: data.reason,
         });
+
         return;
       case 'containerd.exited': {
         if (data.exitCode === 0) return;
+
         const last = this.lastRequests.get(this.podIps.get(data.podUid) ?? '');
         this.updateFacts(`${data.podUid}/${data.name}`, atMs, {
           lastLines: data.lastLines,
           killedAtBytes: data.killedAtBytes,
           lastRequest: last !== undefined && atMs - last.atMs <= fatalMs ? last : undefined,
         });
+
         return;
       }
       case 'apiserver.authorized': {
@@ -479,6 +491,7 @@ export class Observations {
       const { status } = frame.response;
       const error = status >= 500 ? `HTTP status ${status}` : '';
       if (error !== '') this.count(connection, atMs).failed++;
+
       const { isFromComponent } = connection;
       this.noteResult(connection, atMs, { stage: 'status', error, isFromComponent });
       connection.awaitsResponse = false;
@@ -504,6 +517,7 @@ export class Observations {
         this.noteLast({ ...result, step: 'response' }, atMs);
       }
     }
+
     if (frame?.kind !== 'request') return;
     if (!connection.isNew) this.count(connection, atMs).sent++;
     connection.isNew = false;
@@ -603,6 +617,7 @@ export class Observations {
           .filter((second) => second.atMs >= endMs - rateSeconds * 1000);
         const mean = (of: keyof Rate) =>
           seconds.reduce((sum, second) => sum + second[of], 0) / rateSeconds;
+
         return { source, remote, target, sent: mean('sent'), failed: mean('failed') };
       }),
       drops: recent(this.drops, afterChangeOf('policy')),

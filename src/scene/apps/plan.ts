@@ -64,6 +64,7 @@ function differs(stored: ApiObject, wanted: ApiObject, field: readonly string[])
   const [now, next, last] = [stored, wanted, lastAppliedOf(stored)].map((object) =>
     valueAt(stored.kind === 'Pod' ? withoutInjected(object) : object, field),
   );
+
   return !contains(field[0] === 'stringData' ? last : now, next) || omits(next, last);
 }
 
@@ -91,6 +92,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
     )
       continue;
     planned.set(ref, stored === undefined ? 'new' : 'changed');
+
     const spec = {
       ...(valueAt(stored?.object, ['spec']) as object),
       ...(valueAt(object, ['spec']) as object),
@@ -105,6 +107,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
       } as ApiObject,
     ]);
   }
+
   const catalog = new Catalog([
     ...[...app.catalog.all()].map(({ id, object }) => [id, object] as const),
     ...overlay,
@@ -118,6 +121,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
       workloads.find(({ ref }) => ref === card.ref),
     );
     if (card.planned === undefined || next === undefined || card.kind === 'CronJob') return card;
+
     const wanted = objects.find(
       ({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}` === card.ref,
     ) as ApiObject;
@@ -133,6 +137,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
             : { ...set, planned: Math.max(0, card.wanted - set.pods.length - set.more) },
         ),
       };
+
     const old = card.sets.filter(({ pods }) => pods.length > 0 && before !== undefined);
     const kind = card.kind === 'Deployment' ? 'ReplicaSet' : 'none';
     const fresh: PodSet = {
@@ -145,6 +150,7 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
       more: 0,
       planned: card.wanted,
     };
+
     return {
       ...card,
       places: Math.max(card.places, card.wanted + (before?.pods.length ?? 0)),

@@ -123,6 +123,7 @@ function mountsOf(
     const how = valueAt(pod, [...each.field.slice(0, field.length + 2), 'name']) ?? 'envFrom';
     return { ...named(each.target), how: String(how), isReadOnly: false };
   });
+
   return [...mounted, ...variables];
 }
 
@@ -169,6 +170,7 @@ export function lookInside(
       };
     }),
   );
+
   return {
     pod: podRecord(pod, entry.uid, 0),
     workload: app.workloadOf(entry)?.ref ?? entry.ref,

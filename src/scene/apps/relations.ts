@@ -125,9 +125,11 @@ export const referencesOf = memoizeByIdentity((object: ApiObject): readonly Refe
       };
       const kind = target.endsWith('?') ? (beside.kind ?? target.slice(0, -1)) : target;
       if (typeof name !== 'string' || name === '' || notObjects.has(kind)) return [];
+
       const namespace = clusterWide.has(kind)
         ? ''
         : (beside.namespace ?? object.metadata.namespace ?? '');
+
       return [{ field, target: refOf(kind, namespace, name), beside }];
     }),
   ),

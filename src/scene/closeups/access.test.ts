@@ -46,13 +46,16 @@ function describeModel({ subject, binding: link, role, namespace, rows }: Access
       if (isAsked) return `[${isAllowed ? '' : '!'}${text}]`;
       return isAllowed || isLimited ? text : [];
     });
+
     return [`${resource}:`, ...verbs].join(' ');
   });
+
   return [
     `${chain.join(' > ')}${role?.isMissing ? ' (missing)' : ''} in ${namespace || '*'}`,
     ...grid,
   ];
 }
+
 const modelOfRef = (ref: string, history = cluster()) =>
   accessModel(history.snapshot(), { name: 'access', ref });
 

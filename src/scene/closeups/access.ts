@@ -46,6 +46,7 @@ export function rulesOf(snapshot: Snapshot, { roleRef, metadata }: RoleBinding) 
     roleRef.kind === 'Role'
       ? snapshot.get<Role>('Role', metadata.namespace ?? '', roleRef.name)
       : snapshot.get<Role>('ClusterRole', '', roleRef.name);
+
   return role && (role.rules ?? []);
 }
 
@@ -95,6 +96,7 @@ export function permissionRows(
       return { verb, isAllowed, isLimited, isAsked, command: who ? canI(who, verb, resource) : '' };
     }),
   }));
+
   return truncate(rows, maxRows);
 }
 
@@ -103,6 +105,7 @@ function canI({ user, groups, namespace }: Requester, verb: string, resource: st
   const words = ['kubectl auth can-i', verb, shellWord(type)];
   if (subresource !== undefined) words.push(`--subresource=${subresource}`);
   words.push(namespace === '' ? '-A' : `-n ${namespace}`, `--as=${shellWord(user || 'someone')}`);
+
   const explicit = groups.filter((group) => !/^system:(authenticated|serviceaccounts)/.test(group));
   return [...words, ...explicit.map((group) => `--as-group=${shellWord(group)}`)].join(' ');
 }
@@ -115,6 +118,7 @@ function requesterNamed(user: string, namespace: string): Requester {
 
 function subjectOf({ user, groups: [group = ''] }: Requester): Named {
   if (user === '') return { kind: 'Group', name: group };
+
   const account = /^system:serviceaccount:[^:]+:(.+)/.exec(user)?.[1];
   return account ? { kind: 'ServiceAccount', name: account } : { kind: 'User', name: user };
 }
@@ -169,6 +173,7 @@ function modelOfObject(snapshot: Snapshot, ref: Ref): AccessModel | undefined {
   const { kind, namespace, name } = parseRef(ref);
   if (kind === 'ServiceAccount')
     return modelOf(snapshot, requesterNamed(subjectName({ kind, name }, namespace), namespace));
+
   const binding = allBindings(snapshot).findLast((each) => {
     const named = kind.endsWith('Binding') ? { kind: each.kind, ...each.metadata } : each.roleRef;
     const isInScope = namespace === '' || each.metadata.namespace === namespace;
@@ -177,6 +182,7 @@ function modelOfObject(snapshot: Snapshot, ref: Ref): AccessModel | undefined {
   const who = binding && requesterOf(binding);
   if (who !== undefined) return modelOf(snapshot, who, binding);
   if (kind !== 'Role' && kind !== 'ClusterRole') return undefined;
+
   const role = snapshot.get<Role>(kind, namespace, name);
   const rules = role?.rules ?? [];
   return {

@@ -15,6 +15,7 @@ function lastChange(history: LiteralHistory, kind: string, name: string): string
     ...relations.map(({ relation, before, after }) => `${relation}: [${before}] > [${after}]`),
   ].join('\n');
 }
+
 const app = (name: string) => ({ labels: { app: name } });
 const shop = () =>
   new LiteralHistory()

@@ -65,6 +65,7 @@ function formatValue(value: unknown): string {
   const items = Array.isArray(value)
     ? value.map((item) => item || JSON.stringify(item))
     : undefined;
+
   return shorten(items ? `[${items.join(', ')}]` : String(value) || '""', maxLength);
 }
 
@@ -74,6 +75,7 @@ function formatValue(value: unknown): string {
  */
 function fromDifference(before: unknown, after: unknown): readonly unknown[] {
   if (typeof before !== 'string' || typeof after !== 'string') return [before, after];
+
   let same = 0;
   while (same < before.length && before[same] === after[same]) same++;
   if (same < maxLength / 2 || Math.max(before.length, after.length) <= maxLength)
@@ -93,6 +95,7 @@ function diffItems(
   const unmatched = before.filter((item) => !after.some((each) => sameJson(each, item)));
   const changed = after.flatMap((item, index) => {
     if (before.some((each) => sameJson(each, item))) return [];
+
     const at = unmatched.findIndex((each) => identityOf(each) === identityOf(item));
     return diffItem(at < 0 ? undefined : unmatched.splice(at, 1)[0], item, [
       ...path,
@@ -102,6 +105,7 @@ function diffItems(
   const removed = unmatched.flatMap((item, at) =>
     diffItem(item, undefined, [...path, String(after.length + at)]),
   );
+
   return [...removed, ...changed];
 }
 
@@ -119,6 +123,7 @@ function diffItem(before: unknown, after: unknown, path: readonly string[]): rea
         text: `  ${field}: ${formatValue(after[field])}`,
       });
   }
+
   return lines.map((line, at) => (at === 0 ? { ...line, text: `-${line.text.slice(1)}` } : line));
 }
 
@@ -130,6 +135,7 @@ export function diffFields(
   path: readonly string[] = [],
 ): readonly DiffLine[] {
   if (sameJson(before, after) || noise.test(path.join('.'))) return [];
+
   const key = path.at(-1);
   if (!isNested(before) && !isNested(after)) {
     const isMasked = isSecret && (path[0] === 'data' || path[0] === 'stringData');
@@ -140,6 +146,7 @@ export function diffFields(
     const [old, now] = fromDifference(before, after);
     return [...line('-', old), ...line('+', now)];
   }
+
   const [old = {}, now = {}] = [before, after].map((value) => (isNested(value) ? value : {}));
   const isList = Array.isArray(before ?? after);
   const lines = isList
@@ -150,6 +157,7 @@ export function diffFields(
   if (lines.length === 0 && meaningfulIfEmpty.includes(key ?? ''))
     return [{ sign: after ? '+' : '-', path, text: `${key}: {}` }];
   if (key === undefined || lines.length === 0) return lines;
+
   const indented = lines.map((line) => ({ ...line, text: `  ${line.text}` }));
   return [{ sign: '', path, text: `${key}:` }, ...indented];
 }
@@ -159,6 +167,7 @@ function relationsOf(
   object: ApiObject | undefined,
 ): Record<Relation, string[]> {
   if (object === undefined) return { ownedBy: [], selectedBy: [], selects: [], uses: [] };
+
   const { namespace = '', labels, ownerReferences = [] } = object.metadata;
   const isPod = object.kind === 'Pod';
   const services = (isPod ? snapshot.list<Service>('Service', namespace) : []).filter(
@@ -191,6 +200,7 @@ export function changeModel(now: Snapshot, { key, event, actor }: ChangeSubject)
     after.metadata.deletionTimestamp !== before.metadata.deletionTimestamp
   )
     verb = 'deletes';
+
   const [was, is] = [relationsOf(snapshot, before), relationsOf(snapshot, after)];
   const relations = (['ownedBy', 'selectedBy', 'selects', 'uses'] as const)
     .map((relation) => ({

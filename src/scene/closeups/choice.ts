@@ -92,10 +92,12 @@ function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly 
     const taint = plugin === 'TaintToleration' && otherKeys.length === 0 ? key : undefined;
     const id = `${own.join(', ')} ${taint}`;
     reasons.set(id, own.join(', '));
+
     const group = groups.get(id) ?? { plugin, taint, nodes: [] };
     group.nodes.push(node);
     groups.set(id, group);
   }
+
   const rows = [...groups].map(([id, { plugin, taint, nodes }]) => {
     const reason = reasons.get(id) ?? '';
     const lacking = reason.includes('Insufficient cpu') ? 'cpuMilli' : 'memoryBytes';
@@ -118,9 +120,11 @@ function refusedRows(snapshot: Snapshot, { filters, room }: Decision): readonly 
 export function choiceModel(snapshot: Snapshot, subject: ChoiceSubject): ChoiceModel | undefined {
   const pod = subject.pod === undefined ? lastDecided(snapshot) : snapshot.pod(subject.pod)?.pod;
   if (pod === undefined) return undefined;
+
   const events = snapshot.eventsOfPod(pod);
   const decision = ofType(events, 'scheduler.decided').at(-1)?.data;
   if (decision === undefined) return undefined;
+
   const { node: chosen, totals, scores, request } = decision;
 
   // A single feasible node is not scored.
@@ -180,5 +184,6 @@ function lastDecided(snapshot: Snapshot): Pod | undefined {
     .flatMap((pod) =>
       ofType(snapshot.eventsOfPod(pod), 'scheduler.decided').map(({ atMs }) => ({ pod, atMs })),
     );
+
   return decisions.sort((a, b) => a.atMs - b.atMs).at(-1)?.pod;
 }

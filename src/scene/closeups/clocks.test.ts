@@ -42,6 +42,7 @@ function modelAt(atMs: number) {
     .at(281_000)
     .pod('unrelated')
     .pod('web-c', { metadata, spec: { nodeName: 'w3' } });
+
   return clocksModel(history.snapshot(atMs), { name: 'clocks', node: 'w1' });
 }
 

@@ -126,20 +126,24 @@ function podsAtRisk(snapshot: Snapshot, node: string, atMs: number) {
     const pod = objectAt(versions, atMs);
     const isAtRisk =
       pod?.spec?.nodeName === node && isActive(pod) && tolerationSecondsOf(pod) !== undefined;
+
     return isAtRisk ? [{ pod, versions }] : [];
   });
   // Prefer the user's own pods, and among them a Service's only pod, or one that visitors reach.
   const visited = snapshot.records('traffic').map(({ target }) => target);
   const rank = (pod: Pod) => {
     if (pod.metadata.namespace === 'kube-system') return 3;
+
     const service = serviceOf(snapshot, pod)?.metadata.name;
     if (service === undefined) return 2;
+
     const replicas = snapshot
       .at(atMs)
       .get<ReplicaSet>('ReplicaSet', pod.metadata.namespace ?? '', ownerName(pod))?.spec.replicas;
     if (replicas === 1) return -1;
     return visited.some((target) => target.split(/[.:/]/).includes(service)) ? 0 : 1;
   };
+
   return atRisk.sort((a, b) => rank(a.pod) - rank(b.pod));
 }
 
@@ -149,6 +153,7 @@ function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksMod
     const [created] = versions;
     const latest = versions.at(-1)?.object;
     if (created === undefined || created.atMs < sinceMs || latest === undefined) continue;
+
     const record = podRecord(latest, '', snapshot.epochMs);
     if (owner === undefined || record.owner?.uid !== owner) continue;
     return {
@@ -158,6 +163,7 @@ function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksMod
       fromMs: created.atMs,
     };
   }
+
   return undefined;
 }
 
@@ -168,6 +174,7 @@ export function clocksModel(
   const versions = snapshot.versions<Node>('Node', '', node);
   const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);
   if (versions.length === 0 || monitor === undefined) return undefined;
+
   const nowMs = snapshot.atMs;
   const beats = snapshot.versions<Lease>('Lease', 'kube-node-lease', node).map(({ atMs }) => atMs);
   const lastBeatMs = beats.findLast((atMs) => atMs <= (sinceMs ?? nowMs)) ?? nowMs;

@@ -84,6 +84,7 @@ export function componentsModel(snapshot: Snapshot): ComponentsModel {
   const desired = snapshot
     .list<Deployment>('Deployment', '')
     .reduce((sum, { spec }) => sum + (spec.replicas ?? 1), 0);
+
   return {
     name: 'components',
     components,

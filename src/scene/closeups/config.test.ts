@@ -155,6 +155,7 @@ it('keeps changed keys when it has to leave some out, and never shows a Secret',
   expect(
     modelOf(history, 'Secret/shop/settings')?.entries.shown.some(({ isChanged }) => isChanged),
   ).toBe(false);
+
   const model = modelOf(history.put('Secret', 'settings', { data }), 'Secret/shop/settings');
   expect(model).toMatchObject({
     pod: undefined,

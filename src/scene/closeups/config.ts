@@ -62,16 +62,19 @@ export function* usesOf(
         .flatMap(configSourcesOf)
         .filter((source) => source.kind === kind && source.name === name)
         .flatMap(({ items }) => items ?? keys.map((key) => ({ key, path: key })));
+
       for (const { key, path } of files) {
         const target = `${mountPath.replace(/\/$/, '')}/${path}`;
         if (!subPath) yield { how: 'file', container, key, target };
         else if (subPath === path) yield { how: 'subPath', container, key, target: mountPath };
       }
     }
+
     for (const { name: target, valueFrom } of env) {
       const source = isSecret ? valueFrom?.secretKeyRef : valueFrom?.configMapKeyRef;
       if (source?.name === name) yield { how: 'env', container, key: source.key, target };
     }
+
     for (const { prefix = '', secretRef, configMapRef } of envFrom)
       if ((isSecret ? secretRef : configMapRef)?.name === name)
         for (const key of keys) yield { how: 'env', container, key, target: prefix + key };
@@ -89,6 +92,7 @@ function readMsOf(snapshot: Snapshot, pod: Pod, ref: string, use: ConfigUse): nu
       : ofType(events, 'kubelet.container-started').findLast(
           ({ data }) => data.container === use.container,
         );
+
   // A pod from the boot snapshot has no events, so assume that it started at time 0.
   return read?.atMs ?? (pod.status?.phase === 'Running' ? 0 : undefined);
 }
@@ -97,6 +101,7 @@ function downwardModel(snapshot: Snapshot, podKey: string): ConfigModel | undefi
   const pod = snapshot.pod(podKey)?.pod;
   const values = pod === undefined ? [] : downwardValues(snapshot, pod);
   if (pod === undefined || values.length === 0) return undefined;
+
   const entries = values.map(({ key, current }) => ({
     key,
     value: shorten(current, maxLength),
@@ -124,8 +129,10 @@ export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigM
   const { kind, namespace, name } = parseRef(subject.ref);
   if (kind === 'Pod') return downwardModel(snapshot, `${namespace}/${name}`);
   if (kind !== 'ConfigMap' && kind !== 'Secret') return undefined;
+
   const versions = snapshot.versions<ConfigMap>(kind, namespace, name);
   if (versions.at(-1)?.object === undefined) return undefined;
+
   const data = versions.at(-1)?.object?.data ?? {};
   const old = versions.at(-2)?.object ? (versions.at(-2)?.object?.data ?? {}) : data;
   const keys = Object.keys({ ...old, ...data });
@@ -133,6 +140,7 @@ export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigM
     if (value === undefined) return undefined;
     return kind === 'Secret' ? maskedValue : shorten(value, maxLength);
   };
+
   const isChosen = ({ metadata }: Pod) => `${namespace}/${metadata.name}` === subject.pod;
   const pods = snapshot
     .list<Pod>('Pod', namespace)
@@ -141,6 +149,7 @@ export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigM
   const uses = (pod ? [...usesOf(pod, kind, name, keys)] : []).map((use) => {
     const readMs = pod && readMsOf(snapshot, pod, subject.ref, use);
     if (readMs === undefined) return { ...use, value: undefined, isStale: false };
+
     const version = readMs === 0 ? versions[0] : versions.findLast(({ atMs }) => atMs <= readMs);
     const value = version?.object?.data?.[use.key];
     return { ...use, value: show(value), isStale: value !== data[use.key] };
@@ -153,6 +162,7 @@ export function configModel(snapshot: Snapshot, subject: ConfigSubject): ConfigM
     previous: show(old[key]),
     isChanged: isChanged(key),
   }));
+
   return {
     name: 'config',
     kind,

@@ -18,6 +18,7 @@ function* usesOf({ spec }: Pod): Iterable<DownwardUse> {
     for (const { name, mountPath, subPath } of container.volumeMounts ?? []) {
       const volume = spec.volumes?.find((each) => each.name === name);
       if (volume === undefined || subPath || name.startsWith('kube-api-access-')) continue;
+
       const sources = volume.projected?.sources ?? [volume];
       for (const from of sources.flatMap(({ downwardAPI }) => downwardAPI?.items ?? []))
         yield { how: 'file', container, target: `${mountPath}/${from.path}`, from };
@@ -35,6 +36,7 @@ export function downwardValues(snapshot: Snapshot, pod: Pod) {
   // have started.
   const podIP =
     pod.status?.podIP ?? ofType(events, 'kubelet.sandbox-created').at(-1)?.data.ip ?? '';
+
   return [...usesOf(pod)].map(
     ({ how, container, target, from: { fieldRef, resourceFieldRef } }) => {
       const key = fieldRef?.fieldPath ?? resourceFieldRef?.resource ?? '';

@@ -66,6 +66,7 @@ it('ignores lost votes and votes for someone else', () => {
 it('keeps the vote of an unreachable member only for the winner, and only briefly', () => {
   const history = campaign().raft('m2', 'm1', 'vote: yes').cut('m1', 'm2').powerOff('m3');
   history.at(5010).trace('etcd.role', { role: 'leader', term: 5 }, 'm1');
+
   const answersAt = (atMs: number) => electionModel(history.snapshot(atMs))?.ballot?.answers;
   expect(answersAt(5005)).toEqual({ m2: 'unreachable', m3: 'unreachable' });
   expect(answersAt(6509)).toEqual({ m2: 'yes', m3: 'unreachable' });
@@ -76,6 +77,7 @@ it("restarts a pre-candidate's timer, and leaves learners out of the vote", () =
   const history = followers('m1', 'm2', 'm3', 'm4').trace('etcd.role', { role: 'learner' }, 'm4');
   history.trace('etcd.role', { role: 'pre-candidate', electionTimeoutMs: 1000 }, 'm1');
   history.raft('m1', 'm2', 'pre-vote for term 5?').raft('m2', 'm1', 'vote: no');
+
   const model = electionModel(history.snapshot(2300));
   expect(model?.members[0]?.leftMs).toBe(700);
   expect(model?.needed).toBe(2);

@@ -37,6 +37,7 @@ function leftMsOf(snapshot: Snapshot, member: Member): number | undefined {
   const { state, role, machine, sinceMs, electionTimeoutMs } = member;
   if (state !== 'running' || role === 'leader' || role === 'learner' || electionTimeoutMs === 0)
     return undefined;
+
   const waitedMs = snapshot.atMs - Math.max(sinceMs, snapshot.heardLeaderMs(machine) ?? 0);
   // A member that doesn't get a majority restarts its timer without changing its role.
   if (role === 'pre-candidate') return electionTimeoutMs - (waitedMs % electionTimeoutMs);
@@ -57,6 +58,7 @@ function candidateOf(snapshot: Snapshot, members: readonly Member[]): Member | u
 function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | undefined {
   const candidate = candidateOf(snapshot, members);
   if (candidate === undefined || members.length < 2) return undefined;
+
   const messages = ofType(snapshot.events('votes'), 'net.message');
   const isPreVote = candidate.role === 'pre-candidate';
   const question = isPreVote ? 'pre-vote for' : `vote for term ${candidate.term}?`;
@@ -81,6 +83,7 @@ function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | unde
     if (answer === undefined) return 'waiting';
     return answer.data.note === 'vote: yes' ? 'yes' : 'no';
   };
+
   const others = members.filter((each) => each !== candidate && each.role !== 'learner');
   return {
     candidate: candidate.machine,
@@ -92,6 +95,7 @@ function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | unde
 export function electionModel(snapshot: Snapshot): ElectionModel | undefined {
   const members = membersOf(snapshot);
   if (members.length === 0) return undefined;
+
   const machines = members.map(({ machine }) => machine);
   return {
     name: 'election',

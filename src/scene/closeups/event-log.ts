@@ -75,6 +75,7 @@ export class EventLog {
   seeRaft(event: TraceEvent, { note, to, lost, arriveMs }: MessageEvent): void {
     if (note.includes('vote')) return this.add('votes', event);
     if (lost || (note !== 'heartbeat' && !note.startsWith('append'))) return;
+
     const contacts = this.contacts.get(to.machine) ?? [];
     const last = contacts.at(-1);
     if (last !== undefined && arriveMs - last.toMs < pauseMs) last.toMs = arriveMs;
@@ -102,6 +103,7 @@ export class EventLog {
     this.topics.delete(topic);
     this.topics.set(topic, events);
     if (events.push(event) > limit) events.splice(0, limit >> 2);
+
     const [oldest] = this.topics.keys();
     if (this.topics.size > maxTopics && oldest !== undefined) this.topics.delete(oldest);
   }

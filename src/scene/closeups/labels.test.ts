@@ -10,6 +10,7 @@ function select(selector: string) {
     .pod('c')
     .pod('elsewhere', { metadata: { namespace: 'other' } })
     .pod('leaving', { metadata: { deletionTimestamp: '1970-01-01T00:00:30Z' } });
+
   return labelsModel(history.snapshot(), { name: 'labels', namespace: 'shop', selector });
 }
 

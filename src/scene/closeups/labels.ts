@@ -44,16 +44,19 @@ export function labelsModel(
 ): LabelsModel | undefined {
   const { selector } = parseSelector(text);
   if (selector === undefined) return undefined;
+
   const pods = snapshot.list<Pod>('Pod', namespace).map((pod): LabelledPod => {
     const labels = Object.entries(pod.metadata.labels ?? {}).flatMap(([key, value]) => {
       const asking = selector.filter((requirement) => requirement.key === key);
       if (asking.length === 0 && ownLabels.test(key)) return [];
+
       const isAskedFor = asking.length > 0 && matchesSelector(asking, { [key]: value });
       return { text: `${key}=${value}`, isAskedFor };
     });
     const isFound = matchesSelector(selector, pod.metadata.labels);
     return { pod: podTile(snapshot, pod), labels, isFound };
   });
+
   return {
     name: 'labels',
     selector: text,

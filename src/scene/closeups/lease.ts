@@ -41,6 +41,7 @@ export function leaseModel(snapshot: Snapshot, { program }: LeaseSubject): Lease
   const versions = snapshot.versions<Lease>('Lease', 'kube-system', program);
   const latest = versions.at(-1);
   if (latest?.object === undefined) return undefined;
+
   const machines = snapshot.records('machine');
   const candidates = snapshot
     .records('process')
@@ -57,6 +58,7 @@ export function leaseModel(snapshot: Snapshot, { program }: LeaseSubject): Lease
         believesItLeads: isAlive && !isOff && lease !== '',
       };
     });
+
   return {
     name: 'lease',
     program,

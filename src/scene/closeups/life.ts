@@ -61,6 +61,7 @@ function spansOf(events: readonly TraceEvent[], container: string): readonly Lif
   const types = ['kubelet.container-started', 'kubelet.container-died', 'kubelet.backoff'] as const;
   for (const { atMs, data } of ofType(events, ...types)) {
     if (data.container !== container) continue;
+
     const last = spans.at(-1);
     if (data.type === 'kubelet.container-started') {
       if (last !== undefined)
@@ -75,6 +76,7 @@ function spansOf(events: readonly TraceEvent[], container: string): readonly Lif
       spans.push({ kind: 'backoff', fromMs: last.toMs, toMs, exit: undefined });
     }
   }
+
   return spans;
 }
 
@@ -82,6 +84,7 @@ function spansOf(events: readonly TraceEvent[], container: string): readonly Lif
 function isUnreported({ state, spans }: LifeContainer): boolean {
   const run = spans.findLast(({ kind }) => kind === 'run');
   if (run === undefined) return false;
+
   const reported = run.toMs === undefined ? ['running', 'ready'] : ['done', 'failed'];
   return !reported.includes(state);
 }
@@ -95,9 +98,11 @@ function terminationOf(snapshot: Snapshot, key: string, pod: Pod): Termination |
     );
   // A pod that has already finished has no process to signal.
   if (marked?.object === undefined || isTerminal(marked.object)) return undefined;
+
   const signals = ofType(snapshot.events(`signals/${pod.metadata.uid}`), 'containerd.stopping');
   const firstMs = (signal: string) =>
     signals.find(({ atMs, data }) => atMs >= marked.atMs && data.signal === signal)?.atMs;
+
   return {
     sinceMs: marked.atMs,
     graceMs: (marked.object.metadata.deletionGracePeriodSeconds ?? 0) * 1000,
@@ -110,6 +115,7 @@ function terminationOf(snapshot: Snapshot, key: string, pod: Pod): Termination |
 export function lifeModel(snapshot: Snapshot, subject: LifeSubject): LifeModel | undefined {
   const pod = snapshot.pod(subject.pod)?.pod;
   if (pod === undefined) return undefined;
+
   const { namespace = '', name, uid = '' } = pod.metadata;
   const entry = { ref: `Pod/${subject.pod}`, id: `pod:${uid}`, kind: 'Pod', namespace, name, uid };
   const app = snapshot.application();
@@ -149,6 +155,7 @@ export function lifeModel(snapshot: Snapshot, subject: LifeSubject): LifeModel |
   ];
   const recent = <T extends { readonly atMs: number }>(items: readonly T[]) =>
     items.filter(({ atMs }) => atMs >= fromMs);
+
   return {
     name: 'life',
     pod: podTile(snapshot, pod),

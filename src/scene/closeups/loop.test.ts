@@ -83,8 +83,10 @@ it("shows a CronJob's own controller, its next runs and its latest Job", () => {
     owners: [{ field: 'schedule: @daily' }],
     nextRunsMs: [86_400_000, 172_800_000, 259_200_000],
   });
+
   const job = { metadata: ownedBy('CronJob', 'web'), spec: {} };
   history.at(1).put('Job', 'older', job).at(2).put('Job', 'newer', job);
+
   const owners = [{ name: 'web' }, { name: 'newer' }];
   const loop = { controller: 'CronJob', owners };
   expect(modelOf(history, 'CronJob')).toMatchObject({ ...loop, wanted: 1, isActing: true });

@@ -65,6 +65,7 @@ function wantedOf(kind: LoopKind, workload: Workload): { count: number; field: s
     const count = (workload as DaemonSet).status?.desiredNumberScheduled ?? 0;
     return { count, field: `desiredNumberScheduled: ${count}` };
   }
+
   if (kind === 'Job') {
     const { spec, status } = workload as Job;
     const { parallelism = 1, completions } = spec;
@@ -79,6 +80,7 @@ function wantedOf(kind: LoopKind, workload: Workload): { count: number; field: s
           : `completions: ${completions}, succeeded: ${done}`,
     };
   }
+
   const count = (workload as Deployment).spec.replicas ?? 1;
   return { count, field: `replicas: ${count}` };
 }
@@ -130,12 +132,14 @@ const scheduleOf = ({ metadata, spec }: CronJob): Owner => ({
 function nextRunsOf({ spec }: CronJob, nowMs: number): readonly number[] {
   const schedule = parseSchedule(spec.schedule);
   if (spec.suspend === true || 'problem' in schedule) return [];
+
   const runs: number[] = [];
   while (runs.length < shownRuns) {
     const dueMs = nextTime(schedule, runs.at(-1) ?? nowMs, spec.timeZone);
     if (dueMs === undefined) break;
     runs.push(dueMs);
   }
+
   return runs;
 }
 
@@ -143,6 +147,7 @@ function nextRunsOf({ spec }: CronJob, nowMs: number): readonly number[] {
 function cronJobLoop(snapshot: Snapshot, namespace: string, name: string): LoopModel | undefined {
   const cronJob = snapshot.get<CronJob>('CronJob', namespace, name);
   if (cronJob === undefined) return undefined;
+
   const job = snapshot.list<Job>('Job', namespace).findLast((each) => isOwnedBy(each, cronJob));
   const jobName = job?.metadata.name ?? '';
   const latest = loopModel(snapshot, { name: 'loop', ref: refOf('Job', namespace, jobName) });
@@ -170,8 +175,10 @@ export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel |
   const { kind, namespace, name } = parseRef(ref);
   if (kind === 'CronJob') return cronJobLoop(snapshot, namespace, name);
   if (!isLoopKind(kind)) return undefined;
+
   const workload = snapshot.get<Workload>(kind, namespace, name);
   if (workload === undefined) return undefined;
+
   const parent = workload.metadata.ownerReferences?.find((each) => each.kind === 'Deployment');
   const deployment =
     kind === 'Deployment'
@@ -195,10 +202,12 @@ export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel |
   const decision = ofType(snapshot.event ? [snapshot.event] : [], 'controller.decided').find(
     ({ data }) => keys.includes(data.key),
   )?.data.decision;
+
   if (decision?.says === 'new-set' && podOwner === undefined) {
     const field = `replicas: ${decision.replicas}`;
     owners.push({ kind: 'ReplicaSet', name: decision.name, field, isPlanned: true });
   }
+
   const counted =
     podOwner === undefined
       ? ({ controller: 'Deployment', unit: 'sets', wanted: 1, there: 0 } as const)
@@ -208,6 +217,7 @@ export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel |
           wanted: wantedOf(controller, podOwner).count,
           there,
         } as const);
+
   return {
     name: 'loop',
     ...counted,

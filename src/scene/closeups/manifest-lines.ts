@@ -73,10 +73,12 @@ function inline(value: unknown): string {
     const isCut = line !== String(value) || line.length > maxValueLength;
     return isCut ? `${line.slice(0, maxValueLength)}…` : line || '""';
   }
+
   if (Array.isArray(value)) {
     const more = value.length > 1 ? ', …' : '';
     return value.length === 0 ? '[]' : `[${inline(value[0])}${more}]`;
   }
+
   const fields = fieldsOf(value);
   const shown = fields.find((key) => !isContainer(value[key])) ?? fields[0];
   if (shown === undefined) return '{}';
@@ -115,6 +117,7 @@ class Writer {
     if (hidden.has(pathText(path)) || (key === 'creationTimestamp' && value === null)) return;
     if (this.isSecret && path.length > 1 && /^(string)?[dD]ata$/.test(String(path[0])))
       return this.add(path, indent, `${key}: ••••••`, undefined);
+
     const addedBy = this.authorOf(path, value);
     const isOpen = isContainer(value) && Object.keys(value).length > 0;
     const isSecretData = this.isSecret && key === 'data';
@@ -136,6 +139,7 @@ class Writer {
   private add(path: Path, indent: number, text: string, addedBy: string | undefined): void {
     const dash = this.startsItem ? '- ' : '';
     this.startsItem = false;
+
     const field = String(path.findLast((step) => typeof step === 'string'));
     if (this.lines.length < maxLines)
       this.lines.push({
@@ -159,6 +163,7 @@ function keyAdditions(lines: readonly Line[]): readonly Line[] {
     if (notableDefaults.includes(field)) return notableDefaults.indexOf(field);
     return addedBy === 'defaults' ? notableDefaults.length + 1 : notableDefaults.length;
   };
+
   return lines
     .filter(({ addedBy }) => addedBy !== undefined)
     .sort((a, b) => rank(a) - rank(b))
@@ -179,8 +184,10 @@ export function manifestLines(
 ): readonly ManifestLine[] {
   const object = mutations.at(-1)?.after ?? body;
   if (!isContainer(object)) return [];
+
   const writer = new Writer(mutations, isSecret);
   writer.children(object, [], 0);
+
   const { lines } = writer;
   const refused = refusedFields.flatMap(
     (field) =>
@@ -198,6 +205,7 @@ export function manifestLines(
   // dash.
   const leadsTo = (line: Line, { path }: Line) =>
     isWithin(path, line.text.startsWith('- ') ? line.path.replace(/\]\.[^[]*$/, ']') : line.path);
+
   return lines.map((line) => ({
     ...line,
     isRefused: refused.includes(line),

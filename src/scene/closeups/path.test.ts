@@ -80,8 +80,10 @@ function describePath({ stops, hops }: PathModel): string {
     ({ kind, sentence, address, isFailure }) =>
       `${kind}${isFailure ? ' fails' : ''} (${address}): ${say('en', sentence)}`,
   );
+
   return [boxes.join(' | '), ...lines].join('\n');
 }
+
 const tell = (change: Partial<Call>) => describePath(follow(change));
 const lookup = (name: string, ...addresses: string[]) => ({ name, addresses });
 

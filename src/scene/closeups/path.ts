@@ -243,6 +243,7 @@ export function allowedBy(
     direction === 'ingress'
       ? spec?.ingress?.map(({ from, ports }) => ({ peers: from, ports }))
       : spec?.egress?.map(({ to, ports }) => ({ peers: to, ports }));
+
   return (rules ?? []).flatMap(({ peers = [], ports = [] }) => {
     const names = peers.map(({ ipBlock, podSelector, namespaceSelector }) => {
       const namespaces =
@@ -261,6 +262,7 @@ function lookupHops(lookups: Call['lookups']): Hop[] {
     const sentence = texts.resolves({ name: found.name, addresses: shortList(found.addresses) });
     return [{ kind: 'dns', sentence, address: found.addresses[0] ?? '' }];
   }
+
   const name = lookups.toSorted((a, b) => a.name.length - b.name.length)[0]?.name;
   if (name === undefined) return [];
   return [{ kind: 'dns', sentence: texts.unknown({ name }), address: 'NXDOMAIN', isFailure: true }];
@@ -284,11 +286,14 @@ function lastHop({ remote, target, error, drop, status }: Call, from: Stop, to: 
     const sentence = texts[drop.direction]({ policies, name, count: drop.policies.length });
     return { ...hop, kind: 'policy', sentence };
   }
+
   if (error !== undefined && error !== 'ECONNREFUSED')
     return { ...hop, sentence: texts.lost({ address: hop.address }), about: texts.aboutTimeout() };
+
   const sentence = describeArrival(to.title, target.split(':')[1] ?? '', { error, status });
   if (status === undefined || error !== undefined)
     return { ...hop, isFailure: error !== undefined, sentence };
+
   const about = status >= 400 ? texts.aboutHttpError() : undefined;
   return { ...hop, isFailure: status >= 400, hasResponse: true, sentence, about };
 }
@@ -322,6 +327,7 @@ function ruleHop(app: Application, hop: PathHop, address: string, service: strin
     const about = app.podAt(backend) ? texts.aboutHostPort() : texts.aboutBalancer();
     return { ...success, sentence: texts.forwards({ node, address, backend }), about };
   }
+
   if (rule?.kind === undefined) return { ...success, sentence: texts.rewrites(params) };
   if (rule.kind === 'node port')
     return { ...success, sentence: texts.nodePort(params), about: texts.aboutNodePort() };
@@ -331,12 +337,14 @@ function ruleHop(app: Application, hop: PathHop, address: string, service: strin
 /** The last hop of a packet that routing lost, if it was. */
 function lossHop(snapshot: Snapshot, { machine, loss }: PathHop, address: string): Hop | undefined {
   if (loss !== 'no-route' && loss !== 'powered-off') return undefined;
+
   const ip = ipOf(address);
   const app = snapshot.application();
   const isInCluster = app.podAt(ip) !== undefined || app.serviceAt(ip) !== undefined;
   let about = texts.aboutTimeout();
   if (loss === 'no-route' && !isInCluster) about = texts.aboutUnused();
   else if (loss === 'no-route' && !isNode(snapshot, machine)) about = texts.aboutOutside();
+
   const sentence = texts[loss]({ node: shortMachine(machine), ip });
   return { kind: 'arrival', address, isFailure: true, sentence, about };
 }
@@ -361,6 +369,7 @@ function followRules(snapshot: Snapshot, { path, remote }: Call, stops: Stop[], 
       hops.push(hop);
       continue;
     }
+
     const listed = app.endpointsOf(service).map(({ addresses: [first = ''] }) => first);
     // The node's own rules decide, and they can lag behind the EndpointSlice.
     const inRules = rulesOf(snapshot, `${service.namespace}/${service.name}`).get(step.machine);
@@ -368,6 +377,7 @@ function followRules(snapshot: Snapshot, { path, remote }: Call, stops: Stop[], 
     const isOutdated = inRules?.includes(chosen) === true && !listed.includes(chosen);
     const endpoints = endpointsOf(isOutdated ? inRules : listed, address);
     stops.push({ ...stop, title: `Service ${service.name}`, endpoints });
+
     const outdated = texts.outdated({ node: machine, service: service.name, address: chosen });
     hops.push(isOutdated ? { ...hop, sentence: outdated } : hop);
   }
@@ -386,6 +396,7 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
     const detail = ipOf(address);
     return { machine: node, title: pod?.name ?? (node || '?'), detail, pod, hop: hops.length };
   };
+
   const from = stopAt(source, call.machine);
   const stops = [from];
   const parts = { lookups: lookups.slice(-3), stops, hops };
@@ -393,6 +404,7 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
 
   followRules(snapshot, call, stops, hops);
   if (hops.at(-1)?.isFailure === true) return parts;
+
   const hasRule = stops.length > 1;
   const node = stops.at(-1)?.machine ?? '';
   const service = app.serviceAt(remote);
@@ -408,19 +420,23 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
       hops.push({ kind: 'nat', sentence, address: remote, isFailure: true });
       return parts;
     }
+
     if (caller !== undefined && isRouter(caller)) {
       const listed = app.endpointsOf(service).map(({ addresses: [first = ''] }) => first);
       stops.push({ ...stop, detail: 'EndpointSlice', endpoints: endpointsOf(listed, target) });
+
       const sentence = texts.proxies({ service: service.name });
       hops.push({ kind: 'proxy', sentence, address: target });
     }
   }
+
   const last = path.at(-1);
   const end = last?.machine ?? '';
   const stop = stopAt(target || remote, call.target === '' && end === call.machine ? '' : end);
   const isApiServer = service?.ref === 'Service/default/kubernetes';
   let to: Stop = isApiServer ? { ...stop, title: 'kube-apiserver', pod: undefined } : stop;
   if (isClusterIp && target === '') to = { ...stop, title: `Service ${service.name}` };
+
   const hasLeft = last?.loss !== 'no-route' || shortMachine(end) !== node;
   if (to.machine !== node && to.machine !== '' && drop?.direction !== 'egress' && hasLeft)
     hops.push({
@@ -428,6 +444,7 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
       sentence: texts.routes({ from: node, to: to.machine }),
       address: target,
     });
+
   const lost = last && lossHop(snapshot, last, target || remote);
   hops.push(lost ?? lastHop({ ...call, target }, from, to));
   stops.push(to);
@@ -447,6 +464,7 @@ function callPath(snapshot: Snapshot, call: Call): Omit<PathModel, 'name' | 'cur
       `:${target.split(':')[1]}`,
     ],
   };
+
   return { ...parts, policy };
 }
 
@@ -470,6 +488,7 @@ function streamPath(
     { kind: 'kubelet', sentence: texts.toKubelet({ node }), address: `${hostIP}:10250` },
     { kind: 'container', sentence: texts[stream](), address: '' },
   ];
+
   return { lookups: [], stops, hops };
 }
 
@@ -479,6 +498,7 @@ function latestPath(snapshot: Snapshot, ref: Ref) {
   const address = snapshot.get<Service>('Service', namespace, name)?.spec.clusterIP;
   const event = ofType(snapshot.events(`calls/${address}`), 'net.opened', 'net.failed').at(-1);
   if (event === undefined) return undefined;
+
   const { data, machine, atMs } = event;
   const error = data.type === 'net.failed' ? data.code : undefined;
   return callPath(snapshot.at(atMs), { ...data, machine, lookups: [], error });
@@ -489,7 +509,9 @@ function partsOf(snapshot: Snapshot, subject: PathSubject) {
     const { call } = subject;
     return callPath(call.atMs === undefined ? snapshot : snapshot.at(call.atMs), call);
   }
+
   if ('ref' in subject) return latestPath(snapshot, subject.ref);
+
   const pod = snapshot.pod(subject.pod)?.pod;
   const stream = streams.find((each) => each === subject.stream);
   return pod && stream && streamPath(snapshot, stream, pod, subject.server);

@@ -6,6 +6,7 @@ import { createRequest } from './testing/literal-history.ts';
 
 type Row = readonly [isKept: boolean, type: string, data?: object, event?: Partial<TraceEvent>];
 const key = '/registry/deployments/shop/web';
+
 /** An event descends from the request whose id is its `cause`, unless it's a message. */
 function follow(rows: readonly Row[], request = createRequest) {
   const events = rows.map(

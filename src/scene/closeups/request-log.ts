@@ -79,6 +79,7 @@ export class RequestLog {
       case 'etcd.committed': {
         const isKnown = (each: TraceEvent) =>
           each.machine === event.machine && each.data.type === data.type;
+
         return entry !== undefined && data.index >= entry.index && !events.some(isKnown);
       }
       case 'etcd.revision':

@@ -8,6 +8,7 @@ function send(fields: Partial<typeof createRequest> = {}) {
   history.request = { ...createRequest, ...fields };
   return history;
 }
+
 const modelOf = (history: LiteralHistory) => requestModel(history.snapshot(), { name: 'request' });
 const statesOf = (history: LiteralHistory) =>
   modelOf(history)

@@ -88,6 +88,7 @@ export function requestModel(
 ): RequestModel | undefined {
   const followed = snapshot.request(subject.arrival);
   if (followed === undefined) return undefined;
+
   const { request, events } = followed;
   const refusal = ofType(events, 'apiserver.refused').at(-1)?.data;
   const here = refusal ? gateOfStage[refusal.stage] : (subject.gate ?? reachedGate(events));
@@ -98,6 +99,7 @@ export function requestModel(
     if (gate === 'mutate' && refusal?.stage === 'decode') return 'ahead';
     return gates.indexOf(gate) < position ? 'passed' : 'ahead';
   };
+
   const usual = gatesOfVerb[request.verb] ?? gates;
   // Hide the object if etcd didn't respond, because its content isn't the cause.
   const hasServerFailed = refusal?.stage === 'store' && refusal.code >= 500;

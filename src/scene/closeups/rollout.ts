@@ -85,6 +85,7 @@ function imagesOf(old: Deployment | undefined, now: Deployment): RolloutModel['i
     const before = old?.spec.template.spec?.containers.find((each) => each.name === name)?.image;
     if (before !== undefined && before !== image) return { old: before, now: image };
   }
+
   return undefined;
 }
 
@@ -96,6 +97,7 @@ export function rolloutModel(
   const versions = snapshot.versions<Deployment>('Deployment', namespace, name);
   const deployment = versions.at(-1)?.object;
   if (deployment === undefined) return undefined;
+
   const lastOld = versions.findLastIndex(
     ({ object }) => !sameData(object?.spec.template, deployment.spec.template),
   );
@@ -109,11 +111,13 @@ export function rolloutModel(
     // A pod whose labels were changed has left its ReplicaSet, and no longer counts.
     if (pod === undefined || !isActive(pod) || !sets.some((set) => isOwnedBy(pod, set)))
       return undefined;
+
     const { mark } = podRecord(pod, '', snapshot.epochMs);
     if (current === undefined || !isOwnedBy(pod, current))
       return mark === 'ready' ? 'oldReady' : 'oldUnready';
     return mark === 'ready' || mark === 'failing' ? mark : 'starting';
   };
+
   const changes = snapshot
     .histories<Pod>('Pod', namespace)
     .flatMap((history) =>
@@ -140,10 +144,12 @@ export function rolloutModel(
   for (const { atMs, from, to } of changes) {
     if (from !== undefined) counts[from]--;
     if (to !== undefined) counts[to]++;
+
     const isNew = atMs > startMs && atMs - columnMs > burstMs;
     if (isNew) columnMs = atMs;
     columns[columns.length - (isNew ? 0 : 1)] = { ...counts };
   }
+
   // Count pods whose pull has failed but whose status doesn't show it yet.
   const unreported = snapshot
     .list<Pod>('Pod', namespace)
@@ -152,6 +158,7 @@ export function rolloutModel(
   counts.starting -= unreported;
   counts.failing += unreported;
   if (unreported > 0) columns.push({ ...counts });
+
   const wantedBy = (some: readonly ReplicaSet[]) =>
     some.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const wantedNew = wantedBy(current === undefined ? [] : [current]);
@@ -160,6 +167,7 @@ export function rolloutModel(
   const leaving = Math.max(0, counts.oldReady - wantedOld);
   if (planned + leaving > 0)
     columns.push({ ...counts, oldReady: counts.oldReady - leaving, planned, leaving });
+
   const skipped = Math.max(0, columns.length - maxColumns);
   const replicas = deployment.spec.replicas ?? 1;
   const { surge, unavailable } = computeFenceposts(deployment);

@@ -62,6 +62,7 @@ export function scalingModel(
   )?.resource;
   if (scaler?.spec === undefined || metric?.target.averageUtilization === undefined)
     return undefined;
+
   const nowMs = snapshot.atMs;
   const fromMs = Math.min(nowMs - shortestMs, Math.max(versions[0]?.atMs ?? 0, nowMs - shownMs));
 

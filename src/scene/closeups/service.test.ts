@@ -58,10 +58,12 @@ it('counts the nodes that have the latest rules', () => {
       changes: ['shop/web:http'],
       backends: { 'shop/web:http': addresses, 'shop/db:sql': ['10.0.0.9:5432'] },
     });
+
   for (const name of ['w1', 'w2', 'w3']) {
     history.records.push({ table: 'node', name } as NodeRecord);
     sync(name, '10.0.0.1:8080', '10.0.0.2:8080');
   }
+
   for (const name of ['w1', 'w2', 'not-a-node']) sync(name, '10.0.0.1:8080');
   expect(modelOf(history)).toMatchObject({
     rules: { backends: 1, nodes: 2, ofNodes: 3 },

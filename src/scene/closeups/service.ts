@@ -85,11 +85,13 @@ export function rulesOf(snapshot: Snapshot, key: string): ReadonlyMap<string, re
   for (const { data } of ofType(snapshot.events(`rules/${key}`), 'kube-proxy.rules')) {
     // A cloud's control plane machines also run kube-proxy, but they aren't Nodes.
     if (!nodes.has(data.node)) continue;
+
     const ports = Object.entries(data.backends).filter(([port]) => port.split(':')[0] === key);
     const addresses = ports.flatMap(([, all]) => all.map((each) => each.replace(/:\d+$/, '')));
     byNode.delete(data.node);
     byNode.set(data.node, [...new Set(addresses)].sort());
   }
+
   return byNode;
 }
 
@@ -100,11 +102,13 @@ function findPolicy(
 ): IngressPolicy | undefined {
   // Most namespaces have no policy, so we can skip reading the whole application.
   if (snapshot.list('NetworkPolicy', namespace).length === 0) return undefined;
+
   const app = snapshot.application();
   const service = app.catalog.get('Service', namespace, name);
   const [workload] = service === undefined ? [] : app.selectedBy(service);
   const boundary = workload && policyBoundaryOf(app, workload);
   if (boundary?.from === undefined) return undefined;
+
   const names = boundary.policies.map((policy) => policy.name);
   return { names, admits: boundary.from, isEnforced: enforcesPolicies(app) };
 }
@@ -116,6 +120,7 @@ export function serviceModel(
   const { namespace, name } = parseRef(subject.ref);
   const spec = snapshot.get<Service>('Service', namespace, name)?.spec;
   if (spec?.selector === undefined) return undefined;
+
   const { selector } = spec;
   const endpoints = snapshot
     .list<EndpointSlice>('EndpointSlice', namespace)
@@ -143,6 +148,7 @@ export function serviceModel(
       isChosen: tile.key === subject.pod,
     };
   };
+
   const pods = snapshot.list<Pod>('Pod', namespace);
   const isSelected = (pod: Pod) => matchesMap(selector, pod.metadata.labels);
   const selected = pods.filter(isSelected).map(rowOf);
@@ -152,6 +158,7 @@ export function serviceModel(
     .reverse()
     .map(rowOf)
     .sort((a, b) => b.labels.length - a.labels.length);
+
   return {
     name: 'service',
     service: name,

@@ -150,6 +150,7 @@ export class Snapshot {
     const createdMs = this.versions<Pod>('Pod', '', key).find(
       ({ object }) => object?.metadata.uid === metadata.uid,
     )?.atMs;
+
     return this.history
       .eventsOfPod(key)
       .filter((event) => this.hasHappened(event) && event.atMs >= (createdMs ?? 0));

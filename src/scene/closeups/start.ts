@@ -93,6 +93,7 @@ function containerOf(
   let failure: string | undefined;
   if (run?.type === 'kubelet.container-died') failure = `${run.reason}, exit code ${run.exitCode}`;
   if (run?.type === 'kubelet.container-failed' && hasImage) failure = run.message;
+
   const isRunning = run?.type === 'kubelet.container-started';
   const parsed = parseImageName(image);
   return {
@@ -117,6 +118,7 @@ function containerOf(
 export function startModel(snapshot: Snapshot, subject: StartSubject): StartModel | undefined {
   const pod = snapshot.pod(subject.pod)?.pod;
   if (pod?.spec?.nodeName === undefined) return undefined;
+
   const { spec } = pod;
   const events = snapshot.eventsOfPod(pod);
   const sandbox = ofType(events, 'kubelet.sandbox-created').at(-1)?.data;
@@ -146,6 +148,7 @@ export function startModel(snapshot: Snapshot, subject: StartSubject): StartMode
     const isMounted = hasSandbox || ofType(events, 'kubelet.volumes-mounted').length > 0;
     stages.push(stageOf('volumes', volumes.join(', '), isMounted, mountFailure));
   }
+
   const sandboxFailure = ofType(events, 'kubelet.sandbox-failed').at(-1)?.data.message;
   stages.push(stageOf('sandbox', '', hasSandbox, sandboxFailure));
   stages.push(stageOf('address', address, hasSandbox));

@@ -7,8 +7,10 @@ import type { Subject } from './close-up.ts';
 function subjectOfPod({ namespace, name, node, mark, status, restarts }: PodRecord): Subject {
   const pod = `${namespace}/${name}`;
   if (node === '') return { name: 'choice', pod };
+
   const isStarting =
     mark === 'pending' || mark === 'creating' || /^Init|Image|^CreateContainer/.test(status);
+
   return { name: isStarting && restarts === 0 ? 'start' : 'life', pod };
 }
 
@@ -42,6 +44,7 @@ export function subjectOf(record: SceneRecord): Subject | undefined {
     case 'object': {
       const { kind, namespace, name } = record;
       if (!Object.hasOwn(subjectsByKind, kind)) return undefined;
+
       const ref = refOf(kind, namespace, name);
       return { name: subjectsByKind[kind as keyof typeof subjectsByKind], ref } as Subject;
     }

@@ -37,6 +37,7 @@ export function withoutUsual<T>(value: T): T {
     const items = value.filter((item) => !isUsualItem(item)).map(withoutUsual);
     return (items.length === 0 ? undefined : items) as T;
   }
+
   const isUsual = ([key, inner]: [string, unknown]) =>
     (typeof inner !== 'object' && usualValues.has(`${key}: ${String(inner)}`)) ||
     // Drop `Always` only from a pod spec. On a container, it makes it a sidecar.

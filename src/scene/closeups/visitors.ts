@@ -13,6 +13,7 @@ export type { VisitorBucket };
 function leadsTo(app: Application, target: string, ref: Ref): boolean {
   const service = /^\d/.test(target) ? undefined : app.serviceNamed(target);
   if (service === undefined) return true;
+
   const reached = new Set(app.selectedBy(service));
   for (const workload of reached)
     for (const call of app.callsOf(workload))
@@ -32,8 +33,10 @@ export function visitorBuckets(
   const targets = [...new Set(seconds.map(({ data }) => data.target))].filter(
     (target) => workload === undefined || leadsTo(snapshot.application(), target, workload),
   );
+
   for (const { atMs, data } of seconds) {
     if (atMs <= fromMs || data.ok + data.failed === 0 || !targets.includes(data.target)) continue;
+
     // The event is emitted at the end of its second.
     const index = Math.ceil((atMs - fromMs) / widthMs) - 1;
     const { ok = 0, failed = 0 } = buckets.get(index) ?? {};
@@ -43,5 +46,6 @@ export function visitorBuckets(
       failed: failed + data.failed,
     });
   }
+
   return [...buckets.values()];
 }

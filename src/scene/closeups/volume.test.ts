@@ -79,6 +79,7 @@ it("doesn't count the pods of an earlier claim with the same name", () => {
 
 it('shows the StorageClass only if it created the volume', () => {
   expect(modelOf(bound())?.storageClass).toBeUndefined();
+
   const provisioned = bound().put('PersistentVolume', 'pv', {
     metadata: { annotations: { 'pv.kubernetes.io/provisioned-by': 'local' } },
     spec: { claimRef: { uid: 'data' } },

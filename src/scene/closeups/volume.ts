@@ -60,6 +60,7 @@ function placeOf({ spec }: PersistentVolume): NonNullable<VolumeModel['volume']>
 function phaseOf(claim: PersistentVolumeClaim, isGone: boolean): VolumeModel['claim']['phase'] {
   if (isGone) return 'Deleted';
   if (claim.metadata.deletionTimestamp !== undefined) return 'Terminating';
+
   const phase = claim.status?.phase;
   return phase === 'Bound' || phase === 'Lost' ? phase : 'Pending';
 }
@@ -69,6 +70,7 @@ export function volumeModel(snapshot: Snapshot, { ref }: VolumeSubject): VolumeM
   const claims = snapshot.versions<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name);
   const claim = claims.findLast(({ object }) => object !== undefined)?.object;
   if (claim === undefined) return undefined;
+
   const uses = (pod: Pod | undefined): pod is Pod =>
     pod?.spec?.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name) === true;
   const podVersions = snapshot.histories<Pod>('Pod', namespace).flat();

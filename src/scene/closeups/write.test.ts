@@ -14,6 +14,7 @@ function write() {
   history.at(20).trace('etcd.appended', {}, 'm1').trace('etcd.committed');
   return history.trace('etcd.revision', { revision: 77 });
 }
+
 const modelAt = (atMs: number, history = write()) =>
   writeModel(history.snapshot(atMs), { name: 'write', arrival: 1 });
 

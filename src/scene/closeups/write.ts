@@ -41,9 +41,11 @@ const maxWatchers = 5;
 export function writeModel(snapshot: Snapshot, subject: WriteSubject): WriteModel | undefined {
   const members = membersOf(snapshot);
   if (members.length === 0) return undefined;
+
   const events = snapshot.request(subject.arrival)?.events ?? [];
   const key = ofType(events, 'etcd.proposed')[0]?.data.key;
   if (key === undefined && subject.arrival !== undefined) return undefined;
+
   const object = objectOfKey(key ?? '');
   const leader = leaderOf(members);
   const stored = ofType(events, 'etcd.appended').map(({ machine }) => machine);
@@ -53,6 +55,7 @@ export function writeModel(snapshot: Snapshot, subject: WriteSubject): WriteMode
     const [program = process] = process.split('/');
     watchers.set(program, (watchers.get(program) ?? new Set()).add(`${machine}/${process}`));
   }
+
   // The load balancer only forwards watches.
   watchers.delete('load-balancer');
   return {

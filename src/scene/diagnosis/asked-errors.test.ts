@@ -46,6 +46,7 @@ describe('an application', () => {
     bench.wait(130);
     before = bench.apps().problems;
     disagreements.push(...findDisagreements(bench.apps()));
+
     const { catalog } = bench.live.scene.applicationAt(bench.live.nowMs);
     for (const { name, symptom } of askedErrors)
       printed.set(name, bench.attempt(`${enter(name)}; { ${symptom[0]}; } >&2`).errors);
@@ -54,6 +55,7 @@ describe('an application', () => {
       const text = [...added, ...changed].map((each) => printYaml(each)).join('---\n');
       bench.attempt(`${enter(name)}; ${fix ?? 'kubectl apply -f -'}`, text);
     }
+
     // A container that crashed may be in a five-minute backoff.
     bench.wait(380);
     after = bench.apps().problems;
@@ -65,11 +67,13 @@ describe('an application', () => {
 
   it.each(askedErrors)('$name', ({ name, symptom, rule, shows, leavesNote, level = 'broken' }) => {
     expect(printed.get(name)).toMatch(symptom[1]);
+
     const [first, ...others] = within(before, name);
     expect(first).toMatchObject({ rule, level });
     expect(others.filter((each) => each.level !== 'note').map(wordsOf)).toEqual([]);
     for (const words of shows) expect(first && wordsOf(first)).toContain(words);
     if (first !== undefined) expectWorded(first);
+
     const left = within(after, name).map((each) => `${each.level} ${each.rule}`);
     expect(left).toEqual(leavesNote === undefined ? [] : [`note ${leavesNote}`]);
   });
@@ -86,6 +90,7 @@ describe('a cluster', () => {
       expect(lineOf(bench)).toBe('No problems found');
       for (const cause of causes) act(bench, cause);
       bench.wait(100);
+
       const { problems, health } = bench.apps();
       expect(problems.map((each) => each.rule)).toEqual([rule, ...others]);
       problems.forEach(expectWorded);
@@ -99,6 +104,7 @@ describe('a cluster', () => {
         if (remedy !== undefined) act(bench, remedy.command);
         bench.wait(20);
       }
+
       bench.wait(100);
       expect(lineOf(bench)).toBe('No problems found');
     },
@@ -113,6 +119,7 @@ it('gives no all-clear while a liveness probe has not passed, nor does the story
     bench.wait(2);
     expect(bench.apps().health.state).not.toBe('well');
   }
+
   const story = bench.story(root);
   expect(story?.hasFailed).toBe(true);
   expect(story?.steps.map(({ sentence }) => say('en', sentence)).at(-1)).toContain('startupProbe');
@@ -142,6 +149,7 @@ spec:
 `;
   bench.apply(text);
   bench.wait(60);
+
   const { run, nowMs: untilMs } = bench.live;
   const work = tryRepair(openCluster, {
     run,
@@ -153,6 +161,7 @@ spec:
   while (step.done !== true) step = work.next();
   const outcome = step.value;
   expect(outcome).toMatchObject({ verdict: 'helps', needsRecreation: true });
+
   const edits = outcome.verdict === 'helps' ? outcome.edits : [];
   const [change] = writeEdits(edits, [{ name: 'db.yaml', text }], []);
   expect(change?.text).toContain(`${text}        - name: POSTGRES_PASSWORD\n`);

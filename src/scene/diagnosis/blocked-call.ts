@@ -62,6 +62,7 @@ export function checkConnection(
 ): Finding | undefined {
   const drop = enforcesPolicies(app) ? findDrop(app, caller, callee, port, protocol) : undefined;
   if (drop === undefined) return undefined;
+
   const { slip, closest, direction } = drop;
   const { policy, field } = slip ?? closest ?? { policy: drop.policy, field: ['spec', direction] };
   const objection =

@@ -17,6 +17,7 @@ export function* waitingClaims(
   const told = new Set<Ref>();
   for (const claim of app.catalog.list('PersistentVolumeClaim')) {
     if (claim.object.status?.phase !== 'Pending') continue;
+
     const users = app
       .workloadsIn(claim.namespace)
       .flatMap((each) =>
@@ -48,6 +49,7 @@ function findMismatch(
     offered: offered || '""',
     requested: requested || '""',
   });
+
   // This is the same check that the binder runs.
   switch (mismatchOf(volume, claim)) {
     case 'requested PV is too small':
@@ -83,6 +85,7 @@ export function candidateVolumes({ catalog }: Application, claim: PersistentVolu
         classNameOf(object) !== classNameOf(claim),
         isTaken && object.status?.phase === 'Bound',
       ];
+
       return { volume, mismatch, isTaken, distance: objections.filter(Boolean).length };
     })
     .filter(({ mismatch, isTaken }) => volumeName || !isTaken || mismatch === undefined)

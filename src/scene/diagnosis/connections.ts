@@ -113,10 +113,12 @@ function checkManualEndpoints(
     .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === name)
     .flatMap(({ object }) => object.ports ?? [])
     .find((each) => (each.name ?? '') === portName)?.port;
+
   if (port !== undefined) {
     const address = `${app.endpointsOf(service)[0]?.addresses[0]}:${port}`;
     return { sentence: texts.manual({ name, address }) };
   }
+
   return {
     sentence: texts.portName({ name, portName: portName || '""' }),
     fault: { about: service, field: ['spec', 'ports'] },
@@ -134,12 +136,15 @@ function checkService(
   const { ports = [], selector = {}, clusterIP } = service.object.spec;
   if (client.isExternal === true && ip === clusterIP)
     return { sentence: texts.clusterIp({ name }) };
+
   const servicePort = ports.find((each) => each.port === port || each.nodePort === port);
   if (servicePort === undefined) {
     const exposed = ports.map((each) => each.port).join(', ');
     return { sentence: texts.servicePort({ caller: client.name, name, port, ports: exposed }) };
   }
+
   if (app.endpointsOf(service).length === 0) return undefined;
+
   const local = checkTrafficPolicy(app, client, service, ip);
   if (local !== undefined) return local;
   if (Object.keys(selector).length === 0) return checkManualEndpoints(app, service, servicePort);
@@ -147,16 +152,21 @@ function checkService(
     const pod = workload.pods.find(isReady);
     const target = targetPortOf(workload, servicePort);
     if (pod === undefined || target === undefined) continue;
+
     const blocked = checkPolicies(app, client, pod, target);
     if (blocked !== undefined) return { sentence: blocked };
+
     const open = otherPorts(app, pod, target);
     if (open === undefined) continue;
+
     const params = { name, port, target, pod: pod.name, open };
     // A pod without any open port may still be starting.
     if (open === '') return { sentence: texts.silent(params) };
+
     const field = ['spec', 'ports', ports.indexOf(servicePort), 'targetPort'];
     return { sentence: texts.targetPort(params), fault: { about: service, field } };
   }
+
   return undefined;
 }
 
@@ -168,6 +178,7 @@ function checkPod(
 ): RequestCause | undefined {
   const blocked = checkPolicies(app, client, pod, port);
   if (blocked !== undefined) return { sentence: blocked };
+
   const open = otherPorts(app, pod, port);
   const workload = app.workloadOf(pod);
   if (open === undefined || workload === undefined) return undefined;
@@ -181,6 +192,7 @@ function checkPod(
         fault: { about: service, field: ['spec', 'ports'] },
       };
   }
+
   const params = { caller: client.name, pod: pod.name, port, target: port, open };
   return { sentence: open === '' ? texts.silent(params) : texts.podPort(params) };
 }
@@ -196,6 +208,7 @@ function checkLoopback(app: Application, { pod }: Client, port: number): Request
           each.object.spec.ports?.some((exposed) => exposed.port === port) &&
           !app.selectedBy(each).includes(own),
       );
+
   return service && { sentence: texts.localhost({ name: service.name, port }) };
 }
 
@@ -208,8 +221,10 @@ export function explainConnection(
   const [ip = '', portText] = address.split(':');
   const port = Number(portText);
   if (ip.startsWith('127.')) return checkLoopback(app, client, port);
+
   const pod = app.podAt(ip);
   if (pod !== undefined) return checkPod(app, client, pod, port);
+
   const service = app.serviceAt(address);
   return service && checkService(app, client, service, ip, port);
 }

@@ -42,6 +42,7 @@ export function findDeadServices(app: Application, refs: readonly Ref[]) {
   const stopped = app.workloads.filter(
     ({ ref, pods }) => refs.includes(ref) && !pods.some(isReady),
   );
+
   return app.catalog
     .list('Service')
     .filter(
@@ -71,6 +72,7 @@ export function findConsequences(app: Application, refs: readonly Ref[]): readon
       for (const next of app.catalog.list('Service', caller.namespace))
         if (app.selectedBy(next).includes(caller)) failing.add(next);
     }
+
   const answered = measureAnswers(app, (target) => {
     const service = app.serviceNamed(target);
     return service !== undefined && failing.has(service);

@@ -48,12 +48,14 @@ function readEtcd(infrastructure: Infrastructure): EtcdState {
   const group = { voters, together, outages };
   if (voters.length === 0) return { ...group, state: 'absent' };
   if (together.length < quorumOf(voters.length)) return { ...group, state: 'no-majority' };
+
   // A leader that is cut off keeps its role for a moment, but cannot commit.
   const isLed = running.some(
     (one) =>
       one.raft?.role === 'leader' &&
       reachedFrom(one.machine, machines, rules).length >= quorumOf(voters.length),
   );
+
   return { ...group, state: isLed ? 'led' : 'electing' };
 }
 
@@ -101,6 +103,7 @@ export function findBlockedWay(infrastructure: Infrastructure, from: string): re
           ...infrastructure.cutsBetween(from, balancer),
         ];
   if (toBalancer.length > 0) return toBalancer;
+
   const ways = servers.map(({ machine }) => infrastructure.cutsBetween(balancer ?? from, machine));
   return ways.some((cuts) => cuts.length === 0) ? [] : ways.flat();
 }
@@ -121,11 +124,13 @@ export function decideChanges(infrastructure: Infrastructure): 'work' | 'fail' |
   if (!storesWrites(infrastructure) || findBlockedWay(infrastructure, 'laptop').length > 0)
     return 'fail';
   if (infrastructure.outagesOf('laptop', 'shell-session').length > 0) return 'fail';
+
   const isOnTheWay = (name: string) =>
     !machines.some((each) => each.name === name && each.role === 'worker');
   const isShaky = outages.some(
     ({ kind, machines: hit }) =>
       (kind === 'lossy' || kind === 'slow' || kind === 'clock') && hit.some(isOnTheWay),
   );
+
   return isShaky ? 'unknown' : 'work';
 }

@@ -45,6 +45,7 @@ export function explainRequest(
     const { sentence, service } = explainLookup(app, address, pod);
     return { facts: [texts.lookup({ address })], sentence, waitsFor: service ? [service.ref] : [] };
   }
+
   const service = app.serviceAt(address);
   const waitsFor = service === undefined ? [] : [service.ref];
   if (request.step === 'response')
@@ -53,6 +54,7 @@ export function explainRequest(
       sentence: request.routing && explainRouting(request.routing, request).sentence,
       waitsFor,
     };
+
   const name = app.workloadOf(pod)?.name ?? pod.name;
   const named = service === undefined ? address : address.replace(/^[^:]+/, service.name);
   return {
@@ -76,6 +78,7 @@ export function explainExit(
   const known =
     explainLog(app, failed, lines.join('\n')) ?? explainSystemError(app, failed, line ?? '');
   if (known !== undefined) return { ...known, evidence };
+
   const named = servicesNamedIn(app, pod.namespace, line ?? '');
   const request = facts?.lastRequest;
   // A stand-in's requests are guesses, so one counts only if the log mentions it.
@@ -83,6 +86,7 @@ export function explainExit(
     request !== undefined &&
     (!arePortsAssumed(app, pod, container.name) || line?.includes(request.address) === true);
   if (!isReal) return { evidence, waitsFor: named };
+
   const { sentence, waitsFor, ...rest } = explainRequest(app, pod, request);
   return { ...rest, ...(sentence && { sentence }), evidence, waitsFor: [...named, ...waitsFor] };
 }

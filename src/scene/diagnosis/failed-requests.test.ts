@@ -74,6 +74,7 @@ beforeAll(() => {
 
 it.each(cases)('$name', ({ line, fix = 'sleep 30', message }) => {
   expect(bench.attempt(line).exitCode).not.toBe(0);
+
   const apps = bench.apps();
   const messages = apps.problems.map(
     ({ level, title, sentence }) => `${level}: ${say('en', title)}. ${say('en', sentence)}`,

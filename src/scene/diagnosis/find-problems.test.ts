@@ -20,6 +20,7 @@ function withWorkloads(...names: string[]): Application {
       return [name, { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec } as ApiObject];
     }),
   );
+
   return new Application(catalog, observed, nowMs, infrastructure);
 }
 

@@ -177,13 +177,16 @@ function runRules(app: Application, applied: readonly Rule[]): readonly Found[] 
     const found = [...rule.find(app, all)]
       .filter(({ about }) => rule.isSymptom !== true || !explained.has(about.ref))
       .map((finding) => ({ ...finding, rule, level: levelOf(rule, finding) }));
+
     for (const each of found) {
       const isCause = each.level === 'broken' || each.install !== undefined;
       for (const ref of [...(isCause ? refsOf(each) : []), ...(each.explains ?? [])])
         explained.add(ref);
     }
+
     all.push(...found);
   }
+
   return all;
 }
 
@@ -191,12 +194,14 @@ function runRules(app: Application, applied: readonly Rule[]): readonly Found[] 
 function mergeCauses(found: readonly Found[]): readonly Found[] {
   return found.flatMap((first) => {
     if (first.cause === undefined) return first;
+
     const same = found.filter(
       ({ rule, cause, level }) =>
         rule === first.rule && cause === first.cause && level === first.level,
     );
     if (same[0] !== first) return [];
     if (same.length === 1) return first;
+
     const names = [...new Set(same.map(({ about }) => about.name))];
     return {
       ...first,
@@ -242,6 +247,7 @@ function foldWaiting(app: Application, found: readonly Found[]): readonly Found[
     };
     all.splice(own, 1);
   }
+
   return all;
 }
 
@@ -286,11 +292,13 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
     const created = app.catalog.find(about.ref)?.object.metadata.creationTimestamp;
     return rule !== refused && typeof created === 'string' && app.since(created) < youngMs;
   };
+
   const settled = found.filter((each) => !isYoung(each));
   const isOfDemo = ({ object }: Problem) => Number(isSetAside(app, parseRef(object)));
   const problems = foldWaiting(app, mergeCauses(settled))
     .map((each) => toProblem(app, each))
     .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));
+
   return { problems, hasYoung: settled.length < found.length };
 }
 

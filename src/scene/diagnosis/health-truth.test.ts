@@ -27,6 +27,7 @@ function drawFault(
   );
   const [one, other] = [pick(machines), pick(machines)];
   if (one === undefined || other === undefined) return undefined;
+
   const machine = one.name;
   const process = pick(
     one.processes().filter((each) => programs.test(each.name) && each.state === 'running'),
@@ -57,21 +58,25 @@ it.each(seeds)('the health line of seed %i is true', (seed) => {
     if (fault !== undefined) bench.live.perform(fault);
     bench.wait(random.below(5));
   }
+
   // The load balancer needs a few seconds to drop a server.
   bench.wait(12 + random.below(30));
   expect(findDisagreements(bench.apps()), JSON.stringify(faults)).toEqual([]);
+
   const claims = [bench.apps().health];
   const startMs = bench.live.nowMs;
   const { exitCode } = bench.attempt('kubectl create configmap probe --request-timeout=5s');
   claims.push(bench.apps().health);
   bench.wait(4);
   claims.push(bench.apps().health);
+
   const [first, second, third] = claims;
   const about = `${first?.line.map((each) => say('en', each)).join('. ')} ${JSON.stringify(faults)}`;
   if (first?.changes === second?.changes) {
     compared.changes++;
     expect(first?.changes, about).toBe(exitCode === 0 ? 'work' : 'fail');
   }
+
   // Compare the line with the requests that came after it.
   const traffic = bench.live.scene.store.get('traffic:web');
   const later =
@@ -84,6 +89,7 @@ it.each(seeds)('the health line of seed %i is true', (seed) => {
       about,
     ).toBe(first?.answered !== 'none');
   }
+
   const isOut = bench.live.world.faults.size > 0 || bench.live.world.machines.some(({ on }) => !on);
   if (isOut) expect(first?.state, about).not.toBe('well');
 });

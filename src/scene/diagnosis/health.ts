@@ -102,17 +102,21 @@ function findUnsettledCluster(app: Application): Sentence | undefined {
   const { infrastructure, catalog } = app;
   if (infrastructure.machines.length === 0)
     return catalog.list('Node').length + app.workloads.length === 0 ? texts.unread() : undefined;
+
   const { etcd, servers } = readControlPlane(infrastructure);
   if (etcd.state === 'absent') return texts.noCluster();
   if (etcd.state === 'electing') return texts.electing();
   if (servers.length === 0) return texts.clusterStarts();
+
   const program = elected.find((each) => leadershipOf(app, each) !== 'led');
   if (program !== undefined) return texts.takeover({ program });
+
   const isNodeReady = catalog
     .list('Node')
     .every(({ object }) =>
       object.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'),
     );
+
   return isNodeReady ? undefined : texts.nodeStarts();
 }
 
@@ -128,14 +132,17 @@ function findUnsettledWorkload(app: Application): Sentence | undefined {
     if (health === 'starting' || health === 'updating' || health === 'failing') {
       if (workload.object.metadata.deletionTimestamp !== undefined) return texts.stopping({ name });
       if (ready >= wanted) return texts.changing({ name });
+
       // `ready` excludes the pods of an older version, which may still be serving.
       const hasOldPods = workload.pods.filter(isReady).length > ready && workload.kind !== 'Job';
       return (hasOldPods ? texts.updating : texts.starting)({ name, ready, wanted });
     }
+
     const probe = isOwn(workload) ? findOpenProbe(app, workload) : undefined;
     if (probe !== undefined)
       return (probe === 'failing' ? texts.probeFails : texts.probeWaits)({ name });
   }
+
   return undefined;
 }
 
@@ -169,9 +176,11 @@ function describeTraffic(app: Application): { answered: Answered; sentence?: Sen
     );
   const answered = measureAnswers(app, (target) => visited.some((each) => each.target === target));
   if (answered === 'unmeasured') return { answered };
+
   const subjects = visited.filter((each) => answered === 'all' || each.answered !== 'all');
   if (subjects.every(({ service }) => service && isDemo(app, service)))
     return { answered, sentence: demoTexts[answered]() };
+
   const services = new Set(subjects.map(({ service, target }) => service ?? { name: target }));
   return { answered, sentence: serviceTexts[answered](nameSome([...services])) };
 }
@@ -185,6 +194,7 @@ function describeRest(
   if (first.rule === 'requests-fail') return undefined;
   if (traffic !== undefined) return traffic;
   if (isOfCluster && decideChanges(app.infrastructure) === 'work') return texts.changes();
+
   const count = countRunningPods(app);
   return isOfCluster && count > 0 ? texts.podsRun({ count }) : undefined;
 }
@@ -205,6 +215,7 @@ export function evaluateHealth(
   if (count > 0) stillWorks.push(texts.podsRun({ count }));
   if (traffic !== undefined && answered === 'all') stillWorks.push(traffic);
   if (changes === 'work') stillWorks.push(texts.changes());
+
   const facts = { changes, answered, stillWorks };
 
   const first = problems.find(({ level }) => level !== 'note');
@@ -216,20 +227,25 @@ export function evaluateHealth(
     const rest = describeRest(app, first, traffic);
     return { ...facts, state, line: rest ? [first.headline, rest] : [first.headline] };
   }
+
   if (traffic !== undefined && answered !== 'all')
     return { ...facts, state: answered === 'none' ? 'down' : 'degraded', line: [traffic] };
+
   const doubt =
     findUnsettledCluster(app) ??
     findUnsettledWorkload(app) ??
     (hasYoung ? texts.young() : undefined);
   if (doubt !== undefined) return { ...facts, state: 'looking', line: [doubt] };
+
   // The map shows this traffic failing, so the line reports it too, even if it may be intended.
   const observed = problems.filter(({ isObserved }) => isObserved);
   const failing = observed.find(({ certainty }) => certainty === 'known');
   if (failing !== undefined) return { ...facts, state: 'degraded', line: [failing.headline] };
+
   // A typo, a stand-in's guess or a risk doesn't make the cluster unhealthy, but isn't an all-clear.
   const mentioned = observed[0] ?? problems.find(({ isRisk }) => isRisk);
   if (mentioned !== undefined) return { ...facts, state: 'well', line: [mentioned.headline] };
+
   let allClear = problems.length > 0 ? texts.wellSoFar() : texts.well();
   if (app.infrastructure.machines.length === 0) allClear = texts.nothingSeen();
   return { ...facts, state: 'well', line: [allClear] };

@@ -161,6 +161,7 @@ export class Infrastructure {
     const { machine, name, state, isRemoved } = process;
     if (state === 'running' || isRemoved === true) return undefined;
     if (!this.machines.some((each) => each.name === machine && each.on)) return undefined;
+
     const [program = name] = name.split('/');
     const params = { program, machine: shortMachine(machine) };
     const where = { machines: [machine], program, sinceMs: this.changedMs(process) };

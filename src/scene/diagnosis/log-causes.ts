@@ -50,6 +50,7 @@ function correctHost(app: Application, { workload }: RunningContainer, host: str
   const services = app.catalog.list('Service', workload.namespace).map(({ name }) => name);
   const meant = findMeant(host, services);
   if (meant === undefined || !/^[\w-]+$/.test(host)) return undefined;
+
   const used = new Set<Ref>(referencesOf(workload.object).map(({ target }) => target));
   const pattern = new RegExp(`(?<=//|server\\s+)${host}\\b`, 'g');
   const edits = app.catalog
@@ -61,6 +62,7 @@ function correctHost(app: Application, { workload }: RunningContainer, host: str
         return corrected === text ? [] : setField(configMap, ['data', key], corrected);
       }),
     );
+
   return edits.length > 0 ? edits : undefined;
 }
 
@@ -76,12 +78,14 @@ export function explainLog(
       sentence: texts.password({ name: failed.workload.name, variable }),
       repair: addPassword(failed, variable),
     };
+
   const folder = /directory "([^"]+)" exists but is not empty[^]*lost\+found/.exec(log)?.[1];
   if (folder !== undefined)
     return {
       sentence: texts.lostAndFound(),
       repair: addVariable(failed, { name: 'PGDATA', value: `${folder}/pgdata` }),
     };
+
   const host = /host not found in upstream "([^":]+)/.exec(log)?.[1];
   if (host !== undefined)
     return { sentence: texts.upstream({ host }), repair: correctHost(app, failed, host) };

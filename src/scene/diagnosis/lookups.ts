@@ -68,6 +68,7 @@ function explainClient(app: Application, pod: Entry<Pod>): Sentence | undefined 
   if (policy === 'Default' || (policy === 'None' && !asksCluster))
     return texts.dnsPolicy({ policy });
   if (hostNetwork === true) return policy === 'ClusterFirst' ? texts.hostNetwork() : undefined;
+
   const [caller, server] = [app.workloadOf(pod), dns && app.selectedBy(dns)[0]];
   return caller && server && checkConnection(app, caller, server, 53, 'UDP')?.sentence;
 }
@@ -76,6 +77,7 @@ function explainClient(app: Application, pod: Entry<Pod>): Sentence | undefined 
 function explainUnnamedPod(pod: Entry<Pod>, { name }: Entry<Service>): LookupCause | undefined {
   const { hostname, subdomain } = pod.object.spec;
   if (hostname !== undefined && subdomain === name) return undefined;
+
   const sentence = texts.subdomain({ pod: pod.name, hostname: hostname ?? pod.name, name });
   return { sentence, isCertain: true };
 }
@@ -88,6 +90,7 @@ function explainService(app: Application, service: Entry<Service>, hostname?: st
     const mayExist = /\.[a-z]+$/.test(target) && !isInCluster(target);
     return { sentence: texts.alias({ name, target }), mayExist, isCertain: !mayExist };
   }
+
   const pod = app.catalog
     .list('Pod', namespace)
     .find((each) => (each.object.spec.hostname ?? each.name) === hostname);
@@ -97,9 +100,11 @@ function explainService(app: Application, service: Entry<Service>, hostname?: st
     return hostname === undefined
       ? { sentence: undefined }
       : { sentence: texts.notHeadless({ name }), isCertain: pod !== undefined };
+
   const isPublished = app
     .endpointsOf(service)
     .some((endpoint) => hostname === undefined || endpoint.hostname === hostname);
+
   return { sentence: isPublished ? undefined : texts.unready({ name }) };
 }
 
@@ -116,6 +121,7 @@ export function explainLookup(app: Application, host: string, client: Entry<Pod>
     const service = rest.length === 0 ? catalog.get('Service', namespace, name) : undefined;
     // With the `.svc` suffix, the namespace isn't optional.
     if (service === undefined || (host.includes('.svc') && labels.length === at + 1)) continue;
+
     const { dnsPolicy, dnsConfig } = client.object.spec;
     const lacksSearches = dnsPolicy === 'None' && !dnsConfig?.searches && !host.includes('.svc.');
     const address = `${name}.${namespace}.svc.cluster.local`;
@@ -124,10 +130,12 @@ export function explainLookup(app: Application, host: string, client: Entry<Pod>
     if (sentence !== undefined) return { service, sentence, isCertain: true };
     return { service, ...explainService(app, service, labels[at - 1]) };
   }
+
   const [first = '', second = ''] = labels;
   const pod = catalog.get('Pod', home, first);
   if (!isInCluster(host) && (pod ?? catalog.get('Namespace', '', second)) === undefined)
     return { sentence: texts.outside(), mayExist: true };
+
   const services = catalog
     .list('Service')
     .filter((each) => each.namespace === home || !isDemo(app, each))
@@ -151,14 +159,17 @@ export function explainLookup(app: Application, host: string, client: Entry<Pod>
         namespace === home &&
         (`-${name}-`.includes(`-${first}-`) || `-${first}-`.includes(`-${name}-`)),
     );
+
   if (closest === undefined) {
     // The name of a pod or a workload is no typo.
     const isCertain = app.workloadsIn(home).some(({ name }) => name === host) || pod?.name === host;
     return { sentence: texts.missing(), isCertain };
   }
+
   const unnamed =
     pod && closest.object.spec.clusterIP === 'None' ? explainUnnamedPod(pod, closest) : undefined;
   if (unnamed !== undefined) return unnamed;
+
   const { name, namespace } = closest;
   const address = `${subdomain === name ? `${first}.` : ''}${name}.${namespace}.svc.cluster.local`;
   return { sentence: texts.meant({ name, namespace, address }) };

@@ -54,6 +54,7 @@ it('draws the calls that a shared ConfigMap names as guesses', () => {
 
 it('names the one port that a policy admits, and does not blame it for a claim', () => {
   expect(cardOf('db')?.fence?.from).toEqual([':80']);
+
   const subject = { name: 'service', ref: 'Service/default/db' } as const;
   expect(bench.live.scene.closeUp(subject, bench.live.nowMs)).toMatchObject({
     policy: { names: ['db'], admits: [':80'], isEnforced: true },

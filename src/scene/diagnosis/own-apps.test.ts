@@ -41,6 +41,7 @@ describe('an application', () => {
         `mkdir -p ~/${name}; cd ~/${name}; kubectl config set-context --current --namespace=${name}; ${line}`,
         stdin,
       );
+
     const replaceDatabasePod = () => {
       const psql = 'kubectl exec deploy/db -- psql -U postgres -c';
       runIn(
@@ -49,6 +50,7 @@ describe('an application', () => {
       );
       keepsTable.push(bench.attempt(`${psql} 'select * from t'`).exitCode === 0);
     };
+
     bench.install('ingress');
     bench.install('metrics');
     for (const { name, manifest } of ownApps) {
@@ -56,6 +58,7 @@ describe('an application', () => {
       if (manifest !== undefined)
         runIn(name, 'cat > app.yaml; kubectl apply -f app.yaml', manifest);
     }
+
     bench.wait(40);
     for (const { name, trigger } of ownApps) if (trigger !== undefined) runIn(name, trigger);
     bench.wait(150);
@@ -63,11 +66,13 @@ describe('an application', () => {
     lockLog = bench.attempt('kubectl logs -n two-mysql-one-claim -l app=db >&2').errors;
     before = bench.apps().problems;
     disagreements.push(...findDisagreements(bench.apps()));
+
     const { catalog } = bench.live.scene.applicationAt(bench.live.nowMs);
     for (const { name, fix = 'kubectl replace -f -' } of ownApps) {
       const { changed } = editedObjects(catalog, within(before, name)[0]?.repair ?? []);
       runIn(name, fix, changed.map((each) => printYaml(each)).join('---\n'));
     }
+
     bench.wait(100);
     replaceDatabasePod();
     after = bench.apps().problems;
@@ -101,6 +106,7 @@ it('names the subject of the health line', () => {
     bench.wait(seconds);
     return english(bench.apps().health.line);
   };
+
   bench.apply(exampleManifest('shop'));
   bench.wait(20);
   bench.live.perform({ do: 'traffic', name: 'shop', target: 'web.shop:80', ratePerSecond: 2 });
@@ -125,6 +131,7 @@ it('says that DNS is down when CoreDNS is scaled to 0', () => {
   const bench = new Workbench();
   bench.run('kubectl scale deployment coredns -n kube-system --replicas=0');
   bench.wait(10);
+
   const { problems, health } = bench.apps();
   expect([english(health.line), ...problems.map(messageOf)]).toEqual([
     'Cluster DNS is down',
@@ -136,6 +143,7 @@ it('gives no all-clear for data that won’t survive its pod', () => {
   const bench = new Workbench();
   bench.apply(readInput('mysql-no-volume'));
   bench.wait(60);
+
   const { state, line } = bench.apps().health;
   expect([state, english(line)]).toEqual(['well', 'db loses its data when its pod is replaced']);
 });
@@ -158,6 +166,7 @@ it('tells the user’s workloads in kube-system from the cluster’s', () => {
     spec: {nodeSelector: {disk: ssd}, containers: [{name: main, image: nginx}]}}}}`);
   bench.run('kubectl rollout restart -n kube-system deployment/coredns daemonset/kube-proxy');
   bench.wait(60);
+
   const { workloads } = bench.live.scene.applicationAt(bench.live.nowMs);
   expect(workloads.filter(isOwn).map(({ name }) => name)).toEqual(['logs']);
   expect(bench.apps().problems.map(messageOf)).toMatchInlineSnapshot(`

@@ -71,10 +71,12 @@ function grantsFor(catalog: Catalog, { user, namespace: requested }: Denial) {
     'system:serviceaccounts',
     `system:serviceaccounts:${user.split(':')[2]}`,
   ];
+
   return [...catalog.list('RoleBinding'), ...catalog.list('ClusterRoleBinding')].map((binding) => {
     const subjects = (binding.object.subjects ?? []).map((each) =>
       subjectName(each, binding.namespace),
     );
+
     return {
       binding,
       subjects,
@@ -106,6 +108,7 @@ export function findNearGrant(
   const outOfScope = grants.find(
     ({ isOwn, isInScope, role }) => isOwn && !isInScope && allows(role),
   );
+
   if (outOfScope !== undefined) {
     const { name, namespace: granted, ref } = outOfScope.binding;
     return {
@@ -113,12 +116,14 @@ export function findNearGrant(
       against: { object: ref, field: ['metadata', 'namespace'] },
     };
   }
+
   // The cluster's own grants aren't meant for the application, however much they allow.
   const mayBeMeant = (subject: string) => {
     const [, prefix, namespace = '', name] = subject.split(':');
     if (prefix !== 'serviceaccount') return user.endsWith(`:${subject}`);
     return !isSystemNamespace(namespace) && (namespace === home || user.endsWith(`:${name}`));
   };
+
   const [nearRule] = grants.flatMap(({ isOwn, isInScope, role }) =>
     isOwn && isInScope && role ? (findNearRule(role, denial) ?? []) : [],
   );
@@ -131,6 +136,7 @@ export function findNearGrant(
         against: { object: binding.ref, field: ['subjects'] },
       };
   }
+
   const role = catalog.list('Role', requested).find(allows);
   return (
     role && {

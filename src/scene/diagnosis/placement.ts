@@ -102,6 +102,7 @@ function checkTaints({ tolerations }: PodSpec, nodes: readonly Node[]): Obstacle
       (a, b) => Number(a.isReserved) - Number(b.isReserved) || a.taints.length - b.taints.length,
     );
   if (closest?.taints[0] === undefined) return undefined;
+
   const { node } = closest;
   const { key, value, effect } = closest.taints[0];
   if (key === 'node.kubernetes.io/unschedulable') return ['tolerations', texts.cordoned({ node })];
@@ -122,8 +123,10 @@ function checkVolumes({ catalog }: Application, { metadata, spec }: Placed): Obs
     const selector = formatNodeSelector(
       catalog.get('PersistentVolume', '', volume)?.object.spec.nodeAffinity?.required,
     );
+
     return selector === '' ? [] : { volume, selector };
   });
+
   return pinned && others.length === 0 ? ['volumes', texts.volume(pinned)] : undefined;
 }
 
@@ -144,9 +147,11 @@ function checkFilters(app: Application, pod: Placed, message: string): Obstacle 
         texts[kind]({ selector: formatLabelSelector(term.labelSelector), key: term.topologyKey }),
       ];
   }
+
   const [spread, ...others] = topologySpreadConstraints.filter(
     ({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule',
   );
+
   if (message.includes('topology spread') && spread !== undefined && others.length === 0) {
     const text = message.includes('missing required label') ? texts.topologyKey : texts.maxSkew;
     return [
@@ -154,18 +159,24 @@ function checkFilters(app: Application, pod: Placed, message: string): Obstacle 
       text({ key: spread.topologyKey, maxSkew: spread.maxSkew }),
     ];
   }
+
   if (/volume('s)? node affinity/i.test(message)) return checkVolumes(app, pod);
+
   const resource = /Insufficient (\S+\/[\w.-]*\w)/.exec(message)?.[1];
   if (resource !== undefined) {
     const isOffered = app.catalog
       .list('Node')
       .some(({ object }) => object.status?.allocatable?.[resource]);
+
     return ['containers', (isOffered ? texts.deviceTaken : texts.noDevice)({ resource })];
   }
+
   if (!message.includes('free ports')) return undefined;
+
   const taken = containers.flatMap(({ ports = [] }) =>
     ports.flatMap(({ hostPort }) => hostPort ?? []),
   );
+
   return ['containers', texts.hostPort({ ports: taken.join(', ') })];
 }
 

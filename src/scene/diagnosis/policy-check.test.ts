@@ -54,6 +54,7 @@ it('agrees with the network on random policies', () => {
     const items = [policy('one', 'default'), policy('two', 'default'), policy('one', 'far')];
     bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
     bench.wait(1);
+
     const app = bench.live.scene.applicationAt(bench.live.nowMs);
     const web = app.workloads.find(({ name }) => name === 'web') as Workload;
     const address = web.pods[0]?.object.status?.podIP;
@@ -65,5 +66,6 @@ it('agrees with the network on random policies', () => {
       verdicts.add(arrives);
     }
   }
+
   expect(verdicts.size).toBe(2);
 });

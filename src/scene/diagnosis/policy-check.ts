@@ -52,6 +52,7 @@ export function limitsOf(app: Application, workload: Workload, direction: Direct
       ports: rule.ports ?? [],
     })),
   );
+
   return { policies, rules };
 }
 
@@ -104,6 +105,7 @@ function checkPeer(
     if (ips.length === 0 || ips.some(isAllowed)) return [];
     return [{ reason: 'otherAddress', allowed: [cidr, ...except].join(' except ') }];
   }
+
   const objections: Objection[] = [];
   if (namespaceSelector === undefined) {
     if (namespace !== other.namespace)
@@ -122,6 +124,7 @@ function checkPeer(
       allowed: formatLabelSelector(namespaceSelector),
     });
   }
+
   if (!matchesLabelSelector(podSelector, other.labels))
     objections.push({ reason: 'otherPods', allowed: formatLabelSelector(podSelector) });
   return objections;
@@ -139,6 +142,7 @@ function candidatesOf(app: Application, rule: PolicyRule, other: Workload, isPor
   const ofPort: readonly Objection[] = isPortCovered ? [] : [{ reason: 'otherPort', allowed }];
   const ofPeers =
     peers.length === 0 ? [[]] : peers.map((peer) => checkPeer(app, policy, peer, other));
+
   return ofPeers.map((ofPeer) => ({ policy, field, objections: [...ofPeer, ...ofPort] }));
 }
 
@@ -158,6 +162,7 @@ function findSlip(
         const isInUse = app.workloads.some(({ labels }) => labels[key] === value);
         if (meant !== undefined && !isInUse) return { policy, field: place, key, value, meant };
       }
+
   return undefined;
 }
 
@@ -192,9 +197,11 @@ export function findDrop(
       .flatMap((rule) => candidatesOf(app, rule, other, coversPort(rule, callee, port, protocol)))
       .sort((a, b) => distanceOf(a.objections) - distanceOf(b.objections));
     if (policy === undefined || closest?.objections.length === 0) continue;
+
     const slip = findSlip(app, rules, direction === 'egress' ? 'to' : 'from', other);
     return { direction, policy, slip, closest };
   }
+
   return undefined;
 }
 
@@ -203,6 +210,7 @@ export function currentDrops(app: Application): readonly Drop[] {
   return app.observed.drops.filter(({ source, target, direction, transport }) => {
     const [caller, callee] = [source, target].map((address) => app.workloadOf(app.podAt(address)));
     if (caller === undefined || callee === undefined) return true;
+
     // `findDrop` is satisfied if an IP range has any one of the pods, so the observation stands.
     const { rules } = limitsOf(app, direction === 'egress' ? caller : callee, direction);
     if (rules.some(({ peers }) => peers.some(({ ipBlock }) => ipBlock))) return true;

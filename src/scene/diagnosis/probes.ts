@@ -33,6 +33,7 @@ export function findProbeFailure(
     .warningsOf(pod)
     .find(({ message }) => new RegExp(`^${kind} probe (failed|errored)`, 'i').test(message));
   if (probe === undefined || warning === undefined) return undefined;
+
   const answer = warning.message
     .replace(/^[^:]+:\s*/, '')
     .replace(/^rpc error: .*(?=exec: ")/, '')

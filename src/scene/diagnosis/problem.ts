@@ -200,13 +200,16 @@ export function failingJob({ catalog }: Application, workload: Workload): Entry<
     workload.kind === 'Job' ? [workload as Entry as Entry<Job>] : catalog.ownedBy(workload, 'Job');
   const has = ({ object }: Entry<Job>, type: string) =>
     isConditionTrue(object.status?.conditions, type);
+
   const isFailing = (job: Entry<Job>) => {
     const { failed = 0, succeeded = 0 } = job.object.status ?? {};
     return has(job, 'Failed') || (failed > 1 && succeeded === 0);
   };
+
   const job = jobs
     .toSorted((a, b) => createdMs(a) - createdMs(b))
     .findLast((each) => isFailing(each) || has(each, 'Complete'));
+
   return job && isFailing(job) ? job : undefined;
 }
 
@@ -240,9 +243,11 @@ export function* containersWhere(
     for (const pod of [...livePods(workload), ...failedAttempt(app, workload)]) {
       const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
         pod.object;
+
       for (const status of [...initContainerStatuses, ...containerStatuses]) {
         if (found.has(status.name) || spec === undefined || !matches(status, pod)) continue;
         found.add(status.name);
+
         const at = containersOf({ spec, template: workload.template }).find(
           ({ container }) => container.name === status.name,
         );
@@ -284,6 +289,7 @@ export function* unschedulable(
 /** The API server's message explaining why a workload's controller cannot create pods. */
 export function creationFailure(app: Application, workload: Workload): string | undefined {
   if (workload.kind === 'Pod') return undefined;
+
   const newestPodMs = Math.min(
     ...workload.pods.slice(-1).map(({ object }) => app.since(object.metadata.creationTimestamp)),
   );
@@ -298,5 +304,6 @@ export function creationFailure(app: Application, workload: Workload): string | 
   const warning = creators
     .flatMap((creator) => app.catalog.warningsOf(creator))
     .find(({ reason, atMs }) => reason === 'FailedCreate' && app.nowMs - atMs < newestPodMs - 1000);
+
   return (condition ?? warning)?.message?.replace(/^.*? is forbidden: /, '');
 }

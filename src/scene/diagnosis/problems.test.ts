@@ -19,9 +19,11 @@ describe('a mistake in the second application of a file', () => {
 
   /** The scene follows only a few stories at once, so a cluster gets only a few files. */
   const filesPerCluster = 4;
+
   function tellStories(some: readonly Mistake[]): void {
     const bench = new Workbench();
     bench.run(some.map((each) => `kubectl create namespace ${namespaceOf(each)}`).join(' && '));
+
     const roots = some.map((mistake) => {
       const namespace = namespaceOf(mistake);
       const second = application('web', mistake).replaceAll(
@@ -73,6 +75,7 @@ it('the offered load balancer carries a request from the laptop to a pod', () =>
   );
   bench.install('load-balancer');
   bench.wait(30);
+
   const steps = bench.story(bench.run('curl -m 5 192.168.1.240'))?.steps ?? [];
   const response = steps.find(({ sentence }) => sentence.key === 'path.responds');
   expect(response?.sentence.params).toMatchObject({ status: 200 });
@@ -82,9 +85,11 @@ it('shows the problems of the moment that is asked for', () => {
   const bench = new Workbench();
   bench.story(bench.apply(application('web', mistakes[0])));
   bench.wait(5);
+
   const brokenMs = bench.live.nowMs;
   bench.story(bench.apply(application('web')));
   expect(bench.apps().problems).toEqual([]);
+
   const places = [{ object: 'Service/default/web' }, { object: 'Deployment/default/web' }];
   expect(bench.apps({}, brokenMs).problems).toMatchObject([
     { rule: 'selector-finds-nothing', places },

@@ -74,6 +74,7 @@ export function dependenciesOf(app: Application, start: Entry<Service>): Readonl
       }
     }
   }
+
   return refs;
 }
 

@@ -53,6 +53,7 @@ export function explainRouting(
     const ranked = routing.candidates.toSorted((a, b) => gap(a.value) - gap(b.value));
     const route = ranked[0]?.route;
     if (route === undefined) return { sentence: routingTexts.noRules() };
+
     const own = new Set(ranked.flatMap((each) => (each.route === route ? each.value : [])));
     const values = [...own].slice(0, maxValues).join(', ') + (own.size > maxValues ? ', …' : '');
     return {
@@ -60,12 +61,14 @@ export function explainRouting(
       sentence: routingTexts[routing.reason]({ ...parseRef(route), host, path, values }),
     };
   }
+
   const { route } = routing;
   if (routing.reason === 'annotation')
     return {
       route,
       sentence: routingTexts.annotation({ ...parseRef(route), annotation: routing.annotation }),
     };
+
   const params = { ...parseRef(route), service: routing.service, path, sent: routing.path, status };
   if (routing.path !== path) return { route, sentence: routingTexts.rewritten(params) };
   return {

@@ -40,6 +40,7 @@ it('takes a rule that has only English, and checks its parameters', () => {
   });
   // @ts-expect-error A misspelt parameter does not compile.
   texts.usual({ nmae: 'db' });
+
   const rule: Rule = {
     name: 'one-replica',
     level: 'note',

@@ -59,6 +59,7 @@ interface Cause {
 function explainFileError({ pod, container, field }: RunningContainer, error: string) {
   const path = /(?<![\w/:])\/[\w.-][^\s"'():,]*/.exec(error)?.[0];
   if (path === undefined) return undefined;
+
   const [mount] = (container.volumeMounts ?? [])
     .filter(({ mountPath }) => `${path}/`.startsWith(mountPath.replace(/\/?$/, '/')))
     .sort((a, b) => b.mountPath.length - a.mountPath.length);
@@ -73,6 +74,7 @@ function explainFileError({ pod, container, field }: RunningContainer, error: st
       return { field: at, sentence: texts.readOnlyRoot(params) };
     return isDenied && user ? { field: at, sentence: texts.user({ ...params, user }) } : undefined;
   }
+
   const mounted = { ...params, volume: mount.name, mountPath: mount.mountPath };
   const at = [...field, 'volumeMounts'];
   if (isReadOnly) return { field: at, sentence: texts.readOnlyVolume(mounted) };
@@ -99,11 +101,13 @@ export function explainSystemError(
     if (spec.hostNetwork) return { field: ofPod('hostNetwork'), sentence: texts.hostPort(params) };
     return spec.containers.length > 1 ? { field, sentence: texts.sharedPort(params) } : undefined;
   }
+
   const hasToken = container.volumeMounts?.some(({ mountPath }) =>
     mountPath.endsWith('/serviceaccount'),
   );
   if (!hasToken && /server localhost:8080|\/serviceaccount\/|in-cluster config/.test(error))
     return { field: ofPod('automountServiceAccountToken'), sentence: texts.noToken(params) };
+
   const service = catalog
     .list('Service', pod.namespace)
     .find(({ object }) => new RegExp(`tcp://${object.spec.clusterIP}\\b`).test(error))?.name;
@@ -117,6 +121,7 @@ export function explainSystemError(
       field: ofPod('enableServiceLinks'),
       sentence: texts.serviceLink({ service, variable }),
     };
+
   const dropped = container.securityContext?.capabilities?.drop?.join(', ');
   if (dropped && /operation not permitted/i.test(error))
     return {

@@ -34,6 +34,7 @@ function flatten(value: unknown, path: string): readonly (readonly [string, stri
  */
 function fieldsOf(object: Stored | undefined): ReadonlyMap<string, string> {
   if (object === undefined) return new Map();
+
   const { kind: _kind, metadata, status: _status, ...rest } = object as Stored & { status?: 0 };
   const own = metadata?.ownerReferences === undefined ? rest : {};
   return new Map(flatten({ metadata: { labels: metadata?.labels }, ...own }, ''));
@@ -49,14 +50,17 @@ function liveObject(value: unknown): Stored | undefined {
 function changeOf(before: Stored | undefined, after: Stored | undefined): NetChange | undefined {
   const { kind, metadata } = before ?? after ?? {};
   if (kind === undefined) return undefined;
+
   const { namespace = '', name = '', uid, ownerReferences } = metadata ?? {};
   const object = { kind, namespace, name, isOwned: ownerReferences !== undefined };
   if (after?.metadata?.uid !== uid) return { ...object, what: 'deleted', fields: {} };
   if (before === undefined && object.isOwned) return undefined;
+
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   const paths = [...new Set([...now.keys(), ...old.keys()])];
   const changed = paths.filter((path) => old.get(path) !== now.get(path));
   if (changed.length === 0) return undefined;
+
   const fields = Object.fromEntries(changed.map((path) => [path, now.get(path) ?? '']));
   return { ...object, what: before === undefined ? 'created' : 'changed', fields };
 }

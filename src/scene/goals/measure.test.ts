@@ -89,6 +89,7 @@ it('does not reach an exact count on the way to another', () => {
   const twoReady = { ...two, mark: 'ready' };
   expect(on(twoReady, pods('ready', 'ready', 'creating')).met).toBe(false);
   expect(on(twoReady, pods('ready', 'ready', 'pending', 'terminating')).met).toBe(true);
+
   const atLeastTwo = { ...twoReady, count: { op: '>=', value: 2 } } as const;
   expect(on(atLeastTwo, pods('ready', 'ready', 'creating')).met).toBe(true);
   expect(on({ ...two, mark: '' }, pods('ready', 'terminating')).met).toBe(false);

@@ -54,6 +54,7 @@ export function measure(body: CheckBody, view: Records): Measured {
       const owned = pods(view, body.namespace, {}).filter((pod) =>
         isOwnedBy(view, pod, body.deployment),
       );
+
       return counted(
         owned.filter((pod) => pod.mark === 'ready').length,
         body.count,
@@ -82,6 +83,7 @@ export function measure(body: CheckBody, view: Records): Measured {
       const found = named.some(
         ({ summary }) => body.summary === '' || ` ${summary} `.includes(` ${body.summary} `),
       );
+
       return {
         met: found === body.exists,
         now: named[0] && { kind: 'state', value: body.summary === '' ? '' : named[0].summary },
@@ -99,6 +101,7 @@ export function measure(body: CheckBody, view: Records): Measured {
       const found = [...view.records()].filter(
         (each) => each.table === 'machine' && each.role === body.role && each.on === body.on,
       );
+
       return counted(found.length, body.count);
     }
     case 'process':
@@ -119,6 +122,7 @@ export function measure(body: CheckBody, view: Records): Measured {
       const running = [...view.records()]
         .filter((each) => each.table === 'process')
         .filter(({ state }) => state === 'running');
+
       return counted(
         running.filter(
           ({ name, incarnation }) => name.split('/')[0] === body.process && incarnation > 1,
@@ -178,6 +182,7 @@ function measureProcess(body: CheckBody & { readonly word: 'process' }, view: Re
       continue;
     if (record.state === 'running' || record.state === 'frozen') state = record.state;
   }
+
   return { met: state === body.state, now: { kind: 'state', value: state } };
 }
 
@@ -188,10 +193,12 @@ function measureEtcd(body: CheckBody & { readonly word: 'etcd' }, view: Records)
   for (const record of view.records()) {
     if (record.table !== 'process' || record.raft === null || record.state !== 'running') continue;
     healthy++;
+
     const leader = `${record.raft.leader} ${record.raft.term}`;
     followed.set(leader, (followed.get(leader) ?? 0) + 1);
     if (record.raft.role === 'leader') hasLeader = true;
   }
+
   const count = counted(body.agreed ? Math.max(0, ...followed.values()) : healthy, body.healthy);
   return {
     met: count.met && hasLeader === body.leader && (!body.agreed || followed.size === 1),
@@ -211,7 +218,9 @@ function measureTraffic(body: CheckBody & { readonly word: 'http' }, view: Recor
     ok += second.ok;
     all += second.ok + second.failed;
   }
+
   if (all === 0) return unmet;
+
   const percent = (ok * 100) / all;
   return {
     met: seconds.length >= body.seconds && compare(percent, body.success),
@@ -249,6 +258,7 @@ function isOwnedBy(view: Records, pod: PodRecord, deployment: string): boolean {
   const owner = pod.owner;
   if (owner === null) return false;
   if (owner.kind === 'Deployment') return owner.name === deployment;
+
   const set = objects(view).find((each) => each.uid === owner.uid);
   return set?.owner?.kind === 'Deployment' && set.owner.name === deployment;
 }

@@ -54,6 +54,7 @@ export function untracked({ never }: Goal): Tracked {
 /** Whether a finished command printed the text that a goal is waiting for. */
 export function isPrintedBy(body: CheckBody, line: string, output: string): boolean {
   if (!('texts' in body)) return false;
+
   const { by = '', lacks = [] } = body.command ?? {};
   const isThere = (text: string) => output.includes(text);
   return line.includes(by) && body.texts.some(isThere) && !lacks.some(isThere);
@@ -126,6 +127,7 @@ export class GoalTracker {
       this.tracked.set(goal.id, after);
       hasChanged = true;
     }
+
     return hasChanged;
   }
 
@@ -137,12 +139,15 @@ export class GoalTracker {
         ? before
         : { ...before, now, isBroken: met, state: met ? 'red' : 'green' };
     }
+
     if (before.isLatched && !goal.hold) return { ...before, now };
+
     const isInTime =
       before.isLatched || view.nowMs - this.start.startedMs <= (goal.withinMs ?? Infinity);
     const counts = goal.while === undefined || this.tracked.get(goal.while)?.state === 'green';
     if (!met || !isInTime || !counts)
       return { ...before, now, state: 'red', trueSinceMs: undefined };
+
     const trueSinceMs = before.trueSinceMs ?? view.nowMs;
     if (view.nowMs < trueSinceMs + (goal.forMs ?? 0))
       return { ...before, now, state: 'amber', trueSinceMs };
@@ -162,6 +167,7 @@ export class GoalTracker {
             sentence.key === body.key &&
             params.every(([key, value]) => String(sentence.params[key]) === value),
         );
+
         return { met, now: undefined };
       }
       case 'printed':

@@ -63,11 +63,14 @@ export class StoreReducer {
       this.restored = data;
       return [];
     }
+
     const unwritten = this.detectDataDirectorySwitch(data.member, data.revision);
     this.members.add(data.member);
     if (unwritten === undefined && data.revision <= this.revision) return [];
+
     const changes = unwritten === undefined ? data.changes : [...unwritten, ...data.changes];
     this.revision = data.revision;
+
     const all: ObjectChange[] = [];
     for (const change of changes) {
       const after = change.value as Stored | null;
@@ -81,6 +84,7 @@ export class StoreReducer {
       });
       // Skip Events: they're half of all writes, and are neither drawn nor explained.
       if (change.key.startsWith('/registry/events/')) continue;
+
       const parts = parseKey(change.key, after ?? before);
       if (parts === undefined) continue;
       all.push({ parts, key: change.key, before, after });
@@ -93,6 +97,7 @@ export class StoreReducer {
         else this.reduceObject(context, parts, after);
       }
     }
+
     return all;
   }
 
@@ -110,6 +115,7 @@ export class StoreReducer {
             ?.value,
       );
     }
+
     // If one of several members starts from an empty directory, it simply catches up with the
     // others.
     if (revision === this.revision + 1 || this.members.size !== 1 || !this.members.has(member))
@@ -120,8 +126,10 @@ export class StoreReducer {
         revision: this.revision,
         values: new Map(removals.map(({ key, prev }) => [key, prev])),
       };
+
       return removals;
     }
+
     // A member may replay its last changes after a restart, so the closer revision identifies which
     // directory it is using.
     if (
@@ -163,16 +171,20 @@ export class StoreReducer {
       this.place(context, oldUid, undefined);
       this.forget(context, `pod:${oldUid}`);
     }
+
     if (pod === null) {
       this.podKeys.delete(key);
       return;
     }
+
     this.podKeys.set(key, uid);
+
     const record = podRecord(pod, uid, context.epochMs);
     const staticUid = pod.metadata?.annotations?.['kubernetes.io/config.mirror'];
     if (staticUid !== undefined && context.podAlias.get(staticUid) !== record.id)
       this.alias(context, staticUid, record.id);
     context.put(record);
+
     const over = isTerminalPhase(record.phase);
     this.place(
       context,
@@ -188,6 +200,7 @@ export class StoreReducer {
       const record = context.store.get(process);
       if (record?.table === 'process' && record.state === 'exited') context.remove(process);
     }
+
     context.podProcesses.delete(id);
   }
 
@@ -231,6 +244,7 @@ export class StoreReducer {
   private reduceNode(context: ReducerContext, name: string, node: Node | null): void {
     const id = `node:${name}`;
     if (node === null) return context.remove(id);
+
     const before = context.store.get(id);
     context.put(
       nodeRecord(

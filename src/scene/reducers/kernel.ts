@@ -55,6 +55,7 @@ export class WireReducer {
   opened(context: ReducerContext, event: KernelEvent & { readonly type: 'net.opened' }): void {
     const { from, to, family } = event;
     if (family === 'probe' || family === 'dns') return;
+
     const id = `wire:${from.machine}/${from.process}>${to.machine}/${to.process}`;
     let wire = this.wires.get(id);
     if (wire === undefined) {
@@ -63,6 +64,7 @@ export class WireReducer {
       this.wires.set(id, wire);
       context.put(record);
     }
+
     wire.count++;
     this.empty.delete(wire);
     this.byConnection.set(event.connection, wire);
@@ -107,6 +109,7 @@ export class WireReducer {
       this.empty.delete(wire);
       context.remove(wire.id);
     }
+
     for (const [connection, wire] of this.byConnection)
       if (!this.wires.has(wire.id)) this.byConnection.delete(connection);
   }
@@ -160,14 +163,17 @@ function exited(context: ReducerContext, machine: string, name: string, code: nu
   const id = processId(machine, name);
   const record = context.store.get(id);
   if (record?.table !== 'process') return;
+
   const orphan =
     record.pod === null ||
     record.program === 'pause' ||
     context.store.get(record.pod) === undefined;
+
   if ((orphan || code === 0) && !longRunningPrograms.has(record.program)) {
     if (record.pod !== null) context.podProcesses.get(record.pod)?.delete(id);
     return context.remove(id);
   }
+
   context.put({
     ...record,
     state: 'exited',
@@ -186,6 +192,7 @@ export function reduceKernel(context: ReducerContext, wires: WireReducer, event:
       const id = processId(event.machine, data.name);
       const before = context.store.get(id);
       context.byPid.set(`${event.machine}:${data.pid}`, id);
+
       // Strip the `images/` prefix from programs that exist only inside an image.
       const program = data.program.replace(/^images\//, '');
       context.put(
@@ -234,6 +241,7 @@ export function reduceKernel(context: ReducerContext, wires: WireReducer, event:
           continue;
         exited(context, record.machine, record.name, 137);
       }
+
       wires.machineOff(context, data.name);
       context.update<NodeRecord>('node', `node:${data.name}`, {
         used: { cpuMilli: 0, memoryBytes: 0 },

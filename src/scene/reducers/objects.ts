@@ -22,6 +22,7 @@ export function objectRecord(
   const meta = object.metadata ?? {};
   const owner =
     meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
+
   return {
     table: 'object',
     id,

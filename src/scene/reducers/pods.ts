@@ -19,14 +19,17 @@ const quantities = new Map<string, Requests>();
 
 function quantity(cpu: string | undefined, memory: string | undefined): Requests {
   if (cpu === undefined && memory === undefined) return none;
+
   const key = `${cpu ?? ''}|${memory ?? ''}`;
   let known = quantities.get(key);
   if (known === undefined) {
     known = { cpuMilli: milliValue(cpu), memoryBytes: wholeValue(memory) };
     quantities.set(key, known);
   }
+
   return known;
 }
+
 const none: Requests = { cpuMilli: 0, memoryBytes: 0 };
 
 /** Parses `cpu` and `memory` from a resource list. A missing value counts as 0. */

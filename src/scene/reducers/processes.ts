@@ -33,12 +33,15 @@ function namesOf(context: ReducerContext): Map<string, string> {
 export function reduceEtcd(context: ReducerContext, event: TraceEvent): void {
   const data = event.data as EtcdEvent;
   if (data.type === 'etcd.proposed') return;
+
   const record = process(context, event);
   if (record === undefined) return;
+
   const raft = record.raft ?? noRaft;
   // Log updates are constant, so don't record them as the cause of the member's state.
   const advance = (log: Partial<RaftRecord>) =>
     context.store.put({ ...record, raft: { ...raft, ...log } }, context.nowMs, 0);
+
   switch (data.type) {
     case 'etcd.started':
       namesOf(context).set(data.id, data.member);
@@ -140,8 +143,10 @@ export function reduceApiserver(context: ReducerContext, event: TraceEvent): voi
       : undefined;
   if (record === undefined) return;
   if (data.type === 'apiserver.ready') return context.put({ ...record, ready: data.ready });
+
   const accepted = acceptedMs.get(context) ?? new Map<string, number>();
   if (isAccepted) acceptedMs.set(context, accepted.set(event.machine, event.atMs));
+
   const refusesCertificates = event.atMs > (accepted.get(event.machine) ?? Infinity) + lockedOutMs;
   if (refusesCertificates !== (record.refusesCertificates ?? false))
     context.put({ ...record, refusesCertificates });
@@ -155,13 +160,16 @@ export function reduceKubelet(context: ReducerContext, event: TraceEvent): void 
     context.update<NodeRecord>('node', `node:${data.node}`, { used: { cpuMilli, memoryBytes } });
     return;
   }
+
   if (data.type !== 'kubelet.status') return;
+
   const pod = data.pod.slice(data.pod.indexOf('/') + 1);
   for (const container of data.containers) {
     const record =
       context.store.get(processId(event.machine, `${container.name}/${pod}`)) ??
       context.store.get(processId(event.machine, container.name));
     if (record?.table !== 'process' || record.program === 'etcd' || record.pod === null) continue;
+
     const ready = container.ready && record.state === 'running';
     if (record.ready !== ready) context.put({ ...record, ready });
   }
@@ -175,6 +183,7 @@ export function reduceContainerd(context: ReducerContext, event: TraceEvent): vo
         const id = context.byPid.get(`${event.machine}:${data.pid}`);
         if (id !== undefined) context.link(id, context.podRecordId(data.podUid));
       }
+
       break;
     case 'containerd.container-started': {
       const id = context.byPid.get(`${event.machine}:${data.pid}`);

@@ -78,6 +78,7 @@ const clusterScoped = new Set([
  */
 export function parseKey(key: string, value: Stored | null): KeyParts | undefined {
   if (!key.startsWith('/registry/')) return undefined;
+
   const parts = key.slice('/registry/'.length).split('/');
   const version = value?.apiVersion ?? '';
   const slash = version.indexOf('/');
@@ -89,6 +90,7 @@ export function parseKey(key: string, value: Stored | null): KeyParts | undefine
     if (first !== 'services') group = first;
     first = first === 'services' ? `services/${second}` : second;
   }
+
   const resource = renamed[first] ?? first;
   const namespaced =
     value?.metadata === undefined

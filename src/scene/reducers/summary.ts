@@ -8,13 +8,16 @@ type Fields = Readonly<Record<string, unknown>>;
 function fields(value: unknown): Fields {
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
+
 function number(value: unknown): number {
   return typeof value === 'number' ? value : 0;
 }
+
 function text(value: unknown): string {
   if (typeof value === 'string') return value;
   return typeof value === 'number' ? String(value) : '';
 }
+
 function list(value: unknown): readonly Fields[] {
   return Array.isArray(value) ? value.map(fields) : [];
 }
@@ -67,6 +70,7 @@ export function summaryOf(object: Stored): string {
         want['type'] === 'LoadBalancer'
           ? text(ingress['ip'] ?? ingress['hostname'] ?? '<pending>')
           : text(want['clusterIP']);
+
       return `${text(want['type'])} ${shortAddress(address)} ${ports.join(',')}`.trim();
     }
     case 'EndpointSlice': {
@@ -122,9 +126,11 @@ export function selectorOf(object: Stored): Readonly<Record<string, string>> | n
       ? (fields(matchLabels) as Readonly<Record<string, string>>)
       : null;
   }
+
   const { selector } = spec;
   if (typeof selector !== 'object' || selector === null) return null;
   if (!('matchLabels' in selector) && object.kind !== 'Service') return null;
+
   const labels = 'matchLabels' in selector ? selector.matchLabels : selector;
   return typeof labels === 'object' && labels !== null
     ? (labels as Readonly<Record<string, string>>)

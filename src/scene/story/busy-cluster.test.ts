@@ -43,6 +43,7 @@ it.each(['default', 'ha'] as const)(
       program: 'bash',
       args: ['-c', 'for i in $(seq 99999); do kubectl annotate --overwrite ns default n=$i; done'],
     });
+
     const sent = Array.from({ length: 30 }, () => commands)
       .flat()
       .map(([command, steps]) => {

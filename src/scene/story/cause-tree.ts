@@ -29,6 +29,7 @@ interface Branch {
 /** The default entry for a write: "Created Deployment web". */
 export function summarizeWrite({ actor, data, object }: Effect<'write'>): SummaryEntry | undefined {
   if (data.action === 'finalize') return undefined;
+
   const { kind } = data.object;
   const name = kind === 'Pod' && actor !== 'user' ? nameOf(object) : `${kind} ${nameOf(object)}`;
   return { text: texts[data.action], name };
@@ -37,6 +38,7 @@ export function summarizeWrite({ actor, data, object }: Effect<'write'>): Summar
 function defaultEntry(effect: Effect): SummaryEntry | undefined {
   if (!hasType(effect, 'write')) return undefined;
   if (effect.actor === 'user') return summarizeWrite(effect);
+
   const isRoutine = effect.data.action === 'update' || effect.data.object.kind === 'EndpointSlice';
   return isRoutine ? undefined : summarizeWrite(effect);
 }
@@ -68,11 +70,13 @@ export class CauseTree {
         steps.set(effect, steps.get(effect) ?? stepOf(id));
       }
     }
+
     // The response to a stream request may arrive after the stream's effects.
     const isUsers = ({ actor }: Effect) => Number(actor === 'user');
     for (const effect of burst.toSorted((a, b) => isUsers(b) - isUsers(a))) {
       const entry = entries.get(effect) ?? defaultEntry(effect);
       if (entry === undefined) continue;
+
       const branch = this.branchFor(effect, entry);
       branch.names.add(entry.name ?? nameOf(effect.object));
       if (effect.object !== undefined) branch.objects.add(effect.object);
@@ -86,6 +90,7 @@ export class CauseTree {
     const action = `${actor} ${text({ names: '' }).key}`;
     const known = this.byAction.get(action);
     if (known !== undefined) return known;
+
     const branch: Branch = {
       actor,
       text,
@@ -108,6 +113,7 @@ export class CauseTree {
       const branch = this.byEvent.get(id);
       if (branch !== undefined) return branch;
     }
+
     return this.top.findLast(({ actor }) => actor === 'user');
   }
 

@@ -178,6 +178,7 @@ export function remedyOf({ effects, at }: StoryContext, atMs: number): Offer | u
     .filter((undo) => isStillNeeded(undo, at({ atMs })));
   const [command, ...then] = commands;
   if (command === undefined) return undefined;
+
   const nodes = commands.flatMap((each) => (each.do === 'power' ? shortMachine(each.machine) : []));
   if (nodes.length > 0)
     return { label: offers.powerOn({ nodes: shortList(nodes) }), command, then };
@@ -195,6 +196,7 @@ function findSubjects(effects: readonly Effect[]): ReadonlyMap<Ref, boolean> {
     if (data.action === 'delete' || data.isGone) subjects.delete(object);
     else subjects.set(object, true);
   }
+
   return subjects;
 }
 
@@ -205,6 +207,7 @@ function settingsCloseUp(
 ): Subject | undefined {
   const object = place && app.catalog.find(place.object)?.object;
   if (place === undefined || object === undefined) return undefined;
+
   const all = sectionsOf(undefined, withoutUsual(object)).filter(({ path }) => path[0] === 'spec');
   const field = place.field.map(String);
   const named = all.filter(({ path }) => path.every((key, at) => key === (field[at] ?? key)));
@@ -212,6 +215,7 @@ function settingsCloseUp(
   const isNamed = field.length > 0 && named.length > 0;
   const [{ lines } = { lines: [] }] = paginate(isNamed ? named : others);
   if (lines.length === 0 && evidence === undefined) return undefined;
+
   const output = evidence && outputOf(evidence.source, evidence.text, 3);
   const title = { kind: object.kind, name: nameOf(place.object) };
   return { name: 'annotated', title, ...fitLines(lines, maxRows - (output ? 6 : 0)), output };
@@ -222,6 +226,7 @@ function problemStep(diagnosed: Diagnosed, problem: Problem, atMs: number): Stor
   const table = { name: 'match', ref: object } as const;
   const isSelector =
     parseRef(object).kind === 'Service' && problem.places[0]?.field.includes('selector');
+
   return {
     id: `problem:${rule} ${object}`,
     event: 0,
@@ -245,7 +250,9 @@ function trafficSentence(effects: readonly Effect[], { visitors }: SummaryModel)
     if (changes[0]?.state === 'recovered' || count === 0) return texts.recovered();
     return texts.outage({ count, seconds: Math.round(outageMs / 1000) });
   }
+
   if (isFailing && (isFault || changes.length > 0)) return texts.failing();
+
   const isClean = visitors.length > 0 && visitors.every(({ failed }) => failed === 0);
   return isFault && isClean ? texts.unaffected() : undefined;
 }
@@ -264,6 +271,7 @@ function failureOf({ effects, command }: StoryContext, { drafts }: Outcome, rows
   if (hasFailed(command) && !isAnswer)
     return error === '' ? texts.failed({ code }) : texts.error({ error });
   if (drafts.some(({ isFailure }) => isFailure)) return texts.unsuccessful();
+
   const restarts = effectsOf(effects, 'kubelet.container-started').filter(
     ({ data }) => data.restart > 0,
   );
@@ -283,6 +291,7 @@ function successOf(
   if (has('fault')) return summary.problems[0] ?? texts.healthy();
   if (root.data.type === 'shell.line' && !hasEnded(command)) return texts.running();
   if (!has('write') && wasStopped(command)) return texts.interrupted();
+
   const started = new Set(
     effectsOf(effects, 'kubelet.container-started').map(({ workload }) => workload),
   );
@@ -301,26 +310,31 @@ function successOf(
       (write.actor !== 'user' || write === own.at(-1)) &&
       latest.get(write.object)?.data.isGone === false,
   );
+
   if (removed.length > 0 && !isReplaced) {
     const left = removed.filter(
       ({ object }) => !writes.some((each) => each.object === object && each.data.isGone),
     );
     if (left.length > 0) return texts.terminating(kindsAndNames(left));
+
     // A controller's routine writes aren't recorded, so only the cluster can tell what is back.
     const back = removed.filter(({ data }) => end.versionsOf(data.key).at(-1)?.object);
     return back.length > 0
       ? texts.recreated(kindsAndNames(back))
       : texts.gone(kindsAndNames(removed));
   }
+
   if (deleted > 0)
     return (created > 0 ? texts.replaced : texts.deleted)({ count: deleted, created });
   if (created > 0) return texts.created({ count: created });
   if (change !== undefined) return change.sentence;
+
   const added = own.filter(({ data }) => data.action === 'create');
   if (added.length > 0) return texts.create(kindsAndNames(added));
   if (writes.length === 0) return readOnlyOutcome(effects, end);
   if (own.length === 0) return texts.affected(kindsAndNames(writes));
   if (removed.length > 0) return texts.removed(kindsAndNames(removed));
+
   const concernsPods = own.some(({ data }) => podInputs.includes(data.object.kind));
   return (concernsPods ? texts.updateInPlace : texts.update)(kindsAndNames(own));
 }
@@ -336,6 +350,7 @@ function findChangedState({ root, effects, at }: StoryContext, end: Snapshot) {
     ({ data }) => data.object.kind === 'Pod' && data.action !== 'update',
   );
   if (own.size !== 1 || managesPods) return undefined;
+
   const start = at(justBefore(root));
   // Every namespace gets a ServiceAccount, which isn't what its creator asked for.
   const isNamespace = [...own].some((ref) => parseRef(ref).kind === 'Namespace');
@@ -344,6 +359,7 @@ function findChangedState({ root, effects, at }: StoryContext, end: Snapshot) {
     const state = stateOf(ref, end);
     if (state && !sameJson(state.sentence, stateOf(ref, start)?.sentence)) return { ...state, ref };
   }
+
   return undefined;
 }
 
@@ -353,6 +369,7 @@ function stateSteps(
   { drafts, endMs }: Outcome,
 ): readonly StoryStep[] {
   if (change?.closeUp === undefined) return [];
+
   const { ref, sentence, about, closeUp } = change;
   // Many steps use the text close-up, each for something else.
   const isShown = (each: Draft) =>
@@ -360,6 +377,7 @@ function stateSteps(
       ? sameJson(each.closeUp, closeUp)
       : each.closeUp?.name === closeUp.name;
   if (drafts.some(isShown)) return [];
+
   const step = { id: `state:${ref}`, event: 0, atMs: endMs, beat: 'result', arrows: [] };
   return [{ ...step, sentence, about, closeUp, highlighted: [elementIdOf(ref)] }];
 }
@@ -376,6 +394,7 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
     );
     if (opened.length > 0) return texts[stream](objectsOf(opened));
   }
+
   const result = mainResult(effects);
   const isApply = effectsOf(effects, 'kubectl.reported').length > 0;
   const commands = effectsOf(effects, 'kubectl.parsed').map(({ data }) => data.command);
@@ -383,6 +402,7 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
   const isAskedFor = commands.some((command) => /^(get|describe|events|top)\b/.test(command));
   const isLookup = !isAskedFor && (commands.length === 0 || result?.request.verb === 'list');
   if (isApply || isLookup || result === undefined) return texts.unchanged();
+
   const [only = '', ...others] = new Set(
     effectsOf(effects, 'result')
       .filter(({ data }) => data === result || data.columns.length > 0)
@@ -394,8 +414,10 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
     const lists = effectsOf(effects, 'result').flatMap(({ data: { request } }) =>
       request.verb === 'list' ? request.resource : [],
     );
+
     return texts.listed({ resources: shortList(lists) });
   }
+
   return texts.read({ names: shortList(refsIn(result).map(kindAndName)) });
 }
 
@@ -404,6 +426,7 @@ function mainResult(effects: readonly Effect[]) {
   const isRead = ({ data }: Effect) =>
     data.type !== 'write' &&
     (data.type !== 'answer' || ['get', 'list', 'watch'].includes(data.request.verb));
+
   return effects.every(isRead) ? effectsOf(effects, 'result')[0]?.data : undefined;
 }
 
@@ -414,6 +437,7 @@ function problemsRead(effects: readonly Effect[], diagnosed: Diagnosed): readonl
   const owners = diagnosed.app.workloads.filter(({ pods }) =>
     pods.some(({ ref }) => refs.includes(ref)),
   );
+
   return problemsOf(diagnosed, [...refs, ...owners.map(({ ref }) => ref)]);
 }
 
@@ -436,6 +460,7 @@ function termsOf(drafts: readonly Draft[]): readonly Sentence[] {
   const general = drafts
     .flatMap(({ about }) => about ?? [])
     .filter(({ params }) => Object.keys(params).length === 0);
+
   return [...new Map(general.map((each) => [each.key, each])).values()];
 }
 
@@ -448,6 +473,7 @@ function withoutOlder(
   const isRewritten = ({ object, level }: Problem) =>
     level === 'broken' && written.includes(object);
   if (problems.every(isRewritten)) return problems;
+
   const older = findProblems(at(justBefore(root)).application(), 0);
   return problems.filter(
     (problem) =>
@@ -518,6 +544,7 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const untold = [...new Set([...own, ...read])]
     .filter(({ rule }) => rule !== 'refused')
     .slice(0, maxProblems);
+
   return {
     steps: [
       ...stateSteps(change, outcome),

@@ -9,6 +9,7 @@ const longestMs = 600_000;
 test.each(disasters)('$id', ({ title, run, atMs, faults, tells }) => {
   const live = new LiveRun(openCluster, run);
   live.advance(atMs);
+
   const { scene } = live;
   const roots = faults(scene.store.records()).map((command) => live.perform(command).event);
   const root = roots[tells] as number;

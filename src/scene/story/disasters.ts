@@ -77,6 +77,7 @@ function disaster(
     start: 'stored',
     inputs: visitedSite,
   };
+
   return { id, title: disasterTexts[id](), run, atMs: readyMs, faults, tells };
 }
 

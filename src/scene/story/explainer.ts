@@ -147,6 +147,7 @@ export function deletionOf(effect: Effect<'write'>, story: StoryContext): Subjec
       data.action === 'delete' && [effect.workload, effect.object].includes(object),
   );
   if (first?.object === undefined) return changeOf(effect);
+
   const alsoDeleted = deletedByUser(story);
   const subject = { name: 'match', ref: first.object, deletedMs: first.atMs, alsoDeleted } as const;
   return matchModel(story.at(effect), subject).candidates.shown.length > 1

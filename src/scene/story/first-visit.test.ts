@@ -27,12 +27,15 @@ it.each([...sample])('%s, then %s', (...pair) => {
   const { live } = bench;
   const witness = new Witness(bench, masters);
   bench.wait(40);
+
   const roots = pair.flatMap((choice) => {
     bench.wait(12);
+
     const commands: readonly Command[] = choice.endsWith('-k8s')
       ? [{ do: 'power', machine: choice, on: false }]
       : (ownFaults([...live.scene.store.records()]).find(({ id }) => id === choice)?.commands ??
         []);
+
     for (const command of commands) {
       const atMs = live.nowMs;
       if (command.do === 'power')
@@ -40,6 +43,7 @@ it.each([...sample])('%s, then %s', (...pair) => {
       if (command.do === 'fault')
         witness.faults.push({ machine: command.rule.from[0] ?? '', isOff: false, atMs });
     }
+
     return commands.map((command) => live.perform(command).event).slice(-1);
   });
   const stories = roots.flatMap((root) => bench.story(root) ?? []);

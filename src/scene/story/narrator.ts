@@ -98,15 +98,19 @@ export class Narrator {
         this.consumed++;
         continue;
       }
+
       if (nowMs < this.nextBurstMs) break;
+
       const { end, settledMs } = findBurst(effects, this.consumed);
       this.nextBurstMs = settledMs;
       if (nowMs < settledMs) break;
+
       const burst = effects.slice(this.consumed, end);
       this.hidesSystemPods ||= burst.some(concernsUser);
       this.tellBurst(burst.filter((each) => this.take(each)));
       this.consumed = end;
     }
+
     const isOver = this.consumed >= effects.length && nowMs > this.endMs;
     if (this.story?.isOver !== isOver) this.story = this.assemble(isOver);
     return this.story;
@@ -123,8 +127,10 @@ export class Narrator {
     const { actor, object = '', workload, data } = effect;
     const isOthers = this.part !== undefined && workload !== this.part.workload;
     if (isOthers && !sharedByWorkloads.includes(data.type)) return false;
+
     const { namespace } = parseRef(object);
     if (actor === 'user') this.namespaces.add(namespace);
+
     const isSystems = isSystemNamespace(namespace) && !this.namespaces.has(namespace);
     const isTarget = this.recording.root.process.endsWith(`/${effect.pod?.metadata.name}`);
     const isShownPod = effect.pod !== undefined && (isTarget || !this.hidesSystemPods);
@@ -139,12 +145,14 @@ export class Narrator {
       if (effect.data.isGone) this.objects.delete(object);
       else this.objects.set(object, effect.data.object);
     }
+
     return true;
   }
 
   private tellBurst(burst: readonly Effect[]): void {
     const last = burst.at(-1);
     if (last === undefined) return;
+
     const { explainers } = this.sources;
     const groups = groupSiblings(burst, explainers, anyChange, this.commands, this.contextOf);
     const known = this.seen.size;
@@ -152,8 +160,10 @@ export class Narrator {
       for (const { object } of siblings.group) this.seen.add(`${siblings.id} ${object}`);
       if (this.hasRoomFor(siblings)) this.tellGroup(siblings);
     }
+
     this.tree.add(burst, groups, (id) => this.told.get(id)?.step);
     if (this.seen.size > known) this.latestNewsMs = last.atMs;
+
     let waitMs = this.isRunning ? commandPatienceMs : pauseMs;
     for (const object of this.objects.values()) waitMs = Math.max(waitMs, patienceMs(object));
     for (const effect of this.seen.size > known ? burst : [])
@@ -166,6 +176,7 @@ export class Narrator {
 
   private hasRoomFor({ id, explainer, command }: Siblings): boolean {
     if (this.told.has(id) || this.steps.length >= maxSteps) return false;
+
     const told = [...this.told.values()];
     if (explainer.isLastResort)
       return told.every((each) => each.explainer.isAside || each.command !== command);

@@ -48,6 +48,7 @@ export function groupSiblings(
   for (const effect of burst) {
     const command = commands.ownerOf(effect);
     if (isClientSide(effect) && commands.isMinor(command)) continue;
+
     const story = contextOf(command);
     const suffix = isClientSide(effect) && command.index > 0 ? `@${command.index}` : '';
     const accepts = (each: Explainer) =>
@@ -60,11 +61,13 @@ export function groupSiblings(
         known.push(effect);
         continue;
       }
+
       const group: [Effect] = [effect];
       latest.set(id, group);
       all.push({ id, explainer, group, command });
     }
   }
+
   // kubectl is still sending objects while the controllers handle the first one. Narrating that in
   // strict order would interleave the mechanisms.
   const startsWithUser = burst[0]?.actor === 'user';
@@ -72,6 +75,7 @@ export function groupSiblings(
   const rankOf = ({ explainer, group, command }: Siblings): number => {
     if (explainer.isLastResort) return 2 + explainers.indexOf(explainer);
     if (explainer.isAside && explainer.isToldAtEnd) return 2 + explainers.length;
+
     const [{ actor, event, object, data }] = group;
     const firstWrite = command.effects.find((each) => each.data.type === 'write')?.event;
     let isSent = actor === 'user' || explainer.beat === 'command';
@@ -82,10 +86,12 @@ export function groupSiblings(
     if (data.type === 'answer') isSent = event < (firstWrite ?? Infinity);
     return startsWithUser && isSent ? 0 : 1;
   };
+
   const anchorOf = ({ explainer, group }: Siblings): Effect => {
     const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));
     return explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0]);
   };
+
   return all.sort(
     (a, b) =>
       commands.exitsBefore(anchorOf(a)) - commands.exitsBefore(anchorOf(b)) ||

@@ -294,11 +294,13 @@ describe('a timeout', () => {
     lb: 'load-balancer',
     w1: 'worker',
   };
+
   /** The faults are inputs 1, 2 and so on. Each is a machine, or `machine/process`. */
   function after(...faults: string[]) {
     const timeouts = new Timeouts({
       get: (id: string) => ({ table: 'machine', role: roles[id.slice(8)] }) as SceneRecord,
     });
+
     for (const [at, fault] of faults.entries()) {
       const [machine, name] = fault.split(/\/(.*)/);
       timeouts.disturb(at + 1, {
@@ -308,6 +310,7 @@ describe('a timeout', () => {
           : { type: 'machine.off', name: machine },
       } as never);
     }
+
     return timeouts;
   }
 
@@ -394,6 +397,7 @@ describe('visitor traffic', () => {
     return [...seconds].flatMap((what, at) => {
       if (what === 'F' || what === 'R')
         traffic.note(at, effect({ type: 'fault', isRepair: what === 'R' }, { atMs: at * 1000 }));
+
       const second = {
         type: 'traffic.second',
         name: 'a',
@@ -401,12 +405,14 @@ describe('visitor traffic', () => {
         ok: Number(what === '.'),
         failed: Number(what === 'x'),
       };
+
       return [...traffic.see(at * 1000, second as never)].map(
         ([root, { state, outageMs }]) =>
           `${root} ${state} at ${at}${outageMs ? ` after ${outageMs}` : ''}`,
       );
     });
   }
+
   it.each([
     [`.F${'.'.repeat(12)}`, ['1 unaffected at 11']],
     [`.F${' '.repeat(19)}x`, ['0 failing at 21']],
@@ -485,6 +491,7 @@ describe('a control plane whose leaders are on m2 and m3', () => {
         { command: { target: 'web.default' } },
       ],
     });
+
     const times = [...(disaster?.run.inputs ?? []).map(({ atMs }) => atMs), disaster?.atMs ?? 0];
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });

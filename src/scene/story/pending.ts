@@ -16,6 +16,7 @@ const retrySeconds = (failed: number): number =>
 
 function secondsToFail(probe: Probe | undefined): number {
   if (probe === undefined) return 0;
+
   const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
   return initialDelaySeconds + periodSeconds * failureThreshold;
 }
@@ -25,12 +26,14 @@ function podSeconds(pod: Pod): number {
   if (metadata.deletionTimestamp !== undefined)
     return (metadata.deletionGracePeriodSeconds ?? 0) + settledSeconds;
   if (isTerminal(pod)) return settledSeconds;
+
   const longest = (name: 'startupProbe' | 'readinessProbe' | 'livenessProbe') =>
     Math.max(0, ...spec.containers.map((container) => secondsToFail(container[name])));
   const liveness = longest('livenessProbe');
   if (!isReady(pod))
     return startSeconds + longest('startupProbe') + Math.max(liveness, longest('readinessProbe'));
   if (liveness > 0) return startSeconds + liveness;
+
   // A command of the user's own often runs for a while, and then exits.
   const mayExit = spec.containers.some(({ command, args }) => command ?? args);
   return spec.restartPolicy === 'Always' && !mayExit ? settledSeconds : startSeconds;
@@ -42,9 +45,11 @@ export function patienceMs(object: ApiObject): number {
   if (object.kind === 'Pod' && 'spec' in object) return 1000 * podSeconds(object as Pod);
   if (object.kind === 'Job' && read('status', 'conditions') === undefined)
     return 1000 * (jobSeconds + retrySeconds(Number(read('status', 'failed') ?? 0)));
+
   const wantsAddress = object.kind === 'Ingress' || read('spec', 'type') === 'LoadBalancer';
   if (wantsAddress && read('status', 'loadBalancer', 'ingress') === undefined)
     return 1000 * startSeconds;
+
   const isPending =
     object.metadata.deletionTimestamp !== undefined || read('status', 'phase') === 'Pending';
   const readySeconds = Number(read('spec', 'minReadySeconds')) || 0;

@@ -32,6 +32,7 @@ function write(atMs: number, object: ApiObject, before?: ApiObject): Effect<'wri
     arrival: 0,
     server: 'm1',
   };
+
   return {
     event: 10 + atMs,
     atMs,
@@ -56,6 +57,7 @@ describe('a burst', () => {
 describe('the narrator', () => {
   const effects = ['a', 'b', 'c', 'd'].map((name, at) => write(at, objectOf('Widget', name)));
   effects.push(write(900, objectOf('Widget', 'e')));
+
   function tell(own: readonly Explainer[], nowMs: number) {
     const root = traced(1, 'laptop', { type: 'shell.line', line: 'anything' });
     const at = () => expect.unreachable();
@@ -63,8 +65,10 @@ describe('the narrator', () => {
       { root, effects, isIncomplete: false },
       { explainers: own, at, causeOf: () => 0 },
     ).tell(nowMs);
+
     return { ...story, sentences: story.steps.map(({ sentence }) => say('en', sentence)) };
   }
+
   const counting = defineExplainer({
     name: 'widgets',
     on: ['write'],
@@ -92,6 +96,7 @@ describe('the narrator', () => {
     const explain = () => {
       throw new Error('bug');
     };
+
     expect(tell([{ ...counting, explain }], 300)).toMatchObject({
       sentences: ['The operator creates Widget a.'],
       errors: ['widgets: Error: bug'],
@@ -107,6 +112,7 @@ it('links a silent node to the fault on that node, not to the latest fault', () 
   timeouts.disturb(1, traced(1, 'w1', { type: 'machine.off', name: 'w1' }));
   timeouts.disturb(2, traced(2, 'w2', { type: 'process.frozen', pid: 7, name: 'kubelet' }));
   timeouts.disturb(3, traced(3, 'w2', { type: 'process.frozen', pid: 8, name: 'nginx/web' }));
+
   const rootOf = (node: string) =>
     timeouts.ofNode({
       event: 9,
@@ -135,9 +141,11 @@ it('blames failed requests on the input that removed an endpoint', () => {
   expect([...watch.see(0, second)]).toEqual([]);
   watch.note(1, write(100, slice(), slice('10.0.0.1')));
   watch.note(2, write(200, objectOf('Service', 'unrelated')));
+
   const object = 'EndpointSlice/default/kubernetes';
   watch.note(0, { ...write(300, slice(), slice('192.168.1.10')), object });
   expect([...watch.see(900, failure)]).toEqual([]);
+
   const failed = { ...second, failed: 1 };
   expect([...watch.see(1000, failed), ...watch.see(3000, failed)]).toMatchObject([
     [1, { state: 'failing', error: 'refused' }],

@@ -21,6 +21,7 @@ export const findStream = (effects: readonly Effect[]) =>
 export function duringStream(effects: readonly Effect[]): readonly Effect[] {
   const stream = findStream(effects);
   if (stream === undefined) return effects;
+
   const later = effects.slice(effects.indexOf(stream));
   const end = later.findIndex(({ actor, data }) => actor === 'user' && data.type === 'write');
   return end < 0 ? later : later.slice(0, end);
@@ -29,6 +30,7 @@ export function duringStream(effects: readonly Effect[]): readonly Effect[] {
 /** A table is padded for its longest row, which may not be among these lines. */
 function narrowColumns(lines: readonly string[]): readonly string[] {
   if (lines.length < 2 || lines.every((line) => line.length <= widestTable)) return lines;
+
   const isBlank = (at: number) => lines.every((line) => (line[at] ?? ' ') === ' ');
   const isPadding = (at: number) => [at - 2, at - 1, at].every(isBlank);
   return lines.map((line) =>
@@ -43,6 +45,7 @@ function narrowColumns(lines: readonly string[]): readonly string[] {
 export function outputOf(label: string, text: string, rows: number): Output | undefined {
   const all = text.split(/\r?\n/).filter((line) => line.trim() !== '');
   if (all.length === 0) return undefined;
+
   const fits = (lines: readonly string[]) => lines.every((line) => line.length <= widestTable);
   // A few aligned rows read better than many wrapped ones.
   const tables = [rows, Math.min(rows, 5)].map((count) => narrowColumns(all.slice(0, count)));
@@ -65,6 +68,7 @@ export function errorOf(effects: readonly Effect[]): string {
     lines.find((line) => /^error\b/i.test(line)) ??
     others.find((line) => !line.startsWith('Terrarium:')) ??
     others[0];
+
   return shorten(error ?? '', 140);
 }
 

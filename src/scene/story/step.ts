@@ -42,11 +42,13 @@ function arrowsOf(effect: Effect): readonly Arrow[] {
   if (data.type === 'answer')
     return [arrow(actor, apiServerElementId(data.request.server), `${data.request.verb} ${kind}`)];
   if (!hasType(effect, 'write')) return [];
+
   const server = apiServerElementId(effect.data.server);
   const request = arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind);
   // The node controller is triggered by timers, and a kubelet by its containers' activity.
   const isWatcher =
     effect.place.process === 'kube-controller-manager' && effect.actor !== 'node-controller';
+
   return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
 }
 

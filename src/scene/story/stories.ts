@@ -30,6 +30,7 @@ export class Stories {
   get(event: EventId, nowMs: number): Story | undefined {
     const recording = this.findRecording(event);
     if (recording === undefined) return undefined;
+
     let narrator = this.narrators.get(event);
     if (narrator === undefined) {
       const part = recording.effects.find(
@@ -37,10 +38,12 @@ export class Stories {
       );
       const { explainers, Narrator: StoryNarrator } = narration();
       narrator = new StoryNarrator(recording, { ...this.sources, explainers }, part);
+
       const [oldest = 0] = this.narrators.keys();
       if (this.narrators.size >= maxNarrators) this.narrators.delete(oldest);
       this.narrators.set(event, narrator);
     }
+
     return narrator.tell(nowMs);
   }
 

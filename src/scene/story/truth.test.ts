@@ -45,6 +45,7 @@ it('tells the same story while it happens and half an hour later', () => {
     const bench = openShop('default', 1);
     const root = bench.run('kubectl taint node w1-k8s repair=yes:NoExecute');
     bench.wait(seconds);
+
     const { steps, end } = bench.story(root) ?? {};
     return { steps, rows: end?.summary?.rows };
   });
@@ -65,6 +66,7 @@ it('offers power only to the master that has none, although another is cut off',
     rule: { kind: 'cut', from: ['m3-k8s'], to: ['*'] },
   });
   bench.wait(10);
+
   const { remedy } =
     bench.story(bench.live.perform({ do: 'power', machine: 'm1-k8s', on: false }).event) ?? {};
   expect(remedy && say('en', remedy.label)).toBe('Power on m1');
@@ -73,6 +75,7 @@ it('offers power only to the master that has none, although another is cut off',
 it('tells a line that runs kubectl under another name', () => {
   const bench = new Workbench();
   bench.run('alias kc=kubectl');
+
   const root = bench.run('kc create deployment web --image=nginx');
   expect(bench.story(root)?.steps.map(({ beat }) => beat)).toContain('etcd');
 });
@@ -113,6 +116,7 @@ it('includes what is typed into an interactive command', () => {
     bench.wait(10);
     bench.live.perform({ do: 'input', machine: 'laptop', text });
   }
+
   const { beats, end } = bench.story(event) ?? {};
   expect(beats).toContain('dns');
   expect(end && say('en', end.sentence)).toBe(

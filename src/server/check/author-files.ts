@@ -15,6 +15,7 @@ export function readAuthorFiles(folder: string, wanted: string): HomeFile[] {
     const path = join(root, name);
     if (files.length === maxFiles) break;
     if (!existsSync(path) || !join(realpathSync(path), sep).startsWith(root)) continue;
+
     const stats = statSync(path);
     if (stats.isDirectory()) {
       for (const entry of readdirSync(path, { withFileTypes: true }))
@@ -25,5 +26,6 @@ export function readAuthorFiles(folder: string, wanted: string): HomeFile[] {
       if (!text.includes('\0')) files.push({ name, text });
     }
   }
+
   return files;
 }

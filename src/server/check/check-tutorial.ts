@@ -45,10 +45,13 @@ const timeoutMinutes = 11;
 function startCluster(run: Run): Cluster {
   const live = new LiveRun(openCluster, run);
   live.advance(openingMs(run.preset, run.nodes));
+
   let listener: ((output: TerminalOutput) => void) | undefined;
+
   function deliver(): void {
     for (const output of live.terminals.take()) listener?.(output);
   }
+
   return {
     nowMs: () => live.nowMs,
     async tick() {
@@ -94,6 +97,7 @@ class ScriptedReader implements Reader {
       this.notes.push(`used ${value} for ${text}`);
       values.set(text, value);
     }
+
     return fillIn(original, values);
   };
 
@@ -120,6 +124,7 @@ function judge(
 ): BlockResult['verdict'] {
   if (reader.needsInput) return 'needs input';
   if (run.state.isNotSimulated) return 'not simulated';
+
   const hasFailed = run.failure !== undefined;
   if (source.expectsFailure)
     reader.notes.push(hasFailed ? 'failed as expected' : 'should have failed');
@@ -142,12 +147,14 @@ export async function* checkTutorial(
   for (const [at, source] of sources.entries()) {
     const block = blocks[at];
     if (block === undefined) continue;
+
     const run = new BlockRun();
     const reader = new ScriptedReader(options, blocks.slice(0, at));
     await runner.run(block, run, reader);
     await runner.settle();
     await runner.wait(options.pauseMs);
     await runner.reportGaps(run);
+
     const verdict = judge(source, run, reader);
     yield { line: source.line, block, verdict, notes: reader.notes, output: run.state.output };
   }

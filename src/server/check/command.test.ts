@@ -53,6 +53,7 @@ test('each verdict comes with its line, and a failure exits with 1', async () =>
 test('blocks share their shell across a streaming command, and follow a shell into a pod', async () => {
   mkdirSync(join(folder, 'app'));
   writeFileSync(join(folder, 'app/note.txt'), 'hello\n');
+
   const path = post(
     'cd app; A=1; show() { echo $A $PWD $(cat note.txt); }',
     'kubectl get pods -w',

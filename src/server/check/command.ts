@@ -61,7 +61,9 @@ async function download(url: string, folder: string, flags: Flags): Promise<stri
     const wanted = url.slice(base.length);
     return readAuthorFiles(folder, wanted).find(({ name }) => name === wanted)?.text;
   }
+
   if (!flags.download) return undefined;
+
   const response = await fetch(url, { signal: AbortSignal.timeout(20_000) }).catch(() => undefined);
   return response?.ok === true ? response.text() : undefined;
 }
@@ -69,6 +71,7 @@ async function download(url: string, folder: string, flags: Flags): Promise<stri
 function optionsFor(path: string, flags: Flags): CheckOptions {
   const preset = presetNames.find((name) => name === flags.preset);
   if (preset === undefined) throw new Error(`--preset must be one of ${presetNames.join(', ')}.`);
+
   const nodes =
     flags.nodes === undefined ? undefined : readInteger('nodes', flags.nodes, 1, maxPageNodes);
   const folder = flags.files ?? dirname(path);
@@ -108,7 +111,9 @@ export async function check(
       io.log(usage);
       return 0;
     }
+
     if (paths.length === 0) throw new Error(usage);
+
     const seen: BlockResult['verdict'][] = [];
     for (const path of paths) {
       for await (const result of checkTutorial(
@@ -119,9 +124,12 @@ export async function check(
         io.log(format(path, result, flags.verbose));
       }
     }
+
     if (seen.length === 0) throw new Error('No runnable code blocks found.');
+
     const count = (verdict: string) => seen.filter((each) => each === verdict).length;
     io.log(`\n${verdicts.map((verdict) => `${verdict}: ${count(verdict)}`).join(', ')}`);
+
     const failures = flags.strict ? seen.length - count('passed') : count('failed');
     return failures > 0 ? 1 : 0;
   } catch (error) {

@@ -62,6 +62,7 @@ function readContext(kubectl: string, flags: readonly string[]) {
     const [{ name, context }] = (
       JSON.parse(json) as { contexts: [{ name: string; context: { namespace?: string } }] }
     ).contexts;
+
     return { context: name, defaultNamespace: context.namespace ?? 'default' };
   } catch (error) {
     const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
@@ -82,6 +83,7 @@ function attachedPage(html: string, settings: AttachSettings): string {
   const tags = `<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}" />
     <meta name="referrer" content="same-origin" />
     <meta name="terrarium-attach" content="${encodeURIComponent(JSON.stringify(settings))}" />`;
+
   return html.replace('<title>', `${tags}<title>`).replace(/<link rel="manifest"[^>]*>/, '');
 }
 
@@ -93,6 +95,7 @@ export async function attach(pageFolder: string, args: string[]): Promise<void> 
   const flags = readFlags(args);
   if (flags.help === true) return console.log(usage);
   if (!existsSync(join(pageFolder, 'index.html'))) fail('the page is not built: run npm run build');
+
   const file = flags.kubeconfig === undefined ? [] : [`--kubeconfig=${flags.kubeconfig}`];
   const { context, defaultNamespace } = readContext(
     flags.kubectl,
@@ -102,6 +105,7 @@ export async function attach(pageFolder: string, args: string[]): Promise<void> 
   // The simulator opens third-party links and lessons, so it gets its own origin.
   const simulator = createServer(pageServer(pageFolder)).listen(0, '127.0.0.1');
   await once(simulator, 'listening');
+
   const settings: AttachSettings = {
     context,
     kubectlFlags: [...file, `--context=${context}`],

@@ -34,6 +34,7 @@ function listFiles(folder: string): string[] {
 function findOurFiles(target: string): string[] {
   const path = join(target, recordName);
   if (!existsSync(path)) return [];
+
   const schema = v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.string()));
   const { success, output } = v.safeParse(schema, readFileSync(path, 'utf8'));
   if (!success) throw new Error(`${path} is damaged. Export into an empty folder.`);
@@ -48,6 +49,7 @@ function findOurFiles(target: string): string[] {
  */
 export function exportPage(source: string, target: string): number {
   if (!existsSync(join(source, 'embed.js'))) throw new Error('Build the page first: npm run build');
+
   const names = listFiles(source).filter((name) => !name.startsWith('.') && name !== 'serve.mjs');
   const hashes = Object.fromEntries(names.map((name) => [name, hashOf(join(source, name))]));
   const ours = findOurFiles(target);
@@ -74,6 +76,7 @@ export function runExport(source: string, [target, ...rest]: readonly string[]):
     console.log(usage);
     return 0;
   }
+
   try {
     if (!target || target.startsWith('-') || rest.length > 0) throw new Error(usage);
     console.log(`Wrote ${exportPage(source, target)} files to ${target}.`);

@@ -16,6 +16,7 @@ export interface Manifest {
  */
 export function readManifests(path: string): readonly Manifest[] {
   if (!existsSync(path)) throw new Error(`the path ${JSON.stringify(path)} does not exist`);
+
   const found = statSync(path).isDirectory()
     ? readFolder(path)
     : [{ path, yaml: readFileSync(path, 'utf8') }];

@@ -146,6 +146,7 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
     throw new ServeFlagsError(
       '--starts-ago does not go with --state: a saved run keeps its own clock',
     );
+
   const preset = (given.preset ?? 'default') as PresetName;
   if (!presetNames.includes(preset))
     throw new ServeFlagsError(
@@ -155,6 +156,7 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
     throw new ServeFlagsError(
       `preset ${preset} is machines without a cluster: there is nothing to serve`,
     );
+
   const { host } = given;
   const defaultPort = given.state === undefined ? '0' : '6443';
   if (host !== 'localhost' && isIP(host) === 0)

@@ -31,6 +31,7 @@ function readOptions() {
 }
 
 let served: ServedCluster | ServedPage | undefined;
+
 function stop(code: number): void {
   try {
     served?.close();
@@ -38,6 +39,7 @@ function stop(code: number): void {
     console.error(error instanceof Error ? error.message : String(error));
     process.exit(1);
   }
+
   process.exit(code);
 }
 
@@ -51,11 +53,13 @@ function crash({ preset, seed }: ServeFlags, error: unknown): void {
 async function servePageOf(options: ServeFlags, pagePort: number): Promise<void> {
   if (!existsSync(`${pageFolder}index.html`)) {
     console.error('building the page...');
+
     const built = spawnSync('npm', ['run', '-s', 'build'], {
       stdio: ['ignore', 'inherit', 'inherit'],
     });
     if (built.status !== 0) fail('the page could not be built');
   }
+
   const page = await serveWithPage({
     host: options.host,
     port: options.port ?? 0,
@@ -110,6 +114,7 @@ async function runCommand(): Promise<void> {
     console.log(usage);
     process.exit(0);
   }
+
   // Simulation errors go to `crash`. Any other exception comes from a single connection and closes
   // only that connection.
   process.on('uncaughtException', (error) => {

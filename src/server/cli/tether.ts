@@ -12,6 +12,7 @@ export function spawnTethered(
 ): ChildProcessByStdio<null, Readable, null> {
   const child = spawn(program, args, { stdio: ['inherit', 'pipe', 'inherit'] });
   if (child.pid === undefined) return child;
+
   const guard = spawn(process.execPath, ['-e', guardCode, String(child.pid)], {
     stdio: ['pipe', 'ignore', 'ignore'],
   });
@@ -21,5 +22,6 @@ export function spawnTethered(
     guard.kill();
     child.kill();
   });
+
   return child;
 }

@@ -15,6 +15,7 @@ export function readAccepted(path: string, workloads: readonly string[]): readon
     .flatMap((line, index) => {
       const [cause, workload, ...rest] = line.replace(/#.*/, '').match(/\S+/g) ?? [];
       if (cause === undefined) return [];
+
       const place = `${path}:${index + 1}`;
       if (!isCauseName(cause) || rest.length > 0)
         throw new BadInput(`${place}: expected a line such as "one-pod StatefulSet/default/db"`);

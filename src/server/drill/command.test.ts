@@ -19,6 +19,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
+
   return folder;
 }
 

@@ -36,6 +36,7 @@ export async function drill(entry: URL, args: string[]): Promise<number> {
 
 async function drillFiles(entry: URL, flags: ReturnType<typeof readFlags>): Promise<number> {
   if (flags.paths.length === 0) throw new BadInput(usage);
+
   const inputs = flags.paths.flatMap(readInputs);
   const preset =
     flags.preset ??
@@ -65,6 +66,7 @@ async function drillFiles(entry: URL, flags: ReturnType<typeof readFlags>): Prom
   const isStopped = report.results.some(({ isDone }) => !isDone);
   if (report.survey.refusal !== undefined)
     throw new BadInput(hideInText(locateRefusal(report.survey.refusal, inputs), subject.objects));
+
   const { page, reports } = flags;
   const worded = wordReport(report, {
     say,
@@ -77,6 +79,7 @@ async function drillFiles(entry: URL, flags: ReturnType<typeof readFlags>): Prom
   write(reports.json, () => `${JSON.stringify(worded, undefined, 2)}\n`);
   write(reports.junit, () => printJunit(worded));
   write(reports.html, () => printHtml(worded, say, { page, language: 'en' }));
+
   const isWritten = Object.values(reports).some((path) => path !== undefined);
   if (isWritten && findCredentialsLeft(report, worded).places.length > 0)
     process.stderr.write(
@@ -102,6 +105,7 @@ async function runInThreads(
     stop = () => (latest === undefined ? process.exit(1) : resolve(latest));
   });
   process.once('SIGINT', stop).once('SIGTERM', stop);
+
   function showProgress(report: Report): void {
     latest = report;
     for (const [index, result] of report.results.entries()) {
@@ -111,16 +115,19 @@ async function runInThreads(
       status('');
       console.error(`[${told.size}/${report.results.length}] ${say(row.title)}: ${say(row.badge)}`);
     }
+
     status(
       `${report.results.filter(({ isDone }) => isDone).length} of ${report.results.length} drills have had all their seeds and repairs`,
     );
   }
+
   status('Starting the application…');
   try {
     const workers = threads.map(({ run }) => run);
     const finished = runDrills(plan, workers, showProgress).then((report) =>
       hasLinks ? addDigests(report, workers) : report,
     );
+
     return await Promise.race([finished, stopped]);
   } finally {
     process.off('SIGINT', stop).off('SIGTERM', stop);
@@ -132,6 +139,7 @@ async function runInThreads(
 function write(path: string | undefined, print: () => string): void {
   if (path === undefined) return;
   if (path === '-') return void process.stdout.write(print());
+
   const text = print();
   try {
     mkdirSync(dirname(path), { recursive: true });

@@ -100,16 +100,19 @@ export function readFlags(args: string[]) {
       ? Number(given)
       : refuse(flag, `from ${least} to ${most}`, given);
   };
+
   const durationMs = (
     flag: 'listens-after' | 'stops-after-sigterm' | 'cpu-per-request',
   ): number | undefined => {
     const given = values[flag];
     if (given === undefined) return undefined;
+
     const read = parseDuration(given) ?? -1;
     return read >= 0 && read <= 600_000
       ? read
       : refuse(flag, 'a duration such as 5s, of at most 10m', given);
   };
+
   const assumptions: Assumptions = {
     ratePerSecond: count('rate', 2, 200) ?? usualAssumptions.ratePerSecond,
     listensAfterMs: durationMs('listens-after') ?? usualAssumptions.listensAfterMs,

@@ -42,12 +42,15 @@ export function readInputs(path: string): readonly Input[] {
   if (!existsSync(path)) throw new BadInput(`${path}: no such file or folder`);
   if (fileNames.includes(basename(path))) return readInputs(join(path, '..'));
   if (!statSync(path).isDirectory()) return [{ name: path, text: readFileSync(path, 'utf8') }];
+
   const names = readdirSync(path).sort();
   if (names.includes('Chart.yaml'))
     throw new BadInput(`${path}: this is a chart. Try: helm template ${path} | terrarium drill -`);
   if (names.some((name) => fileNames.includes(name))) return [kustomize(path)];
+
   const isWanted = (name: string) =>
     /\.(ya?ml|json)$/.test(name) || statSync(join(path, name)).isDirectory();
+
   return names
     .filter((name) => !/^(\.|node_modules$)/.test(name) && isWanted(name))
     .flatMap((name) => readInputs(join(path, name)));
@@ -107,6 +110,7 @@ export function readApplication(
   namespace: string,
 ): LoadedManifests {
   inputs.forEach(requireValid);
+
   const written = inputs.flatMap(({ text }) => objectsIn(text).map(({ value }) => value));
   const all = written.map((object) => {
     const isNamespaced =
@@ -171,6 +175,7 @@ function supplyNamespaces(objects: readonly ApiObject[]): readonly ApiObject[] {
       !/^(default|kube-system)$/.test(name) &&
       !given.some(({ metadata }) => metadata.name === name),
   );
+
   return [
     ...given,
     ...missing.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
@@ -199,6 +204,7 @@ function supplySecrets(objects: readonly ApiObject[]): readonly ApiObject[] {
  */
 function supplyClasses(objects: readonly ApiObject[], { preset }: Run): readonly ApiObject[] {
   if (cloudPresets.includes(preset)) return [];
+
   const classesOf = (some: readonly ApiObject[]) =>
     [...JSON.stringify(some).matchAll(/"storageClassName":"([^"]+)"/g)].map(
       ([, name = '']) => name,
@@ -228,6 +234,7 @@ function leavesDisksOpen(objects: readonly ApiObject[], { preset }: Run): boolea
   const namesDisks =
     text.includes('"storageClassName":"local-path"') ||
     objects.some(({ kind }) => kind === 'StorageClass' || kind === 'PersistentVolume');
+
   return hasClaims && !namesDisks && !cloudPresets.includes(preset);
 }
 
@@ -235,6 +242,7 @@ function needsMetrics(objects: readonly ApiObject[], { preset }: Run): boolean {
   const hasMetrics =
     cloudPresets.includes(preset) ||
     objects.some(({ metadata }) => metadata.name === 'v1beta1.metrics.k8s.io');
+
   return !hasMetrics && objects.some(({ kind }) => kind === 'HorizontalPodAutoscaler');
 }
 
@@ -245,6 +253,7 @@ export function locateRefusal(refusal: string, inputs: readonly Source[]): strin
   const written = inputs.flatMap(({ name, text }) =>
     objectsIn(text).map((object) => ({ file: name, object })),
   );
+
   const locate = (error: string): string => {
     const named = written.filter(({ object }) => error.includes(`"${object.name}"`));
     const found =
@@ -256,6 +265,7 @@ export function locateRefusal(refusal: string, inputs: readonly Source[]): strin
       ? message
       : `${found.file}:${lineOf(found.object, field)}: ${message}`;
   };
+
   const errors = refusal.trim().split(/\n(?=Error|error|The |Warning)/);
   return errors
     .filter((error) => !error.startsWith('Warning'))

@@ -28,6 +28,7 @@ export function printTable(
       `${paint(color, mark.padEnd(4))}  ${row.title.padEnd(titleWidth)}  ${paint(color, row.badge.padEnd(badgeWidth))}  ${row.cause}`,
     );
   }
+
   // Many drills may share the same fix.
   const printed = new Map<string, string>();
   for (const { title: drill, cause, facts, repair, causes = [] } of results.filter(
@@ -44,10 +45,12 @@ export function printTable(
       );
       printed.set(repair.diff, earlier ?? drill);
     }
+
     for (const line of new Set(causes.flatMap(({ accept }) => accept ?? [])))
       details.push(`To accept it, add this line to the file of --accept: ${line}`);
     lines.push('', paint(1, drill), ...details.map((line) => `  ${line}`));
   }
+
   const assumed = Object.entries(assumptions).map(([name, value]) => `  ${name}: ${value}`);
   lines.push(
     '',
@@ -57,5 +60,6 @@ export function printTable(
     '',
     paint(1, summary),
   );
+
   return `${lines.join('\n')}\n`;
 }

@@ -16,8 +16,10 @@ export function startThread(entry: URL): {
   const worker = new Worker(entry, { workerData: 'drill', resourceLimits });
   const run: DrillWorker = async (job) => {
     worker.postMessage(job);
+
     const [answer] = await once(worker, 'message');
     return answer;
   };
+
   return { run, stop: () => worker.terminate() };
 }

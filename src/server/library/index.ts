@@ -222,6 +222,7 @@ async function until<T>(
     realTimeout === undefined ? Math.min(timeoutMs, 60_000) : (parseDuration(realTimeout) ?? NaN);
   if (!Number.isFinite(steps + realMs))
     throw new Error('until: the timeouts and the step must be durations, such as "90s"');
+
   const endMs = performance.now() + realMs;
   for (let done = 0; ; done++) {
     const value = await condition();
@@ -245,15 +246,18 @@ async function applyPath(cluster: Cluster, path: string): Promise<RunResult> {
     all.stdout += result.stdout;
     all.stderr += result.stderr;
   }
+
   return all;
 }
 
 /** Folders of clusters that were never stopped. */
 const folders = new Set<string>();
+
 function removeFolder(folder: string): void {
   folders.delete(folder);
   rmSync(folder, { recursive: true, force: true });
 }
+
 process.once('exit', () => folders.forEach(removeFolder));
 
 /**
@@ -270,10 +274,12 @@ export async function startCluster({
   });
   let failure: Error | undefined;
   worker.on('error', (error: Error) => (failure = error));
+
   const [access] = (await once(worker, 'message')) as [Access];
   // A forgotten `stop` must not keep the test runner alive.
   worker.unref();
   folders.add(dirname(access.kubeconfig));
+
   const call = <T>(operation: string, body: object = {}) =>
     post<T>(access, operation, body).catch((error) => Promise.reject(failure ?? error));
 
@@ -313,11 +319,13 @@ export async function startCluster({
       removeFolder(dirname(access.kubeconfig));
     },
   };
+
   try {
     for (const path of [apply].flat()) await applyPath(cluster, path);
   } catch (error) {
     await cluster.stop();
     throw error;
   }
+
   return cluster;
 }

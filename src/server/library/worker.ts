@@ -18,9 +18,11 @@ function readSnapshot({ run: saved, momentMs }: Snapshot, options: ClusterOption
     options.startsAgo !== undefined
   )
     throw new Error('from: a snapshot has its own preset, nodes and clock');
+
   const { run, inputs = [], problem } = readRun(saved);
   if (run === undefined) invalid(problem);
   if (!Number.isFinite(momentMs)) invalid('momentMs is not a number');
+
   const checked = inputs.map(readInput).map((each) => each.input ?? invalid(each.problem));
   return { run: { ...run, seed: options.seed ?? run.seed }, inputs: checked, momentMs };
 }

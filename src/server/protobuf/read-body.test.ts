@@ -19,6 +19,7 @@ function valueOf(bytes: Buffer): unknown {
   if ('problem' in read) throw new Error(read.problem);
   return JSON.parse(read.json);
 }
+
 const problemOf = (bytes: Buffer): unknown => {
   const read = readProtobuf(bytes);
   return 'problem' in read ? read : undefined;
@@ -232,6 +233,7 @@ describe('protobuf bodies', () => {
         field(2, field(7, field(4, field(1, schema)))),
       );
     };
+
     expect(problemOf(depth(100))).toBeUndefined();
     expect(problemOf(depth(1000))).toMatchObject({ problem: 'exceeded max depth' });
   });
@@ -244,6 +246,7 @@ describe('the tables of messages', () => {
     const visit = (name: string): void => {
       if (seen.has(name)) return;
       seen.add(name);
+
       const definition = definitionOf(name);
       const known = fieldNames(definition.name);
       for (const each of definition.fields.values()) {
@@ -253,11 +256,13 @@ describe('the tables of messages', () => {
         visitShape(each.shape);
       }
     };
+
     const visitShape = (shape: Shape): void => {
       if (shape.kind === 'struct') visit(shape.definition);
       else if (shape.kind === 'list') visitShape(shape.items);
       else if (shape.kind === 'map') visitShape(shape.values);
     };
+
     for (const { definition } of kinds) visit(definition);
     for (const name of [
       'meta.v1.DeleteOptions',

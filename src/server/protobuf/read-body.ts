@@ -19,6 +19,7 @@ export function readProtobuf(bytes: Uint8Array): ReadBody {
       problem: `provided data does not appear to be a protobuf message, expected prefix [${magic.join(' ')}]`,
     };
   if (bytes.length === magic.length) return { problem: 'empty body' };
+
   let named: { apiVersion?: string; kind?: string } = {};
   try {
     const envelope = bytes.subarray(magic.length);
@@ -27,6 +28,7 @@ export function readProtobuf(bytes: Uint8Array): ReadBody {
     const apiVersion = utf8.decode(bytesOf(typeMeta, 1));
     const kind = utf8.decode(bytesOf(typeMeta, 2));
     named = { apiVersion, kind };
+
     const message = messageOf(apiVersion, kind);
     if (message === undefined)
       return {
@@ -49,12 +51,14 @@ export function readProtobuf(bytes: Uint8Array): ReadBody {
 function messageOf(apiVersion: string, kind: string): string | undefined {
   const name =
     kind === 'DeleteOptions' ? 'meta.v1.DeleteOptions' : findKindDefinition(apiVersion, kind)?.name;
+
   return name === undefined || fieldsOfMessage(name) === undefined ? undefined : name;
 }
 
 /** An embedded object may itself be protobuf. */
 function readNested(bytes: Uint8Array): unknown {
   if (!hasMagic(bytes)) return undefined;
+
   const read = readProtobuf(bytes);
   if ('problem' in read) throw new Error(read.problem);
   return JSON.parse(read.json);

@@ -38,18 +38,22 @@ export class MessageReader {
   ): Record<string, unknown> {
     const fields = fieldsOfMessage(message);
     if (fields === undefined) throw new Error(`no message ${message}`);
+
     const value: Record<string, unknown> = {};
     if (++this.depth > maxDepth) throw new Error('exceeded max depth');
+
     // Keys are untrusted (`__proto__`), so collect entries instead of assigning them.
     const maps = new Map<string, [key: string, value: unknown][]>();
     for (const wire of fieldsIn(bytes)) {
       const field = fields.get(wire.number);
       if (field === undefined) continue;
+
       const { name } = field;
       if (field.embedded) {
         Object.assign(value, this.struct(name, expectBytes(wire, name), definition));
         continue;
       }
+
       const shape = definition.fields.get(name)?.shape;
       if (shape === undefined) continue;
       if (shape.kind === 'list')
@@ -66,6 +70,7 @@ export class MessageReader {
         if (read !== null) value[name] = read;
       }
     }
+
     for (const [name, entries] of maps) value[name] = Object.fromEntries(entries);
     this.depth--;
     return value;
@@ -91,6 +96,7 @@ export class MessageReader {
       if (wire.number === 1) key = utf8.decode(expectBytes(wire, name));
       else if (wire.number === 2) content = wire;
     }
+
     content ??= { number: 2, type: 2, value: noBytes };
     return [key, this.special(place, content, name) ?? this.value(shape, content, name)];
   }
@@ -109,6 +115,7 @@ export class MessageReader {
       case 'double':
         return expectDouble(wire, name);
     }
+
     const bytes = expectBytes(wire, name);
     switch (shape.kind) {
       case 'struct':
@@ -182,10 +189,12 @@ export class MessageReader {
 /** Seconds and nanoseconds since 1970; Go's zero time is encoded as an empty message. */
 function readTime(bytes: Uint8Array, kind: 'time' | 'micro-time'): string | null {
   if (bytes.length === 0) return null;
+
   const date = new Date(Number(wholeOf(bytes, 1)) * 1000);
   const year = date.getUTCFullYear();
   if (!(year >= 0 && year <= 9999))
     throw new Error('Time.MarshalJSON: year outside of range [0,9999]');
+
   const seconds = date.toISOString().slice(0, 19);
   return kind === 'time'
     ? `${seconds}Z`

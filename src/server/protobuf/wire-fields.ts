@@ -30,17 +30,20 @@ class Reader {
       value += (byte & 0x7f) * 2 ** (7 * i);
       if (byte < 0x80) return value;
     }
+
     let large = BigInt(value);
     for (let i = 7; i < 10; i++) {
       const byte = this.next();
       large |= BigInt(byte & 0x7f) << BigInt(7 * i);
       if (byte < 0x80) return BigInt.asIntN(64, large);
     }
+
     throw new Error('proto: integer overflow');
   }
   take(length: number): Uint8Array {
     if (length < 0) throw new Error('proto: negative length found during unmarshaling');
     if (this.at + length > this.bytes.length) throw new Error('unexpected EOF');
+
     const part = this.bytes.subarray(this.at, this.at + length);
     this.at += length;
     return part;
@@ -102,6 +105,7 @@ export function expectVarint({ type, value }: WireField, name: string): bigint |
 
 export function expectDouble({ type, value }: WireField, name: string): number {
   if (type !== 1) throw wrongType(type, name);
+
   const bytes = value as Uint8Array;
   return new DataView(bytes.buffer, bytes.byteOffset, 8).getFloat64(0, true);
 }

@@ -26,6 +26,7 @@ function nested(number: number, ...parts: readonly (Buffer | string)[]): Buffer 
   const content = Buffer.concat(
     parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : part)),
   );
+
   return Buffer.concat([varint((number << 3) | 2), varint(content.length), content]);
 }
 
@@ -38,12 +39,14 @@ function writeStruct(
   const parts = [...(fieldsOfMessage(message) ?? listFields)].flatMap(
     ([number, { name, embedded }]) => {
       if (embedded) return [nested(number, writeStruct(name, value, definition))];
+
       const shape = definition.fields.get(name)?.shape;
       return shape === undefined || value[name] === undefined || value[name] === null
         ? []
         : [writeField(number, shape, value[name])];
     },
   );
+
   return Buffer.concat(parts);
 }
 
@@ -51,6 +54,7 @@ function writeField(number: number, shape: Shape, value: unknown): Buffer {
   // A list nested in a list or map is encoded as a message with the list as its first field.
   const item = (at: number, inner: Shape, each: unknown): Buffer =>
     inner.kind === 'list' ? nested(at, writeField(1, inner, each)) : writeField(at, inner, each);
+
   switch (shape.kind) {
     case 'string':
       return nested(number, String(value));
@@ -102,6 +106,7 @@ export function writeProtobuf(body: unknown): Buffer | undefined {
     apiVersion.startsWith('apiextensions.')
   )
     return undefined;
+
   const message = kind === 'Status' ? 'meta.v1.Status' : findKindDefinition(apiVersion, kind)?.name;
   if (message === undefined) return undefined;
   try {
@@ -125,6 +130,7 @@ export function writeWatchFrame(frame: unknown): Buffer | undefined {
   const { type, object } = frame as Fields;
   const raw = writeProtobuf(object);
   if (raw === undefined) return undefined;
+
   const bytes = Buffer.concat([
     Buffer.alloc(4),
     nested(1, String(type)),

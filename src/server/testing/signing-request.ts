@@ -24,6 +24,7 @@ export function makeSigningRequest(
     sequence(objectId('1.2.840.113549.1.1.11'), der(0x05)),
     bits(sign('sha256', info, privateKey)),
   );
+
   return {
     requestPem:
       '-----BEGIN CERTIFICATE REQUEST-----\n' +

@@ -22,6 +22,7 @@ export class Cutter {
         socket.on('error', () => undefined);
         socket.on('close', () => this.sockets.delete(socket));
       }
+
       client.on('close', () => proxy.destroy());
       proxy.on('close', () => client.destroy());
       client.pipe(proxy).pipe(client);
@@ -49,6 +50,7 @@ export function collect(): { readonly stream: Writable; text(): string } {
   const stream = new Writable({
     write: (chunk: Buffer, _encoding, done) => (chunks.push(Buffer.from(chunk)), done()),
   });
+
   return { stream, text: () => Buffer.concat(chunks).toString() };
 }
 
@@ -63,17 +65,20 @@ export async function getOverTls(
   const input = new PassThrough();
   const output = new PassThrough();
   await new PortForward(config).portForward(pod.namespace, pod.name, [port], output, null, input);
+
   const { authorization, ...tls } = options;
   const socket = connectTls({
     socket: Duplex.from({ readable: output, writable: input }),
     rejectUnauthorized: false,
     ...tls,
   });
+
   return await new Promise((resolve, reject) => {
     let text = '';
     socket.on('error', reject);
     socket.on('data', (data: Buffer) => {
       text += data.toString();
+
       const [head = '', body = ''] = text.split('\r\n\r\n');
       if (body.length > 0 && body.length >= Number(/content-length: (\d+)/i.exec(head)?.[1])) {
         resolve({ subject: String(socket.getPeerCertificate().subject.CN), text });

@@ -119,6 +119,7 @@ export class Driver {
   query(query: Query): unknown {
     const id = this.nextId++;
     this.session.receive({ kind: 'query', id, query });
+
     const answer = this.answers.get(id);
     return answer?.kind === 'answer' ? answer.answer : undefined;
   }

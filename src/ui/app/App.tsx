@@ -55,6 +55,7 @@ export function App() {
   const speed = useRun((run) => run.speed);
   const dialog = useView((view) => view.dialog);
   useEffect(() => (page.can.captureKeys ? listenToKeys(page) : undefined), [page]);
+
   const layout = isWide ? desktop : phone;
   const { embed } = page.address;
   return (

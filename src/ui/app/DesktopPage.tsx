@@ -74,6 +74,7 @@ function usePaneBounds(pane: HTMLElement | null) {
     if (pane !== null) observer.observe(pane);
     return () => observer.disconnect();
   }, [pane]);
+
   return room;
 }
 
@@ -94,6 +95,7 @@ function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
       bottom: bottom + toolsHeight,
       spare: toolsHeight,
     };
+
   const mapWidth = mapWidthOf(room);
   const closeUp = { left: left + mapWidth + 16, top: top + 24, bottom: innerHeight - 112 };
   // The arrows between etcd members pass above the control plane nodes.
@@ -152,6 +154,7 @@ function PlainDesk() {
       content: <Split id="tools" orientation="horizontal" panes={tools} />,
     },
   ];
+
   return (
     <div
       className={css.desktop}
@@ -180,6 +183,7 @@ function Desk() {
   const needsGuide = useNeedsGuide();
   const panel = usePanelSize();
   useRoomForStory(panel !== undefined);
+
   const controls = useLessonControls();
   // In a lesson, the editor replaces the picture, so that the terminal keeps its rows.
   const isEditing = controls !== undefined && drawers.includes('files');
@@ -313,6 +317,7 @@ function Desk() {
     '--stage-left': `${hasCard === hasFilesAside ? cardWidth + 34 : room.left}px`,
     '--picture-bottom': `${room.bottom}px`,
   };
+
   return (
     <div
       className={css.desktop}

@@ -12,18 +12,21 @@ export function HealthLine() {
   const health = useShownHealth();
   const problems = useShownProblems();
   if (health === undefined) return null;
+
   const text = health.line.map(say).join('. ');
   const showCauses = () => {
     if (page.story.state.openStory !== undefined) leaveStory(page);
     page.view.revealCard();
     page.view.setProblemListOpen(true);
   };
+
   const words = (
     <>
       <i aria-hidden="true" />
       <span>{text}</span>
     </>
   );
+
   return (
     <div
       className={css.health}

@@ -11,6 +11,7 @@ export function LinkNotice() {
   const { t } = useTranslation();
   const notice = useNotices((state) => state.link);
   if (notice === undefined) return null;
+
   const { kind, original } = notice;
   return (
     <div className={css.notice} data-link-notice={kind} data-problem={kind === 'differs'}>

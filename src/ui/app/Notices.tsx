@@ -74,10 +74,13 @@ export function Transcript() {
         seen.current.add(moment.id);
         spoken.push(say(moment.sentence));
       }
+
       if (spoken.length > 0) setLines((old) => [...old, ...spoken.slice(-4)].slice(-40));
     }, everyMs);
+
     return () => clearInterval(timer);
   }, [page]);
+
   return (
     <div
       className="visually-hidden"

@@ -44,6 +44,7 @@ export function PhonePage() {
   useEffect(() => {
     if (storyRoot !== undefined) page.view.openPhoneTab('story');
   }, [page, storyRoot]);
+
   return (
     <div className={css.phone}>
       <TopBar compact />
@@ -126,6 +127,7 @@ function More() {
   const { t } = useTranslation('page');
   const open =
     useView((view) => view.drawers.findLast((drawer) => rest.includes(drawer))) ?? 'browser';
+
   return (
     <>
       <div className={css.choice} role="group" aria-label={t('tabs.more')}>

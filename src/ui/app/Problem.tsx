@@ -16,6 +16,7 @@ export function Problem() {
         <p className={css.text}>{t('phase.unsupported', { ns: 'page' })}</p>
       </div>
     );
+
   const run = page.saver.place?.run;
   const last = run?.inputs.at(-1)?.command;
   const blamesLast = crash.wasReplaying !== true;

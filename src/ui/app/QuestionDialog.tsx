@@ -9,6 +9,7 @@ export default function QuestionDialog() {
   const say = useSay();
   const question = useNotices((state) => state.question);
   if (question === undefined) return null;
+
   const { title, text, yes, no, answer } = question;
   return (
     <DialogFrame title={say(title)} closeLabel={say(no)} close={() => answer(false)}>

@@ -31,10 +31,12 @@ export function SilenceNotice() {
   const say = useSay();
   const isSilent = useNotices((state) => state.isSilent);
   if (!isSilent) return null;
+
   const end = () => {
     const wasReplaying = !page.saver.isPlaceShown || page.run.state.replayed !== undefined;
     page.session.stop({ why: 'silent', message: '', wasReplaying });
   };
+
   return (
     <div className={css.notice} data-kept="silent">
       <span>{say(savedTexts.silent())}</span>
@@ -51,6 +53,7 @@ export function CopyNotice() {
     (run) => run.phase === 'starting' || run.isRecorded || run.replayed !== undefined,
   );
   if (offer === undefined || (offer.why === 'long' && !isReplaying)) return null;
+
   const { why, copy } = offer;
   const objects = [copy?.definitions, copy?.manifest].filter(Boolean).join('---\n');
   return (

@@ -26,6 +26,7 @@ function inCluster(page: Page): readonly Entry[] {
   // List the user's objects before the system's.
   const isOwn = ({ namespace }: { readonly namespace: string }): number =>
     Number(namespace !== '' && !namespace.startsWith('kube-'));
+
   return [
     ...[...machines.values()].map(({ id, name }) => ({
       title: name,
@@ -73,11 +74,13 @@ async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
     page.files.open(path);
     showPanel(page, 'files');
   };
+
   // A teacher's link may hide the course.
   const lessons =
     document.documentElement.dataset['hide']?.includes('course') === true
       ? []
       : Object.values(library.lessons);
+
   return [
     ...Object.keys(page.files.texts()).map((path) => ({
       title: nameOf(path),
@@ -107,11 +110,13 @@ export function SearchDialog() {
       ),
     [page],
   );
+
   const choose = ({ run }: Entry) => {
     page.view.closeDialog();
     // Let the dialog restore focus first, so that the entry can then move it.
     setTimeout(run, 50);
   };
+
   return (
     <DialogFrame
       title={desk('search.title')}

@@ -38,6 +38,7 @@ export function Split({ id, orientation, panes }: Props) {
     storage,
     onlySaveAfterUserInteractions: true,
   });
+
   return (
     <Group
       orientation={orientation}

@@ -94,6 +94,7 @@ function Speed() {
       isChecked: one === speed,
       run: () => setSpeed(page, one),
     }));
+
   return (
     <MenuButton label={t('time.speed', { speed: speedText(speed) })} items={items} data-speed>
       {speedText(speed)}

@@ -30,6 +30,7 @@ export class AddressBar {
       await open();
     } finally {
       this.arrivals--;
+
       const { shown } = this.page.saver.state;
       if (shown !== undefined && shown.visit === visit) this.write(shown, true);
     }
@@ -42,6 +43,7 @@ export class AddressBar {
     // While a URL is opening, don't write the old cluster into the new history entry.
     if (isArriving && !isNew) return;
     this.written = shown;
+
     const isNamed = shown.address !== undefined || !isArriving;
     const changes = isNamed && (isNew || mustRestore || shown.address !== before.address);
     const url =
@@ -62,6 +64,7 @@ export class AddressBar {
   private keepsLink(): boolean {
     const { phase, isForeign, attempt } = this.page.lesson.state;
     if (location.hash.startsWith('#report=')) return this.page.view.state.dialog === 'class';
+
     const isLinked = phase !== 'list' && (isForeign || attempt.isShared === true);
     return isLinked && /^#(lesson-files|replay)=/.test(location.hash);
   }

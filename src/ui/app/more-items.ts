@@ -40,6 +40,7 @@ function pastActions(page: Page): readonly MenuItem[] {
 /** The items for exploring the running cluster. There are none while a lesson hides the picture. */
 function exploringItems(page: Page, isPhone: boolean): MenuItems {
   if (isWithoutPicture(page.lesson.state)) return [];
+
   const service = firstService(page.apps.state.spaces);
   const past = pastActions(page);
   return [
@@ -87,6 +88,7 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     run: () =>
       switchCluster(page, newRun(run?.preset === 'ha' ? 'ha' : 'default', run?.seed, nodes)),
   }));
+
   return [
     isPhone && {
       label: language === 'ko' ? 'English' : '한국어',

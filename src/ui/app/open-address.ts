@@ -30,6 +30,7 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
     if (!known.includes(lesson)) throw unknown(lesson, known);
     return openLessonAt(page, lesson, step);
   }
+
   page.view.setCard('play');
   if (story !== undefined && story !== 'apply') {
     const disaster = disasters.find(({ id }) => id === story);
@@ -40,9 +41,11 @@ export async function openAddress(page: Page, { run, options }: RunToOpen): Prom
       await settledStory(page);
       return;
     }
+
     await playDisaster(page, disaster);
     return goToStep(page, step);
   }
+
   startRun(page, run, options);
   if (page.address.namesScene) page.saver.expectScriptedInputs(1);
   if (embed !== undefined && yaml !== undefined) await checkManifest(page, yaml);
@@ -66,6 +69,7 @@ async function openPackedLesson(page: Page, packed: string, step: number): Promi
 
 async function checkManifest(page: Page, text: string): Promise<void> {
   await page.run.whenLive();
+
   const checked = await page.session.query({ query: 'check-yaml', text });
   const error = checked?.problems.find(({ severity }) => severity === 'error');
   if (error !== undefined) throw new Error(`yaml, line ${error.line}: ${error.message}`);
@@ -76,8 +80,10 @@ async function applyFirst(page: Page, text: string): Promise<void> {
   const file = { name: 'my.yaml', text };
   page.session.control({ control: 'speed', speed: 100 });
   await runToEnd(page, 'kubectl apply -f my.yaml && sleep 30', file);
+
   const { entries } = await page.terminal.waitFor(({ busy }) => busy['laptop'] !== true);
   page.session.control({ control: 'speed', speed: 1 });
+
   const error = entries['laptop']?.find(
     (entry) => entry.kind === 'stderr' && !entry.text.startsWith('Warning'),
   );

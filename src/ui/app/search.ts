@@ -31,7 +31,9 @@ export function findEntries(
       Number(words.includes(title)) +
       Number(words.some((word) => title.startsWith(word))) -
       rest.length;
+
     return labels.includes(undefined) ? [] : [{ entry, label: labels[0], rank }];
   });
+
   return found.toSorted((a, b) => b.rank - a.rank).slice(0, maxShown);
 }

@@ -22,18 +22,22 @@ export function listenToKeys(page: Page): () => void {
       event.preventDefault();
       return page.view.openSearch();
     }
+
     if (isTyping(event.target)) return;
     if ((event.ctrlKey || event.metaKey) && event.code === 'KeyZ') {
       event.preventDefault();
       (event.shiftKey ? redo : undo)(page);
       return;
     }
+
     if (event.ctrlKey || event.metaKey || event.altKey) return;
+
     const onButton =
       event.target instanceof HTMLElement &&
       event.target.closest('button, a, summary, [role="slider"]') !== null;
     if (act(page, event.code, event.shiftKey, onButton)) event.preventDefault();
   };
+
   window.addEventListener('keydown', onKey);
   return () => window.removeEventListener('keydown', onKey);
 }
@@ -46,6 +50,7 @@ function act(page: Page, code: string, shift: boolean, onButton: boolean): boole
     showPanel(page, panel);
     return true;
   }
+
   switch (code) {
     case 'Space':
       if (onButton) return false;

@@ -29,6 +29,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
     await Promise.allSettled([started, texts]);
     if (!continues) await followLessonLink(page, page.address.hash);
   };
+
   page.errors.catch(bar.arrive(followLink));
   addEventListener('popstate', ({ state }) =>
     page.errors.catch(bar.arrive(() => openEntry(page, state))),
@@ -61,6 +62,7 @@ const isReload = (): boolean =>
  */
 function continuesAfterReload(page: Page): boolean {
   if (!isReload() || history.state === null) return false;
+
   const { story, hash } = page.address;
   const { current } = page.lesson.state.progress;
   const named = hash.startsWith('#exam=') ? examMark : /^#(?:lesson|task)=([\w-]+)/.exec(hash)?.[1];
@@ -76,6 +78,7 @@ async function openEntry(page: Page, state: unknown): Promise<void> {
   if (state === null && hash.startsWith('#yaml=')) return location.reload();
   showHandedInReport(page);
   if (await followLessonLink(page, hash)) return;
+
   const entry = (await loadSchemas()).readEntry(state);
   const target = entry?.target ?? savedIn(hash);
   const linked = target === undefined ? await linkedRun(page, hash, false) : undefined;
@@ -85,6 +88,7 @@ async function openEntry(page: Page, state: unknown): Promise<void> {
     (await import('../panels/lesson/lesson-store.ts')).leaveLesson(page, false);
     page.view.setCard('play');
   }
+
   if (linked !== undefined) startRun(page, linked.run, linked.options);
   else if (target !== undefined)
     await openCluster(page, target, entry?.purpose === 'practice' ? 'practice' : 'own');
@@ -106,6 +110,7 @@ async function openFirstCluster(
     page.run.markUnsupported();
     return;
   }
+
   const { run, options } = await opening;
   if (await returnToWork(page, texts, continues)) return;
   // A user who connects a real kubectl will deploy their own application.
@@ -114,9 +119,11 @@ async function openFirstCluster(
     showOpening(page, first);
     return startRun(page, first.run, { untilMs: first.nowMs, defersDownload: true });
   }
+
   if (options.untilMs === undefined) page.errors.catch(showFirstScene(page, run));
   if (!page.address.namesScene) return startRun(page, run, options);
   await texts;
+
   const { openAddress } = await import('./open-address.ts');
   page.errors.catch(
     openAddress(page, { run, options }).catch((error: Error) => {
@@ -137,15 +144,18 @@ async function returnToWork(
 ): Promise<boolean> {
   const recalled = await page.saver.findLastCluster(isReload());
   startAutosave(page);
+
   const isStoryLost = page.address.story !== undefined && recalled?.isThisTabs !== true;
   if (page.address.namesCluster && (!continues || isStoryLost)) return false;
   await texts;
+
   const saved = savedIn(page.address.hash);
   if (saved !== undefined) {
     const purpose = saved === recalled?.target ? recalled.purpose : 'own';
     if (await openCluster(page, saved, purpose)) return true;
     if (saved === recalled?.target) return false;
   }
+
   if (recalled?.isThisTabs !== true && (await returnToLesson(page))) return true;
   return recalled !== undefined && openCluster(page, recalled.target, recalled.purpose);
 }
@@ -187,6 +197,7 @@ function openDroppedFiles(page: Page): void {
             : page.notices.showProblem(t('bring.noCluster', { ns: 'desk' })),
         ),
       );
+
     // Folders can only be read through their entries, which the browser provides only during the
     // event.
     const entries = [...(event.dataTransfer?.items ?? [])].flatMap(

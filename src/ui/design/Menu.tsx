@@ -34,6 +34,7 @@ export function Menu({ label, notes = [], items, anchor, opener, close }: MenuPr
     event.preventDefault();
     setSubmenu(next);
   };
+
   const shown = (submenu?.items ?? items).filter((item) => item !== false);
   return (
     <DropdownMenu.Root open onOpenChange={close} modal={false}>

@@ -55,5 +55,6 @@ export function Failure({ name, close, error, retry }: FailureProps) {
       </div>
     </div>
   );
+
   return close === undefined ? failure : createPortal(failure, document.body);
 }

@@ -11,6 +11,7 @@ export function useMediaQuery(query: string): boolean {
     },
     [query],
   );
+
   return useSyncExternalStore(subscribe, () => matchMedia(query).matches);
 }
 

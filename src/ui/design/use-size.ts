@@ -10,13 +10,16 @@ export function useSize(element: React.RefObject<HTMLElement | null>): Size {
   }));
   useLayoutEffect(() => {
     if (element.current === null) return undefined;
+
     const observer = new ResizeObserver(([entry]) => {
       if (entry === undefined) return;
+
       const { width, height } = entry.contentRect;
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
     });
     observer.observe(element.current);
     return () => observer.disconnect();
   }, [element]);
+
   return size;
 }

@@ -59,6 +59,7 @@ function SettingView({ player, setting }: Props & { readonly setting: Setting })
         <b>{value}</b>
       </span>
     );
+
   const step = (by: -1 | 1) => {
     const next = choices[choices.indexOf(value) + by];
     return (
@@ -72,6 +73,7 @@ function SettingView({ player, setting }: Props & { readonly setting: Setting })
       </button>
     );
   };
+
   return (
     <span className={css.setting} data-setting={name}>
       {label}
@@ -91,6 +93,7 @@ function hostOf(player: FigurePlayer, selection: string): CloseUpHost {
     const act = player.state.model && actOn(player.state.model);
     if (act !== undefined) player.act(act);
   };
+
   const host: { -readonly [Key in keyof CloseUpHost]: CloseUpHost[Key] } = {
     selection,
     select: (id) => player.select(id),

@@ -102,6 +102,7 @@ export const access: Figure<'access'> = {
   ],
   subject({ main, selection: resource }) {
     if (resource === '') return { name: 'access', ref: refTo(main) };
+
     const asked = { verb: 'list', group: '', resource, name: '' };
     return { name: 'access', requester: { user, groups: [], namespace: 'default', asked } };
   },

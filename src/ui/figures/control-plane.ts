@@ -86,6 +86,7 @@ export const request: Figure<'request'> = {
         const wrong = hasReplicas
           ? withSpec(copy, { replicas: -3 })
           : { ...copy, metadata: { ...copy.metadata, labels: { tier: 'not valid!' } } };
+
         return told(send([wrong], 'create'));
       },
     },

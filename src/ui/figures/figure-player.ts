@@ -122,8 +122,10 @@ export class FigurePlayer {
     } catch {
       const problem =
         "This frame can't start a Web Worker. If it has a sandbox, add allow-same-origin.";
+
       return this.store.setState({ problem });
     }
+
     this.startRun();
   }
 
@@ -152,6 +154,7 @@ export class FigurePlayer {
     this.queued = [];
     this.lineSinceMs = undefined;
     this.isInterrupted = false;
+
     const { selection = '' } = this.figure;
     this.store.setState({ round: 1, selection, caption: undefined, isAwaited: true });
     ({ run: this.run, nowMs: this.nowMs } = startOf(this.figure, this.state));
@@ -186,6 +189,7 @@ export class FigurePlayer {
   act(act: Act): void {
     this.wake();
     this.leaveStory();
+
     const { selection = this.state.selection } = act;
     const isAwaited = this.state.phase === 'starting';
     this.store.setState({ selection, caption: undefined, isAwaited });
@@ -217,6 +221,7 @@ export class FigurePlayer {
     if (hasStory) this.story = { steps: 0 };
     for (const command of commands) {
       this.sent.add(command);
+
       const startsStory = hasStory && command === commands.at(-1);
       this.session.command(command, startsStory, (reply) => this.record(command, reply));
     }
@@ -249,6 +254,7 @@ export class FigurePlayer {
 
   private read({ kind, text }: TerminalOutput): void {
     if (kind === 'exit' && this.sent.size === 0) this.lineSinceMs = undefined;
+
     const isShown = kind === 'stderr' || (kind === 'stdout' && this.figure.showsOutput === true);
     if (!isShown || this.state.phase !== 'running') return;
     if (this.story !== undefined) this.story.error = text.trim();
@@ -261,6 +267,7 @@ export class FigurePlayer {
       const errors = printed.filter(({ kind }) => kind === 'stderr').map(({ text }) => text);
       this.store.setState({ problem: `yaml: ${errors.join('').trim()}` });
     }
+
     this.store.setState({ phase: 'resting', isAwaited: false });
     this.askForModel();
     if (this.isInterrupted || this.queued.length > 0) this.play();
@@ -274,6 +281,7 @@ export class FigurePlayer {
       this.leaveStory();
       return this.restLater(this.nowMs);
     }
+
     const { atMs } = reply;
     this.run = { ...this.run, inputs: [...this.run.inputs, { atMs, command }] };
     this.nowMs = atMs;
@@ -294,8 +302,10 @@ export class FigurePlayer {
       if (this.sent.size === 0 && story !== undefined) this.tell(story);
       return;
     }
+
     if (this.state.phase !== 'running') return;
     if (this.queued.length > 0) return this.sendQueued();
+
     const isOver = endMs >= (this.restMs ?? Infinity);
     if (isOver || endMs - this.askedMs >= renewMs * this.figure.speed) this.askForModel();
     if (!isOver) return;
@@ -315,8 +325,10 @@ export class FigurePlayer {
         this.store.setState({ caption: story.error ?? step?.sentence });
       return;
     }
+
     if (told.story.steps.length === story.steps) return;
     story.steps = told.story.steps.length;
+
     const details = (step.details ?? []).map(({ sentence }, at) => ({
       caption: sentence,
       model: told.detailCloseUps?.[at],
@@ -326,6 +338,7 @@ export class FigurePlayer {
         model?.name === this.figure.subject(this.state).name &&
         this.figure.showsStep?.(model) !== false,
     );
+
     const showNext = (): void => {
       const slide = slides.shift();
       if (slide === undefined) return this.session.control({ control: 'next-step' });
@@ -333,6 +346,7 @@ export class FigurePlayer {
       this.store.setState(slide);
       story.cancel = this.options.afterReading(showNext);
     };
+
     const isDetour = step.atMs > (story.shownMs ?? Infinity) + maxDetourMs;
     if (slides.length === 0 && isDetour) this.leaveStory();
     else showNext();
@@ -350,6 +364,7 @@ export class FigurePlayer {
   private askForModel(): void {
     if (this.figure.keepsLastStep === true && this.state.round > 1) return;
     this.askedMs = this.nowMs;
+
     const count = ++this.queryCount;
     const subject = this.figure.subject(this.state);
     this.session.query({ query: 'close-up', subject }, (model) => {

@@ -114,6 +114,7 @@ function valueInSpec({ field }: Setting, { spec }: Manifest): string | undefined
     (at, key) => (at as Record<string, unknown> | undefined)?.[key],
     spec,
   );
+
   return typeof value === 'number' ? String(value) : undefined;
 }
 
@@ -127,10 +128,12 @@ export function firstState(figure: Figure, { attributes, objects }: FigureOption
         ? 'This figure takes no yaml.'
         : `The yaml of this figure needs one of these kinds: ${kinds.join(', ')}.`,
     );
+
   const values = settings.map((each) => [
     each.name,
     valueOf(each, attributes?.[each.name] ?? valueInSpec(each, main)),
   ]);
+
   return {
     main,
     others: (objects ?? figure.objects).filter((each) => each !== main),
@@ -149,5 +152,6 @@ export function startOf(figure: Figure, state: FigureState): { run: Run; nowMs: 
     nowMs += 1000 * seconds;
     return { atMs, command };
   });
+
   return { run: { ...newRun(preset), ...more, inputs }, nowMs };
 }

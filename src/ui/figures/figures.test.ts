@@ -55,6 +55,7 @@ class Reader<Name extends FigureName> {
       this.session?.advance();
       for (const deliver of this.inbox.splice(0)) deliver();
     }
+
     return this.model;
   }
 
@@ -119,6 +120,7 @@ test('a request is shown gate by gate, and a refusal stops at its own gate', () 
   expect(reader.model.added, 'defaults').toBeGreaterThan(5);
   expect(gateOf(reader.presses('stranger'))).toBe('authorize');
   expect(reader.model.gates.at(-1)?.state, 'nothing is stored').toBe('ahead');
+
   const { lines } = reader.presses('wrong-field');
   expect(gateOf(reader.model)).toBe('validate');
   expect(lines.filter(({ isRefused }) => isRefused).map(({ text }) => text)).toEqual([
@@ -150,6 +152,7 @@ describe('an election', () => {
     const first = reader.model.leader;
     const { leader } = reader.pressesMachine(first);
     expect([first, undefined]).not.toContain(leader);
+
     const ballots = reader.seen.flatMap(({ ballot }) => ballot?.isPreVote ?? []);
     expect([...new Set(ballots)]).toEqual([true, false]);
     expect(reader.pressesMachine(leader).leader).toBeUndefined();
@@ -160,6 +163,7 @@ describe('an election', () => {
     const reader = new Reader('election');
     const first = reader.model.leader;
     expect([first, undefined]).not.toContain(reader.presses('cut').leader);
+
     const roles = reader.seen
       .filter(({ cuts }) => cuts.length > 0)
       .map(({ members }) => members.find(({ machine }) => machine === first)?.role);
@@ -182,6 +186,7 @@ describe('an election', () => {
     expect(reader.model).toMatchObject({ needed: 1, members: [{ role: 'leader' }] });
     expect(reader.sets('members', 4)).toMatchObject({ needed: 3 });
     expect(reader.presses('cut').cuts).toHaveLength(3);
+
     const { members } = reader.presses('reconnect');
     expect(new Set(members.map(({ term }) => term)).size).toBe(1);
   });
@@ -193,6 +198,7 @@ test('a lease goes to another scheduler only when it has run out', () => {
   const [first = 0, second = 0] = renewals.map(({ agoMs }) => agoMs);
   expect(Math.abs(first - second)).toBeCloseTo(2000, -3);
   expect(reader.presses('freeze').holder).not.toBe(holder);
+
   const last = reader.seen.findLast((model) => model.holder === holder);
   expect(last?.ageMs).toBeGreaterThan(14_000);
   reader.presses('kill');
@@ -206,6 +212,7 @@ test('the loop replaces a pod, also after its simulation was stopped', () => {
     expect.objectContaining({ wanted: 5, there: 3, plannedPods: 2 }),
   );
   reader.player.stop();
+
   const [gone, ...others] = pods.shown;
   const keys = reader.pressesPod(gone).pods.shown.map(({ key }) => key);
   expect(keys).toEqual([...others.map(({ key }) => key), expect.any(String)]);
@@ -233,6 +240,7 @@ test('idle pods fill the cluster with their requests', () => {
 test('a pod starts, or is stuck at its image', () => {
   const reader = new Reader('start');
   expect(reader.presses('start').isReady).toBe(true);
+
   const { stages } = reader.presses('wrong-image');
   expect(stages.map(({ state }) => state)).toEqual(['done', 'done', 'failed', 'ahead', 'ahead']);
   expect(reader.seen.find(({ backOffMs }) => backOffMs !== undefined)?.backOffMs).toBe(10_000);
@@ -243,10 +251,12 @@ test('a pod starts, or is stuck at its image', () => {
   const delays = new Set<number>();
   while (live.nowMs < momentMs + 900_000) {
     live.advance(live.nowMs + 2000);
+
     const model = live.scene.closeUp({ name: 'start', pod: reader.model.pod.key }, live.nowMs);
     if (model?.name === 'start' && model.backOffMs !== undefined)
       delays.add(model.backOffMs / 1000);
   }
+
   expect([...delays]).toEqual([10, 20, 40, 80, 160, 300]);
 });
 
@@ -254,6 +264,7 @@ test('a program that hangs is restarted only with a probe', () => {
   const reader = new Reader('life');
   expect(reader.model.containers[0]?.probes.length).toBeGreaterThan(5);
   expect(reader.presses('hang').containers).toMatchObject([{ restarts: 1, hangs: false }]);
+
   const { termination } = reader.presses('delete');
   expect((termination?.sigtermMs ?? 0) - (termination?.sinceMs ?? 0)).toBeCloseTo(5000, -2);
   reader.sets('probe', 0);
@@ -270,6 +281,7 @@ test('a liveness probe restarts its container after the third failure', () => {
 test('a pod that ignores SIGTERM is killed when its 30 seconds are over', () => {
   const reader = new Reader('life', { attributes: { probe: '0' } });
   reader.presses('hang');
+
   const { sinceMs = 0, sigkillMs = 0 } = reader.presses('delete').termination ?? {};
   expect((sigkillMs - sinceMs) / 1000).toBeCloseTo(30, 0);
 });
@@ -279,6 +291,7 @@ test('a Service loses a pod that is unready, or has another label', () => {
   expect(reader.presses('unready').rules.backends).toBe(2);
   expect(reader.model.selected.shown, 'the unready pod stays listed').toHaveLength(3);
   expect(reader.presses('ready').rules.backends).toBe(3);
+
   const pod = reader.model.selected.shown[0]?.pod;
   expect(reader.pressesPod(pod)).toMatchObject({ rules: { backends: 2 }, others: [{ pod }] });
   expect(reader.pressesPod(pod).rules.backends).toBe(3);
@@ -297,6 +310,7 @@ test('pressed labels make a selector', () => {
 test('a shorter toleration replaces the pod of a dead worker sooner', () => {
   const reader = new Reader('clocks');
   reader.sets('toleration', 30);
+
   const { lostMs = 0, replacement } = reader.presses('unplug');
   const seconds = ((replacement?.fromMs ?? 0) - lostMs) / 1000;
   expect(seconds).toBeGreaterThan(80);
@@ -318,6 +332,7 @@ test.each(['30', '300'])(
 test('heartbeats come every 10 seconds, and a third of the requests fail until they are missed', () => {
   const { lostMs = 0, heartbeats, visitors } = new Reader('clocks').presses('unplug');
   expect((heartbeats.at(-1) ?? 0) - (heartbeats.at(-2) ?? 0)).toBeCloseTo(10_000, -3);
+
   const failedShare = (fromSeconds: number, toSeconds: number) => {
     const buckets = visitors.filter(
       ({ fromMs }) => fromMs > lostMs + fromSeconds * 1000 && fromMs < lostMs + toSeconds * 1000,
@@ -325,6 +340,7 @@ test('heartbeats come every 10 seconds, and a third of the requests fail until t
     const sum = (of: 'ok' | 'failed') => buckets.reduce((total, each) => total + each[of], 0);
     return sum('failed') / (sum('ok') + sum('failed'));
   };
+
   expect(Math.abs(failedShare(0, 40) - 1 / 3)).toBeLessThan(0.1);
   expect(failedShare(65, 300)).toBe(0);
 });
@@ -339,6 +355,7 @@ test('raising maxSurge or maxUnavailable speeds up a rollout, at a cost', () => 
       fewestReady: Math.min(...columns.map((each) => each.oldReady + each.ready)),
     };
   };
+
   const [slow, surging, dropping] = [rollOut(1, 0), rollOut(3, 0), rollOut(1, 2)];
   expect([slow, surging, dropping]).toMatchObject([
     { mostPods: 5, fewestReady: 4 },
@@ -351,6 +368,7 @@ test('raising maxSurge or maxUnavailable speeds up a rollout, at a cost', () => 
 test('a rollout keeps within its limits, and a bad image stops it', () => {
   const reader = new Reader('rollout');
   reader.sets('max-unavailable', 0);
+
   const { columns, isDone, lostRequests } = reader.presses('roll-out');
   expect({ isDone, lostRequests }).toEqual({ isDone: true, lostRequests: 0 });
   expect(Math.min(...columns.map(({ oldReady, ready }) => oldReady + ready))).toBe(4);
@@ -375,6 +393,7 @@ test('the autoscaler multiplies the replicas by usage over target, every 15 seco
   const [before, after] = replicas.slice(replicas.findLastIndex(({ value }) => value === 1));
   const measured = use.findLast(({ fromMs }) => fromMs <= (after?.fromMs ?? 0) + 1000)?.value ?? 0;
   expect(after?.value).toBe(Math.ceil(((before?.value ?? 0) * measured) / target));
+
   const seconds = use
     .slice(-3)
     .map(({ fromMs }) => Math.round((fromMs - (use.at(-1)?.fromMs ?? 0)) / 1000));
@@ -395,6 +414,7 @@ describe('the components', () => {
     reader.player.select(reader.model.components.find(({ id }) => id.endsWith(program))?.id ?? '');
     return reader.presses('toggle');
   };
+
   const edgesOf = ({ connections }: Reader<'components'>['model']) =>
     connections
       .map(({ from, to }) => `${from} > ${to}`.replace(/-k8s|\b(m\S+|laptop)\//g, ''))
@@ -567,6 +587,7 @@ spec:
   test('start from the values in their manifest, and show why one is rejected', () => {
     const objects = parseObjects(yaml.replace('spec:\n', 'spec:\n  replicas: 2\n'));
     expect(firstState(figureNamed('loop'), { objects }).values).toEqual({ replicas: 2 });
+
     const { player } = new Reader('loop', {
       objects: parseObjects(yaml.replace('image:', 'imag:')),
     });

@@ -61,13 +61,16 @@ async function show(root: HTMLElement): Promise<void> {
     );
     post({ event: 'error', message });
   };
+
   reportHeight(root);
   addEventListener('message', ({ source, data }) => {
     if (source === parent && data?.command === 'theme')
       document.documentElement.dataset['theme'] = data.theme === 'dark' ? 'dark' : 'light';
   });
+
   try {
     await setUpTexts(language, {});
+
     const player = await openPlayer();
     limitLifetime(player);
     player.store.subscribe(({ problem }, before) => {

@@ -15,8 +15,10 @@ export function parseObjects(text: string): readonly Manifest[] {
   return parseAllDocuments(text).flatMap((document, at) => {
     const [error] = document.errors;
     if (error !== undefined) throw new Error(`yaml: ${error.message}`);
+
     const data: unknown = document.toJS();
     if (data === null) return [];
+
     const { success, output, issues } = v.safeParse(manifestSchema, data);
     if (success) return [output];
     throw new Error(`yaml, document ${at + 1}: ${v.getDotPath(issues[0]) ?? 'it'} is not valid.`);

@@ -115,6 +115,7 @@ export const life: Figure<'life'> = {
       lifecycle: { preStop: { sleep: { seconds: 5 } } },
       ...(values.probe === 1 ? { livenessProbe } : {}),
     };
+
     return [[send([withSpec(main, { containers: [container] })]), 40]];
   },
   subject: ({ main }) => ({ name: 'life', pod: podKey(main) }),
@@ -222,6 +223,7 @@ export const clocks: Figure<'clocks'> = {
     const tolerations = [
       { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: toleration },
     ] as const;
+
     return [
       [send([deployment(3, { tolerations }), main]), 15],
       [visitors(3), 60],
@@ -259,6 +261,7 @@ function nextVersion({ main, values, round }: FigureState, isBad = false): Manif
     maxSurge: values['max-surge'],
     maxUnavailable: values['max-unavailable'],
   };
+
   return withSpec(main, {
     strategy: { type: 'RollingUpdate', rollingUpdate },
     template: {

@@ -19,6 +19,7 @@ export function span(ms: number): string {
   if (ms < 1) return `${Math.round(ms * 100) / 100} ms`;
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${Math.round(ms / 100) / 10}${seconds}`;
+
   const whole = `${Math.floor(ms / 60_000)}${korean ? '분' : ' min'}`;
   const rest = Math.round((ms % 60_000) / 1000);
   return rest === 0 ? whole : `${whole} ${rest}${seconds}`;
@@ -32,6 +33,7 @@ export function bytes(value: number): string {
   if (value >= 1 << 30) return `${Math.round((value / (1 << 30)) * 10) / 10}Gi`;
   return `${Math.round(value / (1 << 20))}Mi`;
 }
+
 export function cpu(milli: number): string {
   return milli % 1000 === 0 ? `${milli / 1000}` : `${Math.round(milli)}m`;
 }

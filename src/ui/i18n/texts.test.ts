@@ -8,6 +8,7 @@ function keysOf(texts: object, prefix = ''): string[] {
     typeof value === 'object' ? keysOf(value, `${prefix}${key}.`) : prefix + key,
   );
 }
+
 const read = (language: string, file: string) =>
   keysOf(JSON.parse(readFileSync(`${import.meta.dirname}/${language}/${file}`, 'utf8')));
 

@@ -23,6 +23,7 @@ export interface Translate<N extends Namespace = 'ui', Prefix extends string = '
 function findTemplate(language: Language, key: string): Template | undefined {
   const other = findEntry(language, `${key}_other`) ?? findEntry(language, key);
   if (other === undefined) return undefined;
+
   const form = (name: string) => findEntry(language, `${key}_${name}`) ?? other;
   return { zero: form('zero'), one: form('one'), other };
 }
@@ -36,6 +37,7 @@ export function translatorOf<N extends Namespace, Prefix extends string = ''>(
     const key = name.includes(':') ? name : `${String(ns)}:${prefix ? `${prefix}.` : ''}${name}`;
     const en = findTemplate('en', key);
     if (en === undefined) return String(defaultValue);
+
     const params = Object.entries(values).map(([each, value]) => [each, value ?? '']);
     const text = { en, ko: findTemplate('ko', key) ?? en };
     return say({ key, text, params: Object.fromEntries(params) as Sentence['params'] });

@@ -14,6 +14,7 @@ export function LineToRun({ machine, line }: { readonly machine: string; readonl
     showPanel(page, 'terminal');
     page.errors.catch(runLine(page, line, machine));
   };
+
   return (
     <div className={css.line}>
       <code className={css.code}>

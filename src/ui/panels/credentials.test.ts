@@ -31,6 +31,7 @@ function exportAfterUndo(page: Page): Promise<void> {
     ...savedCluster({ run, atMs: 0 }),
     future: { run: { ...run, inputs }, atMs: 0 },
   };
+
   return confirmAndExport(page, { id: '1', cluster, stored: cluster }, undefined);
 }
 

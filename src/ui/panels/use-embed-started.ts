@@ -10,8 +10,10 @@ export function useStarted(frame: RefObject<HTMLIFrameElement | null>): boolean 
       if (source === frame.current?.contentWindow && data.event === 'state')
         setStarted(data.started);
     };
+
     addEventListener('message', receive);
     return () => removeEventListener('message', receive);
   }, [frame]);
+
   return isStarted;
 }

@@ -10,6 +10,7 @@ export function ElementMenu() {
   const menu = useView((view) => view.menu);
   const actions = menu && actionsFor(page, menu.elementId);
   if (menu === undefined || actions === undefined) return null;
+
   const { name, main, more = [], forecast = [] } = actions;
   return (
     <Menu

@@ -57,6 +57,7 @@ export function PageCloseUp({ model }: { readonly model: CloseUp }) {
     }),
     [page],
   );
+
   return (
     <Part name="picture">
       <CloseUpView model={model} host={host} />

@@ -36,6 +36,7 @@ export function Sequence() {
   const told = useStory((state) => state.openStory?.story);
   const story = useApps((state) => told ?? state.sequenceOf);
   if (story === undefined) return null;
+
   const { steps } = story;
   const actors = [...new Set(steps.flatMap(actorsOf))];
   /** The grid line in the middle of an actor's two columns. */

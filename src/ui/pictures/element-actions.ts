@@ -80,11 +80,13 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
   const powerOff = danger(t(role === 'registry' ? 'menu.registryDown' : 'menu.powerOff'), () =>
     act.power(page, name, false),
   );
+
   const openTerminal = () => {
     page.terminal.choose(name);
     page.view.select(undefined);
     showPanel(page, 'terminal');
   };
+
   return {
     name: role === 'client' ? t('role.client') : name,
     main: [

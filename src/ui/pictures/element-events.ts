@@ -9,8 +9,10 @@ const longPressMs = 480;
 /** The id of the element at an event's target. Empty areas of a card count as its machine. */
 export function elementIdOf(target: EventTarget): string | undefined {
   if (!(target instanceof Element)) return undefined;
+
   const elementId = target.closest('[data-thing]')?.getAttribute('data-thing');
   if (elementId !== null && elementId !== undefined) return elementId || undefined;
+
   const machine = target.closest('[data-machine]')?.getAttribute('data-machine');
   return machine === null || machine === undefined ? undefined : `machine:${machine}`;
 }
@@ -26,6 +28,7 @@ export function useElementEvents(quiet: boolean) {
     window.clearTimeout(press.current?.timer);
     press.current = undefined;
   };
+
   return {
     id: 'cluster',
     tabIndex: quiet ? -1 : 0,
@@ -44,6 +47,7 @@ export function useElementEvents(quiet: boolean) {
       const elementId = elementIdOf(event.target);
       if (quiet || elementId === undefined) return;
       event.preventDefault();
+
       const rect = (event.target as Element).getBoundingClientRect();
       const byKey = event.clientX === 0 && event.clientY === 0;
       page.view.openMenu(
@@ -71,6 +75,7 @@ export function useElementEvents(quiet: boolean) {
       )
         endPress();
       if (event.pointerType !== 'mouse') return;
+
       const bounds = event.currentTarget.getBoundingClientRect();
       // Don't cover the machine with a hover card while the pointer is over its power button.
       const isOnPower = (event.target as Element).closest('[data-power]') !== null;

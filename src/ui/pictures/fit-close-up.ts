@@ -3,12 +3,15 @@
 /** A ref for the frame. The style sheets multiply the close-up's font size by `--fit`. */
 export function fitCloseUp(frame: HTMLElement | null): (() => void) | undefined {
   if (frame === null) return undefined;
+
   const fit = (): void => {
     frame.style.removeProperty('--fit');
+
     const share = frame.clientHeight / frame.scrollHeight;
     // Padding and headings don't shrink, so the rest has to shrink a little more.
     if (share < 1) frame.style.setProperty('--fit', String(share * 0.95));
   };
+
   const [sizes, contents] = [new ResizeObserver(fit), new MutationObserver(fit)];
   sizes.observe(frame);
   contents.observe(frame, { childList: true, subtree: true });

@@ -18,6 +18,7 @@ export function flyPods(changePicture: () => void): void {
   );
   flushSync(changePicture);
   if (prefersReducedMotion()) return;
+
   // The new picture gets its size before the next paint, and its final layout in the following
   // frame.
   const stage = document.querySelector('[data-view]');
@@ -27,6 +28,7 @@ export function flyPods(changePicture: () => void): void {
       for (const pod of drawnPods()) {
         const [from, to] = [before.get(pod.dataset['thing']), pod.getBoundingClientRect()];
         if (from === undefined) continue;
+
         const zoom = to.width / pod.offsetWidth || 1;
         const translate = [
           `${(from.left - to.left) / zoom}px ${(from.top - to.top) / zoom}px`,

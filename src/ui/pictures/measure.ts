@@ -24,6 +24,7 @@ function createMeasure(): Measure {
         context.font = `${fonts[font]} "Pretendard Variable", system-ui, sans-serif`;
       widths.set(key, (width = Math.ceil(context?.measureText(text).width ?? text.length * 9)));
     }
+
     return width;
   };
 }
@@ -39,6 +40,7 @@ function onFontsLoaded(changed: () => void): () => void {
     knownFonts = loaded;
     changed();
   };
+
   // A font may have loaded while no picture was listening.
   renew();
   document.fonts.addEventListener('loadingdone', renew);

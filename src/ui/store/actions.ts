@@ -30,10 +30,12 @@ async function send(
 ): Promise<Accepted | undefined> {
   // Close the inspector, so that the user can see what happens next.
   if (hasStory) page.view.selectFromMenu(undefined);
+
   const tells = hasStory && page.story.state.tellsAtOnce;
   if (tells) {
     page.story.awaitStory();
   }
+
   try {
     const accepted = await page.session.command(command, tells);
     // Show the line only after it's accepted, because a command in the past forks the run and the
@@ -116,6 +118,7 @@ export async function takeOffer(
 export function typeIn(page: Page, terminal: TerminalId, text: string): void {
   page.errors.catch(send(page, { do: 'input', ...placeOf(terminal), text }));
 }
+
 /**
  * Responds to a shell that is waiting for a download. Without `text`, its program runs without the
  * file.
@@ -128,10 +131,12 @@ export async function answerFetch(
 ): Promise<void> {
   await send(page, { do: 'download', ...placeOf(terminal), url, ...definedFields({ text }) });
 }
+
 /** Sends Ctrl-C. A program may catch it, and ssh forwards it. */
 export function interrupt(page: Page, terminal: TerminalId): void {
   page.errors.catch(send(page, { do: 'interrupt', ...placeOf(terminal) }));
 }
+
 /** Kills whatever is running in the terminal. */
 export function stop(page: Page, terminal: TerminalId): void {
   page.errors.catch(send(page, { do: 'interrupt', ...placeOf(terminal), isForced: true }));
@@ -178,6 +183,7 @@ export async function applyYaml(
 export function switchPower(page: Page, machine: string, on: boolean): void {
   // If a story is already open, switch to this action's story.
   if (page.story.state.openStory !== undefined) return power(page, machine, on);
+
   const offer = (accepted: Accepted | undefined) =>
     accepted && page.story.offerStory({ root: accepted.event, line: '' });
   page.errors.catch(send(page, { do: 'power', machine, on }).then(offer));
@@ -192,6 +198,7 @@ export async function injectAll(page: Page, commands: readonly Command[]): Promi
 export const power = (page: Page, machine: string, on: boolean) =>
   inject(page, { do: 'power', machine, on });
 const signalNames = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' };
+
 function signal(
   page: Page,
   action: keyof typeof signalNames,
@@ -201,6 +208,7 @@ function signal(
   const line = `ssh ${machine} pkill -${signalNames[action]} -x ${programOf(process)}`;
   inject(page, { do: action, machine, process }, line);
 }
+
 /** Sends SIGKILL. `process` is the name of a process record. */
 export const kill = (page: Page, machine: string, process: string) =>
   signal(page, 'kill', machine, process);
@@ -245,6 +253,7 @@ export async function dropMessage(page: Page, { id, from, to, note }: Message): 
     `# drop: ${from.machine} -> ${to.machine} ${note}`,
   );
 }
+
 /** Delays one in-flight message by a number of virtual milliseconds. */
 export async function delayMessage(
   page: Page,
@@ -267,6 +276,7 @@ export async function loseDisk(page: Page, machine: string, folder: string): Pro
   await send(page, { do: 'wipe-disk', machine, folder }, `ssh ${machine} rm -rf ${folder}`);
   if (etcd?.state === 'running') await send(page, { do: 'kill', machine, process: etcd.name });
 }
+
 /** Sends the actions of a menu entry in order, and opens the story of the first. */
 export async function runMenuEntry(
   page: Page,
@@ -295,6 +305,7 @@ export function deletePod(page: Page, pod: PodRecord): void {
     runAndTell(page, `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`),
   );
 }
+
 /** Kills a container's main process. Does nothing if it has none. */
 export function killContainer(page: Page, pod: PodRecord, container: string): void {
   const process = containerProcess(page.scene.state, pod, container);
@@ -305,16 +316,19 @@ export function killContainer(page: Page, pod: PodRecord, container: string): vo
       `ssh ${pod.node} 'crictl stop --timeout 0 $(crictl ps -q --name ${container})'`,
     );
 }
+
 /** Runs `kubectl cordon` or `uncordon`, and opens its story. */
 export function cordon(page: Page, node: string, on: boolean): void {
   page.errors.catch(runAndTell(page, `kubectl ${on ? 'cordon' : 'uncordon'} ${node}`));
 }
+
 /** Runs `kubectl drain`, and opens its story. */
 export function drain(page: Page, node: string): void {
   page.errors.catch(
     runAndTell(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`),
   );
 }
+
 /** Starts or updates a client that calls `target` (`host:port`). A rate of 0 stops it. */
 export function traffic(page: Page, name: string, target: string, ratePerSecond: number): void {
   page.errors.catch(send(page, { do: 'traffic', name, target, ratePerSecond }));

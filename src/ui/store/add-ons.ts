@@ -35,6 +35,7 @@ export async function installAddOns(page: Page, names: readonly AddOn[]): Promis
  */
 export async function addUsualAddOns(page: Page): Promise<boolean> {
   if (page.lesson.state.phase !== 'list' || page.apps.state.refusesAddOns) return false;
+
   const missing = (await page.session.query({ query: 'missing-add-ons' })) ?? [];
   if (missing.length === 0) return false;
   page.apps.noteAdded([...new Set([...page.apps.state.addedByApply, ...missing])]);
@@ -46,6 +47,7 @@ export async function addUsualAddOns(page: Page): Promise<boolean> {
 export async function removeAddOns(page: Page): Promise<void> {
   const { file } = await manifestsOf(page.apps.state.addedByApply);
   page.apps.refuseAddOns();
+
   const line = `kubectl delete -f ${fileName} --ignore-not-found --wait=false`;
   await takeOffer(page, { command: { do: 'run', machine: 'laptop', line, file } }, false);
 }

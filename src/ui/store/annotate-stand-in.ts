@@ -10,9 +10,11 @@ export function findTemplateOwner(
   objects: readonly Pick<ObjectRecord, 'uid' | 'owner'>[],
 ): Named {
   if (pod.owner === null) return { kind: 'Pod', name: pod.name };
+
   const above = objects.find(({ uid }) => uid === pod.owner?.uid)?.owner;
   const { kind, name } =
     above?.kind === 'Deployment' || above?.kind === 'CronJob' ? above : pod.owner;
+
   return { kind, name };
 }
 

@@ -30,6 +30,7 @@ function takeToken(): string | undefined {
   } catch {
     // Without storage, the reader has to open the link again after a reload.
   }
+
   if (token === null) return undefined;
   address.searchParams.delete(joinParameter);
   history.replaceState(history.state, '', address);
@@ -85,9 +86,11 @@ export class ApiProxyStore extends Store<ApiProxyState> {
 
   private open(token: string): void {
     this.setState({ link: 'joining' });
+
     const address = new URL(joinPath, location.href);
     address.protocol = 'ws:';
     address.search = new URLSearchParams({ [joinParameter]: token }).toString();
+
     const mine = new WebSocket(address);
     this.socket = mine;
     mine.addEventListener('message', (event: MessageEvent<string>) =>
@@ -124,6 +127,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
       this.setState((state) => ({ requests: state.requests + 1 }));
       this.showInTerminal(command);
     }
+
     this.session.command(command).catch((problem: unknown) => {
       if (command.do === 'request')
         this.send({

@@ -52,6 +52,7 @@ function share<T>(before: unknown, after: T): T {
   if (sameData(before, after)) return before as T;
   if (typeof before !== 'object' || before === null || typeof after !== 'object' || after === null)
     return after;
+
   const old = before as Readonly<Record<string, unknown>>;
   if (Array.isArray(after)) return after.map((item, index) => share(old[index], item)) as T;
   return Object.fromEntries(
@@ -206,16 +207,20 @@ export class AppsStore extends Store<AppsState> {
       isAsking = true;
       while (isStale) {
         isStale = false;
+
         const startMs = performance.now();
         await this.refresh();
+
         const isLarge = this.scene.state.pods.size > 150;
         const pauseMs = isLarge
           ? Math.min(mostPauseMs, pausePerMs * (performance.now() - startMs))
           : 0;
         await new Promise((resolve) => setTimeout(resolve, Math.max(leastPauseMs, pauseMs)));
       }
+
       isAsking = false;
     };
+
     // Some changes, such as an edited ConfigMap, don't affect the scene's records, so also query
     // once per second.
     const secondOf = ({ nowMs, playing }: { readonly nowMs: number; readonly playing: boolean }) =>

@@ -12,6 +12,7 @@ export function togglePlay(page: Page): void {
     page.story.setAutoAdvances(!page.story.state.autoAdvances);
     return;
   }
+
   const { playing } = page.run.state;
   page.run.showPace({ playing: !playing });
   page.session.control({ control: playing ? 'pause' : 'play' });
@@ -21,6 +22,7 @@ export function togglePlay(page: Page): void {
 export function undo(page: Page): void {
   const { inputs, moments } = page.run.state;
   if (inputs === 0) return;
+
   const actions = moments.filter(({ lane }) => lane === 'input' || lane === 'fault');
   // Some inputs leave no marker, such as a keypress in the terminal. In that case, the last marker
   // may belong to a different input.
@@ -37,6 +39,7 @@ export function undo(page: Page): void {
 export function redo(page: Page): void {
   const { place, isPlaceShown, state } = page.saver;
   if (place === undefined || !isPlaceShown || state.future === undefined) return;
+
   const { run, atMs } = nextRedo(place.run, state.future);
   page.session.control({ control: 'redo', inputs: run.inputs, untilMs: atMs });
 }

@@ -19,6 +19,7 @@ export async function startDisaster(page: Page, disaster: Disaster): Promise<voi
  */
 export async function playDisaster(page: Page, disaster: Disaster, step: 0 | 1 = 1): Promise<void> {
   page.story.awaitStory();
+
   const isThere = nextRestart(page);
   startRun(
     page,
@@ -27,6 +28,7 @@ export async function playDisaster(page: Page, disaster: Disaster, step: 0 | 1 =
     'practice',
   );
   await isThere;
+
   const roots: number[] = [];
   const faults = disaster.faults(page.scene.records());
   page.saver.expectScriptedInputs(faults.length);

@@ -29,6 +29,7 @@ export function findUnsavedIn(line: string, unsaved: Drafts): string | undefined
   const names = (path: string) => (word: string, at: number) =>
     pathOf(word) === path ||
     (/^-[fk]$/.test(words[at - 1] ?? '') && path.startsWith(`${pathOf(word)}/`));
+
   return Object.keys(unsaved)
     .find((path) => !isEditorDraft(path) && words.some(names(path)))
     ?.slice(home.length + 1);

@@ -47,6 +47,7 @@ export type SceneEvent =
 export function parseCommand(data: unknown): SceneCommand | undefined {
   if (typeof data !== 'object' || data === null || !('terrarium' in data)) return undefined;
   if (data.terrarium !== 1) throw new Error('terrarium: this page speaks version 1');
+
   const parsed = v.safeParse(commandSchema, data);
   if (parsed.success) return parsed.output;
   throw new Error(`${v.getDotPath(parsed.issues[0]) ?? 'command'}: ${parsed.issues[0].message}`);

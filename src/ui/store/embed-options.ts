@@ -20,6 +20,7 @@ export interface EmbedOptions {
 export function parseEmbed(search: string): EmbedOptions | undefined {
   const query = new URLSearchParams(search.toLowerCase());
   if (!query.has('embed')) return undefined;
+
   const start = query.get('start');
   const controls = (query.get('controls') ?? 'subtitle time').split(/[\s,]+/);
   return {

@@ -26,6 +26,7 @@ export class ErrorReporter {
   report(error: unknown): void {
     // The console and browser tests still see it as an uncaught error.
     reportError(error);
+
     const text = isLoadError(error)
       ? t('failure.actionNotLoaded')
       : t('failure.action', { message: messageOf(error) });

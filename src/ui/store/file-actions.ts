@@ -39,6 +39,7 @@ export async function findInFiles(
     const found = findObject(objectsIn(texts[path] ?? ''), object);
     if (found !== undefined) return { path, line: lineOf(found, field) };
   }
+
   return undefined;
 }
 

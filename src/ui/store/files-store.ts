@@ -118,6 +118,7 @@ export class FilesStore extends Store<FilesState> {
   /** Closes a tab, and discards its unsaved text. */
   close(path: string): void {
     this.drafts.discard(path);
+
     const { opened, samples } = this.state;
     const { [path]: _closed, ...rest } = samples;
     this.setState({

@@ -23,6 +23,7 @@ export async function importLibrary(): Promise<Library> {
   const { default: library } = (await import('#lesson/generated/lessons.json')) as unknown as {
     readonly default: Library;
   };
+
   return library;
 }
 
@@ -34,10 +35,12 @@ export async function findLesson(
 ): Promise<Lesson | undefined> {
   if (!library.tasks.some((task) => task.id === id))
     return Object.hasOwn(library.lessons, id) ? library.lessons[id] : undefined;
+
   const [{ default: tasks }, { parseLesson }] = await Promise.all([
     import('#lesson/generated/tasks.json'),
     import('#lesson/parse-lesson.ts'),
   ]);
+
   return parseLesson((tasks as Readonly<Record<string, LessonFiles>>)[id] ?? {}, seed).value;
 }
 
@@ -68,6 +71,7 @@ export function incidentsOf(library: Library): readonly Lesson[] {
   const incidents = Object.values(library.lessons).filter(
     (lesson) => lesson.incident !== undefined,
   );
+
   return incidents.toSorted((a, b) => (a.incident?.level ?? 0) - (b.incident?.level ?? 0));
 }
 
@@ -80,6 +84,7 @@ export function lessonAfter(library: Library, lesson: Lesson): Lesson | undefine
     lesson.incident === undefined
       ? lessonIds(library).map((id) => library.lessons[id])
       : incidentsOf(library);
+
   return all.includes(lesson) ? all[all.indexOf(lesson) + 1] : undefined;
 }
 

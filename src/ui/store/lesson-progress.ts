@@ -113,6 +113,7 @@ export function readProgress(storage: WebStorage): Progress {
     isDamaged ||= value !== undefined && !parsed.success;
     return parsed.success ? parsed.output : undefined;
   };
+
   const fieldsOf = (value: unknown) => read(v.record(v.string(), v.unknown()), value) ?? {};
   const byLesson = <T>(schema: v.GenericSchema<unknown, T>, value: unknown): Record<string, T> =>
     Object.fromEntries(

@@ -56,6 +56,7 @@ export function isWithoutPicture(state: LessonState): boolean {
     stepIndex === 0 &&
     phase !== 'finished' &&
     attempt.isShared !== true;
+
   return isInExam(state) || (isOutage && attempt.sawPicture !== true);
 }
 
@@ -196,6 +197,7 @@ export class LessonStore extends Store<LessonState> {
   setProgress(change: Partial<Progress>): void {
     const progress = { ...this.state.progress, ...change };
     this.setState({ progress });
+
     const isSaved = this.device.write(progressKey, JSON.stringify(progress));
     if (this.wasSaved && !isSaved) this.notices.showProblem(t('clusters:progressUnsaved'));
     this.wasSaved = isSaved;

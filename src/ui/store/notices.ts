@@ -107,6 +107,7 @@ export class NoticeStore extends Store<NoticeState> {
         this.setState({ question: undefined });
         resolve(isYes);
       };
+
       this.setState({ question: { ...question, answer } });
     });
   }
@@ -132,13 +133,17 @@ export class NoticeStore extends Store<NoticeState> {
   /** Call when the replay has reached the link's moment. Warns unless it is known to match. */
   async checkLink(differs: boolean): Promise<void> {
     if (this.awaitedLink === undefined) return;
+
     const { hash, release, hasDigest } = this.awaitedLink;
     if (!differs && hasDigest) return;
+
     const link: LinkNotice = { kind: hasDigest ? 'differs' : 'unchecked' };
     this.setState({ link });
     if (release === undefined || release === ownRelease) return;
+
     const folder = await findRelease(this.address.pageUrl, release);
     if (folder === undefined || this.state.link !== link) return;
+
     const url = `${folder}${location.search}${hash}`;
     this.setState({ link: { ...link, original: { release, url } } });
   }

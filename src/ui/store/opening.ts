@@ -14,6 +14,7 @@ export async function linkedRun(
   isFirst: boolean,
 ): Promise<RunToOpen | undefined> {
   if (!hash.startsWith('#run=')) return undefined;
+
   const { readRun } = await import('./read-run.ts');
   return readRun(page, hash, isFirst);
 }
@@ -25,6 +26,7 @@ export async function linkedRun(
 export async function openingRun(page: Page): Promise<RunToOpen> {
   const linked = await linkedRun(page, page.address.hash, true);
   if (linked !== undefined) return linked;
+
   const query = new URLSearchParams(page.address.search);
   const preset = presetNames.find((name) => name === query.get('preset')) ?? 'default';
   const seed = Number(query.get('seed') ?? 1);

@@ -32,6 +32,7 @@ function memory(items: Map<string, string>) {
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, text: string) => items.set(key, text),
   };
+
   return () => area as unknown as Storage;
 }
 
@@ -69,6 +70,7 @@ describe('two pages', () => {
     const accepted = a.page.session.command({ do: 'heal-all' });
     await settle();
     expect(b.port.sent).toEqual([]);
+
     const id = idOfLast(a.port, 'command');
     b.port.deliver({ kind: 'accepted', id, event: 1, atMs: 1 });
     a.port.deliver({ kind: 'accepted', id, event: 2, atMs: 2 });
@@ -133,6 +135,7 @@ describe('what a page may do', () => {
     ['a page on a real cluster', '', true, ['terrarium.settings']],
   ])('%s stores only what it may', (_, address, isRealCluster, keys) => {
     vi.stubGlobal('document', { documentElement: { dataset: {} } });
+
     const items = new Map<string, string>();
     const { page } = fakePage(address, { isRealCluster, localStorage: memory(items) });
     page.lesson.setProgress({ last: 'pods' });
@@ -160,6 +163,7 @@ describe('a promise that nobody awaits', () => {
   ])('logs %s each time, and tells the reader once', async (error, text) => {
     const log = vi.fn();
     vi.stubGlobal('reportError', log);
+
     const { page } = fakePage();
     for (const work of [Promise.resolve(), Promise.reject(error), Promise.reject(error)])
       page.errors.catch(work);

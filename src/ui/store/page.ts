@@ -129,6 +129,7 @@ export class Page {
         layers.system || named.some((pod) => pod !== undefined && isSystem(pod)),
       );
     };
+
     this.view.subscribe(updateSystemPods);
     this.story.subscribe(updateSystemPods);
 

@@ -30,6 +30,7 @@ export function createPodSlots() {
     if (found === undefined) nodes.set(node, (found = { taken: new Set(), lowest: 0 }));
     return found;
   }
+
   function free(node: string, slot: number): void {
     const slots = of(node);
     slots.taken.delete(slot);
@@ -41,6 +42,7 @@ export function createPodSlots() {
     enter(pod: PodRecord): number {
       const known = places.get(pod.id);
       if (known !== undefined) return known.slot;
+
       const slots = of(pod.node);
       let slot = slots.lowest;
       while (slots.taken.has(slot)) slot += 1;
@@ -57,6 +59,7 @@ export function createPodSlots() {
         free(place.node, place.slot);
         return;
       }
+
       const list = gone.get(place.node) ?? [];
       gone.set(place.node, [
         ...list,
@@ -75,6 +78,7 @@ export function createPodSlots() {
         if (kept.length === 0) gone.delete(node);
         else gone.set(node, kept);
       }
+
       if (changed) ghostsOut = undefined;
       return changed;
     },

@@ -34,6 +34,7 @@ function frame(nowMs: number): Frame {
     moments: [],
   };
 }
+
 /** The frame for a story's nth step, which happens at n seconds. */
 function step(n: number): Frame {
   const steps = Array.from({ length: n }, (_, event) => ({ event, lit: [], arrows: [] }));
@@ -42,6 +43,7 @@ function step(n: number): Frame {
     story: { story: { steps }, isAtEnd: false } as unknown as ShownStory,
   };
 }
+
 function shownAfter(ms: number): number {
   vi.advanceTimersByTime(ms);
   return page.run.state.nowMs;

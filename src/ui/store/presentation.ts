@@ -96,6 +96,7 @@ export class Presentation {
 
   private tick(realMs: number): void {
     this.animationFrame = 0;
+
     const isCrowd =
       this.scene.state.pods.size > crowdPods ||
       (this.pendingFrames.at(-1)?.speed ?? 1) >= crowdSpeed;
@@ -104,6 +105,7 @@ export class Presentation {
       this.lastApplyMs = realMs;
       this.applyAll();
     }
+
     const hasGhosts = this.scene.sweepGhosts(realMs);
     if (this.pendingFrames.length > 0 || hasGhosts) this.schedule();
   }

@@ -35,6 +35,7 @@ export async function readRun(
     page.notices.showProblem(problems.map(problemText).join(' ') + instead);
     return undefined;
   }
+
   const { run, momentMs, language, camera, view = 'machines', release, landmark = {} } = value;
   // An embed has its own size, and a language specified in the URL overrides the link's.
   if (camera !== undefined && page.can.useLinkCamera) page.view.setCamera(camera);
@@ -44,6 +45,7 @@ export async function readRun(
   // A cluster with a history opens showing its objects and past actions instead of the welcome
   // card.
   if (run.inputs.length > 0) page.view.setCard('play');
+
   const lastMs = run.inputs.at(-1)?.atMs ?? 0;
   const link = { hash: `#run=${packed}`, release, hasDigest: landmark.digest !== undefined };
   return {

@@ -33,6 +33,7 @@ export function firstService(spaces: readonly Space[]): Ref | undefined {
   );
   const entering = (ref: Ref, kind: string) =>
     wires.some((wire) => wire.to === ref && wire.kind === kind);
+
   return (
     services.find(({ ref }) => entering(ref, 'route')) ??
     services.find(({ role }) => role === 'entrance') ??
@@ -47,6 +48,7 @@ async function addressOf(
 ): Promise<string | undefined> {
   if (spec?.clusterIP !== 'None')
     return spec?.clusterIP && spec.ports?.[0] && `${spec.clusterIP}:${spec.ports[0].port}`;
+
   const endpoints = await page.session.query({
     query: 'object',
     apiVersion: 'v1',
@@ -56,6 +58,7 @@ async function addressOf(
   });
   const { addresses: [pod] = [], ports: [port] = [] } =
     (endpoints as Endpoints | undefined)?.subsets?.[0] ?? {};
+
   return pod && port && `${pod.ip}:${port.port}`;
 }
 
@@ -67,12 +70,14 @@ export async function followRequest(page: Page, ref: Ref): Promise<void> {
   const service = await readService(page, ref);
   const address = service && (await addressOf(page, service));
   if (address === undefined) return page.notices.showProblem(t('apps:service.noAddress'));
+
   const nodePort = service?.spec?.ports?.[0]?.nodePort;
   const { nodes, machines } = page.scene.state;
   const node = [...nodes.values()].findLast(
     ({ ready, machine }) => ready === 'True' && machines.get(machine)?.on === true,
   )?.machine;
   if (node === undefined) return;
+
   const inside = `ssh ${node} curl -sS -m 10 http://${address}/`;
   await runAndTell(
     page,

@@ -156,6 +156,7 @@ export class RunStore extends Store<RunState> {
   showFrames(frames: readonly Frame[]): void {
     const last = frames.at(-1);
     if (last === undefined) return;
+
     const state = this.state;
     const moments = frames.flatMap((frame) => frame.moments);
     this.setState({

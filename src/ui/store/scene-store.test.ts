@@ -25,6 +25,7 @@ function pod(name: string, node: string, more: Partial<PodRecord> = {}): PodReco
     ...more,
   };
 }
+
 const none = { added: [], updated: [], removed: [] };
 
 describe('scene store', () => {
@@ -33,6 +34,7 @@ describe('scene store', () => {
     room.restart([pod('a', 'n'), pod('b', 'n'), pod('c', 'n')]);
     room.applyFrame([{ ...none, removed: [pod('a', 'n')] }], 1000);
     room.applyFrame([{ ...none, added: [pod('d', 'n')] }], 1001);
+
     const slot = (name: string) =>
       room.state.podsByNode.get('n')?.find((each) => each.name === name)?.slot;
     expect([slot('b'), slot('c'), slot('d')]).toEqual([1, 2, 3]);
@@ -45,6 +47,7 @@ describe('scene store', () => {
     const room = new SceneStore();
     room.restart([pod('a', '')]);
     room.applyFrame([{ ...none, updated: [pod('a', 'n')] }], 0);
+
     const { podsByNode } = room.state;
     expect([podsByNode.get('')?.length, podsByNode.get('n')?.length]).toEqual([0, 1]);
   });
@@ -66,6 +69,7 @@ describe('scene store', () => {
   test('lists of machines that did not change stay the same', () => {
     const room = new SceneStore();
     room.restart([pod('a', 'n1'), pod('b', 'n2')]);
+
     const before = room.state.podsByNode.get('n1');
     room.applyFrame([{ ...none, added: [pod('c', 'n2')] }], 0);
     expect(room.state.podsByNode.get('n1')).toBe(before);
@@ -74,6 +78,7 @@ describe('scene store', () => {
   test('a pod is found by its name until it goes or the run restarts, and no frame copies the table', () => {
     const room = new SceneStore();
     room.restart([pod('a', 'n'), pod('b', 'n')]);
+
     const { pods } = room.state;
     const successor = pod('a', 'm', { id: 'pod:a2' });
     room.applyFrame([{ ...none, removed: [...pods.values()], added: [successor] }], 0);
@@ -86,6 +91,7 @@ describe('scene store', () => {
   test('applying a diff and then its reverse gives the same scene', () => {
     const room = new SceneStore();
     room.restart([pod('a', 'n')]);
+
     const after = pod('a', 'n', { mark: 'failing' });
     room.applyFrame([{ added: [pod('b', 'n')], updated: [after], removed: [] }], 0);
     room.applyFrame([{ added: [], updated: [pod('a', 'n')], removed: [pod('b', 'n')] }], 0);

@@ -76,6 +76,7 @@ const emptyScene = (epoch: number): SceneState => ({
 export function isChipPod(pod: PodRecord): boolean {
   if (pod.namespace !== 'kube-system') return false;
   if (pod.isStatic) return true;
+
   const app = pod.labels['k8s-app'];
   return app === 'kube-proxy' || app === 'calico-node';
 }
@@ -138,6 +139,7 @@ function index<T>(
     members?.delete(id);
     return;
   }
+
   if (members === undefined) groups.set(group, (members = new Map()));
   members.set(id, value);
 }
@@ -170,16 +172,19 @@ export class SceneStore extends Store<SceneState> {
         Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
       return next[name] as Map<string, SceneRecord>;
     };
+
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
       index(this.byNode, pod.node, pod.id, undefined);
       this.slots.leave(pod, asGhost, realMs);
       touchedNodes.add(pod.node);
     };
+
     const put = (record: SceneRecord): void => {
       if (record.table === 'process') {
         index(this.byMachine, record.machine, record.id, record);
         touchedMachines.add(record.machine);
       }
+
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
         const isFolded = !this.showsSystemPods && isSystem(record) && !needsAttention(record);
@@ -189,14 +194,17 @@ export class SceneStore extends Store<SceneState> {
           index(this.byNode, record.node, record.id, { ...record, slot: this.slots.enter(record) });
         touchedNodes.add(record.node);
       }
+
       if (record.table === 'pod') podsByElementId.set(elementIdOfPod(record), record);
       tableOf(record).set(keyOf(record), record);
     };
+
     const drop = (record: SceneRecord): void => {
       if (record.table === 'process') {
         index(this.byMachine, record.machine, record.id, undefined);
         touchedMachines.add(record.machine);
       }
+
       if (record.table === 'pod' && this.byNode.get(record.node)?.has(record.id) === true)
         unplace(record, record.node !== '');
       if (record.table === 'pod') podsByElementId.delete(elementIdOfPod(record));
@@ -215,6 +223,7 @@ export class SceneStore extends Store<SceneState> {
         groups.set(machine, [...(this.byMachine.get(machine)?.values() ?? [])]);
       next.processesByMachine = groups;
     }
+
     if (touchedNodes.size > 0) {
       const groups = new Map(state.podsByNode);
       for (const node of touchedNodes)
@@ -222,6 +231,7 @@ export class SceneStore extends Store<SceneState> {
       next.podsByNode = groups;
       next.ghosts = this.slots.ghosts();
     }
+
     return next;
   }
 
@@ -240,6 +250,7 @@ export class SceneStore extends Store<SceneState> {
     this.byMachine.clear();
     this.slots.clear();
     this.colors.clear();
+
     const epoch = this.state.epoch + 1;
     this.setState(
       this.write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),

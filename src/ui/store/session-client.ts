@@ -81,6 +81,7 @@ export class SessionClient {
         opened.listen((message) => this.connection.receive(message));
         resolve();
       };
+
       if (coming instanceof Promise) coming.then(listen, () => this.run.markUnsupported());
       else listen(coming);
     });
@@ -153,6 +154,7 @@ export class SessionClient {
           const { key, params } = reply.refusal;
           return reject(new Error(t(`refusal.${key}`, { ...params })));
         }
+
         const { event, atMs } = reply;
         this.run.countInput();
         for (const listener of this.inputListeners) listener({ atMs, command });
@@ -182,6 +184,7 @@ export class SessionClient {
   /** The run as recorded so far. Rejects before a run has started. */
   async readRun(): Promise<Run> {
     await this.run.whenLive();
+
     const run = await this.query({ query: 'run' });
     if (run === undefined) throw new Error(t('refusal.no-run'));
     return run;
@@ -194,6 +197,7 @@ export class SessionClient {
       this.run.forgetCrash();
       this.view.select(undefined);
     }
+
     if ('speed' in control && control.speed !== this.run.state.speed)
       this.run.showPace({ speed: control.speed });
     if (control.control === 'fold-idle') this.run.showPace({ foldIdle: control.on });

@@ -24,6 +24,7 @@ export function showPanel(page: Page, panel: Panel): void {
 }
 
 const maxWaitFrames = 120;
+
 /** Retries on each paint, because the panel may still be loading. */
 function focusWhenMounted(selector: string, frames = maxWaitFrames): void {
   const element = document.querySelector<HTMLElement>(selector);

@@ -17,6 +17,7 @@ export function useShownProblems(): readonly Problem[] {
       isWithoutPicture(state) ||
       (isTaking(state) && state.step?.step.staging.showsProblems !== true),
   );
+
   return useApps(({ problems }) => (isHidden ? none : problems));
 }
 
@@ -27,5 +28,6 @@ export function useShownHealth(): ClusterHealth | undefined {
       isWithoutPicture(state) ||
       (state.phase !== 'list' && !controlsAt(state.lesson, state.stepIndex).has('health')),
   );
+
   return useApps(({ health }) => (isHidden ? undefined : health));
 }

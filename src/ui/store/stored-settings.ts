@@ -37,5 +37,6 @@ export function storeChange(stored: string | null, settings: Settings, before: S
   const changed = Object.entries(settings).filter(
     ([name, value]) => value !== before[name as keyof Settings],
   );
+
   return JSON.stringify({ ...readSettings(stored), ...Object.fromEntries(changed) });
 }

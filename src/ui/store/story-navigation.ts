@@ -10,38 +10,46 @@ export function tell(page: Page, root: EventId, step?: number): void {
   page.story.setAutoAdvances(false);
   page.session.control({ control: 'tell', root, ...(step === undefined ? {} : { step }) });
 }
+
 /** Like `tell`, for a click on a past action. Shows a notice if the action has no story. */
 export async function retell(page: Page, root: EventId): Promise<void> {
   tell(page, root);
   if ((await settledStory(page)) === undefined)
     page.notices.showNews(t('story.none', { ns: 'page' }));
 }
+
 /**
  * The current story, once the session has handled everything sent so far and has found the step it
  * was looking for.
  */
 export async function settledStory(page: Page): Promise<ShownStory | undefined> {
   await page.session.flush();
+
   const settled = await page.story.waitFor(
     ({ openStory, isComing }) => !isComing && openStory?.isSearching !== true,
   );
+
   return settled.openStory;
 }
+
 /** Closes the story and resumes the cluster. */
 export function leaveStory(page: Page): void {
   page.story.setAutoAdvances(false);
   page.session.control({ control: 'tell', root: undefined });
 }
+
 /** Closes any open story and pauses at a moment in the run. */
 export function pauseAt(page: Page, toMs: number): void {
   if (page.story.state.openStory !== undefined) leaveStory(page);
   page.session.control({ control: 'pause' });
   page.session.control({ control: 'seek', toMs });
 }
+
 /** Requests the next step from the session. `settledStory` waits for it. */
 export function nextStep(page: Page): void {
   page.session.control({ control: 'next-step' });
 }
+
 /** Goes back one step, and stops advancing automatically. */
 export function previousStep(page: Page): void {
   page.story.setAutoAdvances(false);

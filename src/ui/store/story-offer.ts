@@ -23,6 +23,7 @@ export async function offerStoryOf(
 ): Promise<void> {
   const latest = page.part(LatestLine);
   latest.root = root;
+
   const { run, nowMs: startMs } = page.run.state;
   const isCurrent = () => latest.root === root && page.run.state.run === run;
   for (let hasEnded = false; !hasEnded && isCurrent();) {

@@ -13,6 +13,7 @@ export function switchCluster(page: Page, run: Run): void {
     page.view.setCard('play');
     page.notices.showNews(t('top.kept', { ns: 'page' }));
   }
+
   startRun(page, run);
 }
 
@@ -55,10 +56,12 @@ export function softwareMenu(
     cloudPresets.includes(run.preset)
   )
     return false;
+
   const items = software[field].map((value) => ({
     label: t(`software.${value}`),
     isChecked: value === (run[field] ?? software[field][0]),
     run: () => switchCluster(page, { ...run, inputs: [], [field]: value }),
   }));
+
   return { label: t(`software.${field}`), items };
 }

@@ -63,7 +63,9 @@ export function write(
     else if (entries[at]?.isScreen) before = entries.slice(0, at);
     rest = rest.slice(last.index + last[0].length);
   }
+
   if (rest === '') return before;
+
   const open = before.at(-1);
   const screen = last === undefined ? {} : ({ isScreen: true } as const);
   const goesOn =
@@ -78,6 +80,7 @@ export function write(
   const lastDropped = whole.findLastIndex(
     (entry) => (length += entry.text.length) > maxPrintedLength,
   );
+
   return whole.slice(
     Math.max(whole.length - maxEntries, Math.min(lastDropped + 1, whole.length - 1)),
   );
@@ -98,6 +101,7 @@ export function openLine(entries: readonly TerminalEntry[] | undefined): string 
  */
 export function hasColumns(text: string): boolean {
   if (/ {2}message$/im.test(text)) return false;
+
   const lines = text.split('\n', 200).filter((line) => line.trim() !== '');
   return lines.filter((line) => /\S( {2,}| *\t)\S/.test(line)).length * 2 > lines.length;
 }
@@ -114,6 +118,7 @@ export interface PagedText {
 export function feedPager(before: PagedText | undefined, output: string): PagedText | undefined {
   const start = output.lastIndexOf(pagerStart);
   if (start < 0 && before?.isGrowing !== true) return before;
+
   const all = start < 0 ? `${before?.text}${output}` : output.slice(start + pagerStart.length);
   const end = all.indexOf(pagerEnd);
   // Running `less` on a missing file only prints an error.

@@ -117,6 +117,7 @@ export class TerminalStore extends Store<TerminalState> {
       ...state,
       edits: { ...state.edits, [id]: edit },
     });
+
     switch (kind) {
       case 'line': {
         const shown = this.withEntry(
@@ -128,6 +129,7 @@ export class TerminalStore extends Store<TerminalState> {
         );
         const busy = output.isBeside === true ? state.busy : { ...state.busy, [id]: true };
         if (id === browserTerminal) return { ...shown, busy };
+
         const history = withCommand(state.history, output.historyEntry ?? text);
         return { ...shown, busy, history, tabs: withTab(state, id) };
       }

@@ -13,12 +13,14 @@ export function pauseWhenUnattended(page: Page): void {
     page.notices.setUnattended(true);
     page.session.control({ control: 'pause' });
   };
+
   const arrive = (): void => {
     quietMinutes = 0;
     if (!page.notices.state.isUnattended) return;
     page.notices.setUnattended(false);
     page.session.control({ control: 'play' });
   };
+
   document.addEventListener('visibilitychange', () => (document.hidden ? leave() : arrive()));
   for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
     addEventListener(type, arrive, { capture: true, passive: true });

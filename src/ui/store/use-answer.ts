@@ -23,6 +23,7 @@ export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | un
   const key = query === undefined ? undefined : JSON.stringify(query);
   useEffect(() => {
     if (key === undefined) return undefined;
+
     const asked = JSON.parse(key) as Q;
     let stopped = false;
     let askedAt = -1;
@@ -36,13 +37,16 @@ export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | un
         }),
       );
     };
+
     ask();
+
     const timer = setInterval(ask, everyRealMs);
     return () => {
       stopped = true;
       clearInterval(timer);
     };
   }, [page, key]);
+
   return state.key === key ? state.value : undefined;
 }
 

@@ -44,6 +44,7 @@ export function watchedPort(open: () => SessionPort): SessionPort {
   function start(): void {
     const started = (port = open());
     waiting = [];
+
     const hear = (message: FromSession): void => {
       if (port !== started) return;
       endSilence();
@@ -53,8 +54,10 @@ export function watchedPort(open: () => SessionPort): SessionPort {
         for (const each of waiting ?? []) started.post(each);
         waiting = undefined;
       }
+
       take(message);
     };
+
     started.listen(hear);
   }
 
@@ -67,6 +70,7 @@ export function watchedPort(open: () => SessionPort): SessionPort {
       else waiting.push(message);
       return;
     }
+
     if (message.kind === 'query') take({ kind: 'answer', id: message.id, answer: undefined });
     if (message.kind === 'command')
       take({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });

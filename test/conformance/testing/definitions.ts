@@ -44,6 +44,7 @@ export function define(
     '200',
     30_000,
   );
+
   return {
     name,
     path: `/apis/${group}/${versions[0] as string}/${plural}`,

@@ -120,6 +120,7 @@ export function environmentRows(): RunToEnd[] {
       ['FOO=foo-value', 'BAR=bar-value', 'FOOBAR=foo-value;;bar-value'],
     ),
   ];
+
   for (const [title, id, key, from] of [
     ['ConfigMap', 'config', 'configMapKeyRef', 'configMapRef'],
     ['Secrets', 'secret', 'secretKeyRef', 'secretRef'],
@@ -154,6 +155,7 @@ export function environmentRows(): RunToEnd[] {
       ),
     );
   }
+
   return rows;
 }
 

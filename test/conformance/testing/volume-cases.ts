@@ -83,6 +83,7 @@ export function volumeRows(): RunToEnd[] {
         says: says.map((output) => output.replace('FILE', `/etc/vol/${file}`)),
       });
     };
+
     row('plain', 'should be consumable from pods in volume', {}, 'data-1', [
       'content of file "FILE": value-1',
       'mode of file "FILE": -rw-r--r--',
@@ -149,6 +150,7 @@ export function volumeRows(): RunToEnd[] {
       says: ['content of file "/etc/one/data-1": value-1'],
     });
   }
+
   return rows;
 }
 
@@ -175,10 +177,12 @@ export function emptyDirRows(): RunToEnd[] {
         ...(medium === '' ? [] : ['mount type of "/test-volume": tmpfs']),
       ],
     });
+
     for (const mode of ['0644', '0666', '0777']) {
       const text = { '0644': '-rw-r--r--', '0666': '-rw-rw-rw-', '0777': '-rwxrwxrwx' }[
         mode
       ] as string;
+
       for (const user of [0, 1001]) {
         rows.push({
           test: `EmptyDir volumes should support (${user === 0 ? 'root' : 'non-root'},${mode},${id})`,
@@ -208,6 +212,7 @@ export function emptyDirRows(): RunToEnd[] {
       }
     }
   }
+
   return rows;
 }
 
@@ -219,6 +224,7 @@ export function downwardRows(): RunToEnd[] {
       limits: { cpu: '1250m', memory: '64Mi' },
     },
   };
+
   for (const kind of ['downwardAPI', 'projected'] as const) {
     const id = kind === 'projected' ? 'pda' : 'da';
     const volume = (items: readonly Json[], defaultMode?: number): Json =>
@@ -230,6 +236,7 @@ export function downwardRows(): RunToEnd[] {
             },
           }
         : { downwardAPI: { items, ...(defaultMode === undefined ? {} : { defaultMode }) } };
+
     const row = (
       suffix: string,
       test: string,
@@ -254,6 +261,7 @@ export function downwardRows(): RunToEnd[] {
         says,
       });
     };
+
     const field = { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } };
     const resource = (name: string): Json => ({
       resourceFieldRef: { containerName: 'client', resource: name },
@@ -323,6 +331,7 @@ export function downwardRows(): RunToEnd[] {
       {},
     );
   }
+
   return rows;
 }
 
@@ -395,5 +404,6 @@ export function subPathRows(): RunToEnd[] {
     ),
     says: ['content of file "/etc/resolv.conf": value-1'],
   });
+
   return rows;
 }

@@ -39,6 +39,7 @@ const checkWith =
   (fits: (text: string) => boolean, problem: string): Check =>
   (text) =>
     fits(text) ? [] : [problem];
+
 const isTime = (text: string): boolean => {
   try {
     parseTimestamp(text);

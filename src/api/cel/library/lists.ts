@@ -62,6 +62,7 @@ function sortBy({ items }: CelList, { items: keys }: CelList): CelList {
     throw new CelError(
       `@sortByAssociatedKeys() expected a list of the same size as the associated keys list, but got ${items.length} and ${keys.length} elements respectively`,
     );
+
   const types = new Set(keys.map((key) => typeOfValue(key).kind));
   if (types.size > 1) throw new CelError('list elements must have the same type');
   return new CelList(

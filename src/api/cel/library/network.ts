@@ -83,6 +83,7 @@ const within = ({ ip: { family, bits } }: IpValue, network: string): boolean => 
     maskIp({ family, bits }, range.prefix).bits === maskIp(range.ip, range.prefix).bits
   );
 };
+
 const contains = ({ cidr: range }: CidrValue, address: Ip): boolean =>
   address.family === range.ip.family &&
   maskIp(address, range.prefix).bits === maskIp(range.ip, range.prefix).bits;

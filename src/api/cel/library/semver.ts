@@ -24,11 +24,13 @@ function compareVersions(a: SemverValue, b: SemverValue): number {
     const y = b.numbers[i] as bigint;
     if (x !== y) return x < y ? -1 : 1;
   }
+
   if (a.pre.length === 0 || b.pre.length === 0) return Math.sign(b.pre.length - a.pre.length);
   for (let i = 0; i < Math.min(a.pre.length, b.pre.length); i++) {
     const order = comparePart(a.pre[i] as string, b.pre[i] as string);
     if (order !== 0) return order;
   }
+
   return Math.sign(a.pre.length - b.pre.length);
 }
 
@@ -47,6 +49,7 @@ function parse(text: string, normalize = false): SemverValue | undefined {
       clean,
     );
   if (match === null) return undefined;
+
   const pre = match[4] === undefined ? [] : match[4].split('.');
   if (pre.some((each) => /^0\d+$/.test(each))) return undefined;
   return new SemverValue(

@@ -107,6 +107,7 @@ const arithmetic = (): Library => [
 function concatenate(a: CelList, b: CelList): CelList {
   const { merge } = a;
   if (merge === undefined) return new CelList([...a.items, ...b.items]);
+
   const same = (x: CelValue, y: CelValue): boolean =>
     merge === 'set' ? equals(x, y) : sameKeys(x, y, merge.keys);
   const kept = a.items.map((item) => b.items.find((other) => same(item, other)) ?? item);
@@ -119,6 +120,7 @@ function concatenate(a: CelList, b: CelList): CelList {
 const never = (): CelValue => {
   throw noSuchOverload();
 };
+
 /** Operators that the evaluator implements directly, declared here for the checker. */
 const builtIn = (): Library =>
   [
@@ -183,6 +185,7 @@ function toInt(value: number): bigint {
 function parseInteger(text: string): bigint {
   if (!/^[+-]?\d+$/.test(text))
     throw new CelError(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
+
   const value = BigInt(text.replace(/^\+/, ''));
   if (value > maxInt || value < minInt)
     throw new CelError(`strconv.ParseInt: parsing ${JSON.stringify(text)}: value out of range`);
@@ -201,6 +204,7 @@ function parseDouble(text: string): number {
 export function formatDouble(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
+
   const magnitude = Math.abs(value);
   if (magnitude !== 0 && (magnitude < 1e-4 || magnitude >= 1e21))
     return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');

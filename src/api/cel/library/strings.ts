@@ -44,6 +44,7 @@ function lastIndexOf(text: string, part: string, from?: bigint): bigint {
   const all = letters(text);
   const wanted = letters(part);
   if (part === '') return from ?? BigInt(all.length);
+
   let i = from === undefined ? all.length - wanted.length : position(all, from);
   if (i + wanted.length > all.length) i = all.length - wanted.length;
   for (; i >= 0; i--)
@@ -70,6 +71,7 @@ function replace(text: string, old: string, by: string, limit = -1n): string {
 
 function split(text: string, by: string, limit = -1n): CelList {
   if (limit === 0n) return new CelList([]);
+
   const parts = by === '' ? letters(text) : text.split(by);
   const count = limit < 0n ? parts.length : Number(limit);
   if (parts.length <= count) return new CelList(parts);
@@ -87,6 +89,7 @@ function format(text: string, args: CelList): string {
     /%%|%(?:\.(\d+))?([a-zA-Z]?)/g,
     (whole, precision: string | undefined, verb: string) => {
       if (whole === '%%') return '%';
+
       const value = args.items[next];
       if (value === undefined) throw new CelError(`index ${next} out of range`);
       next++;
@@ -99,6 +102,7 @@ function formatOne(value: CelValue, verb: string, precision: number | undefined)
   const whole = integerOf(value);
   const wrong = (what: string): CelError =>
     new CelError(`error during formatting: ${what} was given ${typeName(value)}`);
+
   switch (verb) {
     case 's':
       return plain(value);
@@ -154,6 +158,7 @@ function plain(value: CelValue): string {
       return String(value);
     default:
   }
+
   if (value instanceof Uint) return String(value.value);
   if (value instanceof Bytes) return String.fromCharCode(...value.bytes);
   if (value instanceof Timestamp) return formatTimestamp(value.nanos);
@@ -185,6 +190,7 @@ const quoted = (text: string): string => {
         '\v': '\\v',
       })[each] ?? each,
   );
+
   return `"${escaped}"`;
 };
 

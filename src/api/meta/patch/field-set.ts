@@ -48,6 +48,7 @@ export class FieldSet {
       const rest = theirs === undefined ? child : child.difference(theirs);
       if (!rest.isEmpty) result.children.set(element, rest);
     }
+
     return result;
   }
 
@@ -61,6 +62,7 @@ export class FieldSet {
       const rest = theirs === undefined ? child : child.recursiveDifference(theirs);
       if (!rest.isEmpty) result.children.set(element, rest);
     }
+
     return result;
   }
 
@@ -70,9 +72,11 @@ export class FieldSet {
     for (const [element, child] of this.children) {
       const theirs = other.children.get(element);
       if (theirs === undefined) continue;
+
       const both = child.intersection(theirs);
       if (!both.isEmpty) result.children.set(element, both);
     }
+
     return result;
   }
 
@@ -108,10 +112,12 @@ export function parseFields(fields: Json): FieldSet {
       set.member = true;
       continue;
     }
+
     const child = parseFields(value);
     if (isObject(value) && Object.keys(value).length === 0) child.member = true;
     set.children.set(key, child);
   }
+
   return set;
 }
 
@@ -121,9 +127,11 @@ export function printFields(set: FieldSet): JsonObject {
   for (const element of [...set.children.keys()].sort(compareElements)) {
     const child = set.children.get(element) as FieldSet;
     if (child.isEmpty) continue;
+
     const inner = printFields(child);
     result[element] = child.member && Object.keys(inner).length > 0 ? { '.': {}, ...inner } : inner;
   }
+
   return result;
 }
 
@@ -141,5 +149,6 @@ export function pathText(path: readonly string[]): string {
         .join(',')}]`;
     } else text += `[=${body}]`;
   }
+
   return text;
 }

@@ -25,6 +25,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
       };
     if (typeof operation.path !== 'string')
       return { problem: `${operation.op} operation failed to decode path: missing path` };
+
     const from = (operation as { readonly from?: unknown }).from;
     if ((operation.op === 'move' || operation.op === 'copy') && typeof from !== 'string')
       return { problem: `${operation.op} operation failed to decode from: missing from` };
@@ -38,6 +39,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
         problem: `${operation.op} operation does not apply: doc is missing path: ${JSON.stringify(operation.path)}: missing value`,
       };
   }
+
   const copy = structuredCopy(target);
   let copied = 0;
   for (const given of patch as unknown as readonly Operation[]) {
@@ -53,6 +55,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
           problem: `Unable to copy, the accumulated size increase of copy is ${copied}, exceeding the limit ${maxCopiedBytes}`,
         };
     }
+
     // A missing value tests equal to null if its parent exists.
     if (
       op === 'test' &&
@@ -61,6 +64,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
       valueAt(copy, path.slice(0, path.lastIndexOf('/'))) !== undefined
     )
       continue;
+
     const failure = applyPatch(copy, [operation])[0];
     if (failure === null || failure === undefined) continue;
     if (op === 'test') return { problem: `testing value ${path} failed: test failed` };
@@ -68,6 +72,7 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
       problem: `${op} operation does not apply: doc is missing ${op === 'add' ? 'path' : 'key'}: ${path}: missing value`,
     };
   }
+
   return { value: copy };
 }
 
@@ -80,6 +85,7 @@ function placeInList(root: Json, { op, path }: Operation): string {
   const last = path.slice(cut + 1);
   const list = last === '-' || cut < 0 ? undefined : valueAt(root, path.slice(0, cut));
   if (!Array.isArray(list) || /^\d+$/.test(last)) return path;
+
   const place = /^-\d+$/.test(last) ? Number(last) + list.length + (op === 'add' ? 1 : 0) : -1;
   return `${path.slice(0, cut)}/${place < 0 ? list.length + 1 : place}`;
 }
@@ -91,6 +97,7 @@ function valueAt(root: Json, pointer: string): Json | undefined {
     if (typeof at !== 'object' || at === null || !Object.hasOwn(at, name)) return undefined;
     at = (at as { readonly [name: string]: Json })[name];
   }
+
   return at;
 }
 

@@ -21,6 +21,7 @@ export function appliedBefore(live: ApiObject, schema: PatchSchema | undefined):
   const config = parsed(live.metadata.annotations?.[lastAppliedAnnotation] ?? '');
   if (config === undefined || !isObject(config) || config['apiVersion'] !== live.apiVersion)
     return new FieldSet();
+
   const now = live as unknown as Json;
   return fieldsOf(config, schema)
     .difference(changedFields(config, now, schema))
@@ -31,6 +32,7 @@ export function appliedBefore(live: ApiObject, schema: PatchSchema | undefined):
 export function withLastApplied<T extends ApiObject>(object: T, sent: ApiObject): T {
   const { annotations } = object.metadata;
   if (!annotations?.[lastAppliedAnnotation]) return object;
+
   const { [lastAppliedAnnotation]: _, ...own } = sent.metadata.annotations ?? {};
   const config =
     sent.metadata.annotations === undefined
@@ -40,6 +42,7 @@ export function withLastApplied<T extends ApiObject>(object: T, sent: ApiObject)
     /[<>&]/g,
     (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`,
   );
+
   return {
     ...object,
     metadata: {

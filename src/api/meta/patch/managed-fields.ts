@@ -58,6 +58,7 @@ function ownable(fields: FieldSet, { reset }: Writer): FieldSet {
   const own = fields.recursiveDifference(unownable);
   const rest = reset === undefined ? own : own.recursiveDifference(reset);
   rest.member = false;
+
   const metadata = rest.children.get('f:metadata');
   if (metadata !== undefined) metadata.member = false;
   return rest;
@@ -159,6 +160,7 @@ export function trackUpdate(
         fields: each.fields.difference(changed).difference(removed),
       });
   }
+
   const kept = mine.fields.difference(removed);
   const fields = kept.union(changed);
   const isSame = changed.isEmpty && removed.intersection(mine.fields).isEmpty;
@@ -179,14 +181,17 @@ function mergeOldestUpdates(owned: readonly Owned[]): readonly Owned[] {
     (a, b) =>
       order(a.entry.time ?? '', b.entry.time ?? '') || order(a.entry.manager, b.entry.manager),
   );
+
   const merged = new Map<string, Owned>();
   const gone = new Set<Owned>();
   for (const each of updaters) {
     if (surplus <= 0) break;
+
     const { apiVersion } = each.entry;
     const before = merged.get(apiVersion);
     gone.add(each);
     if (before !== undefined) surplus--;
+
     const { subresource: _, ...entry } = each.entry;
     merged.set(
       apiVersion,
@@ -198,6 +203,7 @@ function mergeOldestUpdates(owned: readonly Owned[]): readonly Owned[] {
           },
     );
   }
+
   return [...owned.filter((each) => !gone.has(each)), ...merged.values()];
 }
 
@@ -254,6 +260,7 @@ export function applyServerSide(
         field: pathText(path),
       });
   }
+
   if (conflicts.length > 0 && !force) return { conflicts, message: conflictText(conflicts) };
 
   let merged: Json = mergeTyped(asJson(live), asJson(config), schema);
@@ -262,6 +269,7 @@ export function applyServerSide(
   const givenUp = (mine?.fields ?? new FieldSet()).difference(wanted).difference(fieldsOfOthers);
   const droppable = leavesOf(givenUp, wanted.union(fieldsOfOthers));
   merged = removeFields(merged, schema, droppable) ?? {};
+
   const object = merged as unknown as ApiObject;
   const rest = others.map((each, index) => ({
     entry: each.entry,
@@ -274,6 +282,7 @@ export function applyServerSide(
     if (mine?.entry.time === undefined) delete entry.time;
     else entry.time = mine.entry.time;
   }
+
   return { object: write(object, [...rest, { entry, fields: wanted }]) };
 }
 
@@ -285,6 +294,7 @@ function leavesOf(fields: FieldSet, owned: FieldSet): FieldSet {
     const inner = leavesOf(child, owned.children.get(element) ?? new FieldSet());
     if (!inner.isEmpty) result.children.set(element, inner);
   }
+
   return result;
 }
 
@@ -307,6 +317,7 @@ function conflictText(conflicts: readonly Conflict[]): string {
   const first = conflicts[0] as Conflict;
   if (conflicts.length === 1)
     return `Apply failed with 1 conflict: ${first.message}: ${first.field}`;
+
   const groups = new Map<string, string[]>();
   for (const each of conflicts)
     groups.set(each.message, [...(groups.get(each.message) ?? []), each.field]);
@@ -316,6 +327,7 @@ function conflictText(conflicts: readonly Conflict[]): string {
       ([message, fields]) =>
         `${message.replace(/^conflict /, 'conflicts ')}:\n${fields.map((field) => `- ${field}`).join('\n')}`,
     );
+
   return `Apply failed with ${conflicts.length} conflicts: ${text.join('\n')}`;
 }
 

@@ -4,6 +4,7 @@ import { get, isObject, set, type MutableObject } from './values.ts';
 
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   if (!isObject(patch)) return patch;
+
   const base = isObject(target) ? target : {};
   const result: MutableObject = { ...base };
   let lost = false;
@@ -11,6 +12,7 @@ export function applyMergePatch(target: Json | undefined, patch: Json): Json {
     if (value === null) lost = delete result[key];
     else set(result, key, applyMergePatch(get(base, key), value));
   }
+
   // Copy it, because `delete` turns an object into a slow dictionary in V8.
   return lost ? { ...result } : result;
 }
@@ -18,6 +20,7 @@ export function applyMergePatch(target: Json | undefined, patch: Json): Json {
 /** Creates the merge patch that turns `from` into `to`. */
 export function createMergePatch(from: Json, to: Json): Json {
   if (!isObject(from) || !isObject(to)) return to;
+
   const patch: MutableObject = {};
   for (const key of Object.keys(from)) if (!Object.hasOwn(to, key)) set(patch, key, null);
   for (const [key, value] of Object.entries(to)) {
@@ -28,5 +31,6 @@ export function createMergePatch(from: Json, to: Json): Json {
       if (isObject(inner) && Object.keys(inner).length > 0) set(patch, key, inner);
     } else if (JSON.stringify(before) !== JSON.stringify(value)) set(patch, key, value);
   }
+
   return patch;
 }

@@ -19,6 +19,7 @@ function schema(fields: Record<string, PatchSchema>, more: Partial<PatchSchema> 
     ...more,
   };
 }
+
 const leaf = schema({});
 const container = schema({ image: leaf, name: leaf });
 const containers: PatchSchema = {
@@ -171,6 +172,7 @@ function apply(
   const result = applyServerSide(live, map(data), podSchema, writer(manager), force);
   return 'object' in result ? result.object : result.message;
 }
+
 const owners = (object: ApiObject | string) =>
   typeof object === 'string'
     ? object
@@ -224,6 +226,7 @@ describe('server-side apply', () => {
       'Apply failed with 1 conflict: conflict with "kubectl-client-side-apply" using v1: .data.a',
     );
     expect(data(apply(created, { a: '2', b: '1' }, 'kubectl'))).toEqual({ a: '2', b: '1' });
+
     const edited = trackUpdate(
       created,
       { ...created, data: { a: '1', b: '3' } } as ApiObject,
@@ -240,6 +243,7 @@ describe('server-side apply', () => {
   it('tracks what an update changes', () => {
     const created = trackUpdate(undefined, map({ a: '1' }), podSchema, writer('kubectl-create'));
     expect(owners(created)).toEqual(['kubectl-create Update {"f:data":{".":{},"f:a":{}}}']);
+
     const changed = trackUpdate(
       created,
       { ...created, data: { a: '2', b: '3' } } as ApiObject,

@@ -42,12 +42,14 @@ function mergeObject(
   if (directive === 'delete') return {};
   if (directive !== undefined && directive !== 'merge')
     throw new StrategicPatchError(`Unknown patch type found: ${String(directive)}`);
+
   let base = target;
   const retained = get(patch, retainKeysDirective);
   if (isList(retained)) {
     const keep = new Set(retained.map(String));
     base = Object.fromEntries(Object.entries(target).filter(([key]) => keep.has(key)));
   }
+
   const result: MutableObject = merged(base, {});
   let removed: string[] | undefined;
   const keys = Object.keys(patch);
@@ -67,10 +69,12 @@ function mergeObject(
         );
       continue;
     }
+
     if (value === null) {
       (removed ??= []).push(key);
       continue;
     }
+
     const inner = schema?.field(key);
     const before = get(result, key);
     if (isObject(value)) {
@@ -78,6 +82,7 @@ function mergeObject(
         (removed ??= []).push(key);
         continue;
       }
+
       // A map with the strategy `replace` is not merged.
       if (isObject(before) && inner?.patchStrategy.includes('replace') === true)
         set(result, key, without(value, patchDirective));
@@ -91,15 +96,18 @@ function mergeObject(
       );
     } else set(result, key, value);
   }
+
   // An order directive also reorders a list that is otherwise unchanged.
   for (const key of keys) {
     const value = patch[key];
     if (!key.startsWith(setElementOrder) || !isList(value)) continue;
+
     const field = key.slice(setElementOrder.length);
     const current = get(result, field);
     if (isList(current) && !Object.hasOwn(patch, field))
       set(result, field, ordered(current, value, current, schema?.field(field)?.patchMergeKey));
   }
+
   return removed === undefined ? result : without(result, ...removed);
 }
 
@@ -121,33 +129,41 @@ function mergeList(
     const items = patch.filter(
       (item) => !isObject(item) || get(item, patchDirective) === undefined,
     );
+
     return items.length === patch.length ? patch : items;
   }
+
   if (key === undefined) {
     const items = [...target];
     for (const item of patch) if (!items.some((each) => equal(each, item))) items.push(item);
     return ordered(items, order ?? patch, target, undefined);
   }
+
   if (patch.some((item) => isObject(item) && get(item, patchDirective) === 'replace'))
     return patch.filter((item) => isObject(item) && get(item, patchDirective) === undefined);
+
   let items = [...target];
   for (const item of patch) {
     if (!isObject(item))
       throw new StrategicPatchError(`merging lists cannot mix objects with other values`);
+
     const id = get(item, key);
     if (id === undefined)
       throw new MissingMergeKey(
         `map: ${goValue(item)} does not contain declared merge key: ${key}`,
       );
+
     const matches = (each: Json) => isObject(each) && equal(get(each, key), id);
     if (get(item, patchDirective) === 'delete') {
       items = items.filter((each) => !matches(each));
       continue;
     }
+
     const at = items.findIndex(matches);
     if (at < 0) items.push(mergeObject({}, item, schema.item()));
     else items[at] = mergeObject(items[at] as JsonObject, item, schema.item());
   }
+
   const named = patch.filter((item) => isObject(item) && get(item, patchDirective) === undefined);
   return ordered(items, order ?? named, target, key);
 }
@@ -166,16 +182,20 @@ function ordered(
     if (key === undefined) return item;
     return isObject(item) ? (get(item, key) ?? null) : null;
   };
+
   const rankIn = (items: readonly Json[]): ((item: Json) => number) => {
     const ids = items.map((item) => (isObject(item) ? idOf(item) : item));
     return (item) => ids.findIndex((each) => equal(each, idOf(item)));
   };
+
   const wanted = rankIn(order);
   const serverRank = rankIn(server);
   if (list.every((item, at) => wanted(item) === at)) return list.slice();
+
   const named = list.filter((item) => wanted(item) >= 0).toSorted((a, b) => wanted(a) - wanted(b));
   const serverOnly = list.filter((item) => wanted(item) < 0);
   if (serverOnly.length === 0) return named;
+
   const result: Json[] = [];
   let left = 0;
   let right = 0;
@@ -188,6 +208,7 @@ function ordered(
       result.push(serverOnly[left++] as Json);
     else result.push(named[right++] as Json);
   }
+
   return result;
 }
 
@@ -226,6 +247,7 @@ export function createThreeWayStrategicPatch(
     ignoreDeletions: false,
     ignoreChangesAndAdditions: true,
   });
+
   return mergePatches(deletions, delta, schema);
 }
 
@@ -244,6 +266,7 @@ function diffObject(
       if (!options.ignoreDeletions) set(patch, key, null);
       continue;
     }
+
     const inner = schema?.field(key);
     if (isObject(before) && isObject(after)) {
       if (inner?.patchStrategy.includes('replace') === true) {
@@ -251,6 +274,7 @@ function diffObject(
         if (!options.ignoreChangesAndAdditions) set(patch, key, after);
         continue;
       }
+
       const deeper = diffObject(
         before,
         after,
@@ -262,6 +286,7 @@ function diffObject(
     } else if (isList(before) && isList(after)) diffList(patch, key, before, after, inner, options);
     else if (!equal(before, after) && !options.ignoreChangesAndAdditions) set(patch, key, after);
   }
+
   if (!options.ignoreChangesAndAdditions)
     for (const [key, after] of Object.entries(to))
       if (!Object.hasOwn(from, key)) set(patch, key, after);
@@ -289,11 +314,13 @@ function diffList(
     if (!options.ignoreChangesAndAdditions) set(patch, key, after);
     return;
   }
+
   const mergeKey = schema.patchMergeKey;
   const order =
     mergeKey === undefined
       ? after
       : after.map((item) => (isObject(item) ? { [mergeKey]: get(item, mergeKey) ?? null } : item));
+
   if (mergeKey === undefined) {
     const added = options.ignoreChangesAndAdditions
       ? []
@@ -306,16 +333,20 @@ function diffList(
     if (added.length > 0 || gone.length > 0) set(patch, `${setElementOrder}${key}`, order);
     return;
   }
+
   const items: Json[] = [];
   const find = (list: readonly Json[], id: Json | undefined) =>
     list.find((item) => isObject(item) && equal(get(item, mergeKey), id)) as JsonObject | undefined;
+
   for (const item of after) {
     if (!isObject(item)) continue;
+
     const old = find(before, get(item, mergeKey));
     if (old === undefined) {
       if (!options.ignoreChangesAndAdditions) items.push(item);
       continue;
     }
+
     const deeper = diffObject(
       old,
       item,
@@ -326,6 +357,7 @@ function diffList(
     if (Object.keys(deeper).length > 0)
       items.push({ ...deeper, [mergeKey]: get(item, mergeKey) ?? null });
   }
+
   if (!options.ignoreDeletions)
     for (const item of before)
       if (isObject(item) && find(after, get(item, mergeKey)) === undefined)
@@ -358,8 +390,10 @@ function mergePatches(
         if (at < 0) items.push(item);
         else items[at] = mergePatches(items[at] as JsonObject, item as JsonObject, inner.item());
       }
+
       set(result, key, items);
     } else set(result, key, value);
   }
+
   return result;
 }

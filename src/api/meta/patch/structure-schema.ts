@@ -62,6 +62,7 @@ function structSchema(definition: Definition): PatchSchema {
     field: (name) => {
       let schema = fields.get(name);
       if (schema !== undefined) return schema;
+
       const field = definition.fields.get(name);
       if (field === undefined) return undefined;
       schema = fieldSchema(definition.name, field);
@@ -73,6 +74,7 @@ function structSchema(definition: Definition): PatchSchema {
 
 function shapeSchema(shape: Shape): PatchSchema {
   if (shape.kind === 'struct') return patchSchemaOf(shape.definition);
+
   const values = shape.kind === 'map' ? shape.values : undefined;
   const items = shape.kind === 'list' ? shape.items : undefined;
   return {

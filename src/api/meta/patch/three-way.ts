@@ -21,6 +21,7 @@ export function createThreeWayPatch(
     schema === undefined
       ? createThreeWayMergePatch(original, modified, current)
       : createThreeWayStrategicPatch(original, modified, current, schema);
+
   return {
     type:
       schema === undefined
@@ -46,6 +47,7 @@ function createThreeWayMergePatch(
       if (Object.keys(inner).length > 0) set(patch, key, inner);
     } else if (!equal(value, now)) set(patch, key, value);
   }
+
   for (const key of Object.keys(original ?? {}))
     if (!Object.hasOwn(modified, key)) set(patch, key, null);
   return patch;

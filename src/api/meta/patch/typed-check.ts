@@ -58,6 +58,7 @@ function mapProblems(value: JsonObject, schema: PatchSchema): readonly string[] 
       return [...problems, `.${name}: field not declared in schema`];
     problems.push(...withPathPrefix(`.${name}`, problemsOf(each, field)));
   }
+
   return problems;
 }
 
@@ -70,12 +71,15 @@ function listProblems(items: readonly Json[], schema: PatchSchema): readonly str
       problems.push(`element ${index}: ${place.problem}`);
       return;
     }
+
     if (place.isKey) {
       if (seen.has(place.path)) problems.push(`duplicate entries for key ${place.path}`);
       seen.add(place.path);
     }
+
     problems.push(...withPathPrefix(place.path, problemsOf(item, schema.item())));
   });
+
   return problems;
 }
 
@@ -91,21 +95,25 @@ function itemPathOf(item: Json, index: number, schema: PatchSchema): ItemPath {
     if (isList(item)) return { problem: 'not supported: associative list with lists as elements' };
     return { path: `[=${JSON.stringify(item)}]`, isKey: true };
   }
+
   if (schema.listType !== 'map' || keys.length === 0) return { path: `[${index}]`, isKey: false };
   if (item === null) return { problem: 'associative list with keys may not have a null element' };
   if (!isObject(item))
     return { problem: 'associative list with keys may not have non-map elements' };
+
   const keyValues: string[] = [];
   for (const key of [...keys].sort()) {
     const value = get(item, key) ?? schema.keyDefaults?.[key];
     if (value !== undefined && value !== null) keyValues.push(`${key}=${JSON.stringify(value)}`);
   }
+
   if (keyValues.length === 0) {
     const keyList = keys.map((each) => JSON.stringify(each)).join(' ');
     return {
       problem: `associative list with keys has an element that omits all key fields [${keyList}] (and doesn't have default values for any key fields)`,
     };
   }
+
   return { path: `[${keyValues.join(',')}]`, isKey: true };
 }
 

@@ -20,17 +20,20 @@ function shapeOf(value: Json, schema: PatchSchema | undefined): Shape {
     if (schema?.listType === 'map' && (schema.listMapKeys?.length ?? 0) > 0) return 'list-map';
     return schema?.listType === 'set' ? 'list-set' : 'atomic';
   }
+
   return 'scalar';
 }
 
 /** `k:{"containerPort":80,"protocol":"TCP"}` */
 function itemElement(item: Json, schema: PatchSchema | undefined): string {
   if (schema?.listType === 'set') return `v:${JSON.stringify(item)}`;
+
   const keys: MutableObject = {};
   for (const key of [...(schema?.listMapKeys ?? [])].sort()) {
     const value = (isObject(item) ? get(item, key) : undefined) ?? schema?.keyDefaults?.[key];
     if (value !== undefined) keys[key] = value as Json;
   }
+
   return `k:${JSON.stringify(keys)}`;
 }
 
@@ -54,6 +57,7 @@ function collect(value: Json, schema: PatchSchema | undefined, into: FieldSet): 
         collect(each, schema?.field(key), child);
         if (schema?.declares?.(key) !== true) child.member = true;
       }
+
       return;
     }
     case 'list-map':
@@ -63,6 +67,7 @@ function collect(value: Json, schema: PatchSchema | undefined, into: FieldSet): 
         child.member = true;
         if (isObject(item)) collect(item, schema?.item(), child);
       }
+
       return;
     }
     default:
@@ -77,6 +82,7 @@ export function mergeTyped(
   schema: PatchSchema | undefined,
 ): Json {
   if (live === undefined || live === null) return applied;
+
   const shape = shapeOf(applied, schema);
   if (shape === 'map' && isObject(live)) {
     const result: MutableObject = { ...live };
@@ -84,6 +90,7 @@ export function mergeTyped(
       set(result, key, mergeTyped(get(live, key), value, schema?.field(key)));
     return result;
   }
+
   if ((shape === 'list-map' || shape === 'list-set') && isList(live))
     return mergeLists(live, applied as readonly Json[], schema);
   return applied;
@@ -103,6 +110,7 @@ function mergeLists(
     const item = theirs.get(element) as Json;
     return mergeTyped(mine.get(element), item, schema?.item());
   };
+
   const result: Json[] = [];
   const done = new Set<string>();
   const order = [...theirs.keys()];
@@ -112,6 +120,7 @@ function mergeLists(
       result.push(item);
       continue;
     }
+
     // Everything that the applied list puts before this item comes first.
     const until = order.indexOf(element);
     for (; next <= until; next++) {
@@ -120,6 +129,7 @@ function mergeLists(
       done.add(each);
     }
   }
+
   for (const each of order) if (!done.has(each)) result.push(merged(each));
   return result;
 }
@@ -144,6 +154,7 @@ function compare(
   isThere: boolean,
 ): void {
   if (equal(before, after)) return;
+
   const shape = shapeOf(after, schema);
   if (shape === 'map') {
     const old = isObject(before) ? before : undefined;
@@ -189,6 +200,7 @@ function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
   const fields = new FieldSet();
   const walk = (each: Json, valueSchema: PatchSchema | undefined, into: FieldSet): void => {
     into.member = true;
+
     const shape = shapeOf(each, valueSchema);
     if (shape === 'map')
       for (const [key, inner] of Object.entries(each as JsonObject))
@@ -197,6 +209,7 @@ function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
       for (const item of each as readonly Json[])
         walk(item, valueSchema?.item(), into.child(itemElement(item, valueSchema)));
   };
+
   walk(value, schema, fields);
   return fields;
 }
@@ -208,6 +221,7 @@ export function removeFields(
   fields: FieldSet,
 ): Json | undefined {
   if (fields.isEmpty) return value;
+
   const shape = shapeOf(value, schema);
   if (shape === 'map') {
     const result: MutableObject = {};
@@ -218,6 +232,7 @@ export function removeFields(
         set(result, key, each);
         continue;
       }
+
       const kept =
         inner.member && inner.children.size === 0
           ? undefined
@@ -225,8 +240,10 @@ export function removeFields(
       if (kept === undefined) removed = true;
       else set(result, key, kept);
     }
+
     return removed && Object.keys(result).length === 0 ? undefined : result;
   }
+
   if (shape === 'list-map' || shape === 'list-set') {
     const result: Json[] = [];
     for (const item of value as readonly Json[]) {
@@ -237,7 +254,9 @@ export function removeFields(
         if (kept !== undefined) result.push(kept);
       }
     }
+
     return result.length === 0 ? undefined : result;
   }
+
   return fields.member ? undefined : value;
 }

@@ -7,6 +7,7 @@ export type MutableObject = { [key: string]: Json };
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
+
 export function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
@@ -15,6 +16,7 @@ export function isList(value: Json | undefined): value is readonly Json[] {
 export function get(object: JsonObject, key: string): Json | undefined {
   return Object.hasOwn(object, key) ? object[key] : undefined;
 }
+
 export function set(object: MutableObject, key: string, value: Json): void {
   if (key === '__proto__')
     Object.defineProperty(object, key, {
@@ -37,5 +39,6 @@ export function equal(a: Json | undefined, b: Json | undefined): boolean {
       keys.every((key) => Object.hasOwn(b, key) && equal(a[key], b[key]))
     );
   }
+
   return false;
 }

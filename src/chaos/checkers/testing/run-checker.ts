@@ -17,6 +17,7 @@ export function runChecker(checker: Checker, events: readonly FakeEvent[]): stri
       checker.sees === undefined || checker.sees.includes(data.type),
       `${checker.name} does not ask for ${data.type}`,
     ).toBe(true);
+
     const text = checker.see({
       id: (at + 1) as EventId,
       atMs,
@@ -27,10 +28,12 @@ export function runChecker(checker: Checker, events: readonly FakeEvent[]): stri
     });
     if (text !== undefined) output.push(text);
   });
+
   const end = checker.finish?.();
   if (end !== undefined) output.push(end);
   return output;
 }
+
 /**
  * Provides a log for each event that has one, in the form that the log checkers expect. `term` is
  * the member's term, and entries are `term content`, starting at index 1.
@@ -41,10 +44,12 @@ let logs: {
   readonly commit: number;
   readonly entries: readonly string[];
 }[] = [];
+
 function fakeWorld(events: readonly FakeEvent[]): World {
   logs = events.flatMap(({ data }) =>
     data['log'] === undefined ? [] : [data['log'] as (typeof logs)[number]],
   );
+
   let at = 0;
   const view = (): LogView => {
     const { term, vote = '', commit, entries } = logs[at++] as (typeof logs)[number];
@@ -54,6 +59,7 @@ function fakeWorld(events: readonly FakeEvent[]): World {
       content: text.split(' ')[1],
       previousTerm: n === 0 ? 0 : Number((entries[n - 1] as string).split(' ')[0]),
     }));
+
     return {
       term,
       vote,
@@ -64,5 +70,6 @@ function fakeWorld(events: readonly FakeEvent[]): World {
       entries: (from, to) => all.filter((each) => each.index >= from && each.index <= to),
     };
   };
+
   return { view } as unknown as World;
 }

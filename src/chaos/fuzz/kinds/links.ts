@@ -38,6 +38,7 @@ function play({ run, momentMs = maxMs }: LinkedRun): Verdict {
   const take = (message: FromSession): void => {
     if (message.kind === 'crashed') problem = message.message;
   };
+
   const session = new Session({ open: openCluster, send: take, realMs: () => nowMs });
   const short = { ...run, inputs: run.inputs.filter((input) => input.atMs <= maxMs) };
   session.receive({
@@ -50,10 +51,12 @@ function play({ run, momentMs = maxMs }: LinkedRun): Verdict {
       speed: 1,
     },
   });
+
   for (let paints = 0; paints < 50 && problem === undefined; paints++) {
     nowMs += 16;
     session.advance();
   }
+
   return problem;
 }
 
@@ -71,6 +74,7 @@ export function links(): Kind {
       const packed = encodeLink(spoiled as unknown as LinkedRun);
       const link = chance(random, 0.1) ? spoilText(random, packed) : packed;
       note(JSON.stringify(spoiled).slice(0, 2000));
+
       const { value, problems } = decodeLink(link);
       if (value === undefined)
         return problems.every((each) => each.message !== '') && problems.length > 0

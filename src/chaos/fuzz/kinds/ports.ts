@@ -61,6 +61,7 @@ const upgrades = [
 function oddPath(random: Random): string {
   if (chance(random, 0.5))
     return pick(random, paths) + (chance(random, 0.3) ? pick(random, paths) : '');
+
   const name = pick(random, nastyNames);
   const raw = (chance(random, 0.5) ? encodeURIComponent(name.toWellFormed()) : name).replace(
     /[\r\n]/g,
@@ -108,6 +109,7 @@ async function openPorts(
   onUnreadable: (part: string) => void,
 ): Promise<{ readonly ports: readonly Port[]; close(): void }> {
   writeFileSync(join(folder, 'index.html'), 'the page');
+
   const page = await serveWithPage({ host: '127.0.0.1', port: 0, pagePort: 0, folder });
   const requests: ExternalRequests = new ExternalRequests(
     {
@@ -133,6 +135,7 @@ async function openPorts(
     http: 0,
     identity: makeIdentity(['localhost']),
   });
+
   return {
     ports: [
       { name: "the page's port", number: Number(new URL(page.pageUrl).port) },
@@ -157,15 +160,18 @@ export function ports(): Kind {
       const port = pick(random, open);
       const request = oddRequest(random);
       note(`${port.name}: ${JSON.stringify(request.slice(0, 600))}`);
+
       const answer = await exchange(port.number, request, oddQuietMs);
       if (unreadable !== undefined)
         return `was handed to the run, which cannot record it: ${unreadable}`;
       if (/^HTTP\/1\.1 500/.test(answer)) return answer.slice(0, 300);
+
       const next = await exchange(
         port.number,
         'GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n',
         nextQuietMs,
       );
+
       return next.startsWith('HTTP/1.1 200')
         ? undefined
         : `the next request is answered ${JSON.stringify(next.slice(0, 100))}`;

@@ -38,6 +38,7 @@ function nastyCommand(random: Random, maker: RequestMaker): Command {
     Number.NaN,
     2 ** 53,
   ]);
+
   switch (random.below(10)) {
     case 0:
       return {
@@ -71,6 +72,7 @@ function nastyCommand(random: Random, maker: RequestMaker): Command {
         { http: maker.next(), stream: id },
         { tls: { serverName: text(random) } },
       ];
+
       return { do: 'request-data', id, data: pick(random, datas) };
     }
     default: {
@@ -78,6 +80,7 @@ function nastyCommand(random: Random, maker: RequestMaker): Command {
       const query = chance(random, 0.1)
         ? Array.from({ length: random.below(12_000) }, () => ['a', ''] as const)
         : request.query;
+
       return { do: 'request', id, request: { ...request, query } };
     }
   }
@@ -94,6 +97,7 @@ export function recordings(random: Random): Kind {
     attempt(dice, note): Verdict {
       const command = nastyCommand(dice, maker);
       note(JSON.stringify(command).slice(0, 1000));
+
       const line = JSON.stringify({ atMs: 1, command });
       if (unreadablePart(command) === undefined) {
         const { input, problem } = readInput(JSON.parse(line));
@@ -101,6 +105,7 @@ export function recordings(random: Random): Kind {
         if (!isDeepStrictEqual(plain(input.command), plain(command)))
           return 'comes back as another command';
       }
+
       // Reading a corrupt line must not throw, and an accepted result must be recordable.
       const spoiled = chance(dice, 0.5)
         ? JSON.stringify(spoil(dice, JSON.parse(line) as Json))
@@ -111,6 +116,7 @@ export function recordings(random: Random): Kind {
       } catch {
         value = fromEntries([]);
       }
+
       const { input } = readInput(value);
       const part = input === undefined ? undefined : unreadablePart(input.command);
       return part === undefined

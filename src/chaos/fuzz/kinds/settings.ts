@@ -17,6 +17,7 @@ export function settings(): Kind {
         ? JSON.stringify(spoil(random, good))
         : spoilText(random, JSON.stringify(good));
       note(text.slice(0, 1000));
+
       const read = readSettings(text);
       for (const name of ['language', 'theme'] as const)
         if (read[name] !== undefined && read[name] !== good[name])

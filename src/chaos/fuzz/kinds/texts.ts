@@ -24,6 +24,7 @@ function aliased(random: Random): string {
     const before = Array.from({ length: times }, () => `*a${at}`).join(', ');
     return `- &a${at + 1} {apiVersion: v1, kind: List, items: ${'['.repeat(depth)}[${before}]${']'.repeat(depth)}}`;
   });
+
   return `apiVersion: v1\nkind: List\nitems:\n- &a0 {apiVersion: v1, kind: ConfigMap, metadata: {name: x}}\n${lines.join('\n')}\n`;
 }
 
@@ -50,6 +51,7 @@ export function texts(): Kind {
           if (!(error instanceof YamlError)) throw error;
         }
       }
+
       return undefined;
     },
   };

@@ -24,6 +24,7 @@ export const calicoNode: Program = {
     });
     host.usage.memoryBytes = 80 << 20;
     host.disk.write('/var/lib/calico/nodename', node);
+
     const router = host.env['POD_ROUTER'];
     const nodes = startInformer(
       host,
@@ -32,6 +33,7 @@ export const calicoNode: Program = {
       router === undefined ? {} : { fieldSelector: `metadata.name=${node}` },
     );
     host.output.write(`[INFO][startup] Starting node ${node} with version v3.31.3\n`);
+
     let isReady = false;
     host.tasks.spawn(
       'health',
@@ -55,6 +57,7 @@ export const calicoNode: Program = {
       os.onFirstEvent('apiserver.network-policy', () => {
         host.tasks.spawn('policies', enforcePolicies(host as PrivilegedHost, client, node, router));
       });
+
     const changes = host.tasks.mailbox<true>();
     nodes.onChange(({ type, object, old }) => {
       // Nodes update often. Only a changed pod CIDR or address matters here.
@@ -68,6 +71,7 @@ export const calicoNode: Program = {
       if (changes.size === 0) changes.put(true);
     });
     yield* nodes.waitForSync();
+
     let programmed = '';
     for (;;) {
       const routes =
@@ -87,6 +91,7 @@ export const calicoNode: Program = {
           routes: routes.map((route) => ({ destination: route.destination, via: route.via ?? '' })),
         });
       }
+
       if (!isReady) {
         isReady = true;
         host.trace.emit<CalicoEvent>({
@@ -95,6 +100,7 @@ export const calicoNode: Program = {
           podCIDR: nodes.get(node)?.spec?.podCIDR ?? '',
         });
       }
+
       // A long table is rewritten in batches.
       if (routes.length > 10) yield* host.clock.sleep(1000);
       yield* changes.take();
@@ -111,6 +117,7 @@ function connectionOf(
     const { server, tls } = loadKubeconfig(host, kubeconfig);
     return { server, tls };
   }
+
   const { server, tls, tokenFile } = loadInClusterConfig(host);
   const endpoint = host.env['KUBERNETES_ENDPOINT'];
   return { server: endpoint === undefined ? server : `https://${endpoint}`, tls, tokenFile };
@@ -131,6 +138,7 @@ export function computeRoutes(nodes: readonly Node[], self: string): readonly Ro
       continue;
     routes.push({ destination, via, owner: 'calico' });
   }
+
   return routes.sort((a, b) => ascending(a.destination, b.destination));
 }
 

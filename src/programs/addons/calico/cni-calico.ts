@@ -47,8 +47,10 @@ export const cniCalico: Program = {
           containerId,
         });
       }
+
       return 0;
     }
+
     if (
       config.nodename_file !== undefined &&
       host.disk.readText(config.nodename_file) === undefined
@@ -59,13 +61,16 @@ export const cniCalico: Program = {
         `stat ${config.nodename_file}: no such file or directory: check that the calico/node container is running and has mounted /var/lib/calico/`,
       );
     }
+
     const subnet = config.ipam?.subnet;
     if (subnet === undefined) return fail(host, 7, 'no podCidr for node');
+
     const address = decideAddress(store, subnet);
     if (address === undefined) {
       host.trace.emit<CalicoEvent>({ type: 'calico.exhausted', subnet, pod });
       return fail(host, 11, `no IP addresses available in range set: ${subnet}`);
     }
+
     host.disk.write(path, {
       last: parseIpv4(address) ?? 0,
       taken: { ...store.taken, [address]: containerId },
@@ -80,6 +85,7 @@ export const cniCalico: Program = {
       pod,
       containerId,
     });
+
     const result: CniResult = {
       cniVersion: '1.0.0',
       ips: [{ address: `${address}/32`, gateway: '169.254.1.1' }],

@@ -8,6 +8,7 @@ export const calicoInstallCni: Program = {
   name: 'calico-install-cni',
   *main(host) {
     yield* host.clock.sleep(100);
+
     const path = `/host/etc/cni/net.d/${host.env['CNI_CONF_NAME'] ?? '10-calico.conflist'}`;
     const config: CniConfig = {
       name: 'k8s-pod-network',

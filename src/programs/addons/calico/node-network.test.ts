@@ -31,6 +31,7 @@ const web: Program = {
     yield* serveHttp(host, host.network.listen(':80'), function* () {
       return { status: 200, headers: {}, body: `from ${host.hostname}` };
     });
+
     return 0;
   },
 };
@@ -57,6 +58,7 @@ const curl: Program = {
     const connection = yield* host.network.dial(`${address}:80`);
     paths = [...connection.path];
     connection.close();
+
     const response = yield* new HttpClient(host, `${address}:80`).call({
       method: 'GET',
       path: '/',
@@ -131,6 +133,7 @@ function createNetwork() {
       units: [{ program: 'small-api' }, { program: 'routes', privileged: true }],
     })
     .powerOn();
+
   for (const n of [1, 2]) {
     const files: Record<string, unknown> = {
       '/etc/hosts': '127.0.0.1 localhost\n',
@@ -161,6 +164,7 @@ function createNetwork() {
       })
       .powerOn();
   }
+
   world.run(2000);
   for (const n of [1, 2])
     api.put('nodes', { ...api.objects.get(`nodes//w${n}`), spec: { podCIDR: `10.244.${n}.0/24` } });
@@ -178,12 +182,14 @@ function createNetwork() {
       metadata: { name, ...(namespace === '' ? {} : { namespace }), labels },
       ...rest,
     });
+
   for (const namespace of ['default', 'kube-system']) {
     put('namespaces', 'Namespace', '', namespace, {});
     put('configmaps', 'ConfigMap', namespace, 'kube-root-ca.crt', {
       data: { 'ca.crt': encodeCertificate(ca.certificate) },
     });
   }
+
   const service = (
     namespace: string,
     name: string,
@@ -212,6 +218,7 @@ function createNetwork() {
       { 'kubernetes.io/service-name': name },
     );
   };
+
   service('default', 'kubernetes', '10.96.0.1', 443, ['192.168.1.10'], 6443);
   put('configmaps', 'ConfigMap', 'kube-system', 'kube-proxy', {
     data: {
@@ -226,6 +233,7 @@ function createNetwork() {
         '.:53 {\n  health\n  ready\n  kubernetes cluster.local in-addr.arpa {\n    pods insecure\n  }\n  forward . /etc/resolv.conf\n}\n',
     },
   });
+
   const pod = (
     namespace: string,
     name: string,
@@ -242,6 +250,7 @@ function createNetwork() {
       },
       status: { phase: 'Pending' },
     });
+
   for (const n of [1, 2]) {
     pod('kube-system', `calico-node-${n}`, n, {
       hostNetwork: true,
@@ -289,6 +298,7 @@ function createNetwork() {
       ],
     });
   }
+
   pod('kube-system', 'coredns', 1, {
     dnsPolicy: 'Default',
     volumes: [{ name: 'config', configMap: { name: 'coredns' } }],
@@ -303,6 +313,7 @@ function createNetwork() {
     ],
   });
   pod('default', 'web', 1, { containers: [{ name: 'web', image: 'web:1' }] });
+
   const status = (namespace: string, name: string) =>
     (
       api.objects.get(`pods/${namespace}/${name}`) as {
@@ -313,6 +324,7 @@ function createNetwork() {
         };
       }
     )?.status;
+
   return { world, api, events, service, pod, status };
 }
 
@@ -348,6 +360,7 @@ describe('the network of a node', () => {
       containers: [{ name: 'curl', image: 'curl:1', args: ['web'] }],
     });
     world.run(40_000);
+
     const uid = events.find(
       (event) =>
         event.data.type === 'kubelet.pod-seen' &&

@@ -32,10 +32,12 @@ export function* enforcePolicies(
   const noteChange = (): void => {
     if (changes.size === 0) changes.put(true);
   };
+
   const addressOf: AddressOf = (pod) =>
     (pod.spec?.nodeName === node ? host.disk.readText(endpointFile(keyOf(pod))) : undefined) ??
     pod.status?.podIP;
   host.tasks.spawn('endpoints', forward(host, noteChange));
+
   const takeSnapshot = yield* typha === undefined
     ? watchPolicies(host, client, addressOf, noteChange)
     : followTypha(host, typha, noteChange);
@@ -47,11 +49,13 @@ export function* enforcePolicies(
       findEndpoints(snapshot.podsByNode.get(node) ?? [], addressOf),
     );
     host.os.setFilters('calico', filters);
+
     const summary = filters.map(summarize);
     if (!sameJson(summary, programmed)) {
       programmed = summary;
       host.trace.emit<CalicoEvent>({ type: 'calico.policies', node, filters: summary });
     }
+
     yield* changes.take();
   }
 }

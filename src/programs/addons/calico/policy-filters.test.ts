@@ -55,17 +55,20 @@ function allowed(
       pods.filter(({ isLocal }) => isLocal),
     ),
   );
+
   const db = '10.244.1.2';
   return [...names]
     .filter(([other]) => other !== db)
     .filter(([other]) => {
       const packet =
         direction === 'ingress' ? { source: other, target: db } : { source: db, target: other };
+
       return table.findDrop(db, direction, { transport, port, ...packet }) === undefined;
     })
     .map(([, name]) => name)
     .join(' ');
 }
+
 const everybody = 'shop/cart shop/front else/cart out';
 const cart = { podSelector: { matchLabels: { name: 'cart' } } };
 

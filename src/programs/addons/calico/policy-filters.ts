@@ -54,6 +54,7 @@ export function computeFilters(
     if (ingress === undefined && egress === undefined) continue;
     filters.push({ address: pod.address, ...definedFields({ ingress, egress }) });
   }
+
   return filters.sort((a, b) => ascending(a.address, b.address));
 }
 
@@ -84,6 +85,7 @@ class PolicyCompiler {
         matchesLabelSelector(spec.podSelector ?? {}, pod.labels),
     );
     if (selecting.length === 0) return undefined;
+
     const rulesOf = ({ spec }: NetworkPolicy): readonly FilterRule[] =>
       type === 'Ingress'
         ? (spec.ingress ?? []).map((rule) =>
@@ -93,6 +95,7 @@ class PolicyCompiler {
     const rules = selecting.flatMap((policy) =>
       rulesOf(policy).map((rule) => ({ ...rule, policy: nameOf(policy) })),
     );
+
     return { policies: selecting.map(nameOf), rules };
   }
 
@@ -109,6 +112,7 @@ class PolicyCompiler {
           first: named.port,
           last: named.port,
         }));
+
     return this.#rule(pod, from, ports, own);
   }
 
@@ -131,8 +135,10 @@ class PolicyCompiler {
             ),
           ),
       );
+
       return [{ transport: transport as Transport, sockets }];
     };
+
     return this.#rule(pod, to, ports, ofPeers);
   }
 
@@ -156,6 +162,7 @@ class PolicyCompiler {
   #peer(namespace: string, peer: NetworkPolicyPeer): FilterPeer {
     if (peer.ipBlock !== undefined)
       return { cidr: peer.ipBlock.cidr, except: peer.ipBlock.except ?? [] };
+
     const inNamespace = peer.namespaceSelector === undefined ? namespace : undefined;
     const { namespaceSelector, podSelector = {} } = peer;
     return {
@@ -182,9 +189,11 @@ class PolicyCompiler {
     else
       for (const [name, labels] of this.#state.namespaces)
         if (matchesLabelSelector(namespaceSelector, labels)) namespaces.add(name);
+
     const selected = this.#state.pods.filter(
       (pod) => namespaces.has(pod.namespace) && matchesLabelSelector(podSelector, pod.labels),
     );
+
     return new Set(selected.map((pod) => pod.address));
   }
 }

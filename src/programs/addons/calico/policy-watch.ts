@@ -53,6 +53,7 @@ export function* watchPolicies(
       if (!podsByNode.has(node)) podsByNode.set(node, []);
       podsByNode.get(node)?.push(pod);
     }
+
     return {
       policies: policies.list(),
       pods: findEndpoints(pods.list(), addressOf),
@@ -77,6 +78,7 @@ export function findEndpoints(pods: readonly Pod[], addressOf: AddressOf): reado
         ports: portsOf(pod),
       });
   }
+
   return endpoints;
 }
 

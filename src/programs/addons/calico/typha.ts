@@ -27,6 +27,7 @@ export const typha: Program = {
     const noteChange = (): void => {
       if (changes.size === 0) changes.put(true);
     };
+
     function* accept(): Task<void> {
       for (
         let node = yield* listener.accept();
@@ -37,9 +38,11 @@ export const typha: Program = {
         noteChange();
       }
     }
+
     host.tasks.spawn('accept', accept());
     // Wait for the first node to connect, which happens only once a policy exists.
     yield* changes.take();
+
     const client = createApiClient(host, { server, tls, userAgent: 'calico-typha/v3.31.3' });
     const takeSnapshot = yield* watchPolicies(host, client, (pod) => pod.status?.podIP, noteChange);
     for (;;) {
@@ -48,6 +51,7 @@ export const typha: Program = {
         if (node.open) node.send(snapshot, 'policies and pods');
         else nodes.delete(node);
       }
+
       yield* host.clock.sleep(batchMs);
       yield* changes.take();
     }
@@ -65,6 +69,7 @@ export function* followTypha(
 ): Task<() => PolicySnapshot> {
   let latest: PolicySnapshot;
   const synced = host.tasks.latch();
+
   function* follow(): Task<void> {
     for (;;) {
       try {
@@ -81,9 +86,11 @@ export function* followTypha(
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
       }
+
       yield* host.clock.sleep(1000);
     }
   }
+
   host.tasks.spawn('typha', follow());
   yield* synced.wait();
   return () => latest;

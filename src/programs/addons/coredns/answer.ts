@@ -57,30 +57,38 @@ export function answerFromCluster(
   const noSuchName: Outcome = { kind: 'no-such-name' };
   const labels = name === zone ? [] : name.slice(0, -zone.length - 1).split('.');
   if (labels.length === 0) return records();
+
   const type = labels[labels.length - 1];
   if (labels.length === 1 && type === 'dns-version')
     return records(...(query.type === 'TXT' ? [record('TXT', '1.1.0')] : []));
   if (type !== 'svc' && type !== 'pod') return noSuchName;
+
   const namespace = labels[labels.length - 2];
   if (namespace === undefined) return records();
   if (!directory.hasNamespace(namespace)) return noSuchName;
+
   const rest = labels.slice(0, -2);
   if (type === 'pod') {
     if (options.pods === 'disabled' || rest.length !== 1)
       return rest.length === 0 ? records() : noSuchName;
+
     const ip = (rest[0] ?? '').replaceAll('-', '.');
     if (!/^\d+\.\d+\.\d+\.\d+$/.test(ip)) return noSuchName;
     return addresses([ip]);
   }
+
   const serviceName = rest[rest.length - 1];
   if (serviceName === undefined) return records();
+
   const service = directory.service(namespace, serviceName);
   if (service === undefined) return noSuchName;
+
   const prefixLabels = rest.slice(0, -1);
   if (service.spec.externalName !== undefined && service.spec.type === 'ExternalName')
     return prefixLabels.length === 0
       ? { kind: 'alias', target: service.spec.externalName }
       : noSuchName;
+
   const isHeadless = service.spec.clusterIP === 'None';
   const endpoints =
     isHeadless || prefixLabels.length === 1
@@ -109,17 +117,20 @@ export function answerFromCluster(
       record,
     );
   }
+
   if (prefixLabels.length === 1) {
     const found = endpoints.filter((endpoint) => endpoint.label === prefixLabels[0]);
     if (found.length === 0) return noSuchName;
     return addresses(found.map(({ address }) => address));
   }
+
   if (prefixLabels.length > 0) return noSuchName;
   if (isHeadless && endpoints.length === 0) return noSuchName;
   if (query.type === 'SRV') {
     const all = (service.spec.ports ?? []).map((port) =>
       record('SRV', `0 100 ${port.port} ${own}.`),
     );
+
     return records(
       ...(isHeadless
         ? endpoints.flatMap((endpoint) =>
@@ -130,6 +141,7 @@ export function answerFromCluster(
         : all),
     );
   }
+
   if (isHeadless) return addresses(endpoints.map(({ address }) => address));
   return addresses(
     (service.spec.clusterIPs ?? [service.spec.clusterIP ?? '']).filter(
@@ -157,12 +169,14 @@ function endpointsOf(slices: readonly EndpointSlice[], withUnready: boolean): re
       port: port.port ?? 0,
       protocol: (port.protocol ?? 'TCP').toLowerCase(),
     }));
+
     for (const endpoint of slice.endpoints ?? []) {
       if (endpoint.conditions?.ready === false && !withUnready) continue;
       for (const address of endpoint.addresses)
         found.set(address, { address, label: endpoint.hostname ?? dashed(address), ports });
     }
   }
+
   return [...found.values()];
 }
 
@@ -200,6 +214,7 @@ function srv(
         found.push(record('SRV', `0 100 ${port.port} ${asked.own}.`));
     }
   }
+
   if (found.length === 0) return { kind: 'no-such-name' };
   return { kind: 'records', records: query.type === 'SRV' ? found : [] };
 }
@@ -227,11 +242,14 @@ export function answerReverse(
     return record(
       `${service.metadata.name}.${service.metadata.namespace ?? 'default'}.svc.${options.zone}.`,
     );
+
   const slice = directory.sliceByIp(ip);
   const owner = slice?.metadata.labels?.['kubernetes.io/service-name'];
   if (slice === undefined || owner === undefined) return undefined;
+
   const hostname =
     slice.endpoints?.find((endpoint) => endpoint.addresses.includes(ip))?.hostname ?? dashed(ip);
+
   return record(
     `${hostname}.${owner}.${slice.metadata.namespace ?? 'default'}.svc.${options.zone}.`,
   );

@@ -86,17 +86,21 @@ function readDirectives(text: string, path: string): readonly Directive[] {
         throw parseError(index + 1, "Unexpected '}' because no matching opening brace");
       continue;
     }
+
     const words = line.split(/\s+/);
     const opensBlock = words.at(-1) === '{';
     const [name = '', ...args] = opensBlock ? words.slice(0, -1) : words;
     if (open.length === 1 && !simulated.includes(name) && !unsimulated.includes(name))
       throw parseError(index + 1, `Unknown directive '${name}'`);
+
     const directive = { name, args, block: [], place: `${path}:${index + 1}` };
     (open.at(-1)?.block ?? top).push(directive);
     if (opensBlock) open.push(directive);
   }
+
   const lastLine = lines.findLastIndex((line) => line !== '');
   if (open.length > 1) throw parseError(lastLine + 1, 'Unexpected EOF');
+
   const lastWord = lines[lastLine]?.split(/\s+/).at(-1);
   // After a plugin's block, its closing brace is treated as the server's.
   if (open.length > 0 && lastWord !== '}')
@@ -132,10 +136,12 @@ export function parseCorefile(text: string, path: string): Corefile {
         );
       servers.push(server);
     }
+
   const portOf = (name: string, fallback: number): number | undefined => {
     const plugin = find(plugins, name);
     return plugin && Number(plugin.args[0]?.replace(/^.*:/, '') ?? fallback);
   };
+
   const reload = find(plugins, 'reload');
   return {
     servers,
@@ -177,9 +183,11 @@ function checkPlugin({ name, args, block, place }: Directive, gaps: Set<string>)
       throw fail(
         `${place} - Error during parsing: Wrong argument count or unexpected line ending after '${args[0] ?? name}'`,
       );
+
     const wrong = args.slice(1).find((to) => !/^(\/|(\w+:\/\/)?(\d+\.|\[|[\da-f]*:))/.test(to));
     if (wrong !== undefined) throw fail(`not an IP address or file: "${wrong}"`);
   }
+
   const [known, others] = properties.get(name)?.map((names) => names.split(' ')) ?? [];
   for (const { name: property, args: values, place: at } of known === undefined ? [] : block) {
     if (others?.includes(property)) gaps.add(`the property ${property} of ${name}`);
@@ -208,6 +216,7 @@ function readServer(key: string, block: readonly Directive[], gaps: Set<string>)
     else if ('problem' in rewrite) throw new CorefileError(`plugin/rewrite: ${rewrite.problem}`);
     return rewrite ?? [];
   });
+
   return {
     zone,
     port: Number(port),

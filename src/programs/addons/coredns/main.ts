@@ -27,15 +27,19 @@ export const coredns: Program = {
       'quiet',
       'version',
     ]);
+
     if (unknown !== undefined) {
       host.output.error(`flag provided but not defined: ${unknown.slice(1)}\n`);
       return 2;
     }
+
     logIgnoredFlags(host, 'CoreDNS', args, /^conf$/);
+
     const path = flags.get('conf') ?? '/etc/coredns/Corefile';
     const text = host.disk.readText(path);
     if (text === undefined)
       throw new Error(`loading Caddyfile via flag: open ${path}: no such file or directory`);
+
     const corefile = parseCorefile(text, path);
     const terminate = host.signals.catchTerminate();
     host.usage.memoryBytes = 25 << 20;
@@ -43,6 +47,7 @@ export const coredns: Program = {
       type: 'coredns.started',
       zones: corefile.servers.flatMap((each) => each.kubernetes?.zones ?? []),
     });
+
     const server = new NameServer(host, corefile);
     const listeners = new Map<string, Listener>();
     activate(host, server, listeners);
@@ -53,6 +58,7 @@ export const coredns: Program = {
     if ((yield* host.tasks.race(terminate.wait(), server.looped.wait())).index === 1) return 1;
     // Lame duck mode: report not ready, but keep serving for a while.
     server.isReady = false;
+
     const { lameduckMs } = server.corefile;
     host.output.write(
       `[INFO] SIGTERM: Shutting down servers then terminating\n[INFO] plugin/health: Going into lameduck mode for ${lameduckMs / 1000}s\n`,
@@ -76,6 +82,7 @@ function* reload(
   let seen = first;
   while (server.corefile.reloadMs !== undefined) {
     yield* clock.sleep(server.corefile.reloadMs);
+
     const text = disk.readText(path) ?? seen;
     if (text === seen) continue;
     seen = text;
@@ -102,6 +109,7 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
   for (const gap of gaps)
     host.output.error(`[WARNING] ${notSimulated(gap, 'It has no effect here.')}\n`);
   const unused = new Map(listeners);
+
   function open(
     what: Transport | `/${string}`,
     port: number | undefined,
@@ -110,6 +118,7 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     const key = `${what} ${port}`;
     unused.delete(key);
     if (port === undefined || listeners.has(key)) return;
+
     const listener = host.network.listen(
       `:${port}`,
       what === 'udp' || what === 'tcp' ? { transport: what, family: 'dns' } : { family: 'probe' },
@@ -117,6 +126,7 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     listeners.set(key, listener);
     host.tasks.spawn(key, serve(listener));
   }
+
   function openStatus(
     path: `/${string}`,
     port: number | undefined,
@@ -125,11 +135,13 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     open(path, port, (listener) =>
       serveHttp(host, listener, function* (request) {
         if (request.path !== path) return { status: 404, headers: {}, body: '404 page not found' };
+
         const [status, body] = respond();
         return { status, headers: { 'content-type': 'text/plain' }, body };
       }),
     );
   }
+
   for (const { port } of servers)
     for (const transport of ['udp', 'tcp'] as const)
       open(transport, port, (listener) => server.serve(listener));
@@ -140,9 +152,11 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     200,
     `# TYPE ${counter} counter\n${counter} ${server.answered}\n`,
   ]);
+
   for (const [key, listener] of unused) {
     listener.close();
     listeners.delete(key);
   }
+
   for (const block of servers) host.tasks.spawn('loop', server.probeForLoop(block));
 }

@@ -37,6 +37,7 @@ function connectionOf(
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     return { server, tls, tokenFile };
   }
+
   const { server, tls } = loadKubeconfig(host, kubeconfig);
   return { server, tls };
 }
@@ -58,6 +59,7 @@ export class NameServer {
     this.#host = host;
     this.corefile = corefile;
     this.looped = host.tasks.latch();
+
     const client = createApiClient(host, {
       ...connectionOf(host, corefile.kubeconfig),
       userAgent: 'CoreDNS/1.14.1',
@@ -87,6 +89,7 @@ export class NameServer {
   *#becomeReady(...informers: readonly Pick<RunningInformer, 'waitForSync'>[]): Task<void> {
     yield* waitForSync(...informers);
     this.isReady = true;
+
     const zones = this.corefile.servers.map(({ zone, port }) => `${zone}.:${port}\n`).join('');
     this.#host.output.write(`${zones}CoreDNS-1.14.1\nlinux/amd64, go1.25.5\n`);
     this.#host.trace.emit<CorednsEvent>({ type: 'coredns.ready' });
@@ -104,6 +107,7 @@ export class NameServer {
     for (;;) {
       const query = (yield* connection.receive()) as DnsQuery | undefined;
       if (query === undefined) return;
+
       const answer = yield* this.#answer(query, port, connection.remote);
       connection.send(answer, `${answer.status} ${query.name}`, 'dns');
       this.answered++;
@@ -116,6 +120,7 @@ export class NameServer {
    */
   *probeForLoop(block: ServerBlock): Task<void> {
     if (!block.detectsLoop || this.#upstreamsOf(block, block.zone).length === 0) return;
+
     const digits = (): string => this.#host.random.letters(19, '123456789');
     const name = normalize(`${digits()}.${digits()}.${block.zone}`);
     this.#probes.set(name, 0);
@@ -171,6 +176,7 @@ export class NameServer {
       if (addresses.length > 0) return { id: query.id, status: 'NOERROR', records };
       if (!hosts.fallsThrough) return failure(query, 'SERVFAIL');
     }
+
     const outcome = kubernetes && this.#lookUp(kubernetes, query);
     if (outcome !== undefined) return yield* this.#answerLocally(query, outcome, block.port, from);
     return this.#isLoop(block, query, from)
@@ -207,6 +213,7 @@ export class NameServer {
   /** The loadbalance plugin: shuffles the A records in each response. */
   #shuffle(records: DnsAnswer['records']): DnsAnswer['records'] {
     if (records.length < 2) return records;
+
     const shuffled = [...records];
     for (let index = shuffled.length - 1; index > 0; index--) {
       const other = this.#host.random.below(index + 1);
@@ -215,6 +222,7 @@ export class NameServer {
         shuffled[index] as DnsAnswer['records'][number],
       ];
     }
+
     return shuffled;
   }
 
@@ -229,6 +237,7 @@ export class NameServer {
     if (outcome.kind === 'no-such-name') return failure(query, 'NXDOMAIN');
     if (outcome.kind !== 'alias')
       return { id, status: 'NOERROR', records: this.#shuffle(outcome.records) };
+
     const target = outcome.target.replace(/\.$/, '');
     if (query.type === 'CNAME')
       return {
@@ -252,6 +261,7 @@ export class NameServer {
   *#forward(block: ServerBlock, query: DnsQuery): Task<DnsAnswer> {
     if (!block.forwards.some(({ zone }) => isInZone(query.name, zone)))
       return failure(query, 'SERVFAIL');
+
     const servers = this.#upstreamsOf(block, query.name);
     // The machines have no name server because there is no internet, so names outside the cluster
     // don't exist.
@@ -265,9 +275,11 @@ export class NameServer {
           name: query.name,
           to: server,
         });
+
         const answer = yield* this.#ask(server.includes(':') ? server : `${server}:53`, query);
         if (answer !== undefined) return answer;
       }
+
       return failure(query, 'SERVFAIL');
     } finally {
       this.#forwarded--;
@@ -283,6 +295,7 @@ export class NameServer {
         timeoutMs: forwardTimeoutMs,
       });
       connection.send(query, `${query.type} ${query.name}`, 'dns');
+
       const answer = (yield* connection.receive(forwardTimeoutMs)) as DnsAnswer | undefined;
       connection.close();
       return answer;

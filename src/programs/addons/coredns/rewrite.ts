@@ -24,6 +24,7 @@ export function parseRewrite(
     .map((word) => word.replace(/^"(.*)"$/, '$1'));
   if (field !== 'name') return undefined;
   if (args.length < 2) return { problem: 'too few arguments for a name rule' };
+
   const [type, from = '', to = ''] = args.length === 2 ? ['exact', ...args] : args;
   const [whole, part] = [withDot(from).toLowerCase(), from.toLowerCase()];
   switch (type) {
@@ -48,12 +49,14 @@ export function parseRewrite(
     case 'regex': {
       const regex = compileRegex(from);
       if ('problem' in regex) return { problem: `invalid regex matching pattern: ${from}` };
+
       const apply = (name: string): string | undefined => {
         const groups = regex.find(name)?.groups;
         return (
           groups && withDot(to).replace(/\{(\d+)\}/g, (_, at: string) => groups[Number(at)] ?? '')
         );
       };
+
       return { continues, apply };
     }
     default:
@@ -71,5 +74,6 @@ export function rewriteName(name: string, rules: readonly Rewrite[]): string {
     current = next ?? current;
     if (next !== undefined && !continues) break;
   }
+
   return current.toLowerCase().replace(/\.$/, '');
 }

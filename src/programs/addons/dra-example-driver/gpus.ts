@@ -17,6 +17,7 @@ export function describeGpu(node: string, index: number): Device {
   const digits = [0, 1, 2, 3]
     .map((part) => (hashText(`${part}/${index}/${node}`) >>> 0).toString(16).padStart(8, '0'))
     .join('');
+
   return {
     name: `gpu-${index}`,
     attributes: {
@@ -65,6 +66,7 @@ export function computeVariables(
   const parsed = v.safeParse(gpuConfig, config?.opaque?.parameters ?? { kind: 'GpuConfig' });
   if (!parsed.success)
     throw new DeviceError(`error validating GPU config: ${parsed.issues[0].message}`);
+
   const { sharing } = parsed.output;
   const prefix = device.replace('gpu-', 'GPU_DEVICE_');
   return [

@@ -37,7 +37,9 @@ export const draExampleDriver: Program = {
       host.output.error('Error: Required flag "node-name" not set\n');
       return 1;
     }
+
     host.usage.memoryBytes = 14 << 20;
+
     const terminate = host.signals.catchTerminate();
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     const client = createApiClient(host, {
@@ -57,6 +59,7 @@ export const draExampleDriver: Program = {
     ];
     const common = [`KUBERNETES_NODE_NAME=${node}`, `DRA_RESOURCE_DRIVER_NAME=${driverName}`];
     writeCdi(host, 'common', [{ name: 'common', containerEdits: { env: common } }]);
+
     const plugin = createPlugin(host, client, endpoint, gpus);
     for (const socket of sockets) tasks.spawn('serve', servePlugin(host, socket, plugin));
     if (Number(env['HEALTHCHECK_PORT']) > 0)
@@ -117,6 +120,7 @@ function createPlugin(
     *NodePrepareResources(claim) {
       const { results = [], config = [] } = yield* fetchAllocation(client, claim);
       klog(host, 'I', 'driver.go:106', 'PrepareResourceClaims is called: number of claims: 1');
+
       const own = results.filter(({ driver }) => driver === driverName);
       const edits = own.map((result) => {
         if (!gpus.some(({ name }) => name === result.device))
@@ -127,6 +131,7 @@ function createPlugin(
         };
       });
       writeCdi(host, claim.uid, edits);
+
       const prepared = own.map(({ request, pool, device }) => ({
         request,
         pool,
@@ -143,6 +148,7 @@ function createPlugin(
         'driver.go:133',
         `Returning newly prepared devices for claim '${claim.uid}': [${text.join(' ')}]`,
       );
+
       return prepared;
     },
     *NodeUnprepareResources({ uid }) {

@@ -14,6 +14,7 @@ export const cniFlannel: Program = {
       host.output.write(JSON.stringify({ cniVersion: '1.0.0', code, msg }));
       return 1;
     };
+
     const { name = 'cbr0' } = JSON.parse(host.env['CNI_CONFIG'] ?? '{}') as {
       readonly name?: string;
     };
@@ -28,12 +29,14 @@ export const cniFlannel: Program = {
       host.disk.write(path, { ...store, taken } satisfies AddressStore);
       return 0;
     }
+
     const subnet = /^FLANNEL_SUBNET=(.+)$/m.exec(host.disk.readText(subnetFile) ?? '')?.[1];
     if (subnet === undefined)
       return fail(
         999,
         `loadFlannelSubnetEnv failed: open ${subnetFile}: no such file or directory`,
       );
+
     const address = decideAddress(store, subnet);
     if (address === undefined) return fail(11, `no IP addresses available in range set: ${subnet}`);
     host.disk.write(path, {
@@ -41,6 +44,7 @@ export const cniFlannel: Program = {
       taken: { ...store.taken, [address]: containerId },
     } satisfies AddressStore);
     (host as PrivilegedHost).os.addAddress(namespace, address, subnet);
+
     const result: CniResult = {
       cniVersion: '1.0.0',
       ips: [{ address: `${address}/24`, gateway: subnet.replace(/\/.*$/, '') }],

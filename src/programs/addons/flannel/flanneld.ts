@@ -26,6 +26,7 @@ function computeTunnels(nodes: readonly Node[], own: string): readonly Route[] {
     if (node.metadata.name !== own && destination !== '' && via !== undefined)
       routes.push({ destination, via, owner: 'flannel' });
   }
+
   return routes.sort((a, b) => ascending(a.destination, b.destination));
 }
 
@@ -78,6 +79,7 @@ class Agent {
         this.#writeSubnet(subnet);
         this.isReady = true;
       }
+
       host.os.setRoutes('flannel', computeTunnels(nodes.list(), own));
       yield* changed.take();
     }
@@ -126,6 +128,7 @@ const flanneld: Program = {
   *main(host, args) {
     host.usage.memoryBytes = 20 << 20;
     logIgnoredFlags(host, 'flannel', args, /^(healthz-port|ip-masq|kube-subnet-mgr)$/);
+
     const port = Number(/--healthz-port=(\d+)/.exec(args.join(' '))?.[1] ?? 0);
     const agent = new Agent(host as PrivilegedHost);
     host.tasks.spawn('flannel', agent.run());
@@ -149,6 +152,7 @@ const installConf: Program = {
       host.output.error(`open ${from}: no such file or directory\n`);
       return 1;
     }
+
     host.disk.write(to, text);
     yield* host.disk.sync(to);
     return 0;

@@ -69,6 +69,7 @@ export function choosesCanary(
   const header = headers[annotation(annotations, 'canary-by-header')?.toLowerCase() ?? ''];
   const wanted = annotation(annotations, 'canary-by-header-value');
   if (wanted !== undefined && header === wanted) return true;
+
   const cookie = readCookie(headers, annotation(annotations, 'canary-by-cookie'));
   const order = [wanted === undefined ? header : undefined, cookie].find(
     (value) => value === 'always' || value === 'never',
@@ -88,6 +89,7 @@ export function readAccount(
     /^([^:]+):(.*)$/.exec(
       decodeBase64(/^Basic (.+)/.exec(headers['authorization'] ?? '')?.[1] ?? '') ?? '',
     ) ?? [];
+
   return user === undefined ? undefined : [user, password];
 }
 
@@ -107,6 +109,7 @@ export function checkPassword(
     (!isMap && data['auth'] === undefined)
   )
     return 503;
+
   const lines = isMap
     ? Object.entries(data).map(([user, hash]) => `${user}:${decodeBase64(hash)}`)
     : (decodeBase64(data['auth'] ?? '') ?? '').split('\n');
@@ -143,6 +146,7 @@ export function startSession(
 ): string | undefined {
   const name = sessionCookie(annotations);
   if (name === undefined) return undefined;
+
   const seconds =
     annotation(annotations, 'session-cookie-max-age') ??
     annotation(annotations, 'session-cookie-expires');
@@ -154,6 +158,7 @@ export function startSession(
 export function findRefusing(annotations: Annotations, status: number): string {
   if (status === 413)
     return `proxy-body-size: ${annotation(annotations, 'proxy-body-size') ?? '1m'}`;
+
   const names =
     status === 401
       ? ['auth-type']
@@ -163,6 +168,7 @@ export function findRefusing(annotations: Annotations, status: number): string {
           'denylist-source-range',
           'auth-secret',
         ];
+
   return names
     .filter((name) => annotation(annotations, name) !== undefined)
     .map((name) => `${name}: ${annotation(annotations, name)}`)

@@ -33,6 +33,7 @@ export const certgen: Program = {
       host.output.error(
         `{"level":"${level}","msg":${JSON.stringify(message)},"time":"${formatTime(host.clock.wallMs())}"}\n`,
       );
+
     try {
       if (args[0] === 'create') yield* create(host, client, flags, log);
       else if (args[0] === 'patch') yield* patch(client, flags, log);
@@ -58,6 +59,7 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
   const name = flags.get('secret-name') ?? '';
   const existing = yield* ignoring(isNotFound, client.get(refs.secrets, namespace, name));
   if (existing !== undefined) return log('info', 'secret already exists');
+
   const notBeforeMs = host.clock.wallMs() - 300_000;
   const validity = { notBeforeMs, notAfterMs: notBeforeMs + hundredYearsMs };
   const authority = issueCertificate(host.random, {
@@ -94,18 +96,22 @@ function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
   );
   const caBundle = secret.data?.['ca'];
   if (caBundle === undefined) throw new NetworkError('EPROTO', `no ca in secret '${secretName}'`);
+
   const kinds = {
     validating: 'validatingwebhookconfigurations',
     mutating: 'mutatingwebhookconfigurations',
   };
+
   for (const [kind, resource] of Object.entries(kinds)) {
     if (flags.get(`patch-${kind}`) === 'false') continue;
+
     const name = flags.get('webhook-name') ?? '';
     const ref = { group: 'admissionregistration.k8s.io', version: 'v1', resource };
     log(
       'info',
       `patching webhook configurations '${name}' ${kind}=true, failurePolicy=${flags.get('patch-failure-policy') ?? ''}`,
     );
+
     const configuration = yield* client.get<WebhookConfiguration>(ref, '', name);
     const failurePolicy = flags.get('patch-failure-policy') ?? '';
     const webhooks = (configuration.webhooks ?? []).map((webhook) => ({
@@ -115,5 +121,6 @@ function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
     }));
     yield* client.update(ref, '', { ...configuration, webhooks });
   }
+
   log('info', 'Patched hook(s)');
 }

@@ -124,6 +124,7 @@ class Controller {
   constructor(host: Host, args: readonly string[]) {
     this.#host = host;
     this.#flags = parseFlags(args, []);
+
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     this.#client = createApiClient(host, {
       server,
@@ -131,6 +132,7 @@ class Controller {
       tokenFile,
       userAgent: 'nginx-ingress-controller',
     });
+
     const onError = (message: string): void =>
       klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     this.#ingresses = startInformer(host, this.#client, refs.ingresses, { onError });
@@ -152,26 +154,32 @@ class Controller {
       this.#proxy.services,
       this.#proxy.slices,
     );
+
     const forget = (): void => void (this.#routes = undefined);
     this.#classes.onChange(forget);
+
     const recorder = createEventRecorder(host, this.#client, {
       component: 'nginx-ingress-controller',
     });
     this.#ingresses.onChange(({ type, object }) => {
       forget();
       if (type === 'delete' || !this.#isOurs(object)) return;
+
       const subject = { ...object, apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' };
       recorder.event(subject, 'Normal', 'Sync', 'Scheduled for sync');
+
       const ignored = findIgnored(object.metadata.annotations);
       if (ignored.length > 0)
         recorder.event(subject, 'Warning', notSimulatedReason, notSimulated(ignored.join(', ')));
       if (type !== 'add') return;
+
       const ingress = `${object.metadata.namespace ?? ''}/${object.metadata.name}`;
       klog(host, 'I', 'store.go:443', 'Found valid IngressClass', { ingress });
       host.trace.emit<IngressEvent>({ type: 'ingress.taken', ingress });
     });
     klog(host, 'I', 'nginx.go:339', 'Starting NGINX process');
     this.#listen(80, (request, remote) => this.#forward(request, remote, 'http'));
+
     const tls = {
       own: issueDefaultCertificate(host, 'Kubernetes Ingress Controller Fake Certificate'),
       ownFor: this.#certificateFor,
@@ -185,6 +193,7 @@ class Controller {
         body: isKnown ? 'ok' : '404 page not found\n',
       };
     });
+
     const webhook = /:(\d+)$/.exec(this.#flags.get('validating-webhook') ?? '')?.[1];
     if (webhook !== undefined) {
       const own = loadKeyPair(
@@ -194,6 +203,7 @@ class Controller {
       );
       this.#listen(Number(webhook), (request) => this.#review(request), { tls: { own } });
     }
+
     for (;;) {
       yield* this.#publishAddresses();
       yield* host.clock.sleep(10_000);
@@ -217,6 +227,7 @@ class Controller {
     const name = spec.ingressClassName ?? metadata.annotations?.[legacyClass];
     const controller = this.#flags.get('controller-class') ?? 'k8s.io/ingress-nginx';
     if (name === undefined) return this.#flags.get('watch-ingress-without-class') === 'true';
+
     const found = this.#classes.get(name);
     return found === undefined
       ? metadata.annotations?.[legacyClass] === 'nginx'
@@ -247,6 +258,7 @@ class Controller {
 
   *#forward(request: HttpRequest, remote: string, scheme: string): Task<HttpResponse> {
     this.#routes ??= computeRoutes(this.#ingresses.list().filter(this.#isOurs));
+
     const name = request.headers['host'] ?? '';
     const route = findRoute(this.#routes, name, request.path);
     const startedMs = this.#host.clock.nowMs();
@@ -267,6 +279,7 @@ class Controller {
     );
     traceClientError(this.#host, response, () => {
       if (route === undefined) return explainNoRoute(this.#routes ?? [], name);
+
       const { ingress, annotations, backend } = canary ?? route;
       const ref = `Ingress/${ingress}`;
       if (refusal !== undefined)
@@ -282,6 +295,7 @@ class Controller {
         path: rewritePath(route, request.path),
       };
     });
+
     return response;
   }
 
@@ -294,6 +308,7 @@ class Controller {
   ): HttpResponse | undefined {
     const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
     if (isTooLarge(annotations, byteLengthOf(formatBody(request.body)))) return errorPage(413);
+
     const wantsHttps =
       annotation(annotations, 'force-ssl-redirect') === 'true' ||
       (this.#secretsFor(name).length > 0 && annotation(annotations, 'ssl-redirect') !== 'false');
@@ -301,6 +316,7 @@ class Controller {
       return errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` });
     if (!admitsClient(annotations, splitAddress(remote).ip)) return errorPage(403);
     if (annotation(annotations, 'auth-type') === undefined) return undefined;
+
     const secret = (annotation(annotations, 'auth-secret') ?? '').replace(`${namespace}/`, '');
     const status = checkPassword(
       annotations,
@@ -346,6 +362,7 @@ class Controller {
       sticky === undefined && upstream !== '-'
         ? startSession(route.annotations, route.path, upstream)
         : undefined;
+
     return {
       upstream,
       canary,
@@ -369,6 +386,7 @@ class Controller {
       problem === undefined
         ? { allowed: true }
         : { allowed: false, status: { code: 400, message: problem } };
+
     return {
       status: 200,
       headers: { 'content-type': 'application/json' },
@@ -396,11 +414,13 @@ class Controller {
       ({ ip, hostname }: IngressLoadBalancerIngress) =>
         ip === undefined ? { hostname: hostname ?? '' } : { ip },
     );
+
     for (const ingress of this.#ingresses.list().filter(this.#isOurs)) {
       const before = (ingress.status?.loadBalancer?.ingress ?? [])
         .map(({ ip, hostname }) => ip ?? hostname)
         .join();
       if (before === addresses.map((each) => Object.values(each)[0]).join()) continue;
+
       const { name, namespace = '' } = ingress.metadata;
       try {
         const status = { loadBalancer: { ingress: addresses } };
@@ -426,6 +446,7 @@ const controller: Program = {
   name: imageProgram('nginx-ingress-controller'),
   *main(host, args) {
     host.usage.memoryBytes = 90 << 20;
+
     const terminate = host.signals.catchTerminate();
     logIgnoredFlags(host, 'ingress-nginx', args, knownFlags);
     host.tasks.spawn('controller', new Controller(host, args).run());

@@ -48,6 +48,7 @@ export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
             ...route(host, { path: '/', pathType: 'Prefix', backend: defaultBackend }),
             isDefault: true,
           }));
+
     return [
       ...rules.flatMap((rule) =>
         (rule.http?.paths ?? []).map((path) => route(rule.host ?? '', path)),
@@ -75,6 +76,7 @@ function matchesPath({ path, pathType, annotations }: Route, asked: string): boo
     annotation(annotations, 'rewrite-target') !== undefined;
   if (usesRegex && /[()[\]*+?|$]/.test(path)) return findGroups(path, asked) !== undefined;
   if (pathType === 'Exact') return asked === path;
+
   const folder = path.endsWith('/') ? path : `${path}/`;
   return asked === path || asked.startsWith(folder) || `${asked}/` === folder;
 }
@@ -125,6 +127,7 @@ export function findCanary(routes: readonly Route[], main: Route): Route | undef
 export function rewritePath({ path, annotations }: Route, asked: string): string {
   const target = annotation(annotations, 'rewrite-target');
   if (target === undefined) return asked;
+
   const match = findGroups(path, asked) ?? [];
   return target.replace(/\$(\d)/g, (_, digit: string) => match[Number(digit)] ?? '') || '/';
 }
@@ -139,6 +142,7 @@ export function findClash(ingress: Ingress, others: readonly Ingress[]): string 
         metadata.namespace !== ingress.metadata.namespace,
     ),
   );
+
   for (const route of mine) {
     const clash = theirs.find(
       (each) =>
@@ -150,6 +154,7 @@ export function findClash(ingress: Ingress, others: readonly Ingress[]): string 
     if (clash !== undefined && route.host !== '')
       return `host "${route.host}" and path "${route.path}" is already defined in ingress ${clash.ingress}`;
   }
+
   return undefined;
 }
 

@@ -30,6 +30,7 @@ export const localPathProvisioner: Program = {
   name: 'local-path-provisioner',
   *main(host, args) {
     host.usage.memoryBytes = 12 << 20;
+
     const terminate = host.signals.catchTerminate();
     try {
       const provisioner = new Provisioner(host, args);
@@ -39,6 +40,7 @@ export const localPathProvisioner: Program = {
       host.output.error(`${error.message}\n`);
       return 1;
     }
+
     yield* terminate.wait();
     return 0;
   },
@@ -70,6 +72,7 @@ class Provisioner {
       args,
       /^(debug|provisioner|config|configmap-name|namespace|service-account-name)$/,
     );
+
     const flags = parseFlags(args, ['debug']);
     const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
     this.client = createApiClient(host, {
@@ -104,6 +107,7 @@ class Provisioner {
     volumes.onChange(({ type, object }) => {
       if (type !== 'delete') queue.add(`volume/${object.metadata.name}`);
     });
+
     const recordEvent = (
       claim: PersistentVolumeClaim,
       type: 'Normal' | 'Warning',
@@ -122,6 +126,7 @@ class Provisioner {
       this.log(message, 'error');
       host.trace.emit<LocalPathProvisionerEvent>({ type: 'local-path.failed', volume, message });
     };
+
     function* reconcile(key: string): Task<void> {
       const name = key.slice(key.indexOf('/') + 1);
       if (key.startsWith('volume/')) {
@@ -129,6 +134,7 @@ class Provisioner {
         if (volume !== undefined) yield* remove(volume);
         return;
       }
+
       const claim = claims.get(name);
       const { volumeName = '' } = claim?.spec ?? {};
       const storageClassName = claim === undefined ? '' : classNameOf(claim);
@@ -139,6 +145,7 @@ class Provisioner {
         claim.metadata.annotations?.[provisionerAnnotation] === undefined
       )
         return;
+
       const storageClass = yield* client.get<StorageClass>(
         refs.storageClasses,
         '',
@@ -151,6 +158,7 @@ class Provisioner {
         (node === undefined && storageClass.volumeBindingMode === 'WaitForFirstConsumer')
       )
         return;
+
       const volume = `pvc-${claim.metadata.uid ?? ''}`;
       if (volumes.get(volume) !== undefined) return;
       recordEvent(
@@ -159,14 +167,17 @@ class Provisioner {
         'Provisioning',
         `External provisioner is provisioning volume for claim "${name}"`,
       );
+
       try {
         yield* provision(volume, claim, storageClass, node);
       } catch (error) {
         if (!(error instanceof RetryError) && !(error instanceof ApiError)) throw error;
+
         const message = `failed to provision volume with StorageClass "${storageClassName}": ${error.message}`;
         recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
         throw new RetryError(message);
       }
+
       recordEvent(
         claim,
         'Normal',
@@ -174,6 +185,7 @@ class Provisioner {
         `Successfully provisioned volume ${volume}`,
       );
     }
+
     yield* runController(host, {
       name: 'provisioner',
       watches: [claims, volumes],
@@ -192,6 +204,7 @@ class Provisioner {
     node: string | undefined,
   ): Task<void> {
     if (storageClass.provisioner !== this.name) return;
+
     const { accessModes = [], volumeMode = 'Filesystem', resources } = claim.spec;
     if (volumeMode === 'Block')
       throw new RetryError(`${this.name} does not support block volume provisioning`);
@@ -200,6 +213,7 @@ class Provisioner {
         'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes',
       );
     if (node === undefined) throw new RetryError('configuration error, no node was specified');
+
     const { namespace = '', name: claimName, uid = '', resourceVersion = '' } = claim.metadata;
     const path = `${this.folderOn(node)}/${[name, namespace, claimName].join('_')}`;
     const storage = resources?.requests?.['storage'] ?? '0';
@@ -210,6 +224,7 @@ class Provisioner {
       volumeMode,
       bytes: wholeValue(storage),
     });
+
     const hostname =
       (yield* this.client.get(refs.nodes, '', node)).metadata.labels?.['kubernetes.io/hostname'] ??
       node;
@@ -270,6 +285,7 @@ class Provisioner {
       metadata.annotations?.[provisionedByAnnotation] !== this.name
     )
       return;
+
     const { name } = metadata;
     const node =
       metadata.annotations['local.path.provisioner/selected-node'] ??
@@ -330,6 +346,7 @@ class Provisioner {
     const [container] = template?.spec.containers ?? [];
     if (template === null || container === undefined)
       throw new RetryError('invalid helper pod: no containers');
+
     const parent = path.slice(0, path.lastIndexOf('/'));
     const name = `${template.metadata.name}-${action}-${volume}`.slice(0, 128);
     const pod = {

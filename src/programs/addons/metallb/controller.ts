@@ -51,6 +51,7 @@ export function logJson(
 /** Serves the health checks and an empty /metrics, on the fixed health port and on `--port`. */
 export function* serveHealth(host: Host, args: readonly string[]): Task<number> {
   logIgnoredFlags(host, 'MetalLB', args, /^(port|log-level)$/);
+
   const port = Number(/--port=(\d+)/.exec(args.join(' '))?.[1] ?? 7472);
   return yield* serveTasks(host, [17472, port], function* ({ path }) {
     const isKnown = ['/healthz', '/readyz', '/metrics'].includes(path);
@@ -92,6 +93,7 @@ class Controller {
       metallb('ipaddresspools'),
       { namespace },
     );
+
     const recorder = createEventRecorder(host, this.#client, { component: 'metallb-controller' });
     this.#recordEvent = (service, type, reason, message) =>
       recorder.event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message);
@@ -101,13 +103,16 @@ class Controller {
     const host = this.#host;
     logJson(host, 'info', 'MetalLB controller starting');
     yield* this.#keepTrying(() => this.#shareSecret());
+
     const identity = this.#makeIdentity();
     yield* this.#keepTrying(() => this.#trustWebhook(identity.authority));
+
     const listener = host.network.listen(':9443', { family: 'data' });
     host.tasks.spawn(
       'webhook',
       serveHttp(host, listener, (request) => this.#review(request), { tls: { own: identity.own } }),
     );
+
     const failed = new Map<string, string>();
     yield* runController(host, {
       name: 'metallb',
@@ -140,8 +145,10 @@ class Controller {
   *#shareSecret(): Task<void> {
     const name = this.#host.env['METALLB_ML_SECRET_NAME'];
     if (name === undefined) return;
+
     const { items } = yield* this.#client.list(refs.secrets, this.#namespace);
     if (items.some(({ metadata }) => metadata.name === name)) return;
+
     const data = { secretkey: encodeBase64(this.#host.random.hex(128)) };
     const secret: Secret = {
       apiVersion: 'v1',
@@ -167,6 +174,7 @@ class Controller {
       { commonName: name, usages: ['server auth'], dnsNames: [name], ...validity },
       authority,
     );
+
     return { authority, own };
   }
 
@@ -209,6 +217,7 @@ class Controller {
       problem === undefined
         ? { allowed: true }
         : { allowed: false, status: { code: 403, message: problem, reason: problem } };
+
     return {
       status: 200,
       headers: { 'content-type': 'application/json' },
@@ -229,6 +238,7 @@ class Controller {
       (address !== undefined && poolOf(pools, address) !== undefined)
     )
       return;
+
     const others = this.#services
       .list()
       .filter((each) => each !== service && each.spec.type === 'LoadBalancer');
@@ -249,8 +259,10 @@ class Controller {
         'AllocationFailed',
         `Failed to allocate IP for "${key}": ${found.problem}`,
       );
+
       return;
     }
+
     failed.delete(key);
     yield* this.#client.updateStatus<Service>(refs.services, namespace, {
       ...service,

@@ -25,6 +25,7 @@ export function parseRange(text: string): readonly [first: number, last: number]
     const [first, last] = text.split('-').map((part) => parseIpv4(part.trim()));
     return first === undefined || last === undefined || last < first ? undefined : [first, last];
   }
+
   const cidr = text.includes('/') ? parseCidr(text) : undefined;
   return cidr && [cidr.base, cidr.base + cidr.size - 1];
 }
@@ -74,8 +75,10 @@ export function allocate(
       ? { problem: `can't change sharing key, address also in use` }
       : { address: request.address, pool };
   }
+
   if (request.pool !== undefined && !pools.some(({ metadata }) => metadata.name === request.pool))
     return { problem: `unknown pool "${request.pool}"` };
+
   const priority = ({ spec }: IpAddressPool): number =>
     (spec.serviceAllocation?.priority ?? 0) || Infinity;
   const usable = pools

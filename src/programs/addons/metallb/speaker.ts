@@ -56,6 +56,7 @@ function* announce(host: Host): Task<void> {
 
   let members = new Set([own]);
   let membersAtMs = -Infinity;
+
   function* findMembers(): Task<void> {
     membersAtMs = host.clock.nowMs();
     try {
@@ -91,9 +92,11 @@ function* announce(host: Host): Task<void> {
   };
 
   let announced = new Map<string, Service>();
+
   function* reconcile(): Task<number | undefined> {
     const hasWork = services.list().some((service) => service.spec.type === 'LoadBalancer');
     if (hasWork && host.clock.nowMs() - membersAtMs >= memberPeriodMs) yield* findMembers();
+
     const next = new Map<string, Service>();
     for (const service of services.list()) {
       const address = service.spec.type === 'LoadBalancer' ? addressOf(service) : undefined;
@@ -113,12 +116,14 @@ function* announce(host: Host): Task<void> {
       )
         next.set(address, service);
     }
+
     for (const address of announced.keys()) if (!next.has(address)) host.network.withdraw(address);
     for (const [address, service] of next) {
       // Announce every time, because a speaker with an outdated member list may have briefly taken
       // the address.
       host.network.announce(address);
       if (announced.has(address)) continue;
+
       const { namespace: of = '', name } = service.metadata;
       logJson(host, 'info', 'service has IP, announcing', {
         event: 'serviceAnnounced',
@@ -133,9 +138,11 @@ function* announce(host: Host): Task<void> {
         `announcing from node "${own}" with protocol "layer2"`,
       );
     }
+
     announced = next;
     return hasWork ? memberPeriodMs : undefined;
   }
+
   yield* runController(host, {
     name: 'speaker',
     watches: [services, nodes, slices, pools, advertisements],

@@ -78,6 +78,7 @@ export function discovery(path: string): HttpResponse | undefined {
     kind,
     verbs: ['get', 'list'],
   });
+
   switch (path.replace(/\/$/, '')) {
     case '/apis':
       return json(200, { kind: 'APIGroupList', apiVersion: 'v1', groups: [about] });
@@ -102,6 +103,7 @@ export function readPath(path: string): MetricsPath | undefined {
       path,
     );
   if (match === null) return undefined;
+
   const [, namespace = '', resource = '', name = ''] = match;
   // Getting a single pod requires its namespace.
   return resource === 'pods' && name !== '' && namespace === ''
@@ -121,9 +123,11 @@ export function answer(
     resource === 'nodes'
       ? nodeMetrics(object, store, wallMs)
       : podMetrics(object as Pod, store, wallMs);
+
   if (name !== '') {
     const object = all.find((each) => each.metadata.name === name);
     if (object === undefined) return notFound(resource, '', name);
+
     const metrics = make(object);
     if (metrics === undefined)
       return resource === 'nodes'
@@ -131,11 +135,13 @@ export function answer(
         : notFound('podmetrics', group, `${namespace}/${name}`);
     return json(200, asTable(request) ? tableOf([metrics], request) : metrics);
   }
+
   const query = new Map(request.query);
   const labels = parseSelector(query.get('labelSelector') ?? '');
   const fields = parseFieldSelector(query.get('fieldSelector') ?? '');
   if (labels.problem !== undefined || fields.problem !== undefined)
     return failure(400, 'BadRequest', labels.problem ?? fields.problem ?? '');
+
   const items = [...all]
     .filter(
       ({ metadata }) =>
@@ -200,9 +206,11 @@ function nodeMetrics(node: ApiObject, store: MetricStore, wallMs: number): Metri
 
 function podMetrics(pod: Pod, store: MetricStore, wallMs: number): Metrics | undefined {
   if (pod.status?.phase !== 'Running') return undefined;
+
   const usages = [...(store.pod(`${pod.metadata.namespace ?? ''}/${pod.metadata.name}`) ?? [])];
   const [first, ...rest] = usages.map(([, usage]) => usage);
   if (first === undefined) return undefined;
+
   const earliest = rest.reduce((found, each) => (each.atMs < found.atMs ? each : found), first);
   return {
     ...head('PodMetrics', pod, earliest, wallMs),
@@ -224,6 +232,7 @@ function tableOf(items: readonly Metrics[], request: HttpRequest): object {
     description,
     priority: 0,
   });
+
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',

@@ -27,6 +27,7 @@ export function readFlags(flags: Flags): MetricsServerFlags {
     throw new Error(
       'metric-resolution should be larger than kubelet-request-timeout, but metric-resolution value is too small',
     );
+
   const types = flags.list('kubelet-preferred-address-types');
   return {
     securePort: flags.number('secure-port', 443),

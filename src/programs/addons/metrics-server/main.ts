@@ -28,6 +28,7 @@ export const metricsServer: Program = {
   name: 'metrics-server',
   *main(host, args) {
     host.usage.memoryBytes = 40 << 20;
+
     const terminate = host.signals.catchTerminate();
     const started = readSettings(
       host,
@@ -36,6 +37,7 @@ export const metricsServer: Program = {
       readFlags,
     );
     if (typeof started === 'number') return started;
+
     let server: Server;
     try {
       server = new Server(host, started.config);
@@ -44,6 +46,7 @@ export const metricsServer: Program = {
       host.output.error(`Error: ${error.message}\n`);
       return 1;
     }
+
     host.tasks.spawn('metrics-server', server.run());
     yield* terminate.wait();
     return 0;
@@ -77,11 +80,13 @@ class Server {
     });
     const access = new DelegatedAccess(host, client);
     yield* this.waitForFrontProxyCa(access);
+
     const onError = (message: string): void =>
       klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     const nodes = startInformer(host, client, refs.nodes, { onError });
     const pods = startInformer(host, client, refs.pods, { onError });
     yield* waitForSync(nodes, pods);
+
     const loadTrust = () =>
       flags.certificateAuthority === ''
         ? tls.trust
@@ -94,8 +99,10 @@ class Server {
         () => nodes.list().length,
       ),
     );
+
     const listed: Listed = { nodes: () => nodes.list(), pods: (namespace) => pods.list(namespace) };
     klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${flags.securePort}`);
+
     const listener = host.network.listen(`:${flags.securePort}`, { family: 'data' });
     yield* serveHttp(
       host,
@@ -122,6 +129,7 @@ class Server {
           { err: error.message },
         );
       }
+
       yield* this.host.clock.sleep(5000);
     }
   }
@@ -129,6 +137,7 @@ class Server {
   private servingIdentity(): KeyPair {
     const { tlsCertFile, tlsKeyFile } = this.flags;
     if (tlsCertFile !== '') return loadKeyPair(this.host, tlsCertFile, tlsKeyFile);
+
     const nowMs = this.host.clock.wallMs();
     return issueCertificate(this.host.random, {
       commonName: `localhost@${Math.floor(nowMs / 1000)}`,
@@ -146,8 +155,10 @@ class Server {
       type: 'metrics-server.started',
       resolutionMs: this.flags.resolutionMs,
     });
+
     for (;;) {
       this.lastRoundMs = this.host.clock.nowMs();
+
       const batch = yield* scraper.scrape();
       this.host.usage.cpuMs += 2 + batch.pods.size * 0.05;
       this.store.store(batch);
@@ -170,18 +181,23 @@ class Server {
     listed: Listed,
   ): Task<HttpResponse> {
     this.host.usage.cpuMs += 0.3;
+
     const health = this.health(request.path);
     if (health !== undefined) return health;
+
     const user = yield* access.user(request, peer);
     if (user === undefined) return failure(401, 'Unauthorized', 'Unauthorized');
+
     const document =
       user.name === 'system:anonymous'
         ? undefined
         : (discovery(request.path) ?? this.openApi.answer(request, this.host.clock.wallMs()));
     if (document !== undefined) return document;
+
     const target = readPath(request.path);
     if (target === undefined)
       return failure(404, 'NotFound', 'the server could not find the requested resource');
+
     const verb =
       request.method === 'GET' && target.name === '' ? 'list' : request.method.toLowerCase();
     const refusal = yield* access.refusal(user, {
@@ -190,6 +206,7 @@ class Server {
       version: 'v1beta1',
       verb,
     });
+
     if (refusal !== undefined) {
       const { resource, name } = target;
       return failure(
@@ -203,6 +220,7 @@ class Server {
         },
       );
     }
+
     if (request.method !== 'GET')
       return failure(
         405,
@@ -216,6 +234,7 @@ class Server {
   private health(path: string): HttpResponse | undefined {
     const endpoint = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path)?.[1];
     if (endpoint === undefined) return undefined;
+
     const headers = { 'content-type': 'text/plain; charset=utf-8' };
     const isTimely = this.host.clock.nowMs() - this.lastRoundMs <= this.flags.resolutionMs * 1.5;
     const [check, hasPassed] =

@@ -8,6 +8,7 @@ const scrape = (atMs: number, cpuSeconds: number, startedMs = 1000): Batch => {
     `# HELP node_cpu_usage_seconds_total x\nnode_cpu_usage_seconds_total ${cpuSeconds * 2} ${atMs}\n` +
     `node_memory_working_set_bytes 2097152 ${atMs}\ncontainer_cpu_usage_seconds_total${labels} ${cpuSeconds} ${atMs}\n` +
     `container_memory_working_set_bytes${labels} 1048576 ${atMs}\ncontainer_start_time_seconds${labels} ${startedMs / 1000}\n`;
+
   return readResourceText(text, 'w1', 0);
 };
 

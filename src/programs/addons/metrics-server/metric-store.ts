@@ -41,7 +41,9 @@ export class MetricStore {
       const earlier = this.earlier(point, this.nodes.last.get(name), this.nodes.before.get(name));
       if (earlier !== undefined) before.set(name, earlier);
     }
+
     this.nodes = { last: nodes, before };
+
     const podsBefore = new Map<string, Points>();
     for (const [pod, containers] of pods) {
       const found = new Map<string, Point>();
@@ -55,8 +57,10 @@ export class MetricStore {
           );
         if (earlier !== undefined) found.set(name, earlier);
       }
+
       if (found.size > 0) podsBefore.set(pod, found);
     }
+
     this.pods = { last: pods, before: podsBefore };
   }
 
@@ -69,12 +73,15 @@ export class MetricStore {
     const last = this.pods.last.get(key);
     const before = this.pods.before.get(key);
     if (last === undefined || before === undefined) return undefined;
+
     const found = new Map<string, Usage>();
     for (const [name, point] of last) {
       if (!before.has(name)) return undefined;
+
       const usage = usageOf(point, before.get(name));
       if (usage !== undefined) found.set(name, usage);
     }
+
     return found;
   }
 
@@ -107,6 +114,7 @@ function usageOf(last: Point | undefined, before: Point | undefined): Usage | un
     last.cpuSeconds < before.cpuSeconds
   )
     return undefined;
+
   const windowMs = last.atMs - before.atMs;
   return {
     atMs: last.atMs,

@@ -163,8 +163,10 @@ export class OpenApi {
         openApiV3Index([{ group, version }], (name) => this.document(name)?.hash ?? ''),
       );
     if (path !== '/openapi/v2' && !path.startsWith('/openapi/v3/')) return undefined;
+
     const document = this.document(path.replace(/^\/openapi\/(v3\/)?/, ''));
     if (document === undefined) return undefined;
+
     const response = respond(document.content);
     if (path !== '/openapi/v2')
       return serveHashed(request, path, document.hash, this.madeMs, nowMs, response);
@@ -177,6 +179,7 @@ export class OpenApi {
   private document(name: string): { readonly content: Schema; readonly hash: string } | undefined {
     let document = this.documents.get(name);
     if (document !== undefined) return document;
+
     const content = this.make(name);
     if (content === undefined) return undefined;
     document = { content, hash: contentHash(JSON.stringify(content)) };
@@ -189,6 +192,7 @@ export class OpenApi {
       const own = openApiV2Document(kinds, this.info);
       return { ...own, definitions: { ...(own['definitions'] as Schema), ...parts('v2') } };
     }
+
     if (name === `apis/${group}/${version}`) {
       const own = openApiV3Document(kinds, this.info);
       return {
@@ -201,6 +205,7 @@ export class OpenApi {
         },
       };
     }
+
     return name === `apis/${group}` || name === 'apis' || name === 'version'
       ? openApiV3RootDocument(name, this.info)
       : undefined;

@@ -35,6 +35,7 @@ export function readResourceText(text: string, node: string, nowMs: number): Bat
   for (const each of text.split('\n')) {
     const match = line.exec(each);
     if (match === null) continue;
+
     const [, name = '', labels = '', value = '', time] = match;
     const container = name.startsWith('container_') ? containerOf(pods, labels) : undefined;
     const point = container ?? (name.startsWith('node_') ? own : undefined);
@@ -44,9 +45,11 @@ export function readResourceText(text: string, node: string, nowMs: number): Bat
     if (!name.endsWith('_start_time_seconds'))
       point.atMs = time === undefined ? nowMs : Number(time);
   }
+
   const whole = new Map(
     [...pods].filter(([, containers]) => [...containers.values()].every(isWhole)),
   );
+
   return { nodes: isWhole(own) ? new Map([[node, own]]) : new Map<string, Point>(), pods: whole };
 }
 
@@ -65,6 +68,7 @@ function containerOf(pods: Map<string, Map<string, Draft>>, labels: string): Dra
   const pod = `${label(labels, 'namespace')}/${label(labels, 'pod')}`;
   let containers = pods.get(pod);
   if (containers === undefined) pods.set(pod, (containers = new Map<string, Draft>()));
+
   const name = label(labels, 'container');
   let point = containers.get(name);
   if (point === undefined) containers.set(name, (point = draft()));

@@ -46,6 +46,7 @@ export class Scraper {
       for (const [name, point] of batch?.nodes ?? []) found.set(name, point);
       for (const [key, containers] of batch?.pods ?? []) pods.set(key, containers);
     }
+
     return { nodes: found, pods };
   }
 
@@ -68,6 +69,7 @@ export class Scraper {
         node,
         `failed to determine node address: no address matched types ${JSON.stringify(this.flags.addressTypes)}`,
       );
+
     const port = this.flags.useNodeStatusPort
       ? (node.status?.daemonEndpoints?.kubeletEndpoint?.Port ?? this.flags.kubeletPort)
       : this.flags.kubeletPort;

@@ -54,6 +54,7 @@ export class WardleAdmission implements Admission {
     if (operation !== 'CREATE' || namespace === '' || this.disabled.includes('NamespaceLifecycle'))
       return;
     if (!(yield* this.isReady(() => this.namespaces.synced))) throw notReady(request);
+
     const found = this.namespaces.get(namespace) ?? (yield* this.ask(namespace));
     if (found.metadata.deletionTimestamp !== undefined)
       throw namespaceTerminating(request, request.object?.metadata.name ?? request.name, namespace);

@@ -51,6 +51,7 @@ function served(): readonly ServedResource[] {
     fromStorage: (object) => fromStorage(object) as StoredObject,
     toStorage: (object) => toStorage(object) as StoredObject,
   }));
+
   return [...flunders, { declaration: fischers, groupVersion: groupVersionOf(fischers) }];
 }
 
@@ -58,12 +59,14 @@ export const sampleApiserver: Program = {
   name: 'sample-apiserver',
   *main(host, args) {
     host.usage.memoryBytes = 40 << 20;
+
     const terminate = host.signals.catchTerminate();
     const server = yield* start(host, args);
     if (typeof server === 'string') {
       host.output.error(`Error: ${server}\n`);
       return 1;
     }
+
     const stopping = host.tasks.latch();
     const { pipeline, listener, own } = server;
     const serving = serveHttp(host, listener, (request, peer) => pipeline.serve(request, peer), {
@@ -108,6 +111,7 @@ function* start(host: Host, args: readonly string[]): Task<Server | string> {
   } catch (error) {
     return (error as Error).message;
   }
+
   const { server, tls, tokenFile } = cluster;
   const client = createApiClient(host, {
     server,
@@ -119,6 +123,7 @@ function* start(host: Host, args: readonly string[]): Task<Server | string> {
   const problem = yield* learn(host, access);
   if (problem !== undefined) return problem;
   if (!(yield* reachEtcd(host, etcd))) return 'etcd cannot be reached';
+
   const hub = new WatchHub(host, etcd);
   const watchCaches = new WatchCaches(hub);
   const pipeline = createPipeline(host, flags, {
@@ -135,6 +140,7 @@ function* start(host: Host, args: readonly string[]): Task<Server | string> {
     if (!(error instanceof NetworkError)) throw error;
     return `failed to create listener: failed to listen on 0.0.0.0:${flags.securePort}: ${error.message}`;
   }
+
   host.tasks.spawn('compactor', runCompactor(host, etcd, flags.compactionIntervalMs));
   host.trace.emit<ApiserverEvent>({
     type: 'apiserver.started',
@@ -161,12 +167,14 @@ function* learn(host: Host, access: DelegatedAccess): Task<string | undefined> {
         `Unable to get configmap/extension-apiserver-authentication in kube-system.  ${fix}`,
       );
     }
+
     return `unable to load configmap based request-header-client-ca-file: ${error.message}`;
   }
 }
 
 function servingIdentity(host: Host, { tlsCertFile, tlsKeyFile }: SampleApiserverFlags): KeyPair {
   if (tlsCertFile !== '') return loadKeyPair(host, tlsCertFile, tlsKeyFile);
+
   const nowMs = host.clock.wallMs();
   return issueCertificate(host.random, {
     commonName: `localhost@${Math.floor(nowMs / 1000)}`,
@@ -251,6 +259,7 @@ function createPipeline(
       ready: cache.ready,
     })),
   );
+
   return pipeline;
 }
 
@@ -270,5 +279,6 @@ function makeChecks(
     name: 'informer-sync',
     run: () => (admission.synced ? undefined : 'informers not started yet'),
   };
+
   return { healthz: live, livez: live, readyz: [...live, informers, alwaysHealthy('shutdown')] };
 }

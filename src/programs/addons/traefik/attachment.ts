@@ -47,6 +47,7 @@ export function findParent(
 ): Gateway | undefined {
   if ((parent.kind ?? 'Gateway') !== 'Gateway' || (parent.group ?? group) !== group)
     return undefined;
+
   const named = resources.gateways.get(targetOf(route, parent));
   return ownGateways(resources).find((each) => each === named);
 }
@@ -92,9 +93,11 @@ export function validateCertificate(
   { protocol, tls }: Listener,
 ): Problem | undefined {
   if (protocol !== 'HTTPS') return undefined;
+
   const ref = tls?.certificateRefs?.[0];
   if (ref === undefined)
     return ['InvalidCertificateRef', 'An HTTPS listener needs tls.certificateRefs'];
+
   const refusal = validateGrant(resources, gateway, 'Gateway', ref, 'Secret');
   if (
     refusal !== undefined ||
@@ -114,8 +117,10 @@ export function validateBackend(
 ): Problem | undefined {
   if ((ref.kind ?? 'Service') !== 'Service' || (ref.group ?? '') !== '')
     return ['InvalidKind', `Backend ${ref.name} is not a Service`];
+
   const refusal = validateGrant(resources, route, 'HTTPRoute', ref, 'Service');
   if (refusal !== undefined) return refusal;
+
   const service = resources.services.get(targetOf(route, ref));
   if (service === undefined) return ['BackendNotFound', `service "${ref.name}" not found`];
   return service.spec.ports?.some(({ port }) => port === ref.port)
@@ -154,9 +159,11 @@ export function decideAttachment(
     ({ name, port }) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port,
   );
   if (named.length === 0) return refuse('NoMatchingParent', 'No listener has this name and port');
+
   const allowing = named.filter((listener) => allowsRoute(resources, gateway, listener, route));
   if (allowing.length === 0)
     return refuse('NotAllowedByListeners', 'No listener allows this route: see allowedRoutes');
+
   const { hostnames = [], rules = [] } = route.spec;
   const listeners = allowing.filter(
     ({ hostname = '' }) =>
@@ -165,6 +172,7 @@ export function decideAttachment(
   );
   if (listeners.length === 0)
     return refuse('NoMatchingListenerHostname', 'No listener serves one of these hostnames');
+
   const unsupported = findUnsupported(rules);
   return unsupported === undefined
     ? { listeners }
@@ -179,6 +187,7 @@ export function attachedRoutes(
   const attaches = (route: HttpRoute, parent: Reference): boolean =>
     findParent(resources, route, parent) === gateway &&
     decideAttachment(resources, route, parent, gateway).listeners.includes(listener);
+
   return resources.routes
     .list()
     .filter((route) => route.spec.parentRefs?.some((parent) => attaches(route, parent)));

@@ -114,6 +114,7 @@ class Controller {
 
   *run(): Task<void> {
     this.#log('INF Starting provider *gateway.Provider');
+
     const fallback = issueDefaultCertificate(this.#host, 'TRAEFIK DEFAULT CERT');
     for (const port of new Set([...this.#resources.ports, pingPort])) this.#listen(port, fallback);
     yield* runController(this.#host, {
@@ -176,6 +177,7 @@ class Controller {
 
   *#answer(port: number, request: HttpRequest, remote: string): Task<HttpResponse> {
     if (port === pingPort && request.path === '/ping' && this.#flags.bool('ping')) return page(200);
+
     const listeners = this.#listenersFor(port, hostOf(request));
     const routes = listeners.flatMap((each) => attachedRoutes(this.#resources, ...each));
     const listener = listeners[0]?.[1];
@@ -185,16 +187,20 @@ class Controller {
       traceClientError(this.#host, notFound, () =>
         listener === undefined ? this.#explainNoListener() : explainNoRule(routes, hostOf(request)),
       );
+
       return notFound;
     }
+
     const redirect = computeRedirect(choice, listener, request);
     if (redirect !== undefined) return filterResponse(choice, redirect);
+
     const backend = chooseBackend(choice.rule, this.#turns);
     if (
       backend?.port === undefined ||
       validateBackend(this.#resources, choice.route, backend) !== undefined
     )
       return page(500);
+
     const changed = filterRequest(choice, {
       ...request,
       headers: { ...request.headers, 'x-forwarded-proto': listener.protocol.toLowerCase() },
@@ -211,6 +217,7 @@ class Controller {
       service: backend.name,
       path: changed.path,
     }));
+
     return filterResponse(choice, response);
   }
 
@@ -221,6 +228,7 @@ class Controller {
         value: `${hostname}:${port}`,
       })),
     );
+
     return { reason: 'listener', candidates };
   }
 
@@ -248,6 +256,7 @@ class Controller {
     let retryMs: number | undefined;
     for (const [resource, object, status] of wanted) {
       if (status === undefined || equal(object.status as Json, status as Json)) continue;
+
       const changed = { ...object, status };
       const problem = yield* attempt(
         this.#client.updateStatus<ApiObject>(
@@ -260,6 +269,7 @@ class Controller {
       this.#log(`WRN Unable to update status: ${problem}`);
       retryMs = 5000;
     }
+
     return retryMs;
   }
 }
@@ -273,10 +283,12 @@ export const traefik: Program = {
     const isImplied = words.some((word) => word.startsWith(`--${provider}.`));
     if (!flags.bool(provider, isImplied)) return yield* imageServer.main(host, args);
     logIgnoredFlags(host, 'Traefik', words, knownFlags);
+
     const ports = words
       .flatMap((word) => /^--entrypoints\.[^.]+\.address=.*:(\d+)(?:\/tcp)?$/.exec(word)?.[1] ?? [])
       .map(Number);
     host.usage.memoryBytes = 40 << 20;
+
     const terminate = host.signals.catchTerminate();
     host.tasks.spawn(
       'controller',

@@ -51,6 +51,7 @@ export function findUnsupported(rules: readonly Rule[]): string | undefined {
       ...queryParams,
     ]),
   ]);
+
   return parts.find(({ type }) => type !== undefined && !supported.includes(type))?.type;
 }
 
@@ -100,6 +101,7 @@ function formatMatch({ path = {}, method, headers = [], queryParams = [] }: Matc
     headers.map(({ name, value }) => `${name}: ${value}`),
     queryParams.map(({ name, value }) => `?${name}=${value}`),
   ];
+
   return `${path.value ?? '/'} (${conditions.flat().join(', ')})`;
 }
 
@@ -109,8 +111,10 @@ export function explainNoRule(routes: readonly HttpRoute[], host: string): Route
   const list = (among: readonly HttpRoute[], valuesOf: typeof hostsOf) =>
     among.flatMap((route) => valuesOf(route).map((value) => ({ route: refOfRoute(route), value })));
   if (ofHost.length === 0) return { reason: 'host', candidates: list(routes, hostsOf) };
+
   const matchesOf = ({ spec: { rules = [] } }: HttpRoute) =>
     rules.flatMap(({ matches = [] }) => matches.map(formatMatch));
+
   return { reason: 'path', candidates: list(ofHost, matchesOf) };
 }
 
@@ -125,12 +129,14 @@ export function chooseRule(routes: readonly HttpRoute[], request: HttpRequest): 
   for (const route of [...routes].sort((a, b) => ascending(age(a), age(b)))) {
     const hosts = hostsOf(route).filter((each) => coversHost(each, hostOf(request)));
     if (hosts.length === 0) continue;
+
     const hostRank = Math.max(...hosts.map(rankHost));
     for (const rule of route.spec.rules ?? [])
       for (const match of rule.matches?.length ? rule.matches : [{}])
         if (matchesRequest(match, request))
           choices.push({ route, rule, match, rank: [hostRank, ...rankMatch(match)] });
   }
+
   return choices.sort(
     (a, b) => b.rank.map((value, at) => value - (a.rank[at] ?? 0)).find((gap) => gap !== 0) ?? 0,
   )[0];
@@ -160,6 +166,7 @@ function changeHeaders(
     const before = changed.get(name.toLowerCase());
     changed.set(name.toLowerCase(), before === undefined ? value : `${before},${value}`);
   }
+
   for (const name of remove) changed.delete(name.toLowerCase());
   return Object.fromEntries(changed);
 }
@@ -182,6 +189,7 @@ export function filterRequest({ rule, match }: Choice, request: HttpRequest): Ht
     path = changePath(path, match, urlRewrite?.path);
     if (urlRewrite?.hostname !== undefined) headers = { ...headers, host: urlRewrite.hostname };
   }
+
   return { ...request, path, headers };
 }
 
@@ -206,6 +214,7 @@ export function computeRedirect(
 ): HttpResponse | undefined {
   const redirect = rule.filters?.find(({ type }) => type === 'RequestRedirect')?.requestRedirect;
   if (redirect === undefined) return undefined;
+
   const {
     scheme = listener.protocol.toLowerCase(),
     hostname = hostOf(request),

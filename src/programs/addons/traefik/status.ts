@@ -44,6 +44,7 @@ function conditionsOf(
       now,
     );
   }
+
   return conditions;
 }
 
@@ -90,6 +91,7 @@ export function computeGatewayStatus(
     Accepted: problem,
     Programmed: problem && ['Invalid', problem[1]],
   });
+
   return { addresses, conditions, listeners };
 }
 
@@ -109,6 +111,7 @@ export function computeRouteStatus(
   const own = (route.spec.parentRefs ?? []).flatMap((parentRef) => {
     const gateway = findParent(resources, route, parentRef);
     if (gateway === undefined) return [];
+
     const old = before.find((each) => idOf(each.parentRef) === idOf(parentRef));
     const { problem } = decideAttachment(resources, route, parentRef, gateway);
     return [
@@ -119,6 +122,7 @@ export function computeRouteStatus(
       },
     ];
   });
+
   return own.length === 0 && others.length === before.length
     ? undefined
     : { parents: [...others, ...own] };

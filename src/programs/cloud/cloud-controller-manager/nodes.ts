@@ -34,6 +34,7 @@ export function startNodeController(
     retryMs: 100,
     *reconcile(node) {
       if (!hasTaint(node, uninitialized)) return;
+
       const { name, resourceVersion } = node.metadata;
       const instance = (yield* cloud.call('Describe', {})).instances.find(
         (each) => each.name === name,
@@ -42,6 +43,7 @@ export function startNodeController(
         throw new CloudError(
           `failed to get instance metadata for node ${name}: instance not found`,
         );
+
       const synced = yield* client.patch(refs.nodes, '', name, mergePatch, {
         metadata: { resourceVersion, labels: instance.labels },
         spec: {
@@ -61,18 +63,21 @@ export function startNodeLifecycleController(
   const recorder = createEventRecorder(host, client, {
     component: 'cloud-node-lifecycle-controller',
   });
+
   function* monitor(): Task<void> {
     for (const node of nodes.list()) {
       if (isReady(node)) {
         yield* setTaint(client, node, shutdown, false);
         continue;
       }
+
       const { name } = node.metadata;
       const instance = (yield* cloud.call('Describe', {})).instances.find(
         (each) => each.name === name,
       );
       if (instance?.state === 'stopped') yield* setTaint(client, node, shutdown, true);
       if (instance !== undefined) continue;
+
       const message = `Deleting node ${name} because it does not exist in the cloud provider`;
       recorder.event(
         { ...node, apiVersion: 'v1', kind: 'Node' },
@@ -83,6 +88,7 @@ export function startNodeLifecycleController(
       yield* client.delete(refs.nodes, '', name);
     }
   }
+
   const name = 'cloud-node-lifecycle';
   host.tasks.spawn(
     name,

@@ -77,6 +77,7 @@ export function startServiceController(
     const wanted = computeLoadBalancer(service, nodes.list(), flags.get('cloud-provider') ?? '');
     const before = ensured.get(wanted.name);
     if (sameJson(before, wanted)) return;
+
     const onlyHostsChanged = sameJson({ ...before, instances: wanted.instances }, wanted);
     if (!onlyHostsChanged) record(service, 'EnsuringLoadBalancer', 'Ensuring load balancer');
     if (wanted.instances.length === 0)
@@ -87,6 +88,7 @@ export function startServiceController(
         'Warning',
       );
     yield* setFinalizer(client, refs.services, service, finalizer, true);
+
     const made = (yield* cloud.call('EnsureLoadBalancer', wanted)).loadBalancers.filter(
       ({ name }) => name === wanted.name,
     );

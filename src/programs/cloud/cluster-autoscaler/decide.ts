@@ -90,6 +90,7 @@ export function decideScaleUp(
       );
     return name;
   };
+
   for (const zone of upcoming)
     addNode(templates.find((each) => zoneOf(each) === zone) ?? (templates[0] as Node));
   /** Node name -> zone. */
@@ -98,9 +99,11 @@ export function decideScaleUp(
     [...snapshot.nodes.map(zoneOf), ...upcoming, ...added.values()].filter(
       (zone) => zone === zoneOf(template),
     ).length;
+
   /** Adds a node that fits the pod. Returns the reason if there is none. */
   const addNodeFor = (pod: Pod): string | undefined => {
     if (added.size >= room) return 'max node group size reached';
+
     let reason = '';
     for (const template of [...templates].sort((one, other) => sizeOf(one) - sizeOf(other))) {
       const name = addNode(template);
@@ -109,17 +112,21 @@ export function decideScaleUp(
       view.cache.removeNode(name);
       reason = (outcome.refused.get(name) ?? outcome.preFilterRefusal)?.reasons.join(', 1 ') ?? '';
     }
+
     return reason;
   };
+
   const helped: Pod[] = [];
   const refused = new Map<Pod, string>();
   for (const pod of pending) {
     const { node } = place(view, pod);
     if (node !== undefined && !added.has(node)) continue;
+
     const reason = node === undefined ? addNodeFor(pod) : undefined;
     if (reason === undefined) helped.push(pod);
     else refused.set(pod, reason);
   }
+
   return { zones: [...added.values()], helped, refused };
 }
 
@@ -139,9 +146,11 @@ export function computeUtilization(snapshot: Snapshot, node: Node): number {
 export function decideUnremovable(snapshot: Snapshot, node: Node): string | undefined {
   if (annotation(node, 'scale-down-disabled') === 'true')
     return 'the node is marked as no scale down';
+
   const utilization = computeUtilization(snapshot, node);
   if (utilization >= utilizationThreshold)
     return `${Math.round(utilization * 100)}% of allocatable is requested, which is above the scale-down threshold`;
+
   const moving = podsToMove(snapshot, node).filter(
     (pod) => pod.metadata.deletionTimestamp === undefined,
   );
@@ -151,6 +160,7 @@ export function decideUnremovable(snapshot: Snapshot, node: Node): string | unde
     if (obstacle !== undefined) return obstacle;
     if (place(view, pod).node === undefined) return `no place to move ${keyOf(pod)}`;
   }
+
   return undefined;
 }
 
@@ -165,15 +175,18 @@ function findObstacle(pod: Pod, budgets: readonly PodDisruptionBudget[]): string
   );
   if (own.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1))
     return `not enough pod disruption budget to move ${keyOf(pod)}`;
+
   const safeToEvict = annotation(pod, 'safe-to-evict');
   if (safeToEvict === 'true') return undefined;
   if (safeToEvict === 'false') return `pod annotated as not safe to evict present: ${name}`;
   if (controllerKind(pod) === undefined) return `${keyOf(pod)} is not replicated`;
   if (namespace === 'kube-system' && own.length === 0)
     return `non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present: ${name}`;
+
   const hasLocalData = pod.spec.volumes?.some(
     ({ hostPath, emptyDir }) =>
       hostPath !== undefined || (emptyDir !== undefined && emptyDir.medium !== 'Memory'),
   );
+
   return hasLocalData === true ? `pod with local storage present: ${name}` : undefined;
 }

@@ -65,6 +65,7 @@ export const clusterAutoscaler = cloudController('cluster-autoscaler', function*
     storageClasses: startInformer(host, client, refs.storageClasses),
   };
   yield* waitForSync(...Object.values(informers));
+
   const volumes = new VolumeBinder(host, client, informers);
   const autoscaler = new Autoscaler(context, () => ({
     nodes: informers.nodes.list(),
@@ -197,6 +198,7 @@ class Autoscaler {
     const { host, cloud } = this.context;
     const pending = snapshot.pods.filter(needsNode);
     if (pending.length === 0 || this.templates.size === 0) return false;
+
     const isBackedOff = this.provisioning.isBackedOff(host.clock.nowMs());
     const { zones, helped, refused } = decideScaleUp(
       snapshot,
@@ -205,6 +207,7 @@ class Autoscaler {
       upcoming,
       isBackedOff ? 0 : max - size,
     );
+
     if (zones.length === 0) {
       for (const [pod, reason] of refused)
         this.record(
@@ -215,6 +218,7 @@ class Autoscaler {
         );
       return false;
     }
+
     const to = size + zones.length;
     host.trace.emit<ClusterAutoscalerEvent>({
       type: 'autoscaler.scale-up',
@@ -261,6 +265,7 @@ class Autoscaler {
     for (const node of nodes) {
       const { name } = node.metadata;
       if (name === this.removing) continue;
+
       const reason =
         group.size <= group.min ? 'node group min size reached' : decideUnremovable(snapshot, node);
       const sinceMs = this.unneededSinceMs.get(name);
@@ -275,13 +280,16 @@ class Autoscaler {
       if (hasTaint(node, toBeDeleted.key)) yield* setTaint(client, node, toBeDeleted, false);
       else yield* setTaint(client, node, this.stamped(candidate), reason === undefined);
     }
+
     const [emptiest] = due.sort(
       (a, b) => podsToMove(snapshot, a).length - podsToMove(snapshot, b).length,
     );
+
     if (emptiest !== undefined && this.removing === undefined && nowMs >= this.noScaleDownUntilMs) {
       this.removing = emptiest.metadata.name;
       host.tasks.spawn('scale down', this.tryToRemove(emptiest));
     }
+
     return unremovable;
   }
 
@@ -297,6 +305,7 @@ class Autoscaler {
       );
       this.noScaleDownUntilMs = this.context.host.clock.nowMs() + delayAfterFailureMs;
     }
+
     this.removing = undefined;
   }
 
@@ -308,6 +317,7 @@ class Autoscaler {
     this.record('Node', node, 'ScaleDown', 'marked the node as toBeDeleted/unschedulable');
     // The scheduler may bind one more pod before it sees the taint.
     yield* host.clock.sleep(5000);
+
     const pods = podsToMove(this.snapshot(), node);
     if (pods.length === 0)
       this.recordStatusEvent('ScaleDownEmpty', `Scale-down: removing empty node "${name}"`);
@@ -320,6 +330,7 @@ class Autoscaler {
       );
       yield* this.drain(node, pods);
     }
+
     yield* cloud.call('DeleteInstance', { name, shrink: true });
     this.record('Node', node, 'ScaleDown', 'nodes removed by cluster autoscaler');
     if (pods.length === 0)
@@ -341,6 +352,7 @@ class Autoscaler {
       for (const pod of running) {
         if (elapsedMs > maxEvictionMs)
           throw new CloudError(`failed to evict pod ${keyOf(pod)} within allowed timeout`);
+
         const { name, namespace = '' } = pod.metadata;
         const eviction = {
           apiVersion: 'policy/v1',
@@ -351,6 +363,7 @@ class Autoscaler {
           client.subresource('POST', refs.pods, namespace, name, 'eviction', eviction),
         );
       }
+
       yield* host.clock.sleep(5000);
     }
   }
@@ -358,6 +371,7 @@ class Autoscaler {
   private *publish(group: object): Task<void> {
     const status = printYaml({ autoscalerStatus: 'Running', nodeGroups: [group] });
     if (status === this.status.data?.status) return;
+
     const { namespace, name } = statusMap.metadata;
     const options = { query: { fieldManager: 'cluster-autoscaler', force: 'true' } };
     this.status = yield* this.context.client.patch(

@@ -28,6 +28,7 @@ export class Provisioning {
       return undefined;
     this.request = undefined;
     if (missingNodes <= 0) return undefined;
+
     const durationMs =
       nowMs - backoff.sinceMs > backoffResetMs
         ? initialBackoffMs
@@ -48,6 +49,7 @@ export class Provisioning {
     this.unregisteredSinceMs = new Map(
       instances.map(({ name }) => [name, this.unregisteredSinceMs.get(name) ?? nowMs]),
     );
+
     return instances.filter(
       ({ name }) => nowMs - (this.unregisteredSinceMs.get(name) ?? nowMs) > maxProvisionMs,
     );

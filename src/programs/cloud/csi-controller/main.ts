@@ -25,6 +25,7 @@ export const csiController = cloudController('csi-controller', function* (contex
   const driver = context.flags.get('driver') ?? '';
   const volumes = startInformer(context.host, context.client, refs.volumes);
   yield* volumes.waitForSync();
+
   const claims = startInformer(context.host, context.client, refs.claims);
   startProvisioner(context, driver, volumes, claims);
   startResizer(context, driver, volumes, claims);
@@ -95,6 +96,7 @@ function startProvisioner(
       throw new CloudError(
         'rpc error: code = InvalidArgument desc = Volume capabilities not supported',
       );
+
     const storageClass = yield* client.get<StorageClass>(
       refs.storageClasses,
       '',
@@ -177,6 +179,7 @@ function startReclaimer(
         if (metadata.deletionTimestamp === undefined)
           yield* client.delete(refs.volumes, '', metadata.name);
       }
+
       if (metadata.deletionTimestamp !== undefined)
         yield* setFinalizer(client, refs.volumes, volume, diskFinalizer, false);
     },
@@ -196,17 +199,21 @@ function startAttacher(
     *reconcile(attachment) {
       const { metadata, spec } = attachment;
       if (spec.attacher !== driver) return;
+
       const volumeName = spec.source?.persistentVolumeName ?? '';
       const disk = {
         name: volumes.get(volumeName)?.spec.csi?.volumeHandle ?? volumeName,
         instance: spec.nodeName,
       };
+
       if (metadata.deletionTimestamp !== undefined) {
         yield* cloud.call('DetachDisk', disk);
         return yield* setFinalizer(client, refs.volumeAttachments, attachment, finalizer, false);
       }
+
       if (attachment.status?.attached === true) return;
       yield* setFinalizer(client, refs.volumeAttachments, attachment, finalizer, true);
+
       const message = yield* attempt(cloud.call('AttachDisk', disk));
       const status =
         message === undefined

@@ -11,11 +11,13 @@ export const csiRegistrar: Program = {
   *main(host, args) {
     const flags = parseFlags(args);
     const name = flags.get('driver') ?? '';
+
     function* serve(): Task<void> {
       const { instances } = yield* new CloudClient(host).call('Describe', {});
       const instance = instances.find((each) => each.name === flags.get('node'));
       if (instance === undefined)
         throw new CloudError(`instance "${flags.get('node')}" was not found`);
+
       const { id, zone } = instance;
       const nodeId = (flags.get('node-id') ?? '').replace('{id}', id).replace('{zone}', zone);
       const endpoint = `${pluginRegistry}/${name}-reg.sock`;
@@ -26,6 +28,7 @@ export const csiRegistrar: Program = {
         },
       });
     }
+
     for (; ; yield* host.clock.sleep(5000)) host.output.error(`${yield* attempt(serve())}\n`);
   },
 };

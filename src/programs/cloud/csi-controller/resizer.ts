@@ -42,6 +42,7 @@ export function startResizer(
     const { metadata, spec, status } = claim;
     const volume = volumes.get(spec.volumeName ?? '');
     if (status?.phase !== 'Bound' || volume?.spec.csi?.driver !== driver) return;
+
     const storage = `${requestedGiB(claim)}Gi`;
     const isNodesTurn = status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
     if (
@@ -49,11 +50,13 @@ export function startResizer(
       wholeValue((isNodesTurn ? status.allocatedResources : status.capacity)?.['storage'])
     )
       return;
+
     // Don't retry a size that the cloud has rejected. The user recovers by requesting less.
     const isRefused =
       status.allocatedResourceStatuses?.['storage'] === 'ControllerResizeInfeasible';
     if (isRefused && wholeValue(status.allocatedResources?.['storage']) === wholeValue(storage))
       return;
+
     const report = (state: string, ...conditions: object[]): Task<unknown> => {
       const since = { status: 'True', lastTransitionTime: formatTime(host.clock.wallMs()) };
       const next = {
@@ -61,6 +64,7 @@ export function startResizer(
         allocatedResourceStatuses: { storage: state },
         conditions: conditions.map((each) => ({ ...each, ...since })),
       };
+
       return client.patch(
         refs.claims,
         metadata.namespace ?? '',
@@ -70,17 +74,20 @@ export function startResizer(
         { subresource: 'status' },
       );
     };
+
     if (status.allocatedResourceStatuses?.['storage'] !== 'ControllerResizeInProgress') {
       // This write triggers another reconcile of the claim.
       yield* report('ControllerResizeInProgress', { type: 'Resizing' });
       return;
     }
+
     record(
       claim,
       'Normal',
       'Resizing',
       `External resizer is resizing volume ${volume.metadata.name}`,
     );
+
     try {
       yield* cloud.call('ResizeDisk', {
         name: volume.spec.csi.volumeHandle,
@@ -88,6 +95,7 @@ export function startResizer(
       });
     } catch (error) {
       if (!(error instanceof CloudError)) throw error;
+
       const refusal = `rpc error: code = InvalidArgument desc = ${error.message}`;
       const condition = {
         type: 'ControllerResizeError',
@@ -96,6 +104,7 @@ export function startResizer(
       yield* report('ControllerResizeInfeasible', { type: 'Resizing' }, condition);
       throw new CloudError(refusal);
     }
+
     yield* client.patch(refs.volumes, '', volume.metadata.name, mergePatch, {
       spec: { capacity: { storage } },
     });

@@ -51,6 +51,7 @@ const nameOf = (ingress: Ingress, part: 'um' | 'tp' | 'fr'): string =>
  */
 function patternsOf({ path = '', pathType }: HTTPIngressPath): readonly string[] {
   if (pathType !== 'Prefix') return [path || '/*'];
+
   const bare = path.replace(/\/$/, '');
   return bare === '' ? ['/*'] : [bare, `${bare}/*`];
 }
@@ -85,6 +86,7 @@ class Controller {
     const { client, cloud } = this.context;
     const { namespace = '', name, annotations: before = {} } = ingress.metadata;
     yield* setFinalizer(client, refs.ingresses, ingress, finalizer, true);
+
     const config = yield* this.#translate(ingress);
     const isIt = (each: HttpBalancer): boolean => each.config.name === config.name;
     let state = yield* cloud.call('Describe', {});
@@ -94,14 +96,17 @@ class Controller {
       this.record(ingress, 'Sync', `TargetProxy "${nameOf(ingress, 'tp')}" created`);
       this.record(ingress, 'Sync', `ForwardingRule "${nameOf(ingress, 'fr')}" created`);
     }
+
     const { address, config: present } = state.httpBalancers.find(isIt) as HttpBalancer;
     if (!sameJson(present, config)) yield* cloud.call('UpdateHttpBalancer', config);
+
     const healthOf = ({ name: backend, endpoints, healthPath }: Backend): string => {
       if (!present.backends.some((each) => each.name === backend)) return 'Unknown';
       return endpoints.some((each) => state.healthy.includes(each + healthPath))
         ? 'HEALTHY'
         : 'UNHEALTHY';
     };
+
     const annotations = {
       'ingress.kubernetes.io/backends': JSON.stringify(
         Object.fromEntries(config.backends.map((each) => [each.name, healthOf(each)])),
@@ -155,9 +160,11 @@ class Controller {
           ...patternsOf(path).map((pattern) => ({ host, path: pattern, backend: backend.name })),
         );
       }
+
     const certificates: KeyPair[] = [];
     for (const { secretName } of spec.tls ?? []) {
       if (secretName === undefined) continue;
+
       const pair = keyPairOf(
         yield* this.context.client.get<Secret>(refs.secrets, namespace, secretName),
       );
@@ -165,6 +172,7 @@ class Controller {
         throw new CloudError(`secret "${secretName}" has no valid certificate and key`);
       certificates.push(pair);
     }
+
     const allowsHttp = annotations['kubernetes.io/ingress.allow-http'] !== 'false';
     return {
       name: nameOf(ingress, 'um'),
@@ -185,11 +193,13 @@ class Controller {
     const key = `${namespace}/${name}`;
     const found = this.endpoints.services.get(key);
     if (found === undefined) throw new CloudError(`could not find service "${key}"`);
+
     const port = this.endpoints.findPort(key, wanted);
     if (port === undefined)
       throw new CloudError(
         `could not find port "${wanted.name ?? wanted.number}" in service "${key}"`,
       );
+
     const labelSelector = formatSelector(mapToSelector(found.spec.selector));
     const pods =
       labelSelector === ''
@@ -205,6 +215,7 @@ class Controller {
           ),
         ),
       );
+
     return {
       name: `k8s1-${clusterId}-${namespace}-${name}-${port.port}-${hash(`${key}:${port.port}`)}`,
       endpoints: [...this.endpoints.endpointsOf(key, wanted)],
@@ -220,6 +231,7 @@ export const glbc = cloudController('glbc', function* (context) {
     host.output.error(`${message}\n`),
   );
   yield* waitForSync(ingresses, endpoints.services, endpoints.slices);
+
   const controller = new Controller(context, endpoints);
   const queue = reconcileEach(host, {
     name: 'ingress',
@@ -242,6 +254,7 @@ export const glbc = cloudController('glbc', function* (context) {
     if (type !== 'delete' && isOurs(object))
       controller.record(object, 'Sync', 'Scheduled for sync');
   });
+
   const syncAll = (namespace?: string): void =>
     ingresses.list(namespace).forEach((ingress) => queue.add(keyOf(ingress)));
   endpoints.slices.onChange(({ object }) => syncAll(object.metadata.namespace));

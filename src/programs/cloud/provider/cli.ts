@@ -30,6 +30,7 @@ function* listInstances({ state }: Call): Task<string> {
     each.address,
     each.state,
   ]);
+
   return drawTable(['NAME', 'ID', 'ZONE', 'ADDRESS', 'STATE'], rows);
 }
 
@@ -44,6 +45,7 @@ function* deleteInstance({ cloud, state, options }: Call): Task<string> {
   const [id = '', second] = [...(options.lists.get('instance-ids') ?? []), ...options.operands];
   if (second !== undefined)
     throw new CloudError(notSimulated('the deletion of several instances at once'));
+
   const name = state.instances.find((each) => each.id === id)?.name;
   if (name === undefined) throw new CloudError(`no instance has the ID "${id}"`);
   yield* cloud.call('DeleteInstance', { name, shrink: false });
@@ -63,6 +65,7 @@ const updateGroup = (...names: readonly [string, string, string]) =>
     const unknown = pairs.find(([key = '']) => !names.includes(key));
     if (unknown !== undefined)
       throw new CloudError(`--scaling-config takes ${names.join(', ')}, not "${unknown[0]}"`);
+
     const [size, min, max] = names.map((name) => {
       const text = options.values.get(name) ?? pairs.find(([key]) => key === name)?.[1];
       if (text !== undefined && !/^\d+$/.test(text))
@@ -71,6 +74,7 @@ const updateGroup = (...names: readonly [string, string, string]) =>
     });
     if ((size ?? min ?? max) === undefined)
       throw new CloudError(`give at least one of ${names.join(', ')}`);
+
     const { group } = yield* cloud.call('UpdateNodeGroup', { size, min, max });
     return `${group.name}: size ${group.size}, minimum ${group.min}, maximum ${group.max}`;
   };
@@ -100,8 +104,10 @@ function cli(
         host.output.error(
           `Terrarium simulates these commands:\n${commands.map(([words, usage]) => `  ${name} ${words} ${usage}\n`).join('')}`,
         );
+
         return 2;
       }
+
       const [words, usage] = command;
       const own = [...usage.matchAll(/--([\w-]+)( \w)?/g)].map(
         ([, option, value]) => `${option}${value === undefined ? '' : '='}`,
@@ -115,15 +121,19 @@ function cli(
         host.output.error(`${name}: ${error.message}\n`);
         return usageExitCode;
       }
+
       const cloud = new CloudClient(host);
+
       function* run([, , action]: Command): Task<void> {
         const state = yield* cloud.call('Describe', {});
         if (state.provider !== provider)
           throw new CloudError(`this cluster runs on ${state.provider.toUpperCase()}`);
         host.output.write(`${(yield* action({ cloud, state, options })).trimEnd()}\n`);
       }
+
       const problem = yield* attempt(run(command));
       if (problem === undefined) return 0;
+
       const hint = problem.startsWith('dial')
         ? ` (only the ${provider.toUpperCase()} cluster has this cloud)`
         : '';

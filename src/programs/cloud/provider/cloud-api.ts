@@ -51,6 +51,7 @@ export function createCloudApi(provider: Provider, center: DataCenter): Program 
         'api',
         serveHttp(host, listener, (request) => answer(host, account, request)),
       );
+
       const dns = host.network.listen(':53', { transport: 'udp', family: 'dns' });
       for (let client = yield* dns.accept(); client !== undefined; client = yield* dns.accept())
         host.tasks.spawn('dns', answerDns(client, center));
@@ -63,6 +64,7 @@ function* answer(host: Host, account: Account, { path, body }: HttpRequest): Tas
   const action = path.slice(1) as CloudAction;
   if (!Object.hasOwn(cloudRequests, action))
     return { status: 404, headers: {}, body: `unknown action "${action}"` };
+
   const parsed = v.safeParse(cloudRequests[action], body ?? {});
   if (!parsed.success)
     return {
@@ -77,6 +79,7 @@ function* answer(host: Host, account: Account, { path, body }: HttpRequest): Tas
     if (!(error instanceof CloudError)) throw error;
     return { status: 400, headers: {}, body: error.message };
   }
+
   return { status: 200, headers: { 'content-type': 'application/json' }, body: account.describe() };
 }
 
@@ -96,6 +99,7 @@ function* answerDns(client: Connection, center: DataCenter): Task<void> {
     );
     yield* client.receive(5000);
   }
+
   client.close();
 }
 
@@ -128,6 +132,7 @@ class Account {
   describe(): CloudState {
     const isStopped = ({ state, name }: Instance): boolean =>
       state === 'running' && !this.center.hasPower(name);
+
     return {
       ...this.state,
       instances: this.state.instances.map((each) =>
@@ -183,6 +188,7 @@ class Account {
         each === instance ? { ...each, state: 'running' } : each,
       ),
     });
+
     const { name, address, zone } = instance;
     this.host.trace.emit<CloudEvent>({ type: 'cloud.instance-created', name, address, zone });
     this.center.createMachine(instance);
@@ -202,6 +208,7 @@ class Account {
     const isClassic = id === 'eks';
     if (isClassic && wanted.ports.some(({ transport }) => transport !== 'tcp'))
       throw new CloudError('Protocol UDP not supported by LoadBalancer');
+
     const pool = Array.from({ length: 50 }, (_, index) =>
       isInternal ? `${subnet}.${200 + index}` : `203.0.113.${10 + index}`,
     );
@@ -210,6 +217,7 @@ class Account {
       pool.find((free) => loadBalancers.every((each) => each.address !== free));
     if (address === undefined)
       throw new CloudError(`the quota of ${pool.length} load balancers is exceeded`);
+
     const label = `${isInternal ? 'internal-' : ''}${name}-${parseInt(name.slice(1, 8), 16)}`;
     const hostname = isClassic ? `${label}.${region}.elb.amazonaws.com` : undefined;
     this.save({
@@ -224,10 +232,12 @@ class Account {
   CreateHttpBalancer({ name }: Named): void {
     const { httpBalancers } = this.state;
     if (httpBalancers.some(({ config }) => config.name === name)) return;
+
     const pool = Array.from({ length: 50 }, (_, index) => `203.0.113.${100 + index}`);
     const address = pool.find((free) => httpBalancers.every((each) => each.address !== free));
     if (address === undefined)
       throw new CloudError(`the quota of ${pool.length} load balancers is exceeded`);
+
     const config = {
       name,
       rules: [],

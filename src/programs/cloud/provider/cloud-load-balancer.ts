@@ -51,6 +51,7 @@ class Balancers {
     for (const { address } of [...next.loadBalancers, ...next.httpBalancers])
       this.host.network.announce(address);
     this.state = next;
+
     const targets = new Set(this.targets().map(({ address }) => address));
     this.proxies.configure(next.httpBalancers);
     for (const [target, check] of this.checks) {
@@ -59,10 +60,12 @@ class Balancers {
       this.checks.delete(target);
       this.healthy.delete(target);
     }
+
     for (const target of targets)
       if (!this.checks.has(target))
         this.checks.set(target, this.host.tasks.spawn('check', this.check(target)));
     this.writeRules();
+
     const healthy = [...this.healthy];
     if (!sameJson(healthy, next.healthy)) yield* cloud.call('ReportHealth', { healthy });
   }
@@ -83,6 +86,7 @@ class Balancers {
         endpoints.map((each) => ({ front, address: each + healthPath })),
       ),
     );
+
     return [...ofNodes, ...ofPods];
   }
 
@@ -131,6 +135,7 @@ function* isHealthy(host: Host, target: string): Task<boolean> {
     timeoutMs: 1000,
     dialTimeoutMs: 1000,
   });
+
   try {
     return (yield* client.call({ method: 'GET', path: target.slice(slash) })).status === 200;
   } catch (error) {

@@ -21,8 +21,10 @@ export const cloudNetwork: Program = {
       if (spec?.podCIDR === undefined || via === undefined || os.addresses.includes(via)) return [];
       return [{ destination: spec.podCIDR, via, owner: 'vpc' }];
     };
+
     nodes.onChange(() => os.setRoutes('vpc', nodes.list().flatMap(routeTo)));
     yield* nodes.waitForSync();
+
     const type = flags.get('cni-plugin');
     if (type !== undefined) {
       const path = `/etc/cni/net.d/10-${type}.conflist`;
@@ -35,6 +37,7 @@ export const cloudNetwork: Program = {
       yield* host.disk.sync(path);
       host.output.write(`Installed ${path}\n`);
     }
+
     yield* terminate.wait();
     return 0;
   },

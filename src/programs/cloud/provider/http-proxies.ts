@@ -50,6 +50,7 @@ export function chooseBackend(
     path,
     (each) => each.endsWith('/*') && path.startsWith(each.slice(0, -1)),
   );
+
   return own.find((rule) => rule.path === chosenPath)?.backend ?? defaultBackend;
 }
 
@@ -67,16 +68,19 @@ export class HttpProxies {
 
   configure(balancers: readonly HttpBalancer[]): void {
     this.balancers = balancers;
+
     const wanted: string[] = [];
     for (const { address, config } of balancers) {
       if (config.allowsHttp) wanted.push(`${address}:80`);
       if (config.certificates.length > 0) wanted.push(`${address}:443`);
     }
+
     for (const [front, listener] of this.listeners) {
       if (wanted.includes(front)) continue;
       listener.close();
       this.listeners.delete(front);
     }
+
     for (const front of wanted)
       if (!this.listeners.has(front)) this.listeners.set(front, this.listen(front));
   }
@@ -103,6 +107,7 @@ export class HttpProxies {
         certificates.find(({ certificate }) => coversName(certificate, name)) ?? certificates[0]
       );
     };
+
     const own = port === 443 ? ownFor('') : undefined;
     const serving = serveHttp(
       this.host,
@@ -112,6 +117,7 @@ export class HttpProxies {
           'x-forwarded-for': `${splitAddress(remote).ip},${ip}`,
           'x-forwarded-proto': own === undefined ? 'http' : 'https',
         };
+
         return this.forward(config(), { ...request, headers: { ...request.headers, ...added } });
       },
       own === undefined ? {} : { tls: { own, ownFor } },
@@ -125,6 +131,7 @@ export class HttpProxies {
     request: HttpRequest,
   ): Task<HttpResponse> {
     if (config === undefined) return serverError;
+
     const name = chooseBackend(
       config,
       (request.headers['host'] ?? '').replace(/:\d+$/, ''),
@@ -137,11 +144,13 @@ export class HttpProxies {
     const endpoint = endpoints[turn % endpoints.length];
     if (endpoint === undefined) return serverError;
     this.turns.set(name, turn + 1);
+
     const client = new HttpClient(this.host, endpoint, {
       family: 'data',
       timeoutMs: 30_000,
       dialTimeoutMs: 5000,
     });
+
     try {
       const response = yield* client.call(request);
       return { ...response, headers: { ...response.headers, via: '1.1 google' } };

@@ -179,6 +179,7 @@ export function planInstance(
       ? { 'topology.k8s.aws/zone-id': `use1-az${provider.zones.indexOf(zone) + 1}` }
       : {}),
   };
+
   return {
     ...provider.identify(serial, addressAt(index), zone),
     address: addressAt(index),

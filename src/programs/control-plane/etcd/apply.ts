@@ -43,8 +43,10 @@ export class Applier {
       if (request.ignoreValue === true) ({ value } = present);
       if (request.ignoreLease === true) ({ lease } = present);
     }
+
     if (lease !== '' && this.lessor.get(lease) === undefined)
       throw new EtcdError(errors.leaseNotFound);
+
     const { prev } = this.store.put(request.key, value, lease);
     this.lessor.attach(request.key, lease);
     return {
@@ -118,6 +120,7 @@ export class Applier {
         ),
       };
     });
+
     return {
       header: this.header(this.store.visibleRevision),
       succeeded: branch.succeeded,
@@ -174,6 +177,7 @@ function compareHolds(compare: Compare, actual: unknown): boolean {
 function compareValues(a: unknown, b: unknown): number {
   if (a === b) return 0;
   if (typeof a === 'number' && typeof b === 'number') return a - b;
+
   const x = typeof a === 'string' ? a : JSON.stringify(a);
   const y = typeof b === 'string' ? b : JSON.stringify(b);
   return ascending(x, y);

@@ -29,6 +29,7 @@ function* byRevision(host: Host, retention: number, target: CompactionTarget): T
   let last = 0;
   for (;;) {
     yield* host.clock.sleep(revisionCheckMs);
+
     const wanted = target.revision() - retention;
     if (!target.isLeader() || wanted <= 0 || wanted === last) continue;
     if (yield* attempt(host, wanted, target)) last = wanted;
@@ -51,6 +52,7 @@ function* byTime(host: Host, retentionMs: number, target: CompactionTarget): Tas
     // Followers take samples too, so a new leader can compact immediately.
     if (!target.isLeader() || sinceMs < everyMs || revisions.length <= kept) continue;
     sinceMs = 0;
+
     const wanted = revisions[0] as number;
     if (wanted === last || wanted <= 1) continue;
     if (yield* attempt(host, wanted, target)) last = wanted;
@@ -64,6 +66,7 @@ function* attempt(host: Host, revision: number, target: CompactionTarget): Task<
     host.output.error(
       `{"level":"info","msg":"completed auto compaction","revision":${revision},"took":"${(host.clock.nowMs() - startMs).toFixed(3)}ms"}\n`,
     );
+
     return true;
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;

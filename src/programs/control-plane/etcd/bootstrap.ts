@@ -52,6 +52,7 @@ export function* bootstrap(
     const state = config.forceNewCluster
       ? forceNewCluster(host, wal, recovered, config)
       : recovered;
+
     return {
       wal,
       id,
@@ -64,6 +65,7 @@ export function* bootstrap(
       members: [],
     };
   }
+
   const initial = parseInitialCluster(config.initialCluster, config.token);
   const own = initial.find((member) => member.name === config.name);
   if (own === undefined)
@@ -78,6 +80,7 @@ export function* bootstrap(
       `--initial-cluster has ${ownEntries} but missing from --initial-advertise-peer-urls=${config.initialAdvertisePeerUrls.join(',')}`,
     );
   }
+
   const others = initial.filter((member) => member !== own).flatMap((member) => member.peerUrls);
   const remote = yield* fetchMembersFromPeers(host, others, tls);
   return config.initialClusterState === 'existing'
@@ -99,8 +102,10 @@ function found(
     (member) => member.id === own.id,
   );
   if (known !== undefined) rejectReusedId(known);
+
   const clusterId = clusterIdOf(initial.map((member) => member.id));
   wal.create({ memberId: own.id, clusterId });
+
   const ordered = [...initial].sort((a, b) => ascending(a.id, b.id));
   const entries = ordered.map((member, i): Entry =>
     changeEntry(i + 1, 1, 'add-voter', { change: 'add', member: { ...member, name: '' } }),
@@ -132,6 +137,7 @@ function join(
       discovery,
       'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
     );
+
   const members = remote.members as readonly EtcdMember[];
   const memberList = members
     .map((member) => `&{ID:${member.id} PeerURLs:[${member.peerUrls.join(' ')}]}`)
@@ -139,6 +145,7 @@ function join(
   const text = `{ClusterID:${remote.clusterId} Members:[${memberList}] RemovedMemberIDs:[]}`;
   if (members.length !== initial.length)
     throw new Fatal(discovery, `error validating peerURLs ${text}: member count is unequal`);
+
   const named = members.map((member): EtcdMember => {
     const match = initial.find((each) => sameUrls(each.peerUrls, member.peerUrls));
     if (match === undefined)
@@ -188,12 +195,14 @@ function forceNewCluster(
   host.output.error(
     `{"level":"info","msg":"discarded uncommitted WAL entries","commit-index":${hardState.commit},"number-of-discarded-entries":${recovered.entries.length - kept.length}}\n`,
   );
+
   let conf: ConfState = snapshot?.conf ?? emptyConfState;
   for (const entry of kept) {
     const next =
       entry.type === 'conf-change' ? computeConf(conf, entry.data as ConfChangeEntry) : undefined;
     if (next?.ok === true) ({ conf } = next);
   }
+
   let index = Math.max(hardState.commit, snapshot?.index ?? 0);
   const more: Entry[] = [];
   if (isJoint(conf))
@@ -203,6 +212,7 @@ function forceNewCluster(
       type: 'conf-change',
       data: { changes: [], transition: 'auto' } satisfies ConfChangeEntry,
     });
+
   const own: EtcdMember = {
     id: metadata.memberId,
     name: config.name,
@@ -252,6 +262,7 @@ function* fetchMembersFromPeers(
   tls: TlsIdentity | undefined,
 ): Task<PeerMembers | undefined> {
   if (urls.length === 0) return undefined;
+
   const box = host.tasks.mailbox<PeerMembers | 'silent'>();
   for (const url of urls)
     host.tasks.spawn(
@@ -263,6 +274,7 @@ function* fetchMembersFromPeers(
     if (answer === 'silent') silent++;
     else return answer;
   }
+
   return undefined;
 }
 
@@ -275,6 +287,7 @@ function* askOne(
   try {
     const connection = yield* dialPeer(host, url, tls, askTimeoutMs);
     connection.send({ kind: 'members' } satisfies PeerMembersQuestion, 'members?');
+
     const answer = (yield* connection.receive(askTimeoutMs)) as PeerMembers | undefined;
     connection.close();
     tell(answer?.kind === 'members' ? answer : 'silent');

@@ -71,24 +71,29 @@ export function parseConfig(args: readonly string[]): EtcdConfig | string {
     if (!known.has(name)) return `flag provided but not defined: -${name}`;
     if (!known.get(name)?.isSimulated) gaps.push(`--${name}`);
   }
+
   const urls = (name: string, fallback: string): readonly string[] => {
     const given = flags.list(name);
     return given.length > 0 ? given : [fallback];
   };
+
   const name = flags.get('name') ?? 'default';
   const initialAdvertisePeerUrls = urls('initial-advertise-peer-urls', 'http://localhost:2380');
   const state = flags.get('initial-cluster-state') ?? 'new';
   if (state !== 'new' && state !== 'existing')
     return `invalid value "${state}" for flag -initial-cluster-state: valid values are "new", "existing"`;
+
   const heartbeatMs = flags.number('heartbeat-interval', 100);
   const electionMs = flags.number('election-timeout', 1000);
   if (5 * heartbeatMs > electionMs)
     return `--election-timeout[${electionMs}ms] should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`;
+
   const autoCompaction = parseAutoCompaction(
     flags.get('auto-compaction-mode') ?? 'periodic',
     flags.get('auto-compaction-retention') ?? '0',
   );
   if (typeof autoCompaction === 'string') return autoCompaction;
+
   const gates = new Map(
     flags.list('feature-gates').map((gate) => gate.split('=') as [string, string]),
   );
@@ -166,12 +171,14 @@ function parseAutoCompaction(
 ): EtcdConfig['autoCompaction'] | string {
   if (mode !== 'periodic' && mode !== 'revision')
     return `unknown auto-compaction-mode ${JSON.stringify(mode)}`;
+
   const whole = /^\d+$/.test(retention) ? Number(retention) : undefined;
   if (whole === 0) return undefined;
   if (mode === 'revision')
     return whole === undefined
       ? `error parsing auto-compaction-retention: strconv.Atoi: parsing ${JSON.stringify(retention)}: invalid syntax`
       : { mode, retention: whole };
+
   const retentionMs = whole === undefined ? parseDuration(retention) : whole * 3_600_000;
   return retentionMs === undefined
     ? `error parsing auto-compaction-retention: time: invalid duration ${JSON.stringify(retention)}`

@@ -13,6 +13,7 @@ export function* checkInitialCorruption(server: RunningMember): Task<void> {
   host.output.error(
     `{"level":"info","msg":"starting initial corruption check","local-member-id":"${server.id}","timeout":"7s"}\n`,
   );
+
   const deadlineMs = host.clock.nowMs() + initialCheckMs;
   for (const { id } of server.membership.list()) {
     if (id === server.id) continue;
@@ -38,6 +39,7 @@ export function* checkInitialCorruption(server: RunningMember): Task<void> {
       `${server.id} found data inconsistency with peers`,
     );
   }
+
   host.output.error(
     `{"level":"info","msg":"initial corruption checking passed; no corruption","local-member-id":"${server.id}"}\n`,
   );
@@ -52,9 +54,11 @@ export function* checkCorruption(server: RunningMember, everyMs: number): Task<v
   for (;;) {
     yield* host.clock.sleep(everyMs);
     if (!server.isLeader || server.state.hasAlarm('CORRUPT')) continue;
+
     const { revision } = server.store;
     for (const { id } of server.membership.list()) {
       if (id === server.id) continue;
+
       const answer = (yield* server.peers.ask(id, { hash: revision }, 2000)) as
         | { readonly hash: number; readonly compacted: number }
         | undefined;

@@ -15,6 +15,7 @@ function playRun(seed: number): void {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return Math.floor((state / 2 ** 32) * bound);
   };
+
   const acknowledged = new Map<string, { value: number; revision: number }>();
   const seen: number[] = [];
   let stopped = false;
@@ -25,6 +26,7 @@ function playRun(seed: number): void {
         try {
           const put = yield* etcd.call<PutResponse>(member, 'KV/Put', { key, value: n }, 3000);
           acknowledged.set(key, { value: n, revision: put.header.revision });
+
           // An acknowledged write is visible on every member.
           const got = yield* etcd.call<RangeResponse>(below(3), 'KV/Range', { key }, 3000);
           expect(got.kvs[0]?.value, `seed ${seed}: ${key} at ${world.nowMs}`).toBe(n);
@@ -32,6 +34,7 @@ function playRun(seed: number): void {
           if ((error as Error).name === 'AssertionError') throw error;
           yield* host.clock.sleep(50);
         }
+
         yield* host.clock.sleep(below(60));
       }
     }),
@@ -56,10 +59,12 @@ function playRun(seed: number): void {
             next = event.kv.modRevision + 1;
           }
         }
+
         stream.close();
       } catch {
         // Try the next member.
       }
+
       yield* host.clock.sleep(100);
     }
   });
@@ -97,11 +102,13 @@ function playRun(seed: number): void {
         world.addFault('lossy', { kind: 'lossy', from: names, to: names, probability: 0.2 });
         break;
     }
+
     run(world.nowMs + 300 + below(6000));
     for (const name of names)
       if (!world.machine(name).on && below(2) === 0) world.machine(name).powerOn();
     for (const name of [...world.faults.keys()]) if (below(2) === 0) world.removeFault(name);
   }
+
   for (const name of [...world.faults.keys()]) world.removeFault(name);
   for (const name of names) if (!world.machine(name).on) world.machine(name).powerOn();
   run(world.nowMs + 30_000);
@@ -122,6 +129,7 @@ function playRun(seed: number): void {
     expect(kv?.modRevision, `seed ${seed}: ${key}`).toBeGreaterThanOrEqual(revision);
     expect(kv?.value as number).toBeGreaterThanOrEqual(value);
   }
+
   const leaders = new Map<number, string>();
   const revisions = new Map<number, string>();
   for (const { data } of cluster.events) {
@@ -141,6 +149,7 @@ function playRun(seed: number): void {
       revisions.set(event.revision, text);
     }
   }
+
   // Every change was reported, and the watcher saw each one once and in order.
   const last = reads[0]?.header.revision ?? 0;
   for (let revision = 2; revision <= last; revision++)

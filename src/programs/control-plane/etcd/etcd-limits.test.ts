@@ -36,6 +36,7 @@ describe('the quota', () => {
         call(0, 'KV/Txn', { compare: [], success: [{ put: { key: 'a', value: 1 } }], failure: [] }),
       ),
     ).toBe('etcdserver: mvcc: database space exceeded');
+
     const { alarms } = call<{ alarms: readonly { memberId: string; alarm: string }[] }>(
       0,
       'Maintenance/Alarm',
@@ -60,6 +61,7 @@ describe('the quota', () => {
     const got = call<RangeResponse>(2, 'KV/Range', { key: '/big' });
     expect(got.count).toBe(1);
     call(0, 'KV/Compact', { revision: got.header.revision });
+
     const before = call<Status>(0, 'Maintenance/Status');
     expect(before.dbSizeInUse).toBeLessThan(before.dbSize);
     for (const member of [0, 1, 2]) call(member, 'Maintenance/Defragment');
@@ -103,6 +105,7 @@ describe('requests', () => {
       'etcdserver: request is too large',
     );
     expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(500) }))).toBe('no error');
+
     const put = (key: string) => ({ put: { key, value: 1 } });
     expect(
       message(() =>
@@ -116,6 +119,7 @@ describe('requests', () => {
     const { call, settle } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(1000);
+
     const at = cluster.names.indexOf(leader);
     for (const fsyncMs of [500, 1200]) {
       cluster.world.machine(leader).setFsync(fsyncMs);
@@ -126,6 +130,7 @@ describe('requests', () => {
       message(() => call(at, 'KV/Range', { key: 'slow' }));
       settle(3000);
     }
+
     expect(cluster.log(leader)).toMatch(
       /"msg":"slow fdatasync","took":"1200\.000ms","expected-duration":"1s"/,
     );
@@ -163,6 +168,7 @@ describe('automatic compaction', () => {
       call(minute % 3, 'KV/Put', { key: 'a', value: minute });
       settle(60_000);
     }
+
     const { compactRevision, revision } = cluster.raft(cluster.leader()) ?? {
       compactRevision: 0,
       revision: 0,
@@ -222,6 +228,7 @@ describe('leases', () => {
       settle(601_000);
       cluster.world.machine(leader).powerOff();
       settle(4000);
+
       const member = cluster.names.findIndex((name) => name !== leader);
       const { ttl } = call<{ ttl: number }>(member, 'Lease/LeaseTimeToLive', { id });
       expect(ttl).toBeGreaterThan(least);
@@ -234,6 +241,7 @@ test('a watch is told only of the kinds of change it asked for', () => {
   const cluster = createTestCluster({ members: 1 });
   const { call, settle } = rpcHelpers(cluster);
   cluster.leader();
+
   const got = new Map<number, string[]>([
     [1, []],
     [2, []],
@@ -263,6 +271,7 @@ test('the probe ports serve health and metrics', () => {
   settle(4000);
   expect(ask(0, '/version').body).toBe('{"etcdserver":"3.6.8","etcdcluster":"3.6.0"}');
   expect(ask(0, '/readyz')).toEqual({ status: 200, body: 'ok\n' });
+
   const { body } = ask(0, '/metrics');
   expect(body).toContain('# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1\n');
   expect(body).toContain('etcd_cluster_version{cluster_version="3.6"} 1\n');

@@ -48,6 +48,7 @@ describe('membership', () => {
     expect(
       call<RangeResponse>(3, 'KV/Range', { key: '/k/', rangeEnd: '/k0', serializable: true }).count,
     ).toBe(20);
+
     const follower = cluster.names.findIndex((name) => name !== cluster.leader() && name !== 'm4');
     call(follower, 'Cluster/MemberPromote', { id: added.member.id });
     settle(500);
@@ -60,6 +61,7 @@ describe('membership', () => {
       .machine(cluster.names.find((name) => name !== cluster.leader() && name !== 'm4') as string)
       .powerOff();
     settle(3000);
+
     const writer = cluster.names.indexOf(cluster.leader());
     expect(
       call<PutResponse>(writer, 'KV/Put', { key: 'b', value: 1 }).header.revision,
@@ -72,6 +74,7 @@ describe('membership', () => {
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
     settle(7000);
     cluster.world.machine(away).powerOff();
+
     const old = cluster.leader();
     call(cluster.names.indexOf(old), 'Cluster/MemberAdd', { peerUrls: [url(4)] });
     cluster.addMember({ state: 'existing', members: ['m1', 'm2', 'm3'] });
@@ -95,6 +98,7 @@ describe('membership', () => {
     const { call, settle, idOf } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(7000);
+
     const gone = cluster.names.find((name) => name !== leader) as string;
     const away = cluster.names.find((name) => name !== leader && name !== gone) as string;
     // With one member down, a removal that would break quorum is rejected.
@@ -107,6 +111,7 @@ describe('membership', () => {
     ).toBe('etcdserver: unhealthy cluster');
     cluster.world.machine(away).powerOn();
     settle(7000);
+
     const id = idOf(gone);
     call(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberRemove', { id });
     settle(8000);
@@ -117,6 +122,7 @@ describe('membership', () => {
         .processes()
         .some((process) => process.program === 'etcd'),
     ).toBe(true);
+
     // Its machine restarts it repeatedly, and it exits each time.
     const before = cluster.log(gone).split('data-dir used by this member must be removed').length;
     settle(5000);
@@ -139,6 +145,7 @@ describe('membership', () => {
     const { call, settle, idOf, url } = rpcHelpers(cluster);
     const leader = cluster.leader();
     settle(7000);
+
     const broken = cluster.names.find((name) => name !== leader) as string;
     const id = idOf(broken);
     const machine = cluster.world.machine(broken);
@@ -149,6 +156,7 @@ describe('membership', () => {
     expect(cluster.log(broken)).toContain(`member ${id} has already been bootstrapped`);
     machine.powerOff();
     settle(6000);
+
     const at = cluster.names.indexOf(cluster.leader());
     call(at, 'Cluster/MemberRemove', { id });
     call(at, 'Cluster/MemberAdd', { peerUrls: [url(4)] });
@@ -178,6 +186,7 @@ describe('membership', () => {
         peerUrls: [url(6)],
       }).member.id;
     settle(7000);
+
     const first = add();
     cluster.addMember({ state: 'existing', members: cluster.names.slice(0, 5) });
     settle(3000);
@@ -188,6 +197,7 @@ describe('membership', () => {
     cluster.world.machine('m6').wipeDisk('/var/lib/etcd');
     settle(3000);
     call(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberRemove', { id: first });
+
     const second = add();
     // Only the member that was down responds.
     power(others, 'powerOff');
@@ -223,6 +233,7 @@ describe('membership', () => {
       { id: idOf(leader) },
     );
     settle(5000);
+
     const rest = cluster.names.filter((name) => name !== leader);
     expect(rest.filter((name) => cluster.raft(name)?.role === 'leader')).toHaveLength(1);
     expect(
@@ -242,6 +253,7 @@ describe('membership', () => {
     settle(3000);
     expect(message(() => call(0, 'KV/Put', { key: 'b', value: 1 }))).toMatch(/request timed out/);
     cluster.world.machine('m1').kill('etcd');
+
     const unit = [
       '--name=m1',
       '--data-dir=/var/lib/etcd',
@@ -279,10 +291,12 @@ describe('data on disk', () => {
       const { call, settle } = rpcHelpers(cluster);
       const leader = cluster.leader();
       settle(2000);
+
       const name = cluster.names.find((each) => each !== leader) as string;
       for (let i = 0; i < 5; i++)
         call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: { n: i } });
       settle(500);
+
       const machine = cluster.world.machine(name);
       machine.powerOff();
       machine.rotFile(walOf(cluster, name), record);
@@ -316,9 +330,11 @@ describe('data on disk', () => {
       machine.powerOn();
       settle(3000);
     }
+
     expect(cluster.log(name)).toContain('repaired WAL');
     machine.setFsync(1);
     settle(3000);
+
     const hashes = cluster.names.map(
       (_, i) => call<{ hash: number }>(i, 'Maintenance/HashKV').hash,
     );
@@ -332,6 +348,7 @@ describe('data on disk', () => {
       cluster.leader();
       for (let i = 0; i < puts; i++) call(0, 'KV/Put', { key: `/k/${i}`, value: i });
       settle(500);
+
       const machine = cluster.world.machine('m1');
       machine.powerOff();
       for (const path of machine.listFiles('/var/lib/etcd/member/snap')) machine.rotFile(path);
@@ -361,13 +378,16 @@ describe('data on disk', () => {
       for (let i = 0; i < 30; i++)
         call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: i });
       settle(6000);
+
       const at = cluster.names.indexOf(leader);
       expect(call<PutResponse>(at, 'KV/Put', { key: 'fine', value: 1 }).header.revision).toBe(32);
+
       // A member with corrupted memory wrote bad data. Disk checksums can't detect that, but the
       // hash does.
       const victim = cluster.names.find((each) => each !== leader) as string;
       const machine = cluster.world.machine(victim);
       machine.powerOff();
+
       const path = machine.listFiles('/var/lib/etcd/member/snap').at(-1) as string;
       const file = machine.readFile(path) as {
         crc: number;
@@ -386,6 +406,7 @@ describe('data on disk', () => {
         expect(call<PutResponse>(at, 'KV/Put', { key: 'a', value: 1 }).header.revision).toBe(33);
         continue;
       }
+
       expect(message(() => call(at, 'KV/Put', { key: 'a', value: 1 }))).toBe(
         'etcdserver: corrupt cluster',
       );

@@ -14,6 +14,7 @@ describe('a cluster of three', () => {
   test('elects a leader within two seconds, and all members agree on it', () => {
     const cluster = createTestCluster();
     cluster.world.run(3000);
+
     const views = cluster.names.map((name) => cluster.raft(name));
     expect(views.map((view) => view?.leader)).toEqual([
       views[0]?.leader,
@@ -52,6 +53,7 @@ describe('a cluster of three', () => {
         ]);
       }
     }
+
     const txn = cluster.run((_, etcd) =>
       etcd.call<TxnResponse>(1, 'KV/Txn', {
         compare: [{ key: '/registry/a', target: 'MOD', result: 'EQUAL', value: 4 }],
@@ -64,6 +66,7 @@ describe('a cluster of three', () => {
       responses: [{ deleteRange: { deleted: 1, prevKvs: [{ value: { n: 2 } }] } }],
       header: { revision: 5 },
     });
+
     const again = cluster.run((_, etcd) =>
       etcd.call<DeleteRangeResponse>(2, 'KV/DeleteRange', {
         key: '/registry/',
@@ -76,6 +79,7 @@ describe('a cluster of three', () => {
   test('refuses with the messages of etcd', () => {
     const cluster = createTestCluster();
     cluster.leader();
+
     const call = (method: string, body: unknown) =>
       message(() => cluster.run((_, etcd) => etcd.call(0, method, body)));
     for (let i = 0; i < 4; i++)
@@ -114,6 +118,7 @@ describe('a cluster of three', () => {
     const cluster = createTestCluster();
     cluster.leader();
     cluster.world.run(5000);
+
     const start = cluster.events.length;
     cluster.run((_, etcd) =>
       etcd.call(
@@ -123,12 +128,14 @@ describe('a cluster of three', () => {
       ),
     );
     cluster.world.run(cluster.world.nowMs + 500);
+
     const seen = cluster.events.slice(start).filter((event) => event.data.type.startsWith('etcd.'));
     const kinds = seen.map((event) => event.data.type);
     expect(kinds.filter((kind) => kind === 'etcd.proposed')).toHaveLength(1);
     expect(kinds.filter((kind) => kind === 'etcd.appended')).toHaveLength(3);
     expect(kinds.filter((kind) => kind === 'etcd.committed')).toHaveLength(1);
     expect(kinds.filter((kind) => kind === 'etcd.revision')).toHaveLength(3);
+
     const byId = new Map(cluster.events.map((event) => [event.id, event]));
     const chain = (id: number): string[] => {
       const event = byId.get(id);
@@ -139,6 +146,7 @@ describe('a cluster of three', () => {
             ...chain(event.cause),
           ];
     };
+
     for (const event of seen.filter((each) => each.data.type === 'etcd.revision')) {
       expect(chain(event.id)).toEqual([
         'etcd.revision',
@@ -177,6 +185,7 @@ describe('a cluster of three', () => {
     cluster.run((_, etcd) => etcd.call(1, 'KV/Put', { key: '/a/1', value: 'new' }));
     cluster.run((_, etcd) => etcd.call(1, 'KV/DeleteRange', { key: '/a/0' }));
     cluster.world.run(cluster.world.nowMs + 1000);
+
     const events = (id: number) =>
       got
         .filter((each) => each.watchId === id)
@@ -197,6 +206,7 @@ describe('a cluster of three', () => {
     expect(events(8)).toEqual(['PUT /a/1@7']);
     expect(got.every((each) => each.events.every((event) => event.cause > 0))).toBe(true);
     cluster.run((_, etcd) => etcd.call(1, 'KV/Compact', { revision: 8 }));
+
     const refused = cluster.run(function* (_, etcd) {
       const stream = yield* etcd
         .client(0)
@@ -211,24 +221,29 @@ describe('a cluster of three', () => {
   test('an expired lease deletes its keys', () => {
     const cluster = createTestCluster();
     cluster.leader();
+
     const lease = cluster.run((_, etcd) =>
       etcd.call<{ id: string; ttl: number }>(0, 'Lease/LeaseGrant', { ttl: 5 }),
     );
     expect(lease.ttl).toBe(5);
     cluster.run((_, etcd) => etcd.call(1, 'KV/Put', { key: 'with', value: 1, lease: lease.id }));
     cluster.run((_, etcd) => etcd.call(1, 'KV/Put', { key: 'without', value: 1 }));
+
     const follower = cluster.names.findIndex((name) => name !== cluster.leader());
     cluster.run(function* (host, etcd) {
       const stream = yield* etcd
         .client(follower)
         .open({ method: 'POST', path: '/etcdserverpb.Lease/LeaseKeepAlive' });
+
       for (let i = 0; i < 4; i++) {
         stream.send({ id: lease.id });
         expect(yield* stream.receive()).toMatchObject({ id: lease.id, ttl: 5 });
         yield* host.clock.sleep(3000);
       }
+
       stream.close();
     });
+
     const count = () =>
       cluster
         .run((_, etcd) => etcd.call<RangeResponse>(2, 'KV/Range', { key: 'w', rangeEnd: 'x' }))
@@ -284,6 +299,7 @@ describe('a cluster of three', () => {
   test('a member that was away longer than the log reaches back gets a snapshot', () => {
     const cluster = createTestCluster({ flags: ['--snapshot-count=50'] });
     cluster.leader();
+
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
     cluster.world.machine(away).powerOff();
     cluster.run(function* (_, etcd) {
@@ -293,12 +309,14 @@ describe('a cluster of three', () => {
     }, 120_000);
     cluster.world.machine(away).powerOn();
     cluster.world.run(cluster.world.nowMs + 5000);
+
     const restored = cluster.events.filter(
       (event) =>
         event.data.type === 'etcd.snapshot' &&
         (event.data as EtcdEvent & { type: 'etcd.snapshot' }).what === 'restored',
     );
     expect(restored.map((event) => event.machine)).toContain(away);
+
     const at = cluster.names.indexOf(away);
     expect(
       cluster.run((_, etcd) =>
@@ -309,6 +327,7 @@ describe('a cluster of three', () => {
         }),
       ).count,
     ).toBe(40);
+
     const hashes = cluster.names.map(
       (_, i) =>
         cluster.run((__, etcd) => etcd.call<{ hash: number }>(i, 'Maintenance/HashKV', {})).hash,
@@ -325,6 +344,7 @@ test('a member alone works, and finds everything again after a power loss', () =
   cluster.world.machine('m1').powerOff();
   cluster.world.machine('m1').powerOn();
   cluster.world.run(cluster.world.nowMs + 3000);
+
   const got = cluster.run((_, etcd) =>
     etcd.call<RangeResponse>(0, 'KV/Range', { key: '/k/', rangeEnd: '/k0' }),
   );

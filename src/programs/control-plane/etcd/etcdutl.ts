@@ -68,6 +68,7 @@ export const etcdutl: Program = {
         const parentCommand = first === 'snapshot' ? ' snapshot' : '';
         throw new Failure(`unknown command ${unknownWord} for "etcdutl${parentCommand}"`);
       }
+
       const unknown = flags.findUnknown([...booleans, ...valued]);
       if (unknown !== undefined) throw new Failure(refuseOption(unknown).message);
       yield* command(host, flags, flags.positional.slice(name.split(' ').length));
@@ -101,9 +102,11 @@ function read(
   const [path] = args;
   if (path === undefined || args.length > 1)
     throw new Failure(`snapshot ${verb} requires exactly one argument`, 128);
+
   const file = host.disk.read(absolute(host, path));
   if (file === undefined)
     throw new Failure(`${verb === 'status' ? 'stat' : 'open'} ${path}: no such file or directory`);
+
   const saved = (typeof file === 'string' ? parseSavedSnapshot(file) : file) as
     | Partial<SavedSnapshot>
     | undefined;
@@ -114,8 +117,10 @@ function read(
       hash: saved.hash ?? 0,
       hasHash: true,
     };
+
   const own = readSnapshot(file);
   if (own === undefined) throw new Failure('invalid database');
+
   const state = own.data as ServerSnapshot;
   return {
     state,
@@ -160,6 +165,7 @@ function* status(host: Host, flags: Flags, args: readonly string[]): Task<void> 
 function* hashkv(host: Host, flags: Flags, args: readonly string[]): Task<void> {
   const store = new MvccStore();
   store.restore(read(host, args, 'hashkv').state.store);
+
   const revision = flags.number('rev', 0) || store.revision;
   host.output.write(
     `${store.hash(revision)}, ${revision}, ${store.compacted === 0 ? -1 : store.compacted}\n`,
@@ -190,6 +196,7 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
       '--mark-compacted required if --bump-revision > 0, disallowed otherwise',
       128,
     );
+
   const [path] = args;
   const file = read(host, args, 'restore');
   const name = flags.get('name') ?? 'default';
@@ -197,6 +204,7 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
   const folder = absolute(host, dataDir);
   if (host.disk.list(folder).length > 0)
     throw new Failure(`data-dir ${JSON.stringify(dataDir)} not empty or could not be read`);
+
   const token = flags.get('initial-cluster-token') ?? 'etcd-cluster';
   const peerUrls = flags.get('initial-advertise-peer-urls') ?? 'http://localhost:2380';
   const members = parseInitialCluster(flags.get('initial-cluster') ?? `${name}=${peerUrls}`, token);
@@ -211,12 +219,15 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
       `--initial-cluster has ${ownEntries} but missing from --initial-advertise-peer-urls=${peerUrls}`,
     );
   }
+
   if (!flags.bool('skip-hash-check')) {
     if (!file.hasHash) throw new Failure('snapshot missing hash but --skip-hash-check=false');
+
     const computed = checksumOf(file.state);
     if (computed !== file.hash)
       throw new Failure(`expected sha256 ${file.hash.toString(16)}, got ${computed.toString(16)}`);
   }
+
   const clusterId = clusterIdOf(members.map((each) => each.id));
   const say = (
     where: string,
@@ -227,12 +238,14 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
       const valueText = Array.isArray(value)
         ? `[${value.map((each) => JSON.stringify(each)).join(', ')}]`
         : JSON.stringify(value);
+
       return `${JSON.stringify(key)}: ${valueText}`;
     });
     host.output.error(
       `${formatTime(host.clock.wallMs())}\tinfo\t${where}\t${text}${pairs.length > 0 ? `\t{${pairs.join(', ')}}` : ''}\n`,
     );
   };
+
   const places = {
     path,
     'wal-dir': `${dataDir}/member/wal`,
@@ -242,6 +255,7 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
   };
   say('snapshot/v3_snapshot.go:265', 'restoring snapshot', places);
   say('membership/store.go:138', 'Trimming membership information from the backend...');
+
   let { store } = file.state;
   if (bump > 0) {
     say('snapshot/v3_snapshot.go:356', 'bumping latest revision', {
@@ -251,10 +265,12 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
     });
     store = { ...store, revision: store.revision + bump };
   }
+
   if (flags.bool('mark-compacted')) {
     say('snapshot/v3_snapshot.go:373', 'marking revision compacted', { revision: store.revision });
     store = compacted(store);
   }
+
   for (const member of members)
     say('membership/cluster.go:421', 'added member', {
       'cluster-id': clusterId,
@@ -265,8 +281,10 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
     });
   const wal = new Wal(host, folder);
   wal.create({ memberId: self.id, clusterId });
+
   const index = members.length;
   wal.saveState({ term: 1, vote: '', commit: index });
+
   const conf = {
     voters: members.map((each) => each.id).sort(),
     learners: [],
@@ -302,5 +320,6 @@ function compacted(store: StoreSnapshot): StoreSnapshot {
       versions: record.versions.slice(-1).filter((version) => version.version > 0),
     }))
     .filter((record) => record.versions.length > 0);
+
   return { revision: store.revision, compacted: store.revision, records, history };
 }

@@ -46,6 +46,7 @@ export function* handleHealth(server: EtcdServer, request: HttpRequest): Task<Ht
       return { status: 200, headers: text, body: 'ok\n' };
     case '/readyz': {
       if (server.state.hasAlarm('CORRUPT')) return corrupt;
+
       const problem = yield* readProblem(server);
       if (problem === '') return { status: 200, headers: text, body: 'ok\n' };
       return {

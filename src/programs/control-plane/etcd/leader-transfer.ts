@@ -13,6 +13,7 @@ export function* moveLeader(server: EtcdServer, target: string): Task<void> {
   const { host, node } = server;
   const deadlineMs = host.clock.nowMs() + server.config.electionMs;
   if (!server.isLeader) throw new EtcdError(errors.notLeader);
+
   const member = server.membership.get(target);
   if (member === undefined || member.isLearner) throw new EtcdError(errors.badTransferee);
   host.trace.emit<EtcdEvent>({
@@ -35,6 +36,7 @@ export function* moveLeader(server: EtcdServer, target: string): Task<void> {
  */
 export function* transferBeforeStop(server: EtcdServer): Task<void> {
   if (!server.isLeader) return;
+
   const others = server.membership
     .voters()
     .filter((each) => each.id !== server.id && server.peers.isActive(each.id));

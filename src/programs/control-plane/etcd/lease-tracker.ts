@@ -64,6 +64,7 @@ export class LeaseTracker {
     const deadlineMs = host.clock.nowMs() + options.requestTimeoutMs;
     while (host.clock.nowMs() < deadlineMs) {
       if (options.isLeader()) return this.decide(question);
+
       const leader = options.leader();
       if (leader !== '') {
         const answer = (yield* this.peers.ask(leader, question, 1000)) as
@@ -73,14 +74,17 @@ export class LeaseTracker {
         if (answer?.error !== undefined && answer.error.code !== 'Unavailable')
           throw new EtcdError(answer.error);
       }
+
       yield* host.clock.sleep(50);
     }
+
     throw new EtcdError(errors.timeout);
   }
 
   private decide(question: LeaseQuestion): number {
     const nowMs = this.host.clock.nowMs();
     if ('renew' in question) return this.lessor.renew(question.renew, nowMs);
+
     const lease = this.lessor.get(question.secondsLeft);
     if (lease === undefined) throw new EtcdError(errors.leaseNotFound);
     return this.lessor.secondsLeft(lease, nowMs);
@@ -131,6 +135,7 @@ export class LeaseTracker {
     for (;;) {
       yield* host.clock.sleep(checkpointEveryMs);
       if (!options.isLeader()) continue;
+
       const nowMs = host.clock.nowMs();
       const remaining = lessor
         .list()

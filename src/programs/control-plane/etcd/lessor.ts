@@ -39,6 +39,7 @@ export class Lessor {
   grant(id: string, ttlSeconds: number, nowMs: number): Lease {
     if (ttlSeconds > 9_000_000_000) throw new EtcdError(errors.leaseTtlTooLarge);
     if (this.leases.has(id)) throw new EtcdError(errors.leaseExists);
+
     const ttl = Math.max(ttlSeconds, this.minTtlSeconds);
     const lease: Lease = {
       id,
@@ -67,7 +68,9 @@ export class Lessor {
       before.keys.delete(key);
       this.byKey.delete(key);
     }
+
     if (id === '') return;
+
     const lease = this.leases.get(id);
     if (lease === undefined) return;
     lease.keys.add(key);

@@ -41,6 +41,7 @@ export class LinearReads {
     const box = this.host.tasks.mailbox<{ readonly error?: RpcError }>();
     this.queue.push(box);
     this.signal.put(true);
+
     const answer = yield* box.take();
     if (answer?.error !== undefined) throw new EtcdError(answer.error);
   }
@@ -70,6 +71,7 @@ export class LinearReads {
       while (this.signal.poll() !== undefined);
       const group = this.queue.splice(0);
       if (group.length === 0) continue;
+
       const error = yield* this.confirm(`${this.options.prefix}-${round}`);
       for (const box of group) box.put(error === undefined ? {} : { error });
     }
@@ -81,6 +83,7 @@ export class LinearReads {
     while (this.answers.poll() !== undefined);
     for (;;) {
       this.options.ask(context);
+
       const retryMs = Math.min(host.clock.nowMs() + 500, deadlineMs);
       for (;;) {
         const answer = yield* this.answers.take(Math.max(retryMs - host.clock.nowMs(), 0));
@@ -90,6 +93,7 @@ export class LinearReads {
         yield* this.awaitApplied(answer.index);
         return undefined;
       }
+
       // Allow for rounding: the remaining time may be too small to advance the clock.
       if (host.clock.nowMs() >= deadlineMs - 0.01) return errors.timeout;
     }
@@ -97,6 +101,7 @@ export class LinearReads {
 
   private *awaitApplied(index: number): Task<void> {
     if (this.applied >= index) return;
+
     const box = this.host.tasks.mailbox<true>();
     this.applyWaiters.push({ index, box });
     yield* box.take();

@@ -26,8 +26,10 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       host.output.error(`error verifying flags, ${config}. See 'etcd --help'.\n`);
       return 1;
     }
+
     if (config.gaps.length > 0)
       host.output.error(logLine('warn', describeGaps('etcd', config.gaps), {}));
+
     const terminated = host.signals.catchTerminate();
     let server: EtcdServer;
     const peerListeners: Listener[] = [];
@@ -57,6 +59,7 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
     } catch (error) {
       if (!(error instanceof NetworkError) && !(error instanceof Fatal) && !isFileProblem(error))
         throw error;
+
       const { message, reason } =
         error instanceof Fatal
           ? error
@@ -66,6 +69,7 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
         listener.close();
       return 1;
     }
+
     const fields = {
       'local-member-id': server.id,
       'cluster-id': server.clusterId,
@@ -92,6 +96,7 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       host.output.error(logLine('fatal', error.message, { error: error.reason }));
       return 1;
     }
+
     serveClients(host, config, server, clientListeners, clientTls);
     for (const listener of metricsListeners)
       host.tasks.spawn(
@@ -139,6 +144,7 @@ function serveClients(
             response.status < 400
               ? 'ok'
               : ((response.body as { message?: string } | undefined)?.message ?? response.status);
+
           return `${methodOf(request.path)} ${outcome}`;
         },
         streamFamily: (request) => (request.path.endsWith('/Watch') ? 'watch' : 'etcd'),
@@ -167,6 +173,7 @@ function isFileProblem(error: unknown): boolean {
 function reloadingIdentity(host: Host, files: TlsFiles): TlsIdentity | undefined {
   const { cert, key, ca } = files;
   if (cert === undefined || key === undefined) return undefined;
+
   let own: { readonly text: string; readonly pair: KeyPair } | undefined;
   let trust:
     | { readonly text: string; readonly certificates: NonNullable<TlsIdentity['trust']> }

@@ -19,11 +19,13 @@ export function* addMember(
     if (!isLearner && !membership.isReadyToAddVoter()) throw new EtcdError(errors.unstarted);
     if (!isConnectedFully(server)) throw new EtcdError(errors.unhealthy);
   }
+
   const members = membership.list();
   if (members.some((each) => each.peerUrls.some((url) => request.peerUrls.includes(url))))
     throw new EtcdError(errors.peerUrlExists);
   if (isLearner && members.filter((each) => each.isLearner).length >= config.maxLearners)
     throw new EtcdError(errors.tooManyLearners);
+
   const id = memberIdOf(
     request.peerUrls,
     config.token,
@@ -36,6 +38,7 @@ export function* addMember(
     clientUrls: [],
     isLearner,
   };
+
   return yield* server.changeMembers(
     {
       changes: [{ kind: isLearner ? 'add-learner' : 'add-voter', member: id }],
@@ -50,6 +53,7 @@ function isConnectedFully(server: EtcdServer): boolean {
   const nowMs = server.host.clock.nowMs();
   return server.membership.voters().every((each) => {
     if (each.id === server.id) return true;
+
     const sinceMs = server.peers.activeSinceMs(each.id);
     return sinceMs !== undefined && sinceMs <= nowMs - healthyMs;
   });
@@ -61,6 +65,7 @@ export function* removeMember(server: EtcdServer, id: string): Task<unknown> {
   if (member === undefined) throw new EtcdError(errors.memberNotFound);
   if (server.config.strictReconfigCheck && !member.isLearner) {
     if (!membership.isReadyToRemoveVoter(id)) throw new EtcdError(errors.unstarted);
+
     // A member that is down is not part of the active quorum. An active one may be removed only if
     // the rest still form a quorum.
     const isDown = id !== server.id && !server.peers.isActive(id);
@@ -71,6 +76,7 @@ export function* removeMember(server: EtcdServer, id: string): Task<unknown> {
     if (!isDown && active - 1 < 1 + Math.floor((voters.length - 1) / 2))
       throw new EtcdError(errors.unhealthy);
   }
+
   return yield* server.changeMembers(
     { changes: [{ kind: 'remove', member: id }], transition: 'auto' },
     { change: 'remove', member },
@@ -84,6 +90,7 @@ export function* promoteMember(server: EtcdServer, id: string): Task<unknown> {
   if (!member.isLearner) throw new EtcdError(errors.notLearner);
   if (server.config.strictReconfigCheck && !membership.isReadyToPromote(id))
     throw new EtcdError(errors.learnerNotReady);
+
   // Only the leader tracks the learner's progress.
   const ready = server.isLeader
     ? server.isCaughtUp(id)
@@ -114,6 +121,7 @@ export function* updateMember(
       .some((each) => each.id !== id && each.peerUrls.some((url) => peerUrls.includes(url)))
   )
     throw new EtcdError(errors.peerUrlExists);
+
   const kind = member.isLearner ? 'add-learner' : 'add-voter';
   return yield* server.changeMembers(
     { changes: [{ kind, member: id }], transition: 'auto' },

@@ -51,6 +51,7 @@ export function* publish(server: RunningMember): Task<void> {
         name: server.config.name,
         clientUrls: server.config.advertiseClientUrls,
       });
+
       return;
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;

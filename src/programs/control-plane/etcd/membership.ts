@@ -34,11 +34,13 @@ export function parseInitialCluster(text: string, token: string): readonly EtcdM
   for (const part of text.split(',')) {
     const at = part.indexOf('=');
     if (at <= 0) continue;
+
     const name = part.slice(0, at);
     const known = urls.get(name);
     if (known === undefined) urls.set(name, [part.slice(at + 1)]);
     else known.push(part.slice(at + 1));
   }
+
   return [...urls].map(([name, peerUrls]) => ({
     id: memberIdOf(peerUrls, token),
     name,
@@ -64,6 +66,7 @@ export class Membership {
   list(): readonly EtcdMember[] {
     const all =
       this.assumed.size === 0 ? this.members : new Map([...this.assumed, ...this.members]);
+
     return [...all.values()].sort((a, b) => ascending(a.id, b.id));
   }
   /** Whether a member already uses one of these URLs. */

@@ -151,6 +151,7 @@ export function etcdMetrics(server: EtcdServer): readonly Family[] {
     labels: { alarm_type: each.alarm, server_id: each.memberId },
     value: 1,
   }));
+
   return [
     ...rows.map(([name, type, help, value, labels = {}]) =>
       family(type, name, help, [{ labels, value }]),

@@ -17,5 +17,6 @@ export function answerPeer(server: RunningMember, question: PeerQuestion): unkno
       ? undefined
       : { hash: server.store.hash(question.hash), compacted };
   }
+
   return server.leases.answer(question);
 }

@@ -92,19 +92,23 @@ export class Peers {
     this.self = members.find((each) => each.id === memberId)?.name || this.self;
     for (const info of members) {
       if (info.id === memberId) continue;
+
       const known = this.peers.get(info.id);
       if (known !== undefined && known.info.peerUrls.join() === info.peerUrls.join()) {
         if (known.info !== info) this.peers.set(info.id, { ...known, info });
         continue;
       }
+
       known?.reader.cancel();
       known?.outgoing?.close();
+
       const reader = this.host.tasks.spawn(
         `peer ${info.name || info.id}`,
         this.read(info.id, info.peerUrls),
       );
       this.peers.set(info.id, { info, outgoing: undefined, reader, activeSinceMs: undefined });
     }
+
     for (const [id, peer] of this.peers) {
       if (members.some((each) => each.id === id)) continue;
       peer.reader.cancel();
@@ -205,6 +209,7 @@ export class Peers {
     let retryMs = minRetryMs;
     for (let attempt = 0; ; attempt++) {
       host.trace.follow(this.origin);
+
       let connection: Connection | undefined;
       try {
         connection = yield* dialPeer(
@@ -222,6 +227,7 @@ export class Peers {
           } satisfies PeerHello,
           'open stream',
         );
+
         const welcome = yield* connection.receive(5000);
         if (welcome === undefined)
           throw new NetworkError('ECONNRESET', connection.error?.message ?? 'EOF');
@@ -234,6 +240,7 @@ export class Peers {
           if (frame === undefined) break;
           this.take(id, frame);
         }
+
         this.setActive(id, false, connection.error?.message ?? 'EOF');
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
@@ -241,6 +248,7 @@ export class Peers {
       } finally {
         connection?.close();
       }
+
       yield* host.clock.sleep(retryMs);
       retryMs = Math.min(retryMs * 2, maxRetryMs);
     }
@@ -254,6 +262,7 @@ export class Peers {
           this.handlers.message(frame.messages[0] as RaftMessage);
           return;
         }
+
         {
           const cause = this.host.trace.cause;
           for (const m of frame.messages) {
@@ -261,6 +270,7 @@ export class Peers {
             this.handlers.message(m as RaftMessage);
           }
         }
+
         return;
       case 'ask':
         this.sendFrame(
@@ -268,6 +278,7 @@ export class Peers {
           { kind: 'answer', seq: frame.seq, answer: this.handlers.ask(frame.question) },
           'lease renewed',
         );
+
         return;
       case 'answer':
         this.questions.get(frame.seq)?.(frame.answer);
@@ -293,6 +304,7 @@ export class Peers {
   /** Adds a member that isn't in this log yet; it may be the leader. Like rafthttp's remotes. */
   private addRemote({ from: id, peerUrls }: PeerHello): Peer | undefined {
     if (peerUrls.length === 0) return undefined;
+
     const info: EtcdMember = { id, name: '', peerUrls, clientUrls: [], isLearner: false };
     const peer: Peer = {
       info,
@@ -322,13 +334,16 @@ export class Peers {
           options.serverTls,
           options.serverTls.requireClientCertificate ? 'require' : 'request',
         );
+
         if (!accepted.ok) {
           host.output.error(
             `{"level":"warn","msg":"rejected connection on peer endpoint","remote-addr":"${connection.remote}","error":"${accepted.problem ?? 'EOF'}"}\n`,
           );
+
           return;
         }
       }
+
       const hello = (yield* connection.receive(5000)) as PeerFirst | undefined;
       if (hello?.kind === 'members') {
         connection.send(
@@ -342,6 +357,7 @@ export class Peers {
         yield* connection.receive(1000);
         return;
       }
+
       if (
         hello?.kind === 'snapshot' &&
         hello.clusterId === options.clusterId &&
@@ -352,6 +368,7 @@ export class Peers {
         if (m !== undefined) this.handlers.message(m);
         return;
       }
+
       if (
         hello?.kind !== 'stream' ||
         hello.clusterId !== options.clusterId ||
@@ -363,11 +380,13 @@ export class Peers {
           );
         return;
       }
+
       if (this.handlers.isRemoved(hello.from)) {
         connection.send({ kind: 'gone' } satisfies PeerGone, 'removed');
         yield* connection.receive(1000);
         return;
       }
+
       const peer = this.peers.get(hello.from) ?? this.addRemote(hello);
       if (peer === undefined) return;
       peer.outgoing?.close();

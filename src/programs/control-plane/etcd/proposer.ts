@@ -58,6 +58,7 @@ export class Proposer {
         index: node.lastIndex + 1,
         term: node.term,
       });
+
       return node.propose({ id, request, cause, bytes } satisfies Proposal);
     });
   }
@@ -75,6 +76,7 @@ export class Proposer {
         index: node.lastIndex + 1,
         term: node.term,
       });
+
       return node.proposeConfChange({
         ...entry,
         context: { ...change, id, cause } satisfies MemberChange,
@@ -96,6 +98,7 @@ export class Proposer {
     const { host, node } = this;
     if (node.committed > this.appliedIndex + maxGapOfApplied)
       throw new EtcdError(errors.tooManyRequests);
+
     const startMs = host.clock.nowMs();
     const deadlineMs = startMs + timeoutMs;
     const number = ++this.last;
@@ -104,11 +107,13 @@ export class Proposer {
       if (host.clock.nowMs() >= deadlineMs) throw new EtcdError(this.timeoutReason(startMs));
       yield* host.clock.sleep(20);
     }
+
     const box = host.tasks.mailbox<Outcome>();
     this.waiting.set(number, box);
     try {
       propose(`${this.idPrefix}${number}`);
       this.pump();
+
       const outcome = yield* box.take(deadlineMs - host.clock.nowMs());
       if (outcome === undefined) throw new EtcdError(this.timeoutReason(startMs));
       if (outcome.error !== undefined) throw new EtcdError(outcome.error);
@@ -122,6 +127,7 @@ export class Proposer {
   private timeoutReason(startMs: number): RpcError {
     const previousLostMs = this.leaderElectedMs - 2 * this.config.electionMs;
     if (startMs > previousLostMs && startMs < this.leaderElectedMs) return errors.timeoutLeaderFail;
+
     const { leader, id } = this.node.status;
     if (leader === '') return errors.timeout;
     if (leader === id) {
@@ -130,6 +136,7 @@ export class Proposer {
         ? errors.timeout
         : errors.timeoutConnectionLost;
     }
+
     return this.peers.isActive(leader) ? errors.timeout : errors.timeoutConnectionLost;
   }
 }

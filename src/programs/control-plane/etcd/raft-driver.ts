@@ -92,6 +92,7 @@ export class RaftDriver {
         this.warned = true;
         this.onLateHeartbeat(host.clock.nowMs() - this.busySinceMs);
       }
+
       this.node.tick();
       this.pump();
       yield* host.clock.sleep(tickMs);
@@ -131,10 +132,12 @@ export class RaftDriver {
   pump(): void {
     if (this.busy) return;
     this.busy = true;
+
     const cause = this.host.trace.cause;
     for (;;) {
       const ready = this.node.ready();
       if (ready === undefined) break;
+
       const commitEvent = this.traceCommits(ready);
       this.send(ready.messages);
       if (commitEvent) this.host.trace.follow(cause);
@@ -145,9 +148,11 @@ export class RaftDriver {
         this.work.put(ready);
         return;
       }
+
       if (ready.hardState !== undefined) this.wal.saveState(ready.hardState);
       this.finish(ready);
     }
+
     this.busy = false;
   }
 
@@ -157,6 +162,7 @@ export class RaftDriver {
    */
   private traceCommits(ready: Ready): boolean {
     if (ready.committedEntries.length === 0 || !this.node.isLeader) return false;
+
     const { host } = this;
     const single = ready.committedEntries.length === 1;
     for (const entry of ready.committedEntries) {
@@ -174,6 +180,7 @@ export class RaftDriver {
         }),
       );
     }
+
     return true;
   }
 
@@ -182,6 +189,7 @@ export class RaftDriver {
     for (;;) {
       const ready = yield* this.work.take();
       if (ready === undefined) return;
+
       const isLeader = node.isLeader;
       if (ready.snapshot !== undefined)
         yield* wal.saveSnapshot(ready.snapshot, true, () => (ready.snapshot as Snapshot).index + 1);
@@ -192,9 +200,11 @@ export class RaftDriver {
       // without its entry.
       if (ready.hardState !== undefined && ready.entries.length > 0) wal.saveState(ready.hardState);
       yield* wal.sync();
+
       const last = ready.entries.at(-1);
       if (last !== undefined) {
         host.trace.follow(isLeader ? causeOf(last) : this.appendCause);
+
         const from = isLeader
           ? this.machine.nameOf(node.status.id)
           : this.machine.nameOf(node.leader);
@@ -206,6 +216,7 @@ export class RaftDriver {
           entries: ready.entries.length,
         });
       }
+
       const before = node.committed;
       this.finish(ready);
       if (last !== undefined && node.committed > before && node.committed === last.index)
@@ -225,10 +236,12 @@ export class RaftDriver {
       machine.restore(ready.snapshot);
       this.snapshotIndex = ready.snapshot.index;
     }
+
     for (const state of ready.readStates) {
       host.trace.follow(cause);
       machine.readState(state);
     }
+
     for (const entry of ready.committedEntries) {
       const silent = entry.index <= this.options.tracedIndex;
       if (entry.data !== undefined && !silent) {
@@ -241,10 +254,13 @@ export class RaftDriver {
         );
         if (committed !== undefined) this.committedEvents.delete(entry.index);
       }
+
       machine.apply(entry, silent);
     }
+
     if (ready.committedEntries.length > 0) host.trace.follow(cause);
     node.advance(ready);
+
     const applied = ready.committedEntries.at(-1)?.index ?? 0;
     if (applied - this.snapshotIndex >= this.options.snapshotCount && !this.saving)
       this.saveSnapshot(applied);
@@ -253,6 +269,7 @@ export class RaftDriver {
   /** Saves a snapshot of the current state. */
   saveSnapshot(index: number): void {
     this.saving = true;
+
     const { node } = this;
     const snapshot: Snapshot = {
       index,
@@ -269,6 +286,7 @@ export class RaftDriver {
     this.saving = false;
     if (snapshot.index <= this.snapshotIndex) return;
     this.snapshotIndex = snapshot.index;
+
     const keepFrom = snapshot.index - this.options.catchUpEntries;
     if (keepFrom > 0) this.node.compact(keepFrom);
     this.host.trace.emit<EtcdEvent>({
@@ -283,14 +301,17 @@ export class RaftDriver {
 
   private send(messages: readonly RaftMessage[]): void {
     if (messages.length === 0) return;
+
     const cause = this.host.trace.cause;
     if (messages.length === 1) return this.sendTo((messages[0] as RaftMessage).to, messages, cause);
+
     const byPeer = new Map<string, RaftMessage[]>();
     for (const m of messages) {
       const batch = byPeer.get(m.to);
       if (batch === undefined) byPeer.set(m.to, [m]);
       else batch.push(m);
     }
+
     for (const [to, batch] of byPeer) this.sendTo(to, batch, cause);
   }
 
@@ -301,8 +322,10 @@ export class RaftDriver {
     host.trace.follow(
       main.type === 'MsgApp' && carried !== undefined ? causeOf(carried) || cause : cause,
     );
+
     const snapshot = batch.find((m) => m.type === 'MsgSnap');
     if (snapshot !== undefined) this.sendSnapshot(to, snapshot);
+
     const rest = snapshot === undefined ? batch : batch.filter((m) => m.type !== 'MsgSnap');
     if (rest.length > 0 && !this.peers.send(to, rest, noteOf(main))) node.reportUnreachable(to);
     host.trace.follow(cause);
@@ -334,6 +357,7 @@ function causeOf(entry: Entry): number {
 
 function restamp(entry: Entry, cause: number): unknown {
   if (entry.type === 'normal') return { ...(entry.data as Proposal), cause };
+
   const data = entry.data as { readonly context?: MemberChange };
   return data.context === undefined ? data : { ...data, context: { ...data.context, cause } };
 }

@@ -78,6 +78,7 @@ export function keyOf(request: Request): string | undefined {
 export function grows(request: Request): boolean {
   const puts = (op: RequestOp): boolean =>
     'put' in op || ('txn' in op && (op.txn.success.some(puts) || op.txn.failure.some(puts)));
+
   return (
     request.kind === 'put' ||
     request.kind === 'lease-grant' ||
@@ -94,6 +95,7 @@ export function isReadOnly(txn: TxnRequest): boolean {
 export function isSerializable(txn: TxnRequest): boolean {
   const serializable = (op: RequestOp): boolean =>
     'range' in op ? op.range.serializable === true : 'txn' in op && isSerializable(op.txn);
+
   return txn.success.every(serializable) && txn.failure.every(serializable);
 }
 
@@ -103,9 +105,11 @@ export function isSerializable(txn: TxnRequest): boolean {
 export function checkRange(request: RangeRequest): void {
   if (request.key === '') throw new EtcdError(errors.emptyKey);
 }
+
 export function checkPut(request: PutRequest): void {
   if (request.key === '') throw new EtcdError(errors.emptyKey);
 }
+
 export function checkDelete(request: DeleteRangeRequest): void {
   if (request.key === '') throw new EtcdError(errors.emptyKey);
 }
@@ -122,6 +126,7 @@ export function checkTxn(request: TxnRequest, maxTxnOps: number): void {
       else if ('deleteRange' in op) checkDelete(op.deleteRange);
       else checkTxn(op.txn, maxTxnOps);
     }
+
     checkTouchedOnce(ops);
   }
 }
@@ -129,14 +134,17 @@ export function checkTxn(request: TxnRequest, maxTxnOps: number): void {
 /** Checks that a transaction writes each key at most once. */
 function checkTouchedOnce(ops: readonly RequestOp[]): void {
   if (ops.length < 2) return;
+
   const puts = new Set<string>();
   for (const op of ops) {
     if (!('put' in op)) continue;
     if (puts.has(op.put.key)) throw new EtcdError(errors.duplicateKey);
     puts.add(op.put.key);
   }
+
   for (const op of ops) {
     if (!('deleteRange' in op)) continue;
+
     const { key, rangeEnd } = op.deleteRange;
     for (const put of puts)
       if (isInRange(put, key, rangeEnd)) throw new EtcdError(errors.duplicateKey);

@@ -58,8 +58,10 @@ export function* handleRpc(
 ): Task<HttpResponse | StreamReply> {
   if (request.path === '/health' || request.path === '/version' || request.path === '/metrics')
     return refuse({ code: 'Unknown', message: 'not served on this port' });
+
   const needsLeader = request.headers['hasleader'] === 'true';
   if (needsLeader && server.leader === '') return refuse(errors.noLeader);
+
   const method = request.path.replace(/^\/etcdserverpb\./, '');
   if (server.node.isLearner && !servesLearner(method, request.body))
     return refuse(errors.learnerRpc);
@@ -69,10 +71,13 @@ export function* handleRpc(
         progressMs: server.config.progressMs,
         needsLeader,
       }).run();
+
     return { response: { status: 200, headers: json }, run };
   }
+
   if (method === 'Lease/LeaseKeepAlive')
     return { response: { status: 200, headers: json }, run: (stream) => keepAlive(server, stream) };
+
   const { cause } = server.host.trace;
   try {
     const body = yield* call(server, method, request.body ?? {});
@@ -103,10 +108,12 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
     case 'KV/Range': {
       const range = body as RangeRequest;
       checkRange(range);
+
       const startMs = server.host.clock.nowMs();
       if (range.serializable !== true) yield* server.awaitReadIndex();
       yield* server.awaitBackend();
       throwIfCorrupt(server);
+
       const found = server.applier.range(range);
       server.noteRead(startMs, range.key, found.count);
       return found;
@@ -126,6 +133,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
         throwIfCorrupt(server);
         return server.applier.txn(txn);
       }
+
       const request = { kind: 'txn', body: txn } as const;
       if (grows(request)) server.checkQuota(256 + bytesOf(txn));
       return yield* server.process(request);
@@ -134,6 +142,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
       return yield* server.process({ kind: 'compact', body: body as CompactionRequest });
     case 'Lease/LeaseGrant': {
       server.checkQuota(64);
+
       const { id, ttl } = body as { readonly id?: string; readonly ttl: number };
       return yield* server.process({
         kind: 'lease-grant',
@@ -150,9 +159,11 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
     case 'Lease/LeaseTimeToLive': {
       const { id, keys } = body as { readonly id: string; readonly keys?: boolean };
       yield* server.awaitReadIndex();
+
       const lease = server.lessor.get(id);
       if (lease === undefined)
         return { header: server.header(), id, ttl: -1, grantedTtl: 0, keys: [] };
+
       const left = yield* server.leases.secondsLeft(id);
       return {
         header: server.header(),
@@ -187,6 +198,7 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
         readonly id: string;
         readonly peerUrls: readonly string[];
       };
+
       return yield* updateMember(server, id, peerUrls);
     }
     default:
@@ -276,6 +288,7 @@ function* alarm(server: EtcdServer, request: AlarmRequest): Task<unknown> {
       action: 'ACTIVATE',
       alarm: { memberId: request.memberId ?? server.id, alarm: type ?? 'NOSPACE' },
     });
+
   const chosen = server.state.alarms.filter(
     (each) =>
       (type === undefined || each.alarm === type) &&
@@ -298,6 +311,7 @@ function throwIfCorrupt(server: EtcdServer): void {
 export function dbSize(server: EtcdServer): number {
   return backendBytes(server.store.fileBytes);
 }
+
 export function dbSizeInUse(server: EtcdServer): number {
   return backendBytes(server.store.inUseBytes);
 }
@@ -306,6 +320,7 @@ function* keepAlive(server: EtcdServer, stream: HttpStream): Task<void> {
   for (;;) {
     const request = (yield* stream.receive()) as { readonly id: string } | undefined;
     if (request === undefined) return;
+
     let ttl = 0;
     try {
       ttl = yield* server.leases.renew(request.id);
@@ -314,6 +329,7 @@ function* keepAlive(server: EtcdServer, stream: HttpStream): Task<void> {
       // For an unknown lease, respond with a TTL of zero.
       if (error.error.code !== 'NotFound') return;
     }
+
     stream.send({ header: server.header(), id: request.id, ttl }, 'lease renewed');
   }
 }

@@ -86,6 +86,7 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     this.clusterId = start.clusterId;
     this.recovered = start.recovered;
     this.ended = host.tasks.latch();
+
     const requestTimeoutMs = requestBaseMs + 2 * config.electionMs;
     this.state = new EtcdState(
       host,
@@ -140,6 +141,7 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
       snapshotIndex: start.snapshot?.index ?? 0,
       tracedIndex: start.tracedIndex,
     });
+
     const prefix = host.random.hex(8);
     const pump = (): void => this.pump();
     this.reads = new LinearReads(host, {
@@ -349,8 +351,10 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
   /** Rewrites the backend file. Requests wait in the meantime. */
   *defragment(): Task<void> {
     yield* this.awaitBackend();
+
     const { host, store } = this;
     this.defragmenting = host.tasks.latch();
+
     const fromBytes = store.fileBytes;
     yield* host.clock.sleep(20 + store.inUseBytes / 100_000);
     store.defragment();
@@ -458,12 +462,14 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
       this.counts.leaderChanges++;
       this.reads.leaderChanged();
     }
+
     this.lastLeader = state.leader;
     if ((state.role === 'leader') !== (this.lastRole === 'leader')) {
       if (state.role === 'leader') this.lessor.promote(host.clock.nowMs(), this.config.electionMs);
       else this.lessor.demote();
       this.leases.wake();
     }
+
     this.lastRole = state.role;
     host.trace.emit<EtcdEvent>({
       type: 'etcd.role',

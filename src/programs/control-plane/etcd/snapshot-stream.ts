@@ -35,6 +35,7 @@ export function* sendSnapshot(
     0,
     `snapshot ${snapshot.index}`,
   );
+
   for (let number = 1; number <= pieces; number++) {
     const piece: PeerSnapshotPiece = {
       kind: 'piece',
@@ -62,6 +63,7 @@ export function* receiveSnapshot(
   hello: PeerSnapshotHello,
 ): Task<RaftMessage | undefined> {
   connection.send(0, 'go on');
+
   const records: StoreSnapshot['records'][number][] = [];
   for (let number = 1; number <= hello.pieces; number++) {
     const piece = (yield* connection.receive(answerTimeoutMs)) as PeerSnapshotPiece | undefined;
@@ -69,6 +71,7 @@ export function* receiveSnapshot(
     for (const record of piece.records) records.push(record as StoreSnapshot['records'][number]);
     connection.send(number, 'go on');
   }
+
   const m = hello.message as RaftMessage;
   const snapshot = m.snapshot as Snapshot;
   const state = snapshot.data as ServerSnapshot;

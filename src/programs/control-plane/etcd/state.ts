@@ -85,12 +85,14 @@ export class EtcdState {
       if (!(error instanceof EtcdError)) throw error;
       outcome = { error: error.error };
     }
+
     this.listener.settled(proposal.id, outcome);
     this.host.usage.cpuMs += 0.2;
   }
 
   private execute(request: Request, silent: boolean): unknown {
     if (this.alarmList.length > 0) this.throwIfAlarmed(request);
+
     const { applier, store, lessor, host } = this;
     switch (request.kind) {
       case 'put':
@@ -143,6 +145,7 @@ export class EtcdState {
         host.output.error(
           `{"level":"info","msg":"set initial cluster version","local-member-id":"${this.memberId}","cluster-version":"${request.version.replace(/\.\d+$/, '')}"}\n`,
         );
+
         return { header: this.listener.header() };
       case 'publish':
         this.membership.publish(request);
@@ -191,6 +194,7 @@ export class EtcdState {
       value: change.type === 'PUT' ? change.kv.value : null,
       prev: change.prevKv === undefined ? null : change.prevKv.value,
     }));
+
     return this.host.trace.emit<EtcdEvent>({
       type: 'etcd.revision',
       member: this.memberName,
@@ -213,6 +217,7 @@ export class EtcdState {
       this.listener.settled(change.id, { error: refusal ?? errors.unhealthy });
       return;
     }
+
     const name = this.membership.nameOf(change.member.id);
     this.membership.apply(change);
     if (!silent && change.id !== '')
@@ -241,11 +246,13 @@ export class EtcdState {
   private problemOf({ change, member }: MemberChange): RpcError | undefined {
     const { membership } = this;
     if (membership.isRemoved(member.id)) return errors.memberNotFound;
+
     const known = membership.get(member.id);
     if (change === 'add') {
       if (known !== undefined) return errors.memberExists;
       return membership.hasPeerUrl(member.peerUrls) ? errors.peerUrlExists : undefined;
     }
+
     if (known === undefined) return errors.memberNotFound;
     return change === 'promote' && !known.isLearner ? errors.notLearner : undefined;
   }

@@ -65,9 +65,11 @@ export function logView(server: EtcdServer): LogView {
   const contentOf = (entry: Entry): unknown => {
     if (entry.data === undefined) return '';
     if (entry.type === 'normal') return (entry.data as Proposal).id;
+
     const change = entry.data as ConfChangeEntry & { readonly context?: MemberChange };
     return JSON.stringify([change.changes, change.context?.id ?? '']);
   };
+
   return {
     term,
     vote,
@@ -147,6 +149,7 @@ export function raftView(server: EtcdServer): RaftView {
       if (entry.type === 'conf-change') {
         const member = (entry.data as ConfChangeEntry & { readonly context?: MemberChange }).context
           ?.member;
+
         return {
           index: entry.index,
           term: entry.term,
@@ -155,8 +158,10 @@ export function raftView(server: EtcdServer): RaftView {
           committed,
         };
       }
+
       if (entry.data === undefined)
         return { index: entry.index, term: entry.term, type: 'empty', committed };
+
       const { request } = entry.data as Proposal;
       const key = keyOf(request);
       return {
@@ -190,6 +195,7 @@ export function keysView(
     revision: args.revision ?? 0,
     limit: args.limit ?? 0,
   });
+
   return {
     revision: store.revision,
     compactRevision: store.compacted,

@@ -51,6 +51,7 @@ export function crcOf(previous: number, content: WalContent): number {
         crc = mixNumber(mixNumber(crc, entry.index), entry.term);
         if (entry.type !== 'normal') crc = mixText(crc, entry.type);
       }
+
       break;
     case 'state':
       crc = mixNumber(
@@ -67,6 +68,7 @@ export function crcOf(previous: number, content: WalContent): number {
     case 'crc':
       return content.previous;
   }
+
   return crc >>> 0;
 }
 
@@ -99,15 +101,18 @@ export function readSegment(
       if (isLast && at === log.length - 1) return { records, crc, end: 'torn' };
       return { end: 'corrupt', reason: 'unexpected EOF' };
     }
+
     if (record.content.t === 'crc' && record.content.previous !== crc && crc !== 0)
       return { end: 'corrupt', reason: mismatch(crc, record.content.previous) };
     crc = crcOf(crc, record.content);
     if (record.crc !== crc) return { end: 'corrupt', reason: mismatch(record.crc ?? 0, crc) };
+
     const { content, written } = record;
     if (content !== written && checksumOf(content) !== checksumOf(written))
       return { end: 'corrupt', reason: mismatch(checksumOf(written), checksumOf(content)) };
     records.push(content);
   }
+
   return { records, crc, end: 'whole' };
 }
 

@@ -62,7 +62,9 @@ export class Wal {
       this.crc = 0;
       return undefined;
     }
+
     this.metadata = first.metadata;
+
     // A snapshot file is valid only if the log has its marker.
     const valid = new Set<string>();
     for (const record of records)
@@ -104,10 +106,12 @@ export class Wal {
             logLine('warn', 'repaired WAL', { path, error: 'unexpected EOF' }),
         );
       }
+
       for (const record of reading.records) all.push(record);
       this.crc = reading.crc;
       this.segments.push(segmentOf(path));
     }
+
     return all;
   }
 
@@ -117,6 +121,7 @@ export class Wal {
     for (const path of disk.list(this.snapFolder)) {
       const name = path.slice(path.lastIndexOf('/') + 1);
       if (!name.endsWith('.snap') || !valid.has(name.slice(0, -5))) continue;
+
       const file = disk.read(path);
       const snapshot = readSnapshot(file);
       if (snapshot === undefined) {
@@ -127,6 +132,7 @@ export class Wal {
         disk.remove(path);
       } else if (best === undefined || snapshot.index > best.index) best = snapshot;
     }
+
     return best;
   }
 
@@ -178,6 +184,7 @@ export class Wal {
     const { host } = this;
     const startMs = host.clock.nowMs();
     yield* host.disk.sync(this.folder);
+
     const tookMs = host.clock.nowMs() - startMs;
     if (tookMs > slowSyncMs) this.onSlowSync(tookMs);
   }
@@ -206,6 +213,7 @@ export class Wal {
     ) {
       disk.remove((this.segments.shift() as Segment).path);
     }
+
     const files = disk.list(this.snapFolder).filter((path) => path.endsWith('.snap'));
     for (const path of files.slice(0, -2)) disk.remove(path);
   }
@@ -234,6 +242,7 @@ function replay(
       for (const entry of record.entries) if (entry.index > base) entries.push(entry);
     }
   }
+
   return { hardState, entries: entries.filter((entry) => entry.index > base), tracedIndex };
 }
 

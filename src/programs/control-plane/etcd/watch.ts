@@ -81,7 +81,9 @@ export class WatchHub {
       file(this.exact, watcher.key, watcher);
       return;
     }
+
     this.ranges.add(watcher);
+
     const folder = folderOfRange(watcher);
     if (folder === '') this.wide++;
     else file(this.folders, folder, watcher);
@@ -90,6 +92,7 @@ export class WatchHub {
   remove(watcher: Watcher): void {
     removeFromIndex(this.exact, watcher.key, watcher);
     if (!this.ranges.delete(watcher)) return;
+
     const folder = folderOfRange(watcher);
     if (folder === '') this.wide--;
     else removeFromIndex(this.folders, folder, watcher);
@@ -114,12 +117,14 @@ export class WatchHub {
 
   private notifyWatcher(watcher: Watcher, revision: Revision, changes: readonly Change[]): void {
     if (revision.revision < watcher.nextRevision) return;
+
     let events: WatchedEvent[] | undefined;
     for (const change of changes) {
       if (!isInRange(change.kv.key, watcher.key, watcher.rangeEnd) || isFiltered(watcher, change))
         continue;
       (events ??= []).push(eventOf(change, watcher.prevKv, revision.cause));
     }
+
     if (events === undefined) return;
     watcher.nextRevision = revision.revision + 1;
     watcher.fresh = true;
@@ -237,8 +242,10 @@ export class WatchStream {
         },
         'refused',
       );
+
       return;
     }
+
     const start = request.startRevision ?? 0;
     const watcher: Watcher = {
       stream: this,
@@ -261,6 +268,7 @@ export class WatchStream {
 
   private catchUp(watcher: Watcher): boolean {
     if (watcher.nextRevision > this.hub.store.revision) return true;
+
     const cause = this.host.trace.cause;
     try {
       this.hub.catchUp(watcher);
@@ -277,6 +285,7 @@ export class WatchStream {
         },
         'compacted',
       );
+
       return false;
     } finally {
       this.host.trace.follow(cause);

@@ -16,6 +16,7 @@ test('checksums are equal for equal values and differ otherwise; the size is abo
         expect(checksumOf({ a, value: b })).not.toBe(checksumOf({ a: b, value: a }));
     }),
   );
+
   const pod = {
     metadata: { name: 'web-1', namespace: 'default', labels: { app: 'web' } },
     spec: { containers: [{ name: 'nginx', image: 'nginx:1.27', ports: [{ containerPort: 80 }] }] },

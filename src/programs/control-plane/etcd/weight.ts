@@ -24,6 +24,7 @@ export function mixNumber(crc: number, value: number): number {
     sum = mixByte(sum, low & 255);
     low >>>= 8;
   } while (low > 0);
+
   return sum;
 }
 
@@ -35,6 +36,7 @@ export function mixText(crc: number, text: string): number {
     sum = (table[(sum ^ code) & 255] as number) ^ (sum >>> 8);
     if (code > 255) sum = mixByte(sum, code >>> 8);
   }
+
   return sum;
 }
 
@@ -57,6 +59,7 @@ function countBytes(value: unknown): number {
   if (typeof value === 'string') return value.length + 2;
   if (typeof value === 'number') return value < 10 && value >= 0 ? 1 : 6;
   if (typeof value !== 'object' || value === null) return value === undefined ? 0 : 4;
+
   let bytes = 2;
   if (Array.isArray(value)) for (const item of value) bytes += 1 + countBytes(item);
   else
@@ -68,6 +71,7 @@ function countBytes(value: unknown): number {
         4 +
         (typeof item === 'object' && cachedFields.has(key) ? bytesOf(item) : countBytes(item));
     }
+
   return bytes;
 }
 
@@ -99,6 +103,7 @@ function mixValue(crc: number, value: unknown): number {
 
 function mixObject(crc: number, value: object): number {
   if (Array.isArray(value)) return mixByte(value.reduce<number>(mixValue, mixByte(crc, 8)), 9);
+
   let sum = mixByte(crc, 10);
   for (const key in value) {
     const item = (value as Readonly<Record<string, unknown>>)[key];
@@ -110,5 +115,6 @@ function mixObject(crc: number, value: object): number {
       for (const each of item) sum = mixNumber(sum, checksumOf(each));
     else sum = mixObject(sum, item);
   }
+
   return mixByte(sum, 11);
 }

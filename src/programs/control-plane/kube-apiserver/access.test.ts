@@ -47,6 +47,7 @@ describe('a user who writes roles', () => {
   it('can grant only permissions that they hold', () => {
     const { run } = startTestApiserver();
     run(prepare);
+
     const result = run(function* (client) {
       return [
         (yield* client.create(rbac('clusterroles'), '', role('readers', readPods))).metadata.name,
@@ -117,6 +118,7 @@ describe('a user who writes roles', () => {
       );
       yield* client.create(rbac('clusterrolebindings'), '', binding('trusted', 'trusted', 'jane'));
     });
+
     const result = run(function* (client) {
       const bound = yield* client.create(
         rbac('clusterrolebindings'),
@@ -128,6 +130,7 @@ describe('a user who writes roles', () => {
         '',
         role('grown', { apiGroups: ['*'], resources: ['*'], verbs: ['*'] }),
       );
+
       return [bound.metadata.name, grown.metadata.name];
     }, jane);
     expect(result).toEqual(['viewers', 'grown']);
@@ -154,6 +157,7 @@ describe('impersonation', () => {
       );
       yield* client.create(rbac('clusterrolebindings'), '', binding('as-bob', 'as-bob', 'jane'));
     });
+
     const who = (headers: Record<string, string>) =>
       run(function* (client) {
         const answer = yield* client.raw(
@@ -164,6 +168,7 @@ describe('impersonation', () => {
             headers,
           },
         );
+
         return (answer.body as Any).status?.userInfo ?? (answer.body as Any).message;
       }, jane);
     expect(who({ 'impersonate-user': 'bob' })).toEqual({
@@ -229,6 +234,7 @@ describe('certificate signing requests', () => {
       );
       yield* client.create(rbac('clusterrolebindings'), '', binding('ask', 'ask', 'jane'));
     });
+
     const result = run(function* (client) {
       const made = yield* client.create<Any>(
         signing,
@@ -239,6 +245,7 @@ describe('certificate signing requests', () => {
         ...made,
         status: { conditions: [{ type: 'Approved', status: 'True', reason: 'X', message: '' }] },
       } as Any;
+
       return [
         made['spec'].username,
         made['spec'].groups,
@@ -305,6 +312,7 @@ describe('reviews', () => {
   it('answer for the caller and for others, and refuse malformed requests', () => {
     const { run } = startTestApiserver();
     run(prepare);
+
     const pods = { verb: 'list', resource: 'pods', namespace: 'default' };
     const result = run(function* (client) {
       return [
@@ -334,6 +342,7 @@ describe('reviews', () => {
       true,
       'no namespace on request',
     ]);
+
     const asAdmin = run(function* (client) {
       return [
         yield* review(client, 'authorization.k8s.io', 'SubjectAccessReview', {
@@ -390,12 +399,14 @@ describe('a node', () => {
       yield* client.create(core('pods'), 'default', pod('a', 'n1', 'mine'));
       yield* client.create(core('pods'), 'default', pod('b', 'n2', 'theirs'));
     });
+
     const result = run(
       function* (client) {
         const name = (work: () => Task<Any>) =>
           catching(function* () {
             return (yield* work()).metadata.name;
           });
+
         return [
           yield* name(() =>
             client.create(

@@ -39,12 +39,14 @@ describe('tokens', () => {
         kind: 'Secret',
         metadata: { name: 's' },
       } as Any);
+
       const pod = yield* client.create<Any>(core('pods'), 'default', {
         apiVersion: 'v1',
         kind: 'Pod',
         metadata: { name: 'p' },
         spec: { serviceAccountName: 'robot', containers: [{ name: 'c', image: 'x' }] },
       } as Any);
+
       return {
         plain: yield* token(client, { expirationSeconds: 600 }),
         vault: yield* token(client, { audiences: ['vault'] }),
@@ -71,6 +73,7 @@ describe('tokens', () => {
     expect(made['wrong']).toContain(
       'Operation cannot be fulfilled on Pod "p": the UID in the bound object reference (other) does not match the UID in record',
     );
+
     const seen = run(function* (client) {
       const all = [
         yield* who(client, made['plain'] as string),
@@ -138,6 +141,7 @@ describe('legacy tokens', () => {
         metadata: { name: 's' },
         data: { token: encodeBase64(token) },
       } as Any);
+
       const good = yield* review(client, 'authentication.k8s.io', 'TokenReview', { token });
       yield* client.delete(secrets, 'default', 's');
       return [

@@ -72,12 +72,14 @@ describe('updates', () => {
         ...scale,
         spec: { replicas: 7 },
       });
+
       const scaled = yield* client.get<Any>(ref, 'default', 'web');
       const bad = yield* verdict(() =>
         client.patch(ref, 'default', 'web', 'application/merge-patch+json', {
           spec: { replicas: -1 },
         }),
       );
+
       return {
         generations: [made, merged, strategic, json, labelled, status, scaled].map(
           (each) => each.metadata.generation,
@@ -152,6 +154,7 @@ describe('updates', () => {
           },
         ],
       );
+
       return [
         Object.keys((entry?.fieldsV1 as Any)['f:spec']).sort(),
         given.metadata.managedFields?.map((each) => each.manager),
@@ -178,6 +181,7 @@ describe('updates', () => {
       const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', {
         body: odd,
       });
+
       return [strict, warned.headers['warning']];
     });
     expect(result).toEqual([
@@ -193,6 +197,7 @@ describe('updates', () => {
         const made = yield* client.create(apps('deployments'), 'default', deployment('web'), {
           query: { dryRun: 'All' },
         });
+
         return [
           made.metadata.uid !== undefined,
           yield* verdict(() => client.get(apps('deployments'), 'default', 'web')),
@@ -213,6 +218,7 @@ describe('deletion', () => {
         metadata: { name: 'a', finalizers: ['x.io/y'] },
       } as ApiObject);
       yield* client.delete(maps, 'default', 'a');
+
       const marked = yield* client.get(maps, 'default', 'a');
       const again = yield* verdict(() =>
         client.create(maps, 'default', {
@@ -224,6 +230,7 @@ describe('deletion', () => {
       yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', {
         metadata: { finalizers: null },
       });
+
       return [
         marked.metadata.deletionTimestamp !== undefined,
         again,
@@ -257,6 +264,7 @@ describe('deletion', () => {
       yield* client.raw('PUT', '/api/v1/namespaces/x/finalize', {
         body: { ...deleted, spec: { finalizers: [] } },
       });
+
       return [
         made.spec['finalizers'],
         made.metadata.labels,
@@ -280,6 +288,7 @@ describe('identities', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       yield* prepare(client);
+
       const answer = yield* client.subresource<Any>(
         'POST',
         core('serviceaccounts'),
@@ -305,6 +314,7 @@ describe('identities', () => {
       const refused = yield* verdict(() => mine.list(core('secrets'), 'default'));
       yield* client.delete(core('serviceaccounts'), 'default', 'default');
       yield* host.clock.sleep(100);
+
       const ended = yield* verdict(() => mine.list(core('secrets'), 'default'));
       return [token.split('.').length, who.status['userInfo'].username, refused, ended];
     });
@@ -334,6 +344,7 @@ describe('identities', () => {
       );
       yield* bind(client, 'web');
     });
+
     const result = run(
       function* (client) {
         yield* client.get(core('secrets'), 'default', 'mine');
@@ -388,9 +399,11 @@ describe('clients', () => {
         yield* host.clock.sleep(1000);
         candidate('b');
         yield* host.clock.sleep(30_000);
+
         const one = leading.length;
         a.cancel();
         yield* host.clock.sleep(30_000);
+
         const lease = yield* client.get<Any>(
           { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
           'default',
@@ -418,13 +431,16 @@ describe('clients', () => {
         kind: 'ConfigMap',
         metadata: { name: 'a' },
       } as ApiObject);
+
       for (let i = 0; i < 3; i++) {
         recorder.event(about, 'Warning', 'BackOff', 'Back-off');
         yield* host.clock.sleep(1000);
       }
+
       const list = yield* client.list<Any>(core('events'), 'default', {
         query: { fieldSelector: 'involvedObject.name=a,reason=BackOff' },
       });
+
       return list.items.map((each) => [
         each['count'],
         each['message'],

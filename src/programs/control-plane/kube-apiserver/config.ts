@@ -81,6 +81,7 @@ function checkFlags(flags: Flags): void {
     if (parseCidr(range) === undefined)
       problems.push(`service-cluster-ip-range[${index}] is not a valid cidr`);
   });
+
   for (const mode of flags.list('authorization-mode')) {
     if (!authorizationModes.includes(mode))
       problems.push(`authorization-mode "${mode}" is not a valid mode`);
@@ -89,6 +90,7 @@ function checkFlags(flags: Flags): void {
     if (mode === 'Webhook' && lacks('authorization-webhook-config-file'))
       problems.push("authorization-mode Webhook's authorization config file not passed");
   }
+
   if (problems.length > 0)
     throw new PlainError(problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`);
 }
@@ -99,6 +101,7 @@ function parsePortRange(text: string): readonly [number, number] {
   const low = Number(first);
   const high = Number(second ?? first) + (sign === '+' ? low : 0);
   if (low <= high) return [low, high];
+
   const problem =
     first === undefined ? 'unable to parse port range' : 'end port cannot be less than start port';
   throw new FlagError(
@@ -111,6 +114,7 @@ export function parseConfig(flags: Flags, hostAddress: string, gaps: string[]): 
   checkFlags(flags);
   if (flags.list('service-cluster-ip-range').length > 1)
     gaps.push('the second range of --service-cluster-ip-range');
+
   const issuer = flags.all('service-account-issuer')[0] ?? '';
   const audiences = flags.list('api-audiences');
   const modes = flags.list('authorization-mode');

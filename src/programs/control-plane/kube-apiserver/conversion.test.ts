@@ -73,6 +73,7 @@ const converter: Program = {
           }
         ).request;
         asked.push(objects.length);
+
         const refused = objects.some(({ metadata }) => metadata.name === 'refused');
         return {
           status: 200,
@@ -94,6 +95,7 @@ const converter: Program = {
       },
       { tls: { own } },
     );
+
     return 0;
   },
 };
@@ -166,16 +168,20 @@ describe('a conversion webhook', () => {
   it('gives every version its shape: read, listed, written, watched', () => {
     const result = small().run(function* (client, host) {
       yield* begin(client, host);
+
       const stream = yield* client.stream(
         'GET',
         '/apis/example.com/v2/namespaces/default/servers?watch=true',
       );
       yield* client.create(servers('v1'), 'default', server('a', 'a.example:80'));
       yield* client.create(servers('v1'), 'default', server('b', 'b.example:81'));
+
       const got = yield* client.get<Any>(servers('v2'), 'default', 'a');
       asked = [];
+
       const listed = yield* client.list<Any>(servers('v2'), 'default');
       yield* client.list<Any>(servers('v2'), 'default');
+
       const calls = [...asked];
       yield* client.update(servers('v2'), 'default', {
         ...got,
@@ -187,6 +193,7 @@ describe('a conversion webhook', () => {
         metadata: { name: 'c' },
         spec: { host: 'd.example', port: '1' },
       } as Any);
+
       const events: WatchEvent<Any>[] = [];
       for (let i = 0; i < 4; i++) events.push((yield* stream.receive(2000)) as WatchEvent<Any>);
       stream.close();
@@ -247,6 +254,7 @@ describe('a conversion webhook', () => {
           'converter',
         );
         yield* host.clock.sleep(1000);
+
         const gone = yield* verdict(
           () => client.get(servers('v2'), 'default', 'plain'),
           withStatus,
@@ -255,6 +263,7 @@ describe('a conversion webhook', () => {
           () => client.get(servers('v1'), 'default', 'plain'),
           withStatus,
         );
+
         return { refused, renamed, gone, stored };
       },
       { maxMs: 120_000 },
@@ -273,6 +282,7 @@ describe('a watch of custom resources', () => {
   it('ends when their definition changes, so that its client begins anew with the new shape', () => {
     const ended = small().run(function* (client, host) {
       yield* begin(client, host);
+
       const stream = yield* client.stream(
         'GET',
         '/apis/example.com/v1/namespaces/default/servers?watch=true',
@@ -299,6 +309,7 @@ describe('admission of converted objects', () => {
   it('sees them in the version that its rules name, whatever version is written', () => {
     const result = small().run(function* (client, host) {
       yield* begin(client, host);
+
       const admission = (resource: string): ResourceRef => ({
         group: 'admissionregistration.k8s.io',
         version: 'v1',
@@ -368,6 +379,7 @@ describe('admission of converted objects', () => {
         ],
       } as unknown as ApiObject);
       yield* host.clock.sleep(1000);
+
       const made = yield* client.create(servers('v1'), 'default', server('a', 'a.example:80'));
       return [
         made['spec'],

@@ -169,6 +169,7 @@ describe('objects', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       yield* establish(client, host);
+
       const made = yield* client.create<Any>(
         crontabs(),
         'default',
@@ -205,11 +206,14 @@ describe('objects', () => {
           status: { phase: 'no' },
         },
       );
+
       for (let i = 0; i < 2; i++) {
         const event = (yield* stream.receive()) as WatchEvent<ApiObject> | undefined;
         if (event !== undefined) events.push(event);
       }
+
       stream.close();
+
       const status = yield* client.updateStatus<Any>(crontabs(), 'default', {
         ...changed,
         apiVersion: 'stable.example.com/v1',
@@ -282,6 +286,7 @@ describe('objects', () => {
     const { run } = startTestApiserver();
     const output = run(function* (client, host) {
       yield* establish(client, host);
+
       const path = '/apis/stable.example.com/v1/namespaces/default/crontabs';
       const made = yield* client.create<Any>(crontabs(), 'default', crontab('a', {}));
       const { resourceVersion: _, ...blind } = made.metadata;
@@ -371,6 +376,7 @@ describe('objects', () => {
         'default',
         crontab('a', { fixed: 'x', mode: 'slow', image: 'a-rather-long-image' }),
       );
+
       const fixed = yield* verdict(() =>
         client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
           spec: { fixed: 'y' },
@@ -380,6 +386,7 @@ describe('objects', () => {
       const text = JSON.stringify(made['spec']).replaceAll('"maxLength":20', '"maxLength":8');
       yield* client.update(definitions, '', { ...made, spec: JSON.parse(text) } as Any);
       yield* host.clock.sleep(1000);
+
       const same = yield* verdict(() =>
         client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
           spec: { replicas: 2 },
@@ -390,6 +397,7 @@ describe('objects', () => {
           spec: { image: 'another-long-image' },
         }),
       );
+
       return [fixed, same, changed];
     });
     expect(result).toEqual([
@@ -403,6 +411,7 @@ describe('objects', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       yield* establish(client, host);
+
       const apply = (manager: string, spec: object, force = false): Task<Any> =>
         client.patch<Any>(
           crontabs(),
@@ -413,6 +422,7 @@ describe('objects', () => {
           { query: { fieldManager: manager, force: String(force) } },
         );
       yield* apply('one', { cronSpec: '* * * * *', ports: [{ port: 80, name: 'web' }] });
+
       const both = yield* apply('two', { ports: [{ port: 443 }] });
       const conflict = yield* verdict(() => apply('two', { ports: [{ port: 80, name: 'mine' }] }));
       const less = yield* apply('one', { cronSpec: '* * * * *' });
@@ -441,6 +451,7 @@ describe('deletion and discovery', () => {
     const result = run(
       function* (client, host) {
         yield* establish(client, host);
+
         const other = createApiClient(host, {
           server: 'https://10.0.0.2:6443',
           tls: clientIdentity('kubernetes-admin', 'system:masters'),
@@ -451,6 +462,7 @@ describe('deletion and discovery', () => {
           'default',
           crontab('a', {}, { metadata: { name: 'a', finalizers: ['example.com/hold'] } }),
         );
+
         const seen = (yield* other.get<Any>(crontabs(), 'default', 'a')).metadata.name;
         const groups = (
           (yield* other.raw('GET', '/apis/stable.example.com')).body as {
@@ -463,12 +475,14 @@ describe('deletion and discovery', () => {
         )).body as Any;
         yield* client.delete(definitions, '', 'crontabs.stable.example.com');
         yield* host.clock.sleep(3000);
+
         const waiting = yield* client.get<Any>(definitions, '', 'crontabs.stable.example.com');
         const late = yield* verdict(() => other.create(crontabs(), 'default', crontab('late', {})));
         yield* client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
           metadata: { finalizers: null },
         });
         yield* host.clock.sleep(5000);
+
         const gone = yield* verdict(() =>
           client.get(definitions, '', 'crontabs.stable.example.com'),
         );

@@ -24,6 +24,7 @@ export class HealthRecord {
   note(name: string, probe: string, isHealthy: boolean): void {
     let checks = this.results.get(probe);
     if (checks === undefined) this.results.set(probe, (checks = new Map()));
+
     let result = checks.get(name);
     if (result === undefined) checks.set(name, (result = { success: 0, error: 0, isHealthy }));
     result.isHealthy = isHealthy;
@@ -40,6 +41,7 @@ export class HealthRecord {
         for (const status of ['success', 'error'] as const)
           if (result[status] > 0) totals.add(`${name}\n${status}\n${probe}`, result[status]);
       }
+
     return [
       family(
         'gauge',
@@ -74,16 +76,20 @@ export function* answerHealth(
     'x-content-type-options': 'nosniff',
   };
   if (chosen.length === 0) return { status: 404, headers, body: '404 page not found\n' };
+
   const failed: string[] = [];
   for (const check of chosen) {
     if (excluded.includes(check.name)) continue;
+
     const outcome = check.run();
     const problem = typeof outcome === 'object' ? yield* outcome : outcome;
     record.note(check.name, which, problem === undefined);
     if (problem !== undefined) failed.push(check.name);
   }
+
   if (failed.length === 0 && (isSingle || query.get('verbose') === undefined))
     return { status: 200, headers, body: 'ok' };
+
   const lines = chosen.map(({ name }) => {
     if (failed.includes(name)) return `[-]${name} failed: reason withheld`;
     return excluded.includes(name) ? `[+]${name} excluded: ok` : `[+]${name} ok`;
@@ -107,6 +113,7 @@ export function etcdCheck(host: Host, etcd: EtcdClient): () => Task<string | und
       if (!(error instanceof EtcdError)) throw error;
       problem = `error getting data from etcd: ${error.message}`;
     }
+
     return problem;
   };
 }
@@ -183,5 +190,6 @@ export function makeChecks(parts: {
     ...tail,
     shutdown,
   ];
+
   return { healthz: live, livez: live, readyz: ready };
 }

@@ -79,6 +79,7 @@ describe('watches', () => {
       const stream = yield* client.stream('GET', '/api/v1/configmaps', {
         query: { watch: 'true', resourceVersion: '1' },
       });
+
       return yield* stream.receive();
     }) as unknown as { type: string; object: { code: number; reason: string; message: string } };
     expect(result).toMatchObject({ type: 'ERROR', object: { code: 410, reason: 'Expired' } });
@@ -91,6 +92,7 @@ describe('watches', () => {
       function* (client, host) {
         const informer = startInformer(host, client, core('configmaps'), { namespace: 'default' });
         yield* informer.waitForSync();
+
         const make = (name: string) =>
           client.create(core('configmaps'), 'default', {
             apiVersion: 'v1',
@@ -99,11 +101,13 @@ describe('watches', () => {
           } as ApiObject);
         yield* make('a');
         yield* host.clock.sleep(100);
+
         const before = informer.list().map((each) => each.metadata.name);
         world.machine('m1').kill('kube-apiserver');
         yield* host.clock.sleep(20_000);
         yield* make('b');
         yield* host.clock.sleep(20_000);
+
         const after = informer.list().map((each) => each.metadata.name);
         informer.stop();
         return [before, after];
@@ -127,9 +131,11 @@ describe('lists', () => {
         } as ApiObject);
       const first = yield* client.list(maps, 'default', { query: { limit: '2' } });
       yield* client.delete(maps, 'default', 'c');
+
       const second = yield* client.list(maps, 'default', {
         query: { limit: '2', continue: first.metadata.continue ?? '' },
       });
+
       return [
         first.items.map((each) => each.metadata.name),
         first.metadata.remainingItemCount,

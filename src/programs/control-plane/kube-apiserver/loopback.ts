@@ -22,6 +22,7 @@ export class Loopback {
     const answer = yield* this.handler.handle(
       createApiRequest(request, parseRequestInfo(request), apiserverUser),
     );
+
     return 'run' in answer ? undefined : answer.body;
   }
 

@@ -70,6 +70,7 @@ describe('kube-apiserver', () => {
         if (what === 'namespace') yield* client.create(configMaps, 'nowhere', configMap('a'));
         if (what === 'resource') yield* client.raw('GET', '/apis/nothing.example/v1/things');
         if (what === 'immortal') yield* client.delete(core('namespaces'), '', 'default');
+
         const made = yield* client.create(configMaps, 'default', configMap('a'));
         if (what === 'twice') yield* client.create(configMaps, 'default', configMap('a'));
         yield* client.update(configMaps, 'default', { ...made, data: { x: '1' } });
@@ -99,6 +100,7 @@ describe('kube-apiserver', () => {
           changes.push(`${change.type} ${change.object.metadata.name}`),
         );
         yield* informer.waitForSync();
+
         const other = createApiClient(host, { server: 'https://10.0.0.1:6443', tls: admin });
         yield* other.create(configMaps, 'default', configMap('a'));
         yield* other.update(configMaps, 'default', configMap('a', { x: '1' }));

@@ -101,9 +101,11 @@ export const createKubeApiserver = (
       }),
     );
     if (typeof started === 'number') return started;
+
     const { config } = started;
     const terminate = host.signals.catchTerminate();
     host.usage.memoryBytes = 250 << 20;
+
     let etcdTls: TlsIdentity;
     let serving: TlsIdentity;
     let kubeletTls: TlsIdentity;
@@ -124,8 +126,10 @@ export const createKubeApiserver = (
       host.output.error(`Error: ${(error as Error).message}\n`);
       return 1;
     }
+
     const etcd = new EtcdClient(host, config.etcdServers, etcdTls, config.encryption);
     if (!(yield* reachEtcd(host, etcd))) return 1;
+
     const server = createServer(host, config, etcd, kubeletTls, proxyTls, audit, prepare);
     let listener: Listener;
     try {
@@ -135,8 +139,10 @@ export const createKubeApiserver = (
       host.output.error(
         `Error: failed to create listener: failed to listen on 0.0.0.0:${config.securePort}: ${error.message}\n`,
       );
+
       return 1;
     }
+
     const stopping = host.tasks.latch();
     host.tasks.spawn(
       'serve',
@@ -227,6 +233,7 @@ function readinessTracer(host: Host) {
   return (ready: boolean, text: string): void => {
     if (ready === wasReady) return;
     wasReady = ready;
+
     const failed = text
       .split('\n')
       .filter((line) => line.startsWith('[-]'))
@@ -265,6 +272,7 @@ function createServer(
   const hub = new WatchHub(host, etcd);
   const storage = new Storage(host, etcd);
   prepare({ hub, storage });
+
   const watchCaches = new WatchCaches(hub);
   const table = new ResourceTable();
   for (const resource of builtInResources()) table.add(resource);
@@ -294,6 +302,7 @@ function createServer(
   });
   hooks.set('services/specs', new ServiceAddresses(host, storage, watchCaches, config));
   addValidationHooks(hooks, new RoleGuard(authorizer, storage), watchCaches);
+
   const listWatch = new ListWatch({ host, storage, watchCaches, hub });
   const handler = new ApiHandler({ host, table, store, listWatch });
   handler.add(
@@ -317,6 +326,7 @@ function createServer(
       components: new ComponentStatuses(host, etcd),
     }),
   );
+
   const loopback: Loopback = new Loopback(handler);
   const customResources = new CustomResources(host, table, watchCaches);
   const definitions = new DefinitionController(host, customResources, loopback);

@@ -30,6 +30,7 @@ describe('/metrics', () => {
       } catch {
         // The request is still counted.
       }
+
       yield* client.raw('GET', '/livez');
       yield* client.raw('GET', '/version');
       return (yield* client.raw('GET', '/metrics')).body as string;

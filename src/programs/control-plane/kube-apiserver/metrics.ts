@@ -72,6 +72,7 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
       dryRun = '',
     ] = key.split('\n');
     if (resource === '' && !counted.test(subresource)) continue;
+
     const scope = scopeLabelOf(resource, verb, collection);
     const verbLabel = verbLabelOf(verb, subresource, how);
     const about = [
@@ -88,6 +89,7 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
     // Streams are excluded from the latency histogram.
     if (verb !== 'watch' && !connecting.has(subresource)) seconds.merge(measured, about);
   }
+
   const labels = [
     'component',
     'dry_run',
@@ -98,6 +100,7 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
     'verb',
     'version',
   ];
+
   return [
     family(
       'histogram',
@@ -144,18 +147,22 @@ function flowFamilies(
       dispatched.add(`${schema}\n${level}`, times);
     else rejected.add(`${schema}\n${level}\n${admission}`, times);
   }
+
   const requests = new Counter();
   const seats = new Counter();
   for (const { seated } of inFlightRequests) {
     if (seated === undefined) continue;
+
     const key = `${seated.schema.metadata.name}\n${seated.level.shape.name}`;
     requests.add(key);
     seats.add(key, seated.width);
   }
+
   const labels = ['flow_schema', 'priority_level'];
   const limits = flowControl
     .shapes()
     .map(({ name, seats: most }): Sample => ({ labels: { priority_level: name }, value: most }));
+
   return [
     family(
       'gauge',
@@ -203,15 +210,18 @@ function objectFamilies(hub: WatchHub, table: ResourceTable): readonly Family[] 
     string,
     { readonly group: string; readonly resource: string; readonly value: number }
   >();
+
   for (const { declaration } of table.all()) {
     const { group, resource, storagePrefix } = declaration;
     const value = sizes.get(`/registry/${storagePrefix}/`);
     if (value !== undefined && !found.has(storagePrefix))
       found.set(storagePrefix, { group, resource, value });
   }
+
   const rows = [...found.values()].sort((a, b) =>
     ascending(`${a.group}/${a.resource}`, `${b.group}/${b.resource}`),
   );
+
   return [
     family(
       'gauge',
@@ -246,6 +256,7 @@ function etcdFamily({ answered }: EtcdClient, table: ResourceTable): Family {
     if (declaration !== undefined)
       seconds.merge(measured, `${declaration.group}\n${operation}\n${declaration.resource}`);
   }
+
   return family(
     'histogram',
     'etcd_request_duration_seconds',

@@ -69,6 +69,7 @@ export class Pipeline {
     const { trace } = this.host;
     const info = parseRequestInfo(http);
     this.host.usage.cpuMs += 2;
+
     const received = trace.emit<ApiserverEvent>({
       type: 'apiserver.received',
       verb: info.verb,
@@ -109,6 +110,7 @@ export class Pipeline {
     context.stage = 'decode';
     checkTimeout(info);
     context.stage = 'authenticate';
+
     const authentication = yield* accessControl.authenticate(http, peer);
     if (!('user' in authentication)) {
       this.host.output.error(
@@ -116,6 +118,7 @@ export class Pipeline {
       );
       throw unauthorized();
     }
+
     let { user } = authentication;
     trace.emit<ApiserverEvent>({
       type: 'apiserver.authenticated',
@@ -125,6 +128,7 @@ export class Pipeline {
     });
     context.audited = this.parts.audit?.begin(http, info, user, peer.remote);
     context.stage = 'authorize';
+
     const other = accessControl.impersonate?.(user, http);
     if (other !== undefined) {
       user = other;
@@ -136,9 +140,11 @@ export class Pipeline {
         method: 'impersonation',
       });
     }
+
     context.stage = 'flow-control';
     yield* this.takeSeats(context, user);
     context.stage = 'authorize';
+
     let attributes = attributesOf(user, info);
     let decision = yield* accessControl.authorize(attributes);
     // A WebSocket opens with GET, but grants the same access as SPDY's POST.
@@ -151,11 +157,13 @@ export class Pipeline {
       attributes = { ...attributes, verb: 'create' };
       decision = yield* accessControl.authorize(attributes);
     }
+
     context.audited?.annotations.set(
       'authorization.k8s.io/decision',
       decision.allowed ? 'allow' : 'forbid',
     );
     context.audited?.annotations.set('authorization.k8s.io/reason', decision.reason);
+
     const { user: _user, fieldSelector: _selector, namespace, ...access } = attributes;
     const userAgent = context.http.headers['user-agent'] ?? '';
     trace.emit<ApiserverEvent>({
@@ -169,12 +177,14 @@ export class Pipeline {
     });
     if (!decision.allowed) throw forbiddenFor(attributes, decision.reason);
     context.stage = 'decode';
+
     const elsewhere =
       this.parts.aggregation === undefined
         ? undefined
         : yield* this.parts.aggregation.answer(http, user);
     if (elsewhere !== undefined) return elsewhere;
     if (!info.isResource) return yield* this.parts.nonResource.handle(http, info);
+
     const request = createApiRequest(http, info, user);
     context.warnings = request.warnings;
     try {
@@ -190,14 +200,17 @@ export class Pipeline {
     const { info } = context;
     const { flowControl } = this.parts;
     if (flowControl === undefined) return;
+
     const resource = info.isResource
       ? this.parts.table.find(info.group, info.version, info.resource)
       : undefined;
     const seated = yield* flowControl.enter(user, info, resource?.declaration.storagePrefix);
     if (seated === undefined) return;
+
     const { admission, schema, level } = seated;
     if (admission === 'at once' || admission === 'waited') context.seated = seated;
     if (admission === 'at once') return;
+
     const what = {
       flowSchema: schema.metadata.name,
       priorityLevel: level.shape.name,
@@ -220,11 +233,13 @@ export class Pipeline {
     });
     if (context.stage === 'decode' || response.status === 429) this.count(context, response.status);
     if (context.audited !== undefined) this.parts.audit?.end(context.audited, response, streams);
+
     const extra = context.seated?.headers;
     const { path, query, headers } = context.http;
     const pretty = query.find(([name]) => name === 'pretty')?.[1];
     const isIndented = wantsIndentedJson(path, pretty, headers['user-agent']);
     if (extra === undefined && context.audited === undefined && !isIndented) return answer;
+
     const whole = {
       ...response,
       ...(isIndented ? { isIndented } : {}),
@@ -233,6 +248,7 @@ export class Pipeline {
         ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }),
       }),
     };
+
     return streams ? { ...answer, response: whole } : whole;
   }
 
@@ -247,6 +263,7 @@ export class Pipeline {
       (served === undefined || (subresource !== '' && !served.subresources.includes(subresource)))
     )
       return;
+
     const isApply =
       verb === 'patch' &&
       http.headers['content-type']?.startsWith('application/apply-patch') === true;
@@ -277,6 +294,7 @@ export class Pipeline {
         reason: 'TooManyRequests',
         message: tooManyText.trim(),
       });
+
       return {
         status: 429,
         headers: {
@@ -287,6 +305,7 @@ export class Pipeline {
         body: tooManyText,
       };
     }
+
     if (!(error instanceof ApiError) && !(error instanceof EtcdError)) {
       // A bug in Terrarium: trace it for the checkers, respond with 500 and keep serving, as Go
       // does after a panic.
@@ -299,6 +318,7 @@ export class Pipeline {
       });
       throw error;
     }
+
     const refusal = toRefusal(error);
     const { code } = refusal;
     trace.emit<ApiserverEvent>({
@@ -309,6 +329,7 @@ export class Pipeline {
       message: refusal.message,
       ...(code === 400 || code === 422 ? { userAgent: http.headers['user-agent'] ?? '' } : {}),
     });
+
     return refusalResponse(refusal.status, errorFormat(http.headers['accept']), warnings);
   }
 }
@@ -317,6 +338,7 @@ export class Pipeline {
 function checkTimeout(info: RequestInfo): void {
   const wanted = info.query.get('timeout') ?? '';
   if (wanted === '' || isLongRunning(info)) return;
+
   const parsed = readDuration(wanted);
   if (typeof parsed === 'string')
     throw badRequest(`invalid timeout specified in the request URL - ${parsed}`);

@@ -33,6 +33,7 @@ describe('pods', () => {
       '/var/run/secrets/kubernetes.io/serviceaccount',
     );
     expect(made.status).toMatchObject({ phase: 'Pending', qosClass: 'BestEffort' });
+
     const stages = events
       .filter((event) => event.machine === 'm1' && event.data.type.startsWith('apiserver.'))
       .map((event) => event.data as unknown as { type: string; plugin?: string; name?: string });
@@ -63,6 +64,7 @@ describe('pods', () => {
       yield* prepare(client);
       yield* client.create(pods, 'default', pod('web'));
       yield* bind(client, 'web');
+
       const bound = yield* client.get<Any>(pods, 'default', 'web');
       const again = yield* verdict(() => bind(client, 'web', 'n2'));
       const leaving = (yield* client.delete(pods, 'default', 'web')) as Any;
@@ -71,6 +73,7 @@ describe('pods', () => {
         gracePeriodSeconds: 0,
         preconditions: { uid: bound.metadata.uid },
       });
+
       const gone = yield* verdict(() => client.get(pods, 'default', 'web'));
       return [
         bound.spec['nodeName'],
@@ -109,6 +112,7 @@ describe('pods', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
+
       const made = (yield* client.create(
         pods,
         'default',
@@ -164,6 +168,7 @@ describe('pods', () => {
     const result = run(function* (client) {
       yield* prepare(client);
       yield* client.create(pods, 'default', pod('a'));
+
       const add = (container: object) =>
         client.patch<Any>(
           pods,
@@ -189,6 +194,7 @@ describe('pods', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
+
       const made = yield* client.create(pods, 'default', pod('a'));
       const patched = yield* client.patch<Any>(
         pods,
@@ -198,6 +204,7 @@ describe('pods', () => {
         { data: {} },
         { subresource: 'ephemeralcontainers' },
       );
+
       return {
         isSame: JSON.stringify(patched.spec) === JSON.stringify((made as Any).spec),
         put: yield* verdict(() => client.update(pods, 'default', patched)),
@@ -214,8 +221,10 @@ describe('pods', () => {
     });
     const result = run(function* (client) {
       yield* prepare(client);
+
       const resized = function* (from: readonly object[], to: readonly object[]): Task<string> {
         yield* client.create(pods, 'default', pod('a', { containers: from }));
+
         const { metadata } = yield* client.get<Any>(pods, 'default', 'a');
         const output = yield* verdict(() =>
           client.subresource(
@@ -230,11 +239,13 @@ describe('pods', () => {
         yield* client.delete(pods, 'default', 'a', { gracePeriodSeconds: 0 });
         return output.replace('Pod "a" is invalid: ', '').split('\n')[0] ?? '';
       };
+
       const some = { requests: { cpu: '20m' } };
       const equal = {
         requests: { cpu: '20m', memory: '35Mi' },
         limits: { cpu: '20m', memory: '35Mi' },
       };
+
       return [
         yield* resized(
           [container('a', some)],
@@ -279,6 +290,7 @@ describe('pods', () => {
     const { run } = startTestApiserver();
     const grace = run(function* (client) {
       yield* prepare(client);
+
       const made = (yield* client.create(
         pods,
         'default',
@@ -288,6 +300,7 @@ describe('pods', () => {
         ...made,
         spec: { ...made.spec, terminationGracePeriodSeconds: -1 },
       } as Any)) as Any;
+
       return [made.spec.terminationGracePeriodSeconds, put.spec.terminationGracePeriodSeconds];
     });
     expect(grace).toEqual([1, 1]);
@@ -314,6 +327,7 @@ describe('pods', () => {
           { subresource: 'status' },
         );
       }
+
       const budgets: ResourceRef = {
         group: 'policy',
         version: 'v1',
@@ -348,6 +362,7 @@ describe('jobs', () => {
     const jobs: ResourceRef = { group: 'batch', version: 'v1', resource: 'jobs' };
     const result = run(function* (client) {
       yield* prepare(client);
+
       const made = yield* client.create<Any>(jobs, 'default', {
         apiVersion: 'batch/v1',
         kind: 'Job',

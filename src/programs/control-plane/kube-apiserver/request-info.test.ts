@@ -14,6 +14,7 @@ const parse = (line: string) => {
           : query.split('&').map((each) => each.split(/=(.*)/).slice(0, 2) as [string, string]),
       headers: {},
     });
+
   return isResource
     ? [verb, group, version, namespace, resource, subresource, name].join(' ')
     : `path ${verb}`;

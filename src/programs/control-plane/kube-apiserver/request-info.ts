@@ -79,12 +79,14 @@ export function parseRequestInfo(request: HttpRequest): RequestInfo {
     version = parts[2] as string;
     at = 3;
   } else return other();
+
   let verb = methodVerbs[request.method] ?? request.method.toLowerCase();
   let watchPrefix = false;
   if (parts[at] === 'watch' && parts.length > at + 1) {
     watchPrefix = true;
     at++;
   }
+
   let namespace = '';
   let resource: string;
   let rest: readonly string[];
@@ -102,11 +104,13 @@ export function parseRequestInfo(request: HttpRequest): RequestInfo {
     resource = parts[at] as string;
     rest = parts.slice(at + 1);
   }
+
   let name = rest[0] ?? '';
   const subresource = rest[1] ?? '';
   const tail = rest.length > 2 ? `/${rest.slice(2).join('/')}` : '';
   if (name === '' && verb === 'get') {
     verb = query.bool('watch') || watchPrefix ? 'watch' : 'list';
+
     // A list that selects one object by name is authorized as a request for that object.
     const selector = query.get('fieldSelector');
     const match = selector === undefined ? null : /(?:^|,)metadata\.name==?([^,]+)/.exec(selector);

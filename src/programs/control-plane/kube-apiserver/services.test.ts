@@ -37,6 +37,7 @@ describe('services', () => {
         kind: 'Node',
         metadata: { name: 'n', namespace: 'default' },
       } as ApiObject);
+
       return [
         next.spec['ports'][0].port,
         next.spec['ports'][0].nodePort === made.spec['ports'][0].nodePort,
@@ -67,6 +68,7 @@ describe('services', () => {
       );
       const port = a.spec['ports'][0].nodePort;
       yield* client.delete(services, 'default', 'a');
+
       const again = yield* client.create<Any>(
         services,
         'default',
@@ -81,6 +83,7 @@ describe('services', () => {
         { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
         'default',
       );
+
       return [
         /^10\.\d+\.\d+\.\d+$/.test(a.spec['clusterIP']),
         port >= 30000 && port <= 32767,
@@ -125,6 +128,7 @@ describe('services', () => {
           ],
         },
       });
+
       return [early, yield* ask('a'), yield* ask('b')];
     });
     const refused = (name: string, why: string): string =>
@@ -156,6 +160,7 @@ describe('services', () => {
         'default',
         service('local', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
       );
+
       return [
         ...refused,
         free['ipFamilyPolicy'],

@@ -75,6 +75,7 @@ export const forbidden = (of: ResourceName, name: string, why: string): ApiError
     statusDetails(of, name),
   );
 };
+
 export const forbiddenPath = (why: string): ApiError =>
   failure(403, 'Forbidden', `forbidden: ${why}`, {});
 export const unauthorized = (): ApiError => failure(401, 'Unauthorized', 'Unauthorized');
@@ -171,6 +172,7 @@ export const namespaceTerminating = (
     name,
     `unable to create new content in namespace ${namespace} because it is being terminated`,
   ).status;
+
   return new ApiError({
     ...base,
     details: {
@@ -216,6 +218,7 @@ export function invalid(
     const text = format(error);
     if (!texts.includes(text)) texts.push(text);
   }
+
   const list = texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`;
   const causes = errors.map((error) => {
     const text = format(error);
@@ -226,6 +229,7 @@ export function invalid(
       field: error.field,
     };
   });
+
   return failure(
     422,
     'Invalid',

@@ -131,15 +131,18 @@ function compare(name: string, fake: FakeCluster, fromMs: number): void {
       map.delete(`${actor} create events`);
       map.delete(`${actor} patch events`);
     }
+
   expect([...ours.keys()].filter((key) => (ours.get(key) ?? 0) > 0).sort()).toEqual(
     [...real.keys()].filter((key) => (real.get(key) ?? 0) > 0).sort(),
   );
+
   for (const [key, count] of real) {
     // Status and endpoint updates may be batched, depending on the pods' timing. Everything else
     // must match exactly.
     if (/status$|endpoint/.test(key)) continue;
     expect(`${ours.get(key)} x ${key}`).toBe(`${count} x ${key}`);
   }
+
   const order = made(fake.requests, fromMs);
   for (const [cause, effect] of causes) {
     if (order.includes(cause) && order.includes(effect))
@@ -156,6 +159,7 @@ describe('requests that follow', () => {
       compare(name, fake, from);
       from = fake.world.nowMs;
     };
+
     fake.put('deployments', deployment(2));
     fake.put('services', service);
     step('apply-deployment');
@@ -188,6 +192,7 @@ describe('requests that follow', () => {
           spec: { renewTime: new Date(fake.world.epochMs + fake.world.nowMs).toISOString() },
         });
     };
+
     fake.put('deployments', {
       ...wanted,
       spec: {
@@ -198,6 +203,7 @@ describe('requests that follow', () => {
     beat();
     fake.run(3000);
     fake.silent.add('n1');
+
     const from = fake.world.nowMs;
     let evicted = false;
     for (let second = 0; second < 400 && !evicted; second++) {
@@ -207,6 +213,7 @@ describe('requests that follow', () => {
         .list('pods', 'default')
         .some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined);
     }
+
     const mine = (list: readonly string[]): Record<string, number> =>
       Object.fromEntries([...counts(list.filter((entry) => entry.startsWith('node ')))].sort());
     expect(mine(made(fake.requests, from))).toEqual(mine(recorded('node-failure')));

@@ -10,6 +10,7 @@ describe('deployment', () => {
     const from = fake.world.nowMs;
     fake.put('deployments', deployment(2));
     fake.run(5000);
+
     const [set] = fake.list('replicasets', 'default');
     expect(set?.metadata.annotations).toEqual({
       'deployment.kubernetes.io/revision': '1',
@@ -17,6 +18,7 @@ describe('deployment', () => {
       'deployment.kubernetes.io/max-replicas': '3',
     });
     expect(fake.list('pods', 'default')).toHaveLength(2);
+
     const { status, metadata } = fake.get('deployments', 'default/web');
     expect(metadata.annotations).toEqual({ 'deployment.kubernetes.io/revision': '1' });
     expect(status).toMatchObject({
@@ -47,10 +49,12 @@ describe('deployment', () => {
     fake.put('deployments', deployment(4));
     fake.run(5000);
     fake.put('deployments', deployment(4, 'nginx:2'));
+
     let least = 4;
     let most = 4;
     for (let step = 0; step < 200; step++) {
       fake.run(50);
+
       const pods = fake.list('pods', 'default');
       least = Math.min(
         least,
@@ -64,13 +68,16 @@ describe('deployment', () => {
         pods.filter(({ metadata }: AnyObject) => metadata.deletionTimestamp === undefined).length,
       );
     }
+
     expect([least, most]).toEqual([3, 5]);
+
     const images = fake
       .list('pods', 'default')
       .map(({ spec }: AnyObject) => spec.containers[0].image);
     expect(images).toEqual(['nginx:2', 'nginx:2', 'nginx:2', 'nginx:2']);
     fake.put('deployments', deployment(4, 'nginx:1'));
     fake.run(10_000);
+
     const sets = fake.list('replicasets', 'default');
     expect(sets).toHaveLength(2);
     expect(
@@ -88,6 +95,7 @@ describe('deployment', () => {
     fake.startMs = 1e9;
     fake.put('deployments', deployment(3, 'nginx:2', { progressDeadlineSeconds: 10 }));
     fake.run(30_000);
+
     const { status } = fake.get('deployments', 'default/web');
     expect(status.conditions.find(({ type }: AnyObject) => type === 'Progressing')).toMatchObject({
       status: 'False',
@@ -118,6 +126,7 @@ describe('deployment', () => {
   test('collects dependents of a new kind whose owner was deleted before the kind was watched', () => {
     const fake = cluster();
     fake.hasWidgets = true;
+
     const { metadata } = fake.put('widgets', { metadata: { name: 'w' } });
     fake.put('configmaps', {
       metadata: {
@@ -140,6 +149,7 @@ describe('deployment', () => {
     fake.put('deployments', deployment(2, 'nginx:1', strategy));
     fake.run(5000);
     fake.put('deployments', deployment(2, 'nginx:2', strategy));
+
     let both = false;
     for (let step = 0; step < 100; step++) {
       fake.run(50);
@@ -147,6 +157,7 @@ describe('deployment', () => {
         new Set(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image))
           .size > 1;
     }
+
     expect(both).toBe(false);
     expect(
       fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image),
@@ -161,6 +172,7 @@ describe('garbage collection', () => {
     fake.run(5000);
     fake.remove('deployments', 'default/web', 'Orphan');
     fake.run(5000);
+
     const [set] = fake.list('replicasets', 'default');
     expect(fake.get('deployments', 'default/web')).toBeUndefined();
     expect(set?.metadata.ownerReferences ?? []).toEqual([]);
@@ -187,6 +199,7 @@ describe('services', () => {
     fake.startMs = 1500;
     fake.put('deployments', deployment(2));
     fake.run(5000);
+
     const slices = fake.list('endpointslices', 'default');
     expect(slices).toHaveLength(1);
     expect(slices[0]).toMatchObject({
@@ -197,6 +210,7 @@ describe('services', () => {
       slices[0].endpoints.map(({ conditions, nodeName }: AnyObject) => [conditions, nodeName]),
     ).toEqual(Array(2).fill([{ ready: true, serving: true, terminating: false }, 'n1']));
     expect(fake.get('endpoints', 'default/web').subsets[0].addresses).toHaveLength(2);
+
     const triggered = (resource: string): string | undefined =>
       fake.list(resource, 'default')[0].metadata.annotations[
         'endpoints.kubernetes.io/last-change-trigger-time'
@@ -219,6 +233,7 @@ describe('services', () => {
       },
     });
     fake.run(1000);
+
     const more = fake.get('servicecidrs', 'more');
     expect([more.metadata.finalizers, more.status.conditions]).toMatchObject([
       ['networking.k8s.io/service-cidr-finalizer'],
@@ -244,6 +259,7 @@ describe('nodes', () => {
       '10.244.0.0/24',
       '10.244.1.0/24',
     ]);
+
     const beat = (): void => {
       // n2 keeps running.
       fake.put('leases', {
@@ -251,6 +267,7 @@ describe('nodes', () => {
         spec: { renewTime: new Date(fake.world.epochMs + fake.world.nowMs).toISOString() },
       });
     };
+
     fake.put('deployments', {
       ...deployment(1),
       spec: {
@@ -280,12 +297,14 @@ describe('nodes', () => {
     beat();
     fake.run(2000);
     fake.silent.add('n1');
+
     const from = fake.world.nowMs;
     let unknownAt = 0;
     let evictedAt = 0;
     for (let second = 0; second < 420; second++) {
       beat();
       fake.run(1000);
+
       const node = fake.get('nodes', 'n1');
       if (
         unknownAt === 0 &&
@@ -300,6 +319,7 @@ describe('nodes', () => {
       )
         evictedAt = fake.world.nowMs - from;
     }
+
     expect(unknownAt).toBeGreaterThanOrEqual(45_000);
     expect(unknownAt).toBeLessThanOrEqual(56_000);
     expect(evictedAt - unknownAt).toBeGreaterThanOrEqual(299_000);

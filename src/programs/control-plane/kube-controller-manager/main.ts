@@ -40,6 +40,7 @@ function* main(
     { args, version: imageVersion(host) },
     (flags, gaps) => {
       checkControllerNames(flags.list('controllers'), gaps);
+
       const kubeconfig = flags.get('kubeconfig');
       return {
         flags,
@@ -48,6 +49,7 @@ function* main(
     },
   );
   if (typeof started === 'number') return started;
+
   const { flags, config } = started.config;
   host.usage.memoryBytes = 120 * 1024 * 1024;
 
@@ -70,6 +72,7 @@ function* main(
   recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) =>
     root.create(refs.events, 'default', event),
   );
+
   const context = new ControllerContext(host, flags, root, anonymous);
 
   const state = {
@@ -94,6 +97,7 @@ function* main(
     yield* lead();
     return 1;
   }
+
   yield* elect(host, root, {
     ...electionFromFlags(host, flags, 'kube-controller-manager'),
     run: lead,

@@ -24,6 +24,7 @@ export function controllerManagerMetrics(
       labels: { name },
       value: all.reduce((sum, queue) => sum + value(queue), 0),
     }));
+
   return [
     ...processFamilies(host, startedMs),
     buildFamily(imageVersion(host)),
@@ -61,5 +62,6 @@ function byName(queues: readonly WorkQueue[]): ReadonlyMap<string, readonly Work
     if (known === undefined) found.set(queue.name, [queue]);
     else known.push(queue);
   }
+
   return found;
 }

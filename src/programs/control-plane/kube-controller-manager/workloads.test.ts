@@ -20,6 +20,7 @@ describe('other workloads', () => {
         },
       },
     });
+
     const place = (): void => {
       for (const pod of fake.list('pods', 'default'))
         if (pod.spec.nodeName === undefined)
@@ -33,12 +34,14 @@ describe('other workloads', () => {
             },
           });
     };
+
     const settle = (ms: number): void => {
       for (let passed = 0; passed < ms; passed += 100) {
         fake.run(100);
         place();
       }
     };
+
     fake.put('daemonsets', set('a:1'));
     settle(3000);
     expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.nodeName)).toEqual([
@@ -92,15 +95,18 @@ describe('other workloads', () => {
       },
     });
     fake.put('statefulsets', set(3, 'pg:1'));
+
     const seen: string[] = [];
     for (let step = 0; step < 60; step++) {
       fake.run(50);
+
       const names = fake
         .list('pods', 'default')
         .map(({ metadata }: AnyObject) => metadata.name)
         .join(' ');
       if (seen.at(-1) !== names) seen.push(names);
     }
+
     expect(seen).toEqual(['', 'db-0', 'db-0 db-1', 'db-0 db-1 db-2'].slice(seen[0] === '' ? 0 : 1));
     expect(fake.get('statefulsets', 'default/db').status).toMatchObject({
       replicas: 3,
@@ -122,6 +128,7 @@ describe('other workloads', () => {
     expect(
       fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image),
     ).toEqual(['pg:2', 'pg:2', 'pg:2']);
+
     const { status } = fake.get('statefulsets', 'default/db');
     expect(status.currentRevision).toBe(status.updateRevision);
     fake.put('statefulsets', set(1, 'pg:2'));
@@ -204,6 +211,7 @@ describe('other workloads', () => {
       ['0', ['batch.kubernetes.io/job-tracking']],
       ['1', ['batch.kubernetes.io/job-tracking']],
     ]);
+
     for (let round = 0; round < 3; round++) {
       for (const pod of fake.list('pods', 'default'))
         if (pod.status?.phase === 'Running')
@@ -213,6 +221,7 @@ describe('other workloads', () => {
           });
       fake.run(5000);
     }
+
     const { status } = fake.get('jobs', 'default/many');
     expect(status).toMatchObject({
       succeeded: 3,
@@ -263,6 +272,7 @@ describe('other workloads', () => {
       metadata: { name: 'tick', uid: 'u1' },
       spec: { schedule: '0 0 1 1 *', jobTemplate: { spec: { template } } },
     });
+
     const { uid } = fake.get('cronjobs', 'default/tick').metadata;
     const labels = { 'batch.kubernetes.io/job-name': 'late' };
     fake.put('jobs', {
@@ -283,6 +293,7 @@ describe('other workloads', () => {
     fake.run(4000);
     expect(fake.get('jobs', 'default/late').status).toMatchObject({ active: 1, ready: 1 });
     fake.run(4000);
+
     const { status } = fake.get('jobs', 'default/late');
     expect(status).toMatchObject({ failed: 1, ready: 0, terminating: 0 });
     expect(status.conditions.map(({ type, message }: AnyObject) => `${type}: ${message}`)).toEqual([

@@ -35,6 +35,7 @@ export class SchedulerCache {
   nodes(): readonly NodeInfo[] {
     if (this.orderStale) {
       this.order = [];
+
       const queues = [...this.zones.values()];
       for (let index = 0; this.order.length < this.byName.size; index++) {
         for (const queue of queues) {
@@ -43,8 +44,10 @@ export class SchedulerCache {
           if (info !== undefined) this.order.push(info);
         }
       }
+
       this.orderStale = false;
     }
+
     return this.order;
   }
 
@@ -97,6 +100,7 @@ export class SchedulerCache {
         this.enterZone(after, name);
       }
     }
+
     for (const { name: image, sizeBytes } of info.images) {
       const state = this.images.get(image);
       if (state === undefined) this.images.set(image, { sizeBytes, nodes: new Set([name]) });
@@ -139,8 +143,10 @@ export class SchedulerCache {
         before.assumed = false;
         return;
       }
+
       this.remove(uid);
     }
+
     this.place(podInfo(pod), node, false);
   }
 
@@ -156,6 +162,7 @@ export class SchedulerCache {
     this.placed.set(info.uid, { info, node, assumed });
     if (info.hasAffinity) this.affinityPods.set(info.uid, node);
     this.antiAffinityPods += info.requiredAntiAffinity.length > 0 ? 1 : 0;
+
     const target = this.byName.get(node);
     if (target !== undefined) target.addPod(info);
     else this.keepForUnknownNode(node, info);
@@ -205,6 +212,7 @@ function sameForPlugins(before: Pod, after: Pod): boolean {
     before.spec === after.spec ||
     (before.metadata.generation !== undefined &&
       before.metadata.generation === after.metadata.generation);
+
   return (
     sameSpec &&
     before.metadata.deletionTimestamp === after.metadata.deletionTimestamp &&
@@ -217,6 +225,7 @@ export function sameLabels(
   after: Readonly<Record<string, string>>,
 ): boolean {
   if (before === after) return true;
+
   const names = Object.keys(before);
   return (
     names.length === Object.keys(after).length &&

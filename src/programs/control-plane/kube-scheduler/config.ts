@@ -61,11 +61,13 @@ function readFile(text: string, gaps: string[]): FileConfig {
 
 function profileNames({ profiles = [] }: FileConfig): readonly string[] {
   if (profiles.length < 2) return [profiles[0]?.schedulerName ?? defaultSchedulerName];
+
   const names = profiles.map(({ schedulerName = '' }) => schedulerName);
   names.forEach((name, index) => {
     if (name === '') throw new PlainError(`profiles[${index}].schedulerName: Required value`);
     if (names.indexOf(name) < index)
       throw new PlainError(`profiles[${index}].schedulerName: Duplicate value: {}`);
   });
+
   return names;
 }

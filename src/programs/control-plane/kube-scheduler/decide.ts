@@ -74,6 +74,7 @@ export interface Scored {
  */
 function computeNodesToFind(total: number): number {
   if (total < 100) return total;
+
   const percentage = Math.max(50 - Math.trunc(total / 125), 5);
   return Math.max(Math.trunc((total * percentage) / 100), 100);
 }
@@ -90,6 +91,7 @@ export function decideFeasible(
   const narrowing: string[] = [];
   for (const plugin of plugins) {
     if (plugin.filter === undefined) continue;
+
     const prepared: Prepared<unknown> = plugin.filter.prepare(pod, view);
     if (prepared.kind === 'refuse')
       return {
@@ -107,6 +109,7 @@ export function decideFeasible(
       only = new Set(only === undefined ? allowed : [...only].filter((name) => allowed.has(name)));
     }
   }
+
   const nodes = view.cache.nodes();
   const preFilterRefusal =
     only === undefined
@@ -133,10 +136,12 @@ export function decideFeasible(
     const node = nodes[(start + step) % nodes.length];
     if (node === undefined || candidates?.includes(node) === false) continue;
     looked = step + 1;
+
     const refusal = runFilters(filters, pod, node, nominations);
     if (refusal === undefined) feasible.push(node);
     else refused.set(node.name, refusal);
   }
+
   return { feasible, refused, preFilterRefusal, filters, looked };
 }
 
@@ -156,6 +161,7 @@ export function runFilters(
       : nominations
           .get(node.name)
           ?.filter((other) => other.uid !== pod.uid && other.priority >= pod.priority);
+
   if (nominatedNode !== undefined && nominatedNode.length > 0) {
     const withNominated = node.clone();
     let adjusted = filters;
@@ -163,9 +169,11 @@ export function runFilters(
       withNominated.addPod(other);
       adjusted = adjustFilters(adjusted, pod, other, withNominated, 1);
     }
+
     const refusal = check(adjusted, pod, withNominated);
     if (refusal !== undefined) return refusal;
   }
+
   return check(filters, pod, node);
 }
 
@@ -179,6 +187,7 @@ function check(
     if (refusal !== undefined)
       return { plugin: plugin.name, reasons: refusal.reasons, unresolvable: refusal.unresolvable };
   }
+
   return undefined;
 }
 
@@ -204,8 +213,10 @@ export function rankNodes(pod: PodInfo, view: ClusterView, feasible: readonly No
   const scores = new Map<string, readonly number[]>();
   for (const { name, score } of plugins) {
     if (score === undefined) continue;
+
     const state: unknown = score.prepare(pod, view, feasible);
     if (state === undefined) continue;
+
     const raw = feasible.map((node) => score.score(state, pod, node));
     score.normalize?.(state, raw, feasible);
     for (let index = 0; index < feasible.length; index++) {
@@ -213,8 +224,10 @@ export function rankNodes(pod: PodInfo, view: ClusterView, feasible: readonly No
       raw[index] = weighted;
       sums[index] = (sums[index] ?? 0) + weighted;
     }
+
     scores.set(name, raw);
   }
+
   const highest = Math.max(...sums);
   return {
     nodes: feasible,

@@ -70,6 +70,7 @@ export class DeviceBinder {
     });
     informers.resourceClaims.onChange(({ type, object, old }) => {
       this.confirm(keyOf(object));
+
       const isFreed =
         type === 'delete' ||
         (old?.status?.allocation !== undefined && object.status?.allocation === undefined);
@@ -93,15 +94,18 @@ export class DeviceBinder {
       const name = claimNameOf(pod, entry);
       if (name === null) continue;
       if (name === undefined) return notCreatedYet(pod);
+
       const claim = this.informers.resourceClaims.get(`${pod.metadata.namespace}/${name}`);
       if (claim === undefined)
         return `could not find ResourceClaim "${pod.metadata.namespace}/${name}"`;
       if (claim.metadata.deletionTimestamp !== undefined)
         return `resourceclaim "${name}" is being deleted`;
+
       const problem = ownershipProblem(pod, entry, claim);
       if (problem !== undefined) return problem;
       claims.add(claim);
     }
+
     return [...claims];
   }
 
@@ -116,6 +120,7 @@ export class DeviceBinder {
       )
     )
       return 'resourceclaim in use';
+
     const pending = claims.filter(({ status }) => status?.allocation === undefined);
     for (const claim of pending) {
       if (this.assumed.has(keyOf(claim)))
@@ -126,6 +131,7 @@ export class DeviceBinder {
         if (deviceClasses.get(deviceClassName) === undefined)
           return `request ${name}: device class ${deviceClassName} does not exist`;
     }
+
     const existing = [
       ...resourceClaims.list().map(({ status }) => status),
       ...this.assumed.values(),
@@ -145,6 +151,7 @@ export class DeviceBinder {
       for (const claim of elsewhere) unavailable.add(claim);
       return 'resourceclaim not available on the node';
     };
+
     return { claims, unavailable, allocate };
   }
 
@@ -155,10 +162,12 @@ export class DeviceBinder {
   deallocate(pod: Pod, outcome: Outcome): string | undefined {
     const needs = needsIn(outcome);
     if (!needs?.claims.length) return undefined;
+
     const claim = [...needs.unavailable].find(({ status }) =>
       (status?.reservedFor ?? []).every(({ uid }) => uid === pod.metadata.uid),
     );
     if (claim === undefined) return 'still not schedulable';
+
     const write = this.client.updateStatus(refs.resourceClaims, claim.metadata.namespace ?? '', {
       ...claim,
       status: {},
@@ -184,6 +193,7 @@ export class DeviceBinder {
       if (assumed?.allocation === allocation && assumed.revision === Infinity)
         this.assumed.delete(keyOf(claim));
     }
+
     this.requeueFor({ kind: 'devices-changed' });
   }
 
@@ -216,11 +226,13 @@ export class DeviceBinder {
         namespace,
         withReservation(given, pod),
       );
+
     let claim = given;
     if (!finalizers.includes(claimFinalizer)) {
       const metadata = { ...claim.metadata, finalizers: [...finalizers, claimFinalizer] };
       claim = yield* this.client.update(refs.resourceClaims, namespace, { ...claim, metadata });
     }
+
     claim = yield* this.client.updateStatus(
       refs.resourceClaims,
       namespace,

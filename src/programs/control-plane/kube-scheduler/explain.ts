@@ -28,11 +28,13 @@ export function explainScores(
           sums,
           nodes.findIndex(({ name }) => name === chosen),
         );
+
   const byName = (values: readonly number[]) => {
     const named: Record<string, number> = {};
     for (const index of listed) named[nodes[index]?.name ?? ''] = values[index] ?? 0;
     return named;
   };
+
   return {
     scores: Object.fromEntries([...scores].map(([plugin, values]) => [plugin, byName(values)])),
     totals: byName(sums),
@@ -62,8 +64,10 @@ export function explainFilters(
       if (!refused.has(node.name) && !feasible.includes(node))
         filters.set(node.name, preFilterRefusal);
     }
+
   const refusedCount =
     preFilterRefusal === undefined ? refused.size : nodes.length - feasible.length;
+
   return { filters: Object.fromEntries(filters), feasibleCount: feasible.length, refusedCount };
 }
 
@@ -81,5 +85,6 @@ export function explainCapacity(
     name,
     { allocatable: amountOf(allocatable), requested: amountOf(requested) },
   ]);
+
   return { request: amountOf(pod.requests), room: Object.fromEntries(room) };
 }

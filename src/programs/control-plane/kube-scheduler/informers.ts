@@ -33,6 +33,7 @@ export function nodeChanges(
   )
     what.add('allocatable');
   if (!sameLabels(old.metadata.labels ?? {}, node.metadata.labels ?? {})) what.add('labels');
+
   const taints = (from: Node): string =>
     (from.spec?.taints ?? [])
       .map(({ key, value, effect }) => `${key}=${value ?? ''}:${effect}`)
@@ -44,6 +45,7 @@ export function nodeChanges(
 export function controllerOf(informers: SchedulerInformers, pod: Pod): SelectorOwner | undefined {
   const owner = pod.metadata.ownerReferences?.find(({ controller }) => controller === true);
   if (owner === undefined) return undefined;
+
   const key = `${pod.metadata.namespace ?? ''}/${owner.name}`;
   switch (owner.kind) {
     case 'ReplicaSet':

@@ -39,6 +39,7 @@ function* main(
     readConfig(host, flags, gaps),
   );
   if (typeof started === 'number') return started;
+
   const { flags, election, names, connection } = started.config;
   host.usage.memoryBytes = 60 * 1024 * 1024;
 
@@ -54,12 +55,14 @@ function* main(
   recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) =>
     client.create(refs.events, 'default', event),
   );
+
   const state = { startedMs: host.clock.wallMs(), leads: false, requests: tally };
   startComponentPort(host, flags, {
     port: 10259,
     client,
     metrics: () => schedulerMetrics(host, state, scheduler.measures()),
   });
+
   const recorders = names.map((component) =>
     createEventRecorder(host, client, { component, form: 'events.k8s.io' }),
   );
@@ -82,6 +85,7 @@ function* main(
     resourceSlices: startInformer(host, client, refs.resourceSlices),
     deviceClasses: startInformer(host, client, refs.deviceClasses),
   };
+
   const record = (
     about: Pod,
     type: 'Normal' | 'Warning',
@@ -98,6 +102,7 @@ function* main(
       ...(related === undefined ? {} : { related: { ...related, apiVersion: 'v1', kind: 'Pod' } }),
     });
   };
+
   const scheduler = new Scheduler(host, client, informers, record, names);
 
   function* lead(): Task<void> {
@@ -111,6 +116,7 @@ function* main(
     yield* lead();
     return 0;
   }
+
   yield* elect(host, client, {
     ...electionFromFlags(host, election, 'kube-scheduler'),
     run: lead,

@@ -5,6 +5,7 @@ import type { ClusterView } from './framework.ts';
 export function fitMessage(outcome: Outcome, view: ClusterView, afterwards: string): string {
   const total = view.cache.size;
   if (total === 0) return 'no nodes available to schedule pods';
+
   const { refused, preFilterRefusal } = outcome;
   const counts = new Map<string, number>();
   for (const { reasons } of refused.values())
@@ -19,6 +20,7 @@ export function fitMessage(outcome: Outcome, view: ClusterView, afterwards: stri
     return `${text} ${preFilterRefusal.reasons.join(', ')}. ${preFilterRefusal.plugin === 'DynamicResources' ? afterwards : 'not found'}`;
   if (preFilterRefusal !== undefined && total > refused.size)
     counts.set(preFilterRefusal.reasons[0] ?? '', total - refused.size);
+
   const histogram = histogramOf(counts);
   if (histogram !== '') text += ` ${histogram}.`;
   return afterwards === '' ? text : `${text} ${afterwards}`;
@@ -47,10 +49,12 @@ export function preemptionMessage(
   const counts = new Map<string, number>();
   const count = (reason: string, by = 1): void =>
     void counts.set(reason, (counts.get(reason) ?? 0) + by);
+
   for (const verdict of perNode.values()) {
     if (typeof verdict === 'string') count(verdict);
     else for (const reason of verdict.reasons) count(reason);
   }
+
   if (perNode.size < total) count('Preemption is not helpful for scheduling', total - perNode.size);
   return `0/${total} nodes are available: ${histogramOf(counts)}.`;
 }

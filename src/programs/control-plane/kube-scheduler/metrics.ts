@@ -24,6 +24,7 @@ export function schedulerMetrics(
     Object.entries(values).map(([name, value]) => ({ labels: { [label]: name }, value }));
   const ofProfile = (samples: readonly Sample[]): readonly Sample[] =>
     samples.map((sample) => ({ ...sample, labels: { profile, ...sample.labels } }));
+
   return [
     ...processFamilies(host, startedMs),
     buildFamily(imageVersion(host)),

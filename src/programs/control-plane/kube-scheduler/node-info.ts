@@ -41,6 +41,7 @@ export class NodeInfo {
   setNode(node: Node): void {
     this.node = node;
     this.labels = node.metadata.labels ?? none;
+
     const taints = node.spec?.taints ?? [];
     this.taints = taints.filter(({ effect }) => effect !== 'PreferNoSchedule');
     this.preferNoScheduleTaints = taints.filter(({ effect }) => effect === 'PreferNoSchedule');
@@ -78,12 +79,14 @@ export class NodeInfo {
       if (at >= 0) users.splice(at, 1);
       if (users.length === 0) this.usedPorts.delete(port);
     }
+
     return info;
   }
 
   private count(info: PodInfo, sign: 1 | -1): void {
     add(this.requested, info.requests, sign);
     add(this.scoredRequested, info.scoredRequests, sign);
+
     const { group } = info;
     let entry = this.groups.get(group.id);
     if (entry === undefined) this.groups.set(group.id, (entry = { group, all: 0, live: 0 }));

@@ -152,6 +152,7 @@ function affinityTerm(from: PodAffinityTerm, namespace: string, labels: Labels):
   const own =
     (from.namespaces === undefined || from.namespaces.length === 0) &&
     from.namespaceSelector === undefined;
+
   return {
     matches: compileSelector(from.labelSelector, extra),
     namespaces: new Set(own ? [namespace] : (from.namespaces ?? [])),
@@ -165,6 +166,7 @@ function spreadConstraint(from: TopologySpreadConstraint, labels: Labels): Sprea
   const extra = (from.matchLabelKeys ?? [])
     .filter((key) => labels[key] !== undefined)
     .map((key) => ({ key, operator: 'In', values: [labels[key] ?? ''] }));
+
   return {
     maxSkew: from.maxSkew,
     topologyKey: from.topologyKey,
@@ -179,6 +181,7 @@ function spreadConstraint(from: TopologySpreadConstraint, labels: Labels): Sprea
 function preferenceMatcher(preference: Parameters<typeof compileNodeTerm>[0]): NodeMatcher {
   const empty =
     (preference.matchExpressions ?? []).length === 0 && (preference.matchFields ?? []).length === 0;
+
   return empty ? () => true : compileNodeTerm(preference);
 }
 
@@ -195,6 +198,7 @@ function hostPorts(pod: Pod): PodInfo['hostPorts'] {
         });
     }
   }
+
   return ports;
 }
 

@@ -28,6 +28,7 @@ export function* reportUnscheduled(
     before?.status === 'False' && before.reason === reason && before.message === message;
   const nominated = failure.nominated ?? status?.nominatedNodeName ?? '';
   if (sameCondition && nominated === (status?.nominatedNodeName ?? '')) return;
+
   const condition: PodCondition = {
     type: 'PodScheduled',
     ...(info.pod.metadata.generation === undefined
@@ -47,6 +48,7 @@ export function* reportUnscheduled(
       ? {}
       : { nominatedNodeName: nominated === '' ? null : nominated }),
   };
+
   try {
     yield* client.patch(
       refs.pods,

@@ -33,6 +33,7 @@ function cluster(...nodes: readonly string[]) {
       metadata: { name, namespace: 'default', uid: name, labels: { app: name } },
       spec: { priority, containers: [{ name: 'c', resources: { requests: { cpu } } }], ...extra },
     });
+
   const decide = (info: ReturnType<typeof pod>, budgets: readonly PodDisruptionBudget[] = []) => {
     const outcome = decideFeasible(info, view, new Map(), 0);
     const preemption = decidePreemption(info, view, outcome, new Map(), budgets, () => '');
@@ -46,6 +47,7 @@ function cluster(...nodes: readonly string[]) {
       ),
     };
   };
+
   return { cache, pod, decide };
 }
 
@@ -66,6 +68,7 @@ describe('preemption', () => {
     const { cache, pod, decide } = cluster('a', 'b');
     cache.assume(pod('a-low', 1, '2'), 'a');
     cache.assume(pod('b-low', 2, '2'), 'b');
+
     const budget: PodDisruptionBudget = {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',

@@ -47,6 +47,7 @@ export function decidePreemption(
   const ineligible = whyNotEligible(pod, view, outcome);
   if (ineligible !== '')
     return { node: '', victims: [], message: ineligible, clearNomination: false };
+
   const verdicts = new Map<string, NodeRefused | string>();
   const candidates: Candidate[] = [];
   for (const node of view.cache.nodes()) {
@@ -55,10 +56,12 @@ export function decidePreemption(
       verdicts.set(node.name, notHelpful);
       continue;
     }
+
     const found = selectVictims(pod, node, outcome.filters, nominations, budgets, startedAt);
     if ('victims' in found) candidates.push(found);
     else verdicts.set(node.name, found.refusal ?? noVictims);
   }
+
   const best = chooseCandidate(candidates, startedAt);
   if (best === undefined)
     return {
@@ -73,12 +76,14 @@ export function decidePreemption(
 function whyNotEligible(pod: PodInfo, view: ClusterView, outcome: Outcome): string {
   if (pod.pod.spec.preemptionPolicy === 'Never')
     return 'not eligible due to preemptionPolicy=Never.';
+
   const nominated = pod.pod.status?.nominatedNodeName ?? '';
   if (nominated === '' || outcome.refused.get(nominated)?.unresolvable === true) return '';
   for (const other of view.cache.node(nominated)?.pods.values() ?? []) {
     if (other.terminating && other.priority < pod.priority)
       return 'not eligible due to a terminating pod on the nominated node.';
   }
+
   return '';
 }
 
@@ -96,21 +101,25 @@ function selectVictims(
 ): Candidate | { readonly refusal: NodeRefused | undefined } {
   const lower = [...node.pods.values()].filter(({ priority }) => priority < pod.priority);
   if (lower.length === 0) return { refusal: undefined };
+
   const trial = node.clone();
   let adjusted = filters;
   for (const other of lower) {
     trial.removePod(other.uid);
     adjusted = adjustFilters(adjusted, pod, other, trial, -1);
   }
+
   const refusal = runFilters(adjusted, pod, trial, nominations);
   if (refusal !== undefined) return { refusal };
 
   lower.sort((left, right) => byImportance(left, right, startedAt));
+
   const { violating, others } = splitByBudget(lower, budgets);
   const victims: PodInfo[] = [];
   let violations = 0;
   const reprieve = (other: PodInfo): boolean => {
     trial.addPod(other);
+
     const withOther = adjustFilters(adjusted, pod, other, trial, 1);
     if (
       runFilters(withOther, pod, trial, nominations.size === 0 ? noNominations : nominations) ===
@@ -119,10 +128,12 @@ function selectVictims(
       adjusted = withOther;
       return true;
     }
+
     trial.removePod(other.uid);
     victims.push(other);
     return false;
   };
+
   for (const other of violating) if (!reprieve(other)) violations++;
   for (const other of others) reprieve(other);
   victims.sort((left, right) => byImportance(left, right, startedAt));
@@ -132,6 +143,7 @@ function selectVictims(
 /** Sorts by importance: higher priority first, then longer running. */
 function byImportance(left: PodInfo, right: PodInfo, startedAt: (pod: PodInfo) => string): number {
   if (left.priority !== right.priority) return right.priority - left.priority;
+
   const a = startedAt(left);
   const b = startedAt(right);
   return ascending(a, b);
@@ -161,6 +173,7 @@ function splitByBudget(
     });
     (violates ? violating : others).push(pod);
   }
+
   return { violating, others };
 }
 
@@ -185,10 +198,12 @@ function isBetter(one: Candidate, other: Candidate, startedAt: (pod: PodInfo) =>
     ({ victims }) => victims.reduce((sum, { priority }) => sum + priority + 2147483648, 0),
     ({ victims }) => victims.length,
   ];
+
   for (const measure of measures) {
     const difference = measure(one) - measure(other);
     if (difference !== 0 && !Number.isNaN(difference)) return difference < 0;
   }
+
   return earliestStart(one, startedAt) > earliestStart(other, startedAt);
 }
 

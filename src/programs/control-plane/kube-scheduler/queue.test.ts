@@ -21,8 +21,10 @@ cache.setNode({
   metadata: { name: 'n' },
   status: { allocatable: { cpu: '4', memory: '8Gi', pods: '110' } },
 });
+
 const node = cache.node('n');
 if (node === undefined) throw new Error('no node');
+
 const freed: ClusterEvent = { kind: 'pod-removed', pod: pod('other') };
 const relabelled: ClusterEvent = { kind: 'node-changed', node, what: new Set(['labels']) };
 
@@ -40,6 +42,7 @@ describe('the scheduling queue', () => {
   test('a rejected pod waits for an event that matters to the plugins that rejected it', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), 0, 0);
+
     const entry = queue.pop();
     if (entry === undefined) throw new Error('nothing to try');
     queue.addUnschedulable(entry, new Set(['NodeResourcesFit']), false, 0);
@@ -54,6 +57,7 @@ describe('the scheduling queue', () => {
   test('a failed binding sits out its back-off, which doubles up to ten seconds', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), 0, 0);
+
     const waits: number[] = [];
     let now = 0;
     for (let attempt = 0; attempt < 6; attempt++) {
@@ -61,17 +65,20 @@ describe('the scheduling queue', () => {
       if (entry === undefined) throw new Error('nothing to try');
       queue.addUnschedulable(entry, new Set(), true, now);
       expect(queue.pop()).toBeUndefined();
+
       const next = queue.flush(now);
       waits.push(next - now);
       now = next;
       queue.flush(now);
     }
+
     expect(waits).toEqual([1000, 2000, 4000, 8000, 10_000, 10_000]);
   });
 
   test('retries every pod after five minutes', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), 0, 0);
+
     const entry = queue.pop();
     if (entry === undefined) throw new Error('nothing to try');
     queue.addUnschedulable(entry, new Set(['NodeAffinity']), false, 0);

@@ -63,6 +63,7 @@ export class SchedulingQueue {
 
   add(info: PodInfo, nowMs: number, cause: number): void {
     if (this.known.has(info.uid)) return;
+
     const entry: QueuedPod = {
       info,
       addedMs: nowMs,
@@ -90,6 +91,7 @@ export class SchedulingQueue {
     this.known.delete(uid);
     this.backoff.delete(uid);
     this.unschedulable.delete(uid);
+
     const at = this.active.indexOf(entry);
     if (at >= 0) this.active.splice(at, 1);
   }
@@ -105,8 +107,10 @@ export class SchedulingQueue {
         if (!waiting.failed && (entry === undefined || backoffEndMs(waiting) < backoffEndMs(entry)))
           entry = waiting;
       }
+
       if (entry !== undefined) this.backoff.delete(entry.info.uid);
     }
+
     if (entry === undefined) return undefined;
     this.known.delete(entry.info.uid);
     entry.attempts++;
@@ -143,6 +147,7 @@ export class SchedulingQueue {
       this.release(entry, nowMs, cause);
       woken++;
     }
+
     return woken;
   }
 
@@ -156,6 +161,7 @@ export class SchedulingQueue {
         this.activate(entry);
       } else next = Math.min(next, end);
     }
+
     for (const entry of this.unschedulable.values()) {
       const end = entry.sinceMs + flushAfterMs;
       if (end <= nowMs) {
@@ -163,6 +169,7 @@ export class SchedulingQueue {
         this.release(entry, nowMs, entry.cause);
       } else next = Math.min(next, end);
     }
+
     return next;
   }
 
@@ -170,6 +177,7 @@ export class SchedulingQueue {
     const row =
       (queue: string) =>
       ({ info, attempts }: QueuedPod) => ({ pod: info.key, queue, attempts });
+
     return [
       ...this.active.map(row('active')),
       ...[...this.backoff.values()].map(row('backoff')),

@@ -58,6 +58,7 @@ function answer(info: PodInfo, view: ClusterView): Answer {
       totals: undefined,
     };
   }
+
   if (outcome.feasible.length === 1)
     return {
       best: outcome.feasible.map(({ name }) => name),
@@ -65,6 +66,7 @@ function answer(info: PodInfo, view: ClusterView): Answer {
       scores: undefined,
       totals: undefined,
     };
+
   const ranked = rankNodes(info, view, outcome.feasible);
   return {
     best: ranked.best.map(({ name }) => name),
@@ -114,7 +116,9 @@ describe('the decisions of a real kube-scheduler', () => {
         });
         tainted = mask;
       };
+
       given.nodes.forEach((node) => cache.setNode(node));
+
       const view: ClusterView = {
         cache,
         namespaceLabels: () => ({}),
@@ -122,9 +126,11 @@ describe('the decisions of a real kube-scheduler', () => {
         controllerOf: () => undefined,
         volumes: { needs: () => undefined, plan: () => '' },
       };
+
       for (const expected of given.results) {
         const pod = given.pods.find(({ metadata }) => metadata.name === expected.pod);
         if (pod === undefined) throw new Error(`no pod ${expected.pod}`);
+
         const info = podInfo({
           ...pod,
           metadata: { ...pod.metadata, namespace: 'default', uid: pod.metadata.name },
@@ -140,6 +146,7 @@ describe('the decisions of a real kube-scheduler', () => {
           });
           if (found === undefined) taint(before);
         }
+
         expectSame(answer(info, view), expected);
         if (expected.node !== null) cache.assume(info, expected.node);
       }

@@ -29,6 +29,7 @@ export function resourcesOf(quantities: Quantities | undefined): Resources {
     else if (name === 'ephemeral-storage') total.ephemeralStorage = wholeValue(quantity);
     else if (name !== 'pods') (total.scalar ??= new Map()).set(name, wholeValue(quantity));
   }
+
   return total;
 }
 

@@ -87,6 +87,7 @@ export class Scheduler {
           (spec.nodeName ?? '') === '' &&
           (spec.schedulingGates ?? []).length > 0,
       ).length;
+
     return {
       counted: this.measured,
       pending: { ...this.queue.lengths, gated: gated + this.awaitingClaims.size },
@@ -109,9 +110,12 @@ export class Scheduler {
         yield* this.host.clock.sleep(0);
         continue;
       }
+
       if (this.wakeup.isSet) this.wakeup = this.host.tasks.latch();
+
       const next = this.queue.flush(this.host.clock.nowMs());
       if (this.queue.lengths.active > 0) continue;
+
       const wait = next - this.host.clock.nowMs();
       if (Number.isFinite(wait))
         yield* this.host.tasks.timeout(Math.max(wait, 1), this.wakeup.wait());
@@ -122,6 +126,7 @@ export class Scheduler {
   private attempt(entry: QueuedPod): void {
     const { info } = entry;
     this.host.trace.follow(entry.cause);
+
     const current = this.informers.pods.get(info.key);
     if (
       current === undefined ||
@@ -162,6 +167,7 @@ export class Scheduler {
     const byName = [...best].sort((a, b) => ascending(a.name, b.name));
     const node = byName[this.host.randomFor(`node for ${info.key}`).below(byName.length)];
     if (node === undefined) return;
+
     const cause = this.decided({
       info,
       node: node.name,
@@ -171,6 +177,7 @@ export class Scheduler {
       ...(ranked === undefined ? {} : { ranked }),
     });
     this.cache.assume(info, node.name);
+
     const plan = this.planVolumes(info, node);
     this.withdrawNomination(info.uid);
     this.host.trace.follow(cause);
@@ -216,6 +223,7 @@ export class Scheduler {
       where = 'running PreBind plugin "DynamicResources"';
       if (devices !== undefined) yield* this.devices.bind(pod, devices);
       where = 'binding rejected: running Bind plugin "DefaultBinder"';
+
       const binding = {
         apiVersion: 'v1',
         kind: 'Binding',
@@ -236,6 +244,7 @@ export class Scheduler {
       this.wakeup.set();
       return;
     }
+
     this.measured.attempt('scheduled', this.host.clock.nowMs() - beganMs);
     this.measured.placed(entry.attempts, this.host.clock.nowMs() - entry.addedMs);
     this.emit({ type: 'scheduler.bound', pod: key, node });
@@ -259,6 +268,7 @@ export class Scheduler {
           );
     this.measured.attempt('unschedulable', 0);
     if (this.cache.size > 0) this.measured.preemption(preemption.victims.length);
+
     const deallocation = this.devices.deallocate(info.pod, outcome);
     const message = fitMessage(
       outcome,
@@ -268,6 +278,7 @@ export class Scheduler {
     const refusedBy = new Set<string>();
     for (const { plugin } of outcome.refused.values()) refusedBy.add(plugin);
     if (outcome.preFilterRefusal !== undefined) refusedBy.add(outcome.preFilterRefusal.plugin);
+
     const cause = this.decided({ info, node: '', outcome, message, nominated: preemption.node });
     this.host.trace.follow(cause);
     if (preemption.node !== '') this.nominate(info, preemption.node);
@@ -286,6 +297,7 @@ export class Scheduler {
   /** Evicts the victims, then updates the pod's status. */
   private *report(info: PodInfo, message: string, preemption: Preemption): Task<void> {
     if (preemption.node !== '') yield* this.evict(info, preemption);
+
     const nominated = preemption.node || (preemption.clearNomination ? '' : undefined);
     yield* reportUnscheduled(this.host, this.client, info, {
       reason: 'Unschedulable',
@@ -301,6 +313,7 @@ export class Scheduler {
       node: preemption.node,
       victims: preemption.victims.map(({ key }) => key),
     });
+
     for (const victim of preemption.victims) {
       const { pod, namespace, key } = victim;
       const { name } = pod.metadata;
@@ -337,6 +350,7 @@ export class Scheduler {
         // something changes.
       }
     }
+
     for (const lower of [...(this.nominations.get(preemption.node) ?? [])])
       if (lower.priority < info.priority) this.withdrawNomination(lower.uid);
   }
@@ -380,6 +394,7 @@ export class Scheduler {
     const { informers } = this;
     informers.pods.onChange(({ type, object, old }) => this.podChanged(type, object, old));
     informers.nodes.onChange(({ type, object, old }) => this.nodeChanged(type, object, old));
+
     const volumes = (): void => this.requeueFor({ kind: 'volume-changed' });
     informers.claims.onChange(volumes);
     informers.volumes.onChange(volumes);
@@ -403,9 +418,11 @@ export class Scheduler {
       this.requeueFor({ kind: 'pod-removed', pod: podInfo(pod) });
       return;
     }
+
     if ((pod.spec.nodeName ?? '') !== '') {
       this.queue.remove(uid);
       this.withdrawNomination(uid);
+
       const known = this.cache.has(uid);
       const assumed = this.cache.isAssumed(uid);
       this.cache.setPod(pod);
@@ -414,6 +431,7 @@ export class Scheduler {
         this.requeueFor({ kind: 'pod-changed', pod: podInfo(pod), old: podInfo(old) });
       return;
     }
+
     if (!this.isOurs(pod.spec) || (pod.spec.schedulingGates ?? []).length > 0) return;
     if (pod.metadata.deletionTimestamp !== undefined) return this.queue.remove(uid);
     if (this.cache.isAssumed(uid)) return;
@@ -421,6 +439,7 @@ export class Scheduler {
       this.awaitingClaims.set(uid, pod);
       return this.queue.remove(uid);
     }
+
     const now = this.host.clock.nowMs();
     if (this.queue.has(uid)) {
       const retry =
@@ -432,6 +451,7 @@ export class Scheduler {
       if (retry) this.wakeup.set();
       return;
     }
+
     const info = podInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
     if (nominatedNode !== '') this.nominate(info, nominatedNode);
@@ -450,12 +470,15 @@ export class Scheduler {
       const what = nodeChanges(old, node);
       if (what.size === 0 && old.status?.images === node.status?.images) return;
       this.cache.setNode(node);
+
       const info = this.cache.node(name);
       if (what.size > 0 && info !== undefined)
         this.requeueFor({ kind: 'node-changed', node: info, what });
       return;
     }
+
     this.cache.setNode(node);
+
     const info = this.cache.node(name);
     if (info !== undefined) this.requeueFor({ kind: 'node-added', node: info });
   }
@@ -468,6 +491,7 @@ export class Scheduler {
 
   private nominate(info: PodInfo, node: string): void {
     this.withdrawNomination(info.uid);
+
     const nominatedNode = this.nominations.get(node);
     if (nominatedNode === undefined) this.nominations.set(node, [info]);
     else nominatedNode.push(info);

@@ -75,6 +75,7 @@ export class VolumeBinder implements VolumeView {
           ? persistentVolumeClaim?.claimName
           : `${metadata.name}-${volumeName}`;
       if (name === undefined) continue;
+
       const key = `${metadata.namespace ?? ''}/${name}`;
       const claim = this.informers.claims.get(key);
       if (claim === undefined)
@@ -92,7 +93,9 @@ export class VolumeBinder implements VolumeView {
         return `PVC ${key} was not created for pod ${metadata.namespace ?? ''}/${metadata.name} (pod is not owner)`;
       claims.push(claim);
     }
+
     if (claims.length === 0) return undefined;
+
     const toBind = claims.filter((claim) => !isBound(claim));
     if (
       toBind.some(
@@ -102,9 +105,11 @@ export class VolumeBinder implements VolumeView {
       )
     )
       return 'pod has unbound immediate PersistentVolumeClaims';
+
     const exclusive = claims
       .filter((claim) => claim.spec.accessModes?.includes('ReadWriteOncePod'))
       .map((claim) => claim.metadata.name);
+
     return {
       bound: claims.filter(isBound).map((claim) => claim.spec.volumeName ?? ''),
       toBind,
@@ -120,6 +125,7 @@ export class VolumeBinder implements VolumeView {
       if (!isReachable(volume, place))
         return "node(s) didn't match PersistentVolume's node affinity";
     }
+
     const taken = new Set(this.taken);
     const matches: VolumePlan['matches'][number][] = [];
     const toProvision: PersistentVolumeClaim[] = [];
@@ -137,6 +143,7 @@ export class VolumeBinder implements VolumeView {
         toProvision.push(claim);
       else return "node(s) didn't find available persistent volumes to bind";
     }
+
     return { node: place.name, matches, toProvision };
   }
 
@@ -152,6 +159,7 @@ export class VolumeBinder implements VolumeView {
     try {
       for (const { claim, volume } of matches) {
         if (volume.spec.claimRef !== undefined) continue;
+
         const { metadata } = claim;
         const claimRef = {
           kind: 'PersistentVolumeClaim',
@@ -172,6 +180,7 @@ export class VolumeBinder implements VolumeView {
           spec: { ...volume.spec, claimRef },
         });
       }
+
       for (const claim of toProvision) {
         if (claim.metadata.annotations?.[selectedNode] === node) continue;
         yield* this.client.update<PersistentVolumeClaim>(
@@ -188,6 +197,7 @@ export class VolumeBinder implements VolumeView {
           },
         );
       }
+
       yield* this.waitUntilBound(
         [...matches.map(({ claim }) => claim), ...toProvision],
         new Set(toProvision),
@@ -204,6 +214,7 @@ export class VolumeBinder implements VolumeView {
     const untilMs = this.host.clock.nowMs() + bindTimeoutMs;
     for (;;) {
       yield* this.host.clock.sleep(1000);
+
       const waiting = claims.filter((claim) => {
         const { namespace = '', name, uid } = claim.metadata;
         const latest = this.informers.claims.get(`${namespace}/${name}`);
@@ -237,6 +248,7 @@ export class VolumeBinder implements VolumeView {
       storageClass.provisioner === noProvisioner
     )
       return false;
+
     const { allowedTopologies = [] } = storageClass;
     return (
       allowedTopologies.length === 0 ||

@@ -22,6 +22,7 @@ const specSchema = v.object({
  */
 export function injectDevices(disk: Disk, config: ContainerConfig): ContainerConfig {
   if (config.cdiDevices === undefined) return config;
+
   const known = new Map<string, readonly string[]>();
   for (const path of [...disk.list('/etc/cdi'), ...disk.list('/var/run/cdi')]) {
     const { success, output } = v.safeParse(
@@ -32,15 +33,18 @@ export function injectDevices(disk: Disk, config: ContainerConfig): ContainerCon
       for (const { name, containerEdits } of output.devices)
         known.set(`${output.kind}=${name}`, containerEdits.env);
   }
+
   const missing = config.cdiDevices.filter((id) => !known.has(id));
   if (missing.length > 0)
     throw new RpcFailure(
       'Unknown',
       `CDI device injection failed: unresolvable CDI devices ${missing.join(', ')}`,
     );
+
   const added = config.cdiDevices
     .flatMap((id) => known.get(id) ?? [])
     .map((pair) => pair.split('='));
+
   return {
     ...config,
     env: [

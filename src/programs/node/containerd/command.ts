@@ -44,25 +44,30 @@ export function decideCommand(
   const isAttended = config.tty === true && config.stdinOnce === true;
   if (hasUnknownEntryPoint && isAttended && command.length + args.length + image.args.length === 0)
     return { program: 'sh', args: [] };
+
   const isCommand =
     (image.isStandIn === true && commonTool.test(args[0] ?? '')) ||
     image.commandOnly === true ||
     (image.wrapped === true && !isOperand(args[0] ?? '-'));
+
   if (command.length === 0 && !(isCommand && args.length > 0)) {
     const given = args.length > 0 ? args : image.args;
     return exists(image.program)
       ? { program: image.program, args: given }
       : { problem: notFound(image.program) };
   }
+
   const words =
     files === undefined ? [...command, ...args] : addInterpreter(files, [...command, ...args]);
   if ('problem' in words) return words;
+
   const [first = '', ...rest] = skipWrappers(image, words);
   const text = files !== undefined && first.includes('/') ? readFile(files, first).text : '';
   const isOnConfigMap = config.expected?.configMapPaths?.some((path) =>
     first.startsWith(`${path.replace(/\/$/, '')}/`),
   );
   if (text === undefined && isOnConfigMap === true) return { problem: notFound(first) };
+
   const isCopied = text === unknownBinary;
   const program = findProgram(image, first, exists, files) ?? (isCopied ? standIn : undefined);
   return program === undefined
@@ -87,10 +92,12 @@ export function findProgram(
   // No shell splits the command, so `["npm run start"]` refers to a single file, which no image
   // has.
   if (/\s/.test(word)) return undefined;
+
   const name = nameOf(word);
   const readInstalled = () => files && readFile(files, installedPackagesFile).text;
   if (toolAvailability(image, name, readInstalled) === 'missing') return undefined;
   if (image.onlyProgram !== undefined) return name === image.onlyProgram ? name : undefined;
+
   const held = findImageProgram(image, name);
   if (held !== undefined && held !== standIn) return held;
   if (exists(name) && !(isForeign(image) && machinePrograms.has(name))) return name;

@@ -55,6 +55,7 @@ export function parseRuntimeConfig(runtime: RuntimeFacts, text = ''): RuntimeCon
   const ignored = [...values].filter(
     ([key, value]) => !simulatedKeys.includes(key) && !harmlessLine.test(`${key}=${value}`),
   );
+
   return {
     runtimeName: runtime.name,
     runtimeVersion: values.get('runtime_version') ?? runtime.version,

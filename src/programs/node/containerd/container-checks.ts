@@ -32,6 +32,7 @@ export function findWrongMount({
   imageFiles,
 }: ContainerFiles): { readonly problem: string } | undefined {
   if (imageFiles === undefined) return undefined;
+
   const paths = Object.keys(imageFiles);
   const wrong = mounts.find(({ containerPath, hostPath }) => {
     const at = containerPath.replace(/\/$/, '');
@@ -42,6 +43,7 @@ export function findWrongMount({
     );
   });
   if (wrong === undefined) return undefined;
+
   const { hostPath: from, containerPath: to } = wrong;
   return {
     problem: `error mounting "${from}" to rootfs at "${to}": mount ${from}:${to} (via /proc/self/fd/6), flags: 0x5001: not a directory`,

@@ -10,6 +10,7 @@ it('logs whole lines per stream, flushes the last partial line, and sends attach
     disk: { append: (path: string, record: object) => log.push({ path, ...record }) },
   } as unknown as Pick<Host, 'clock' | 'disk'>);
   output.write('/log', 'stdout', 'before');
+
   const detach = output.attach((stream, text) => heard.push(`${stream} ${text}`));
   output.write('/log', 'stderr', 'oh');
   output.write('/log', 'stdout', ' and after\nmore');

@@ -35,6 +35,7 @@ export class ContainerOutput {
     const { lines, rest } = splitLines(this.#partialLines[stream], text);
     const isTooLong = rest.length > maxLineLength;
     this.#partialLines[stream] = isTooLong ? '' : rest;
+
     const timeMs = this.#host.clock.wallMs();
     for (const line of lines) this.#log(logPath, { timeMs, stream, text: line });
     if (isTooLong) this.#log(logPath, { timeMs, stream, text: rest, partial: true });
@@ -59,6 +60,7 @@ export class ContainerOutput {
       disk.rewriteLog(logPath, 0, []);
       this.#logLength = 0;
     }
+
     this.#logLength += prefixLength + record.text.length;
     try {
       disk.append(logPath, record);

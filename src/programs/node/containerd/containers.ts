@@ -66,6 +66,7 @@ export class Containers {
       this.#store.containers.set(record.id, record);
       return;
     }
+
     const process = findProcess(this.#host, record.process);
     if (process === undefined) {
       this.#store.saveContainer({
@@ -76,9 +77,12 @@ export class Containers {
         reason: 'Unknown',
         process: undefined,
       });
+
       return;
     }
+
     this.#store.containers.set(record.id, record);
+
     const live = this.#liveOf(record.id);
     live.handle = process;
     process.redirectOutput((stream, text) =>
@@ -94,12 +98,14 @@ export class Containers {
     const sandbox = this.#store.sandboxes.get(sandboxId);
     if (sandbox === undefined)
       throw new RpcFailure('NotFound', `failed to find sandbox id "${sandboxId}": not found`);
+
     const found = findImage(this.#host.disk, config.image);
     if (found === undefined)
       throw new RpcFailure(
         'NotFound',
         `failed to get image from containerd "${config.image}": image "${config.image}": not found`,
       );
+
     const isStandIn = this.#config.instant && found.image.program === this.#config.instantProgram;
     const workingDir = config.workingDir ?? found.image.workingDir;
     const files = {
@@ -115,13 +121,16 @@ export class Containers {
     if (!isStandIn) requireProfiles(this.#host.disk, config);
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, sandbox.config.metadata.uid, 20, 20);
+
     const id = this.#host.random.hex(64);
     const target =
       config.targetId === undefined ? undefined : this.#store.container(config.targetId);
+
     if (target !== undefined && target.state !== 'CONTAINER_RUNNING') {
       const why = `invalid target container: container "${target.id}" is not running - in state ${target.state}`;
       throw new RpcFailure('Unknown', `failed to generate container "${id}" spec: ${why}`);
     }
+
     const record: ContainerRecord = {
       id,
       sandboxId,
@@ -189,6 +198,7 @@ export class Containers {
         each.config.metadata.attempt === metadata.attempt,
     );
     if (duplicate === undefined) return;
+
     const full = `${metadata.name}_${name}_${namespace}_${uid}_${metadata.attempt}`;
     throw new RpcFailure(
       'Unknown',
@@ -209,8 +219,10 @@ export class Containers {
     if (this.#config.instant) yield* host.clock.sleep(10);
     yield* simulateLatency(host, this.#config, sandbox.config.metadata.uid, 110, 80);
     if (record.program === '') this.#failToStart(record);
+
     const live = this.#liveOf(id);
     if (record.config.stdin === true) live.input = host.tasks.mailbox<string>();
+
     const handle = host.os.spawn({
       program: record.program,
       args: record.args,
@@ -300,6 +312,7 @@ export class Containers {
   *stop(id: string, timeoutSeconds: number): Task<void> {
     const record = this.#store.containers.get(id);
     if (record === undefined || record.state !== 'CONTAINER_RUNNING') return;
+
     const live = this.#liveOf(id);
     if (live.handle === undefined) return;
     if (this.#config.instant) yield* this.#host.clock.sleep(10);
@@ -307,6 +320,7 @@ export class Containers {
       this.#signal(record, live.handle, 'SIGTERM');
       yield* this.#host.tasks.timeout(timeoutSeconds * 1000, live.exited.wait());
     }
+
     if (!live.exited.isSet) {
       this.#signal(record, live.handle, 'SIGKILL');
       yield* live.exited.wait();
@@ -351,6 +365,7 @@ export class Containers {
   #noteExit(id: string, code: number, signal: string | undefined): void {
     const record = this.#store.containers.get(id);
     if (record === undefined) return;
+
     const live = this.#liveOf(id);
     const reasonByCode = code === 0 ? 'Completed' : 'Error';
     const reason = live.isOutOfMemory ? 'OOMKilled' : reasonByCode;
@@ -384,6 +399,7 @@ export class Containers {
     for (const record of this.#store.containers.values()) {
       const limitBytes = record.config.memoryLimitBytes ?? 0;
       if (record.state !== 'CONTAINER_RUNNING' || limitBytes <= 0) continue;
+
       const live = this.#liveOf(record.id);
       const kill = (usedBytes: number): void => {
         live.isOutOfMemory = true;
@@ -392,6 +408,7 @@ export class Containers {
           logKill(this.#host, live.handle, record.argv0 ?? record.program);
         live.handle?.signal('SIGKILL');
       };
+
       const { podMemoryLimitBytes } = record.config.resources ?? {};
       const pod =
         podMemoryLimitBytes === undefined
@@ -404,6 +421,7 @@ export class Containers {
         kill,
       });
     }
+
     return limited;
   }
 
@@ -450,6 +468,7 @@ export class Containers {
   usageOf(id: string): { readonly cpuMs: number; readonly memoryBytes: number } {
     const live = this.#live.get(id);
     if (live?.handle === undefined) return { cpuMs: 0, memoryBytes: 0 };
+
     const { cpuMs, memoryBytes } = live.handle.groupUsage();
     const { config, process } = this.#store.container(id);
     const quotaUs = config.resources?.cpuQuotaUs ?? 0;
@@ -460,6 +479,7 @@ export class Containers {
       cpuMs,
       cores,
     );
+
     return { cpuMs: startCpuMs + live.cpu.grantedMs, memoryBytes };
   }
 
@@ -475,6 +495,7 @@ export class Containers {
       };
       this.#live.set(id, live);
     }
+
     return live;
   }
 }

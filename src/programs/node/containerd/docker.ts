@@ -13,6 +13,7 @@ export const criDockerd: Program = {
     yield* relay(host, host.network.listen(criSocket, { family: 'runtime' }), () => [socket], {
       family: 'runtime',
     });
+
     return 0;
   },
 };
@@ -55,6 +56,7 @@ export function dockerContainers({
           exitCode: each.exitCode,
           logPath: each.config.logPath,
         }));
+
       return [pause, ...others];
     },
   );

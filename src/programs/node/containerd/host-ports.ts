@@ -12,9 +12,11 @@ export function computeHostPorts(
     if (sandbox.state !== 'SANDBOX_READY' || sandbox.ip === '') continue;
     for (const mapping of sandbox.config.portMappings) {
       if (mapping.hostPort === 0) continue;
+
       const transport = mapping.protocol.toLowerCase() === 'udp' ? 'udp' : 'tcp';
       const isEverywhere =
         mapping.hostIp === undefined || mapping.hostIp === '' || mapping.hostIp === '0.0.0.0';
+
       for (const address of isEverywhere ? addresses : [mapping.hostIp as string]) {
         rules.push({
           address: `${address}:${mapping.hostPort}`,
@@ -25,6 +27,7 @@ export function computeHostPorts(
       }
     }
   }
+
   return rules;
 }
 

@@ -31,9 +31,11 @@ export function imageGroupsOf(
     ({ id }) => id !== 0 && id === (runAsUser ?? Number(user)),
   );
   if (account === undefined) return {};
+
   const groups = parseAccounts(files?.['/etc/group']).filter(({ extra }) =>
     extra.split(',').includes(account.name),
   );
+
   return { imageGroups: [Number(account.extra), ...groups.map(({ id }) => id)] };
 }
 
@@ -53,6 +55,7 @@ export function computeImageFacts(
     !('program' in command && command.program === standIn)
   )
     return {};
+
   const words = 'problem' in command ? [] : [command.argv0 ?? command.program, ...command.args];
   const removedFiles = [...words.join(' ').matchAll(/\brm (?:-\w+ )*(\/[^\s;&|]+)/g)].map(
     ([, path = '']) => path,
@@ -101,6 +104,7 @@ export function findNamedPrograms(
 ): readonly string[] {
   const separate = (script: string): string =>
     script.replace(/[(`)]|(?<=^|[\s;])(if|elif|while|until|!|\{|timeout +\d+s?)(?=\s)/g, ';');
+
   return findCommands(words, readScript, separate)
     .map(({ name }) => name)
     .filter((name) => /^\w[\w.+-]*$/.test(name));
@@ -127,10 +131,12 @@ function findCommands(
     );
   if (!['sh', 'bash', 'ash'].includes(nameOf(first)))
     return [{ name: nameOf(first), goesOn: true }];
+
   const at = rest.findIndex(
     (word, index) => !/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(rest[index - 1] ?? ''),
   );
   if (at < 0) return [];
+
   const isInline = rest.slice(0, at).some((word) => /^-[a-z]*c[a-z]*$/.test(word));
   const text = rest[at] as string;
   // `-c /scripts/start.sh` runs a script file too.
@@ -154,6 +160,7 @@ function commandsOfScript(script: string): readonly Command[] {
         goesOn: parts[at + 1] === '&' || words.includes('exec'),
       });
   }
+
   return commands;
 }
 

@@ -13,16 +13,19 @@ const snapshots = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/sn
 export function mountImage(disk: Disk, mount: Mount): Mount {
   const { containerPath, image, imageSubPath } = mount;
   if (image === undefined) return mount;
+
   const found = findImage(disk, image);
   if (found === undefined)
     throw new RpcFailure(
       'NotFound',
       `failed to mount image "${image}": image "${image}": not found`,
     );
+
   const folder = `${snapshots}/${found.image.digest.replace(':', '-')}`;
   for (const [path, text] of Object.entries(found.image.files ?? {}))
     if (!disk.exists(folder + path)) disk.write(folder + path, text);
   disk.setAttributes(folder, { mode: 0o755 });
+
   const hostPath = imageSubPath === undefined ? folder : `${folder}/${imageSubPath}`;
   // The files of an unknown image aren't known, so it mounts as an empty folder.
   if (found.image.files !== undefined && !disk.exists(hostPath))

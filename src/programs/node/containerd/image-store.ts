@@ -19,6 +19,7 @@ export interface FoundImage {
 export function findImage(disk: Disk, text: string): FoundImage | undefined {
   const name = parseImageName(text);
   if ('problem' in name) return undefined;
+
   const image = disk.read(`${imageFolder}/${name.canonical}`);
   return isStoredImage(image) ? { name: name.canonical, image } : undefined;
 }
@@ -40,9 +41,11 @@ export function listImages(disk: Disk): readonly ImageRecord[] {
     string,
     { tags: string[]; digests: string[]; sizeBytes: number; uid: number }
   >();
+
   for (const path of disk.list(imageFolder)) {
     const image = disk.read(path);
     if (!isStoredImage(image)) continue;
+
     const name = path.slice(imageFolder.length + 1);
     const entry = byDigest.get(image.digest) ?? {
       tags: [],
@@ -54,6 +57,7 @@ export function listImages(disk: Disk): readonly ImageRecord[] {
     entry.digests.push(imageReference(name, image));
     byDigest.set(image.digest, entry);
   }
+
   return [...byDigest].map(([id, entry]) => ({
     id,
     repoTags: entry.tags,

@@ -38,6 +38,7 @@ export const containerd: Program = {
     const config = parseRuntimeConfig(installed, host.disk.readText(installed.configPath));
     if (args.length > 0) return runCommand(host, config, args.join(' '));
     if (config.gaps.length > 0) host.output.error(`${describeGaps(installed.unit, config.gaps)}\n`);
+
     const runtime = new Runtime(privileged, config);
     runtime.recover();
     host.usage.memoryBytes = 60 << 20;
@@ -51,6 +52,7 @@ export const containerd: Program = {
     );
     host.trace.expose('sandboxes', () => [...runtime.store.sandboxes.values()].map(sandboxStatus));
     host.trace.expose('images', () => listImages(host.disk));
+
     const pulls = new PullQueue(privileged, runtime);
     const listener = host.network.listen(installed.socket, { family: 'runtime' });
     yield* serveHttp(host, listener, (request) => answer(runtime, pulls, request));
@@ -89,6 +91,7 @@ function* answer(
       request.path.replace(/^\/runtime\.v1\./, ''),
       request.body,
     );
+
     return isStream(reply) ? reply : { status: 200, headers: {}, body: reply };
   } catch (error) {
     if (error instanceof RpcFailure)
@@ -125,6 +128,7 @@ function* dispatch(
       runtime.sandboxes.networkConfig.setPodCidr(
         (body as Request<'RuntimeService/UpdateRuntimeConfig'>).podCidr,
       );
+
       return {};
     case 'RuntimeService/RunPodSandbox':
       return {
@@ -136,11 +140,13 @@ function* dispatch(
       yield* runtime.sandboxes.stop(
         (body as Request<'RuntimeService/StopPodSandbox'>).podSandboxId,
       );
+
       return {};
     case 'RuntimeService/RemovePodSandbox':
       yield* runtime.sandboxes.remove(
         (body as Request<'RuntimeService/RemovePodSandbox'>).podSandboxId,
       );
+
       return {};
     case 'RuntimeService/ListPodSandbox':
       return { items: [...runtime.store.sandboxes.values()].map(sandboxStatus) };
@@ -154,6 +160,7 @@ function* dispatch(
       yield* runtime.containers.start(
         (body as Request<'RuntimeService/StartContainer'>).containerId,
       );
+
       return {};
     case 'RuntimeService/UpdateContainerResources': {
       const request = body as Request<'RuntimeService/UpdateContainerResources'>;
@@ -169,6 +176,7 @@ function* dispatch(
       yield* runtime.containers.remove(
         (body as Request<'RuntimeService/RemoveContainer'>).containerId,
       );
+
       return {};
     case 'RuntimeService/ListContainers':
       return { containers: [...runtime.store.containers.values()].map(containerStatus) };
@@ -178,6 +186,7 @@ function* dispatch(
       const running = [...runtime.store.containers.values()].filter(
         (record) => record.state === 'CONTAINER_RUNNING',
       );
+
       return {
         stats: running.map((record) => ({
           id: record.id,
@@ -235,13 +244,16 @@ class PullQueue {
 
   *pull(request: PullImageRequest): Task<string> {
     if (this.#runtime.config.instant) return this.#createImageOnDemand(request.image);
+
     const key = request.image;
     const running = this.#running.get(key);
     if (running !== undefined) {
       yield* running.done.wait();
+
       const found = findImage(this.#host.disk, request.image);
       if (found !== undefined) return imageReference(found.name, found.image);
     }
+
     const entry = { done: this.#host.tasks.latch() };
     this.#running.set(key, entry);
     try {
@@ -260,6 +272,7 @@ class PullQueue {
         'InvalidArgument',
         `failed to parse image reference "${text}": ${name.problem}`,
       );
+
     // If another tag of this image is present, use its program.
     const repository = name.canonical.replace(/[:@][^/]*$/, '');
     const sibling = this.#host.disk

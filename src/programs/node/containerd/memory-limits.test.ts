@@ -15,10 +15,12 @@ it('kills a container over its limit within a second, and polls only while limit
           let runs = true;
           const limits = new MemoryLimits(host, () => {
             looks++;
+
             const kill = (): void => {
               killed.push(host.clock.nowMs());
               runs = false;
             };
+
             return runs ? [{ limitBytes: 100, usedBytes: used, kill }] : [];
           });
           limits.watch();

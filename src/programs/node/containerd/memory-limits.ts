@@ -45,12 +45,14 @@ export class MemoryLimits {
   *#run(): Task<void> {
     for (;;) {
       yield* this.#host.clock.sleep(1000);
+
       const limited = this.#limited();
       for (const container of limited)
         if (container.usedBytes > container.limitBytes || burstsPod(container, limited))
           container.kill(container.usedBytes);
       if (limited.length === 0) break;
     }
+
     this.#isWatching = false;
   }
 }
@@ -59,9 +61,11 @@ export class MemoryLimits {
 function burstsPod(container: LimitedContainer, all: readonly LimitedContainer[]): boolean {
   const { pod } = container;
   if (pod === undefined) return false;
+
   const members = all
     .filter((each) => each.pod?.id === pod.id)
     .sort((a, b) => b.usedBytes - a.usedBytes);
+
   return (
     members[0] === container &&
     members.reduce((sum, each) => sum + each.usedBytes, 0) > pod.limitBytes

@@ -62,6 +62,7 @@ function fillPodCidr(
 function findNetworkConfig(host: PrivilegedHost): CniConfig | undefined {
   for (const path of host.disk.list(configFolder)) {
     if (!path.endsWith('.conflist')) continue;
+
     const value = host.disk.read(path);
     if (typeof value !== 'string') return value as CniConfig;
     try {
@@ -70,6 +71,7 @@ function findNetworkConfig(host: PrivilegedHost): CniConfig | undefined {
       continue;
     }
   }
+
   return undefined;
 }
 
@@ -94,6 +96,7 @@ export function* runNetworkPlugin(
   const plugin = config?.plugins[0];
   if (config === undefined || plugin === undefined)
     throw new RpcFailure('Unknown', `${failing}: cni plugin not initialized`);
+
   const program = `cni-${plugin.type}`;
   const verb = command === 'ADD' ? 'add' : 'delete';
   if (!host.os.hasProgram(program))
@@ -101,6 +104,7 @@ export function* runNetworkPlugin(
       'Unknown',
       `${failing}: plugin type="${plugin.type}" failed (${verb}): failed to find plugin "${plugin.type}" in path [/opt/cni/bin]`,
     );
+
   let output = '';
   const handle = host.os.spawn({
     program,
@@ -130,6 +134,7 @@ export function* runNetworkPlugin(
       `${failing}: plugin type="${plugin.type}" failed (${verb}): ${failure}`,
     );
   }
+
   if (command === 'DEL') return [];
   return (JSON.parse(output) as CniResult).ips.map((ip) => ip.address.replace(/\/.*$/, ''));
 }

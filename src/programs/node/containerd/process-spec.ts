@@ -32,6 +32,7 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   if (record.config.tty === true && record.config.stdin === true) Object.assign(env, terminalEnv);
   if (ports !== undefined) env['TERRARIUM_PORTS'] = ports;
   if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(record.imageFacts);
+
   const resolvConf =
     sandbox.config.dns === undefined
       ? '/etc/resolv.conf'
@@ -52,6 +53,7 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
       source: `${sandboxFolder(sandbox.id)}/proc-sys`,
       readOnly: true,
     });
+
   const isMounted = (path: string) =>
     record.config.mounts.some(({ containerPath }) => containerPath === path);
   if (!isMounted('/etc/resolv.conf')) mounts.push({ path: '/etc/resolv.conf', source: resolvConf });
@@ -104,6 +106,7 @@ function userOf({ config, imageUser, imageGroups = [], imageEnv, imageFacts }: C
   ];
   // setgroups(2) sorts them.
   groups.sort((one, other) => one - other);
+
   // Assume that root owns the system folders, unless the image is unknown, has its own user, or
   // changed owners in its Dockerfile.
   const isMadeForRoot =

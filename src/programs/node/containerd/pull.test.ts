@@ -34,6 +34,7 @@ function pull(
           tookMs: host.clock.nowMs() - startedMs,
         });
       }
+
       return 0;
     },
   };
@@ -66,6 +67,7 @@ function pull(
   world.run(120_000);
   return { results, node };
 }
+
 const message = (results: { body: unknown }[]): string =>
   (results[0]?.body as { message?: string }).message ?? '';
 

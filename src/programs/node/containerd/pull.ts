@@ -44,12 +44,14 @@ export function* pullImage(
       'InvalidArgument',
       `failed to parse image reference "${request.image}": ${name.problem}`,
     );
+
   const startedMs = host.clock.nowMs();
   host.trace.emit<ContainerdEvent>({
     type: 'containerd.pull-started',
     image: name.canonical,
     registry: name.registry,
   });
+
   try {
     const image = yield* fetchImage(host, config, name, request);
     const isCached = findImage(host.disk, name.canonical)?.image.digest === image.digest;
@@ -57,6 +59,7 @@ export function* pullImage(
       storeImage(host.disk, name.canonical, image);
       yield* host.disk.sync(`${imageFolder}/${name.canonical}`);
     }
+
     const tookMs = host.clock.nowMs() - startedMs;
     host.trace.emit<ContainerdEvent>({
       type: 'containerd.pulled',
@@ -66,6 +69,7 @@ export function* pullImage(
       tookMs,
       isCached,
     });
+
     return imageReference(name.canonical, image);
   } catch (error) {
     if (!(error instanceof RpcFailure)) throw error;
@@ -122,6 +126,7 @@ function* fetchImage(
         `${prefix}: failed to copy: httpReadSeeker: failed open: unexpected status code ${manifest}: 429 Too Many Requests - Server message: toomanyrequests: ${message}`,
       );
     }
+
     if (response.status === 404)
       throw new RpcFailure(
         'NotFound',
@@ -132,10 +137,12 @@ function* fetchImage(
         'Unknown',
         `${prefix}: failed to resolve reference "${name.canonical}": unexpected status from HEAD request to https://${site}${path}: ${response.status} ${statusText(response.status)}`,
       );
+
     const manifest = response.body as Manifest;
     const image = readManifest(manifest, response);
     // Content that is already present isn't fetched again.
     if (findImage(host.disk, name.canonical)?.image.digest === image.digest) return image;
+
     const layers = manifest.layers ?? [{ digest: image.digest, sizeBytes: image.sizeBytes }];
     for (const layer of layers) {
       const blob = `/v2/${name.repository}/blobs/${layer.digest}`;
@@ -152,6 +159,7 @@ function* fetchImage(
           'Unknown',
           `${prefix}: failed to copy: httpReadSeeker: failed open: unexpected status code https://${site}${blob}: ${answer.status} ${statusText(answer.status)}`,
         );
+
       const size = layer.sizeBytes ?? layer.size ?? 0;
       // Time to download and unpack. A registry outage is noticed at the next layer.
       yield* host.clock.sleep(
@@ -160,6 +168,7 @@ function* fetchImage(
           host.randomFor(`pull ${layer.digest} on ${host.machine}`).below(40),
       );
     }
+
     return image;
   } finally {
     client.close();
@@ -222,8 +231,10 @@ function refusedText(
     const scope = `repository%3A${repository.replaceAll('/', '%2F')}%3Apull`;
     const [token, status] =
       request.auth === undefined ? ['anonymous', '401 Unauthorized'] : ['oauth', '403 Forbidden'];
+
     return `failed to authorize: failed to fetch ${token} token: unexpected status from GET request to https://ghcr.io/token?scope=${scope}&service=ghcr.io: ${status}`;
   }
+
   return request.auth === undefined
     ? `${denied}: authorization failed: no basic auth credentials`
     : `${denied}: authorization failed: unauthorized: authentication required`;

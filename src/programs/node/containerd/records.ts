@@ -92,6 +92,7 @@ export function findProcess(
   mark: ProcessMark | undefined,
 ): ProcessHandle | undefined {
   if (mark === undefined) return undefined;
+
   const status = host.os.processes().find((each) => each.pid === mark.pid);
   if (status === undefined || status.startedMs !== mark.startedMs || status.state === 'exited')
     return undefined;

@@ -64,8 +64,10 @@ export class Sandboxes {
         'Unknown',
         `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`,
       );
+
     const namespace = config.hostNetwork ? '' : `cni-${id.slice(0, 8)}-${config.metadata.name}`;
     yield* simulateLatency(host, this.#config, config.metadata.uid, 60, 40);
+
     const ip = yield* this.#setUpNetwork(id, namespace, config);
     if (config.dns !== undefined)
       host.disk.write(`${sandboxFolder(id)}/resolv.conf`, resolvConfText(config.dns));
@@ -109,6 +111,7 @@ export class Sandboxes {
           `failed to start sandbox "${id}": failed to get sandbox image "${this.#config.sandboxImage}": not found`,
         );
       }
+
       if (config.hostNetwork) return '';
       host.os.createNamespace(namespace);
       return (
@@ -129,6 +132,7 @@ export class Sandboxes {
           message: error.message,
         });
       }
+
       throw error;
     }
   }
@@ -151,11 +155,13 @@ export class Sandboxes {
         });
       this.#host.os.deleteNamespace(record.namespace);
     }
+
     const pause = this.#pauses.get(id);
     if (pause !== undefined && pause.exit === undefined) {
       pause.signal('SIGKILL');
       yield* pause.wait();
     }
+
     this.#noteStopped(id);
   }
 
@@ -188,6 +194,7 @@ export class Sandboxes {
   #noteStopped(id: string): void {
     const record = this.#store.sandboxes.get(id);
     if (record === undefined || record.state === 'SANDBOX_NOTREADY') return;
+
     const stopped: SandboxRecord = { ...record, state: 'SANDBOX_NOTREADY', process: undefined };
     this.#store.saveSandbox(stopped);
     if (record.config.portMappings.length > 0) this.programHostPorts();

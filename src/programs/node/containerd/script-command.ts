@@ -40,6 +40,7 @@ export function addInterpreter(
 ): readonly string[] | { readonly problem: string } {
   const [first = ''] = words;
   if (!first.includes('/')) return words;
+
   const { text = '', mode = 0o755 } = readFile(files, first);
   const interpreter = /^#! *(?:\S*\/env +(?:-S +)?)?(\S.*)/.exec(text)?.[1];
   if (interpreter === undefined) return words;

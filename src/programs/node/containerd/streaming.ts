@@ -63,15 +63,18 @@ function spawnInside(
       `failed to exec in container: failed to start exec "${runtime.host.random.hex(64)}": OCI runtime exec failed: exec failed: unable to start container process: ${'problem' in words ? words.problem : notFound(first)}: unknown`,
     );
   }
+
   runtime.host.trace.emit<ContainerdEvent>({
     type: 'containerd.exec',
     id: containerId,
     command: cmd,
   });
+
   const input = withInput ? runtime.host.tasks.mailbox<string>() : undefined;
   const env = { ...options.env };
   if (facts !== undefined) env[imageVariable] = JSON.stringify(facts);
   if (tty) Object.assign(env, terminalEnv);
+
   const handle = runtime.host.os.spawn({
     program,
     args,
@@ -84,6 +87,7 @@ function spawnInside(
     onOutput,
     isTerminal: tty,
   });
+
   return { handle, input };
 }
 
@@ -127,6 +131,7 @@ export function* execSync(
     timeoutSeconds > 0
       ? yield* runtime.host.tasks.timeout(timeoutSeconds * 1000, handle.wait())
       : yield* handle.wait();
+
   if (status === undefined) {
     handle.signal('SIGKILL');
     throw new RpcFailure(
@@ -134,6 +139,7 @@ export function* execSync(
       `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`,
     );
   }
+
   return { ...output, exitCode: status.code };
 }
 
@@ -154,6 +160,7 @@ export function exec(
     if (out === undefined) pending.push([stream, text]);
     else out.send({ [request.tty ? 'stdout' : stream]: text }, text.slice(0, 40));
   };
+
   const { handle, input } = spawnInside(runtime, request.containerId, request.cmd, write, {
     withInput: request.stdin,
     tty: request.tty && request.stdin,
@@ -181,6 +188,7 @@ export function exec(
           }
         })(),
       );
+
       try {
         const status = yield* handle.wait();
         stream.send({ exitCode: status.code });
@@ -230,6 +238,7 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
                 stream.send({ exitCode: 0 });
                 return stream.close();
               }
+
               input?.close();
             }
           })(),
@@ -262,6 +271,7 @@ export function portForward(runtime: Runtime, sandboxId: string, port: number): 
         stream.close();
         return;
       }
+
       const open = connection;
       try {
         yield* host.tasks.race(
@@ -284,6 +294,7 @@ export function portForward(runtime: Runtime, sandboxId: string, port: number): 
         // This task is canceled when the client disconnects.
         open.close();
       }
+
       stream.close();
     },
   };

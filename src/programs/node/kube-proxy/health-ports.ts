@@ -25,6 +25,7 @@ export function computeHealthPorts(
   for (const { metadata, spec } of services) {
     const port = spec.healthCheckNodePort ?? 0;
     if (port === 0 || spec.externalTrafficPolicy !== 'Local') continue;
+
     const namespace = metadata.namespace ?? 'default';
     const local = slicesOf(namespace, metadata.name)
       .flatMap(({ endpoints }) => endpoints ?? [])
@@ -32,6 +33,7 @@ export function computeHealthPorts(
     const addresses = new Set(local.map((endpoint) => endpoint.addresses[0]));
     ports.push({ port, namespace, name: metadata.name, localEndpoints: addresses.size });
   }
+
   return ports;
 }
 
@@ -51,6 +53,7 @@ export class HealthPorts {
       listener.close();
       this.#open.delete(port);
     }
+
     for (const state of ports) {
       const open = this.#open.get(state.port);
       if (open === undefined) this.#listen(state);
@@ -69,8 +72,10 @@ export class HealthPorts {
         err: error.message,
         port: String(first.port),
       });
+
       return;
     }
+
     const open = { listener, state: first };
     this.#open.set(first.port, open);
     this.#host.tasks.spawn(

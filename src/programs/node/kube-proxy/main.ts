@@ -57,6 +57,7 @@ function announceStart(
       warning,
     );
   }
+
   klog(host, 'I', 'server_linux.go:132', `Using ${config.mode} Proxier`);
   klog(host, 'I', 'config.go:200', 'Starting service config controller');
   klog(host, 'I', 'config.go:106', 'Starting endpoint slice config controller');
@@ -76,6 +77,7 @@ export const kubeProxy: Program = {
       },
     );
     if (typeof started === 'number') return started;
+
     const { config, kubeconfig } = started.config;
     const requests = new Counter();
     const client = createApiClient(host, {
@@ -90,6 +92,7 @@ export const kubeProxy: Program = {
     );
     host.usage.memoryBytes = 30 << 20;
     announceStart(host, client, config);
+
     const services = startInformer(host, client, refs.services, {
       labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name',
     });
@@ -108,6 +111,7 @@ export const kubeProxy: Program = {
     const note = (): void => {
       if (changes.size === 0) changes.put('soon');
     };
+
     let rules: readonly NatService[] = [];
     services.onChange(note);
     nodes.onChange(({ object, old }) => {
@@ -117,6 +121,7 @@ export const kubeProxy: Program = {
       if (type !== 'delete' && hasFirstEndpoints(object, rules)) changes.put('now');
       else note();
     });
+
     let syncedWallMs = host.clock.wallMs();
     const programmed = () => os.nat().find(({ owner }) => owner === 'kube-proxy')?.services ?? [];
     host.trace.expose('rules', () => ({
@@ -128,6 +133,7 @@ export const kubeProxy: Program = {
       'healthz',
       serveHealth(host, () => syncedWallMs),
     );
+
     const startedMs = syncedWallMs;
     host.tasks.spawn(
       'metrics',
@@ -151,6 +157,7 @@ export const kubeProxy: Program = {
     klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', {
       controller: 'endpoint slice config',
     });
+
     const userspace = config.mode === 'userspace' ? new UserspaceProxy(host) : undefined;
     const healthPorts = new HealthPorts(host);
     const slicesOf = (namespace: string, name: string) =>
@@ -159,6 +166,7 @@ export const kubeProxy: Program = {
     for (;;) {
       while (changes.poll() !== undefined);
       healthPorts.update(computeHealthPorts(services.list(), slicesOf, config.nodeName));
+
       const next = computeRules({
         services: services.list(),
         slicesOf,
@@ -186,8 +194,10 @@ export const kubeProxy: Program = {
           ),
         });
       }
+
       syncedWallMs = host.clock.wallMs();
       lastMs = host.clock.nowMs();
+
       // Sync at most once per minimum period. The first change after an idle period, and a
       // Service's first endpoints, sync immediately.
       let change = yield* changes.take();

@@ -24,6 +24,7 @@ export function answerMetrics(
     headers: { 'content-type': 'text/plain; charset=utf-8' },
     body,
   });
+
   switch (path) {
     case '/healthz':
       return text(200, 'ok');

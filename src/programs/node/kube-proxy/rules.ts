@@ -43,15 +43,18 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
       continue;
     if (service.metadata.labels?.['service.kubernetes.io/service-proxy-name'] !== undefined)
       continue;
+
     const namespace = service.metadata.namespace ?? 'default';
     const slices = inputs.slicesOf(namespace, service.metadata.name);
     const affinity =
       spec.sessionAffinity === 'ClientIP'
         ? { affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800 }
         : {};
+
     for (const port of spec.ports ?? []) {
       const transport = (port.protocol ?? 'TCP') === 'UDP' ? ('udp' as const) : ('tcp' as const);
       if (port.protocol === 'SCTP') continue;
+
       const { all, chosen: anywhere } = sharedBackends(port, slices);
       const chosen =
         hintedBackends(all, 'forNodes', inputs.nodeName) ??
@@ -84,6 +87,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
           .map((each) => each.ip ?? '')
           .filter((ip) => ip !== ''),
       ];
+
       for (const ip of outside) {
         const kind = spec.externalIPs?.includes(ip) ? 'external IP' : 'loadbalancer IP';
         const sourceRanges = kind === 'loadbalancer IP' ? spec.loadBalancerSourceRanges : undefined;
@@ -98,6 +102,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
           ...policy,
         });
       }
+
       if (port.nodePort === undefined || port.nodePort === 0) continue;
       for (const ip of inputs.nodeAddresses)
         rules.push({
@@ -112,6 +117,7 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
         });
     }
   }
+
   return rules;
 }
 
@@ -130,6 +136,7 @@ function sharedBackends(port: ServicePort, slices: readonly EndpointSlice[]): Po
     last.slices.every((slice, at) => slice === slices[at])
   )
     return last;
+
   const all = backendsOf(slices, port.name ?? '', port.protocol ?? 'TCP');
   const backends = { slices, all, chosen: chooseBackends(all) };
   lastBackends.set(port, backends);
@@ -160,6 +167,7 @@ function backendsOf(
       });
     }
   }
+
   return [...found.values()].sort((a, b) => ascending(a.address, b.address));
 }
 
@@ -168,6 +176,7 @@ function chooseBackends(usable: readonly Backend[]): readonly string[] {
   const ready = usable.filter((each) => each.isReady);
   const chosen =
     ready.length > 0 ? ready : usable.filter((each) => each.isServing && each.isTerminating);
+
   return chosen.map((each) => each.address);
 }
 
@@ -181,9 +190,11 @@ function hintedBackends(
   own: string | undefined,
 ): readonly string[] | undefined {
   if (!all.every(({ isReady, hints }) => !isReady || hints?.[scope]?.length)) return undefined;
+
   const fitting = all.filter(
     ({ isReady, hints }) => isReady && hints?.[scope]?.some(({ name }) => name === own),
   );
+
   return fitting.length === 0 ? undefined : fitting.map(({ address }) => address);
 }
 

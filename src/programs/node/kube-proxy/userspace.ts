@@ -31,9 +31,11 @@ export class UserspaceProxy {
       listener.close();
       this.#portals.delete(key);
     }
+
     return rules.map((rule) => {
       const portal = this.#portals.get(keyOf(rule)) ?? this.#open(rule);
       portal.rule = rule;
+
       const backends = [`${this.#host.network.address}:${portal.listener.port}`];
       return { ...rule, masquerade: false, backends, allBackends: backends };
     });
@@ -58,6 +60,7 @@ export class UserspaceProxy {
         options,
       ),
     );
+
     return portal;
   }
 }

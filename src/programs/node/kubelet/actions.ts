@@ -61,6 +61,7 @@ export function computePodActions(
     };
     if (pod.spec.restartPolicy === 'Never' && sandbox.attempt > 0 && runtime.containers.length > 0)
       return nothing;
+
     const toStart: number[] = [];
     containers.forEach((container, index) => {
       const status = latestContainer(runtime, container.name);
@@ -105,11 +106,13 @@ export function computePodActions(
       if (decideRestart(pod, container, status)) toStart.push(index);
       return;
     }
+
     const kill = decideKill(pod, container, status, probes);
     if (kill === undefined) {
       kept++;
       return;
     }
+
     if (kill.restart) toStart.push(index);
     toKill.push({
       id: status.id,
@@ -118,6 +121,7 @@ export function computePodActions(
       reason: kill.reason,
     });
   });
+
   const isOver = kept === 0 && toStart.length === 0;
   return merged(base, {
     killPod: isOver,
@@ -135,8 +139,10 @@ function computeSandboxChange(
 ): { readonly create: boolean; readonly attempt: number; readonly id: string | undefined } {
   const newest = runtime.sandboxes[0];
   if (newest === undefined) return { create: true, attempt: 0, id: undefined };
+
   const attempt = newest.metadata.attempt + 1;
   if (readySandbox(runtime) === undefined) return { create: true, attempt, id: newest.id };
+
   const wantsHost = pod.spec.hostNetwork === true;
   if ((newest.hostNetwork ?? newest.ip === '') !== wantsHost)
     return { create: true, attempt, id: undefined };
@@ -163,6 +169,7 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
     const status = latestContainer(runtime, container.name);
     return status !== undefined && inThisSandbox(status);
   });
+
   for (const [index, container] of initContainers.entries()) {
     const status = latestContainer(runtime, container.name);
     const current = status !== undefined && inThisSandbox(status) ? status : undefined;
@@ -177,6 +184,7 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
         if (wasInitialized) continue;
         return { isDone: false, isFailed: false, toStart, toKill };
       }
+
       const kill = decideKill(pod, container, current, probes);
       if (kill !== undefined) {
         toKill.push({
@@ -187,10 +195,12 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
         });
         toStart.push(index);
       }
+
       if (!wasInitialized && !probes.isStarted(current.id))
         return { isDone: false, isFailed: false, toStart, toKill };
       continue;
     }
+
     if (wasInitialized) continue;
     if (current === undefined)
       return { isDone: false, isFailed: false, toStart: [...toStart, index], toKill };
@@ -201,6 +211,7 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
       return { isDone: false, isFailed: true, toStart: [], toKill };
     return { isDone: false, isFailed: false, toStart: [...toStart, index], toKill };
   }
+
   return { isDone: true, isFailed: false, toStart, toKill };
 }
 
@@ -233,6 +244,7 @@ export function decideRestartAll(pod: Pod, runtime: PodRuntime): boolean {
       container.restartPolicyRules === undefined
         ? undefined
         : latestContainer(runtime, container.name);
+
     return (
       status?.state === 'CONTAINER_EXITED' &&
       ruledAction(container, status.exitCode) === 'RestartAllContainers'

@@ -57,6 +57,7 @@ function rejectUnsupported({ metadata, spec }: Pod, node: Node | undefined): Ref
       reason: 'PodOSNotSupported',
       message: "Failed to admit pod as the OS field doesn't match node OS",
     };
+
   const forbidden = spec.securityContext?.sysctls?.find(
     ({ name }) => !safeSysctls.has(name.replaceAll('/', '.')),
   );
@@ -75,27 +76,33 @@ export function decideAdmission({
 }: AdmissionInputs): Refusal | undefined {
   const foreign = rejectUnsupported(pod, node);
   if (foreign !== undefined) return foreign;
+
   const maxPods = wholeValue(allocatable['pods'] ?? '110');
   if (others.length + 1 > maxPods) return outOf('pods', 1, others.length, maxPods);
+
   const wanted = requestedAmounts(pod.spec);
   for (const resource of ['cpu', 'memory', 'ephemeral-storage', ...Object.keys(wanted)]) {
     const request = wanted[resource] ?? 0;
     if (request === 0) continue;
+
     const capacity =
       allocatable[resource] === undefined ? 0 : amountOf(resource, allocatable[resource]);
     if (resource === 'ephemeral-storage' && capacity === 0) continue;
     // Ignore extended resources that this node does not advertise.
     if (resource.includes('/') && allocatable[resource] === undefined) continue;
+
     let used = 0;
     for (const other of others) used += requestedAmounts(other.spec)[resource] ?? 0;
     if (used + request > capacity) return outOf(resource, request, used, capacity);
   }
+
   if (node !== undefined) {
     if (
       !isStaticPod(pod) &&
       requiredNodes(pod.spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false
     )
       return predicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
+
     const taint = (node.spec.taints ?? []).find(
       (each) => each.effect === 'NoExecute' && !tolerates(pod.spec.tolerations, each),
     );
@@ -105,6 +112,7 @@ export function decideAdmission({
         `node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`,
       );
   }
+
   const ports = hostPorts(pod);
   if (
     ports.length > 0 &&
@@ -155,5 +163,6 @@ export function hostPorts(pod: Pod): readonly HostPort[] {
         });
     }
   }
+
   return ports;
 }

@@ -31,10 +31,13 @@ export function* waitForAttach(
         '',
         attachmentName(volume, kubelet.config.nodeName),
       );
+
       return status?.attachmentMetadata?.['devicePath'];
     }
+
     yield* kubelet.host.clock.sleep(1000);
   }
+
   return undefined;
 }
 
@@ -52,11 +55,14 @@ export function* keepExpanded(
 function* expand(kubelet: KubeletContext, pod: Pod, claimName: string, folder: string): Task<void> {
   const { client, host, config } = kubelet;
   if (client === undefined) return;
+
   const { namespace = 'default' } = pod.metadata;
   const claim = yield* client.get<PersistentVolumeClaim>(refs.claims, namespace, claimName);
   if (claim.status?.allocatedResourceStatuses?.['storage'] !== 'NodeResizePending') return;
+
   const storage = claim.status.allocatedResources?.['storage'];
   host.disk.setAttributes(folder, { sizeBytes: wholeValue(storage) });
+
   const patch = {
     metadata: { resourceVersion: claim.metadata.resourceVersion },
     status: { capacity: { storage }, conditions: null, allocatedResourceStatuses: null },
@@ -64,6 +70,7 @@ function* expand(kubelet: KubeletContext, pod: Pod, claimName: string, folder: s
   yield* client.patch(refs.claims, namespace, claimName, mergePatch, patch, {
     subresource: 'status',
   });
+
   const message = `MountVolume.NodeExpandVolume succeeded for volume "${claim.spec.volumeName}" ${config.nodeName}`;
   for (const subject of [pod, { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }])
     kubelet.record(subject, 'Normal', 'FileSystemResizeSuccessful', message);

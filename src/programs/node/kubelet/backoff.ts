@@ -22,6 +22,7 @@ class Backoff {
       this.#entries.set(key, { delayMs: this.#initialMs, lastUpdateMs: nowMs });
       return;
     }
+
     entry.delayMs = Math.min(entry.delayMs * 2, this.#maxMs);
     entry.lastUpdateMs = nowMs;
   }

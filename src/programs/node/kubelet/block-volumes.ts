@@ -15,6 +15,7 @@ export function isListedIn(
 ): boolean {
   const uses = (container: Pick<Container, typeof list>): boolean =>
     container[list]?.some(({ name }) => name === volume) === true;
+
   return (
     spec.containers.some(uses) ||
     spec.initContainers?.some(uses) === true ||

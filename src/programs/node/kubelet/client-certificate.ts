@@ -50,6 +50,7 @@ function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task
       usages: ['digital signature', 'client auth'],
     },
   } as unknown as ApiObject);
+
   for (;;) {
     const request = yield* api.get<CertificateSigningRequest>(
       refs.signingRequests,
@@ -60,6 +61,7 @@ function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task
       decodeBase64(request.status?.certificate ?? '') ?? '',
     )[0];
     if (certificate !== undefined) return { certificate, privateKey };
+
     const refused = request.status?.conditions?.find(
       (each) => each.type === 'Denied' || each.type === 'Failed',
     );
@@ -105,6 +107,7 @@ export function* bootstrapIdentity(
       `failed to run Kubelet: ${expired}unable to load bootstrap kubeconfig: stat ${missingPath}: no such file or directory`,
     );
   }
+
   const config = loadKubeconfig(host, bootstrapKubeconfig);
   const api = createApiClient(host, {
     server: config.server,
@@ -170,6 +173,7 @@ export class ClientCertificate {
     this.#host = host;
     this.#nodeName = nodeName;
     this.#pair = pair;
+
     const current = (): KeyPair => this.#pair;
     this.identity = {
       get own(): KeyPair {
@@ -193,6 +197,7 @@ export class ClientCertificate {
     let invalidSinceMs: number | undefined;
     for (;;) {
       yield* clock.sleep(checkEveryMs);
+
       const { notBeforeMs, notAfterMs } = this.#pair.certificate;
       const isValid = clock.wallMs() < notAfterMs;
       invalidSinceMs = isValid ? undefined : (invalidSinceMs ?? clock.nowMs());
@@ -210,6 +215,7 @@ export class ClientCertificate {
           throw error;
         continue;
       }
+
       yield* store(this.#host, this.#pair);
       share = 0.7 + 0.2 * random.next();
       trace.emit<KubeletEvent>({

@@ -31,8 +31,10 @@ export class KubeletFiles implements ComputedFiles {
   linkAt(path: string): string | undefined {
     if (path.startsWith(logLinks))
       return this.#containers().find((each) => logLinkOf(each) === path)?.logPath;
+
     const [, volume, name, rest] = inVolume.exec(path) ?? [];
     if (volume === undefined || rest !== '') return undefined;
+
     const { disk } = this.#kubelet.host;
     if (name === '..data') return disk.exists(volume) ? this.#versionOf(volume) : undefined;
     return disk.exists(path) ? `..data/${name}` : undefined;
@@ -81,6 +83,7 @@ export class KubeletFiles implements ComputedFiles {
     const number = disk
       .list(volume)
       .reduce((hash, path) => hashText(`${hash} ${path} ${disk.readText(path)}`), 0);
+
     return `..${time.slice(0, -1).replace(/\D/g, '_')}.${number}`;
   }
 

@@ -113,6 +113,7 @@ function thresholdsOf({
 function shutdownGroupsOf(file: FileConfig): readonly ShutdownGroup[] {
   if (file.shutdownGracePeriodByPodPriority?.length)
     return [...file.shutdownGracePeriodByPodPriority].sort((a, b) => a.priority - b.priority);
+
   const secondsOf = (duration = ''): number => Math.floor((parseDuration(duration) ?? 0) / 1000);
   const [total, critical] = [
     secondsOf(file.shutdownGracePeriod),
@@ -141,6 +142,7 @@ function readFile(host: PrivilegedHost, path: string, gaps: string[]): FileConfi
       `${failed}failed to load Kubelet config file ${path}, error failed to decode: ${error.message}`,
     );
   }
+
   if (file.strictError !== undefined)
     klog(
       host,
@@ -167,6 +169,7 @@ function checkAmounts(
     else if (!(signal in defaultThresholds))
       throw new PlainError(`failed to run Kubelet: unsupported eviction signal ${signal}`);
   }
+
   for (const [name, amount] of [evictionHard, systemReserved, kubeReserved].flatMap(
     Object.entries,
   )) {
@@ -198,8 +201,10 @@ function readNodeIPs(host: PrivilegedHost, flags: Flags): readonly string[] {
     throw new PlainError(
       `failed to run Kubelet: bad --node-ip "${ips.join()}": must contain either a single IP or a dual-stack pair of IPs`,
     );
+
   const foreign = ips.find((ip) => !host.os.addresses.includes(ip));
   if (foreign === undefined) return ips;
+
   const err = `failed to validate nodeIP: node IP: "${foreign}" not found in the host's network interfaces`;
   klog(
     host,
@@ -209,6 +214,7 @@ function readNodeIPs(host: PrivilegedHost, flags: Flags): readonly string[] {
     { err },
     host.pid,
   );
+
   return [];
 }
 
@@ -239,12 +245,14 @@ export function readConfig(host: PrivilegedHost, flags: Flags, gaps: string[]): 
         total + (reserved?.[resource] === undefined ? 0 : of(reserved[resource])),
       0,
     );
+
   const threshold = (signal: string, capacityBytes: number): number => {
     const value = String(thresholdsOf(file)[signal] ?? '0');
     if (!value.endsWith('%')) return wholeValue(value);
     // Upstream stores the percentage as a float32, and ignores 100%.
     return value === '100%' ? 0 : Math.floor(capacityBytes * Math.fround(parseFloat(value) / 100));
   };
+
   const ips = readNodeIPs(host, flags);
   const taints = flags.list('register-with-taints').map((taint): Taint => {
     const [pair = '', effect = ''] = taint.split(':');
@@ -262,12 +270,15 @@ export function readConfig(host: PrivilegedHost, flags: Flags, gaps: string[]): 
       value: 'true',
       effect: 'NoSchedule',
     });
+
   const labels: Record<string, string> = {};
   for (const label of flags.list('node-labels')) {
     const [key = '', value = ''] = label.split('=');
     labels[key] = value;
   }
+
   checkLabels(labels);
+
   const clientCA =
     (flags.get('client-ca-file') ?? file.authentication?.x509?.clientCAFile) || undefined;
   if (clientCA !== undefined)

@@ -183,6 +183,7 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
     ...(ofPod.fsGroup === undefined ? [] : [ofPod.fsGroup]),
     ...(ofPod.supplementalGroups ?? []),
   ];
+
   return definedFields({
     runAsUser,
     runAsGroup,

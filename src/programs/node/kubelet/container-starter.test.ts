@@ -55,6 +55,7 @@ describe('a container', () => {
       containers: [container({ securityContext: { runAsNonRoot: false } })],
     });
     world.run(14_000);
+
     const waiting = (name: string): unknown =>
       pod(name)['status'].containerStatuses[0].state.waiting;
     expect(waiting('image')).toEqual({
@@ -78,6 +79,7 @@ describe('a container', () => {
     const { world, giveCidr, pod, create } = createNode();
     giveCidr();
     create('p', { containers: [container({ command: ['/nowhere'] })] });
+
     const delays = new Set<number>();
     world.onTrace(({ data }) => {
       if (data.type === 'kubelet.backoff')
@@ -85,6 +87,7 @@ describe('a container', () => {
     });
     world.run(60_000);
     expect([...delays]).toEqual([10_000, 20_000, 40_000]);
+
     const state = pod('p')['status'].containerStatuses[0];
     expect(state.lastState.terminated).toMatchObject({ exitCode: 128, reason: 'StartError' });
     expect(state.state.waiting.message).toMatch(

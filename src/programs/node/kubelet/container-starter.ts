@@ -61,15 +61,19 @@ export class ContainerStarter {
       this.#owner.requeueAfter(100);
       return undefined;
     }
+
     const previous = latestContainer(kubelet.runtime.pod(uid), container.name);
     if (this.#isInBackoff(container, previous)) return undefined;
+
     const problem =
       (yield* pullVolumes(kubelet, pod, container)) ??
       (yield* kubelet.images.ensure(pod, container));
+
     if (problem !== undefined) {
       this.#keep(container, problem.reason, problem.message, problem.retryMs);
       return undefined;
     }
+
     const attempt = this.#nextAttempt(container, previous);
     const containerId = yield* this.#create(pod, container, sandboxId, podIP, attempt);
     if (containerId === undefined) return undefined;
@@ -83,6 +87,7 @@ export class ContainerStarter {
       if (error instanceof RuntimeFailure) this.#noteFailure(container, 'RunContainerError', error);
       throw error;
     }
+
     report.clearWait(container);
     kubelet.record(pod, 'Normal', 'Started', 'Container started', container.name);
     this.#host.trace.emit<KubeletEvent>({
@@ -93,6 +98,7 @@ export class ContainerStarter {
       id: containerId,
       restart: attempt,
     });
+
     return containerId;
   }
 
@@ -101,6 +107,7 @@ export class ContainerStarter {
     const { pod, uid } = this.#owner;
     if (previous?.state !== 'CONTAINER_EXITED' || this.#isCleanInit(container, previous))
       return false;
+
     const key = `${container.name}_${container.image ?? ''}`;
     const nowMs = this.#host.clock.wallMs();
     const leftMs = this.#crashes.remaining(key, previous.finishedAtMs, nowMs);
@@ -108,6 +115,7 @@ export class ContainerStarter {
       this.#crashes.next(key, nowMs);
       return false;
     }
+
     const delayMs = this.#crashes.delay(key);
     const fullName = `${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${uid})`;
     this.#kubelet.record(
@@ -145,11 +153,13 @@ export class ContainerStarter {
 
   #nextAttempt(container: Container, previous: ContainerStatus | undefined): number {
     if (previous !== undefined) return previous.metadata.attempt + 1;
+
     const { status } = this.#owner.report;
     const known = [
       ...(status?.containerStatuses ?? []),
       ...(status?.initContainerStatuses ?? []),
     ].find((each) => each.name === container.name);
+
     return known?.containerID === undefined ? (known?.restartCount ?? 0) : known.restartCount + 1;
   }
 
@@ -169,6 +179,7 @@ export class ContainerStarter {
     targetContainerName: name,
   }: Pick<EphemeralContainer, 'name' | 'targetContainerName'>): string | undefined {
     if (!name) return undefined;
+
     const target = latestContainer(this.#kubelet.runtime.pod(this.#owner.uid), name);
     if (target === undefined) throw new ConfigError(`unable to find target container ${name}`);
     return target.id;
@@ -190,6 +201,7 @@ export class ContainerStarter {
       config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
         expected: computeExpectedProgram(pod, container, kubelet.services()),
       });
+
       const targetId = this.#targetOf(container);
       if (targetId !== undefined && config.sharesPids === undefined)
         config = merged(config, { targetId });
@@ -199,6 +211,7 @@ export class ContainerStarter {
       this.#keep(container, 'CreateContainerConfigError', error.message, 10_000);
       return undefined;
     }
+
     try {
       const sandboxConfig = makeSandboxConfig(kubelet, pod, 0);
       const { containerId } = yield* kubelet.runtime.call(
@@ -219,6 +232,7 @@ export class ContainerStarter {
   *runPostStart(pod: Pod, container: Container, containerId: string): Task<void> {
     const hook = container.lifecycle?.postStart;
     if (hook === undefined) return;
+
     const problem = yield* runHook(this.#kubelet, pod, container, hook, containerId);
     if (problem === undefined) return;
     // The event omits the hook's output, which may contain secrets.
@@ -267,6 +281,7 @@ function* pullVolumes(
   for (const mount of container.volumeMounts ?? []) {
     const image = imageOf(pod, mount.name);
     if (image?.reference === undefined) continue;
+
     const problem = yield* kubelet.images.ensure(pod, {
       name: container.name,
       image: image.reference,
@@ -274,5 +289,6 @@ function* pullVolumes(
     });
     if (problem !== undefined) return problem;
   }
+
   return undefined;
 }

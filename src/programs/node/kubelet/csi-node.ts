@@ -39,6 +39,7 @@ export class CsiNode {
     const { client } = this.#kubelet;
     const node = this.#kubelet.node();
     if (client === undefined || node === undefined) return false;
+
     const { name, uid = '' } = node.metadata;
     const known = [...this.#drivers];
     const drivers = known.map(([driver, { nodeId, topology }]) => ({
@@ -46,6 +47,7 @@ export class CsiNode {
       nodeID: nodeId,
       topologyKeys: Object.keys(topology),
     }));
+
     if (known.length > 0) {
       const ids = JSON.stringify(
         Object.fromEntries(drivers.map((each) => [each.name, each.nodeID])),
@@ -57,6 +59,7 @@ export class CsiNode {
         metadata: { labels, annotations: { 'csi.volume.kubernetes.io/nodeid': ids } },
       });
     }
+
     if (
       yield* ignoring(
         isNotFound,
@@ -64,6 +67,7 @@ export class CsiNode {
       )
     )
       return true;
+
     const metadata = { name, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] };
     yield* client.create<CSINode>(refs.csiNodes, '', {
       apiVersion: 'storage.k8s.io/v1',
@@ -71,6 +75,7 @@ export class CsiNode {
       metadata,
       spec: { drivers },
     });
+
     return true;
   }
 }

@@ -437,6 +437,7 @@ it('backs off, doubling, and forgets', () => {
     backoff.next('k', round * 1000);
     delays.push(backoff.delay('k'));
   }
+
   expect(delays).toEqual([10_000, 20_000, 40_000, 80_000, 160_000, 300_000, 300_000]);
   expect(backoff.remaining('k', 6000, 7000)).toBe(299_000);
   expect(backoff.remaining('k', 6000 + 600_001, 700_000)).toBe(0);

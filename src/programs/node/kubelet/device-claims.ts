@@ -84,6 +84,7 @@ export class DeviceClaims {
         ? new DeviceError(`checkpoint ResourceClaim state: ${error.message}`)
         : error;
     }
+
     yield* disk.sync(deviceCheckpoint);
   }
 
@@ -96,6 +97,7 @@ export class DeviceClaims {
       return true;
     } catch (error) {
       if (!isDeviceFailure(error)) throw error;
+
       const message = `Failed to prepare dynamic resources: prepare dynamic resources: ${error.message}`;
       this.#kubelet.record(pod, 'Warning', 'FailedPrepareDynamicResources', message);
       return false;
@@ -110,6 +112,7 @@ export class DeviceClaims {
       const name = claimNameOf(pod, entry);
       if (name === null) continue;
       if (name === undefined || client === undefined) throw new DeviceError(notCreatedYet(pod));
+
       const claim = yield* explained(
         `fetch ResourceClaim ${name}`,
         client.get<ResourceClaim>(refs.resourceClaims, namespace, name),
@@ -121,12 +124,14 @@ export class DeviceClaims {
         throw new DeviceError(
           `pod ${pod.metadata.name} (${pod.metadata.uid}) is not allowed to use ResourceClaim ${name} (${uid})`,
         );
+
       const drivers = [
         ...new Set(claim.status?.allocation?.devices?.results?.map(({ driver }) => driver)),
       ];
       for (const driver of drivers) this.#drivers.endpointOf(driver);
       states.push({ claim: { namespace, name, uid }, drivers, pods: [], devices: [] });
     }
+
     return states;
   }
 
@@ -142,6 +147,7 @@ export class DeviceClaims {
     this.#claims.set(key, state);
     yield* this.#save();
     if (this.#prepared.has(state)) return;
+
     const devices: PreparedDevice[] = [];
     for (const driver of state.drivers) {
       const call = callPlugin(
@@ -154,6 +160,7 @@ export class DeviceClaims {
         ...(yield* explained(`NodePrepareResources failed for ResourceClaim ${name}`, call)),
       );
     }
+
     state.devices = devices;
     this.#prepared.add(state);
     yield* this.#save();
@@ -168,6 +175,7 @@ export class DeviceClaims {
           this.#claims.get(`${pod.metadata.namespace}/${claimNameOf(pod, entry) ?? ''}`)
             ?.devices) ??
         [];
+
       return devices
         .filter((device) => !request || appliesTo([request], device.request))
         .flatMap(({ cdiDevices }) => cdiDevices);
@@ -196,10 +204,12 @@ export class DeviceClaims {
             state.claim,
           );
       }
+
       state.pods = state.pods.filter((uid) => uid !== podUid);
       if (state.pods.length === 0) this.#claims.delete(key);
       yield* this.#save();
     }
+
     return true;
   }
 

@@ -44,6 +44,7 @@ export class DeviceDrivers {
         'wipe slices',
         this.#wipe('', () => true),
       );
+
     const sockets = disk.watch(pluginRegistry);
     for (const socket of disk.list(pluginRegistry)) sockets.put(socket);
     for (let socket = yield* sockets.take(); socket !== undefined; socket = yield* sockets.take())
@@ -61,6 +62,7 @@ export class DeviceDrivers {
         csi,
         connection,
       );
+
     const driver = { endpoint, isConnected: true };
     this.#drivers.set(name, driver);
     for (const worker of this.#kubelet.workers.values())
@@ -75,6 +77,7 @@ export class DeviceDrivers {
   *#wipe(moreTerms: string, isStillDue: () => boolean): Task<void> {
     const { host, client, config } = this.#kubelet;
     if (client === undefined) return;
+
     const query = { fieldSelector: `spec.nodeName=${config.nodeName}${moreTerms}` };
     while (
       isStillDue() &&

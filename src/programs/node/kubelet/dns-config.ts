@@ -31,6 +31,7 @@ export function warnOfDns(kubelet: KubeletContext, pod: Pod): void {
       `pod: "${name}_${namespace}(${uid})". ${message}`,
     );
   }
+
   if (pod.spec.dnsConfig === undefined) return;
   for (const { reason, message } of decideDns(kubelet.config, pod).warnings)
     kubelet.record(pod, 'Warning', reason, message);
@@ -44,6 +45,7 @@ export function decideDns(
   const own = spec.dnsConfig;
   if (!isCluster && spec.dnsPolicy !== 'None' && own === undefined)
     return { dns: undefined, warnings: [] };
+
   const base = isCluster
     ? {
         servers: clusterDNS,
@@ -52,6 +54,7 @@ export function decideDns(
       }
     : { servers: [], searches: [], options: [] };
   if (own === undefined) return { dns: shared(base), warnings: [] };
+
   const warnings: DnsDecision['warnings'][number][] = [];
   const limit = (all: readonly string[], max: number, problem: string): readonly string[] => {
     const unique = [...new Set(all)];
@@ -62,6 +65,7 @@ export function decideDns(
       });
     return unique.slice(0, max);
   };
+
   const options = (own.options ?? []).map(({ name = '', value }) =>
     value === undefined ? name : `${name}:${value}`,
   );
@@ -82,5 +86,6 @@ export function decideDns(
       ...options,
     ],
   });
+
   return { dns, warnings };
 }

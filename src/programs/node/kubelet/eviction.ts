@@ -68,6 +68,7 @@ export class EvictionManager {
   admit(pod: Pod): Refusal | undefined {
     const { pressures } = this;
     if (pressures.length === 0 || isCritical(pod)) return undefined;
+
     const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' } as const;
     const isTolerated = tolerates(pod.spec.tolerations, taint);
     if (
@@ -108,8 +109,10 @@ export class EvictionManager {
       ({ availableBytes, thresholdBytes }) => thresholdBytes > 0 && availableBytes < thresholdBytes,
     );
     this.#notePressures(met);
+
     const overLimit = host.os.allocatedBytes('/') > 0 ? this.#enforceLimits(stats) : [];
     if (overLimit.length > 0) return yield* this.#waitForCleanUp(overLimit);
+
     const [signal] = met;
     if (signal !== undefined)
       this.#kubelet.recordNode(
@@ -122,11 +125,13 @@ export class EvictionManager {
       if (freeDisk() < rootDisk.sizeBytes * imageGcShare)
         this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
     }
+
     if (
       signal === undefined ||
       (signal.pressure === 'DiskPressure' && freeDisk() >= signal.thresholdBytes)
     )
       return false;
+
     const victim = this.#evictOne(signal, stats);
     return victim !== undefined && (yield* this.#waitForCleanUp([victim]));
   }
@@ -140,6 +145,7 @@ export class EvictionManager {
           this.#kubelet.record(pod, 'Warning', 'ExceededGracePeriod', late);
       if (evicted.every(({ isTerminated, volumes }) => isTerminated && !volumes.isMounted)) break;
     }
+
     return true;
   }
 
@@ -148,6 +154,7 @@ export class EvictionManager {
     const lastMs = this.#diskWarningMs ?? -Infinity;
     if (nowMs - lastMs < imageGcPeriodMs) return;
     this.#diskWarningMs = nowMs;
+
     const percent = 100 - Math.floor((100 * Math.max(0, freeBytes)) / rootDisk.sizeBytes);
     const gibibytes = (rootDisk.sizeBytes / (1 << 30)).toFixed(1);
     const message = `Insufficient free disk space on the node's image filesystem (${percent}% of ${gibibytes} GiB used). Failed to free sufficient space by deleting unused images (freed ${freedBytes} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`;
@@ -165,11 +172,13 @@ export class EvictionManager {
         reason,
         `Node ${config.nodeName} status is now: ${reason}`,
       );
+
     for (const { pressure } of met) {
       if (!this.#lastMetMs.has(pressure))
         record(pressure === 'MemoryPressure' ? 'NodeHasInsufficientMemory' : 'NodeHasDiskPressure');
       this.#lastMetMs.set(pressure, host.clock.nowMs());
     }
+
     for (const [pressure, metMs] of this.#lastMetMs) {
       if (host.clock.nowMs() - metMs < transitionMs) continue;
       this.#lastMetMs.delete(pressure);
@@ -197,6 +206,7 @@ export class EvictionManager {
     const bytes = new Map(
       stats.map((each) => [each.id, resource === 'memory' ? each.memoryBytes : each.diskBytes]),
     );
+
     return [...workers.values()]
       .filter((worker) => worker.isActive && !isCritical(worker.pod))
       .map((worker) => {
@@ -222,6 +232,7 @@ export class EvictionManager {
       use.worker.evict(message, { isDisruption: false });
       evicted.push(use.worker);
     }
+
     return evicted;
   }
 
@@ -236,6 +247,7 @@ export class EvictionManager {
       )
         return `Usage of EmptyDir volume "${name}" exceeds the limit "${emptyDir?.sizeLimit}". `;
     }
+
     const limits = pod.spec.containers.map(({ name, resources }) => ({
       name,
       limit: wholeValue(resources?.limits?.['ephemeral-storage'] ?? '0'),
@@ -243,9 +255,11 @@ export class EvictionManager {
     const podLimit = limits.reduce((sum, { limit }) => sum + limit, 0);
     if (podLimit > 0 && total > podLimit)
       return `Pod ephemeral local storage usage exceeds the total limit of containers ${kibibytes(podLimit)}. `;
+
     const over = limits.find(
       ({ name, limit }) => limit > 0 && (byContainer.get(name) ?? 0) > limit,
     );
+
     return over === undefined
       ? undefined
       : `Container ${over.name} exceeded its local ephemeral storage limit "${kibibytes(over.limit)}". `;
@@ -269,6 +283,7 @@ export class EvictionManager {
         excess(b) - excess(a),
     );
     if (victim === undefined) return undefined;
+
     const threshold = thresholdBytes % 1024 === 0 ? kibibytes(thresholdBytes) : thresholdBytes;
     let message = `The node was low on resource: ${resource}. Threshold quantity: ${threshold}, available: ${kibibytes(availableBytes)}. `;
     for (const { name, resources } of victim.worker.pod.spec.containers) {
@@ -277,6 +292,7 @@ export class EvictionManager {
       if (used > wholeValue(request))
         message += `Container ${name} was using ${kibibytes(used)}, request is ${request}, has larger consumption of ${resource}. `;
     }
+
     victim.worker.evict(message, { isDisruption: true });
     return victim.worker;
   }

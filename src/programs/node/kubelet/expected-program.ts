@@ -30,6 +30,7 @@ export function computeExpectedProgram(
           : probe.httpGet.scheme?.toUpperCase() === 'HTTPS',
       );
   }
+
   const isAlone = pod.spec.containers.length === 1 && pod.spec.hostNetwork !== true;
   const servicePorts = isAlone ? findServicePorts(pod, container, services) : [];
   const { startupProbe, readinessProbe, livenessProbe, lifecycle } = container;
@@ -48,6 +49,7 @@ export function computeExpectedProgram(
   const annotations = Object.entries(pod.metadata.annotations ?? {}).filter(([key]) =>
     key.startsWith(standInPrefix),
   );
+
   return {
     ends:
       isInit ||
@@ -109,10 +111,12 @@ function findServicePorts(
       container.ports?.some(({ containerPort }) => containerPort === target) === true
     )
       continue;
+
     const selector = Object.entries(spec?.selector ?? {});
     if (selector.length > 0 && selector.every(([key, value]) => metadata.labels?.[key] === value))
       found.push(target);
   }
+
   return found;
 }
 

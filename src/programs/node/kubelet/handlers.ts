@@ -49,6 +49,7 @@ export function* runProbeHandler(
     const command = (handler.exec.command ?? []).map((word) => expandVariables(word, lookUp));
     return yield* runExec(kubelet, command, containerId, timeoutMs);
   }
+
   if (handler.httpGet !== undefined)
     return yield* runHttp(kubelet, pod, container, handler.httpGet, timeoutMs);
   if (handler.tcpSocket !== undefined) {
@@ -60,6 +61,7 @@ export function* runProbeHandler(
       timeoutMs,
     );
   }
+
   if (handler.grpc !== undefined)
     return yield* runGrpc(
       kubelet,
@@ -84,6 +86,7 @@ export function* runHook(
       .containers.some((each) => each.id === id && each.isStandIn === true)
   )
     return undefined;
+
   const { name, namespace = 'default', uid = '' } = pod.metadata;
   const failed = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`;
   if (hook.exec !== undefined) {
@@ -95,18 +98,22 @@ export function* runHook(
       0,
     );
     if (success) return undefined;
+
     const [error, said] =
       exitCode === undefined
         ? [output, '']
         : [`command '${command}' exited with ${exitCode}: ${stderr ?? ''}`, output];
+
     return `Exec lifecycle hook ([${command}]) ${failed} ${error}, message: ${JSON.stringify(said)}`;
   }
+
   if (hook.httpGet !== undefined) {
     const error = yield* runHttpHook(kubelet, pod, container, hook.httpGet);
     return error === undefined
       ? undefined
       : `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${failed} ${error}`;
   }
+
   // The API accepts tcpSocket, but no kubelet runs it.
   if (hook.sleep === undefined) return 'Cannot run handler: invalid handler';
   yield* kubelet.host.clock.sleep(hook.sleep.seconds * 1000);
@@ -122,16 +129,19 @@ function* runHttpHook(
 ): Task<string | undefined> {
   const url = urlOf(kubelet, pod, container, action);
   if (url === undefined) return badPort(action.port).output;
+
   const headers = headersOf(
     action,
     userAgentOf(kubelet.config.version).replace('probe', 'lifecycle'),
   );
   const answer = yield* get(kubelet, url, headers, 0);
   if (typeof answer !== 'string') return undefined;
+
   const { authorization: _secret, ...others } = headers;
   const isPlain = answer.includes('server gave HTTP response to HTTPS client');
   if (!isPlain || typeof (yield* get(kubelet, { ...url, scheme: 'http' }, others, 0)) === 'string')
     return `Get "${textOf(url)}": ${answer}`;
+
   const message = `request to HTTPS lifecycle hook ${url.host}:${url.port} got HTTP response, retry with HTTP succeeded`;
   kubelet.record(pod, 'Warning', 'LifecycleHTTPFallback', message);
   return undefined;
@@ -148,8 +158,10 @@ export function resolvePort(
   port: number | string,
 ): number | undefined {
   if (typeof port === 'number') return port;
+
   const named = container.ports?.find((each) => each.name === port);
   if (named !== undefined) return named.containerPort;
+
   const number = Number(port);
   return number > 0 ? number : undefined;
 }
@@ -192,17 +204,20 @@ function* runHttp(
 ): Task<Attempt> {
   const first = urlOf(kubelet, pod, container, action);
   if (first === undefined) return badPort(action.port);
+
   const headers = headersOf(action, userAgentOf(kubelet.config.version));
   let url = first;
   for (let redirects = 0; ; redirects++) {
     const answer = yield* get(kubelet, url, headers, timeoutMs);
     if (typeof answer === 'string')
       return { success: false, output: `Get "${textOf(url)}": ${answer}` };
+
     const { status } = answer;
     const body = typeof answer.body === 'string' ? answer.body : '';
     if (status < 200 || status >= 400)
       return { success: false, output: `HTTP probe failed with statuscode: ${status}` };
     if (status < 300) return { success: true, output: body };
+
     const next =
       answer.headers['location'] === undefined
         ? undefined
@@ -238,6 +253,7 @@ function followRedirect(from: ProbeUrl, location: string): ProbeUrl {
       ...from,
       path: location.startsWith('/') ? location : `${from.path.replace(/[^/]*$/, '')}${location}`,
     };
+
   const [, scheme = '', host = '', port, path = ''] = match;
   const defaultPort = scheme === 'https' ? 443 : 80;
   return {
@@ -261,6 +277,7 @@ function* get(
     ...limits(timeoutMs),
     ...(scheme === 'https' ? { tls: {} } : {}),
   });
+
   try {
     return yield* client.call(
       { method: 'GET', path, query, headers },
@@ -284,6 +301,7 @@ const splitQuery = memoize((whole: string) => {
     .split('&')
     .filter((part) => part !== '')
     .map((part) => part.split('='));
+
   return {
     path,
     query: pairs.map(
@@ -325,6 +343,7 @@ function* runGrpc(
     timeoutMs,
     dialTimeoutMs: timeoutMs,
   });
+
   try {
     const response = yield* client.call(
       { method: 'POST', path: '/grpc.health.v1.Health/Check', body: { service } },
@@ -349,6 +368,7 @@ function* runGrpc(
   } finally {
     client.close();
   }
+
   // The gRPC client keeps dialing a server that is down or speaks another protocol.
   return {
     success: false,
@@ -368,6 +388,7 @@ function* runExec(
       { containerId, cmd, timeoutSeconds: timeoutMs / 1000 },
       `exec ${cmd.join(' ')}`,
     );
+
     return {
       success: result.exitCode === 0,
       output: `${result.stdout}${result.stderr}`,

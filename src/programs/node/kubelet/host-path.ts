@@ -28,6 +28,7 @@ export function prepareHostPath(disk: Disk, { path, type = '' }: HostPathVolumeS
   // /tmp is world-writable and sticky, as on every distribution.
   if (path === '/tmp' && disk.attributes(path).mode === undefined)
     disk.setAttributes(path, { mode: 0o1777 });
+
   const wanted = type.replace('OrCreate', '');
   if (!isOnDisk(disk, path)) {
     if (type === 'FileOrCreate') createFile(disk, path);
@@ -38,6 +39,7 @@ export function prepareHostPath(disk: Disk, { path, type = '' }: HostPathVolumeS
     )
       disk.setAttributes(path, { mode: 0o755 });
   }
+
   if (wanted !== '' && !hasType(disk, path, wanted))
     throw new MountError(`hostPath type check failed: ${path} is not a ${nouns[wanted] ?? wanted}`);
 }
@@ -52,10 +54,12 @@ function createFile(disk: Disk, path: string): void {
 
 function hasType(disk: Disk, path: string, type: string): boolean {
   if (disk.read(path) !== undefined) return type === 'File';
+
   const withoutVar = (socket: string): string => socket.replace(/^(unix:)?(\/var)?/, '');
   const owner = Object.values(runtimes).find(
     ({ socket }) => withoutVar(socket) === withoutVar(path),
   );
+
   if (owner !== undefined) {
     // Docker runs on top of containerd.
     const { name } = installedRuntime(disk);
@@ -64,6 +68,7 @@ function hasType(disk: Disk, path: string, type: string): boolean {
       (owner.name === name || (owner.name === 'containerd' && name === 'docker'))
     );
   }
+
   if (type === 'Directory') return isOnDisk(disk, path);
   return !disk.exists(path) && ofDistribution.test(path);
 }

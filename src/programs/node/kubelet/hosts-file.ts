@@ -19,11 +19,13 @@ export function hostnameOf(
 ): { readonly name: string; readonly fqdn: string } {
   if (pod.spec.hostnameOverride !== undefined)
     return { name: pod.spec.hostnameOverride, fqdn: pod.spec.hostnameOverride };
+
   const name = (pod.spec.hostname ?? pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
   const fqdn =
     pod.spec.subdomain === undefined
       ? name
       : `${name}.${pod.spec.subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;
+
   return { name, fqdn };
 }
 
@@ -39,6 +41,7 @@ export function hostsFileOf({ host, config }: KubeletContext, pod: Pod, podIP: s
   if (hostNetwork === true)
     return hostNetworkHosts(host.disk.readText('/etc/hosts') ?? '127.0.0.1\tlocalhost\n') + aliases;
   if (podIP === '') return standardEntries + aliases;
+
   const { name, fqdn } = hostnameOf(pod, config.clusterDomain);
   const names = fqdn === name ? name : `${fqdn}\t${name}`;
   return `${standardEntries}${podIP}\t${names}\n${aliases}`;

@@ -55,6 +55,7 @@ export class Images {
     const kept = [...used, pauseImage]
       .map((image) => parseImageName(image))
       .flatMap((name) => ('problem' in name ? [] : [name.canonical]));
+
     for (const { id, repoTags, repoDigests } of this.known) {
       const names = [...repoTags, ...repoDigests];
       if (kept.some((name) => names.includes(name) || name.endsWith(id))) continue;
@@ -63,6 +64,7 @@ export class Images {
         this.#present.delete(image);
       }
     }
+
     yield* this.refresh();
   }
 
@@ -89,6 +91,7 @@ export class Images {
       record('Warning', 'InspectFailed', message);
       return { reason: 'InvalidImageName', message, retryMs: 10_000 };
     }
+
     const policy =
       container.imagePullPolicy ??
       (name.tag === 'latest' && name.digest === undefined ? 'Always' : 'IfNotPresent');
@@ -102,19 +105,23 @@ export class Images {
       isPresent = status.image !== undefined;
       if (isPresent) this.#present.add(name.canonical);
     }
+
     if (policy !== 'Always' && isPresent) {
       record(
         'Normal',
         'Pulled',
         `Container image "${image}" already present on machine and can be accessed by the pod`,
       );
+
       return undefined;
     }
+
     if (policy === 'Never') {
       const message = `Container image "${image}" is not present with pull policy of Never`;
       record('Warning', 'ErrImageNeverPull', message);
       return { reason: 'ErrImageNeverPull', message, retryMs: 10_000 };
     }
+
     const key = `${uid}_${name.canonical}`;
     const waitMs = this.#backoff.remainingSinceUpdate(key, this.#host.clock.nowMs());
     if (waitMs > 0) {
@@ -128,6 +135,7 @@ export class Images {
         what: 'ImagePullBackOff',
         delayMs: this.#backoff.delay(key),
       });
+
       const last = this.#lastError.get(key);
       return {
         reason: 'ImagePullBackOff',
@@ -135,6 +143,7 @@ export class Images {
         retryMs: waitMs,
       };
     }
+
     return yield* this.#pull(pod, container, image, name.canonical, key);
   }
 
@@ -143,8 +152,10 @@ export class Images {
       this.#turns = [];
       return;
     }
+
     const mine = this.#host.tasks.latch();
     this.#turns.push(mine);
+
     let isMine = false;
     try {
       yield* mine.wait();
@@ -183,6 +194,7 @@ export class Images {
     });
     // With serializeImagePulls, pull one image at a time.
     if (this.#kubelet.config.serializeImagePulls) yield* this.#acquirePullSlot();
+
     const startedMs = this.#host.clock.nowMs();
     let imageRef: string;
     try {
@@ -199,6 +211,7 @@ export class Images {
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
       this.#backoff.next(key, this.#host.clock.nowMs());
+
       // The CRI client drops gRPC's prefix from an error that has no code of its own.
       const message = error.code === 'Unknown' ? error.description : error.message;
       this.#lastError.set(key, message);
@@ -218,6 +231,7 @@ export class Images {
         reason: 'ErrImagePull',
         message,
       });
+
       return {
         reason: 'ErrImagePull',
         message,
@@ -226,10 +240,12 @@ export class Images {
     } finally {
       if (this.#kubelet.config.serializeImagePulls) this.#releasePullSlot();
     }
+
     const nowMs = this.#host.clock.nowMs();
     this.#present.add(canonical);
     this.#lastError.delete(key);
     if (!this.known.some((each) => each.repoDigests.includes(imageRef))) yield* this.refresh();
+
     const size =
       this.known.find(
         (each) => each.repoTags.includes(canonical) || each.repoDigests.includes(imageRef),
@@ -241,6 +257,7 @@ export class Images {
       `Successfully pulled image "${image}" in ${shortDuration(nowMs - startedMs)} (${shortDuration(nowMs - askedMs)} including waiting). Image size: ${size} bytes.`,
       container.name,
     );
+
     return undefined;
   }
 }
@@ -269,14 +286,17 @@ export function findCredentials(
     } catch {
       continue;
     }
+
     for (const [server, entry] of Object.entries(auths)) {
       const host = server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
       if (host !== registry && !(registry === 'docker.io' && host === 'index.docker.io')) continue;
       if (entry.username !== undefined && entry.password !== undefined)
         return { username: entry.username, password: entry.password };
+
       const [username = '', password = ''] = (decodeBase64(entry.auth ?? '') ?? '').split(':');
       return { username, password };
     }
   }
+
   return undefined;
 }

@@ -7,6 +7,7 @@ describe('a kubelet and its API server', () => {
   it('registers its node, which becomes Ready once there is a network', () => {
     const { api, world, giveCidr } = createNode();
     world.run(2000);
+
     const ready = () =>
       (
         (api.objects.get('nodes//w1') as any)?.status.conditions as {
@@ -23,15 +24,18 @@ describe('a kubelet and its API server', () => {
     giveCidr();
     expect(ready()?.status).toBe('True');
     world.run(60_000);
+
     const renewals = api.requests.filter(
       (each) => each.resource === 'leases' && each.verb === 'PUT',
     ).length;
     expect(renewals).toBeGreaterThanOrEqual(5);
     expect(renewals).toBeLessThanOrEqual(6);
+
     const metadataOf = (key: string) => api.objects.get(key)?.metadata;
     expect(metadataOf('leases/kube-node-lease/w1')?.['ownerReferences']).toEqual([
       { apiVersion: 'v1', kind: 'Node', name: 'w1', uid: metadataOf('nodes//w1')?.uid },
     ]);
+
     const before = api.requests.length;
     world.run(160_000);
     expect(
@@ -42,6 +46,7 @@ describe('a kubelet and its API server', () => {
   it('runs a bound pod with three status patches, each after a GET', () => {
     const { api, world, giveCidr, pod, create, events } = createNode();
     giveCidr();
+
     const before = api.requests.length;
     create('web', {
       containers: [{ name: 'web', image: 'web:1', imagePullPolicy: 'IfNotPresent' }],
@@ -92,11 +97,13 @@ describe('a kubelet and its API server', () => {
       containers: [{ name: 'web', image: 'web:1', imagePullPolicy: 'IfNotPresent' }],
     });
     world.run(12_000);
+
     const before = api.requests.length;
     api.remove('pods', 'default', 'web');
     world.run(20_000);
     expect(pod('web')).toBeUndefined();
     expect(node.processes().map((each) => each.name)).toEqual(['containerd', 'kubelet']);
+
     const seen = api.requests
       .slice(before)
       .filter((each) => each.name === 'web')
@@ -138,10 +145,12 @@ describe('a kubelet and its API server', () => {
       ],
     });
     world.run(12_000);
+
     const uid = (api.objects.get('pods/default/web') as any).metadata.uid as string;
     expect(
       node.readFile(`/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~projected/access/ca.crt`),
     ).toBe('CA');
+
     const log = node.readFile(`/var/log/pods/default_web_${uid}/web/0.log`) as { text: string }[];
     expect(log[0]?.text).toBe(
       'token token-default resolv search default.svc.cluster.local svc.cluster.local cluster.local',
@@ -230,6 +239,7 @@ describe('a kubelet and its API server', () => {
   it('frees the resources of a pod that is deleted from the API, even while it still terminates', () => {
     const { api, world, node, giveCidr, pod, create } = createNode();
     giveCidr();
+
     const spec = (image: string): object => ({
       terminationGracePeriodSeconds: 20,
       containers: [
@@ -260,6 +270,7 @@ describe('a kubelet and its API server', () => {
       },
     });
     giveCidr();
+
     const mirror = () => api.objects.get('pods/kube-system/web-w1') as any;
     expect(mirror()?.metadata.annotations['kubernetes.io/config.source']).toBe('file');
     expect(mirror()?.metadata.ownerReferences[0]).toMatchObject({
@@ -272,6 +283,7 @@ describe('a kubelet and its API server', () => {
       podIP: '192.168.1.101',
       containerStatuses: [{ ready: true }],
     });
+
     const uid = mirror().metadata.uid as string;
     api.remove('pods', 'kube-system', 'web-w1');
     world.run(20_000);
@@ -323,6 +335,7 @@ describe('a kubelet and its API server', () => {
       containers: [{ name: 'web', image: 'web:1', imagePullPolicy: 'IfNotPresent' }],
     });
     world.run(12_000);
+
     const pid = node.processes().find((each) => each.name === 'web/web')?.pid;
     node.kill('kubelet');
     world.run(14_000);

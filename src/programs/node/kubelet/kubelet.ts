@@ -79,6 +79,7 @@ export class Kubelet implements KubeletContext {
     this.host.os.provideFiles(new KubeletFiles(this));
     this.runtime.onChange((uid, event) => this.#onRuntimeChange(uid, event));
     tasks.spawn('pleg', this.runtime.run());
+
     const heartbeat = new NodeHeartbeat(this);
     heartbeat.start();
     if (this.config.shutdownGroups.length > 0)
@@ -88,6 +89,7 @@ export class Kubelet implements KubeletContext {
     if (this.host.disk.read(deviceCheckpoint) !== undefined)
       this.devices ??= new DeviceClaims(this);
     if (this.config.hasCloudProvider) this.csiNode = new CsiNode(this);
+
     const { nodeName } = this.config;
     this.#nodes = startInformer(this.host, this.client, refs.nodes, {
       fieldSelector: `metadata.name=${nodeName}`,
@@ -138,6 +140,7 @@ export class Kubelet implements KubeletContext {
     // A mirror pod needs its Node as owner, so mirror pods can be created from now on.
     if (!this.#hasNode) this.wakeAll();
     this.#hasNode = true;
+
     const podCidr = node.spec.podCIDR ?? '';
     if (podCidr !== '' && podCidr !== this.#podCidr) {
       this.#podCidr = podCidr;
@@ -159,6 +162,7 @@ export class Kubelet implements KubeletContext {
     container?: string,
   ): void {
     if (this.#recorder === undefined) return;
+
     const { spec } = subject as Pod;
     const list = (['initContainers', 'ephemeralContainers'] as const).find((each) =>
       spec[each]?.some(({ name }) => name === container),
@@ -192,6 +196,7 @@ export class Kubelet implements KubeletContext {
     const secrets = (pod.spec.imagePullSecrets ?? []).map((each) =>
       this.objects?.data('secret', namespace, each.name ?? ''),
     );
+
     return secrets.filter((secret) => secret !== undefined);
   }
 
@@ -217,6 +222,7 @@ export class Kubelet implements KubeletContext {
       this.mirrors.onApi(type, pod);
       return;
     }
+
     this.setPod(pod, 'api', type);
     if (type === 'update') this.statuses.observe(uidOf(pod), pod.status);
   }
@@ -240,11 +246,14 @@ export class Kubelet implements KubeletContext {
         change: change === 'delete' ? 'remove' : changeIfPresent,
       });
     }
+
     if (worker !== undefined) {
       worker.update(pod, change === 'delete');
       return;
     }
+
     if (concernsDevices(pod)) this.devices ??= new DeviceClaims(this);
+
     const made = new PodWorker(this, pod, source);
     this.workers.set(uid, made);
     made.start();
@@ -299,6 +308,7 @@ function readMachineId(host: PrivilegedHost): string {
   const path = '/etc/machine-id';
   const known = host.disk.readText(path);
   if (known !== undefined) return known.trim();
+
   const made = host.random.hex(32);
   host.disk.write(path, `${made}\n`);
   host.tasks.spawn('machine id', host.disk.sync(path));

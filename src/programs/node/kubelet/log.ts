@@ -57,6 +57,7 @@ function describe(event: KubeletEvent): Entry | undefined {
     case 'kubelet.container-died': {
       const Type =
         event.type === 'kubelet.container-started' ? 'ContainerStarted' : 'ContainerDied';
+
       return info('kubelet.go:2506', 'SyncLoop (PLEG): event for pod', {
         pod: event.pod,
         event: { ID: event.uid, Type, Data: event.id },

@@ -33,6 +33,7 @@ export const kubelet: Program = {
       readConfig(privileged, flags, gaps),
     );
     if (typeof started === 'number') return started;
+
     const { config } = started;
     let kubeconfig: Kubeconfig | undefined;
     try {
@@ -50,6 +51,7 @@ export const kubelet: Program = {
       klog(host, 'E', 'run.go:72', 'command failed', { err: error.message }, host.pid);
       return 1;
     }
+
     const own = kubeconfig?.tls.own;
     const certificate =
       kubeconfig === undefined || own?.privateKey === undefined
@@ -77,6 +79,7 @@ export const kubelet: Program = {
       node: config.nodeName,
       standalone: client === undefined,
     });
+
     const agent = new Kubelet(privileged, config, client, requests);
     host.trace.expose('pods', () =>
       [...agent.workers.values()].map((worker) => ({
@@ -91,6 +94,7 @@ export const kubelet: Program = {
       yield* watchStaticPods(agent);
       return 0;
     }
+
     // Connections with the old certificate are closed, so that all requests use the new one.
     host.tasks.spawn('static pods', watchStaticPods(agent));
     host.output.error(`E ${yield* certificate.keep(client, () => client.close())}\n`);

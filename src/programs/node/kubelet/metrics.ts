@@ -51,6 +51,7 @@ function ownFamilies(kubelet: Kubelet): readonly Family[] {
     if (pod.sandboxes.some(({ state }) => state === 'SANDBOX_READY')) running++;
     for (const { state } of pod.containers) containers.add(stateNames[state]);
   }
+
   const startedWallMs = host.clock.wallMs() - (host.clock.nowMs() - kubelet.startedMs);
   return [
     ...processFamilies(host, startedWallMs),
@@ -93,6 +94,7 @@ function probeFamily(kubelet: Kubelet): Family {
         };
       }),
   );
+
   return family(
     'counter',
     'prober_probe_total',
@@ -121,6 +123,7 @@ function containerFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): re
       value: value(each),
       atMs,
     }));
+
   return [
     family(
       'counter',
@@ -157,12 +160,14 @@ function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): rea
     string,
     { readonly first: ContainerUsage; cpuMs: number; memoryBytes: number }
   >();
+
   for (const each of all) {
     const sum = pods.get(each.worker.uid) ?? { first: each, cpuMs: 0, memoryBytes: 0 };
     sum.cpuMs += each.cpuMs;
     sum.memoryBytes += each.memoryBytes;
     pods.set(each.worker.uid, sum);
   }
+
   const ofContainers = (
     value: (figures: ContainerUsage) => number,
     time: { readonly atMs?: number },
@@ -176,6 +181,7 @@ function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): rea
     value: (sum: { readonly cpuMs: number; readonly memoryBytes: number }) => number,
   ): readonly Sample[] =>
     [...pods.values()].map((sum) => ({ labels: podLabels(sum.first), value: value(sum), atMs }));
+
   return [
     family(
       'counter',

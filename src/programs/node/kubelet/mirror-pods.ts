@@ -37,6 +37,7 @@ export class MirrorPods {
     const key = podKey(mirror);
     if (type === 'delete') this.#mirrors.delete(key);
     else this.#mirrors.set(key, mirror);
+
     const worker = this.#kubelet.findPod(
       mirror.metadata.namespace ?? 'default',
       mirror.metadata.name,
@@ -52,6 +53,7 @@ export class MirrorPods {
   ensure(pod: Pod): void {
     const { client } = this.#kubelet;
     if (client === undefined || this.#kubelet.node() === undefined) return;
+
     const mirror = this.#mirrors.get(podKey(pod));
     if (
       mirror !== undefined &&
@@ -75,6 +77,7 @@ export class MirrorPods {
   #spawn(key: string, task: Task<void>): void {
     if (this.#busy.has(key)) return;
     this.#busy.add(key);
+
     const busy = this.#busy;
     this.#kubelet.host.tasks.spawn(
       `mirror ${key}`,
@@ -95,6 +98,7 @@ export class MirrorPods {
     const node = this.#kubelet.node();
     if (client === undefined || node === undefined) return;
     if (old !== undefined) yield* this.#remove(old);
+
     const { uid: _, ...metadata } = pod.metadata;
     const mirror: Pod = {
       apiVersion: 'v1',
@@ -117,6 +121,7 @@ export class MirrorPods {
       },
       spec: pod.spec,
     };
+
     try {
       const made = yield* client.create<Pod>(
         refs.pods,

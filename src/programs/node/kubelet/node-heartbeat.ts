@@ -65,6 +65,7 @@ export class NodeHeartbeat {
     for (;;) {
       const wasReady = runtime.isReady && runtime.isNetworkReady;
       yield* runtime.checkStatus();
+
       const isReady = runtime.isReady && runtime.isNetworkReady;
       if (isReady !== wasReady) this.#kubelet.wakeAll();
       yield* this.#host.clock.sleep(isReady ? 5000 : 500);
@@ -115,12 +116,14 @@ export class NodeHeartbeat {
           continue;
         }
       }
+
       // Like fastStatusUpdateOnce: after startup, report the first Ready without waiting for the
       // next period.
       if (this.#wasReady !== true && this.#host.clock.nowMs() < quickUntilMs) {
         yield* this.#host.clock.sleep(500);
         continue;
       }
+
       quickUntilMs = 0;
       yield* this.#host.clock.sleep(config.nodeStatusUpdateMs);
     }
@@ -134,6 +137,7 @@ export class NodeHeartbeat {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
     yield* this.#kubelet.images.refresh();
+
     const node = initialNode(this.facts());
     try {
       if (config.registerNode) yield* client.create(refs.nodes, '', node);
@@ -141,6 +145,7 @@ export class NodeHeartbeat {
       if (!isAlreadyExists(error)) throw error;
       yield* this.#reconcileLabels(node);
     }
+
     this.#isRegistered = true;
     this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.registered', node: config.nodeName });
     this.#kubelet.recordNode('Normal', 'Starting', 'Starting kubelet.');
@@ -170,6 +175,7 @@ export class NodeHeartbeat {
   *#reconcileLabels(wanted: Node): Task<void> {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
+
     const existing = yield* client.get<Node>(refs.nodes, '', config.nodeName);
     const labels = wanted.metadata.labels ?? {};
     const isRight = Object.entries(labels).every(
@@ -191,18 +197,22 @@ export class NodeHeartbeat {
   *#syncStatus(): Task<void> {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
+
     const node = this.#kubelet.node() ?? (yield* client.get<Node>(refs.nodes, '', config.nodeName));
     this.#noteSchedulable(node.spec?.unschedulable !== true);
+
     const nowMs = this.#host.clock.nowMs();
     const isDue = nowMs - this.#lastReportMs >= this.#reportAfterMs;
     const facts = this.facts();
     const inputs = { facts: { ...facts, nowMs: 0 }, status: node.status };
     if (!isDue && sameJson(inputs, this.#settledInputs)) return;
+
     const next = computeNodeStatus(facts, node.status);
     if (!isDue && !hasNodeChanged(node.status, next, sameJson)) {
       this.#settledInputs = inputs;
       return;
     }
+
     const patch = diffStatus(node.status, next);
     if (patch === undefined) return;
     // Never delete status fields: those that the kubelet does not set belong to other components.
@@ -229,6 +239,7 @@ export class NodeHeartbeat {
   #noteSchedulable(isSchedulable: boolean): void {
     if (isSchedulable === this.#isSchedulable) return;
     this.#isSchedulable = isSchedulable;
+
     const reason = isSchedulable ? 'NodeSchedulable' : 'NodeNotSchedulable';
     this.#kubelet.recordNode(
       'Normal',
@@ -240,13 +251,16 @@ export class NodeHeartbeat {
   #noteReady(status: NodeStatus): void {
     const ready = status.conditions?.find((condition) => condition.type === 'Ready');
     if (ready === undefined) return;
+
     const isReady = ready.status === 'True';
     if (isReady === this.#wasReady && ready.message === this.#reportedNetworkMessage) return;
+
     const { nodeName } = this.#kubelet.config;
     if (isReady !== this.#wasReady && (isReady || this.#wasReady !== undefined)) {
       const reason = isReady ? 'NodeReady' : 'NodeNotReady';
       this.#kubelet.recordNode('Normal', reason, `Node ${nodeName} status is now: ${reason}`);
     }
+
     this.#wasReady = isReady;
     this.#reportedNetworkMessage = ready.message ?? '';
     this.#host.trace.emit<KubeletEvent>({
@@ -275,6 +289,7 @@ export class NodeHeartbeat {
           else yield* this.#host.clock.sleep(1000);
         }
       }
+
       yield* this.#host.clock.sleep(
         intervalMs * (1 + 0.04 * this.#host.randomFor(`lease of ${this.#host.machine}`).next()),
       );
@@ -284,6 +299,7 @@ export class NodeHeartbeat {
   *#renew(): Task<void> {
     const { client, config } = this.#kubelet;
     if (client === undefined) return;
+
     const options = { timeoutMs: 10_000 };
     const node = this.#kubelet.node();
     // Without an owner, a lease would outlive its node; the node's uid may not be known at first.
@@ -300,6 +316,7 @@ export class NodeHeartbeat {
       leaseDurationSeconds: config.leaseDurationSeconds,
       renewTime: formatMicroTime(this.#host.clock.wallMs()),
     };
+
     if (this.#lease === undefined) {
       try {
         this.#lease = yield* client.get<Lease>(
@@ -321,9 +338,11 @@ export class NodeHeartbeat {
           },
           options,
         );
+
         return;
       }
     }
+
     this.#lease = yield* client.update<Lease>(
       refs.leases,
       'kube-node-lease',

@@ -77,6 +77,7 @@ export function computeNodeStatus(facts: NodeFacts, old: NodeStatus | undefined)
       names: [...image.repoDigests, ...image.repoTags].slice(0, 5),
       ...(image.sizeBytes === 0 ? {} : { sizeBytes: image.sizeBytes }),
     }));
+
   return {
     capacity: { ...capacity, ...extended },
     allocatable: { ...allocatable, ...extended },
@@ -117,6 +118,7 @@ function computeConditions(
       `container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${facts.runtime.networkMessage}`,
     );
   if (facts.isShuttingDown) problems.push('node is shutting down');
+
   const wanted: Omit<Required<NodeCondition>, 'lastHeartbeatTime' | 'lastTransitionTime'>[] = [
     facts.pressures.includes('MemoryPressure')
       ? {
@@ -186,6 +188,7 @@ export function hasNodeChanged(
     ...status,
     conditions: status?.conditions?.map(({ lastHeartbeatTime: _, ...rest }) => rest),
   });
+
   return !equal(strip(next), { ...(strip(old) as object), ...pick(old, next) });
 }
 
@@ -206,6 +209,7 @@ export function initialNode(facts: NodeFacts): Node {
     'kubernetes.io/os': 'linux',
     ...config.nodeLabels,
   };
+
   return {
     apiVersion: 'v1',
     kind: 'Node',

@@ -53,6 +53,7 @@ export class ObjectCache {
         });
         this.#entries.set(key, (entry = made));
       }
+
       entry.users.add(podUid);
     }
   }
@@ -74,6 +75,7 @@ export class ObjectCache {
       (entry) => entry.users.has(podUid) && !entry.informer.synced,
     );
     if (missing.length === 0) return true;
+
     const done = yield* this.#host.tasks.timeout(
       timeoutMs,
       (function* (): Task<true> {
@@ -81,6 +83,7 @@ export class ObjectCache {
         return true;
       })(),
     );
+
     return done === true;
   }
 
@@ -104,14 +107,17 @@ export function referencesOf(pod: Pod): readonly (readonly [ObjectKind, string])
   const add = (kind: ObjectKind, name: string | undefined): void => {
     if (name !== undefined && name !== '') found.set(`${kind}/${name}`, [kind, name]);
   };
+
   const addSource = (source: VolumeSource): void => {
     add('configmap', source.configMap?.name);
     add('secret', source.secret?.secretName ?? source.secret?.name);
   };
+
   for (const volume of pod.spec.volumes ?? []) {
     addSource(volume as VolumeSource);
     for (const source of volume.projected?.sources ?? []) addSource(source);
   }
+
   for (const container of [
     ...(pod.spec.initContainers ?? []),
     ...pod.spec.containers,
@@ -121,11 +127,13 @@ export function referencesOf(pod: Pod): readonly (readonly [ObjectKind, string])
       add('configmap', from.configMapRef?.name);
       add('secret', from.secretRef?.name);
     }
+
     for (const variable of container.env ?? []) {
       add('configmap', variable.valueFrom?.configMapKeyRef?.name);
       add('secret', variable.valueFrom?.secretKeyRef?.name);
     }
   }
+
   for (const secret of pod.spec.imagePullSecrets ?? []) add('secret', secret.name);
   return [...found.values()];
 }

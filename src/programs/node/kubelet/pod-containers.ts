@@ -47,6 +47,7 @@ export class PodContainers {
   *sync(): Task<void> {
     const { pod, probes, termination } = this.#owner;
     if (decideRestartAll(pod, this.#runtime)) yield* this.#removeForRestart();
+
     const actions = computePodActions(pod, this.#runtime, {
       livenessFailed: probes.livenessFailed,
       startupFailed: probes.startupFailed,
@@ -54,9 +55,11 @@ export class PodContainers {
         const status = this.#runtime.containers.find((each) => each.id === id);
         const container =
           status === undefined ? undefined : containerNamed(this.#owner.pod, status.metadata.name);
+
         return container === undefined || probes.isStarted(container, id);
       },
     });
+
     if (actions.killPod) {
       const hadSandbox = actions.sandboxId !== undefined;
       if (hadSandbox && actions.createSandbox)
@@ -69,16 +72,19 @@ export class PodContainers {
       yield* this.#clear();
       if (!actions.createSandbox) return;
     }
+
     for (const each of actions.killPod ? [] : actions.containersToKill)
       yield* termination.kill(each);
     const { devices } = this.#kubelet;
     // Upstream retries on the pod's next periodic sync.
     if (actions.createSandbox && devices !== undefined && !(yield* devices.prepare(pod)))
       return this.#owner.requeueAfter(60_000);
+
     const sandboxId = actions.createSandbox
       ? yield* this.#createSandbox(actions.attempt)
       : actions.sandboxId;
     if (sandboxId === undefined) return;
+
     const ip =
       pod.spec.hostNetwork === true
         ? (this.#kubelet.addresses[0] ?? '')
@@ -100,6 +106,7 @@ export class PodContainers {
         failure = error;
       }
     }
+
     if (failure !== undefined) throw failure;
   }
 
@@ -151,6 +158,7 @@ export class PodContainers {
       let config = makeSandboxConfig(this.#kubelet, pod, attempt);
       if (pod.spec.runtimeClassName)
         config = { ...config, runtimeHandler: yield* this.#findHandler(pod.spec.runtimeClassName) };
+
       const reply = yield* this.#kubelet.runtime.call(
         'RuntimeService/RunPodSandbox',
         { config },
@@ -167,6 +175,7 @@ export class PodContainers {
         sandbox: reply.podSandboxId,
         ip,
       });
+
       return reply.podSandboxId;
     } catch (error) {
       if (!(
@@ -214,10 +223,12 @@ export class PodContainers {
     const decision = decideResize(resources.actual(pod), pod, kubelet.allocatable(), () =>
       kubelet.activePods(uid),
     );
+
     if (decision.kind === 'nothing') {
       report.noteResize(undefined);
       return false;
     }
+
     if (decision.kind === 'pending') {
       if (
         report.noteResize({
@@ -235,8 +246,10 @@ export class PodContainers {
       if (decision.reason === 'Deferred') this.#owner.requeueAfter(10_000);
       return false;
     }
+
     if (resources.condition?.type !== 'PodResizeInProgress')
       kubelet.record(pod, 'Normal', 'ResizeStarted', resizeText('started', pod));
+
     const problem = yield* this.#belowUsage(decision.resizes);
     if (problem !== undefined) {
       if (report.noteResize({ type: 'PodResizeInProgress', reason: 'Error', message: problem }))
@@ -244,6 +257,7 @@ export class PodContainers {
       this.#owner.requeueAfter(10_000);
       return false;
     }
+
     report.noteResize({ type: 'PodResizeInProgress' });
     resources.recordAppliedToPod(pod);
     for (const { container, restart } of decision.resizes) {
@@ -265,6 +279,7 @@ export class PodContainers {
           `UpdateContainerResources ${container.name}`,
         );
     }
+
     report.noteResize(undefined);
     kubelet.record(pod, 'Normal', 'ResizeCompleted', resizeText('completed', pod));
     return true;
@@ -279,6 +294,7 @@ export class PodContainers {
       ({ container, restart }) => !restart && container.resources?.limits?.['memory'] !== undefined,
     );
     if (limits.length === 0) return undefined;
+
     const { stats } = yield* this.#kubelet.runtime.call('RuntimeService/ListContainerStats', {});
     for (const { container } of limits) {
       const id = latestContainer(this.#runtime, container.name)?.id;
@@ -287,6 +303,7 @@ export class PodContainers {
       if (limit < used)
         return `attempting to set container "${container.name}" memory limit (${limit}) below current usage (${used})`;
     }
+
     return undefined;
   }
 

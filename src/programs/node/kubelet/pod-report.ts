@@ -80,6 +80,7 @@ export class PodReport {
     ];
     if (this.#basis?.every((each, index) => each === basis[index]) === true) return;
     this.#basis = basis;
+
     const next = this.#withResize(
       computePodStatus({
         pod: resources.actual(pod),
@@ -103,6 +104,7 @@ export class PodReport {
   fail(failure: Refusal, isDisruption = false): void {
     this.#failure = failure;
     if (!isDisruption) return;
+
     const condition = {
       type: 'DisruptionTarget',
       status: 'True',
@@ -125,6 +127,7 @@ export class PodReport {
     const { generation } = pod.metadata;
     const message = `Pod was rejected: ${refusal.message}`;
     this.fail({ reason: refusal.reason, message });
+
     const startTime = this.#status?.startTime ?? this.#kubelet.timeText();
     this.#set({
       ...pod.status,
@@ -160,11 +163,13 @@ export class PodReport {
 
   #set(status: PodStatus): void {
     this.#status = status;
+
     const { pod, uid, source } = this.#subject;
     const containers = (status.containerStatuses ?? []).map((each) => {
       const state =
         (['running', 'terminated'] as const).find((name) => each.state[name] !== undefined) ??
         'waiting';
+
       return {
         name: each.name,
         state,
@@ -183,6 +188,7 @@ export class PodReport {
       ready,
       containers,
     });
+
     const apiUid = source === 'api' ? uid : this.#kubelet.mirrors.apiUid(pod);
     this.#kubelet.statuses.set(pod, uid, apiUid, status);
   }
@@ -199,6 +205,7 @@ export class PodReport {
       return conditions.length === (status.conditions ?? []).length
         ? status
         : { ...status, conditions };
+
     const { generation } = pod.metadata;
     return {
       ...status,

@@ -38,6 +38,7 @@ export function applyEvent(runtime: PodRuntime, event: ContainerEvent): PodRunti
       sandboxes: event.sandbox === undefined ? others : sortSandboxes([event.sandbox, ...others]),
     };
   }
+
   const others = runtime.containers.filter((container) => container.id !== event.containerId);
   return {
     ...runtime,

@@ -72,6 +72,7 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
   // A pod never leaves a terminal phase.
   if (isTerminalPhase(old?.phase)) phase = old.phase;
   if (inputs.failure !== undefined) phase = 'Failed';
+
   const reason = inputs.failure?.reason ?? (phase === 'Failed' ? old?.reason : undefined);
   const message = inputs.failure?.message ?? (phase === 'Failed' ? old?.message : undefined);
   const ip =
@@ -117,6 +118,7 @@ function stateOfLostContainer(
   )
     return known.state;
   if (!isTerminal) return undefined;
+
   const message = 'The container could not be located when the pod was terminated';
   return {
     terminated: {
@@ -164,10 +166,12 @@ function computeContainerStatus(
       restartCount: known.restartCount + 1,
     };
   }
+
   if (status === undefined) {
     const state = stateOfLostContainer(inputs, container, known) ?? {
       waiting: inputs.waiting.get(container.name) ?? { reason: waitingReason },
     };
+
     return {
       name: container.name,
       state,
@@ -180,6 +184,7 @@ function computeContainerStatus(
       ...extras,
     };
   }
+
   const id = `${inputs.runtimeName}://${status.id}`;
   const previous = previousContainer(runtime, container.name);
   let state: ContainerState;
@@ -199,12 +204,14 @@ function computeContainerStatus(
       lastState = terminated;
     } else state = terminated;
   } else state = { waiting: waiting ?? { reason: waitingReason } };
+
   const isRunning = status.state === 'CONTAINER_RUNNING';
   const started = isRunning && inputs.isStarted(container, status.id);
   const ready =
     isInit && !isSidecar(container)
       ? status.state === 'CONTAINER_EXITED' && status.exitCode === 0
       : isRunning && started && inputs.isReady(container, status.id);
+
   return {
     name: container.name,
     state,
@@ -239,6 +246,7 @@ const extrasCache = new WeakMap<Container, Partial<ContainerStatus>>();
 function computeExtras(container: Container): Partial<ContainerStatus> {
   const cached = extrasCache.get(container);
   if (cached !== undefined) return cached;
+
   const { requests, limits } = container.resources ?? {};
   const extras: Partial<ContainerStatus> = {
     ...definedFields({ allocatedResources: requests }),
@@ -262,6 +270,7 @@ function initProgress(
   status: ContainerStatus | undefined,
 ): 'pending' | 'failed' | 'done' {
   if (status === undefined) return 'pending';
+
   const { state, lastState, started } = status;
   if (isSidecar(container)) return started || state.terminated !== undefined ? 'done' : 'pending';
   if (state.running !== undefined) return 'pending';
@@ -299,12 +308,14 @@ function computePhase(
     const exitCode = byName.get(container.name)?.state.terminated?.exitCode;
     return exitCode === undefined || restartsAfter(pod.spec, container, exitCode);
   };
+
   if (
     pod.spec.initContainers?.some(
       (container, at) => inits[at] === 'failed' && !comesBack(container),
     ) === true
   )
     return 'Failed';
+
   const hasStartedRegular = running + stopped > 0;
   if (inits.includes('pending') && !hasStartedRegular && !isTerminal) return 'Pending';
   if (waiting > 0 && !isTerminal) return 'Pending';
@@ -314,6 +325,7 @@ function computePhase(
     if (pod.spec.containers.some(comesBack)) return 'Running';
     return stopped === succeeded ? 'Succeeded' : 'Failed';
   }
+
   return isTerminal && waiting > 0 ? 'Failed' : 'Pending';
 }
 
@@ -371,6 +383,7 @@ function computeConditions(
       ...definedFields({ reason: verdict.reason, message: verdict.message }),
     };
   });
+
   // Conditions owned by others (readiness gates, DisruptionTarget) are left unchanged.
   return conditions.concat(
     (old?.conditions ?? []).filter(({ type }) => !conditions.some((own) => own.type === type)),
@@ -400,6 +413,7 @@ function computeReadiness(
 ): Verdict {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
+
   const sidecars = new Set(
     (pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name),
   );
@@ -431,6 +445,7 @@ function computeInitialized(
     )
   )
     return { status: 'True' };
+
   const sidecars = new Set(
     (pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name),
   );
@@ -461,6 +476,7 @@ export function computeQosClass(pod: Pod): NonNullable<PodStatus['qosClass']> {
       if (limit === undefined || (request !== undefined && request !== limit)) isGuaranteed = false;
     }
   }
+
   if (!hasAny) return 'BestEffort';
   return isGuaranteed ? 'Guaranteed' : 'Burstable';
 }

@@ -11,6 +11,7 @@ function endOf(spec: object, graceSeconds = 30) {
   node.giveCidr();
   node.create('p', spec);
   node.world.run(20_000);
+
   const marks: string[] = [];
   node.world.onTrace(({ data, atMs }) => {
     const event = data as { type: string; name?: string; signal?: string };
@@ -22,6 +23,7 @@ function endOf(spec: object, graceSeconds = 30) {
   node.api.remove('pods', 'default', 'p', graceSeconds);
   return { ...node, marks };
 }
+
 const stubborn = (name: string, more: object = {}) => ({
   name,
   image: 'stubborn:1',
@@ -53,6 +55,7 @@ describe('the termination of a pod', () => {
     world.run(60_000);
     expect(marks.at(-1)).toBe('a ended 8 s');
   });
+
   const sidecars = [web('s1'), stubborn('s2')].map((each) => ({
     ...each,
     restartPolicy: 'Always',

@@ -43,6 +43,7 @@ export class PodTermination {
 
   #grace(kill: ContainerToKill): number {
     if (kill.reason === 'restart-all') return 0;
+
     const container = containerNamed(this.#target.pod, kill.name);
     const own = probeGraceSeconds(container, kill);
     return own ?? this.graceSeconds ?? this.#target.pod.spec.terminationGracePeriodSeconds ?? 30;
@@ -65,6 +66,7 @@ export class PodTermination {
       container: kill.name,
       message,
     });
+
     const { clock, tasks } = this.#kubelet.host;
     const startedMs = clock.nowMs();
     const leftMs = (): number => startedMs + graceSeconds * 1000 - clock.nowMs();
@@ -77,6 +79,7 @@ export class PodTermination {
       if (problem !== undefined)
         this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', kill.name);
     }
+
     for (const other of earlier) if (leftMs() > 0) yield* tasks.timeout(leftMs(), other.join());
     const left = graceSeconds - Math.floor((clock.nowMs() - startedMs) / 1000);
     const timeoutSeconds = graceSeconds === 0 ? 0 : Math.max(left, minSeconds);
@@ -116,6 +119,7 @@ export class PodTermination {
       for (const each of created)
         yield* runtime.call('RuntimeService/RemoveContainer', { containerId: each.id });
       if (running.length === 0) break;
+
       // Sidecars outlive the containers that they serve, and stop in reverse order. All share one
       // grace period.
       const regular = running.filter((each) => !sidecarNames.includes(each.metadata.name));
@@ -131,11 +135,13 @@ export class PodTermination {
           host.tasks.spawn(`kill ${metadata.name}`, this.#killQuietly(kill, earlier, failures)),
         );
       }
+
       for (const handle of handles) yield* handle.join();
       if (failures[0] !== undefined) throw failures[0];
       if (this.#runtime.containers.some((each) => each.state === 'CONTAINER_RUNNING'))
         yield* host.clock.sleep(200);
     }
+
     for (const sandbox of this.#runtime.sandboxes) {
       if (sandbox.state === 'SANDBOX_READY')
         yield* runtime.call(
@@ -155,6 +161,7 @@ export class PodTermination {
       yield* this.kill(kill, earlier);
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
+
       const message = `failed to "KillContainer" for "${kill.name}" with KillContainerError: ${JSON.stringify(error.message)}`;
       failures.push(new RuntimeFailure(error.code, message));
     }

@@ -115,6 +115,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     const before = this.pod;
     this.pod = pod;
     if (isGone) this.#isGone = true;
+
     const isDeleted = isGone || pod.metadata.deletionTimestamp !== undefined;
     if (isDeleted) {
       const grace =
@@ -130,6 +131,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       this.wake();
       return;
     }
+
     // The kubelet's own status patches come back through the watch. Only other changes need a sync.
     const isSameSpec =
       pod.spec === before.spec ||
@@ -188,6 +190,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       const container = containerNamed(this.pod, event.container.metadata.name);
       if (container !== undefined) this.probes.trigger(container);
     }
+
     // Publish sandbox changes immediately. Container changes wait for the next sync, so that a
     // container replaced within one sync never appears missing.
     if (event?.container === undefined) this.report.publish();
@@ -220,13 +223,16 @@ export class PodWorker implements PodOwner, ReportedPod {
         if (!this.#ending.isSet) yield* this.#host.tasks.race(this.#sync(), this.#ending.wait());
         if (this.#ending.isSet) this.#phase = 'terminating';
       }
+
       if (this.#phase === 'terminating') {
         yield* this.#terminate();
         if (this.#kubelet.devices !== undefined) yield* this.#kubelet.devices.unprepare(this.uid);
         this.#phase = 'terminated';
         yield* this.#finish();
       }
+
       if (this.#phase === 'terminated' && this.#isGone) break;
+
       const waitMs = this.#nextMs - clock.nowMs();
       if (waitMs === Infinity) yield* this.#box.take();
       else if (waitMs > 0) yield* this.#box.take(waitMs);
@@ -234,6 +240,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (this.#phase === 'terminated' && this.pod.metadata.deletionTimestamp !== undefined)
         this.#kubelet.statuses.finish(this.uid);
     }
+
     yield* this.#cleanUp();
   }
 
@@ -252,12 +259,14 @@ export class PodWorker implements PodOwner, ReportedPod {
       this.termination.graceSeconds = this.pod.metadata.deletionGracePeriodSeconds ?? 30;
       this.#end();
     }
+
     const runtime = kubelet.runtime.pod(this.uid);
     const oldPhase = this.pod.status?.phase;
     if (isTerminalPhase(oldPhase)) {
       this.#end();
       return;
     }
+
     if (runtime.containers.length > 0) this.#rememberProbes(runtime);
     else {
       const refusal = kubelet.isShuttingDown
@@ -281,6 +290,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     };
     const refusal = decideAdmission(inputs);
     if (refusal === undefined || this.#ending.isSet) return refusal;
+
     const victims = decideVictims(inputs).flatMap(
       (victim) => kubelet.workers.get(uidOf(victim)) ?? [],
     );
@@ -290,6 +300,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       victim.report.fail(failure, true);
       victim.#end();
     }
+
     while (victims.some((victim) => !victim.isTerminated)) yield* this.#host.clock.sleep(500);
     return victims.length === 0 ? refusal : undefined;
   }
@@ -298,9 +309,11 @@ export class PodWorker implements PodOwner, ReportedPod {
     const { name, namespace } = this.pod.metadata;
     for (const worker of this.#kubelet.workers.values()) {
       if (worker === this) return undefined;
+
       const { metadata } = worker.pod;
       if (metadata.name === name && metadata.namespace === namespace) return worker;
     }
+
     return undefined;
   }
 
@@ -323,6 +336,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       ...(this.pod.status?.containerStatuses ?? []),
       ...(this.pod.status?.initContainerStatuses ?? []),
     ];
+
     for (const state of known) {
       const current = latestContainer(runtime, state.name);
       if (current !== undefined && state.containerID?.endsWith(current.id) === true)
@@ -346,6 +360,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (kubelet.client !== undefined && kubelet.mirrors.apiUid(this.pod) === undefined)
         this.requeueAfter(3000);
     }
+
     const { pod } = this;
     const deadlineMs = remainingDeadlineMs(pod, this.report.status, this.#host.clock.wallMs());
     if (deadlineMs !== undefined && deadlineMs <= 0) {
@@ -358,6 +373,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       this.#end();
       return;
     }
+
     if (deadlineMs !== undefined) this.requeueAfter(deadlineMs);
     if (!kubelet.runtime.isNetworkReady && pod.spec.hostNetwork !== true) {
       const message = `network is not ready: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${kubelet.runtime.networkMessage}`;
@@ -365,19 +381,23 @@ export class PodWorker implements PodOwner, ReportedPod {
       this.requeueAfter(10_000);
       return;
     }
+
     this.volumes.acquire(pod);
     this.probes.start(pod);
+
     const { clock } = this.#host;
     if (
       !this.volumes.isMounted ||
       Math.min(this.#remountAtMs, this.volumes.refreshAtMs) <= clock.nowMs()
     ) {
       this.#remountAtMs = Infinity;
+
       const retryMs = yield* this.#mount();
       if (retryMs !== undefined && !this.volumes.isMounted) return this.requeueAfter(retryMs);
       if (retryMs !== undefined)
         this.#remountAtMs = Math.min(this.#remountAtMs, clock.nowMs() + retryMs);
     }
+
     this.requeueAfter(Math.min(this.#remountAtMs, this.volumes.refreshAtMs) - clock.nowMs());
     this.#warnOfSettings();
     try {
@@ -387,6 +407,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (!(error instanceof RuntimeFailure)) throw error;
       this.requeueAfter(10_000 * (1 + 0.5 * this.#random.next()));
     }
+
     this.report.publish();
     if (this.report.isOver) this.#end();
   }
@@ -402,10 +423,12 @@ export class PodWorker implements PodOwner, ReportedPod {
           name !== '' &&
           kubelet.objects?.data('secret', pod.metadata.namespace ?? 'default', name) === undefined,
       );
+
     if (missing.length > 0) {
       const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
       kubelet.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
     }
+
     warnOfDns(kubelet, pod);
   }
 
@@ -421,6 +444,7 @@ export class PodWorker implements PodOwner, ReportedPod {
       !isStaticPod(this.pod);
     const startedMs = this.#host.clock.nowMs();
     if (isFirst) yield* this.#host.clock.sleep(roundMs / 3 + this.#random.below(roundMs / 3));
+
     const retryMs = yield* this.volumes.mount(this.pod);
     const leftMs = startedMs + roundMs - this.#host.clock.nowMs();
     if (isFirst && retryMs === undefined && leftMs > 0) yield* this.#host.clock.sleep(leftMs);
@@ -475,6 +499,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
     }
+
     this.#host.disk.remove(`${podFolder(this.uid)}/etc-hosts`);
     this.#host.trace.emit<KubeletEvent>({
       type: 'kubelet.pod-removed',

@@ -28,10 +28,12 @@ function mayPreempt(pod: Pod, other: Pod): boolean {
 export function decideVictims(inputs: AdmissionInputs): readonly Pod[] {
   const { pod, others } = inputs;
   if (!isCritical(pod) || decideAdmission(inputs)?.reason.startsWith('OutOf') !== true) return [];
+
   const fits = (kept: readonly Pod[]): boolean =>
     decideAdmission({ ...inputs, others: kept }) === undefined;
   const kept = others.filter((other) => !mayPreempt(pod, other));
   if (!fits(kept)) return [];
+
   const rank = (each: Pod): number =>
     ['Guaranteed', 'Burstable', 'BestEffort'].indexOf(computeQosClass(each));
   const larger = (a: Pod, b: Pod, resource: string): number =>

@@ -53,6 +53,7 @@ export class PodProbes {
         const probe = probeOf(container, kind);
         const key = `${container.name}/${kind}`;
         if (probe === undefined || this.#tasks.has(key)) continue;
+
         const trigger = this.#kubelet.host.tasks.mailbox<true>();
         const handle = this.#kubelet.host.tasks.spawn(
           `probe ${key}`,
@@ -70,6 +71,7 @@ export class PodProbes {
       handle.cancel();
       this.#tasks.delete(key);
     }
+
     this.#stopped?.set();
   }
 
@@ -115,6 +117,7 @@ export class PodProbes {
       this.#runningId(container) !== undefined
     )
       yield* host.clock.sleep(periodMs * host.random.next());
+
     let current = '';
     let run = 0;
     let lastSuccess: boolean | undefined;
@@ -123,6 +126,7 @@ export class PodProbes {
       const waitMs = nextMs - host.clock.nowMs();
       if (waitMs > 0) yield* trigger.take(waitMs);
       if (host.clock.nowMs() >= nextMs) nextMs = host.clock.nowMs() + periodMs;
+
       const status = latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name);
       if (status === undefined || status.state !== 'CONTAINER_RUNNING' || status.isStandIn === true)
         continue;
@@ -131,15 +135,19 @@ export class PodProbes {
         run = 0;
         lastSuccess = undefined;
       }
+
       const isStarted = this.isStarted(container, current);
       if (kind === 'startup' ? isStarted || this.startupFailed.has(current) : !isStarted) continue;
       if (kind === 'liveness' && this.livenessFailed.has(current)) continue;
+
       const delayMs =
         (probe.initialDelaySeconds ?? 0) * 1000 - (host.clock.wallMs() - status.startedAtMs);
+
       if (delayMs > 0) {
         nextMs = Math.min(nextMs, host.clock.nowMs() + delayMs);
         continue;
       }
+
       const attempt = yield* runProbe(this.#kubelet, this.#target.pod(), container, probe, current);
       if (
         latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name)?.id !== current
@@ -151,11 +159,13 @@ export class PodProbes {
         this.#kubelet.record(this.#target.pod(), 'Warning', 'Unhealthy', message, container.name);
         continue;
       }
+
       this.attempts.add(
         `${container.name}\n${title(kind)}\n${attempt.success ? 'successful' : 'failed'}`,
       );
       run = attempt.success === lastSuccess ? run + 1 : 1;
       lastSuccess = attempt.success;
+
       const changed = this.#note(container, kind, probe, current, attempt, run);
       if (changed || !attempt.success || kind === 'startup')
         this.#emit(container, kind, attempt, changed);
@@ -191,6 +201,7 @@ export class PodProbes {
         container.name,
       );
     }
+
     if (attempt.warning !== undefined)
       this.#kubelet.record(
         this.#target.pod(),
@@ -207,10 +218,13 @@ export class PodProbes {
         this.trigger(container);
         return true;
       }
+
       return false;
     }
+
     if (run < (probe.failureThreshold ?? 3)) return false;
     if (kind === 'readiness') return this.#setReady(id, false);
+
     const failed = kind === 'liveness' ? this.livenessFailed : this.startupFailed;
     if (failed.has(id)) return false;
     failed.add(id);
@@ -280,5 +294,6 @@ function* runProbe(
     timeoutMs + 50,
     runProbeHandler(kubelet, pod, container, probe, containerId, timeoutMs),
   );
+
   return attempt ?? { success: false, output: 'context deadline exceeded' };
 }

@@ -44,6 +44,7 @@ function commonUser({ spec }: Pod): number | undefined {
   const [first, ...others] = [...(spec.initContainers ?? []), ...spec.containers].map(
     (container) => container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser,
   );
+
   return others.every((each) => each === first) ? first : undefined;
 }
 
@@ -111,10 +112,12 @@ export class ProjectedFiles {
       if (source.optional === true) return;
       throw new MountError(`${kind} "${name}" not found`);
     }
+
     if (source.items === undefined || source.items.length === 0) {
       for (const [key, text] of Object.entries(data)) files.set(key, { text, mode: undefined });
       return;
     }
+
     for (const item of source.items) {
       const value = data[item.key];
       if (value === undefined && source.optional !== true)
@@ -133,6 +136,7 @@ export class ProjectedFiles {
         hostIP: node[0] ?? '',
         nodeName: this.#kubelet.config.nodeName,
       });
+
     const first = pod.spec.containers[0];
     if (item.resourceFieldRef === undefined || first === undefined) return '';
     return resourceField(pod, first, item.resourceFieldRef, this.#kubelet.allocatable());
@@ -145,6 +149,7 @@ export class ProjectedFiles {
       throw new MountError(
         'failed to fetch token: cannot use TokenManager when kubelet is in standalone mode',
       );
+
     const nowMs = this.#host.clock.wallMs();
     const key = `${source.audience ?? ''} ${source.expirationSeconds ?? ''}`;
     const known = this.#tokens.get(key);
@@ -153,8 +158,10 @@ export class ProjectedFiles {
         this.refreshAtMs,
         known.refreshAtMs - nowMs + this.#host.clock.nowMs(),
       );
+
       return known.token;
     }
+
     const account = pod.spec.serviceAccountName ?? 'default';
     const expirationSeconds = source.expirationSeconds ?? 3600;
     const body = {
@@ -186,6 +193,7 @@ export class ProjectedFiles {
       if (isRequestError(error)) throw new MountError(`failed to fetch token: ${error.message}`);
       throw error;
     }
+
     const token = reply.status?.token ?? '';
     const expiresMs =
       parseTime(reply.status?.expirationTimestamp) ?? nowMs + expirationSeconds * 1000;

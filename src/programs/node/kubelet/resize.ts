@@ -46,6 +46,7 @@ export class PodResources {
       )
         this.#actual.set(name, resources);
     }
+
     if (this.#ofPod === undefined || sameJson(this.#ofPod, pod.spec.resources))
       this.#ofPod = pod.spec.resources;
     if (
@@ -94,12 +95,14 @@ export function decideResize(
   others: () => readonly Pod[],
 ): ResizeDecision {
   if (actual === pod) return { kind: 'nothing' };
+
   const resizes: ContainerResize[] = [];
   pod.spec.containers.forEach((container, index) => {
     const before = actual.spec.containers[index];
     if (before === undefined) return;
     if (before.resources === container.resources && actual.spec.resources === pod.spec.resources)
       return;
+
     const [from, to] = [effectiveResources(actual, before), effectiveResources(pod, container)];
     const changed = (['cpu', 'memory'] as const).filter((name) =>
       (['requests', 'limits'] as const).some(
@@ -116,6 +119,7 @@ export function decideResize(
       ),
     });
   });
+
   const wanted = requestedAmounts(pod.spec);
   for (const resource of ['cpu', 'memory']) {
     const capacity = amountOf(resource, allocatable[resource] ?? '0');
@@ -127,6 +131,7 @@ export function decideResize(
         message: `Node didn't have enough capacity: ${resource}, requested: ${asked}, capacity: ${capacity}`,
       };
     if (asked <= (requestedAmounts(actual.spec)[resource] ?? 0)) continue;
+
     const used = others().reduce(
       (sum, other) => sum + (requestedAmounts(other.spec)[resource] ?? 0),
       0,
@@ -138,6 +143,7 @@ export function decideResize(
         message: `Node didn't have enough resource: ${resource}, requested: ${asked}, used: ${used}, capacity: ${capacity}`,
       };
   }
+
   return { kind: 'carry-out', pod, resizes };
 }
 
@@ -151,6 +157,7 @@ export function resizeText(stage: string, { metadata, spec }: Pod, error?: strin
     initContainers: spec.initContainers?.map(summary),
     containers: spec.containers.map(summary),
   };
+
   return `Pod resize ${stage}: ${JSON.stringify({ ...containers, generation: metadata.generation ?? 0, error })}`;
 }
 
@@ -176,6 +183,7 @@ export function runtimeResources(
     )
   )
     return undefined;
+
   const { requests, limits } = effectiveResources(pod, container);
   const cpuLimit = amountIn('cpu', limits);
   const cpuRequest = amountIn('cpu', requests) || cpuLimit;
@@ -195,6 +203,7 @@ function oomScore(pod: Pod, memoryRequest: number, capacityBytes: number): numbe
   const qos = computeQosClass(pod);
   if (qos === 'Guaranteed') return -997;
   if (qos === 'BestEffort') return 1000;
+
   const score = 1000 - Math.floor((1000 * memoryRequest) / capacityBytes);
   if (score < 3) return 3;
   return score === 1000 ? 999 : score;

@@ -134,6 +134,7 @@ export class RuntimeClient {
           );
         logged = error.message;
       }
+
       this.isReady = false;
       yield* this.#host.clock.sleep(1000);
     }
@@ -204,6 +205,7 @@ export class RuntimeClient {
           containers: sortContainers(grouped.get(uid) ?? []),
         });
     }
+
     this.#isListed = true;
     for (const uid of uids) this.#onChange(uid, undefined);
   }

@@ -40,6 +40,7 @@ function servingIdentity({ host, config }: Kubelet): KeyPair {
   const folder = '/var/lib/kubelet/pki';
   if (host.disk.read(`${folder}/kubelet.crt`) !== undefined)
     return loadKeyPair(host, `${folder}/kubelet.crt`, `${folder}/kubelet.key`);
+
   const nowMs = host.clock.wallMs();
   return issueCertificate(host.random, {
     commonName: `${config.nodeName}@${Math.floor(nowMs / 1000)}`,
@@ -68,9 +69,11 @@ function runningPods({ workers, runtime }: Kubelet): readonly object[] {
   return [...workers.values()].flatMap(({ pod, uid }) => {
     const seen = runtime.pod(uid);
     if (readySandbox(seen) === undefined) return [];
+
     const containers = seen.containers
       .filter(({ state }) => state === 'CONTAINER_RUNNING')
       .map(({ metadata, image }) => ({ name: metadata.name, image, resources: {} }));
+
     return [
       {
         metadata: { name: pod.metadata.name, namespace: pod.metadata.namespace, uid },
@@ -87,8 +90,10 @@ function* answer(
   peer: Peer,
 ): Task<HttpResponse | StreamReply> {
   if (request.path === '/healthz') return text(200, 'ok');
+
   const refused = yield* authorize(kubelet, request, peer);
   if (refused !== undefined) return refused;
+
   const [, root = '', ...parts] = request.path.split('/');
   switch (root) {
     case 'pods':
@@ -149,6 +154,7 @@ function* authorize(
         groups: peer.certificate.subject.organizations,
       };
   }
+
   const token = request.headers['authorization']?.replace(/^Bearer /, '');
   try {
     if (user === undefined && token !== undefined && client !== undefined) {
@@ -171,6 +177,7 @@ function* authorize(
           groups: review.status.user?.groups ?? [],
         };
     }
+
     if (user === undefined) return text(401, 'Unauthorized');
     if (
       user.groups.includes('system:masters') ||
@@ -179,6 +186,7 @@ function* authorize(
       user.name === 'kube-apiserver-kubelet-client'
     )
       return undefined;
+
     const verb = {
       GET: 'get',
       POST: 'create',
@@ -228,8 +236,10 @@ function logs(
 ): HttpResponse | StreamReply {
   const worker = kubelet.findPod(namespace, name);
   if (worker === undefined) return text(404, `pod "${name}" does not exist`);
+
   const found = findLog(kubelet, worker, container, query.get('previous') === 'true');
   if (typeof found === 'string') return text(400, found);
+
   const options = readLogOptions(query, kubelet.host.clock.wallMs());
   const lines = selectLines(
     kubelet.host.disk.readLog(found.logPath) as readonly LogRecord[],
@@ -257,6 +267,7 @@ function findLog(
   ];
   if (!all.some((each) => each.name === container))
     return `container ${container} is not valid for pod ${pod.metadata.name}`;
+
   const started = kubelet.runtime
     .pod(worker.uid)
     .containers.filter((each) => each.metadata.name === container && each.startedAtMs > 0);
@@ -266,6 +277,7 @@ function findLog(
   if (found !== undefined) return found;
   if (previous)
     return `previous terminated container "${container}" in pod "${pod.metadata.name}" not found`;
+
   const state = [
     ...(worker.status?.containerStatuses ?? []),
     ...(worker.status?.initContainerStatuses ?? []),
@@ -276,11 +288,13 @@ function findLog(
     .pod(worker.uid)
     .containers.find((each) => each.metadata.name === container && each.reason === 'StartError');
   if (failed !== undefined) return failed;
+
   const reason = state?.state.waiting?.reason ?? 'ContainerCreating';
   const why =
     reason === 'ErrImagePull' || reason === 'ImagePullBackOff'
       ? 'trying and failing to pull image'
       : reason;
+
   return `container "${container}" in pod "${pod.metadata.name}" is waiting to start: ${why}`;
 }
 
@@ -311,6 +325,7 @@ export function selectLines(records: readonly LogRecord[], options: LogOptions):
     (record) => record.text !== undefined && (sinceMs === undefined || record.timeMs >= sinceMs),
   );
   if (tailLines !== undefined) chosen = tailLines === 0 ? [] : chosen.slice(-tailLines);
+
   const lines = chosen.map((record) => formatLine(record, options));
   if (options.limitBytes === undefined) return lines;
   return [lines.join('').slice(0, options.limitBytes)];
@@ -342,12 +357,14 @@ function* followLog(
       if (record.text !== undefined)
         stream.send(formatLine(record, options), record.text.slice(0, 40));
     seen = records.length;
+
     const status = kubelet.runtime
       .pod(worker.uid)
       .containers.find((each) => each.id === container.id);
     if (status === undefined || status.state !== 'CONTAINER_RUNNING') break;
     yield* changes.take(1000);
   }
+
   changes.close();
   stream.close();
 }
@@ -362,12 +379,14 @@ function* openShell(
 ): Task<HttpResponse | StreamReply> {
   const worker = kubelet.findPod(namespace, name);
   if (worker === undefined) return text(404, 'pod does not exist');
+
   const containerName = rest[rest.length - 1] ?? '';
   const running = kubelet.runtime
     .pod(worker.uid)
     .containers.find((each) => each.metadata.name === containerName);
   if (running === undefined || running.state !== 'CONTAINER_RUNNING')
     return text(500, `unable to upgrade connection: container not found ("${containerName}")`);
+
   const query = new Map(request.query);
   const isEnabled = (...names: readonly string[]): boolean =>
     names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
@@ -382,6 +401,7 @@ function* openShell(
       verb === 'exec'
         ? yield* kubelet.runtime.open('RuntimeService/Exec', { ...options, cmd })
         : yield* kubelet.runtime.open('RuntimeService/Attach', options);
+
     return {
       response: { status: 200, headers: {} },
       run: (stream) => join(kubelet, stream, inner),
@@ -400,8 +420,10 @@ function* openPort(
 ): Task<HttpResponse | StreamReply> {
   const worker = kubelet.findPod(namespace, name);
   if (worker === undefined) return text(404, 'pod does not exist');
+
   const sandbox = readySandbox(kubelet.runtime.pod(worker.uid));
   if (sandbox === undefined) return text(404, `pod not found ("${name}_${namespace}")`);
+
   const port = query.get('port') ?? query.get('ports');
   // Open the connection first. The ports follow, each on its own stream.
   if (port === undefined) return { response: { status: 200, headers: {} }, run: waitForEnd };
@@ -410,6 +432,7 @@ function* openPort(
       podSandboxId: sandbox.id,
       port: Number(port),
     });
+
     return {
       response: { status: 200, headers: {} },
       run: (stream) => join(kubelet, stream, inner),
@@ -447,5 +470,6 @@ function* pump(from: HttpStream, to: HttpStream): Task<void> {
     // If one end of the stream breaks, close the other.
     if (!(error instanceof NetworkError)) throw error;
   }
+
   to.close();
 }

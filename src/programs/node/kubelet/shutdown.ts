@@ -27,17 +27,21 @@ export function* awaitShutdown(kubelet: Dependencies, heartbeat: NodeHeartbeat):
   kubelet.recordNode('Normal', 'Shutdown', 'Shutdown manager detected shutdown event');
   kubelet.isShuttingDown = true;
   host.tasks.spawn('last status', heartbeat.reportNow());
+
   const groupOf = ({ pod }: PodWorker) =>
     groups.filter(({ priority }) => priority <= (pod.spec.priority ?? 0)).at(-1) ?? groups[0];
+
   for (const group of groups) {
     const seconds = group.shutdownGracePeriodSeconds;
     const members = [...workers.values()].filter(
       (worker) => worker.isActive && groupOf(worker) === group,
     );
+
     for (const worker of members) {
       const graceSeconds = Math.min(seconds, worker.pod.spec.terminationGracePeriodSeconds ?? 30);
       worker.fail(failure, { graceSeconds, isDisruption: true });
     }
+
     for (
       let waited = 0;
       waited < seconds && members.some((worker) => !worker.isTerminated);
@@ -45,5 +49,6 @@ export function* awaitShutdown(kubelet: Dependencies, heartbeat: NodeHeartbeat):
     )
       yield* host.clock.sleep(1000);
   }
+
   release();
 }

@@ -19,14 +19,17 @@ const web: Program = {
   name: 'web',
   *main(host) {
     host.output.write(`hello from ${host.hostname}\n`);
+
     const startedMs = host.clock.nowMs();
     const listener = host.network.listen(':8080');
     yield* serveHttp(host, listener, function* () {
       const sick =
         host.env['SICK_AFTER'] !== undefined &&
         host.clock.nowMs() - startedMs > Number(host.env['SICK_AFTER']);
+
       return { status: sick ? 500 : 200, headers: {}, body: 'ok' };
     });
+
     return 0;
   },
 };
@@ -129,10 +132,12 @@ describe('a kubelet without an API server', () => {
       crash: pod('crash', '  containers:\n  - {name: crash, image: "crash:1"}\n'),
     });
     world.run(60_000);
+
     const starts = events
       .filter((event) => event.data.type === 'containerd.container-started')
       .map((event) => event.atMs);
     expect(starts.length).toBe(4);
+
     const gaps = starts.slice(1).map((at, index) => Math.round((at - (starts[index] ?? 0)) / 1000));
     expect(gaps[0]).toBe(1);
     expect(gaps[1]).toBeGreaterThanOrEqual(10);
@@ -152,6 +157,7 @@ describe('a kubelet without an API server', () => {
       ),
     });
     world.run(40_000);
+
     const kill = events.find((event) => event.data.type === 'kubelet.container-killing');
     expect(kill?.data).toMatchObject({
       message: 'Container web failed liveness probe, will be restarted',
@@ -185,6 +191,7 @@ describe('a kubelet without an API server', () => {
       ),
     });
     world.run(8000);
+
     const order = events
       .filter((event) => event.data.type === 'containerd.container-started')
       .map((event) => (event.data as unknown as { name: string }).name);
@@ -197,6 +204,7 @@ describe('a kubelet without an API server', () => {
       web: pod('web', '  containers:\n  - {name: web, image: "web:1", command: [foo]}\n'),
     });
     world.run(2000);
+
     const state = status(world, 'web')?.containerStatuses?.[0];
     expect(state).toMatchObject({
       state: { waiting: { reason: 'CrashLoopBackOff' } },
@@ -210,6 +218,7 @@ describe('a kubelet without an API server', () => {
       web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
     });
     world.run(5000);
+
     const before = world
       .machine('node')
       .processes()
@@ -293,6 +302,7 @@ describe('a kubelet without an API server', () => {
       web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
     });
     world.run(5000);
+
     const machine = world.machine('node');
     machine.wipeDisk('/etc/kubernetes/manifests');
     world.run(45_000);

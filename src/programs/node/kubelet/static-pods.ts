@@ -18,6 +18,7 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
   const { host, config } = kubelet;
   const folder = config.staticPodPath;
   if (folder === '') return yield* host.tasks.latch().wait();
+
   const changes = host.disk.watch(folder);
   const pods = new Map<string, Pod>();
   const seen = formatTime(host.clock.wallMs());
@@ -27,18 +28,21 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
     const byName = new Map<string, Pod>();
     for (const path of host.disk.list(folder)) {
       if (/^\/\.|.\//.test(path.slice(folder.replace(/\/$/, '').length))) continue;
+
       const text = host.disk.readText(path);
       const pod = text === undefined ? undefined : readStaticPod(text, path, config.nodeName, seen);
       if (typeof pod === 'string')
         klog(host, 'E', 'file.go', 'Could not process manifest file', { err: pod, path }, host.pid);
       else if (pod !== undefined) byName.set(podKey(pod), pod);
     }
+
     const found = new Map([...byName.values()].map((pod) => [uidOf(pod), pod]));
     for (const [uid, pod] of pods) {
       if (found.has(uid)) continue;
       pods.delete(uid);
       kubelet.setPod(pod, 'file', 'delete');
     }
+
     for (const [uid, pod] of found) {
       if (pods.has(uid)) continue;
       pods.set(uid, pod);
@@ -46,6 +50,7 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
       // terminated.
       kubelet.setPod(pod, 'file', 'add');
     }
+
     yield* changes.take();
     while (changes.poll() !== undefined);
     // inotify events come in bursts.
@@ -63,16 +68,20 @@ function readStaticPod(text: string, path: string, nodeName: string, seen: strin
     `${path}: couldn't parse as pod(${why}), please check config file`;
   const { value, problem } = tryParseYaml(text);
   if (problem !== undefined) return unreadable(problem.message);
+
   const { apiVersion, kind } = (value ?? {}) as Partial<Pod>;
   if (kind === undefined) return unreadable("Object 'Kind' is missing");
   if (kind !== 'Pod' || apiVersion !== 'v1')
     return unreadable(`no kind "${kind}" is registered for version "${apiVersion ?? ''}"`);
+
   const { object, error } = decodeObject<Pod>(value, podKind.definition);
   if (error !== undefined) return unreadable(error);
+
   const errors = podKind.validate(
     podKind.defaults({ ...object, metadata: { namespace: 'default', ...object.metadata } }),
   );
   if (errors.length > 0) return `invalid pod: [${errors.map(formatFieldError).join(' ')}]`;
+
   const pod = value as unknown as Pod;
   const hash = digest(`${nodeName} ${path} ${text}`);
   return {
@@ -110,6 +119,7 @@ function applyDefaults(spec: Pod['spec'], nodeName: string): Pod['spec'] {
       startupProbe: container.startupProbe && probeDefaults(container.startupProbe),
     }),
   });
+
   return {
     ...spec,
     nodeName,

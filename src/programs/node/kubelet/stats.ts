@@ -26,6 +26,7 @@ export function* fetchContainerUsage(kubelet: Kubelet): Task<readonly ContainerU
   } catch (error) {
     if (!(error instanceof RuntimeFailure)) throw error;
   }
+
   const byId = new Map(stats.map((each) => [each.id, each]));
   const found: ContainerUsage[] = [];
   for (const worker of kubelet.workers.values()) {
@@ -35,6 +36,7 @@ export function* fetchContainerUsage(kubelet: Kubelet): Task<readonly ContainerU
         found.push({ worker, container, cpuMs: stat.cpuMs, memoryBytes: stat.memoryBytes });
     }
   }
+
   return found;
 }
 

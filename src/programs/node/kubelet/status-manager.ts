@@ -95,6 +95,7 @@ export class StatusManager {
       };
       this.#entries.set(uid, entry);
     }
+
     // Static pods are exempt, because one keeps its uid when its file is restored.
     assert(
       !hasEnded(entry.status) || hasEnded(status) || isStaticPod(pod),
@@ -160,6 +161,7 @@ export class StatusManager {
     for (;;) {
       const uid = yield* this.#queue.take();
       if (uid === undefined) return;
+
       const entry = this.#entries.get(uid);
       if (entry === undefined) continue;
       entry.isQueued = false;
@@ -184,6 +186,7 @@ export class StatusManager {
 
   *#sync(client: ApiClient, uid: string, entry: Entry, apiUid: string): Task<void> {
     if (entry.version === entry.sentVersion && !entry.isFinished) return;
+
     let pod = yield* ignoring(isNotFound, client.get<Pod>(refs.pods, entry.namespace, entry.name));
     // The pod worker sees the deletion through the watch.
     if (pod === undefined) return;
@@ -191,6 +194,7 @@ export class StatusManager {
       this.#entries.delete(uid);
       return;
     }
+
     // Include the changes made during the GET.
     const version = entry.version;
     const wanted = mergeStatus(pod.status, entry.status);
@@ -201,6 +205,7 @@ export class StatusManager {
         subresource: 'status',
       });
     }
+
     entry.sentVersion = version;
     if (
       !entry.isFinished ||

@@ -23,11 +23,13 @@ export function diffStatus(
   const patch: Record<string, unknown> = {};
   for (const key of Object.keys(to)) {
     if (to[key] === undefined || sameJson(from[key], to[key])) continue;
+
     const mergeKey = mergeKeys[key];
     if (mergeKey === undefined || !Array.isArray(to[key])) {
       patch[key] = to[key];
       continue;
     }
+
     const entries = diffList(
       (from[key] ?? []) as readonly JsonObject[],
       to[key] as readonly JsonObject[],
@@ -36,6 +38,7 @@ export function diffStatus(
     if (entries.order !== undefined) patch[`$setElementOrder/${key}`] = entries.order;
     if (entries.changed.length > 0) patch[key] = entries.changed;
   }
+
   for (const key of Object.keys(from))
     if ((from[key] ?? undefined) !== undefined && to[key] === undefined) patch[key] = null;
   return Object.keys(patch).length === 0 ? undefined : patch;
@@ -54,7 +57,9 @@ function diffList(
       changed.push(entry);
       continue;
     }
+
     if (sameJson(old, entry)) continue;
+
     const part: Record<string, unknown> = {};
     for (const key of Object.keys(entry))
       if (!sameJson(old[key], entry[key])) part[key] = entry[key];
@@ -63,6 +68,7 @@ function diffList(
     part[mergeKey] = entry[mergeKey];
     changed.push(part);
   }
+
   for (const entry of from)
     if (!to.some((each) => each[mergeKey] === entry[mergeKey]))
       changed.push({ $patch: 'delete', [mergeKey]: entry[mergeKey] });

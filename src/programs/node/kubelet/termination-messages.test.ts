@@ -52,6 +52,7 @@ it.each([
     'uid',
   );
   messages.collect(status, container);
+
   const shown = () => messages.addTo({ ...noRuntime, containers: [status] }).containers[0]?.message;
   expect(shown()).toBe(expected);
   expect(files.size).toBe(0);

@@ -40,6 +40,7 @@ export class TerminationMessages {
         .join('')
         .slice(-fallbackCharacters);
     }
+
     if (message !== '') this.#byId.set(status.id, message);
   }
 

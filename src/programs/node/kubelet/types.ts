@@ -25,10 +25,12 @@ export function uidOf({ metadata: { uid } }: ApiObject): string {
   assert(uid !== undefined, 'the kubelet has an object without a uid');
   return uid;
 }
+
 export const isStaticPod = (pod: Pod): boolean => {
   const source = pod.metadata.annotations?.[sourceAnnotation];
   return source !== undefined && source !== 'api';
 };
+
 export const isMirrorPod = (pod: Pod): boolean =>
   pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
 /** Any of the pod's containers, of any kind. */

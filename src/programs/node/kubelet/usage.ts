@@ -29,6 +29,7 @@ export function* watchUsage(kubelet: Dependencies): Task<void> {
   for (let round = 1; ; round++) {
     if (!hasEvicted) yield* host.clock.sleep(periodMs);
     hasEvicted = false;
+
     let stats;
     try {
       ({ stats } = yield* runtime.call('RuntimeService/ListContainerStats', {}));
@@ -38,8 +39,10 @@ export function* watchUsage(kubelet: Dependencies): Task<void> {
         kubelet.recordNode('Warning', 'ContainerGCFailed', error.message);
       continue;
     }
+
     const elapsedMs = host.clock.nowMs() - sampledMs;
     sampledMs += elapsedMs;
+
     let spentMs = 0;
     let memory = systemMemoryBytes;
     const containers: ContainerUsage[] = [];
@@ -49,12 +52,15 @@ export function* watchUsage(kubelet: Dependencies): Task<void> {
       memory += memoryBytes;
       containers.push({ id, cpuMilli: Math.round((1000 * ownMs) / elapsedMs), memoryBytes });
     }
+
     try {
       hasEvicted = yield* eviction.synchronize(stats, memory);
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
     }
+
     before = new Map(stats.map(({ id, cpuMs }) => [id, cpuMs]));
+
     const cpuMilli = Math.round((1000 * spentMs) / elapsedMs);
     const text = `${Math.round(cpuMilli / 5)} ${Math.round(memory / (8 << 20))} ${stats.at(-1)?.id}`;
     if (text === lastTraced) continue;

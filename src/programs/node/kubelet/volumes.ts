@@ -94,12 +94,15 @@ export class PodVolumes {
    */
   *mount(pod: Pod): Task<number | undefined> {
     this.acquire(pod);
+
     const { objects } = this.#kubelet;
     const isSynced = objects === undefined || (yield* objects.waitFor(this.#uid, 60_000));
     this.#projected.refreshAtMs = Infinity;
+
     let hasFailed = false;
     for (const volume of pod.spec.volumes ?? []) {
       if (!isUsed(pod, volume.name)) continue;
+
       // Events refer to a claim's volume by the PersistentVolume's name.
       const source = { name: volume.name };
       try {
@@ -111,6 +114,7 @@ export class PodVolumes {
       } catch (error) {
         if (!(error instanceof MountError || isRequestError(error))) throw error;
         hasFailed = true;
+
         const { reason, message } = describeFailure(source.name, error);
         if (reason !== undefined) this.#kubelet.record(pod, 'Warning', reason, message);
         this.#host.trace.emit<KubeletEvent>({
@@ -121,6 +125,7 @@ export class PodVolumes {
         });
       }
     }
+
     if (hasFailed) return Math.min(500 * (1 << Math.min(this.#failures++, 8)), 122_000);
     this.#failures = 0;
     if (!this.isMounted) {
@@ -132,6 +137,7 @@ export class PodVolumes {
         volumes: [...this.#folders.keys()],
       });
     }
+
     return undefined;
   }
 
@@ -171,6 +177,7 @@ export class PodVolumes {
         throw new ConfigError(
           `cannot find volume "${mount.name}" to mount into container "${container.name}"`,
         );
+
       const isReadOnly =
         mount.readOnly === true ||
         isReadOnlyVolume(pod, mount.name) ||
@@ -190,12 +197,14 @@ export class PodVolumes {
         });
         continue;
       }
+
       const place = `${folder}/${subPath}`;
       if (subPath !== '' && !this.#host.disk.exists(place)) {
         // A subPath inherits the volume's mode and group (subpath.SafeMakeDir).
         const { mode = 0o755, gid } = this.#host.disk.attributes(folder);
         this.#host.disk.setAttributes(place, { mode, ...(gid === undefined ? {} : { gid }) });
       }
+
       mounts.push({
         containerPath: mount.mountPath,
         hostPath:
@@ -206,6 +215,7 @@ export class PodVolumes {
         propagation: mount.mountPropagation,
       });
     }
+
     for (const { name, devicePath } of container.volumeDevices ?? []) {
       const device = this.#folders.get(name);
       if (device === undefined)
@@ -218,12 +228,14 @@ export class PodVolumes {
         readonly: isReadOnlyVolume(pod, name),
       });
     }
+
     if (!mounts.some((mount) => mount.containerPath === '/etc/hosts'))
       mounts.push({
         containerPath: '/etc/hosts',
         hostPath: this.#writeHosts(pod, podIP),
         readonly: false,
       });
+
     const messagePath = container.terminationMessagePath ?? '/dev/termination-log';
     if (messagePath !== '')
       mounts.push({
@@ -244,6 +256,7 @@ export class PodVolumes {
       (path) => path === source || path.startsWith(`${source}/`),
     );
     if (files.length === 0) return source;
+
     const pinned = `${podFolder(this.#uid)}/volume-subpaths/${name}`;
     disk.remove(pinned);
     for (const path of files) {
@@ -251,6 +264,7 @@ export class PodVolumes {
       this.#write(copy, disk.readText(path) ?? '');
       disk.setAttributes(copy, disk.attributes(path));
     }
+
     return pinned;
   }
 
@@ -268,10 +282,12 @@ export class PodVolumes {
   *#mountOne(pod: Pod, volume: Volume, source: { name: string }): Task<string> {
     const folder = (type: string): string =>
       `${podFolder(this.#uid)}/volumes/kubernetes.io~${type}/${volume.name}`;
+
     if (volume.hostPath !== undefined) {
       prepareHostPath(this.#host.disk, volume.hostPath);
       return volume.hostPath.path;
     }
+
     // The runtime mounts image volumes. The image is pulled before the container starts.
     if (volume.image !== undefined) return '';
     if (volume.persistentVolumeClaim !== undefined)
@@ -303,6 +319,7 @@ export class PodVolumes {
     folder: string,
   ): Task<string> {
     if (this.#nfsMounts?.has(folder)) return folder;
+
     const mount = yield* mountNfs(this.#host, server, path, folder);
     if (typeof mount === 'string')
       throw new MountError(
@@ -312,6 +329,7 @@ export class PodVolumes {
       ...mount,
       isReadOnly: readOnly || mount.isReadOnly,
     });
+
     return folder;
   }
 
@@ -328,6 +346,7 @@ export class PodVolumes {
       this.#write(file, text);
       this.#setOwnership(pod, file, mode ?? defaultMode, uid);
     }
+
     if (volume.configMap === undefined) this.#host.disk.setAttributes(path, { medium: 'tmpfs' });
     if (files.size === 0) this.#host.disk.setAttributes(path, { mode: 0o777 });
     for (const old of this.#files) {
@@ -336,6 +355,7 @@ export class PodVolumes {
       this.#files.delete(old);
       hasChanged = true;
     }
+
     if (hasChanged) this.#traceUpdate(pod, volume);
     return path;
   }
@@ -366,6 +386,7 @@ export class PodVolumes {
         ? { medium: 'tmpfs' as const, sizeBytes: this.#memoryFor(pod, sizeLimit) }
         : {}),
     });
+
     return path;
   }
 
@@ -417,9 +438,11 @@ export class PodVolumes {
   *#mountClaim(pod: Pod, claimName: string, source: { name: string }): Task<string> {
     const volume = yield* this.#findVolume(pod.metadata.namespace ?? 'default', claimName);
     requireFittingMode(pod, source.name, volume);
+
     const isNew = !this.#folders.has(source.name);
     const { name } = volume.metadata;
     source.name = name;
+
     const { csi, hostPath, nfs, local, volumeMode } = volume.spec;
     if (volumeMode === 'Block') {
       const device =
@@ -429,6 +452,7 @@ export class PodVolumes {
       if (isNew) recordMapped(this.#kubelet, pod, volume);
       return device;
     }
+
     if (csi !== undefined) return yield* this.#mountDisk(pod, claimName, volume, csi);
     if (local === undefined)
       return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
@@ -447,21 +471,25 @@ export class PodVolumes {
   ): Task<string> {
     const { disk, tasks } = this.#host;
     this.inUse = [...new Set([...this.inUse, uniqueVolumeName(csi)])];
+
     const folder = yield* waitForAttach(this.#kubelet, csi);
     if (folder === undefined)
       throw new MountError('timed out waiting for the volume to be attached');
+
     const isBlock = spec.volumeMode === 'Block';
     const gid = isBlock ? undefined : pod.spec.securityContext?.fsGroup;
     // A new disk gets a file system of its full size, containing the one folder that mkfs.ext4
     // creates.
     if (!isBlock && disk.attributes(folder).sizeBytes === undefined)
       disk.write(`${folder}/lost+found/${folderMarker}`, '');
+
     const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } =
       disk.attributes(folder);
     disk.setAttributes(
       folder,
       gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes },
     );
+
     const path = isBlock ? openDevice(disk, folder, sizeBytes) : folder;
     this.#expanders ??= new Map();
     if (!this.#expanders.has(claimName))
@@ -479,6 +507,7 @@ export class PodVolumes {
   #handToGroup(pod: Pod, volume: string, path: string): void {
     const wanted = pod.spec.securityContext?.fsGroup;
     if (wanted === undefined) return;
+
     const { mode = 0o755, gid = 0 } = this.#host.disk.attributes(path);
     const isShared = [...this.#kubelet.workers.values()].some(({ volumes }) =>
       [...volumes.#folders.values()].includes(path),
@@ -509,14 +538,17 @@ function describeFailure(
     return {
       message: `MapVolume.${step} failed to find BlockVolumeMapper plugin. ${error.message}`,
     };
+
   const failed = `${step} failed for volume "${volume}" : ${error.message}`;
   if (mapSteps.some((each) => each === step))
     return { reason: 'FailedMapVolume', message: `MapVolume.${failed}` };
+
   const lists = `unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]`;
   const message =
     step === 'lookup'
       ? `Unable to attach or mount volumes: ${lists}: ${error.message}`
       : `MountVolume.${failed}`;
+
   return { reason: 'FailedMount', message };
 }
 

@@ -40,8 +40,10 @@ function* serve(host: Host, connection: Connection): Task<void> {
   const answer = answerMount(host, folder, splitAddress(connection.remote).ip);
   connection.send(answer, 'mount');
   if ('refusal' in answer) return connection.close();
+
   const changes = disk.watch(folder);
   let received = 0;
+
   function* report(): Task<void> {
     for (let path = yield* changes.take(); path !== undefined; path = yield* changes.take())
       connection.send(
@@ -49,6 +51,7 @@ function* serve(host: Host, connection: Connection): Task<void> {
         `changed ${path}`,
       );
   }
+
   const reporter = host.tasks.spawn('report', report());
   for (
     let change = yield* connection.receive();
@@ -59,6 +62,7 @@ function* serve(host: Host, connection: Connection): Task<void> {
     applyChange(disk, folder, change as FileChange);
     yield* disk.sync(folder);
   }
+
   reporter.cancel();
   changes.close();
 }

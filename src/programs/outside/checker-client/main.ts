@@ -101,6 +101,7 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
     host.trace.emit<CheckerClientEvent>({ type: 'checker.watched', watcher, what, revision, name });
     if (shared.fence > 0 && revision >= shared.fence) shared.arrived.add(watcher);
   };
+
   let revision = 0;
   // A cached list may be older than events already seen, so only the first list may come from the
   // cache.
@@ -116,6 +117,7 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
         revision = Number(list.metadata.resourceVersion);
         tell('listed', revision, '');
       }
+
       const stream = yield* api.stream('GET', resourcePath(refs.configMaps, namespace), {
         query: {
           watch: 'true',
@@ -124,6 +126,7 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
           timeoutSeconds: String(20 + host.random.below(60)),
         },
       });
+
       for (;;) {
         const event = (yield* stream.receive()) as WatchEvent | undefined;
         if (event === undefined) break;
@@ -131,6 +134,7 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
           stream.close();
           throw new ApiError(event.object as never);
         }
+
         revision = revisionOf(event.object);
         tell(event.type, revision, event.object.metadata.name);
       }
@@ -138,6 +142,7 @@ function* watch(host: Host, shared: Shared, number: number): Task<void> {
       if (!isExpected(error)) throw error;
       if (isApiError(error) && error.code === 410) revision = 0;
     }
+
     yield* host.clock.sleep(100 + host.random.below(900));
   }
 }
@@ -163,6 +168,7 @@ function* drawFence(host: Host, shared: Shared): Task<void> {
       yield* host.clock.sleep(1000);
     }
   }
+
   while (shared.arrived.size < shared.options.watchers && host.clock.nowMs() < limitMs)
     yield* host.clock.sleep(500);
   if (shared.arrived.size < shared.options.watchers)
@@ -191,6 +197,7 @@ function* verifyAcknowledged(host: Host, shared: Shared): Task<number> {
       yield* host.clock.sleep(2000);
     }
   }
+
   violate(host, 'the API did not come back');
   return 1;
 }

@@ -51,6 +51,7 @@ export class Worker {
     const { host, shared } = this;
     while (host.clock.nowMs() < shared.options.untilMs) {
       yield* host.clock.sleep(20 + host.random.below(shared.options.paceMs));
+
       const key = keys[host.random.below(keys.length)] as string;
       const roll = host.random.next();
       if (roll < 0.15) yield* this.createOne();
@@ -178,6 +179,7 @@ export class Worker {
   private *delete(key: string): Task<void> {
     const known = this.seen.get(key);
     if (known === undefined) return;
+
     const id = this.call(key, { op: 'delete', expect: known.data?.['value'] ?? '' });
     try {
       yield* this.api.delete(
@@ -196,6 +198,7 @@ export class Worker {
       if (!isExpected(error)) throw error;
       this.answer(id, key, 'delete', refusalOf(error));
     }
+
     this.seen.delete(key);
   }
 

@@ -16,6 +16,7 @@ export function createGateway(inbox: GatewayInbox): Program {
     *main(host, args) {
       const { requests } = inbox;
       if (requests === undefined) return 1;
+
       const config = loadKubeconfig(host, args[0] ?? '/root/.kube/config');
       const { server } = config;
       const clients = new Clients(host, config);
@@ -45,6 +46,7 @@ class Clients {
     const known = this.open.get(key);
     if (known !== undefined) return known;
     if (this.open.size >= maxClients) this.drop(this.open.keys().next().value as string);
+
     const { server, tls } = this.config;
     const client = new HttpClient(this.host, server.replace(/^https?:\/\//, ''), {
       tls: {
@@ -68,6 +70,7 @@ class Clients {
     if (certificate === undefined || certificate === '') return {};
     if (certificate === 'kubeconfig')
       return this.config.tls.own === undefined ? {} : { own: this.config.tls.own };
+
     // The API proxy has checked that the client holds the key.
     const [shown] = decodeCertificates(certificate);
     return shown === undefined ? {} : { own: { certificate: shown } };
@@ -83,12 +86,14 @@ function* serve(host: Host, clients: Clients, outside: ExternalRequest): Task<vo
     path: request.path,
     ...(command === undefined ? {} : { command }),
   });
+
   try {
     const opened = yield* host.tasks.race<HttpStream | 'hung up'>(
       clients.forCertificate(outside.certificate).open(request),
       hangUp(upstream),
     );
     if (opened.index === 1) return;
+
     const stream = opened.value as HttpStream;
     // A short stream may already be closed and still have frames to read.
     const first = stream.open ? undefined : yield* stream.receive();
@@ -102,8 +107,10 @@ function* serve(host: Host, clients: Clients, outside: ExternalRequest): Task<vo
         if (frame === undefined) break;
         outside.data(frame);
       }
+
       up.cancel();
     }
+
     outside.end();
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
@@ -135,6 +142,7 @@ function* pumpUp(upstream: Mailbox<unknown>, stream: HttpStream, clients: Client
       stream.close();
       return;
     }
+
     if (isCertificateFrame(frame))
       stream.send(finishedWith(clients.identity(frame.shown).own), 'TLS finished');
     else stream.send(frame);

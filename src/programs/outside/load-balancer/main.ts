@@ -38,6 +38,7 @@ export const loadBalancer: Program = {
         connections: pairs.size,
       })),
     );
+
     const listener = host.network.listen(flags.get('listen') ?? ':6443', { family: 'client' });
     let turn = 0;
     for (;;) {
@@ -55,6 +56,7 @@ function* check(host: Host, backend: Backend): Task<void> {
     timeoutMs: checkIntervalMs,
     dialTimeoutMs: checkIntervalMs,
   });
+
   for (;;) {
     const startedMs = host.clock.nowMs();
     const problem = yield* ask(client);
@@ -70,6 +72,7 @@ function* check(host: Host, backend: Backend): Task<void> {
       // Like `on-marked-down shutdown-sessions`, so that clients fail over immediately.
       if (!backend.healthy) for (const cut of [...backend.pairs]) cut();
     }
+
     yield* host.clock.sleep(Math.max(100, checkIntervalMs - (host.clock.nowMs() - startedMs)));
   }
 }
@@ -104,11 +107,13 @@ function* forward(
       if (!(error instanceof NetworkError)) throw error;
       continue;
     }
+
     const cut = () => {
       backend.pairs.delete(cut);
       client.close();
       server.close();
     };
+
     backend.pairs.add(cut);
     host.trace.emit<LoadBalancerEvent>({
       type: 'lb.forwarded',
@@ -119,6 +124,7 @@ function* forward(
     yield* pump(client, server, cut);
     return;
   }
+
   host.trace.emit<LoadBalancerEvent>({ type: 'lb.refused', client: client.remote });
   client.close();
 }
@@ -127,9 +133,11 @@ function* pump(from: Connection, to: Connection, done: () => void): Task<void> {
   for (;;) {
     const message = yield* from.receive();
     if (message === undefined) break;
+
     const { note, family } = describe(message);
     to.send(message, note, family);
   }
+
   done();
 }
 
@@ -143,6 +151,7 @@ function describe(message: unknown): { readonly note: string; readonly family: T
       family: query.some(([name]) => name === 'watch') ? 'watch' : 'client',
     };
   }
+
   if (frame?.kind === 'response')
     return {
       note: String((frame as HttpFrame & { kind: 'response' }).response.status),

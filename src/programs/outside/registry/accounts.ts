@@ -38,6 +38,7 @@ export function isWrongPassword(disk: Disk, site: string, credentials: string): 
       prefix.startsWith(`${site}/`) && userOf(account) === userOf(credentials),
   );
   if (owners.length > 0) return owners.every(({ account }) => account !== credentials);
+
   const present = disk.readText(`${accountFolder}/${fileOf(site, credentials)}`);
   return present === undefined
     ? disk.readText(`${expiredFolder}/${fileOf(site, credentials)}`) === credentials

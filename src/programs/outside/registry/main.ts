@@ -37,10 +37,12 @@ export const registry: Program = {
         .map(({ name }) => `${name}\n`)
         .join(''),
     }));
+
     const pulls = new PullCounter(host);
     yield* serveHttp(host, listener, function* (request, peer) {
       return answer(host, request, pulls, peer.remote);
     });
+
     return 0;
   },
 };
@@ -55,16 +57,19 @@ function answer(
   const site = (request.headers['host'] ?? '')
     .replace(/^registry-1\./, '')
     .replace(/^k8s\.gcr\.io$/, 'registry.k8s.io');
+
   if (site === packageHost) {
     const text = host.disk.readText(`${packageFolder}${request.path}`);
     return text === undefined
       ? { status: 404, headers: {} }
       : { status: 200, headers: { 'content-type': 'text/plain' }, body: text };
   }
+
   if (request.method === 'PUT' && request.path.startsWith(builtImagesPath)) {
     host.disk.write(`${builtFolder}/${site}/${request.path.slice(builtImagesPath.length)}`, true);
     return { status: 204, headers: {} };
   }
+
   const account = credentials(request);
   if (account !== '' && isWrongPassword(host.disk, site, account))
     return failure(401, 'UNAUTHORIZED', 'incorrect username or password');
@@ -72,8 +77,10 @@ function answer(
     if (account !== '') rememberLogin(host.disk, site, account);
     return json(200, {});
   }
+
   const match = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/.exec(request.path);
   if (match === null) return failure(404, 'NOT_FOUND', 'page not found');
+
   const [, repository = '', what = '', reference = ''] = match;
   const full = `${site}/${repository}`;
   const owner = findOwner(host.disk, full);
@@ -89,6 +96,7 @@ function answer(
     host.trace.emit<RegistryEvent>({ type: 'registry.blob', repository, digest: reference });
     return { status: 200, headers: { 'content-type': 'application/octet-stream' } };
   }
+
   const found = find(host, full, reference);
   const image = typeof found === 'string' ? undefined : found;
   const limit = host.disk.readText(pullLimitPath);
@@ -104,13 +112,16 @@ function answer(
       reference,
       status: 429,
     });
+
     const refusal = failure(
       429,
       'TOOMANYREQUESTS',
       'You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit',
     );
+
     return { ...refusal, headers: { ...refusal.headers, 'docker-content-digest': image.digest } };
   }
+
   // Docker Hub doesn't distinguish a missing repository from a private one.
   const statusIfMissing = found === 'no such repository' && site === 'docker.io' ? 401 : 404;
   const status = image === undefined ? statusIfMissing : 200;
@@ -154,14 +165,18 @@ function find(
     const image = host.disk.read(path) as ImageContent;
     if (isDigest ? image.digest === reference : path === `${folder}/${reference}`) return image;
   }
+
   if (pushed.length > 0) return 'no such tag';
+
   const missing = findMissingImage(`${full}${isDigest ? '@' : ':'}${reference}`, readMissing(host));
   if (missing === undefined) {
     const image = publicImage(full, reference);
     const isUnpushed =
       image.isStandIn === true && host.disk.read(`${builtFolder}/${full}/${reference}`) === true;
+
     return isUnpushed ? 'no such repository' : image;
   }
+
   return isWholeRepository(missing) ? 'no such repository' : 'no such tag';
 }
 
@@ -197,6 +212,7 @@ function push(
   const body = request.body as Partial<ImageContent> | undefined;
   if (typeof body !== 'object' || typeof body.program !== 'string')
     return failure(400, 'MANIFEST_INVALID', 'manifest invalid');
+
   const image: ImageContent = {
     ...body,
     program: body.program,
@@ -213,6 +229,7 @@ function push(
     tag,
     user: userOf(credentials(request)),
   });
+
   return { status: 201, headers: { 'docker-content-digest': image.digest } };
 }
 
@@ -224,6 +241,7 @@ function credentials(request: HttpRequest): string {
 function json(status: number, body: unknown): HttpResponse {
   return { status, headers: { 'content-type': 'application/json' }, body };
 }
+
 function failure(status: number, code: string, message: string): HttpResponse {
   return json(status, { errors: [{ code, message }] });
 }

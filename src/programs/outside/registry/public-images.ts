@@ -18,6 +18,7 @@ export function publicImage(full: string, reference: string): ImageContent {
       ...contentOfCatalogImage(component, isDigest ? (component.tags.at(-1) ?? '') : reference),
       digest,
     };
+
   const tag = isDigest ? 'latest' : reference;
   const known = findKnownImage(full, tag);
   if (known !== undefined) return contentOf(known, tag, digest);

@@ -62,6 +62,7 @@ export const traffic: Program = {
     };
     watchNewNodes(host, edge);
     host.trace.emit<TrafficEvent>({ type: 'traffic.started', name, target, ratePerSecond: rate });
+
     let tally: Tally = { ok: 0, failed: 0, totalMs: 0 };
     host.tasks.spawn(
       'sum',
@@ -69,6 +70,7 @@ export const traffic: Program = {
         for (;;) {
           yield* host.clock.sleep(1000);
           watchNewNodes(host, edge);
+
           const { ok, failed, totalMs } = tally;
           tally = { ok: 0, failed: 0, totalMs: 0 };
           host.trace.emit<TrafficEvent>({
@@ -83,6 +85,7 @@ export const traffic: Program = {
         }
       })(),
     );
+
     for (;;) {
       yield* host.clock.sleep(1000 / rate);
       host.tasks.spawn(
@@ -114,6 +117,7 @@ function* watchNode(host: PrivilegedHost, edge: Edge, node: string): Task<void> 
     timeoutMs: healthIntervalMs,
     dialTimeoutMs: healthIntervalMs,
   });
+
   for (;;) {
     let healthy = false;
     try {
@@ -121,11 +125,13 @@ function* watchNode(host: PrivilegedHost, edge: Edge, node: string): Task<void> 
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
     }
+
     if (healthy !== edge.healthy.has(node)) {
       if (healthy) edge.healthy.add(node);
       else edge.healthy.delete(node);
       host.trace.emit<TrafficEvent>({ type: 'traffic.edge', node, healthy });
     }
+
     yield* host.clock.sleep(healthIntervalMs);
   }
 }
@@ -158,31 +164,37 @@ function* tryOnce(
   host.os.setRoutes('edge', [
     { destination: cidr, via: nodes[edge.turn++ % nodes.length] as string, owner: 'edge' },
   ]);
+
   let address: string;
   const colon = target.lastIndexOf(':');
   const [where, port] =
     colon < 0 ? [target, '80'] : [target.slice(0, colon), target.slice(colon + 1)];
+
   if (/^[\d.]+$/.test(where)) address = `${where}:${port}`;
   else {
     const found = yield* lookup(host, dns, where);
     if ('problem' in found) return found.problem;
     address = `${found.ip}:${port}`;
   }
+
   const client = new HttpClient(host, address, {
     family: 'data',
     timeoutMs: requestTimeoutMs,
     dialTimeoutMs: requestTimeoutMs,
   });
+
   try {
     if (onlyConnects) {
       (yield* host.network.dial(address, { family: 'data', timeoutMs: requestTimeoutMs })).close();
       return undefined;
     }
+
     const response = yield* client.call({
       method: 'GET',
       path: '/',
       headers: { 'user-agent': 'traffic' },
     });
+
     return response.status < 500 ? undefined : `HTTP status ${response.status}`;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
@@ -203,6 +215,7 @@ function* lookup(
   const full = fullServiceName(name);
   let known = cache.get(host);
   if (known === undefined) cache.set(host, (known = new Map()));
+
   const kept = known.get(full);
   if (kept !== undefined && kept.untilMs > host.clock.nowMs()) return kept;
   try {
@@ -215,8 +228,10 @@ function* lookup(
       { id: host.random.below(65536), name: full, type: 'A' } satisfies DnsQuery,
       full,
     );
+
     const answer = (yield* connection.receive(requestTimeoutMs)) as DnsAnswer | undefined;
     connection.close();
+
     const record = answer?.records.find((each) => each.type === 'A');
     if (record === undefined)
       return {

@@ -28,6 +28,7 @@ function* serve(host: Host, line: WebhookLine, port: number, connection: Connect
   const hello = (yield* connection.receive()) as TlsMessage | undefined;
   if (hello?.kind === 'tls-client-hello') {
     connection.send({ kind: 'tls-relayed' } satisfies TlsMessage, 'TLS server hello');
+
     const { serverName, authorities = '' } = hello;
     for (let frame; (frame = (yield* connection.receive()) as HttpFrame | undefined) !== undefined;)
       if (frame.kind === 'request')
@@ -41,6 +42,7 @@ function* serve(host: Host, line: WebhookLine, port: number, connection: Connect
           }),
         );
   }
+
   connection.close();
 }
 

@@ -22,6 +22,7 @@ export function parseDockerfile(text: string): readonly Instruction[] {
     const [, name = '', rest = ''] = /^(\S+)\s*([\s\S]*)$/.exec(whole) ?? [];
     instructions.push({ name: name.toUpperCase(), rest, line });
   }
+
   return instructions;
 }
 
@@ -64,6 +65,7 @@ export function applyInstruction(
             value.replace(/^"|"$/g, ''),
           ])
         : [rest.split(/\s+(.*)/)];
+
       return {
         ...build,
         content: {
@@ -101,6 +103,7 @@ export function applyInstruction(
           const name = path === '' ? source.slice(source.lastIndexOf('/') + 1) : path;
           files[isFolder ? `${folder.replace(/\/$/, '')}/${name}` : folder] = text;
         }
+
       return { ...build, content: { ...content, files } };
     }
     case 'CMD':
@@ -134,6 +137,7 @@ export function finishBuild(build: Build, digest: string): ImageContent {
   const content = { ...build.content, missingTools: [] };
   const words = [...(entrypoint ?? []), ...(command ?? [])];
   if (words.length === 0) return { ...content, digest };
+
   const [first = '', ...args] = words;
   const name = first.slice(first.lastIndexOf('/') + 1);
   const isShell = ['sh', 'bash', 'ash'].includes(name);

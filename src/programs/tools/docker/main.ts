@@ -80,6 +80,7 @@ function* fetchImage(host: Host, name: ImageName): Task<ImageContent> {
     `/v2/${name.repository}/manifests/${name.digest ?? name.tag ?? 'latest'}`,
   );
   if (response.status < 400) return response.body as ImageContent;
+
   const short = name.canonical.replace(/^docker\.io\/(library\/)?/, '');
   throw new DockerError(
     response.status === 404
@@ -93,6 +94,7 @@ const localImage = ({ disk }: Host, name: ImageName): ImageContent | undefined =
 
 function* nameImage(host: Host, name: ImageName, image: ImageContent): Task<void> {
   host.disk.write(`${imageFolder}/${name.canonical}`, image);
+
   const path = `${builtImagesPath}${name.repository}/${name.tag ?? 'latest'}`;
   // Ignore errors: the real docker needs no registry for this, so an unreachable one must not cause
   // a failure.
@@ -112,6 +114,7 @@ function* build(host: Host, args: readonly string[]): Task<void> {
   const [folder = ''] = operands;
   if (folder === '')
     throw new DockerError("ERROR: docker: 'docker buildx build' requires 1 argument");
+
   const cwd = host.env['PWD'] ?? '/';
   const absolute = (path: string): string =>
     (path.startsWith('/') ? path : `${cwd}/${path}`)
@@ -123,6 +126,7 @@ function* build(host: Host, args: readonly string[]): Task<void> {
     throw new DockerError(
       `ERROR: failed to build: failed to solve: failed to read dockerfile: open ${file ?? 'Dockerfile'}: no such file or directory`,
     );
+
   const copy = (source: string): ReadonlyMap<string, string> => {
     const path = absolute(`${root}/${source}`);
     const single = host.disk.readText(path);
@@ -136,10 +140,12 @@ function* build(host: Host, args: readonly string[]): Task<void> {
           (each) =>
             each.startsWith(start) && each.endsWith(end) && !each.includes('/', parent.length),
         );
+
       return new Map(
         matches.map((each) => [each.slice(parent.length), host.disk.readText(each) ?? '']),
       );
     }
+
     const below = host.disk
       .list(path)
       .map((each) => [each.slice(path.length + 1), host.disk.readText(each) ?? ''] as const);
@@ -149,6 +155,7 @@ function* build(host: Host, args: readonly string[]): Task<void> {
       );
     return new Map(below);
   };
+
   const made = yield* buildStages(host as PrivilegedHost, parseDockerfile(text), {
     copy,
     pull: function* (from) {
@@ -163,10 +170,12 @@ function* build(host: Host, args: readonly string[]): Task<void> {
     made,
     `sha256:${sha256Hex(`${text}${buildArgs.join('')}${target ?? ''}${JSON.stringify(files ?? {})}${made.content.digest}`)}`,
   );
+
   for (const tag of tags) {
     yield* nameImage(host, parseName(tag), image);
     if (!isQuiet) host.output.error(` => naming to ${parseName(tag).canonical}\n`);
   }
+
   if (isQuiet) host.output.write(`${image.digest}\n`);
   if (flags.has('push')) for (const tag of tags) yield* push(host, tag);
 }
@@ -181,6 +190,7 @@ function* push(host: Host, text = ''): Task<void> {
       `An image does not exist locally with the tag: ${repository.replace(/^docker\.io\/(library\/)?/, '')}`,
     );
   yield* host.clock.sleep(image.sizeBytes / 60_000);
+
   const { status } = yield* call(
     host,
     name.registry,
@@ -206,12 +216,14 @@ function* login(host: Host, args: readonly string[]): Task<void> {
   const user = values.get('u');
   if (user === undefined || password === undefined)
     throw new DockerError('Error: Cannot perform an interactive login from a non TTY device');
+
   const auth = encodeBase64(`${user}:${password}`);
   const { status } = yield* call(host, registry, 'GET', '/v2/', undefined, auth);
   if (status === 401)
     throw new DockerError(
       `Error response from daemon: Get "https://${registry}/v2/": unauthorized: incorrect username or password`,
     );
+
   const config = readConfig(host);
   host.disk.write(
     configPath,
@@ -232,6 +244,7 @@ function save(host: Host, args: readonly string[]): void {
   const { values, operands } = readOptions(args, 'o|output=');
   if (operands.length === 0)
     throw new DockerError(`${host.argv0}: '${host.argv0} save' requires at least 1 argument`);
+
   const manifest = operands.map((name) => ({
     Config: requireImage(host, name).digest,
     RepoTags: [name],
@@ -277,6 +290,7 @@ function enterNode(host: Host, args: readonly string[]): Task<number> {
         `${host.argv0} exec enters a node by its name: see kubectl get nodes.`,
       ),
     );
+
   const isShell = /^(\S*\/)?(ba)?sh$/.test(words.join(' '));
   return runAttached(host, {
     program: 'ssh',
@@ -304,11 +318,13 @@ export const docker: Program = {
       host.output.error(`${host.argv0}: command not found\n`);
       return 127;
     }
+
     try {
       const { operands } = readOptions(
         ['tag', 'push', 'pull', 'logout', 'ls', 'images'].includes(command) ? args : [],
         '',
       );
+
       switch (command) {
         case 'build':
           yield* build(host, args);
@@ -329,6 +345,7 @@ export const docker: Program = {
           host.output.write(
             `Digest: ${image.digest}\nStatus: Downloaded newer image for ${operands[0] ?? ''}\n${name.canonical}\n`,
           );
+
           return 0;
         }
         case 'rm':
@@ -357,6 +374,7 @@ export const docker: Program = {
           host.output.write(
             `Usage:  ${host.argv0} build|tag|push|pull|save|rmi|login|logout|images|exec\n`,
           );
+
           return 0;
       }
     } catch (error) {

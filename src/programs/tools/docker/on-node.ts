@@ -87,13 +87,16 @@ function* run(
           timeoutSeconds: command === 'stop' ? 10 : 0,
         });
     }
+
     host.output.write(`${operands.join('\n')}\n`);
   } else {
     host.output.error(
       'Usage on a node: docker ps [-a] [-q] [-f name=NAME] | images | logs [-f] [--tail N] ID | stop ID | kill ID\n',
     );
+
     return 1;
   }
+
   return 0;
 }
 

@@ -37,6 +37,7 @@ export function* runStep(
     imageFiles: { ...content.files, [`${content.workingDir ?? '/tmp'}/${folderMarker}`]: '' },
     onOutput: (_, text) => output.error(text),
   });
+
   try {
     const { code } = yield* shell.wait();
     if (code !== 0) {
@@ -48,6 +49,7 @@ export function* runStep(
       throw new Error(`ERROR: failed to build: failed to solve: ${failure}
 ${gap}`);
     }
+
     const kept = Object.entries(content.files ?? {}).filter(
       ([path]) => !disk.exists(`${root}.removed${path}`),
     );
@@ -66,14 +68,17 @@ ${gap}`);
           : files[normalizePath(link.startsWith('/') ? link : `${path}/../${link}`)];
       if (text !== undefined) files[path] = text;
     }
+
     const attributes: Record<string, FileAttributes> = {
       ...readImageAttributes(content.env ?? {}),
     };
+
     for (const [path] of args.join(' ').matchAll(/(?<=^|\s)(\/[\w.-]+)+/g)) {
       const changed =
         disk.realPath(root + path) === root + path ? disk.attributes(root + path) : {};
       if (Object.keys(changed).length > 0) attributes[path] = { ...attributes[path], ...changed };
     }
+
     const env = { ...content.env, [attributesVariable]: JSON.stringify(attributes) };
     return { ...content, env, files };
   } finally {

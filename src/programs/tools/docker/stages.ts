@@ -32,6 +32,7 @@ export function* buildStages(
 ): Task<Build> {
   const stages: { readonly name: string | undefined; build: Build }[] = [];
   const variables: Record<string, string> = {};
+
   function* findBuild(from: string): Task<Build> {
     const stage = stages.find(({ name }, at) => name === from.toLowerCase() || `${at}` === from);
     return (
@@ -42,15 +43,18 @@ export function* buildStages(
       }
     );
   }
+
   for (const [at, instruction] of instructions.entries()) {
     const stage = stages.at(-1);
     const { name } = instruction;
     if (name === 'FROM' && context.target !== undefined && stage?.name === context.target) break;
     context.log(` => [${at + 1}/${instructions.length}] ${name} ${instruction.rest}\n`);
+
     const env = { ...variables, ...stage?.build.content.env };
     const rest = /^(RUN|CMD|ENTRYPOINT)$/.test(name)
       ? instruction.rest
       : expand(instruction.rest, env);
+
     if (name === 'ARG') {
       const [key = '', fallback = variables[key] ?? ''] = rest.split(/=(.*)/);
       variables[key] =
@@ -74,6 +78,7 @@ export function* buildStages(
       stage.build = applyInstruction(stage.build, { ...instruction, rest }, copy);
     }
   }
+
   const last = stages.at(-1);
   if (last === undefined)
     throw new Error('ERROR: failed to build: failed to solve: the Dockerfile cannot be empty');
@@ -107,12 +112,14 @@ function copyFrom({ files = {} }: ImageContent, context: BuildContext): BuildCon
     const path = source.replace(/^\/?/, '/').replace(/\/\.?$/, '');
     const single = files[path];
     if (single !== undefined) return new Map([['', single]]);
+
     const below = Object.entries(files).filter(([each]) => each.startsWith(`${path}/`));
     if (below.length > 0)
       return new Map(below.map(([each, text]) => [each.slice(path.length + 1), text]));
     context.log(
       ` => ${path} is missing, because Terrarium runs no compiler; a placeholder takes its place\n`,
     );
+
     return new Map([['', unknownBinary]]);
   };
 }

@@ -58,6 +58,7 @@ export function* checkPerf(session: Session): Task<void> {
   const load = loads[Object.hasOwn(aliases, name) ? (aliases[name] as string) : name];
   if (load === undefined || !(Object.hasOwn(loads, name) || Object.hasOwn(aliases, name)))
     throw new Failure(`unknown load option ${name}`, 4);
+
   const prefix = flags.get('prefix') ?? '/etcdctl-check-perf/';
   const range = { key: prefix, rangeEnd: prefixEnd(prefix) };
   const before = yield* session.call<RangeResponse>('KV/Range', { ...range, limit: 1 });
@@ -78,6 +79,7 @@ export function* checkPerf(session: Session): Task<void> {
   for (let done = 0; done < load.clients; done++) yield* finished.take();
   const rate = report.count / ((host.clock.nowMs() - startMs) / 1000);
   session.print(` ${seconds} / ${seconds} B${'o'.repeat(50)}m! 100.00% 1m0s\n`);
+
   const gone = yield* session.call<DeleteRangeResponse>('KV/DeleteRange', range);
   if (flags.bool('auto-compact'))
     yield* session.call('KV/Compact', { revision: gone.header.revision });
@@ -108,6 +110,7 @@ function* write(
     if (dueMs >= startMs + seconds * 1000) break;
     if (dueMs > host.clock.nowMs()) yield* host.clock.sleep(dueMs - host.clock.nowMs());
     if (host.clock.nowMs() >= startMs + seconds * 1000) break;
+
     const sentMs = host.clock.nowMs();
     try {
       yield* session.call('KV/Put', { key: `${prefix}${host.random.hex(16)}`, value });
@@ -117,6 +120,7 @@ function* write(
       report.fail(error.message);
     }
   }
+
   done();
 }
 
@@ -127,10 +131,12 @@ function printReport(session: Session, load: Load, report: Report, rate: number)
     for (const [message, count] of report.errors)
       session.print(`FAIL: ERROR(${message}) -> ${count}\n`);
   }
+
   const judge = (good: boolean, yes: string, no: string): void => {
     session.print(`${good ? yes : no}\n`);
     passed &&= good;
   };
+
   const writes = Math.floor(rate) + 1;
   const slowest = report.slowestSeconds.toFixed(6);
   const deviation = report.deviationSeconds.toFixed(6);

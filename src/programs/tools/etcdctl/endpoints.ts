@@ -33,6 +33,7 @@ interface HashKvResponse {
 
 export function* chosenEndpoints(session: Session): Task<readonly string[]> {
   if (!session.flags.bool('cluster')) return session.endpoints;
+
   const answer = yield* session.call<MemberListResponse>('Cluster/MemberList', {});
   return answer.members.flatMap((member) => member.clientUrls);
 }
@@ -91,6 +92,7 @@ export function* endpointHealth(session: Session): Task<void> {
         );
     }
   }
+
   if (isUnhealthy) throw new Failure('unhealthy cluster');
 }
 
@@ -100,6 +102,7 @@ function* probe(session: Session, endpoint: string, done: (health: Health) => vo
   let error = '';
   try {
     yield* session.callAt(endpoint, 'KV/Range', { key: 'health' });
+
     const { alarms } = yield* session.callAt<{ readonly alarms: readonly Alarm[] }>(
       endpoint,
       'Maintenance/Alarm',
@@ -111,6 +114,7 @@ function* probe(session: Session, endpoint: string, done: (health: Health) => vo
     if (!(failure instanceof Failure)) throw failure;
     error = failure.message;
   }
+
   // Client-side work also takes a little time.
   yield* host.clock.sleep(0.5 + host.random.next());
   done({ endpoint, tookMs: host.clock.nowMs() - startMs, error });
@@ -133,6 +137,7 @@ export function* endpointStatus(session: Session): Task<void> {
       failed = true;
     }
   }
+
   const rows = found.map(({ endpoint, status }) => [
     endpoint,
     status.header.memberId,
@@ -206,6 +211,7 @@ export function* endpointHashKv(session: Session): Task<void> {
       failed = true;
     }
   }
+
   const rows = found.map(({ endpoint, answer }) => [endpoint, String(answer.hash)]);
   if (session.output === 'table') session.print(drawTable(['ENDPOINT', 'HASH'], rows));
   else if (session.output === 'json') {

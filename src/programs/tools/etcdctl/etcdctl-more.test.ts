@@ -22,8 +22,10 @@ function setUp(options: Parameters<typeof createTestCluster>[0] = {}) {
       'client',
       stdin,
     );
+
     return code === 0 ? text : `${text}? ${code}`;
   };
+
   const start = (line: string): { text: () => string } => {
     let text = '';
     cluster.world.spawn('client', {
@@ -31,8 +33,10 @@ function setUp(options: Parameters<typeof createTestCluster>[0] = {}) {
       args: [`--endpoints=${urls.join(',')}`, ...tls, ...line.split(' ')],
       onOutput: (_, part) => (text += part),
     });
+
     return { text: () => text };
   };
+
   cluster.leader();
   cluster.world.run(cluster.world.nowMs + 3000);
   return {
@@ -48,6 +52,7 @@ const idOf = (cluster: TestCluster, name: string): string => cluster.raft(name)?
 test('txn: conditions and both branches from standard input', () => {
   const { ctl } = setUp({ members: 1 });
   ctl('put key1 old');
+
   const script =
     'mod("key1") > "0"\nval("key1") = "old"\n\nput key1 "over written"\nget key1\ndel nothing --prefix\n\nput key1 created\n\n';
   expect(ctl('txn', script)).toBe('SUCCESS\n\nOK\n\nkey1\nover written\n\n0\n');
@@ -109,9 +114,11 @@ test('a watch goes on at another member when its own dies, and misses nothing', 
   expect(watched.text()).toBe(
     'PUT\n/a/1\none\nPUT\n/a/1\none\n/a/1\ntwo\nPUT\n/a/2\nwhile-away\nDELETE\n/a/1\ntwo\n/a/1\n\n',
   );
+
   const compacted = start('watch /a --prefix --rev=2');
   ctl('compact 4', undefined, urls.slice(1));
   settle(100);
+
   const late = start('watch /a --prefix --rev=2');
   settle(20_000);
   expect(compacted.text() + late.text()).toContain(
@@ -122,10 +129,12 @@ test('a watch goes on at another member when its own dies, and misses nothing', 
 test('members by hand: added as a learner, promoted, renamed in its address, removed', () => {
   const { cluster, ctl, settle } = setUp();
   settle(5000);
+
   const added = ctl('member add m4 --learner --peer-urls=https://10.0.0.4:2380');
   expect(added).toMatch(
     /^Member [0-9a-f ]{16} added to cluster [0-9a-f ]{16}\n\nETCD_NAME="m4"\nETCD_INITIAL_CLUSTER=".*m4=https:\/\/10\.0\.0\.4:2380.*"\nETCD_INITIAL_ADVERTISE_PEER_URLS="https:\/\/10\.0\.0\.4:2380"\nETCD_INITIAL_CLUSTER_STATE="existing"\n$/,
   );
+
   const id = /Member +([0-9a-f]+) added/.exec(added)?.[1] ?? '';
   expect(ctl('member list')).toContain(`${id}, unstarted, , https://10.0.0.4:2380, , true\n`);
   cluster.addMember({ state: 'existing', members: ['m1', 'm2', 'm3'] });
@@ -173,6 +182,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
   const { ctl, cluster } = setUp({ members: 1, flags: ['--snapshot-count=5'] });
   for (let i = 0; i < 12; i++) ctl(`put /k/${i} ${i}`);
   ctl('snapshot save /snap.db');
+
   const utl = (line: string, machine = 'client'): string =>
     cluster.command('etcdutl', line.split(' '), machine).text;
   expect(utl('snapshot status /snap.db -w json')).toMatch(
@@ -180,6 +190,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
   );
   expect(utl('snapshot status /snap.db --write-out=table')).toMatch(/│ 13 │|│ +13 │/);
   expect(utl('hashkv /snap.db')).toMatch(/^\d+, 13, -1\n$/);
+
   const rest =
     '--name m1 --initial-cluster m1=https://10.0.0.1:2380 --initial-advertise-peer-urls https://10.0.0.1:2380';
   expect(utl(`snapshot restore /snap.db --data-dir /new ${rest} --bump-revision 10`)).toMatch(
@@ -190,6 +201,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
       `snapshot restore /snap.db --data-dir /new --name other --initial-cluster m1=https://10.0.0.1:2380`,
     ),
   ).toBe('Error: couldn\'t find local name "other" in the initial cluster configuration\n');
+
   const machine = cluster.world.machine('client');
   const file = machine.readFile('/snap.db') as object;
   machine.writeFile('/lying.db', { ...file, hash: 1 });
@@ -202,6 +214,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
   expect(utl(`snapshot restore /snap.db --data-dir /new ${rest}`)).toBe(
     'Error: data-dir "/new" not empty or could not be read\n',
   );
+
   const own = cluster.world.machine('m1').listFiles('/var/lib/etcd/member/snap').at(-1) as string;
   machine.writeFile('/copied.db', cluster.world.machine('m1').readFile(own));
   expect(utl(`snapshot restore /copied.db --data-dir /copy ${rest}`)).toBe(
@@ -217,6 +230,7 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
 test('check perf reports a slow disk', () => {
   const { cluster, ctl } = setUp({ members: 1, keepEvents: false });
   cluster.world.machine('m1').setFsync(900);
+
   const output = ctl('check perf');
   expect(output).toMatch(
     /^ 60 \/ 60 B.*m! 100\.00% 1m0s\nFAIL: Throughput too low: \d+ writes\/s\nSlowest request took too long: \d\.\d+s\n.*Stddev .*\nFAIL\n\? 1$/,

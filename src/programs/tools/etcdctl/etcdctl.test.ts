@@ -18,8 +18,10 @@ function setUp() {
       '--key=/pki/client.key',
       ...line.split(' '),
     ]);
+
     return code === 0 ? text : `${text}? ${code}`;
   };
+
   cluster.leader();
   cluster.world.run(3000);
   return { cluster, ctl };
@@ -34,6 +36,7 @@ test('keys, as the transcript has them', () => {
   expect(ctl('get /registry --prefix')).toBe('/registry/a\n3\n/registry/b\n2\n');
   expect(ctl('get /registry --prefix --keys-only')).toBe('/registry/a\n\n/registry/b\n\n');
   expect(ctl('get /registry/a --rev=2')).toBe('/registry/a\n1\n');
+
   const term = cluster.raft('m1')?.term;
   const clusterId = /"cluster_id":(\d+)/.exec(ctl('get /registry/a -w json'))?.[1];
   expect(ctl('get /registry/a -w json')).toMatch(
@@ -76,6 +79,7 @@ test('members, endpoints, leadership', () => {
       )
       .join(''),
   );
+
   const url = '─'.repeat(23);
   expect(ctl('member list -w table')).toBe(
     [
@@ -95,6 +99,7 @@ test('members, endpoints, leadership', () => {
   expect(ctl('endpoint status')).toMatch(
     /^(https:\/\/10\.0\.0\.\d:2379, [0-9a-f]{16}, 3\.6\.8, 2\d kB, (true|false), false, \d+, \d+, \d+, \n){3}$/,
   );
+
   const leader = cluster.names.indexOf(cluster.leader());
   const target = members.find((each) => each.name === cluster.names[(leader + 1) % 3])?.id ?? '';
   const old = cluster.raft(cluster.leader())?.id;
@@ -113,6 +118,7 @@ test('with two of three members gone', () => {
   cluster.world.machine('m2').powerOff();
   cluster.world.machine('m3').powerOff();
   cluster.world.run(cluster.world.nowMs + 5000);
+
   const first = endpoints.slice(0, 1);
   expect(ctl('put a b', first)).toBe('Error: context deadline exceeded\n? 1');
   expect(ctl('get a', first)).toBe('Error: context deadline exceeded\n? 1');
@@ -131,6 +137,7 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
   ctl('put /registry/a 2');
   ctl('snapshot save /snap.db', endpoints.slice(0, 1));
   ctl('put /registry/b later');
+
   const { world, names } = cluster;
   expect(cluster.command('etcdutl', ['snapshot', 'status', '/snap.db']).text).toMatch(
     /^[0-9a-f]+, 3, \d+, 20 kB\n$/,
@@ -138,6 +145,7 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
   expect(cluster.command('etcdutl', ['snapshot', 'status', 'nowhere']).text).toBe(
     'Error: stat nowhere: no such file or directory\n',
   );
+
   const file = world.machine('client').readFile('/snap.db');
   const initial = names.map((name, i) => `${name}=https://10.0.0.${i + 1}:2380`).join(',');
   for (const name of names) world.machine(name).powerOff();
@@ -147,6 +155,7 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
     machine.writeFile('/snap.db', file);
     machine.powerOn();
     machine.kill('etcd');
+
     const args = [
       'snapshot',
       'restore',
@@ -185,6 +194,7 @@ test('refuses a client without a certificate or with one from another authority'
     code: 1,
     text: expect.stringMatching(/certificate required|context deadline exceeded/) as string,
   });
+
   const client = cluster.world.machine('client');
   let digit = 0;
   const random = { hex: (digits: number) => String(++digit).padStart(digits, '0') };
@@ -201,6 +211,7 @@ test('refuses a client without a certificate or with one from another authority'
   const forged = issue({}, stranger);
   client.writeFile('/pki/forged.crt', encodeCertificate(forged.certificate));
   client.writeFile('/pki/forged.key', encodePrivateKey(forged.privateKey));
+
   const wrong = cluster.command('etcdctl', [
     first,
     '--cacert=/pki/ca.crt',
@@ -220,6 +231,7 @@ test('refuses a client without a certificate or with one from another authority'
   );
   // The reverse case: a client that trusts a different CA rejects this etcd.
   client.writeFile('/pki/other-ca.crt', encodeCertificate(stranger.certificate));
+
   const distrust = cluster.command('etcdctl', [
     first,
     '--cacert=/pki/other-ca.crt',

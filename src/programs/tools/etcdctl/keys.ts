@@ -43,6 +43,7 @@ export function rangeOf(
       'too many arguments, only accept one argument when `--prefix` or `--from-key` is set',
       badArguments,
     );
+
   const key = args[0] as string;
   if (flags.bool('prefix')) return { key: key === '' ? '\0' : key, rangeEnd: prefixEnd(key) };
   if (flags.bool('from-key')) return { key: key === '' ? '\0' : key, rangeEnd: '\0' };
@@ -62,6 +63,7 @@ export function putRequest({ args, flags }: CommandLine, value = args[1]): PutRe
       'put command needs 1 argument and input from stdin or 2 arguments',
       badArguments,
     );
+
   const lease = flags.get('lease');
   if (lease !== undefined && !/^[0-9a-f]{1,16}$/i.test(lease))
     throw new Failure(
@@ -89,6 +91,7 @@ export function* put(session: Session): Task<void> {
     )
       value += chunk;
   }
+
   printPut(session, yield* session.call<PutResponse>('KV/Put', putRequest(session, value)));
 }
 
@@ -117,17 +120,21 @@ export function getRequest(words: CommandLine): RangeRequest {
       '`--keys-only` and `--count-only` cannot be set at the same time, choose one',
       badArguments,
     );
+
   const consistency = flags.get('consistency') ?? 'l';
   if (consistency !== 'l' && consistency !== 's')
     throw new Failure(`unknown consistency flag ${JSON.stringify(consistency)}`, 4);
+
   const order = (flags.get('order') ?? '').toUpperCase();
   const target = (flags.get('sort-by') ?? '').toUpperCase();
   if (!['', 'ASCEND', 'DESCEND'].includes(order))
     throw new Failure(`bad sort order ${flags.get('order') ?? ''}`, 4);
   if (!['', 'CREATE', 'KEY', 'MODIFY', 'VALUE', 'VERSION'].includes(target))
     throw new Failure(`bad sort target ${flags.get('sort-by') ?? ''}`, 4);
+
   const whole = (flag: string, name: keyof RangeRequest): object =>
     isOn(flags, flag) ? { [name]: flags.number(flag, 0) } : {};
+
   return {
     ...rangeOf(words, 'get'),
     ...omitEmpty({ serializable: consistency === 's' }),
@@ -155,6 +162,7 @@ export function* get(session: Session): Task<void> {
     throw new Failure('print-value-only is only for `--write-out=simple`', badArguments);
   if (session.output === 'table')
     throw new Failure('table is not supported as output format for get', badArguments);
+
   const answer = yield* session.call<RangeResponse>('KV/Range', request);
   if (request.countOnly === true && session.output === 'simple') return;
   printGet(session, answer);
@@ -167,6 +175,7 @@ export function printGet(session: Session, answer: RangeResponse): void {
     const countJson = answer.count === 0 ? '' : `,"count":${answer.count}`;
     return session.print(`{"header":${jsonHeader(answer.header)}${kvs}${moreJson}${countJson}}\n`);
   }
+
   if (session.output === 'fields')
     return session.print(
       `${fieldsHeader(answer.header)}${answer.kvs.map(fieldsKv).join('')}"More" : ${answer.more}\n"Count" : ${answer.count}\n`,
@@ -206,6 +215,7 @@ export function printDelete(session: Session, answer: DeleteRangeResponse): void
 export function* compact(session: Session): Task<void> {
   if (session.args.length !== 1)
     throw new Failure('compaction command needs 1 argument', badArguments);
+
   const revision = Number(session.args[0]);
   if (!Number.isInteger(revision))
     throw new Failure(

@@ -17,6 +17,7 @@ export function* leaseGrant(session: Session): Task<void> {
       `bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`,
       badArguments,
     );
+
   const answer = yield* session.call<{
     readonly header: ResponseHeader;
     readonly id: string;
@@ -51,6 +52,7 @@ export function* leaseRevoke(session: Session): Task<void> {
       ? new Failure(`failed to revoke lease (${error.message})`)
       : error;
   }
+
   session.print(`lease ${id.padStart(16, '0')} revoked\n`);
 }
 
@@ -67,8 +69,10 @@ export function* leaseTimeToLive(session: Session): Task<void> {
     return session.print(
       `{${headerFields(answer.header)},"id":${decimal(id)},"ttl":${answer.ttl},"granted-ttl":${answer.grantedTtl},"keys":${JSON.stringify(answer.keys.length === 0 ? null : answer.keys.map((key) => encodeBase64(key)))}}\n`,
     );
+
   const name = id.padStart(16, '0');
   if (answer.ttl < 0) return session.print(`lease ${name} already expired\n`);
+
   const attached = keys ? `, attached keys([${answer.keys.join(' ')}])` : '';
   session.print(
     `lease ${name} granted with TTL(${answer.grantedTtl}s), remaining(${answer.ttl}s)${attached}\n`,
@@ -80,10 +84,12 @@ export function* leaseList(session: Session): Task<void> {
     readonly header: ResponseHeader;
     readonly leases: readonly { readonly id: string }[];
   }>('Lease/LeaseLeases', {});
+
   if (session.output === 'json') {
     const leasesJson = answer.leases.map((each) => `{"id":${decimal(each.id)}}`).join(',');
     return session.print(`{${headerFields(answer.header)},"leases":[${leasesJson}]}\n`);
   }
+
   session.print(
     `found ${answer.leases.length} leases\n${answer.leases.map((each) => `${padded(each.id).replaceAll(' ', '0')}\n`).join('')}`,
   );
@@ -95,13 +101,16 @@ export function* leaseKeepAlive(session: Session): Task<void> {
   const stream = yield* session.open('Lease/LeaseKeepAlive');
   for (;;) {
     stream.send({ id }, 'renew');
+
     const answer = (yield* stream.receive(session.timeoutMs)) as
       | { readonly ttl: number }
       | undefined;
+
     if (answer === undefined || answer.ttl <= 0) {
       if (session.flags.bool('once')) throw new Failure('etcdserver: requested lease not found', 2);
       return session.print(`lease ${name} expired or revoked.\n`);
     }
+
     session.print(`lease ${name} keepalived with TTL(${answer.ttl})\n`);
     if (session.flags.bool('once')) return;
     yield* session.host.clock.sleep((answer.ttl * 1000) / 3);

@@ -60,20 +60,25 @@ export const etcdctl: Program = {
             .map((name) => `\t${name}\n`)
             .join('')}`,
         );
+
         return 0;
       }
+
       if (first === 'version') {
         host.output.write(
           `etcdctl version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`,
         );
+
         return 0;
       }
+
       const name = groups.includes(first) ? `${first} ${second ?? ''}`.trim() : first;
       const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
       if (command === undefined)
         throw new Failure(
           `unknown command "${groups.includes(first) ? (second ?? '') : first}" for "etcdctl${groups.includes(first) ? ` ${first}` : ''}"`,
         );
+
       const unknown = whole.flags.findUnknown([...booleans, ...valued]);
       if (unknown !== undefined) throw new Failure(refuseOption(unknown).message);
       host.trace.emit<EtcdctlEvent>({

@@ -8,6 +8,7 @@ import { decimal, jsonHeader } from './values.ts';
 export function* moveLeader(session: Session): Task<void> {
   if (session.args.length !== 1)
     throw new Failure('move-leader command needs 1 argument', badArguments);
+
   const target = (session.args[0] as string).toLowerCase();
   if (!/^[0-9a-f]{1,16}$/.test(target))
     throw new Failure(
@@ -21,6 +22,7 @@ export function* moveLeader(session: Session): Task<void> {
     session.print(`Leadership transferred from ${status.leader} to ${target}\n`);
     return;
   }
+
   throw new Failure(`no leader endpoint given at [${session.endpoints.join(' ')}]`, badArguments);
 }
 
@@ -32,6 +34,7 @@ export function* snapshotSave(session: Session): Task<void> {
       `snapshot must be requested to one selected node, not multiple [${session.endpoints.join(' ')}]`,
       5,
     );
+
   const { host } = session;
   const path = session.args[0] as string;
   const answer = yield* session.callAt<{
@@ -73,6 +76,7 @@ export function* defrag(session: Session): Task<void> {
       );
     }
   }
+
   if (failures > 0) throw new Failure('');
 }
 
@@ -83,10 +87,12 @@ export function* alarm(session: Session, action: 'GET' | 'DEACTIVATE'): Task<voi
       `alarm ${action === 'GET' ? 'list' : 'disarm'} command accepts no arguments`,
       badArguments,
     );
+
   const { header, alarms } = yield* session.call<{
     readonly header: ResponseHeader;
     readonly alarms: readonly Alarm[];
   }>('Maintenance/Alarm', { action });
+
   if (session.output === 'json') {
     const items = alarms.map(
       (each) =>
@@ -95,6 +101,7 @@ export function* alarm(session: Session, action: 'GET' | 'DEACTIVATE'): Task<voi
     const alarmsJson = items.length === 0 ? '' : `,"alarms":[${items.join(',')}]`;
     return session.print(`{"header":${jsonHeader(header)}${alarmsJson}}\n`);
   }
+
   session.print(
     alarms.map((each) => `memberID:${decimal(each.memberId)} alarm:${each.alarm} \n`).join(''),
   );

@@ -50,22 +50,27 @@ export function* memberList(session: Session): Task<void> {
       const clientLines = member.clientUrls
         .map((url) => `"ClientURL" : ${JSON.stringify(url)}\n`)
         .join('');
+
       return (
         `"ID" : ${decimal(member.id)}\n"Name" : ${JSON.stringify(member.name)}\n` +
         `${peerLines}${clientLines}"IsLearner" : ${member.isLearner}\n\n`
       );
     };
+
     return session.print(fieldsHeader(answer.header) + answer.members.map(fieldsOf).join(''));
   }
+
   session.print(rows.map((row) => `${row.join(', ')}\n`).join(''));
 }
 
 export function* memberAdd(session: Session): Task<void> {
   if (session.args.length < 1) throw new Failure('member name not provided', badArguments);
   if (session.args.length > 1) throw new Failure('too many arguments', badArguments);
+
   const name = session.args[0] as string;
   const peerUrls = session.flags.list('peer-urls');
   if (peerUrls.length === 0) throw new Failure('member peer urls not provided', badArguments);
+
   const isLearner = session.flags.bool('learner');
   const answer = yield* session.call<{
     header: ResponseHeader;
@@ -82,6 +87,7 @@ export function* memberAdd(session: Session): Task<void> {
   session.print(
     `Member ${padded(answer.member.id)} added to cluster ${padded(answer.header.clusterId)}\n`,
   );
+
   const parts = answer.members.flatMap((member) =>
     member.peerUrls.map((url) => `${member.id === answer.member.id ? name : member.name}=${url}`),
   );
@@ -93,6 +99,7 @@ export function* memberAdd(session: Session): Task<void> {
 
 function memberId(session: Session): string {
   if (session.args.length !== 1) throw new Failure('member ID is not provided', badArguments);
+
   const text = session.args[0] as string;
   if (!/^[0-9a-f]{1,16}$/i.test(text))
     throw new Failure(
@@ -126,6 +133,7 @@ export function* memberPromote(session: Session): Task<void> {
 
 export function* memberUpdate(session: Session): Task<void> {
   memberId(session); // A bad id is reported before missing URLs.
+
   const peerUrls = session.flags.list('peer-urls');
   if (peerUrls.length === 0) throw new Failure('member peer urls not provided', badArguments);
   yield* changeMember(session, 'Cluster/MemberUpdate', { peerUrls }, 'updated in');

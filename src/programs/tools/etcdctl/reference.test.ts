@@ -21,6 +21,7 @@ function parse(text: string): Step[] {
     else if (steps.length > 0)
       (steps[steps.length - 1] as { output: string }).output += `${line}\n`;
   }
+
   return steps;
 }
 
@@ -53,6 +54,7 @@ test('the transcript of the real etcdctl', () => {
   const urls = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379'];
   cluster.leader();
   cluster.world.run(cluster.world.nowMs + 2500);
+
   const wrong: string[] = [];
   const steps = parse(readFileSync(path, 'utf8'));
   expect(steps.length).toBeGreaterThan(40);
@@ -62,6 +64,7 @@ test('the transcript of the real etcdctl', () => {
       cluster.world.run(cluster.world.nowMs + 4000);
       continue;
     }
+
     const leader =
       urls[
         cluster.names.findIndex(
@@ -93,5 +96,6 @@ test('the transcript of the real etcdctl', () => {
         `${line}\n  ours:   ${ours.join('\n          ')}\n  theirs: ${theirs.join('\n          ')}`,
       );
   }
+
   expect(wrong.join('\n\n')).toBe('');
 });

@@ -91,6 +91,7 @@ export class Session {
     );
     this.flags = flags;
     this.args = flags.positional;
+
     const setting = (name: string): string | undefined =>
       flags.get(name) ?? host.env[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
     this.output = setting('write-out') ?? 'simple';
@@ -100,6 +101,7 @@ export class Session {
       .split(',')
       .filter((each) => each !== '');
     this.timeoutMs = flags.durationMs('command-timeout', 5000);
+
     const cert = setting('cert');
     const key = setting('key');
     const ca = setting('cacert');
@@ -131,6 +133,7 @@ export class Session {
       });
       this.clients.set(endpoint, client);
     }
+
     return client;
   }
 
@@ -146,6 +149,7 @@ export class Session {
           { timeoutMs: leftMs, note: method.slice(method.indexOf('/') + 1) },
         );
         if (response.status < 400) return response.body as T;
+
         const error = response.body as RpcError;
         throw new Failure(
           error.code === 'DeadlineExceeded' ? 'context deadline exceeded' : error.message,
@@ -169,10 +173,12 @@ export class Session {
       const endpoint = this.endpoints[attempt % this.endpoints.length] as string;
       const leftMs = deadlineMs - this.host.clock.nowMs();
       if (leftMs <= 1) throw new Failure('context deadline exceeded');
+
       const share =
         attempt < this.endpoints.length && this.endpoints.length > 1
           ? Math.min(leftMs, 2000)
           : leftMs;
+
       try {
         const response = yield* this.client(endpoint).call(
           { method: 'POST', path: `/etcdserverpb.${method}`, body },

@@ -9,16 +9,21 @@ import { jsonHeader } from './values.ts';
 export function* txn(session: Session): Task<void> {
   if (session.args.length > 0)
     throw new Failure('txn command does not accept argument', badArguments);
+
   const isInteractive = session.flags.bool('interactive');
   const lines = new Lines(session);
   const prompt = (text: string): void => {
     if (isInteractive) session.print(`${text}\n`);
   };
+
   prompt('compares:');
+
   const compare = (yield* lines.block()).map(parseCompare);
   prompt('success requests (get, put, del):');
+
   const success = (yield* lines.block()).map(parseOp);
   prompt('failure requests (get, put, del):');
+
   const failure = (yield* lines.block()).map(parseOp);
   print(
     session,
@@ -48,6 +53,7 @@ class Lines {
       if (chunk === undefined) this.ended = true;
       else this.rest += chunk;
     }
+
     const end = this.rest.indexOf('\n');
     if (end < 0) {
       // The last block may end at EOF instead of an empty line.
@@ -55,6 +61,7 @@ class Lines {
       this.rest = '';
       return last;
     }
+
     const line = this.rest.slice(0, end);
     this.rest = this.rest.slice(end + 1);
     return line;
@@ -83,12 +90,15 @@ const results: Readonly<Record<string, Compare['result']>> = {
 export function parseCompare(line: string): Compare {
   const match = /^(\w+)\("((?:[^"\\]|\\.)*)"\)\s*(\S+)\s*"((?:[^"\\]|\\.)*)"$/.exec(line);
   if (match === null) throw new Failure(`malformed comparison: ${line}`, 3);
+
   const [, name = '', key = '', sign = '', value = ''] = match;
   const target = Object.hasOwn(targets, name) ? targets[name] : undefined;
   if (target === undefined)
     throw new Failure(`malformed comparison: ${line} (unknown target ${name})`, 3);
+
   const result = Object.hasOwn(results, sign) ? results[sign] : undefined;
   if (result === undefined) throw new Failure(`malformed comparison: ${line}`, 3);
+
   const text = unescape(value);
   if (target === 'VALUE') return { key: unescape(key), target, result, value: text };
   if (target === 'LEASE')
@@ -106,6 +116,7 @@ const unescape = (text: string): string => text.replace(/\\(.)/g, '$1');
 function parseOp(line: string): RequestOp {
   const words = argify(line);
   if (words.length < 2) throw new Failure(`invalid txn compare request: ${line}`, 3);
+
   const flags = parseFlags(words.slice(1), booleans);
   const parts = { args: flags.positional, flags };
   switch (words[0]) {
@@ -137,6 +148,7 @@ function print(session: Session, answer: TxnResponse): void {
       `{"header":${jsonHeader(answer.header)}${succeededJson}${responsesJson}}\n`,
     );
   }
+
   session.print(answer.succeeded ? 'SUCCESS\n' : 'FAILURE\n');
   for (const response of answer.responses) {
     session.print('\n');

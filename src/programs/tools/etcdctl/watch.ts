@@ -39,6 +39,7 @@ export function* watch(session: Session): Task<void> {
       // The connection broke: retry.
       if (!(error instanceof NetworkError)) throw error;
     }
+
     yield* host.clock.sleep(500);
   }
 }
@@ -54,6 +55,7 @@ function* follow(session: Session, stream: HttpStream, cursor: Cursor): Task<voi
       session.host.output.error(`watch was canceled (${answer.cancelReason ?? ''})\n`);
       throw new Failure('watch is canceled by the server', 5);
     }
+
     if (answer.events.length > 0)
       cursor.next = Math.max(
         cursor.next,
@@ -69,15 +71,18 @@ function* follow(session: Session, stream: HttpStream, cursor: Cursor): Task<voi
 function print(session: Session, answer: WatchResponse): void {
   if (session.output === 'json') {
     if (answer.created === true) return;
+
     const events = answer.events.map((event) => {
       const typeJson = event.type === 'DELETE' ? '"type":1,' : '';
       const previousJson = event.prevKv === undefined ? '' : `,"prev_kv":${jsonKv(event.prevKv)}`;
       return `{${typeJson}"kv":${jsonKv(event.kv)}${previousJson}}`;
     });
+
     return session.print(
       `{"Header":${jsonHeader(answer.header)},"Events":[${events.join(',')}],"CompactRevision":0,"Canceled":false,"Created":false}\n`,
     );
   }
+
   for (const event of answer.events)
     session.print(
       `${event.type}\n${event.prevKv === undefined ? '' : simpleKv(event.prevKv, session.display)}${simpleKv(event.kv, session.display)}`,

@@ -39,6 +39,7 @@ export const outputFlag = flag.string('output', 'table, json or yaml', {
 export function columns(rows: readonly (readonly string[])[], separator = '\t'): string {
   const widths =
     rows[0]?.map((_, at) => Math.max(...rows.map((row) => row[at]?.length ?? 0))) ?? [];
+
   return rows
     .map((row) => `${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(separator)}\n`)
     .join('');
@@ -102,6 +103,7 @@ export class Helm {
         .split(':')
         .map((each) => absolute(host, each))
         .find((each) => host.disk.exists(each)) ?? '';
+
     try {
       return readKubeconfig(
         host.disk.readText(path) ?? '',

@@ -15,6 +15,7 @@ export function cleanPath(path: string): string {
     if (part === '..' && (parts.at(-1) ?? '..') !== '..') parts.pop();
     else if (part !== '' && part !== '.' && !(part === '..' && root === '/')) parts.push(part);
   }
+
   return root + parts.join('/') || '.';
 }
 
@@ -50,6 +51,7 @@ export function globMatcher(glob: string): (path: string) => boolean {
   const regex = compileRegex(
     `^(?:${glob.replace(/\*\*|\[!|[*?{,}.+()|^$]/g, (part) => globParts[part] ?? `\\${part}`)})$`,
   );
+
   return (path) => !('problem' in regex) && regex.test(path);
 }
 

@@ -103,6 +103,7 @@ function locate(
   );
   const word = words[at];
   if (command.commands === undefined || word === undefined) return { command, path, words };
+
   const next = command.commands.find(
     (each) => nameOf(each) === word || each.aliases?.includes(word),
   );
@@ -133,6 +134,7 @@ function checkArguments(command: Command, path: string, count: number): void {
   const least = operands.filter((each) => !each.startsWith('[')).length;
   const most = command.use.includes('...') ? Infinity : operands.length;
   if (count >= least && count <= most) return;
+
   const limit = count < least ? least : most;
   const bound = count < least ? 'at least ' : 'at most ';
   const demand =
@@ -155,6 +157,7 @@ function* run(host: Host, args: readonly string[]): Task<void> {
       !specs.some((spec) => spec.name === name),
   );
   if (other !== undefined) throw new HelmError(notSimulated(`the flag --${other} of ${path}`));
+
   const flags = parseFlags(specs, words);
   for (const { name, deprecated } of flags.deprecated)
     host.output.error(`Flag --${name} has been deprecated, ${deprecated}\n`);
@@ -170,6 +173,7 @@ function* run(host: Host, args: readonly string[]): Task<void> {
     command: path.replace('helm ', ''),
     isDryRun: !['', 'none', 'false'].includes(flags.string('dry-run')),
   });
+
   const task = command.run(new Helm(host, flags), ...flags.args);
   if (task !== undefined) yield* task;
 }

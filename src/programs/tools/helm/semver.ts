@@ -17,6 +17,7 @@ const boundPattern = new RegExp(
 export function parseVersion(text: string): Version | undefined {
   const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] =
     versionPattern.exec(text) ?? [];
+
   return major === undefined
     ? undefined
     : { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata };
@@ -77,6 +78,7 @@ function parseBound(
 ): { readonly hasPrerelease: boolean; admits(version: Version): boolean } | undefined {
   const [, operator = '', digits, prerelease = ''] = boundPattern.exec(text) ?? [];
   if (digits === undefined) return undefined;
+
   // `1.2` and `1.2.x` specify two numbers and leave the third open.
   const given = (/^\d+(\.\d+)*/.exec(digits)?.[0].split('.') ?? []).map(Number);
   const least: Version = {
@@ -86,6 +88,7 @@ function parseBound(
   };
   const compareFirst = (version: Version, count: number): number =>
     compareLists(version.numbers.slice(0, count), given.slice(0, count), ascending);
+
   const admits = (version: Version): boolean => {
     const isAtLeast = compareVersions(version, least) >= 0;
     const order =
@@ -96,8 +99,10 @@ function parseBound(
     if (operator === '>') return order > 0;
     if (operator === '!=') return order !== 0;
     if (operator === '' || operator === '=') return isAtLeast && order === 0;
+
     const fixed = operator === '^' ? given.findIndex((number) => number > 0) + 1 || 3 : 2;
     return isAtLeast && compareFirst(version, Math.min(fixed, given.length)) === 0;
   };
+
   return { hasPrerelease: prerelease !== '', admits };
 }

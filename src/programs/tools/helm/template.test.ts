@@ -48,12 +48,14 @@ function real(files: Files, lines: readonly string[]): string {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
     writeFileSync(join(cwd, path), text);
   }
+
   const printed = lines.map((line) => {
     const { stdout, stderr } = spawnSync(process.env['REAL_HELM'] ?? '', line.split(' '), {
       cwd,
       env: { HOME: cwd },
       encoding: 'utf8',
     });
+
     return `$ helm ${line}\n${stdout}${stderr}`.replaceAll(cwd, '');
   });
   rmSync(cwd, { recursive: true });

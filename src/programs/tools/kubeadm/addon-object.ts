@@ -24,6 +24,7 @@ export const system = 'kube-system';
 export function addonObject<T extends ApiObject>(object: T): AddonObject {
   const declared = findKind(object.apiVersion ?? '', object.kind ?? '');
   assert(declared !== undefined, `an add-on has the unknown kind ${object.kind}`);
+
   const { group, version, resource } = declared;
   return { ref: { group, version, resource }, namespace: object.metadata.namespace ?? '', object };
 }

@@ -129,6 +129,7 @@ users:
   user:
     tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
 `;
+
   return [
     account('kube-proxy'),
     bind('kubeadm:node-proxier', 'system:node-proxier', sa('kube-proxy')),
@@ -364,6 +365,7 @@ export function clusterInfo(plan: ClusterPlan, authority: string): AddonObject {
     kind: 'Config',
     users: null,
   });
+
   return addonObject({
     apiVersion: 'v1',
     kind: 'ConfigMap',

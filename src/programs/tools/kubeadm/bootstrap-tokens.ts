@@ -73,5 +73,6 @@ export function* listTokens(api: ApiClient): Task<readonly BootstrapToken[]> {
   const list = yield* api.list(refs.secrets, 'kube-system', {
     query: { fieldSelector: `type=${type}` },
   });
+
   return list.items.map(readTokenSecret).filter((token) => token !== undefined);
 }

@@ -290,6 +290,7 @@ export function kubeletIdentityFiles(
     organizations: ['system:nodes'],
     usages: ['client auth'],
   });
+
   return {
     [`${kubernetesFolder}/kubelet.conf`]: kubeconfigFile({
       server: `https://${cluster.endpoint}`,

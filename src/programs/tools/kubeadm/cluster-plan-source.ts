@@ -22,6 +22,7 @@ export function* fetchPlan(api: ApiClient): Task<ClusterPlan> {
   const map = yield* api.get<ConfigMap>(refs.configMaps, 'kube-system', 'kubeadm-config', {
     timeoutMs: 10_000,
   });
+
   return readClusterConfiguration(map.data?.['ClusterConfiguration'] ?? '');
 }
 
@@ -30,6 +31,7 @@ export function* readPlan(context: Context): Task<ClusterPlan> {
     context.print(
       '[config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
     );
+
     return yield* fetchPlan(context.api());
   } catch (error) {
     if (!(error instanceof NetworkError) && !isApiError(error) && !(error instanceof Failure))
@@ -65,6 +67,7 @@ function planFromFiles(context: Context): ClusterPlan {
   } catch {
     // Without an admin.conf, fall back to this machine's own address.
   }
+
   return makePlan({
     kubernetesVersion,
     endpoint,

@@ -54,12 +54,14 @@ export function readConfigFile(host: Host, path: string): ConfigFile {
     gaps.push(...file.gaps);
     return file.values;
   };
+
   let config = noConfigFile;
   for (const { text } of splitDocuments(
     readRequiredFile(host, absolute, `unable to read config from "${path}" : `),
   )) {
     const document = parseYaml(text);
     if (document === null) continue;
+
     const { apiVersion, kind, ...keys } = document as Readonly<Record<string, unknown>>;
     if (apiVersion === 'kubeadm.k8s.io/v1beta3')
       throw new PlainError(notSimulated(apiVersion, `Write the file as ${initFile.apiVersion}.`));
@@ -71,6 +73,7 @@ export function readConfigFile(host: Host, path: string): ConfigFile {
     } else if (kind === initFile.kind) config = { ...config, init: read(initFile, text) };
     else if (kind !== 'JoinConfiguration') config = { ...config, cluster: read(clusterFile, text) };
   }
+
   if ((config.init.bootstrapTokens?.length ?? 0) > 1) gaps.push('bootstrapTokens[1]');
   if (gaps.length > 0)
     throw new PlainError(
@@ -97,5 +100,6 @@ export function flagsOf({ init, cluster }: ConfigFile): readonly string[] {
     token: token?.token,
     'token-ttl': token?.ttl,
   };
+
   return Object.entries(values).flatMap(([flag, value]) => (value ? [`--${flag}=${value}`] : []));
 }

@@ -46,13 +46,16 @@ function readFlags(
     const { flags, gaps } = readCommandLine(known, args);
     if (gaps.length > 0)
       throw new Failure(notSimulated(`${gaps.join(', ')} for this command of kubeadm`));
+
     const path = flags.get('config');
     if (path === undefined) return { flags, file: noConfigFile };
+
     const mixed = args
       .filter((arg) => arg.startsWith('--') && !mixable.test(arg))
       .map((arg) => arg.slice(2).replace(/=.*/, ''));
     if (mixed.length > 0)
       throw new Failure(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
+
     const file = readConfigFile(host, path);
     return { flags: readCommandLine(known, [...flagsOf(file), ...args]).flags, file };
   } catch (error) {
@@ -76,6 +79,7 @@ export class Context {
   ) {
     ({ flags: this.flags, file: this.file } = readFlags(host, known, words));
     this.args = this.flags.positional.slice(commandWords);
+
     const address = this.flags.get('apiserver-advertise-address') ?? host.os.addresses[0] ?? '';
     this.machine = {
       name:
@@ -123,6 +127,7 @@ export class Context {
     } catch (error) {
       throw new Failure(`failed to load admin kubeconfig: ${(error as Error).message}`);
     }
+
     return createApiClient(this.host, {
       server: config.server,
       tls: config.tls,
@@ -161,6 +166,7 @@ export class Context {
         if (isApiError(error) && (error.code === 400 || error.code === 422)) throw error;
         last = `: ${error.message}`;
       }
+
       if (this.host.clock.nowMs() >= deadlineMs)
         throw new Failure(`${what}: timed out waiting for the condition${last}`);
       yield* this.host.clock.sleep(everyMs);

@@ -20,11 +20,13 @@ type ClusterInfo = ApiObject & { readonly data?: Readonly<Record<string, string>
 
 export function* discover(context: Context, endpoint: string, token: string): Task<Discovered> {
   context.phase('discovery');
+
   const pins = context.flags.list('discovery-token-ca-cert-hash');
   if (pins.length === 0 && !context.flags.bool('discovery-token-unsafe-skip-ca-verification'))
     throw new Failure(
       'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
     );
+
   const anonymous = context.apiAt(`https://${endpoint}`, {});
   const [id = '', secret = ''] = token.split('.');
   return yield* context.waitFor(
@@ -44,6 +46,7 @@ export function* discover(context: Context, endpoint: string, token: string): Ta
         throw new Failure(
           "couldn't validate the identity of the API Server: failed to verify JWS signature of received cluster info object, can't trust this API Server",
         );
+
       const authority = decodeCertificates(decodeBase64(authorityText(kubeconfig)) ?? '')[0];
       if (authority === undefined) throw new Failure('cluster info holds no certificate authority');
       if (pins.length > 0 && !pins.includes(authorityPin(authority)))

@@ -86,6 +86,7 @@ export class EtcdMembers {
         family: 'etcd',
         dialTimeoutMs: 2000,
       });
+
       try {
         const response = yield* client.call(
           { method: 'POST', path: `/etcdserverpb.${method}`, body },
@@ -100,6 +101,7 @@ export class EtcdMembers {
         client.close();
       }
     }
+
     throw broken ?? new Failure('etcd cluster has no endpoints');
   }
 }

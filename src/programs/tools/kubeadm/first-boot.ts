@@ -30,6 +30,7 @@ export const firstBoot: Program = {
   name: 'first-boot',
   *main(host, args) {
     if (host.disk.exists(marker)) return 0;
+
     const context = new Context(host as PrivilegedHost, args, 0, {
       simulated: 'masters nodes:int taint:bool',
       others: '',
@@ -37,8 +38,10 @@ export const firstBoot: Program = {
     const { flags } = context;
     const api = context.api(`${kubernetesFolder}/super-admin.conf`);
     yield* waitForControlPlane(context, api);
+
     const config = host.disk.read(firstBootConfigPath) as FirstBootConfig;
     context.phase('addon');
+
     const masters = flags.list('masters');
     const more = config.addons
       ? [
@@ -49,6 +52,7 @@ export const firstBoot: Program = {
         ]
       : [];
     yield* createObjects(context, api, [clusterAdmins, ...more]);
+
     // Real `kubeadm init` leaves both CoreDNS replicas on the first node. For high availability,
     // install CoreDNS after the others have joined, so that its anti-affinity spreads it.
     const spreads = masters.length > 1;
@@ -59,6 +63,7 @@ export const firstBoot: Program = {
       yield* waitForNodes(context, api, flags.number('nodes', masters.length));
       yield* createObjects(context, api, coredns(config));
     }
+
     if (config.storage) yield* createObjects(context, api, objectsOf(storage));
     host.disk.write(marker, 'done');
     yield* host.disk.sync(marker);

@@ -16,6 +16,7 @@ export function kubeletFlagsText(
 ): string {
   const args =
     taints.length === 0 ? others : [`--register-with-taints=${taints.join(',')}`, ...others];
+
   return `KUBELET_KUBEADM_ARGS="${args.join(' ')}"\n`;
 }
 
@@ -30,11 +31,13 @@ export function* startKubelet(
   args: readonly string[] = [],
 ): Task<void> {
   context.phase('kubelet-start');
+
   const { host } = context;
   context.print(
     `[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`,
   );
   context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
+
   const name = context.flags.get('node-name');
   host.disk.write(
     kubeletFlagsPath,

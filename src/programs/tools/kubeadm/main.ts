@@ -95,9 +95,11 @@ export const kubeadm: Program = {
       host.output.write(usage);
       return 0;
     }
+
     const command = commands.find((each) =>
       each.words.split(' ').every((word, i) => words[i] === word),
     );
+
     try {
       const known = Object.hasOwn(kubeadmFlags, words[0] ?? '')
         ? kubeadmFlags[words[0] ?? '']
@@ -121,10 +123,12 @@ export const kubeadm: Program = {
     } catch (error) {
       if (!(error instanceof Failure) && !(error instanceof NetworkError) && !isApiError(error))
         throw error;
+
       const errorPrefix = /^(error|\[)/.test(error.message) ? '' : 'error: ';
       host.output.error(
         `${errorPrefix}${error.message}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
       );
+
       return error instanceof Failure ? error.exitCode : 1;
     }
   },

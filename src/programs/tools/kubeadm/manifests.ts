@@ -64,6 +64,7 @@ export function manifestFiles(
   const components = controlPlaneComponents.filter(
     (component) => component !== 'etcd' || cluster.externalEtcd === undefined,
   );
+
   return Object.fromEntries(
     components.map((component) => [
       manifestPath(component),
@@ -97,6 +98,7 @@ function withExtras(
   const own = component.command.filter(
     (word) => !extraArgs.some(({ name }) => word.startsWith(`--${name}=`)),
   );
+
   return {
     ...component,
     command: [...own, ...extraArgs.map(({ name, value = '' }) => `--${name}=${value}`)],

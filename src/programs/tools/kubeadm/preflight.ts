@@ -78,6 +78,7 @@ export const twoCores: Check = {
 export function preflight(context: Context, checks: readonly Check[]): void {
   context.phase('preflight');
   context.print('[preflight] Running pre-flight checks');
+
   const ignored = context.flags.list('ignore-preflight-errors').map((each) => each.toLowerCase());
   const fatal: string[] = [];
   for (const { name, problem } of checks) {
@@ -87,6 +88,7 @@ export function preflight(context: Context, checks: readonly Check[]): void {
       context.warn(`\t[WARNING ${name}]: ${text}`);
     else fatal.push(`\t[ERROR ${name}]: ${text}`);
   }
+
   if (fatal.length === 0) return;
   throw new Failure(
     `[preflight] Some fatal errors occurred:\n${fatal.join('\n')}\n[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`\nerror: error execution phase preflight: preflight checks failed`,

@@ -39,12 +39,14 @@ export function* createObjects(
           if (!isAlreadyExists(error)) throw error;
           created = false;
         }
+
         context.host.trace.emit<KubeadmEvent>({
           type: 'kubeadm.applied',
           kind: each.object.kind,
           name: each.object.metadata.name,
           created,
         });
+
         return true;
       },
     );
@@ -62,6 +64,7 @@ export function* markControlPlane(
   taint: boolean,
 ): Task<void> {
   context.phase('mark-control-plane');
+
   const spec = taint
     ? { spec: { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] } }
     : {};
@@ -70,6 +73,7 @@ export function* markControlPlane(
       metadata: { labels: controlPlaneLabels },
       ...spec,
     });
+
     return true;
   });
 }

@@ -46,9 +46,11 @@ function unseal(sealed: string, key: string): string | undefined {
   const dot = sealed.indexOf('.');
   const bytes = decodeBase64Bytes(sealed.slice(dot + 1));
   if (bytes === undefined) return undefined;
+
   const text = shuffle(bytes, key)
     .map((byte) => String.fromCharCode(byte))
     .join('');
+
   return digest(`seal ${key} ${text}`) === sealed.slice(0, dot) ? text : undefined;
 }
 
@@ -70,12 +72,14 @@ function shuffle(bytes: readonly number[], key: string): number[] {
  */
 export function* uploadCertificates(context: Context, api: ApiClient, key: string): Task<void> {
   context.phase('upload-certs');
+
   const data: Record<string, string> = {};
   for (const file of sharedCertificateFiles) {
     const text = context.host.disk.readText(`${pkiFolder}/${file}`);
     if (text === undefined) throw new Failure(`couldn't read ${pkiFolder}/${file}`);
     data[dataKey(file)] = encodeBase64(seal(text, key));
   }
+
   const [id = '', secret = ''] = generateToken(context.host.random).split('.');
   const owner = yield* api.create(
     refs.secrets,
@@ -127,6 +131,7 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
   context.print(
     '[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace',
   );
+
   let secret: ApiObject & { readonly data?: Readonly<Record<string, string>> };
   try {
     secret = yield* api.get(refs.secrets, 'kube-system', secretName);
@@ -136,6 +141,7 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
       'error execution phase control-plane-prepare/download-certs: error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run `kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one',
     );
   }
+
   const files: Record<string, string> = {};
   for (const file of sharedCertificateFiles) {
     const text = unseal(decodeBase64(secret.data?.[dataKey(file)] ?? '') ?? '', key);
@@ -145,5 +151,6 @@ export function* downloadCertificates(context: Context, api: ApiClient, key: str
       );
     files[`${pkiFolder}/${file}`] = text;
   }
+
   yield* context.write(files);
 }

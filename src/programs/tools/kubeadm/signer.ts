@@ -13,6 +13,7 @@ export function loadSigner(context: Context): Signer {
         loadKeyPair(host, `${pkiFolder}/${spec.file}.crt`, `${pkiFolder}/${spec.file}.key`),
       ]),
     ) as unknown as Authorities;
+
     return { random: host.random, wallMs: host.clock.wallMs(), authorities };
   } catch (error) {
     throw new Failure(`failure loading certificate authority: ${(error as Error).message}`);

@@ -55,12 +55,14 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
       "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
     );
   }
+
   if (slashes > 0) {
     const tuples: { resource: string; name: string }[] = [];
     for (const arg of args) {
       const parts = arg.split('/');
       if (parts.length !== 2)
         throw new CommandError('arguments in resource/name form may not have more than one slash');
+
       const [resource = '', name = ''] = parts;
       if (resource === '' || name === '' || resource.includes(','))
         throw new CommandError(
@@ -68,10 +70,12 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
         );
       tuples.push({ resource, name });
     }
+
     if (selecting)
       throw new CommandError(
         'selectors and the all flag cannot be used when passing resource/name arguments',
       );
+
     const items: { mapping: Mapping; name: string }[] = [];
     for (const tuple of tuples) {
       const mapping = yield* k.discovery.find(tuple.resource);
@@ -79,13 +83,16 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
         throw new CommandError('a resource cannot be retrieved by name across all namespaces');
       items.push({ mapping, name: tuple.name });
     }
+
     return { kind: 'names', items, single: items.length === 1 };
   }
+
   if (args.length === 0) {
     if (selecting)
       throw new CommandError('at least one resource must be specified to use a selector');
     throw new CommandError(missingResource);
   }
+
   const types = yield* expandTypes(k, args[0] as string);
   const names = args.slice(1);
   if (names.length === 0) {
@@ -93,13 +100,16 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
       for (const type of types) yield* k.discovery.find(type);
       throw new CommandError('resource(s) were provided, but no name was specified');
     }
+
     const items: { mapping: Mapping; name: string }[] = [];
     for (const type of types) items.push({ mapping: yield* k.discovery.find(type), name: '' });
     return { kind: 'lists', items, single: false };
   }
+
   if (selecting) throw new CommandError('name cannot be provided when a selector is specified');
   // An empty name, often from an unset variable, must not address the whole collection.
   if (names.includes('')) throw new CommandError('resource name may not be empty');
+
   const items: { mapping: Mapping; name: string }[] = [];
   for (const type of types) {
     const mapping = yield* k.discovery.find(type);
@@ -107,6 +117,7 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
       throw new CommandError('a resource cannot be retrieved by name across all namespaces');
     for (const name of names) items.push({ mapping, name });
   }
+
   return { kind: 'names', items, single: items.length === 1 };
 }
 
@@ -118,6 +129,7 @@ function* expandTypes(k: Kubectl, argument: string): Task<string[]> {
       found.push(type);
       continue;
     }
+
     const resources = yield* k.discovery.resources();
     const members = resources.filter((each) => each.categories.includes(type));
     if (members.length === 0) found.push(type);
@@ -136,6 +148,7 @@ function* expandTypes(k: Kubectl, argument: string): Task<string[]> {
           found.push(name);
       }
   }
+
   if (found.length === 0) throw new CommandError('you must specify only one resource');
   return found;
 }
@@ -154,10 +167,12 @@ export function explainListError(error: unknown, mapping: Mapping, options: List
     (error.status.reason !== 'BadRequest' && error.status.reason !== 'NotFound')
   )
     return error;
+
   const name = `${mapping.group}/${mapping.version}, Resource=${mapping.resource}`;
   let message = error.message;
   if (message === 'the server could not find the requested resource')
     message += ` (get ${mapping.group === '' ? mapping.resource : `${mapping.resource}.${mapping.group}`})`;
+
   const selector = options.selector ?? '';
   const fields = options.fieldSelector ?? '';
   if (selector === '' && fields === '')
@@ -200,6 +215,7 @@ export function* listAll(
       throw explainListError(error, mapping, options);
     }
   } while (next !== '');
+
   return whole;
 }
 
@@ -248,5 +264,6 @@ export function* fetchWanted(
       errors.push(error);
     }
   }
+
   return { infos, errors };
 }

@@ -51,6 +51,7 @@ function wordOf(command: Command, path: readonly string[]): TreeWord {
   const words = (command.commands ?? [])
     .filter((each) => each.hidden !== true)
     .map((each) => wordOf(each, [...path, command.name]));
+
   return {
     word: command.name,
     ...definedFields({ aliases: command.aliases }),

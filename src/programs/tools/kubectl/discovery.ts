@@ -21,12 +21,14 @@ const cacheMs = 6 * 3600 * 1000;
 export function resourceName(mapping: Mapping): string {
   return mapping.group === '' ? mapping.resource : `${mapping.resource}.${mapping.group}`;
 }
+
 /** An object's kind as it appears in results, e.g. `deployment.apps`. */
 export function kindName(mapping: Mapping): string {
   return mapping.group === ''
     ? mapping.kind.toLowerCase()
     : `${mapping.kind.toLowerCase()}.${mapping.group}`;
 }
+
 export function apiVersionOf(mapping: Mapping): string {
   return mapping.group === '' ? mapping.version : `${mapping.group}/${mapping.version}`;
 }
@@ -65,6 +67,7 @@ export class Discovery {
       this.k.flags.string('cache-dir') ||
       this.k.host.env['KUBECACHEDIR'] ||
       `${this.k.host.env['HOME'] ?? '/root'}/.kube/cache`;
+
     return `${folder}/discovery/${server}/resources.json`;
   }
 
@@ -75,6 +78,7 @@ export class Discovery {
       const cached = this.readCache();
       if (cached !== undefined) return (this.loaded = cached);
     }
+
     const found: Mapping[] = [];
     for (const root of ['/api', '/apis']) {
       const document: GroupDiscoveryList & Partial<APIVersions & APIGroupList> = yield* this.k.call(
@@ -88,6 +92,7 @@ export class Discovery {
       if (document?.kind === 'APIGroupDiscoveryList') found.push(...readAggregated(document));
       else found.push(...(yield* this.legacy(root, document)));
     }
+
     this.loaded = found;
     this.fresh = true;
     try {
@@ -98,6 +103,7 @@ export class Discovery {
     } catch {
       // With a read-only home directory, we only lose the cache.
     }
+
     return found;
   }
 
@@ -110,6 +116,7 @@ export class Discovery {
         return undefined;
       }
     }
+
     const entry = cached as
       | { readonly atMs: number; readonly resources: readonly Mapping[] }
       | undefined;
@@ -162,6 +169,7 @@ export class Discovery {
         });
       }
     }
+
     return found;
   }
 
@@ -177,6 +185,7 @@ export class Discovery {
       this.warnAmbiguous(resources, found, argument.toLowerCase());
       return found;
     }
+
     throw new NoResourceMatch(argument.split('.')[0] ?? '');
   }
 
@@ -186,6 +195,7 @@ export class Discovery {
   private warnAmbiguous(resources: readonly Mapping[], found: Mapping, argument: string): void {
     if (!found.shortNames.includes(argument) || this.warned.has(argument)) return;
     this.warned.add(argument);
+
     const others = [
       ...new Set(
         resources
@@ -212,6 +222,7 @@ export class Discovery {
       );
       if (found !== undefined) return found;
     }
+
     return undefined;
   }
 
@@ -238,6 +249,7 @@ export function matchResource(
     candidates.find((each) => each.singular === name) ??
     candidates.find((each) => each.shortNames.includes(name)) ??
     candidates.find((each) => each.kind.toLowerCase() === name);
+
   if (parts.length >= 2) {
     // `pods.v1.` and `deployments.v1.apps` specify a version, and `deployments.apps` specifies a
     // group.
@@ -247,11 +259,13 @@ export function matchResource(
       resources.filter((each) => each.version === version && each.group === group),
     );
     if (exact !== undefined) return exact;
+
     const rest = parts.slice(1).join('.');
     return (
       named(resources.filter((each) => each.group === rest)) ??
       (rest === '' ? undefined : named(resources.filter((each) => each.group.startsWith(rest))))
     );
   }
+
   return named(resources);
 }

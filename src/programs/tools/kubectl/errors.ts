@@ -100,6 +100,7 @@ function standardMessage(error: unknown): string | undefined {
       return `Error from server (${error.status.reason}): ${error.message}`;
     return `Error from server: ${error.message}`;
   }
+
   if (isNetworkError(error)) {
     const match = /^\w+ "([^"]*)": ([\s\S]*)$/.exec(error.message);
     const url = match?.[1] ?? '';
@@ -108,8 +109,10 @@ function standardMessage(error: unknown): string | undefined {
       const hostAndPort = url.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
       return `The connection to the server ${hostAndPort} was refused - did you specify the right host or port?`;
     }
+
     return `Unable to connect to the server: ${inner}`;
   }
+
   return undefined;
 }
 
@@ -128,8 +131,10 @@ export function explainError(error: unknown): { readonly text: string; readonly 
     return { text: invalidText(error.status), code: 1 };
   if (error instanceof ConfigError)
     return { text: `Error in configuration: ${error.message}`, code: 1 };
+
   const standard = standardMessage(error);
   if (standard !== undefined) return { text: standard, code: 1 };
+
   const message = messageOf(error);
   const code = error instanceof CommandError ? error.exitCode : 1;
   return {
@@ -148,6 +153,7 @@ function invalidText(status: Status): string {
     return status.message === undefined || status.message === ''
       ? text
       : `${text}: ${status.message}`;
+
   const causes = [
     ...new Set(
       (details.causes ?? []).map((cause) => `${cause.field ?? ''}: ${cause.message ?? ''}`),

@@ -121,6 +121,7 @@ const rank = new Map(order.map((name, index) => [name, index]));
 export function inStructOrder(value: unknown, parent = ''): unknown {
   if (Array.isArray(value)) return value.map((item) => inStructOrder(item));
   if (value === null || typeof value !== 'object') return value;
+
   const map = value as Readonly<Record<string, unknown>>;
   const isMap =
     [

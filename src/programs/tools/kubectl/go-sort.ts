@@ -26,27 +26,32 @@ class GoSort<T> {
         for (let i = low + 1; i < high; i++) this.sink(i, low);
         return;
       }
+
       if (limit === 0) return this.heap(low, high);
       if (!balanced) {
         this.scatter(low, length);
         limit--;
       }
+
       let [pivot, swaps] = this.pivot(low, length);
       if (swaps === 12) {
         for (let i = low, j = high - 1; i < j; i++, j--) this.swap(i, j);
         pivot = high - 1 - (pivot - low);
         swaps = 0;
       }
+
       if (balanced && partitioned && swaps === 0 && this.nearlySorted(low, high)) return;
       if (low > 0 && !this.less(low - 1, pivot)) {
         // No element is less than the pivot, so the equal ones are already in place.
         [low] = this.partition(low, high, pivot, (i) => !this.less(low, i));
         continue;
       }
+
       const [next, already] = this.partition(low, high, pivot, (i) => this.less(i, low));
       const middle = next - 1;
       this.swap(middle, low);
       partitioned = already;
+
       const [left, right] = [middle - low, high - middle];
       balanced = Math.min(left, right) >= Math.trunc(length / 8);
       if (left < right) {
@@ -90,6 +95,7 @@ class GoSort<T> {
       for (let j = i + 1; high - i >= 2 && j < high && this.less(j, j - 1); j++)
         this.swap(j, j - 1);
     }
+
     return false;
   }
 
@@ -105,9 +111,11 @@ class GoSort<T> {
       [b, c] = ordered(b, c);
       return ordered(a, b)[1];
     };
+
     const quarter = Math.trunc(length / 4);
     let places = [low + quarter, low + quarter * 2, low + quarter * 3];
     if (length >= 50) places = places.map((place) => median(place - 1, place, place + 1));
+
     const [a = 0, b = 0, c = 0] = places;
     return [median(a, b, c), swaps];
   }
@@ -121,6 +129,7 @@ class GoSort<T> {
       random ^= BigInt.asUintN(64, random << 13n);
       random ^= random >> 7n;
       random ^= BigInt.asUintN(64, random << 17n);
+
       const other = Number(random & BigInt(mask));
       this.swap(at, low + (other >= length ? other - length : other));
     }
@@ -135,6 +144,7 @@ class GoSort<T> {
         this.swap(low + root, low + child);
       }
     };
+
     for (let i = Math.trunc((length - 1) / 2); i >= 0; i--) settle(i, length);
     for (let i = length - 1; i >= 0; i--) {
       this.swap(low, low + i);

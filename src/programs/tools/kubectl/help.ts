@@ -8,12 +8,15 @@ import { globalFlags } from './global-flags.ts';
 
 export function helpText(command: Command, path: string): string {
   if (path === 'kubectl') return rootHelp(command);
+
   let text = `${command.long ?? `${command.short}.`}\n`;
   if (command.aliases !== undefined && command.aliases.length > 0)
     text += `\nAliases:\n${[command.name, ...command.aliases].join(', ')}\n`;
   if (command.examples !== undefined) text += `\nExamples:\n${command.examples}\n`;
+
   const commands = (command.commands ?? []).filter((each) => each.hidden !== true);
   if (commands.length > 0) text += `\nAvailable Commands:\n${list(commands)}`;
+
   const flags = (command.flags ?? []).filter((each) => each.hidden !== true);
   if (flags.length > 0) text += `\nOptions:\n${flagsText(flags)}\n`;
   text += `${flags.length > 0 ? '' : '\n'}Usage:\n  kubectl ${command.use}\n`;
@@ -47,6 +50,7 @@ function rootHelp(root: Command): string {
     if (commands.length === 0) continue;
     text += `\n${title}:\n${commands.map((each) => `  ${each.name.padEnd(16)}${each.short}\n`).join('')}`;
   }
+
   return (
     `${text}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\n` +
     'Use "kubectl options" for a list of global command-line options (applies to all commands).\n'

@@ -72,6 +72,7 @@ export function readKubeconfig(
     else if (explicit && !editing)
       throw new CommandError(`stat ${path}: no such file or directory`);
   }
+
   return {
     path: sources[0]?.path ?? (paths[paths.length - 1] as string),
     explicit,
@@ -97,6 +98,7 @@ function parseKubeconfig(path: string, text: string): Fields {
         `error loading config file "${path}": couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
       );
     }
+
     const { apiVersion = 'v1', users } = value as {
       readonly apiVersion?: unknown;
       readonly users?: unknown;
@@ -148,6 +150,7 @@ function merged(documents: readonly Fields[]): Fields {
         if (!found.has(entry['name'])) found.set(entry['name'], entry);
     if (found.size > 0) result[list] = [...found.values()];
   }
+
   return result;
 }
 
@@ -168,6 +171,7 @@ export function writeKubeconfig(
     texts.set(path, { ...texts.get(path), ...fields });
     touched.add(path);
   };
+
   const differs = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
   const current = (document: Fields | undefined): unknown => document?.['current-context'] ?? '';
   if (current(file.document) !== current(after))
@@ -191,18 +195,22 @@ export function writeKubeconfig(
         )
       )
         continue;
+
       const path = originOf(file, list, entry['name']);
       const here = entriesOf(texts.get(path) ?? {}, list);
       change(path, { [list]: [...here.filter((each) => each['name'] !== entry['name']), entry] });
     }
+
     for (const { name } of old as readonly { readonly name?: unknown }[]) {
       if (next.some((each) => each['name'] === name)) continue;
+
       const path = originOf(file, list, name);
       change(path, {
         [list]: entriesOf(texts.get(path) ?? {}, list).filter((each) => each['name'] !== name),
       });
     }
   }
+
   for (const path of touched)
     host.disk.write(absolutePath(host, path), printYaml(canonical(texts.get(path) ?? {})));
 }
@@ -253,6 +261,7 @@ export function canonical(document: Fields): Fields {
     'current-context': current,
     ...rest
   } = document;
+
   const written = (list: List): unknown => {
     const entries = [...entriesOf(document, list)].sort((a, b) =>
       ascending(text(a['name']), text(b['name'])),
@@ -267,9 +276,11 @@ export function canonical(document: Fields): Fields {
           fields[field] = value;
         else if (alwaysWritten.has(field) && orders[list].includes(field)) fields[field] = '';
       }
+
       return { name: entry['name'], [innerOf[list]]: fields };
     });
   };
+
   const hasPreferences = Object.keys((preferences ?? {}) as object).length > 0;
   return {
     kind: 'Config',
@@ -309,6 +320,7 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
   const context = entryOf(document, 'contexts', contextName);
   if (context === undefined && contextName !== '')
     throw new ConfigError(`context was not found for specified context: ${contextName}`);
+
   const clusterName = given('cluster') || text(context?.['cluster']);
   const userName = given('user') || text(context?.['user']);
   const cluster = entryOf(document, 'clusters', clusterName) ?? {};
@@ -317,12 +329,15 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
     throw new CommandError(`no server found for cluster "${clusterName}"`);
   if (given('user') !== '' && entryOf(document, 'users', userName) === undefined)
     throw new CommandError(`auth info "${userName}" does not exist`);
+
   const pem = (owner: Fields, field: string, flagName: string): string | undefined => {
     const fromFlag = given(flagName);
     const inline = fromFlag === '' ? text(owner[`${field}-data`]) : '';
     if (inline !== '') return decodeBase64(inline) ?? '';
+
     const name = fromFlag || text(owner[field]);
     if (name === '') return undefined;
+
     const full =
       name.startsWith('/') || fromFlag !== ''
         ? name
@@ -336,6 +351,7 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
       );
     return content;
   };
+
   const authority = pem(cluster, 'certificate-authority', 'certificate-authority');
   const certificate = pem(user, 'client-certificate', 'client-certificate');
   const key = pem(user, 'client-key', 'client-key');
@@ -360,6 +376,7 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
     throw new CommandError(
       `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
     );
+
   const server = namedServer || inPod?.server || 'http://localhost:8080';
   const authorityText = authority ?? inPod?.authority;
   const podToken = inPod === undefined ? {} : { tokenFile: inPod.tokenFile };
@@ -370,6 +387,7 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
     token === ''
       ? { ...podToken, ...omitEmpty({ tokenFile: text(user['tokenFile']) }) }
       : { token };
+
   return {
     server: (/^https?:\/\//.test(server) ? server : `http://${server}`).replace(/\/+$/, ''),
     ...definedFields({

@@ -118,6 +118,7 @@ export class Kubectl {
   get target(): Target {
     if (this.found !== undefined) return this.found;
     this.found = resolveTarget(this.host, this.flags);
+
     const logged = this.flags.int('v') >= 4 ? this.found.inCluster : undefined;
     if (logged?.namespace)
       this.klog('I', 'merged_client_builder.go:163] Using in-cluster namespace');
@@ -156,6 +157,7 @@ export class Kubectl {
     const full = withQuery(path, extras.query ?? {});
     const api = this.api;
     this.emit(method, full);
+
     const timeoutMs = this.timeoutMs;
     const startedMs = this.host.clock.nowMs();
     try {
@@ -188,6 +190,7 @@ export class Kubectl {
     const full = withQuery(path, query);
     const api = this.api;
     this.emit(method, full);
+
     const startedMs = this.host.clock.nowMs();
     try {
       const stream = yield* api.stream(method, full, definedFields({ body, headers }));
@@ -208,6 +211,7 @@ export class Kubectl {
    */
   get changeCause(): Readonly<Record<string, string>> | undefined {
     if (!this.flags.has('record') || !this.flags.bool('record')) return undefined;
+
     const secret = ['token', 'password'];
     const line = [
       this.commandPath,
@@ -216,6 +220,7 @@ export class Kubectl {
         ([name, value]) => `--${name}=${secret.includes(name) ? 'CLASSIFIED' : value}`,
       ),
     ].join(' ');
+
     return { 'kubernetes.io/change-cause': line };
   }
 
@@ -249,6 +254,7 @@ export class Kubectl {
     startedMs: number,
   ): void {
     if (this.flags.int('v') < 6) return;
+
     const tookMs = Math.round(this.host.clock.nowMs() - startedMs);
     const request = `verb="${method}" url="${this.target.server}${path}"`;
     const outcome = `status="${status === undefined ? '' : statusText(status)}" milliseconds=${tookMs}`;
@@ -320,6 +326,7 @@ function asClientGo(error: ApiError): ApiError {
       message: 'the server could not find the requested resource',
     });
   }
+
   return error;
 }
 
@@ -342,5 +349,6 @@ function statusText(code: number): string {
     503: 'Service Unavailable',
     504: 'Gateway Timeout',
   };
+
   return `${code} ${names[code] ?? ''}`.trimEnd();
 }

@@ -23,6 +23,7 @@ function connectInWorld(host: Host, target: Target): ApiClient {
     throw new CommandError('tls: failed to find any PEM data in certificate input');
   if (target.clientKey !== undefined && privateKey === undefined)
     throw new CommandError('tls: failed to find any PEM data in key input');
+
   const trust = target.insecure ? undefined : decodeCertificates(target.certificateAuthority ?? '');
   return createApiClient(host, {
     server: target.server,
@@ -48,6 +49,7 @@ const scriptedEditor = /^(sed|cat|true|false)( |$)/;
 function* editWithCommand(host: Host, command: string, text: string): Task<string | undefined> {
   const path = '/tmp/kubectl-edit.yaml';
   host.disk.write(path, text);
+
   const code = yield* runAttached(host, { program: 'sh', args: ['-c', `${command} ${path}`] });
   const edited = host.disk.readText(path);
   host.disk.remove(path);

@@ -59,15 +59,18 @@ export function* readFiles(
     for (const value of kustomizationOf(k, options.kustomize))
       raws.push({ source: options.kustomize, value: asJson(value) });
   }
+
   const isUrl = (name: string): boolean => /^https?:\/\//.test(name);
   const paths = new Map<string, { readonly full: string; readonly shown: string }[]>();
   const missing: unknown[] = [];
   for (const name of options.filenames) {
     if (name === '-' || isUrl(name)) continue;
+
     const matches = matchingPaths(k, name);
     if (matches.length === 0) missing.push(new InputError(`the path "${name}" does not exist`));
     else paths.set(name, matches);
   }
+
   // If any path is missing, read nothing.
   throwAll(missing);
   for (const name of options.filenames) {
@@ -84,6 +87,7 @@ export function* readFiles(
       errors.push(error);
     }
   }
+
   const rejected: RejectedObject[] = [];
   for (const raw of raws) {
     try {
@@ -94,6 +98,7 @@ export function* readFiles(
       if (options.validate !== undefined) rejected.push(...describeRejected(k, raw.value, error));
     }
   }
+
   const objects = infos.map(({ mapping: { kind, resource }, namespace, name }) => ({
     kind,
     resource,
@@ -106,6 +111,7 @@ export function* readFiles(
     rejected,
     unreadable: errors.length,
   });
+
   return { infos, errors };
 }
 
@@ -113,6 +119,7 @@ export function* readFiles(
 function describeRejected(k: Kubectl, value: Raw['value'], error: unknown): RejectedObject[] {
   if (!(error instanceof CommandError) || !isObject(value) || !isObject(value['metadata']))
     return [];
+
   const [kind, name] = [textOf(value['kind']), textOf(value['metadata']['name'])];
   const namespace = textOf(value['metadata']['namespace']) || k.namespace;
   return kind === '' || name === '' ? [] : [{ kind, namespace, name, message: error.message }];
@@ -122,6 +129,7 @@ function describeRejected(k: Kubectl, value: Raw['value'], error: unknown): Reje
 function downloaded(k: Kubectl, url: string): string {
   const text = readDownload(k.host.disk, url);
   if (text !== undefined) return text;
+
   const site = url.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
   throw new InputError(
     `Get "${url}": dial tcp: lookup ${site}: no such host\n${explainUnreachable(k.host.disk, site)}`.trimEnd(),
@@ -135,6 +143,7 @@ export function kustomizationOf(k: Kubectl, folder: string): ApiObject[] {
     if (!path.endsWith('/')) return k.host.disk.readText(path);
     return k.host.disk.list(path.slice(0, -1)).length > 0 ? '' : undefined;
   };
+
   const full = absolute(k, folder);
   try {
     const objects = kustomize().buildKustomization(read, full, (text) => k.err(text));
@@ -143,6 +152,7 @@ export function kustomizationOf(k: Kubectl, folder: string): ApiObject[] {
       fields: read(`${full}/kustomization.yaml`)?.match(/^\w+(?=:)/gm) ?? [],
       objects: objects.map(({ kind, metadata }) => `${kind} ${metadata?.name}`),
     });
+
     return objects;
   } catch (error) {
     // The error shows the folder as the user typed it.
@@ -164,11 +174,13 @@ export function* readStdin(k: Kubectl): Task<string> {
 export function absolute(k: Kubectl, path: string): string {
   if (path.startsWith('/')) return path;
   if (path.startsWith('~/')) return `${k.host.env['HOME'] ?? '/root'}${path.slice(1)}`;
+
   const parts: string[] = [];
   for (const part of `${k.host.env['PWD'] ?? ''}/${path}`.split('/')) {
     if (part === '..') parts.pop();
     else if (part !== '' && part !== '.') parts.push(part);
   }
+
   return `/${parts.join('/')}`;
 }
 
@@ -178,8 +190,10 @@ function matchingPaths(k: Kubectl, name: string): { full: string; shown: string 
   const full = absolute(k, name).replace(/(.)\/+$/, '$1');
   if (disk.readText(full) !== undefined || disk.list(full).length > 0)
     return [{ full, shown: name }];
+
   const wild = full.search(/[*?[]/);
   if (wild < 0) return [];
+
   const base = full.slice(0, full.lastIndexOf('/', wild));
   const depth = full.split('/').length;
   const pieces = full
@@ -201,6 +215,7 @@ function filesAt(
   recursive: boolean,
 ): { full: string; shown: string }[] {
   if (k.host.disk.readText(full) !== undefined) return [{ full, shown }];
+
   const prefix = full === '/' ? '/' : `${full}/`;
   const files = k.host.disk
     .list(full)
@@ -236,11 +251,13 @@ function readStream(text: string, source: string, raws: Raw[]): void {
         for (const value of values) raws.push({ source, value });
         return;
       }
+
       if (jsonProblem(trimmed) === 'unexpected end of JSON input')
         throw new InputError(`error parsing ${source}: unexpected EOF`);
       // It's flow-style YAML or malformed, so leave it to the YAML parser.
     }
   }
+
   for (const part of splitDocuments(text)) {
     let value: Json;
     try {
@@ -252,6 +269,7 @@ function readStream(text: string, source: string, raws: Raw[]): void {
         );
       throw error;
     }
+
     if (value === null) continue;
     raws.push({ source, value });
   }
@@ -276,18 +294,22 @@ function jsonValues(text: string): Json[] | undefined {
       }
     } else if (depth === 0 && !/\s/.test(c as string)) return undefined;
   }
+
   return depth === 0 ? values : undefined;
 }
 
 function flattenList(value: Json): Json[] {
   if (!isObject(value)) return [value];
+
   const { apiVersion = '', kind, items } = value;
   if (typeof kind !== 'string' || !kind.endsWith('List') || !isList(items)) return [value];
+
   const itemKind = kind.slice(0, -'List'.length);
   const typed = (item: Json): Json =>
     isObject(item) && item['kind'] === undefined && itemKind !== ''
       ? { apiVersion, kind: itemKind, ...item }
       : item;
+
   return items.map(typed).flatMap(flattenList);
 }
 
@@ -301,20 +323,24 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
     );
   const undecodable = (problem: string) =>
     new InputError(`unable to decode ${quote(source)}: ${problem}`);
+
   if (!isObject(value)) {
     if (validates) throw invalid('invalid object to validate');
     throw undecodable(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${value === null ? 'number' : jsonKindOf(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     );
   }
+
   const missing = ['apiVersion', 'kind']
     .filter((field) => textOf(value[field]) === '')
     .map((field) => `${field} not set`);
   if (validates && missing.length > 0)
     throw invalid(missing.length === 1 ? missing.join() : `[${missing.join(', ')}]`);
+
   const [apiVersion, kind] = [textOf(value['apiVersion']), textOf(value['kind'])];
   if (kind === '') throw undecodable(`Object 'Kind' is missing in '${goJson(value)}'`);
   if (validates) yield* verifySupport(k, apiVersion, source);
+
   const { metadata = {} } = value;
   if (!isObject(metadata))
     throw undecodable('json: cannot unmarshal into Go struct field ObjectMeta.metadata');
@@ -327,11 +353,13 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
         `json: cannot unmarshal ${jsonKindOf(wrong)} into Go struct field ObjectMeta.metadata.${field} of type string`,
       );
   }
+
   const [name, namespace] = [textOf(metadata['name']), textOf(metadata['namespace'])];
   const mapping =
     options.local === true
       ? guessMapping(apiVersion, kind)
       : yield* k.discovery.forKind(apiVersion, kind);
+
   if (mapping === undefined) {
     const served = (yield* k.discovery.resources()).find((each) => each.kind === kind);
     throw new NoResourceMatch(
@@ -340,6 +368,7 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
       served && typeMetaOf(served).apiVersion,
     );
   }
+
   const info = { mapping, namespace, name, source, object: asObject(value) };
   return options.local === true || (options.keepsNamespace === true && mapping.namespaced)
     ? info
@@ -354,9 +383,11 @@ function guessMapping(apiVersion: string, kind: string): Mapping {
 function withNamespace(k: Kubectl, info: Info): Info {
   if (!info.mapping.namespaced) {
     if (info.namespace === '') return info;
+
     const { namespace: _, ...metadata } = info.object.metadata;
     return { ...info, namespace: '', object: { ...info.object, metadata } };
   }
+
   if (info.namespace === '') {
     return {
       ...info,
@@ -364,10 +395,12 @@ function withNamespace(k: Kubectl, info: Info): Info {
       object: { ...info.object, metadata: { ...info.object.metadata, namespace: k.namespace } },
     };
   }
+
   if (k.target.namespaceGiven && info.namespace !== k.namespace) {
     throw new InputError(
       `the namespace from the provided object "${info.namespace}" does not match the namespace "${k.namespace}". You must pass '--namespace=${info.namespace}' to perform this operation.`,
     );
   }
+
   return info;
 }

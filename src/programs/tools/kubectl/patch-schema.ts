@@ -25,6 +25,7 @@ function ofShape(shape: Shape, field: Field | undefined): PatchSchema {
     const definition = findDefinition(shape.definition);
     if (definition !== undefined) return ofDefinition(definition, field);
   }
+
   return {
     field: () => (shape.kind === 'map' ? ofShape(shape.values, undefined) : undefined),
     item: () => (shape.kind === 'list' ? ofShape(shape.items, undefined) : undefined),

@@ -46,12 +46,14 @@ export function listPlugins(
         `${plugin.path} is overshadowed by a similarly named plugin: ${seen.get(plugin.name)}`,
       );
     else seen.set(plugin.name, plugin.path);
+
     const own = rootGroups
       .flatMap(([, names]) => names)
       .find((each) => each === plugin.name.slice('kubectl-'.length));
     if (own !== undefined)
       warnings.push(`${plugin.name} overwrites existing command: "kubectl ${own}"`);
   }
+
   problems.push(...warnings.map((text) => `  - warning: ${text}`));
   if (plugins.length === 0) problems.push('error: unable to find any kubectl plugins in your PATH');
   if (warnings.length > 0)
@@ -82,11 +84,13 @@ export function findPlugin(
   const names = (flagAt < 0 ? words : words.slice(0, flagAt)).map((word) =>
     word.replaceAll('-', '_'),
   );
+
   for (let count = names.length; count > 0; count--) {
     const found = plugins.find(
       (plugin) => plugin.name === `kubectl-${names.slice(0, count).join('-')}`,
     );
     if (found !== undefined) return [found.path, ...words.slice(count)];
   }
+
   return undefined;
 }

@@ -77,6 +77,7 @@ export function locate(args: readonly string[]): Located {
         index += spec !== undefined && spec.type !== 'bool' && word.length === 2 ? 2 : 1;
       }
     }
+
     const word = rest[index];
     const next = word === undefined ? undefined : findSubcommand(command, word);
     if (next === undefined) return { command, path, rest };
@@ -106,8 +107,10 @@ export function* runKubectl(
         const withoutIntroduction = help.replace(/^[^]*?\n(?=\n\w[^\n]*:\n)/, '\n');
         host.output.error(`Unknown help topic [${topic}]\n${withoutIntroduction}`);
       }
+
       return 0;
     }
+
     const { plugins } = outside;
     const plugin =
       command === rootCommand && plugins && findPlugin(plugins.find, host.env['PATH'] ?? '', args);
@@ -115,6 +118,7 @@ export function* runKubectl(
     if (pluginExitCode !== undefined) return pluginExitCode;
     if (command === rootCommand && /^[^-]/.test(args[0] ?? '-'))
       throw unknownCommand(command, path, args);
+
     let flags: ParsedFlags;
     try {
       flags = parseFlags(
@@ -129,12 +133,14 @@ export function* runKubectl(
         throw new CommandError(`${error.message}\nSee '${path} --help' for usage.`);
       throw error;
     }
+
     for (const spec of flags.deprecated)
       host.output.error(`Flag --${spec.name} has been deprecated, ${spec.deprecated}\n`);
     if (flags.bool('help')) {
       host.output.write(helpText(command, path));
       return 0;
     }
+
     if (command.run === undefined) {
       const word = flags.args[0];
       if (word !== undefined && command.helpOnStdout !== 'exit 0')
@@ -143,9 +149,11 @@ export function* runKubectl(
         host.output.write(helpText(command, path));
         return 0;
       }
+
       host.output[command.helpOnStdout === 'exit 1' ? 'write' : 'error'](helpText(command, path));
       return 1;
     }
+
     const missing = (command.flags ?? [])
       .filter((spec) => spec.required === true && !flags.changed(spec.name))
       .map((spec) => `"${spec.name}"`)
@@ -154,6 +162,7 @@ export function* runKubectl(
       throw new CommandError(`required flag(s) ${missing.join(', ')} not set`);
     traceParsed(host, command, path, flags);
     k = new Kubectl(host, flags, path, connect, outside);
+
     const code = yield* command.run(k, flags);
     if (k.warningCount > 0 && flags.bool('warnings-as-errors'))
       throw new CommandError(
@@ -162,9 +171,11 @@ export function* runKubectl(
     return typeof code === 'number' ? code : 0;
   } catch (error) {
     if (isBug(error)) throw error;
+
     const [first] = error instanceof ManyErrors ? error.errors : [error];
     if (first instanceof CommandError && !saysNotSimulated(first.message))
       traceRefused(host, command, path, first);
+
     const { text, code } = explainError(error);
     if (text !== '') host.output.error(text.endsWith('\n') ? text : text + '\n');
     return error instanceof SilentExit ? error.exitCode : code;
@@ -219,8 +230,10 @@ function unknownCommand(command: Command, path: string, words: readonly string[]
       suggestions.length === 0
         ? ''
         : `\n\nDid you mean this?\n${suggestions.map((each) => `\t${each}\n`).join('')}`;
+
     return new CommandError(`unknown command "${word}" for "kubectl"${text}`);
   }
+
   return new CommandError(
     `unknown command "${words.join(' ')}"\nSee '${path} -h' for help and examples`,
   );

@@ -7,6 +7,7 @@ export function suggestionsFor(word: string, commands: readonly Command[]): stri
   const helpOrder = rootGroups.flatMap(([, names]) => names);
   const rank = (name: string): number =>
     helpOrder.includes(name) ? helpOrder.indexOf(name) : helpOrder.length;
+
   return commands
     .filter(
       (each) =>

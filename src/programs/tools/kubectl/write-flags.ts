@@ -17,6 +17,7 @@ export function* verifySupport(k: Kubectl, apiVersion: string, source: string): 
     if (!k.openapiSeen.has(''))
       k.openapiSeen.set('', yield* k.call('GET', '/openapi/v3', { query: { timeout: '32s' } }));
     if (k.openapiSeen.has(group)) return;
+
     const root = k.openapiSeen.get('') as OpenApiIndex | undefined;
     const url = root?.paths?.[group]?.serverRelativeURL;
     if (url === undefined) return;
@@ -28,6 +29,7 @@ export function* verifySupport(k: Kubectl, apiVersion: string, source: string): 
       k.openapiSeen.set('', k.openapiSeen.get('') ?? {});
       return;
     }
+
     throw new CommandError(
       `error validating "${source}": error validating data: failed to download openapi: ${messageOf(error)}; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
@@ -57,8 +59,10 @@ export function dryRunOf(k: Kubectl): 'none' | 'client' | 'server' {
       'W',
       'helpers.go:719] --dry-run is deprecated and can be replaced with --dry-run=client.',
     );
+
     return 'client';
   }
+
   const flag = parseBool(text);
   if (flag !== undefined) {
     const instead = flag ? 'client' : 'none';
@@ -66,8 +70,10 @@ export function dryRunOf(k: Kubectl): 'none' | 'client' | 'server' {
       'W',
       `helpers.go:733] --dry-run=${text} is deprecated (boolean value) and can be replaced with --dry-run=${instead}.`,
     );
+
     return instead;
   }
+
   throw new CommandError(`Invalid dry-run value (${text}). Must be "none", "server", or "client".`);
 }
 

@@ -39,6 +39,7 @@ function* run(host: Host, line: string, stdin = ''): Task<string> {
   const input = host.tasks.mailbox<string>();
   input.put(stdin);
   input.close();
+
   const printed = { stdout: '', stderr: '' };
   const child = host.spawnChild({
     program,
@@ -60,6 +61,7 @@ function* findMachine(
     JSON.parse(yield* kubectl(host, 'get nodes -o json')) as { readonly items: readonly Node[] }
   ).items;
   if (node === undefined) throw new MinikubeError('The cluster has no node.');
+
   const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
   return {
     name: node.metadata.name,
@@ -116,6 +118,7 @@ function* listServices(host: Host, namespace: string | undefined): Task<string> 
       urlsOf(each, ip).join(' ') || 'No node port',
     ),
   );
+
   return [row('NAMESPACE', 'NAME', 'URL'), ...rows].join('\n');
 }
 
@@ -127,6 +130,7 @@ function* service(host: Host, args: readonly string[]): Task<string> {
   } = readOptions(args, 'n|namespace= url');
   if (name === undefined) throw new MinikubeError('You must specify a service name');
   if (name === 'list') return yield* listServices(host, values.get('n'));
+
   const namespace = values.get('n') ?? 'default';
   const found = yield* kubectl(host, `get service ${name} -n ${namespace} -o json`);
   const urls = urlsOf(JSON.parse(found) as Service, (yield* findMachine(host)).ip);
@@ -140,12 +144,14 @@ function* listAddons(host: Host): Task<string> {
     const found = yield* kubectl(host, `get ${sign} --ignore-not-found -o name`);
     lines.push(`${name.padEnd(20)} ${found === '' ? 'disabled' : 'enabled'}`);
   }
+
   return lines.join('\n');
 }
 
 function* changeAddons(host: Host, args: readonly string[]): Task<string> {
   const [verb = '', name = ''] = readOptions(args, '').operands;
   if (verb === 'list') return yield* listAddons(host);
+
   const addon = addons.get(name);
   if (addon === undefined || (verb !== 'enable' && verb !== 'disable'))
     throw new MinikubeError(
@@ -154,6 +160,7 @@ function* changeAddons(host: Host, args: readonly string[]): Task<string> {
         `It can enable and disable ${[...addons.keys()].join(', ')}.`,
       ),
     );
+
   const machine = yield* findMachine(host);
   if (verb === 'enable' && addon.kinds !== undefined)
     yield* kubectl(host, 'apply -f -', addon.kinds);
@@ -162,6 +169,7 @@ function* changeAddons(host: Host, args: readonly string[]): Task<string> {
     verb === 'enable' ? 'apply -f -' : 'delete -f - --ignore-not-found',
     addon.manifest(machine.name, machine.ip),
   );
+
   return `* The '${name}' addon is ${verb}d`;
 }
 
@@ -183,6 +191,7 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
           'It knows start, status, ip, service, tunnel, ssh, kubectl, addons and version.',
       ),
     );
+
   const startOptions = `driver|vm-driver= vm? addons= ${creationOptions.join('= ')}=`;
   const { values, lists } = readOptions(args, command === 'start' ? startOptions : '');
   for (const name of creationOptions)

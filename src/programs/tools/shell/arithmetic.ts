@@ -15,18 +15,22 @@ export function evaluateArithmetic(
   const skipIf = (skip: boolean, part: () => number): number => {
     const before = skipping;
     skipping ||= skip;
+
     const value = part();
     skipping = before;
     return value;
   };
+
   const write = (name: string, value: string): void => (skipping ? undefined : store(name, value));
   const calculate = (operator: string, a: number, b: number): number =>
     skipping ? 0 : apply(operator, a, b);
+
   const take = (wanted: string): boolean => {
     if (tokens[at] !== wanted) return false;
     at++;
     return true;
   };
+
   const levels: readonly (readonly string[])[] = [
     ['||'],
     ['&&'],
@@ -39,68 +43,85 @@ export function evaluateArithmetic(
     ['+', '-'],
     ['*', '/', '%'],
   ];
+
   const primary = (): number => {
     if (take('(')) {
       const value = ternary();
       take(')');
       return value;
     }
+
     if (/^(\+\+|--)$/.test(tokens[at] ?? '')) {
       const [sign, name = ''] = [tokens[at++], tokens[at++]];
       write(name, String((Number(read(name)) || 0) + (sign === '++' ? 1 : -1)));
       return Number(read(name));
     }
+
     if (take('!')) return primary() === 0 ? 1 : 0;
     if (take('-')) return -primary();
     if (take('+')) return primary();
     if (take('~')) return -primary() - 1;
+
     const token = tokens[at++] ?? '0';
     if (/^\d/.test(token)) return Number(token.replace(/^0(?=[0-7]+$)/, '0o'));
     if (!/^[A-Za-z_]/.test(token))
       throw new Error(`arithmetic expression: expecting primary: "${text}"`);
+
     const now = (): number => Number(read(token)) || 0;
     for (const operator of ['=', '+=', '-=', '*=', '/=', '%=']) {
       if (tokens[at] !== operator) continue;
       at++;
+
       const right = ternary();
       const value = operator === '=' ? right : calculate(operator.charAt(0), now(), right);
       write(token, String(value));
       return value;
     }
+
     if (take('++')) {
       write(token, String(now() + 1));
       return now() - 1;
     }
+
     if (take('--')) {
       write(token, String(now() - 1));
       return now() + 1;
     }
+
     return now();
   };
+
   const power = (): number => {
     const base = primary();
     return take('**') ? calculate('**', base, power()) : base;
   };
+
   const binary = (level: number): number => {
     if (level >= levels.length) return power();
+
     let left = binary(level + 1);
     for (;;) {
       const operator = tokens[at];
       if (operator === undefined || !(levels[level] as readonly string[]).includes(operator))
         return left;
       at++;
+
       const right = skipIf(operator === (left === 0 ? '&&' : '||'), () => binary(level + 1));
       left = calculate(operator, left, right);
     }
   };
+
   const ternary = (): number => {
     const condition = binary(0);
     if (!take('?')) return condition;
+
     const yes = skipIf(condition === 0, ternary);
     take(':');
+
     const whenFalse = skipIf(condition !== 0, ternary);
     return condition !== 0 ? yes : whenFalse;
   };
+
   return ternary();
 }
 

@@ -13,11 +13,13 @@ export const declares = ([part]: Word): boolean =>
 export function parseAssignment(lexer: Lexer): Assignment | undefined {
   const token = lexer.peek();
   if (token.type !== 'word') return undefined;
+
   const [first, ...others] = token.word;
   const match =
     first?.type === 'text' && !first.quoted ? /^([A-Za-z_]\w*)(\+?)=(.*)$/s.exec(first.text) : null;
   if (match === null) return undefined;
   lexer.next();
+
   const [, name = '', plus, text = ''] = match;
   const value: Word = text === '' ? others : [{ type: 'text', text, quoted: false }, ...others];
   const assignment = { name, value, appends: plus === '+' };
@@ -35,5 +37,6 @@ function parseItems(lexer: Lexer): readonly Word[] {
     else if (token.text !== '\n')
       throw new ShellSyntaxError(`syntax error near unexpected token \`${token.text}'`);
   }
+
   throw new ShellSyntaxError("unexpected EOF while looking for matching `)'", true);
 }

@@ -38,6 +38,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       streams.out(
         `${readOptions(args, 'L P').flags.has('P') ? shell.host.disk.realPath(shell.cwd) : shell.cwd}\n`,
       );
+
       return 0;
     }),
   ],
@@ -50,6 +51,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         streams.err(`${shell.name}: [: missing ]\n`);
         return 2;
       }
+
       return test(shell, args.slice(0, -1)) ? 0 : 1;
     }),
   ],
@@ -66,6 +68,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         shell.arrays.delete(name);
         shell.exported.delete(name);
       }
+
       return 0;
     }),
   ],
@@ -82,6 +85,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         streams.err(`${shell.name}: unalias: ${name}: not found\n`);
         code = 1;
       }
+
       return code;
     }),
   ],
@@ -135,6 +139,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         if (action === '-') shell.traps.delete(name);
         else shell.traps.set(name, action);
       }
+
       return 0;
     }),
   ],
@@ -155,6 +160,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
           code = 1;
         }
       }
+
       return code;
     }),
   ],
@@ -166,6 +172,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         if (isProgram(shell, name)) streams.out(`/usr/bin/${name}\n`);
         else code = 1;
       }
+
       return code;
     }),
   ],
@@ -187,8 +194,10 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         else return shell.name.endsWith('bash') ? 1 : 127;
         return 0;
       }
+
       const [name, ...rest] = args;
       if (name === undefined) return 0;
+
       const builtin = builtins.get(name);
       return builtin === undefined
         ? yield* runProgram(shell, name, rest, streams)
@@ -226,6 +235,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         if (!(yield* waitOrInterrupt(shell, job))) return 130;
         code = job.code;
       }
+
       return args.length === 0 ? 0 : code;
     },
   ],
@@ -245,7 +255,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
         streams.err(`${shell.name}: fg: no current job\n`);
         return 1;
       }
+
       streams.out(`${job.text}\n`);
+
       const link = { kill: () => job.kill() };
       shell.foreground.add(link);
       yield* job.wait();
@@ -286,6 +298,7 @@ function history(shell: Shell, args: readonly string[], streams: Streams): ExitC
     streams.err(`${shell.name}: history: ${first}: numeric argument required\n`);
     return 1;
   }
+
   return 0;
 }
 
@@ -306,8 +319,10 @@ function changeFolder(shell: Shell, args: readonly string[], streams: Streams): 
     streams.err(
       `${shell.name}: cd: ${args[0] ?? target}: ${isFile(shell.host.disk, path) ? 'Not a directory' : 'No such file or directory'}\n`,
     );
+
     return 1;
   }
+
   shell.setVariable('OLDPWD', shell.cwd);
   shell.cwd = path;
   shell.setVariable('PWD', path, true);
@@ -328,8 +343,10 @@ function echo({ name, host }: Shell, args: readonly string[], streams: Streams):
       if (letter === 'n') newline = false;
       else escapes = letter === 'e';
     }
+
     start++;
   }
+
   let text = args.slice(start).join(' ');
   if (escapes) text = unescape(text);
   streams.out(newline ? `${text}\n` : text);
@@ -340,6 +357,7 @@ function alias(shell: Shell, args: readonly string[], streams: Streams): ExitCod
   if (args.length === 0)
     for (const [name, value] of [...shell.aliases].sort())
       streams.out(`alias ${name}='${value}'\n`);
+
   let code = 0;
   for (const arg of args) {
     const equals = arg.indexOf('=');
@@ -350,6 +368,7 @@ function alias(shell: Shell, args: readonly string[], streams: Streams): ExitCod
       code = 1;
     }
   }
+
   return code;
 }
 
@@ -361,6 +380,7 @@ function* source(shell: Shell, args: readonly string[], streams: Streams): Task<
     streams.err(`${shell.name}: ${args[0] ?? ''}: ${whyUnreadable(disk, path)}\n`);
     return 1;
   }
+
   try {
     return yield* shell.runText(text, streams);
   } catch (error) {

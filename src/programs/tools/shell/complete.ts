@@ -83,9 +83,11 @@ export function completeLine(context: CompletionContext, line: string, cursor: n
   const words = (commands.at(-1) ?? '').split(/\s+/).filter((word) => word !== '');
   const alias = context.shell.aliases.get(words[0] ?? '');
   if (alias !== undefined) words.splice(0, 1, ...alias.split(/\s+/));
+
   const options = optionsFor(context, words, current).filter((each) =>
     each.text.startsWith(current),
   );
+
   return { from, options: options.slice(0, maxOptions) };
 }
 
@@ -97,6 +99,7 @@ function optionsFor(
   const [program] = words;
   if (program === undefined)
     return current.includes('/') ? files(context, current) : firstWords(context);
+
   const tree = context.treeOf(program);
   return (
     (tree === undefined ? undefined : completeTree(context, tree, words.slice(1), current)) ??
@@ -158,6 +161,7 @@ function walk(tree: CompletionTree, words: readonly string[]): Place {
         args.length === 0
           ? level.words?.find((each) => each.word === word || each.aliases?.includes(word) === true)
           : undefined;
+
       if (next === undefined) args.push(word);
       else {
         level = next;
@@ -165,6 +169,7 @@ function walk(tree: CompletionTree, words: readonly string[]): Place {
       }
     }
   }
+
   return { level, flags, args, wanting, namespace };
 }
 
@@ -178,6 +183,7 @@ function completeTree(
   const place = walk(tree, words);
   const { level, flags, args, wanting } = place;
   if (wanting !== undefined) return flagValues(context, wanting);
+
   const valued = /^--([\w-]+)=/.exec(current);
   if (valued !== null) {
     const flag = flags.find((each) => each.flag === valued[1]);
@@ -185,6 +191,7 @@ function completeTree(
       ? []
       : flagValues(context, flag)?.map(({ text }) => ({ text: `--${flag.flag}=${text}` }));
   }
+
   if (current.startsWith('-'))
     return flags.map((each) => ({
       text: `--${each.flag}${each.value ? '=' : ''}`,
@@ -227,6 +234,7 @@ function objectsOf(
   const resource = cluster?.resources.find(
     (each) => each.plural === type || each.singular === type || each.short.includes(type),
   );
+
   return resource === undefined
     ? []
     : (cluster?.objects(resource, resource.namespaced ? namespace : '') ?? []);
@@ -244,6 +252,7 @@ function takenArguments(
     slash < 0
       ? []
       : objectsOf(context, type, namespace).map((name) => ({ text: `${type}/${name}` }));
+
   switch (level.takes) {
     case 'file':
       return undefined;

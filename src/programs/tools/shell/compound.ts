@@ -70,10 +70,12 @@ function* runFor(
   for (const value of values) {
     if (shell.interrupted) return interruptedCode;
     shell.setVariable(command.name, value);
+
     const step = yield* loopBody(shell, command.body, streams);
     code = shell.lastCode;
     if (step === 'break') break;
   }
+
   return code;
 }
 
@@ -91,6 +93,7 @@ function* runCount(
     if ((yield* loopBody(shell, body, streams)) === 'break') break;
     yield* spin(shell.host);
   }
+
   return shell.lastCode;
 }
 
@@ -102,10 +105,12 @@ function* runWhile(
   let code = 0;
   for (;;) {
     if (shell.interrupted) return interruptedCode;
+
     const branches = shell.guesses?.branches;
     if ((yield* shell.condition(command.condition, streams)) === command.until) break;
     // Stop after a guess. A loop that waits for something we can't know would never end.
     if (shell.guesses?.branches !== branches) break;
+
     const before = shell.host.clock.nowMs();
     const step = yield* loopBody(shell, command.body, streams);
     code = shell.lastCode;
@@ -113,6 +118,7 @@ function* runWhile(
     // A loop that never waits would block the simulation, so each iteration takes a millisecond.
     if (shell.host.clock.nowMs() === before) yield* spin(shell.host);
   }
+
   return code;
 }
 
@@ -129,6 +135,7 @@ function* runCase(
         return yield* shell.runList(branch.body, streams);
     }
   }
+
   return 0;
 }
 
@@ -145,6 +152,7 @@ function* loopBody(shell: Shell, body: List, streams: Streams): Task<'break' | '
       error.levels--;
       throw error;
     }
+
     return error.kind === 'break' ? 'break' : next();
   }
 }

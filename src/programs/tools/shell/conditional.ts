@@ -40,6 +40,7 @@ function* compare(
   const subject = yield* shell.expansion.text(left, streams);
   if (!operator.includes('='))
     return test(shell, [subject, operator, yield* shell.expansion.text(right, streams)]);
+
   // The quoted parts of a pattern match literally.
   const escape = (text: string): string =>
     operator === '=~'
@@ -50,7 +51,9 @@ function* compare(
     const text = yield* shell.expansion.text([part], streams);
     pattern += part.quoted ? escape(text) : text;
   }
+
   if (operator !== '=~') return matchPattern(pattern, subject) !== (operator === '!=');
+
   const regex = compileRegex(pattern);
   const match = 'problem' in regex ? undefined : regex.find(subject);
   shell.arrays.set('BASH_REMATCH', match?.groups.map((group) => group ?? '') ?? []);

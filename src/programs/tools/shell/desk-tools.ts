@@ -31,6 +31,7 @@ function filesOf(host: Host, openPath: string): EditorFiles {
         if (read === undefined) return { message: `E484: Can't open file ${name}` };
         return { message: `"${name}" ${lineCount(read)}L`, text: read };
       }
+
       const isNew = !exists(host.disk, path);
       if (!isNew && verb === 'write' && path !== openPath)
         return { message: 'E13: File exists (add ! to override)' };
@@ -48,13 +49,16 @@ function editor(name: string, keys: EditRequest['keys']): Program {
       host.output.error(
         `${name}: Terrarium's editor needs the name of a file, as in: ${name} pod.yaml\n`,
       );
+
       return 1;
     }
+
     // Require a terminal in a container, so that a pod's script can't open an editor.
     if (readImageFacts(host.env) !== undefined && host.env['TERM'] === undefined) {
       host.output.error(`${name}: the input is not a terminal; use kubectl exec -it\n`);
       return 1;
     }
+
     for (const what of files) {
       const path = absolutePath(host, what);
       const text = exists(host.disk, path) ? readFileText(host.disk, path) : '';
@@ -62,8 +66,10 @@ function editor(name: string, keys: EditRequest['keys']): Program {
         host.output.error(`${name}: ${what}: ${whyUnreadable(host.disk, path)}\n`);
         return 1;
       }
+
       yield* editText(host, { what, text, keys }, filesOf(host, path));
     }
+
     return 0;
   });
 }
@@ -73,6 +79,7 @@ export const git = simple('git', (host) => {
   host.output.error(
     `git: ${notSimulated('Git', "Download the repository as a zip file and drop it on this page, or drop a folder. It lands in the laptop's home folder.")}\n`,
   );
+
   return 1;
 });
 

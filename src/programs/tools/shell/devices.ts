@@ -13,10 +13,12 @@ export function readDevice({ random }: Host, path: string, length = 16_384): str
   if (!isEndlessDevice(path)) return undefined;
   checkSize(length);
   if (path === '/dev/zero') return '\0'.repeat(length);
+
   let text = '';
   while (text.length < length) {
     const byte = random.below(256);
     text += String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte);
   }
+
   return text;
 }

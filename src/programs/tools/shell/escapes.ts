@@ -12,6 +12,7 @@ export function unescape(text: string): string {
     e: '\x1b',
     '\\': '\\',
   };
+
   return text.replace(/\\(x[0-9a-fA-F]{1,2}|0[0-7]{0,3}|[0-7]{1,3}|.)/gs, (whole, code: string) => {
     if (code.startsWith('x') && code.length > 1)
       return String.fromCharCode(parseInt(code.slice(1), 16));

@@ -49,6 +49,7 @@ export class Expansion {
         found.push(field);
       }
     }
+
     return found;
   }
 
@@ -60,6 +61,7 @@ export class Expansion {
       text += Array.isArray(values) ? values.join(' ') : values;
       checkSize(text.length);
     }
+
     return word[0]?.type === 'text' && !word[0].quoted ? this.tilde(text) : text;
   }
 
@@ -77,6 +79,7 @@ export class Expansion {
       open = true;
       fields.at(-1)?.push({ text, quoted });
     };
+
     for (let index = 0; index < word.length; index++) {
       const part = word[index] as Word[number];
       const value = yield* this.part(part, streams);
@@ -84,6 +87,7 @@ export class Expansion {
         add(index === 0 && !part.quoted ? this.tilde(part.text) : part.text, part.quoted);
         continue;
       }
+
       if (Array.isArray(value)) {
         value.forEach((each, i) => {
           if (i > 0) open = false;
@@ -91,10 +95,12 @@ export class Expansion {
         });
         continue;
       }
+
       if (part.quoted) {
         add(value, true);
         continue;
       }
+
       const pieces = value.split(/[ \t\n]+/);
       pieces.forEach((piece, i) => {
         if (i > 0) open = false;
@@ -102,6 +108,7 @@ export class Expansion {
       });
       if (/[ \t\n]$/.test(value)) open = false;
     }
+
     return fields.flatMap((field) => this.glob(field));
   }
 
@@ -112,6 +119,7 @@ export class Expansion {
       !field.some((piece) => !piece.quoted && hasPattern(piece.text))
     )
       return [text];
+
     let last = { text: '', literal: new Set<number>() };
     const parts = [last];
     for (const piece of field)
@@ -122,6 +130,7 @@ export class Expansion {
           last.text += character;
         }
       }
+
     let found: string[] = [text.startsWith('/') || this.shell.cwd === '/' ? '' : this.shell.cwd];
     const prefix = text.startsWith('/') ? '' : `${this.shell.cwd === '/' ? '' : this.shell.cwd}/`;
     for (const part of text.startsWith('/') ? parts.slice(1) : parts) {
@@ -139,6 +148,7 @@ export class Expansion {
           .map((name) => `${folder}/${name}`);
       });
     }
+
     const existing = found.filter(
       (path) => isFile(this.shell.host.disk, path) || isFolder(this.shell.host.disk, path),
     );
@@ -203,6 +213,7 @@ export class Expansion {
     const { name, operator, index } = part;
     if ((name === '@' || (name === '*' && !part.quoted)) && operator === '')
       return [...this.shell.args];
+
     let value = this.shell.get(name);
     if (index === '@' || index === '*') {
       const items = this.shell.itemsOf(name);
@@ -216,9 +227,11 @@ export class Expansion {
       this.shell.guesses?.guess(`$${name}`);
       return '';
     }
+
     const argument = part.argument === undefined ? '' : yield* this.text(part.argument, streams);
     const unset =
       value === undefined || (operator.startsWith(':') && operator.length === 2 && value === '');
+
     switch (operator) {
       case '#':
         // `${#x}` has no argument, but `${x#pattern}` does.
@@ -257,6 +270,7 @@ export class Expansion {
         const [offset = '0', length] = argument.split(':');
         const start =
           Number(offset) < 0 ? Math.max(0, (value ?? '').length + Number(offset)) : Number(offset);
+
         return (value ?? '').slice(
           start,
           length === undefined ? undefined : start + Number(length),
@@ -275,6 +289,7 @@ export class Expansion {
         });
       }
     }
+
     if (value === undefined && this.shell.options.has('u'))
       throw new ExpansionError(`${name}: parameter not set`);
     return value ?? '';
@@ -300,6 +315,7 @@ function stripPrefix(text: string, pattern: string, longest: boolean): string {
     if (text.endsWith(end, length) && whole.test(text.slice(0, length))) return text.slice(length);
   return text;
 }
+
 function stripSuffix(text: string, pattern: string, longest: boolean): string {
   const lengths = Array.from({ length: text.length + 1 }, (_, index) =>
     longest ? index : text.length - index,
@@ -314,6 +330,7 @@ function stripSuffix(text: string, pattern: string, longest: boolean): string {
  * error.
  */
 const maxWords = 50_000;
+
 function checkWordLimit(count: number): void {
   if (count > maxWords)
     throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
@@ -324,8 +341,10 @@ function expandBraces(word: Word): Word[] {
   for (let index = 0; index < word.length; index++) {
     const part = word[index] as Word[number];
     if (part.type !== 'text' || part.quoted) continue;
+
     const match = /^([\s\S]*?)\{([^{}]*)\}([\s\S]*)$/.exec(part.text);
     if (match === null) continue;
+
     const inner = match[2] as string;
     const range = /^(-?\d+)\.\.(-?\d+)$/.exec(inner);
     let values: string[] = [];
@@ -337,6 +356,7 @@ function expandBraces(word: Word): Word[] {
         values.push(String(n));
     } else if (inner.includes(',')) values = inner.split(',');
     else continue;
+
     const found: Word[] = [];
     for (const value of values) {
       found.push(
@@ -348,8 +368,10 @@ function expandBraces(word: Word): Word[] {
       );
       checkWordLimit(found.length);
     }
+
     return found;
   }
+
   return [word];
 }
 
@@ -370,6 +392,7 @@ function withFileShortcut(script: List): List {
     command.redirects[0]?.operator !== '<'
   )
     return script;
+
   const cat = { ...command, words: [[{ type: 'text', text: 'cat', quoted: true } as const]] };
   return [{ ...item, pipelines: [{ ...first, pipeline: { ...first.pipeline, commands: [cat] } }] }];
 }

@@ -14,6 +14,7 @@ function addressesOf(program: string, args: readonly string[]): readonly string[
       ? []
       : args;
   if (program !== 'kubectl') return [];
+
   // The words after `--` are a command for a container, and pods never fetch.
   const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   return own.flatMap((arg, at) => {

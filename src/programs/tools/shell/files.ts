@@ -16,6 +16,7 @@ export function absolutePath(
     if (part === '..') parts.pop();
     else parts.push(part);
   }
+
   return `/${parts.join('/')}`;
 }
 
@@ -28,11 +29,13 @@ const standardFolders = new Set(
 export function isFile(disk: Pick<Disk, 'read'>, path: string): boolean {
   return disk.read(path) !== undefined;
 }
+
 export function isFolder(
   disk: Pick<Disk, 'read' | 'list' | 'listFolders' | 'attributes'>,
   path: string,
 ): boolean {
   if (standardFolders.has(path)) return true;
+
   const prefix = `${path}/`;
   if (disk.list(path).some((each) => each.startsWith(prefix))) return true;
   return (
@@ -40,6 +43,7 @@ export function isFolder(
     (disk.attributes(path).mode !== undefined || disk.listFolders(path).length > 0)
   );
 }
+
 export function exists(disk: Disk, path: string): boolean {
   return isFile(disk, path) || isFolder(disk, path);
 }
@@ -53,11 +57,13 @@ export function entriesOf(disk: Pick<Disk, 'list' | 'listFolders'>, folder: stri
     ...[...disk.listFolders(folder), ...standardFolders].map((each) => `${each}/`),
   ]) {
     if (!path.startsWith(prefix)) continue;
+
     const rest = path.slice(prefix.length);
     const slash = rest.indexOf('/');
     if (slash > 0) names.add(rest.slice(0, slash + 1));
     else if (slash < 0 && rest !== folderMarker && rest !== '') names.add(rest);
   }
+
   return [...names].sort();
 }
 
@@ -98,6 +104,7 @@ export function usedBytes(disk: Disk, path: string): number {
   const files = isFile(disk, path)
     ? [path]
     : disk.list(path).filter((file) => disk.readLink(file) === undefined);
+
   return files.reduce(
     (sum, file) =>
       sum + (disk.attributes(file).allocatedBytes ?? contentText(disk, file)?.length ?? 0),
@@ -122,6 +129,7 @@ export function refusalOf(
           error.message,
         )
       : null;
+
   return match === null
     ? undefined
     : {
@@ -133,6 +141,7 @@ export function refusalOf(
 /** Like `readFileText`, without the permission check. */
 export function contentText(disk: Disk, path: string): string | undefined {
   if (path === '/dev/null') return '';
+
   const value = disk.read(path);
   if (value === undefined) return undefined;
   if (typeof value === 'string') return value;

@@ -25,6 +25,7 @@ export function globToRegExp(pattern: string, literal: ReadonlySet<number> = new
       }
     } else out += escape(c);
   }
+
   return new RegExp(`^${joinWildcards([...pieces, out], '[^/]')}$`, 's');
 }
 

@@ -30,7 +30,9 @@ export function* runGuessedStep(
     guesses.forgive();
     return 0;
   }
+
   if (!endStep(code)) return code;
+
   // A condition keeps the result from our files and variables, since that's the most likely one.
   const isQuestion = position !== 'plain' && asksQuestion(shell, pipeline);
   if (isQuestion || position === 'condition') guesses.chooseBranch();
@@ -42,6 +44,7 @@ export function* runGuessedStep(
 function asksQuestion({ functions }: Shell, { commands }: Pipeline): boolean {
   const last = commands.at(-1);
   if (last?.type !== 'simple') return true;
+
   const [part] = last.words[0] ?? [];
   return (
     part?.type === 'text' && (/^(\[|test|e?grep)$/.test(part.text) || functions.has(part.text))
@@ -51,6 +54,7 @@ function asksQuestion({ functions }: Shell, { commands }: Pipeline): boolean {
 /** Whether a part of a script's syntax tree contains an `exit`, a `return` or a `break`. */
 export function mayLeave(tree: unknown): boolean {
   if (typeof tree !== 'object' || tree === null) return false;
+
   const part = tree as WordPart;
   if (part.type === 'text') return /^(exit|return|break)$/.test(part.text);
   return Object.values(tree).some(mayLeave);

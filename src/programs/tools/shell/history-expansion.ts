@@ -22,13 +22,16 @@ export function expandHistory(
   history: readonly string[],
 ): { readonly text: string; readonly missing: string | undefined } {
   let missing: string | undefined;
+
   function expand(part: string): string {
     if (part.startsWith('"')) return part.replace(insideDoubleQuotes, expand);
     if (!part.startsWith('!')) return part;
+
     const found = findEvent(part.slice(1), history);
     if (found === undefined) missing ??= part;
     return found ?? part;
   }
+
   const text = line.replace(outsideQuotes, expand);
   return { text, missing };
 }

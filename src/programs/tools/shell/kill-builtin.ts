@@ -21,6 +21,7 @@ const signals = new Map<string, Signal>([
 export function parseSignal(text: string): Signal | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '');
   if (/^(0|1|10|12|HUP|USR[12])$/.test(name)) return undefined;
+
   const signal = /^(2|3|6|11|13|14|15|INT|QUIT|ABRT|SEGV|PIPE|ALRM|TERM)$/.test(name)
     ? 'SIGTERM'
     : signals.get(name);
@@ -37,10 +38,12 @@ export function kill(shell: Shell, args: readonly string[], streams: Streams): E
       streams.out('HUP INT QUIT KILL TERM STOP CONT\n');
       return 0;
     }
+
     const name = arg === '-s' ? (args[++i] ?? '') : /^-(.*)/s.exec(arg)?.[1];
     if (name === undefined) targets.push(arg);
     else signal = parseSignal(name);
   }
+
   let code = 0;
   for (const target of targets) {
     const job = shell.jobs.find((each) => target === `%${each.id}` || target === String(each.pid));
@@ -48,6 +51,7 @@ export function kill(shell: Shell, args: readonly string[], streams: Streams): E
       if (signal !== undefined) job.kill();
       continue;
     }
+
     const process =
       job === undefined
         ? shell.host.proc.processes().find(({ pid }) => pid === Number(target))
@@ -58,5 +62,6 @@ export function kill(shell: Shell, args: readonly string[], streams: Streams): E
     );
     code = 1;
   }
+
   return code;
 }

@@ -34,6 +34,7 @@ export function* runProgram(
   replaces = false,
 ): Task<ExitCode> {
   if (word === 'sudo' && shell.os !== undefined) return yield* sudo(shell, args, streams, assigned);
+
   const { disk } = shell.host;
   const slash = word.lastIndexOf('/');
   const program = word.slice(slash + 1);
@@ -50,6 +51,7 @@ export function* runProgram(
     yield* shell.beforeProgram(shell, program, args);
     if (shell.interrupted) return 130;
   }
+
   if (slash >= 0) {
     const path = absolutePath(shell.host, word, shell.cwd);
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
@@ -70,6 +72,7 @@ export function* runProgram(
       streams.err(`${shell.name}: ${word}: cannot execute binary file: Exec format error\n`);
       return 126;
     }
+
     if (script !== undefined) {
       const inner = shell.subshell();
       Object.assign(inner, { args, scriptName: word, replacement: shell.replacement });
@@ -79,6 +82,7 @@ export function* runProgram(
         inner.live(inner.runMain(script, streams)),
       );
     }
+
     const isInBin = /^\/(usr\/)?(local\/)?s?bin\//.test(path);
     const held = isInBin && shell.applets.has(program) ? undefined : programOfImage(shell, program);
     const isKnownMissing = shell.guesses?.isForeign === true && !shell.guesses.mayExist(path);
@@ -93,26 +97,32 @@ export function* runProgram(
       return folder ? 126 : 127;
     }
   }
+
   const presence = presenceInImage(shell, program);
   // The note bypasses pipes and redirections, and scripts never get it.
   if (presence === 'lent' && shell.terminal !== undefined)
     shell.host.output.error(`(Terrarium lends you ${program}. The real image does not have it.)\n`);
   if (presence !== 'missing' && shell.os?.hasProgram(program) === true)
     return yield* runProcess(shell, { program, args, env }, streams);
+
   const applet = presence === 'missing' ? undefined : shell.applets.get(program);
   if (applet !== undefined) return yield* runApplet(shell, applet, args, env, streams);
+
   const onPath = (env['PATH'] ?? '')
     .split(':')
     .find((folder) => slash < 0 && isFile(disk, `${folder}/${word}`));
   if (onPath !== undefined)
     return yield* runProgram(shell, `${onPath}/${word}`, args, streams, assigned, replaces);
+
   const held = programOfImage(shell, program);
   if (held !== undefined)
     return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
+
   const gap = shell.os === undefined ? undefined : explainAbsentTool(word);
   streams.err(
     `${shell.name}: ${word}: ${gap ?? (shell.name.includes('bash') ? 'command not found' : 'not found')}\n`,
   );
+
   return 127;
 }
 
@@ -138,9 +148,11 @@ function* sudo(
     (program === 'su' && rest.every((word) => word === '-' || word === 'root'))
   )
     return 0;
+
   const variables = operands
     .slice(0, at)
     .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
+
   return yield* runProgram(shell, program, rest, streams, [...assigned, ...variables]);
 }
 
@@ -172,6 +184,7 @@ function isTerminalClient({ program, args, env }: Call): boolean {
   if (env[terminalVariable] !== undefined) return true;
   if (program === 'ssh') return args.filter((arg) => !arg.startsWith('-')).length === 1;
   if (program === 'minikube') return args.join(' ') === 'ssh';
+
   const verb = args.findIndex((arg) => ['exec', 'attach', 'run', 'debug'].includes(arg));
   const end = args.indexOf('--');
   const own = args.slice(verb, end < 0 ? args.length : end);
@@ -187,6 +200,7 @@ function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = fals
     .processes()
     .filter(({ command }) => command === (call.argv0 ?? call.program));
   yield* checkForks(shell.host, namesakes.length);
+
   const process = shell.host.spawnChild({
     ...call,
     ...(streams.input === undefined ? {} : { input: streams.input }),
@@ -196,6 +210,7 @@ function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = fals
   shell.lastPid = process.pid;
   shell.awaitedProgram = call.program;
   if (replaces && !shell.applets.has(call.program)) shell.replacement.process = process;
+
   let asked = 0;
   const passesKeys = isTerminalClient(call);
   // A second ^C kills the process.
@@ -245,6 +260,7 @@ function* runApplet(
     },
   };
   yield* checkForks(host, loadOf(host).forks);
+
   const handle = host.tasks.spawn(
     applet.name,
     (function* (): Task<ExitCode> {
@@ -256,6 +272,7 @@ function* runApplet(
       }
     })(),
   );
+
   try {
     return (
       (yield* shell.inForeground(

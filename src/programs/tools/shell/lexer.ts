@@ -84,6 +84,7 @@ export class Lexer {
   doubleParentheses(at: number): string | undefined {
     const { text } = this;
     if (!text.startsWith('((', at)) return undefined;
+
     let end = at + 2;
     for (let depth = 1; depth > 0 && end < text.length; end++) depth += nesting(text[end]);
     if (text[end] !== ')') return undefined;
@@ -109,6 +110,7 @@ export class Lexer {
         while (this.position < text.length && text[this.position] !== '\n') this.position++;
       else break;
     }
+
     const at = this.position;
     if (at >= text.length) return { type: 'end', at };
     if (text.startsWith('<(', at)) {
@@ -120,17 +122,20 @@ export class Lexer {
         end: this.position,
       };
     }
+
     const numbered = /^(\d)(>>|>&|>|<&|<)/.exec(text.slice(at, at + 4));
     if (numbered !== null) {
       this.position += (numbered[0] as string).length;
       return { type: 'operator', text: numbered[2] as string, fd: Number(numbered[1]), at };
     }
+
     const operator = operators.find((each) => text.startsWith(each, at));
     if (operator !== undefined) {
       this.position += operator.length;
       if (operator === '\n') this.readHereDocuments();
       return { type: 'operator', text: operator, at };
     }
+
     const word = this.word((c) => ' \t\r\n;&|()<>'.includes(c));
     return { type: 'word', word, at, end: this.position };
   }
@@ -144,6 +149,7 @@ export class Lexer {
             `here-document delimited by end-of-file (wanted \`${document.delimiter}')`,
             true,
           );
+
         const end = this.text.indexOf('\n', this.position);
         let line = end < 0 ? this.text.slice(this.position) : this.text.slice(this.position, end);
         this.position = end < 0 ? this.text.length : end + 1;
@@ -151,6 +157,7 @@ export class Lexer {
         if (line === document.delimiter) break;
         lines.push(line);
       }
+
       const body = lines.map((line) => `${line}\n`).join('');
       document.fill(
         document.quoted
@@ -158,6 +165,7 @@ export class Lexer {
           : new Lexer(body, this.nested).hereBody(),
       );
     }
+
     this.pending = [];
   }
 
@@ -186,12 +194,15 @@ export class Lexer {
         this.position = end + 1;
       } else if (c === '"') {
         this.position++;
+
         const inside = new WordParts(true);
         this.quoted(inside, '"');
+
         const found = inside.end();
         parts.push(...(found.length === 0 ? [emptyQuotes] : found));
       } else this.expansionOr(c, parts, false);
     }
+
     return parts.end();
   }
 
@@ -206,10 +217,12 @@ export class Lexer {
         if (close === '') return;
         throw new ShellSyntaxError('unexpected EOF while looking for matching `"\'', true);
       }
+
       if (c === close) {
         this.position++;
         return;
       }
+
       if (c === '\\') {
         const escaped = this.text[this.position + 1] ?? '';
         this.position += 2;
@@ -226,6 +239,7 @@ export class Lexer {
       parts.push(part);
       return;
     }
+
     parts.add(c);
     this.position++;
   }
@@ -236,12 +250,15 @@ export class Lexer {
       const end = text.indexOf('`', this.position + 1);
       if (end < 0)
         throw new ShellSyntaxError("unexpected EOF while looking for matching ``'", true);
+
       const script = text.slice(this.position + 1, end).replace(/\\([`$\\])/g, '$1');
       this.position = end + 1;
       return { type: 'command', script: this.nested.whole(script), quoted };
     }
+
     const expression = this.doubleParentheses(this.position + 1);
     if (expression !== undefined) return { type: 'arithmetic', expression, quoted };
+
     const escaped = quoted ? null : /^\$'((?:\\.|[^'\\])*)'/s.exec(text.slice(this.position));
     if (escaped !== null) {
       this.position += escaped[0].length;
@@ -251,9 +268,11 @@ export class Lexer {
         quoted: true,
       };
     }
+
     if (text.startsWith('$(', this.position))
       return { type: 'command', script: this.scriptInParentheses(), quoted };
     if (text.startsWith('${', this.position)) return this.braced(quoted);
+
     const name = /^\$([A-Za-z_][A-Za-z0-9_]*|[0-9@*#?$!-])/.exec(
       text.slice(this.position, this.position + 256),
     );
@@ -273,21 +292,25 @@ export class Lexer {
 
   private braced(quoted: boolean): WordPart {
     this.position += 2;
+
     const head = /^([#!]?)([A-Za-z_]\w*|[0-9]+|[@*#?$!-])(?:\[([^\]]+)\])?/.exec(
       this.text.slice(this.position, this.position + 256),
     );
     if (head === null) throw new ShellSyntaxError('bad substitution');
     this.position += (head[0] as string).length;
+
     const [, prefix = '', name = '', index] = head;
     if (prefix !== '' && this.text[this.position] === '}') {
       this.position++;
       return { type: 'variable', name, index, operator: prefix, argument: undefined, quoted };
     }
+
     const operator =
       /^(:-|:=|:\?|:\+|-|=|\?|\+|##|#|%%|%|\/\/|\/|:|\^\^|,,)/.exec(
         this.text.slice(this.position, this.position + 2),
       )?.[0] ?? '';
     this.position += operator.length;
+
     let argument: Word | undefined;
     if (operator !== '') argument = this.word((c) => c === '}');
     if (this.text[this.position] !== '}')

@@ -42,6 +42,7 @@ export class HeldText {
   /** Throws LimitError. */
   resize(length: number): void {
     checkSize(length, maxHeldMegabytes);
+
     const counted = length < leastCounted ? 0 : length;
     if (!this.#host.proc.allocate(counted - this.#length))
       throw new LimitError('out of memory (this simulation has no more for its programs)');

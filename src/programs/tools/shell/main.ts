@@ -28,6 +28,7 @@ function* shellMain(host: Host, name: string, args: readonly string[]): Task<Exi
     work,
     onTerminate(host, shell, terminate),
   );
+
   return ended.value ?? 143;
 }
 
@@ -46,6 +47,7 @@ function* onTerminate(
     shell.replacement.process.signal('SIGTERM');
     yield* host.tasks.latch().wait();
   }
+
   const isInProgram = shell.awaitedProgram !== undefined && !applets.has(shell.awaitedProgram);
   const trap =
     shell.traps.get('TERM') ?? (host.signals.isInit === true && !isInProgram ? '' : undefined);
@@ -54,6 +56,7 @@ function* onTerminate(
     out: (text) => host.output.write(text),
     err: (text) => host.output.error(text),
   };
+
   if (trap !== undefined) {
     try {
       yield* shell.runText(trap, streams);
@@ -61,8 +64,10 @@ function* onTerminate(
       if (error instanceof ExitShell) return error.code;
       throw error;
     }
+
     if (trap === '') yield* host.tasks.latch().wait();
   }
+
   shell.interrupt();
   return 143;
 }
@@ -79,6 +84,7 @@ function* runShell(host: Host, shell: Interpreter, args: readonly string[]): Tas
   };
   if (prompt === undefined) return yield* runArguments(host, shell, args, streams);
   shell.terminal = input;
+
   const reader = host.tasks.spawn('stdin', pump(host, shell, input, prompt));
   try {
     return yield* runArguments(host, shell, args, streams, prompt);
@@ -112,26 +118,32 @@ function* runArguments(
     host.output.error(`${shell.name}: ${error.message}\n`);
     return usageExitCode;
   }
+
   const [first, ...others] = rest;
   if (isInline) {
     if (first === undefined) {
       host.output.error(`${shell.name}: -c requires an argument\n`);
       return 2;
     }
+
     Object.assign(shell, { scriptName: others[0], args: others.slice(1) });
     return yield* shell.runMain(first, streams);
   }
+
   if (first !== undefined) {
     const script = readFileText(host.disk, absolutePath(host, first));
     if (script === undefined) {
       host.output.error(
         `${shell.name}: can't open '${first}': ${whyUnreadable(host.disk, absolutePath(host, first))}\n`,
       );
+
       return 2;
     }
+
     Object.assign(shell, { scriptName: first, args: others });
     return yield* shell.runMain(script, streams);
   }
+
   return yield* fromInput(shell, streams, prompt);
 }
 
@@ -170,6 +182,7 @@ function promptOf(host: Host, shell: Interpreter): (() => string) | undefined {
       isOnMachine: shell.os !== undefined,
       hasTool: (name) => presenceInImage(shell, name) !== 'missing',
     }));
+
     return text;
   };
 }
@@ -230,14 +243,17 @@ function* fromInput(shell: Interpreter, streams: Streams, prompt?: () => string)
   for (;;) {
     shell.interrupted = false;
     if (prompt !== undefined) streams.out(text === '' ? prompt() : '> ');
+
     const typed = yield* shell.readLine(streams.input);
     if (typed === undefined) break;
+
     const expands = prompt !== undefined && text === '' && shell.name.endsWith('bash');
     const { text: line, missing } = expands ? expandHistory(typed, shell.history) : { text: typed };
     if (missing !== undefined) {
       streams.err(`bash: ${missing}: event not found\n`);
       continue;
     }
+
     if (line !== typed) streams.out(`${line}\n`);
     text = text === '' ? line : `${text}\n${line}`;
     try {
@@ -246,6 +262,7 @@ function* fromInput(shell: Interpreter, streams: Streams, prompt?: () => string)
       if (error instanceof ShellSyntaxError && error.incomplete) continue;
       if (!(error instanceof ShellSyntaxError)) throw error;
     }
+
     const script = text;
     text = '';
     if (prompt !== undefined && script.trim() !== '') shell.history.push(script);
@@ -256,6 +273,7 @@ function* fromInput(shell: Interpreter, streams: Streams, prompt?: () => string)
       throw error;
     }
   }
+
   return text === '' ? shell.lastCode : yield* shell.runMain(text, streams);
 }
 
@@ -268,11 +286,13 @@ const busybox: Program = {
   *main(host, args) {
     const [name = 'sh', ...rest] = args;
     if (name === 'sh' || name === 'ash') return yield* shellMain(host, 'sh', rest);
+
     const found = applets.get(name);
     if (found === undefined) {
       host.output.error(`${name}: applet not found\n`);
       return 127;
     }
+
     return yield* found.main(host, rest);
   },
 };

@@ -27,8 +27,10 @@ export class PageFetcher {
       while (this.answered?.isSet === false) yield* this.answered.wait();
       if (this.isClosed || shell.interrupted || this.asked.has(url)) continue;
       this.asked.add(url);
+
       const answered = (this.answered = this.host.tasks.latch());
       this.host.trace.emit<ShellEvent>({ type: 'shell.fetch', url });
+
       const cause = this.host.trace.cause;
       yield* shell.inForeground(() => this.close(), answered.wait());
       // Attribute the program's work to the command, not to the page's response.

@@ -10,32 +10,40 @@ export function parseCondition(lexer: Lexer): Condition {
       throw new ShellSyntaxError("unexpected EOF while looking for `]]'", true);
     return token.type === 'word' ? lexer.text.slice(token.at, token.end) : token.text;
   };
+
   const take = (text: string): boolean => {
     while (ahead() === '\n') lexer.next();
     return ahead() === text && lexer.next().type !== 'end';
   };
+
   const fail = (): never => {
     throw new ShellSyntaxError('syntax error in conditional expression');
   };
+
   const operand = (): Word => {
     const token = ahead() === ']]' ? undefined : lexer.next();
     return token?.type === 'word' ? token.word : fail();
   };
+
   const closedBy = (close: string): Condition => {
     const inner = chain('||', () => chain('&&', primary));
     return take(close) ? inner : fail();
   };
+
   const chain = (type: '&&' | '||', next: () => Condition): Condition => {
     let left = next();
     while (take(type)) left = { type, left, right: next() };
     return left;
   };
+
   const primary = (): Condition => {
     if (take('!')) return { type: 'not', inner: primary() };
     if (take('(')) return closedBy(')');
+
     const unary = ahead();
     if (/^-[a-zA-Z]$/.test(unary) && take(unary))
       return { type: 'unary', operator: unary, operand: operand() };
+
     const left = operand();
     const operator = ahead();
     if (!/^(==?|!=|=~|<|>|-[a-z]{2})$/.test(operator))
@@ -48,5 +56,6 @@ export function parseCondition(lexer: Lexer): Condition {
       right: operator === '=~' ? lexer.regularExpression() : operand(),
     };
   };
+
   return closedBy(']]');
 }

@@ -88,6 +88,7 @@ class Parser {
   /** The plain text of a token when it is one unquoted word. */
   private plainWord(token: Token): string | undefined {
     if (token.type !== 'word' || token.word.length !== 1) return undefined;
+
     const part = token.word[0];
     return part?.type === 'text' && !part.quoted ? part.text : undefined;
   }
@@ -108,12 +109,15 @@ class Parser {
       while (this.isOperator('\n') || (this.isOperator(';') && items.length > 0)) this.lexer.next();
       const token = this.lexer.peek();
       if (token.type === 'end') break;
+
       const plain = token.type === 'operator' ? token.text : this.plainWord(token);
       if (plain !== undefined && until.includes(plain)) break;
+
       const start = token.at;
       const pipelines: { join: '&&' | '||' | ''; pipeline: Pipeline }[] = [
         { join: '', pipeline: this.pipeline() },
       ];
+
       for (;;) {
         const join = (['&&', '||'] as const).find((operator) => this.isOperator(operator));
         if (join === undefined) break;
@@ -123,11 +127,13 @@ class Parser {
           throw new ShellSyntaxError('syntax error: unexpected end of file', true);
         pipelines.push({ join, pipeline: this.pipeline() });
       }
+
       const text = this.lexer.text.slice(start, this.lexer.peek().at).trim();
       const background = this.isOperator('&');
       if (background || this.isOperator(';') || this.isOperator('\n')) this.lexer.next();
       items.push({ pipelines, background, text });
     }
+
     return items;
   }
 
@@ -137,6 +143,7 @@ class Parser {
       this.lexer.next();
       negated = true;
     }
+
     const commands = [this.command()];
     while (this.isOperator('|')) {
       this.lexer.next();
@@ -145,6 +152,7 @@ class Parser {
         throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       commands.push(this.command());
     }
+
     return { negated, commands };
   }
 
@@ -164,6 +172,7 @@ class Parser {
         throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
     }
+
     return list;
   }
 
@@ -174,12 +183,14 @@ class Parser {
       return { type: 'arithmetic', expression, redirects: this.redirects() };
     if (token.type === 'operator' && token.text === '(') {
       this.lexer.next();
+
       const body = this.body(')');
       const close = this.lexer.next();
       if (close.type !== 'operator' || close.text !== ')')
         throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       return { type: 'subshell', body, redirects: this.redirects() };
     }
+
     const keyword = this.plainWord(token);
     switch (keyword) {
       case '[[':
@@ -199,8 +210,10 @@ class Parser {
       case 'while':
       case 'until': {
         this.lexer.next();
+
         const condition = this.body('do');
         this.expectWord('do');
+
         const body = this.body('done');
         this.expectWord('done');
         return {
@@ -215,6 +228,7 @@ class Parser {
         return this.caseCommand();
       case '{': {
         this.lexer.next();
+
         const body = this.body('}');
         this.expectWord('}');
         return { type: 'group', body, redirects: this.redirects() };
@@ -229,6 +243,7 @@ class Parser {
       case '}':
         throw new ShellSyntaxError(`syntax error near unexpected token \`${keyword}'`);
     }
+
     return this.simple();
   }
 
@@ -241,18 +256,21 @@ class Parser {
         );
       this.lexer.next();
     }
+
     this.skipNewlines();
     return { type: 'function', name: this.shown(name), body: this.command(), redirects: [] };
   }
 
   private ifCommand(): Command {
     this.lexer.next();
+
     const branches: { condition: List; body: List }[] = [];
     let otherwise: List | undefined;
     for (;;) {
       const condition = this.body('then');
       this.expectWord('then');
       branches.push({ condition, body: this.body('elif', 'else', 'fi') });
+
       const word = this.plainWord(this.lexer.next());
       if (word === 'elif') continue;
       if (word === 'else') {
@@ -266,13 +284,16 @@ class Parser {
 
   private forCommand(): Command {
     this.lexer.next();
+
     const expressions = this.lexer.doubleParentheses(this.lexer.peek().at)?.split(';');
     if (expressions !== undefined)
       return { type: 'count', expressions, body: this.forBody(), redirects: this.redirects() };
+
     const name = this.plainWord(this.lexer.next());
     if (name === undefined || !/^[A-Za-z_]\w*$/.test(name))
       throw new ShellSyntaxError(`\`${name ?? ''}': not a valid identifier`);
     this.skipNewlines();
+
     let words: Word[] | undefined;
     if (this.plainWord(this.lexer.peek()) === 'in') {
       this.lexer.next();
@@ -284,6 +305,7 @@ class Parser {
         this.lexer.next();
       }
     }
+
     return { type: 'for', name, words, body: this.forBody(), redirects: this.redirects() };
   }
 
@@ -291,6 +313,7 @@ class Parser {
     if (this.isOperator(';')) this.lexer.next();
     this.skipNewlines();
     this.expectWord('do');
+
     const body = this.body('done');
     this.expectWord('done');
     return body;
@@ -298,11 +321,13 @@ class Parser {
 
   private caseCommand(): Command {
     this.lexer.next();
+
     const subject = this.lexer.next();
     if (subject.type !== 'word')
       throw new ShellSyntaxError('syntax error: unexpected end of file', subject.type === 'end');
     this.skipNewlines();
     this.expectWord('in');
+
     const branches: { patterns: Word[]; body: List }[] = [];
     for (;;) {
       this.skipNewlines();
@@ -310,7 +335,9 @@ class Parser {
         this.lexer.next();
         return { type: 'case', word: subject.word, branches, redirects: this.redirects() };
       }
+
       if (this.isOperator('(')) this.lexer.next();
+
       const patterns: Word[] = [];
       for (;;) {
         const token = this.lexer.next();
@@ -319,6 +346,7 @@ class Parser {
         if (token.type !== 'word')
           throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
         patterns.push(token.word);
+
         const after = this.lexer.next();
         if (after.type === 'operator' && after.text === '|') continue;
         if (after.type === 'operator' && after.text === ')') break;
@@ -327,6 +355,7 @@ class Parser {
           after.type === 'end',
         );
       }
+
       const body = this.list([';;', 'esac']);
       if (this.isOperator(';;')) this.lexer.next();
       branches.push({ patterns, body });
@@ -361,16 +390,20 @@ class Parser {
         quoted,
         fill: (word) => (found[index] = { fd: operator.fd ?? 0, operator: '<<', target: word }),
       });
+
       // The body follows this line; the lexer reads it at the newline.
       return;
     }
+
     if (operator.text === '&>') {
       found.push(
         { fd: 1, operator: '>', target: target.word },
         { fd: 2, operator: '>&', target: [{ type: 'text', text: '1', quoted: false }] },
       );
+
       return;
     }
+
     const text = operator.text === '<&' ? '<' : operator.text;
     found.push({
       fd: operator.fd ?? (text.startsWith('<') ? 0 : 1),
@@ -388,28 +421,34 @@ class Parser {
         this.redirect(redirects);
         continue;
       }
+
       const token = this.lexer.peek();
       if (token.type !== 'word') break;
       if (words.length === 0 && this.expandAlias(token)) continue;
+
       const assignment =
         words[0] === undefined || declares(words[0]) ? parseAssignment(this.lexer) : undefined;
+
       if (assignment !== undefined) {
         if (words.length === 0 || assignment.items !== undefined) assignments.push(assignment);
         // The value in `export a=$b` is not split into words.
         else words.push(token.word.map((part) => ({ ...part, quoted: true })));
         continue;
       }
+
       this.lexer.next();
       words.push(token.word);
       if (words.length === 1 && this.isOperator('(') && this.plainWord(token) !== undefined)
         return this.functionAfter(token);
     }
+
     if (words.length === 0 && assignments.length === 0 && redirects.length === 0) {
       const token = this.lexer.peek();
       if (token.type === 'end')
         throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
     }
+
     return { type: 'simple', assignments, words, redirects };
   }
 

@@ -31,6 +31,7 @@ export function* redirect(
   files: string[] = [],
 ): Task<Streams | undefined> {
   if (redirects.length === 0) return streams;
+
   const { host } = shell;
   let { input } = streams;
   let out = (text: string): void => streams.out(text);
@@ -43,6 +44,7 @@ export function* redirect(
       input.close();
       continue;
     }
+
     if (operator === '>&') {
       if (target === '1' && fd === 2) err = out;
       else if (target === '2' && fd === 1) out = err;
@@ -50,12 +52,14 @@ export function* redirect(
       else if (target === '-') err = discard;
       continue;
     }
+
     if (target.startsWith('/dev/tcp/') && shell.name.includes('bash')) {
       if (!(yield* connects(shell, target, streams))) return undefined;
       if (fd === 1) out = discard;
       if (fd === 0) input = undefined;
       continue;
     }
+
     const path = absolutePath(host, target, shell.cwd);
     if (!path.startsWith('/dev/')) files.push(path);
     if (operator === '<') {
@@ -65,11 +69,13 @@ export function* redirect(
         streams.err(`${shell.name}: ${target}: ${whyUnreadable(host.disk, path)}\n`);
         return undefined;
       }
+
       input = host.tasks.mailbox<string>();
       if (text !== '') input.put(text);
       input.close();
       continue;
     }
+
     const write = openForWriting(
       shell,
       host.disk.realPath(path),
@@ -83,6 +89,7 @@ export function* redirect(
     if (fd === 1 && streams.isTerminal === true && !path.startsWith('/dev/'))
       out = withTrace(shell, target, write);
   }
+
   const isTerminal = streams.isTerminal === true && redirects.every(({ fd }) => fd !== 1);
   return { input, isTerminal, out, err };
 }
@@ -129,11 +136,13 @@ function openForWriting(
   if (path === '/dev/null') return discard;
   if (path === '/dev/stdout') return (text) => streams.out(text);
   if (path === '/dev/stderr') return (text) => streams.err(text);
+
   // busybox's shell reports the failed operation; bash prints only the reason.
   const isBash = name.includes('bash');
   const refuse = (why: string): undefined =>
     void streams.err(`${name}: ${isBash ? '' : "can't create "}${shown}: ${why}\n`);
   if (!isFile(disk, path) && isFolder(disk, path)) return refuse('Is a directory');
+
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   if (!isFolder(disk, folder) && guesses?.mayExist(folder) !== true)
     return refuse(isBash ? 'No such file or directory' : 'nonexistent directory');

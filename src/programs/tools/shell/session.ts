@@ -91,28 +91,34 @@ class Session {
   *run(snapshot: string | undefined): Task<number> {
     const { host, shell } = this;
     host.tasks.spawn('terminal', this.listen());
+
     const rc = readFileText(host.disk, `${shell.get('HOME') ?? '/root'}/.bashrc`);
     if (snapshot !== undefined) restoreSnapshot(shell, snapshot);
     else if (rc !== undefined) yield* shell.runText(rc, this.streams(undefined));
     for (;;) {
       const typed = yield* this.nextLine();
       if (typed === undefined) return shell.lastCode;
+
       const { text: line, missing } =
         this.pending === '' ? expandHistory(typed, shell.history) : { text: typed };
+
       if (missing !== undefined) {
         host.trace.emit<ShellEvent>({ type: 'shell.line', line: typed });
         host.output.error(`bash: ${missing}: event not found\n`);
         this.reportDone(shell.lastCode);
         continue;
       }
+
       const text = this.pending === '' ? line : `${this.pending}\n${line}`;
       if (this.isIncomplete(text)) {
         this.pending = text;
         host.trace.emit<ShellEvent>({ type: 'shell.more', line, prompt: '> ' });
         continue;
       }
+
       this.pending = '';
       if (text.trim() !== '') shell.history.push(text);
+
       const expansion = line === typed ? {} : { typed };
       host.trace.emit<ShellEvent>({ type: 'shell.line', line: text, ...expansion });
       if (line !== typed) host.output.write(`${line}\n`);
@@ -124,6 +130,7 @@ class Session {
         host.trace.emit<ShellEvent>({ type: 'shell.done', exitCode: error.code, prompt: '' });
         return error.code;
       }
+
       host.trace.follow(this.lineEvent);
       this.reportDone(shell.lastCode);
     }
@@ -131,6 +138,7 @@ class Session {
 
   private reportDone(exitCode: number): void {
     if (this.lines.length === 0) this.canFetch = false;
+
     const prompt = bashPrompt(this.shell);
     this.host.trace.emit<ShellEvent>({ type: 'shell.done', exitCode, prompt });
   }
@@ -150,6 +158,7 @@ class Session {
       if (this.foreground !== input)
         this.host.trace.emit<ShellEvent>({ type: 'output.background' });
     };
+
     return {
       input,
       isTerminal: true,
@@ -172,6 +181,7 @@ class Session {
     this.busySinceMs = this.host.clock.nowMs();
     shell.interrupted = false;
     this.lastOutput = undefined;
+
     const fetcher = (this.fetcher = this.canFetch ? new PageFetcher(this.host, text) : undefined);
     shell.beforeProgram = fetcher?.fetchFor.bind(fetcher);
     shell.beforeCommand = this.commandReporter();
@@ -185,15 +195,18 @@ class Session {
       this.busySinceMs = undefined;
       shell.interrupted = false;
     }
+
     // Unread lines become the next commands. Input that was closed by ^D belonged only to this
     // line.
     if (input.closed) return;
+
     let rest = shell.takeRest(input);
     for (;;) {
       const chunk = input.poll();
       if (chunk === undefined) break;
       rest += chunk;
     }
+
     for (const line of rest.split('\n').slice(0, -1)) this.take(`${line}\n`);
   }
 
@@ -245,8 +258,10 @@ class Session {
         this.arrived.put(true);
         return;
       }
+
       // Input typed into a running command belongs to that command's story.
       if (this.foreground !== undefined) this.host.trace.follow(this.lineEvent);
+
       let text = chunk;
       while (text !== '') {
         const at = text.search(/[\u0003-\u0006\u001c]/);
@@ -264,6 +279,7 @@ class Session {
             }
           }
         }
+
         if (at < 0) break;
         if (text[at] === interruptKey) this.interrupt();
         else if (text[at] === quitKey) this.quit();
@@ -305,12 +321,14 @@ class Session {
       this.foreground?.put(interruptKey);
       return;
     }
+
     this.host.output.write('^C\n');
     if (this.foreground !== undefined) {
       this.foreground.close();
       this.shell.interrupt();
       return;
     }
+
     this.pending = '';
     this.lines.length = 0;
     this.reportDone(130);

@@ -36,6 +36,7 @@ export function applyOptions({ options }: Shell, word: string, rest: string[]): 
 export function setOptions(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
   if (args.length === 0)
     for (const [name, value] of [...shell.variables].sort()) streams.out(`${name}='${value}'\n`);
+
   const rest = [...args];
   while (/^[-+][a-zA-Z]+$/.test(rest[0] ?? '')) applyOptions(shell, rest.shift() ?? '', rest);
   if (rest.length > 0) shell.args = rest[0] === '--' ? rest.slice(1) : rest;

@@ -24,10 +24,12 @@ function run(
     files: options.files ?? {},
   });
   machine.powerOn();
+
   let text = '';
   const input = world.mailbox<string>();
   if (options.stdin !== undefined) input.put(options.stdin);
   input.close();
+
   const process = world.spawn('laptop', {
     program: options.program ?? 'sh',
     args: ['-c', script],
@@ -163,6 +165,7 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
 
 describe('shell-session', () => {
   let world: ReturnType<typeof createWorld>;
+
   function session(): {
     type(text: string): void;
     text(): string;
@@ -172,6 +175,7 @@ describe('shell-session', () => {
   } {
     world = createWorld({ seed: 1, programs: shellPrograms });
     world.addMachine({ name: 'laptop', address: '192.168.1.5' }).powerOn();
+
     const input = world.mailbox<string>();
     let text = '';
     const done: { exitCode: number; prompt: string }[] = [];
@@ -188,6 +192,7 @@ describe('shell-session', () => {
       env: { HOME: '/root' },
       onOutput: (_, part) => (text += part),
     });
+
     return {
       done,
       more,
@@ -437,6 +442,7 @@ it('a link that a power loss takes is gone completely', () => {
   const count = (script: string): number => {
     let text = '';
     machine.powerOn();
+
     const process = world.spawn('laptop', {
       program: 'sh',
       args: ['-c', `${script} | wc -l`],
@@ -446,7 +452,9 @@ it('a link that a power loss takes is gone completely', () => {
     machine.powerOff();
     return Number(text);
   };
+
   expect(count('for i in $(seq 20); do ln -s x /tmp/$i; done; ls -l /tmp')).toBe(20);
+
   const kept = count('ls -l /tmp');
   expect(kept).toBeLessThan(20);
   expect(count('for i in $(seq 20); do readlink /tmp/$i; done')).toBe(kept);

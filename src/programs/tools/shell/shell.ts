@@ -91,6 +91,7 @@ export class Interpreter implements Shell {
       this.variables.set(key, value);
       this.exported.add(key);
     }
+
     this.cwd = host.env['PWD'] ?? '/';
     this.variables.set('PWD', this.cwd);
     this.exported.add('PWD');
@@ -121,6 +122,7 @@ export class Interpreter implements Shell {
       case 'HOSTNAME':
         return this.variables.get('HOSTNAME') ?? this.host.hostname;
     }
+
     return this.arrays.get(name)?.[0] ?? this.variables.get(name);
   }
   /** A plain variable counts as a one-element array. */
@@ -141,6 +143,7 @@ export class Interpreter implements Shell {
    */
   private countVariables(name: string, value: string): void {
     if (Math.max(value.length, this.variables.get(name)?.length ?? 0) < 4096) return;
+
     let length = value.length;
     for (const [other, text] of this.variables) if (other !== name) length += text.length;
     this.held.resize(length);
@@ -151,6 +154,7 @@ export class Interpreter implements Shell {
       const value = this.variables.get(name);
       if (value !== undefined) env[name] = value;
     }
+
     env['PWD'] = this.cwd;
     return env;
   }
@@ -200,6 +204,7 @@ export class Interpreter implements Shell {
       if (this.guesses?.isForeign === true) this.guesses.guess(`the real ${this.name}`);
       return (this.lastCode = 2);
     }
+
     try {
       return yield* this.runList(list, streams);
     } catch (error) {
@@ -217,9 +222,11 @@ export class Interpreter implements Shell {
       if (error instanceof ExitShell || error instanceof ReturnFrom) this.lastCode = error.code;
       else if (!(error instanceof LoopControl)) throw error;
     }
+
     const trap = this.traps.get('EXIT');
     if (trap !== undefined) {
       this.traps.delete('EXIT');
+
       const code = this.lastCode;
       const endedInFact = this.guesses?.endedInFact ?? false;
       try {
@@ -231,6 +238,7 @@ export class Interpreter implements Shell {
         this.lastCode = error.code;
       }
     }
+
     return this.lastCode;
   }
 
@@ -245,6 +253,7 @@ export class Interpreter implements Shell {
         if (item.background) yield* this.startJob(item, streams);
         else yield* this.runItem(item, streams);
       }
+
       return this.lastCode;
     } finally {
       this.depth--;
@@ -263,9 +272,11 @@ export class Interpreter implements Shell {
         this.lastCode = 130;
         return;
       }
+
       if ((join === '&&' && this.lastCode !== 0) || (join === '||' && this.lastCode === 0))
         continue;
       if (join !== '' && this.depth === 1) this.beforeCommand?.();
+
       const wasTesting = this.testing;
       const isTested =
         wasTesting || pipeline.negated || item.pipelines.at(-1)?.pipeline !== pipeline;
@@ -280,6 +291,7 @@ export class Interpreter implements Shell {
       } finally {
         this.testing = wasTesting;
       }
+
       if (
         this.options.has('e') &&
         this.lastCode !== 0 &&
@@ -304,6 +316,7 @@ export class Interpreter implements Shell {
 
   private *startJob(item: ListItem, streams: Streams): Task<void> {
     yield* checkForks(this.host, loadOf(this.host).forks);
+
     const shell = this.subshell();
     const job: Job = {
       id: this.nextJob++,
@@ -333,11 +346,13 @@ export class Interpreter implements Shell {
             shell.lastCode = 1;
           }
         }
+
         job.code = shell.lastCode;
         job.done = true;
         finished.set();
       })(),
     );
+
     job.kill = () => {
       for (const each of shell.foreground) each.kill();
       handle.cancel();
@@ -345,6 +360,7 @@ export class Interpreter implements Shell {
       job.done = true;
       finished.set();
     };
+
     this.jobs.push(job);
     this.lastCode = 0;
   }
@@ -353,6 +369,7 @@ export class Interpreter implements Shell {
     if (pipeline.commands.length === 1)
       return yield* this.runCommand(pipeline.commands[0] as Command, streams);
     yield* checkForks(this.host, loadOf(this.host).forks);
+
     const handles = [];
     const unread = pipeline.commands.map(() => new HeldText(this.host));
     let input = streams.input;
@@ -392,6 +409,7 @@ export class Interpreter implements Shell {
       );
       input = pipe;
     }
+
     let code = 0;
     try {
       for (const handle of handles)
@@ -399,6 +417,7 @@ export class Interpreter implements Shell {
     } finally {
       for (const each of unread) each.resize(0);
     }
+
     return code;
   }
 
@@ -422,6 +441,7 @@ export class Interpreter implements Shell {
   *runCommand(command: Command, streams: Streams): Task<ExitCode> {
     try {
       if (command.type === 'simple') return yield* runSimple(this, command, streams);
+
       const inner = yield* redirect(this, command.redirects, streams);
       return inner === undefined ? 1 : yield* runCompound(this, command, inner);
     } catch (error) {
@@ -452,6 +472,7 @@ export class Interpreter implements Shell {
       if (!(error instanceof ExitShell)) throw error;
       shell.lastCode = error.code;
     }
+
     this.lastCode = shell.lastCode;
     checkSize(text.length);
     return text.replace(/\n+$/, '');
@@ -463,6 +484,7 @@ export class Interpreter implements Shell {
    */
   *readLine(input: Mailbox<string> | undefined): Task<string | undefined> {
     if (input === undefined) return undefined;
+
     let text = this.inputRest.get(input) ?? '';
     while (!text.includes('\n')) {
       const chunk = yield* input.take();
@@ -470,8 +492,10 @@ export class Interpreter implements Shell {
         this.inputRest.delete(input);
         return text === '' ? undefined : text;
       }
+
       text += chunk;
     }
+
     const end = text.indexOf('\n');
     this.inputRest.set(input, text.slice(end + 1));
     return text.slice(0, end);

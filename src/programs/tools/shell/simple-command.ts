@@ -22,6 +22,7 @@ export function* runSimple(shell: Shell, command: SimpleCommand, outer: Streams)
   const files: string[] = [];
   const streams = yield* redirect(shell, command.redirects, outer, files);
   if (streams === undefined) return 1;
+
   const { guesses } = shell;
   if (guesses === undefined) return yield* runWords(shell, command, words, streams, outer);
 
@@ -65,6 +66,7 @@ function* runWords(
       checkSize(shell.itemsOf(key).length);
       continue;
     }
+
     const text =
       (appends ? (shell.get(key) ?? '') : '') + (yield* shell.expansion.text(value, streams));
     checkSize(text.length);
@@ -72,6 +74,7 @@ function* runWords(
     else assigned.push([key, text]);
     if (value.some((part) => part.type === 'command')) substituted = shell.lastCode;
   }
+
   if (shell.os !== undefined)
     shell.host.trace.emit<CommandStarted>({
       type: 'command.started',
@@ -80,6 +83,7 @@ function* runWords(
     });
   if (name === undefined) return substituted;
   if (shell.options.has('x')) outer.err(`+ ${words.join(' ')}\n`);
+
   const body = shell.functions.get(name);
   const builtin = builtins.get(name);
   const call =

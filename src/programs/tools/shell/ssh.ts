@@ -25,16 +25,20 @@ export const ssh = applet('ssh', function* (host, args) {
   const after = readOptions(before.operands.slice(1), known, { stopsAtOperand: true });
   if ((after.values.get('p') ?? before.values.get('p') ?? `${sshPort}`) !== `${sshPort}`)
     throw refuseUse(`ssh on a port other than ${sshPort}`);
+
   const name = before.operands[0]?.replace(/^.*@/, '');
   const command = after.operands.join(' ');
   if (name === undefined) {
     host.output.error('usage: ssh [user@]host [command]\n');
     return failed;
   }
+
   const connection = yield* connect(host, name);
   if (connection === undefined) return failed;
+
   const send = (request: SshRequest): void => connection.send(request, 'ssh');
   send({ command: command === '' ? undefined : command });
+
   const code = yield* follow(host, connection, send);
   if (code === undefined) host.output.error(`client_loop: send disconnect: Broken pipe\n`);
   else if (command === '') host.output.error(`logout\nConnection to ${name} closed.\n`);
@@ -48,6 +52,7 @@ export const scp = applet('scp', function* (host, args) {
     host.output.error('usage: scp [host:]source ... [host:]target\n');
     return 1;
   }
+
   for (const source of operands.slice(0, -1)) {
     const read = yield* copyAt(host, source, { isRecursive: flags.has('r') });
     const file = { ...read, name: source.replace(/\/+$/, '').replace(/^.*[:/]/, '') };
@@ -57,6 +62,7 @@ export const scp = applet('scp', function* (host, args) {
     host.output.error(`scp: ${problem}\n`);
     return 1;
   }
+
   return 0;
 });
 
@@ -64,8 +70,10 @@ function* copyAt(host: Host, place: string, file: Omit<CopyRequest, 'path'>): Ta
   const [, machine, path = ''] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(place) ?? [];
   if (machine === undefined)
     return yield* copyFile(host.disk, { ...file, path: absolutePath(host, place) });
+
   const connection = yield* connect(host, machine);
   connection?.send({ ...file, path: absolutePath(host, path.replace(/^~/, '.'), '/root') }, 'scp');
+
   const reply = connection && ((yield* connection.receive()) as CopyReply | undefined);
   return reply ?? { problem: 'Connection closed' };
 }

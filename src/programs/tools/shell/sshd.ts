@@ -37,6 +37,7 @@ export const sshd: Program = {
   name: 'sshd',
   *main(host) {
     host.usage.memoryBytes = 5 << 20;
+
     const listener = host.network.listen(`:${sshPort}`, { family: 'control' });
     for (;;) {
       const connection = yield* listener.accept();
@@ -51,6 +52,7 @@ function* serve({ os, disk, hostname, tasks }: PrivilegedHost, connection: Conne
   if (opened !== undefined && 'path' in opened)
     connection.send(yield* copyFile(disk, opened), 'scp');
   if (opened === undefined || !('command' in opened)) return connection.close();
+
   const { command } = opened;
   const input = tasks.mailbox<string>();
   const reply = (message: SshReply): void => connection.send(message, 'ssh');
@@ -90,11 +92,14 @@ export function* copyFile(disk: Disk, request: CopyRequest): Task<CopyReply> {
     if (found !== undefined) return { value: found };
     if (request.isRecursive !== true || !isFolder(disk, path))
       return { problem: `${path}: ${whyUnreadable(disk, path)}` };
+
     const below = disk
       .list(path)
       .map((each) => [each.slice(path.length), readForCopy(disk, each)] as const);
+
     return { files: below.filter(([, content]) => content !== undefined) };
   }
+
   const target = isFolder(disk, path) ? `${path}/${name}` : path;
   for (const [below, content] of files ?? [['', value]]) {
     try {
@@ -102,8 +107,10 @@ export function* copyFile(disk: Disk, request: CopyRequest): Task<CopyReply> {
     } catch (error) {
       return { problem: (error as Error).message };
     }
+
     yield* disk.sync(target + below);
   }
+
   return {};
 }
 

@@ -6,10 +6,12 @@ export function test(shell: Shell, args: readonly string[]): boolean {
   const or = args.indexOf('-o');
   if (or > 0 && args.length > 3)
     return test(shell, args.slice(0, or)) || test(shell, args.slice(or + 1));
+
   const and = args.indexOf('-a');
   if (and > 0 && args.length > 3)
     return test(shell, args.slice(0, and)) && test(shell, args.slice(and + 1));
   if (args[0] === '!' && args.length > 1) return !test(shell, args.slice(1));
+
   const [a = '', b = '', c = ''] = args;
   const path = (text: string): string => absolutePath(shell.host, text, shell.cwd);
   if (args.length === 0) return false;
@@ -49,8 +51,10 @@ export function test(shell: Shell, args: readonly string[]): boolean {
       case '-t':
         return false;
     }
+
     return false;
   }
+
   switch (b) {
     case '=':
     case '==':
@@ -74,5 +78,6 @@ export function test(shell: Shell, args: readonly string[]): boolean {
     case '>':
       return a > c;
   }
+
   return false;
 }

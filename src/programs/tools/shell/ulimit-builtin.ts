@@ -43,5 +43,6 @@ export function ulimit(shell: Shell, args: readonly string[], streams: Streams):
       return 1;
     }
   }
+
   return 0;
 }

@@ -15,6 +15,7 @@ export function declareVariables(shell: Shell, args: readonly string[]): ExitCod
     if (isNewLocal || value.length > 0) shell.setVariable(name, value.join('='));
     if (flags.has('x')) shell.exported.add(name);
   }
+
   return 0;
 }
 
@@ -33,6 +34,7 @@ function splitFields(line: string, separators: string, limit: number): string[] 
     fields.push(end < 0 ? rest : rest.slice(0, end));
     rest = end < 0 ? '' : trim(rest.slice(end + 1));
   }
+
   return fields;
 }
 
@@ -40,6 +42,7 @@ export function* read(shell: Shell, args: readonly string[], streams: Streams): 
   const { values, operands } = readOptions(args, 'r s a= p=');
   const [prompt, array] = [values.get('p'), values.get('a')];
   if (prompt !== undefined) streams.err(prompt);
+
   const line = yield* shell.readLine(streams.input);
   const names = operands.length === 0 ? ['REPLY'] : operands;
   const fields = splitFields(
@@ -63,8 +66,10 @@ export function exportVariables(shell: Shell, args: readonly string[], streams: 
           : `export ${name}='${value}'\n`,
       );
     }
+
     return 0;
   }
+
   for (const arg of args) {
     const equals = arg.indexOf('=');
     const name = equals < 0 ? arg : arg.slice(0, equals);
@@ -72,8 +77,10 @@ export function exportVariables(shell: Shell, args: readonly string[], streams: 
       streams.err(`${shell.name}: export: \`${arg}': not a valid identifier\n`);
       return 1;
     }
+
     if (equals >= 0) shell.setVariable(name, arg.slice(equals + 1));
     shell.exported.add(name);
   }
+
   return 0;
 }

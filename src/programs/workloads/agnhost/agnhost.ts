@@ -64,6 +64,7 @@ function agnhostNamed(name: string): Program {
           host,
           `[${[host.argv0 === name ? `/${name}` : host.argv0, ...args].join(' ')}]\n`,
         );
+
       const run = Object.hasOwn(commands, command) ? commands[command] : undefined;
       // Go's flags may have one dash.
       const words = rest.map((word) => word.replace(/^-(?=[A-Za-z])/, '--'));
@@ -107,12 +108,14 @@ function* connect(host: Host, flags: Flags): Task<number> {
     });
     // Only a response shows that a datagram arrived.
     if (isUdp) connection.send('hostname\n');
+
     const isReached = !isUdp || (yield* connection.receive(timeoutMs)) !== undefined;
     connection.close();
     if (!isReached) host.output.error('TIMEOUT\n');
     return isReached ? 0 : 1;
   } catch (error) {
     if (!isRefusal(error)) throw error;
+
     const code = error instanceof NetworkError ? error.code : 'DNS';
     const labels: Record<string, string> = {
       ECONNREFUSED: 'REFUSED',
@@ -134,8 +137,10 @@ function* generateLogs(host: Host, flags: Flags): Task<number> {
         ? `Invalid total number of lines: ${total}\n`
         : `Invalid duration: ${durationMs}\n`,
     );
+
     return 255;
   }
+
   const { random } = host;
   for (let id = 0; id < total; id++) {
     const method = ['GET', 'POST', 'PUT'][random.below(3)] as string;
@@ -146,5 +151,6 @@ function* generateLogs(host: Host, flags: Flags): Task<number> {
     );
     yield* host.clock.sleep(durationMs / total);
   }
+
   return 0;
 }

@@ -37,10 +37,12 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   host.usage.cpuMs += 0.3;
   if (request.path === '/readyz') return reply(200, 'ok');
   if (request.path !== '/crdconvert') return reply(404, '404 page not found\n');
+
   const review = (typeof request.body === 'string' ? JSON.parse(request.body) : request.body) as
     | Review
     | undefined;
   if (review?.request === undefined) return reply(400, 'unexpected nil request\n');
+
   const { uid, desiredAPIVersion, objects } = review.request;
   const convertedObjects: Custom[] = [];
   let problem: string | undefined;
@@ -50,17 +52,21 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
       problem = converted;
       break;
     }
+
     convertedObjects.push(converted);
   }
+
   host.output.write(
     `conversion of ${objects.length} objects to ${desiredAPIVersion}: ${problem ?? 'done'}\n`,
   );
+
   const response = {
     uid,
     ...(problem === undefined
       ? { convertedObjects, result: { status: 'Success' } }
       : { convertedObjects: [], result: { status: 'Failure', message: problem } }),
   };
+
   return {
     status: 200,
     headers: { 'content-type': 'application/json' },
@@ -77,14 +83,17 @@ function convert(object: Custom, wanted: string): Custom | string {
   const from = object.apiVersion ?? '';
   if (from === wanted)
     return `conversion from a version to itself should not call the webhook: ${wanted}`;
+
   const version = wanted.slice(wanted.indexOf('/') + 1);
   const { hostPort, host, port, ...rest } = object;
   if (from.endsWith('/v1') && version === 'v2') {
     if (hostPort === undefined) return { ...object, apiVersion: wanted };
+
     const parts = String(hostPort).split(':');
     if (parts.length !== 2) return `invalid hostPort value \`${String(hostPort)}\``;
     return { ...rest, apiVersion: wanted, host: parts[0], port: parts[1] };
   }
+
   if (from.endsWith('/v2') && version === 'v1')
     return host === undefined && port === undefined
       ? { ...object, apiVersion: wanted }

@@ -42,8 +42,10 @@ function* register(host: Host, book: Guestbook, primary: string): Task<void> {
         `encountered error while registering to primary: ${error.message}. Retrying in 1s.\n`,
       );
     }
+
     yield* host.clock.sleep(1000);
   }
+
   throw new Error('Timed out while registering to primary.');
 }
 
@@ -53,6 +55,7 @@ function* answer(host: Host, book: Guestbook, request: HttpRequest): Task<HttpRe
   host.output.error(
     `GET ${request.path}?${request.query.map(([name, each]) => `${name}=${each}`).join('&')}\n`,
   );
+
   switch (request.path) {
     case '/register':
       book.replicas.push(query(request, 'host'));
@@ -82,6 +85,7 @@ function* answer(host: Host, book: Guestbook, request: HttpRequest): Task<HttpRe
           );
         }
       }
+
       return reply(200, JSON.stringify({ message: 'Updated' }));
     case '/guestbook':
       return yield* forward(host, book, query(request, 'cmd').toLowerCase(), key, value);
@@ -105,6 +109,7 @@ function* forward(
       `${cmd === 'get' ? 'agnhost-replica' : 'agnhost-primary'}:${book.backendPort}`,
       `${cmd}?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`,
     );
+
     return reply(200, body);
   } catch (error) {
     if (!isRefusal(error)) throw error;

@@ -29,8 +29,10 @@ function* check(host: Host, tokenPath: string, audience: string): Task<void> {
   const say = (text: string): void => host.output.error(`I ${text}\n`);
   const token = host.disk.readText(tokenPath)?.trim() ?? '';
   if (token === '') throw new Mismatch(`open ${tokenPath}: no such file or directory`);
+
   const unchecked = claimsOf(token);
   say(`OK: got the token, issued by ${unchecked.iss}`);
+
   const discovery = (yield* get(host, `${unchecked.iss}/.well-known/openid-configuration`)) as {
     readonly issuer?: string;
     readonly jwks_uri?: string;
@@ -40,6 +42,7 @@ function* check(host: Host, tokenPath: string, audience: string): Task<void> {
       `oidc: issuer did not match the issuer returned by provider, expected ${JSON.stringify(unchecked.iss)} got ${JSON.stringify(discovery.issuer ?? '')}`,
     );
   say(`OK: constructed an OIDC provider for issuer ${unchecked.iss}`);
+
   const { keys = [] } = (yield* get(host, discovery.jwks_uri ?? '')) as {
     readonly keys?: readonly { readonly kty?: string; readonly key?: string }[];
   };
@@ -70,6 +73,7 @@ function claimsOf(token: string): TokenClaims {
 function* get(host: Host, url: string): Task<unknown> {
   const [, server = '', path = '/'] = /^(https?:\/\/[^/]+)(\/.*)?$/.exec(url) ?? [];
   if (server === '') throw new Mismatch(`Get ${JSON.stringify(url)}: unsupported protocol scheme`);
+
   const trust = decodeCertificates(host.disk.readText(`${account}/ca.crt`) ?? '');
   const client = createApiClient(host, {
     server,
@@ -78,6 +82,7 @@ function* get(host: Host, url: string): Task<unknown> {
     family: 'data',
     timeoutMs: 10_000,
   });
+
   try {
     return (yield* client.raw('GET', path)).body;
   } finally {

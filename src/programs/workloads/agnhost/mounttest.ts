@@ -16,16 +16,19 @@ export function* runMounttest(host: Host, flags: Flags): Task<number> {
     const text = textOf(host, file);
     if (text === undefined) {
       failed = true;
+
       const cause = host.disk.mayRead(file) ? 'no such file or directory' : 'permission denied';
       say(`error reading file content for "${file}": open ${file}: ${cause}`);
     } else say(`content of file "${file}": ${text}`);
   };
+
   const look = (
     file: string,
     what: string,
     tell: (attributes: FileAttributes, isFolder: boolean) => void,
   ): void => {
     if (file === '') return;
+
     const isFile = host.disk.read(file) !== undefined;
     const attributes = host.disk.attributes(file);
     if (isFile || Object.keys(attributes).length > 0 || host.disk.exists(file))
@@ -55,21 +58,25 @@ export function* runMounttest(host: Host, flags: Flags): Task<number> {
       );
     }
   }
+
   const modePath = path('file_mode');
   look(modePath, 'Stat', (attributes, isFolder) =>
     say(
       `mode of file "${modePath}": ${typeText(attributes, isFolder)}${permissionText(attributes, isFolder)}`,
     ),
   );
+
   const permitted = path('file_perm');
   look(permitted, 'Stat', (attributes, isFolder) =>
     say(`perms of file "${permitted}": -${permissionText(attributes, isFolder)}`),
   );
+
   const owned = path('file_owner');
   look(owned, 'stat', ({ uid = 0, gid = 0 }) =>
     say(`owner UID of "${owned}": ${uid}\nowner GID of "${owned}": ${gid}`),
   );
   if (path('file_content') !== '') read(path('file_content'));
+
   const looped = path('file_content_in_loop');
   if (
     looped !== '' &&
@@ -101,16 +108,19 @@ function* readInLoop(
       host.output.write(`Error reading file ${file}: open ${file}: ${cause}, retrying\n`);
       continue;
     }
+
     host.output.write(`content of file "${file}": ${text}\n`);
     if (!breakOnExpected) continue;
     if (text === newContent) break;
     host.output.write(`Unexpected content. Expected: ${newContent}. Retrying`);
   }
+
   return isRead;
 }
 
 function textOf(host: Host, file: string): string | undefined {
   if (!host.disk.mayRead(file)) return undefined;
+
   const value = host.disk.read(file);
   if (Array.isArray(value))
     return value

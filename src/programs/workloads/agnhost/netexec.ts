@@ -55,6 +55,7 @@ export function* serveNetexec(host: Host, flags: Flags): Task<number> {
       // Keep serving during the shutdown delay.
       delaySeconds > 0 ? host.tasks.latch() : terminate,
     );
+
     if (udpPort > 0) {
       openDatagrams(host, udpPort, (text, remote) => answerDatagram(host, text, remote, udpPort));
       host.output.error(`Started UDP server on port ${udpPort}\n`);
@@ -64,10 +65,12 @@ export function* serveNetexec(host: Host, flags: Flags): Task<number> {
     host.output.error(`${error.message}\n`);
     return 1;
   }
+
   const ended = yield* host.tasks.race<number | void | undefined>(
     ending.take(),
     endLater(host, terminate, delaySeconds),
   );
+
   return typeof ended.value === 'number' ? ended.value : 0;
 }
 
@@ -100,6 +103,7 @@ function* answer(
   end: (code: number) => void,
 ): Task<HttpResponse> {
   host.usage.cpuMs += 0.2;
+
   const search = request.query.map(([name, value]) => `${name}=${value}`).join('&');
   host.output.error(`GET ${request.path}${search === '' ? '' : `?${search}`}\n`);
   switch (request.path) {
@@ -138,10 +142,12 @@ function echo(request: HttpRequest): HttpResponse {
   const code = query(request, 'code');
   if (code !== '' && !/^\d+$/.test(code))
     return reply(200, `argument 'code' must be an integer or empty, got ${JSON.stringify(code)}\n`);
+
   const body =
     request.method === 'POST' && typeof request.body === 'string' && query(request, 'msg') === ''
       ? (parseQuery(request.body).find(([name]) => name === 'msg')?.[1] ?? '')
       : query(request, 'msg');
+
   return reply(code === '' ? 200 : Number(code), body);
 }
 
@@ -154,6 +160,7 @@ function* exit(host: Host, request: HttpRequest, end: (code: number) => void): T
         `argument '${name}' must be a valid golang duration or empty, got ${JSON.stringify(value)}\n`,
       );
   }
+
   yield* host.clock.sleep(parseDuration(query(request, 'wait')) ?? 0);
   end(Number(query(request, 'code')) || 0);
   return reply(200, '');
@@ -172,6 +179,7 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
   if (what === '') return reply(400, 'request parameter not specified. <nil>\n');
   if (!['', 'http', 'udp'].includes(protocol))
     return reply(400, `unsupported protocol. ${protocol}\n`);
+
   const responses: string[] = [];
   const errors: string[] = [];
   let target: string;
@@ -181,6 +189,7 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
     if (!isRefusal(error)) throw error;
     return reply(400, `host and/or port param are invalid. ${error.message}\n`);
   }
+
   for (let n = 0; n < tries; n++) {
     try {
       if (protocol === 'udp') {
@@ -194,6 +203,7 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
       errors.push(error.message);
     }
   }
+
   return reply(200, JSON.stringify(omitEmpty({ errors, responses })));
 }
 
@@ -219,10 +229,12 @@ function* runShell(host: Host, command: string): Task<HttpResponse> {
 function upload(host: Host, request: HttpRequest): HttpResponse {
   if (request.method !== 'POST' || request.body === undefined)
     return reply(200, JSON.stringify({ error: 'Unable to upload file.' }));
+
   const name = `upload${host.random.below(1_000_000_000)}`;
   host.disk.write(
     `/uploads/${name}`,
     typeof request.body === 'string' ? request.body : JSON.stringify(request.body),
   );
+
   return reply(200, JSON.stringify({ output: name }));
 }

@@ -26,6 +26,7 @@ export function* testPortForward(host: Host): Task<number> {
     const connection = yield* listener.accept();
     if (connection === undefined) return 1;
     say('Accepted client connection');
+
     const expected = host.env['EXPECTED_CLIENT_DATA'] ?? '';
     if (expected !== '') {
       const received = yield* connection.receive();
@@ -35,16 +36,21 @@ export function* testPortForward(host: Host): Task<number> {
         say(
           `Expected to read ${expected.length} bytes from client, but got ${text.length} instead. err=${cause}`,
         );
+
         return 2;
       }
+
       if (text !== expected) {
         say(
           `Expect to read ${JSON.stringify(expected)}, but got ${JSON.stringify(text)}. err=<nil>`,
         );
+
         return 3;
       }
+
       say('Received expected client data');
     }
+
     const chunks = numberOf(host, 'CHUNKS');
     const chunk = 'x'.repeat(numberOf(host, 'CHUNK_SIZE'));
     const intervalMs = numberOf(host, 'CHUNK_INTERVAL');
@@ -53,11 +59,14 @@ export function* testPortForward(host: Host): Task<number> {
         say(
           `Expected to write ${chunk.length} bytes from client, but wrote 0 instead. err=write: broken pipe`,
         );
+
         return 4;
       }
+
       connection.send(chunk, `${chunk.length} bytes`);
       if (sent < chunks) yield* host.clock.sleep(intervalMs);
     }
+
     say('Shutting down connection');
     connection.close();
     yield* host.clock.sleep(500);

@@ -81,6 +81,7 @@ export function* until(host: Host, open: () => void): Task<number> {
     host.output.error(`F ${error.message}\n`);
     return 1;
   }
+
   yield* terminate.wait();
   return 0;
 }
@@ -104,6 +105,7 @@ export function openDatagrams(
             for (;;) {
               const message = yield* connection.receive();
               if (message === undefined) return;
+
               const response = answer(
                 typeof message === 'string' ? message : '',
                 connection.remote,
@@ -145,6 +147,7 @@ export function* get(
     timeoutMs: 5000,
     dialTimeoutMs: 5000,
   });
+
   try {
     const response = yield* client.call({
       method: 'GET',
@@ -152,6 +155,7 @@ export function* get(
       query: parseQuery(search),
       headers: { host: target },
     });
+
     return {
       status: response.status,
       body:
@@ -185,8 +189,10 @@ export function* ask(host: Host, target: string, text: string): Task<string | un
     family: 'data',
     timeoutMs: 5000,
   });
+
   try {
     connection.send(text, text);
+
     const answer = yield* connection.receive(5000);
     return typeof answer === 'string' ? answer : undefined;
   } finally {

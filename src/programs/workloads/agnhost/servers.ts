@@ -34,10 +34,12 @@ export function servePorter(host: Host, flags: Flags): Task<number> {
     certificate: host.env['CERT_FILE'] ?? '/localhost.crt',
     key: host.env['KEY_FILE'] ?? '/localhost.key',
   };
+
   return until(host, () => {
     for (const [name, value] of Object.entries(host.env)) {
       const match = /^SERVE_(?:(TCP|UDP|TLS)_)?PORT_(\d+)$/.exec(name);
       if (match === null) continue;
+
       const port = Number(match[2]);
       if (match[1] === 'UDP') openDatagrams(host, port, () => value);
       else
@@ -117,6 +119,7 @@ export function serveGrpcHealth(host: Host, flags: Flags): Task<number> {
           headers: { 'content-type': 'application/grpc' },
           body: { code: 5, message: 'unknown service' },
         });
+
       const isServing = forced ?? !(delay >= 0 && (host.clock.nowMs() - startedMs) / 1000 >= delay);
       return now({
         status: 200,
@@ -147,6 +150,7 @@ export function serveNettest(host: Host, flags: Flags): Task<number> {
       );
     if (request.path === '/status') return now(reply(200, 'running'));
     if (request.path !== '/write') return now(reply(404, '404 page not found\n'));
+
     let source: unknown;
     try {
       const body: unknown =
@@ -155,6 +159,7 @@ export function serveNettest(host: Host, flags: Flags): Task<number> {
     } catch {
       return now(reply(200, 'invalid character in request\n'));
     }
+
     if (typeof source === 'string') received.set(source, (received.get(source) ?? 0) + 1);
     return now(reply(200, JSON.stringify({ Hostname: host.hostname })));
   });

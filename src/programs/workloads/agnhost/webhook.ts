@@ -58,6 +58,7 @@ const delaysMs: Readonly<Record<string, number>> = {
 
 function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   host.usage.cpuMs += 0.3;
+
   const review = (typeof request.body === 'string' ? JSON.parse(request.body) : request.body) as {
     readonly apiVersion?: string;
     readonly kind?: string;
@@ -73,6 +74,7 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   const asked = review?.request;
   if (request.path === '/readyz') return reply(200, 'ok');
   if (asked === undefined) return reply(400, 'Request could not be decoded\n');
+
   const question: Question = {
     operation: asked.operation,
     name: asked.name ?? '',
@@ -81,16 +83,19 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   };
   const decide = handlers[request.path];
   if (decide === undefined) return reply(404, '404 page not found\n');
+
   const delayMs = delaysMs[request.path];
   if (delayMs !== undefined) yield* host.clock.sleep(delayMs);
   // Never respond, to test the caller's timeout.
   if (request.path === '/pods' && label(question.object) === 'wait-forever')
     yield* host.tasks.latch().wait();
+
   const answer = decide(question);
   const verdict = answer.allowed ? 'allowed' : `denied: ${answer.message ?? answer.reason ?? ''}`;
   host.output.write(
     `handling request: ${request.path} ${asked.operation} ${asked.resource.resource} ${question.object?.metadata?.name ?? ''}: ${verdict}\n`,
   );
+
   const response = {
     uid: asked.uid,
     allowed: answer.allowed,
@@ -100,6 +105,7 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
       : { patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(answer.patch)) }),
     ...definedFields({ warnings: answer.warnings }),
   };
+
   return {
     status: 200,
     headers: { 'content-type': 'application/json' },

@@ -23,6 +23,7 @@ function describe({ headers, query, path, method, body }: HttpRequest): object {
     headers: titled,
     url: `http://${headers['host'] ?? 'localhost'}${path}`,
   };
+
   return method === 'GET'
     ? echoed
     : { ...echoed, data: typeof body === 'string' ? body : JSON.stringify(body ?? '') };

@@ -46,12 +46,15 @@ const interpreterNamed = (name: string): Program => ({
       while ((yield* host.input.read()) !== undefined);
       return 0;
     }
+
     if (/^(--?version|-V|-v|version)$/.test(first) && args.length === 1) {
       host.output.write(`${(versions[name] ?? ((text: string) => `${name} ${text}`))(version)}\n`);
       return 0;
     }
+
     if (first === '-m' && /^(http\.server|SimpleHTTPServer)$/.test(args[1] ?? ''))
       return yield* serveFolder(host, args);
+
     const code = args.find((_, at) => inlineCodeFlag.test(args[at - 1] ?? ''));
     const statements = code === undefined ? undefined : parseStatements(code);
     if (statements === undefined) return yield* playProgram(host, name, args);
@@ -64,6 +67,7 @@ const interpreterNamed = (name: string): Program => ({
         yield* host.clock.sleep(1100);
       } else host.output.write(`${statement.text}\n`);
     }
+
     return 0;
   },
 });
@@ -83,6 +87,7 @@ function parseStatements(code: string): readonly Statement[] | undefined {
   const statements = parts
     .filter((part) => !/^\s*((import|from|use|require) |$)/.test(part))
     .map(parseStatement);
+
   return statements.every((statement) => statement !== undefined) ? statements : undefined;
 }
 
@@ -91,12 +96,14 @@ function parseStatement(code: string): Statement | undefined {
     /^(?:\w+\.)?(sleep|exit)[ (]*(\d[\d.]*)?\)?$/.exec(code.trim()) ?? [];
   if (verb === 'sleep') return { sleepMs: Number.parseFloat(number) * 1000 };
   if (verb === 'exit') return { exitCode: Number.parseInt(number) % 256 };
+
   const [, size, repeats] =
     /^\w+=(?:bytearray\(([\d*]+)\)|b?["'].["']\*\(?([\d*]+)\)?)$/.exec(
       code.replace(/\s|(?<=\d)_/g, ''),
     ) ?? [];
   const bytes = multiply(size ?? repeats ?? 'none');
   if (bytes < 1e13) return { bytes };
+
   const text = evaluateOneLiner(code);
   return text === undefined ? undefined : { text };
 }
@@ -108,6 +115,7 @@ function multiply(text: string): number {
     const [base = NaN, exponent = 1] = factor.split('^').map((digits) => Number.parseInt(digits));
     for (let left = Math.min(exponent, 64); left > 0; left--) product *= base;
   }
+
   return product;
 }
 
@@ -125,16 +133,20 @@ function* playProgram(host: Host, name: string, args: readonly string[]): Task<n
     host.output.error(
       `${name}: ${notSimulated('packages, or code that does more than print, sleep and exit')}\n`,
     );
+
     return 1;
   }
+
   if (!isMain)
     host.output.error(
       `stand-in: this simulation cannot run your own code, so Terrarium skips ${shown}\n`,
     );
+
   // Trace skipped inline code too. The reader expects it to run, so a log line isn't enough of a
   // warning.
   const flag = args.find((arg) => inlineCodeFlag.test(arg));
   if (isMain && flag !== undefined) traceAssumed(host, 'step', `${name} ${flag} …`);
+
   const env = {
     ...host.env,
     [imageVariable]: JSON.stringify({
@@ -143,6 +155,7 @@ function* playProgram(host: Host, name: string, args: readonly string[]): Task<n
       servers: isMain ? [shown] : [],
     }),
   };
+
   return yield* standIn.main({ ...host, env, argv0: shown }, args);
 }
 
@@ -151,12 +164,14 @@ export function evaluateOneLiner(code: string): string | undefined {
   const pi = /^\s*print bpi\((\d+)\)\s*$/.exec(code);
   // More digits would freeze the simulation.
   if (pi !== null) return Number(pi[1]) <= 20_000 ? digitsOfPi(Number(pi[1])) : undefined;
+
   const [, , text, sum] =
     /^\s*(?:print|console\.log|puts|echo)\s*\(?\s*(?:(["'])(.*)\1|(\d+(?:\s*[-+*]\s*\d+)?))\s*\)?;?\s*$/.exec(
       code,
     ) ?? [];
   if (text !== undefined) return text;
   if (sum === undefined) return undefined;
+
   const [left = 0, right] = sum.split(/[-+*]/).map(Number);
   if (right === undefined) return `${left}`;
   if (sum.includes('*')) return `${left * right}`;
@@ -176,8 +191,10 @@ export function digitsOfPi(digits: number): string {
       term /= x * x;
       sum += (sign * term) / n;
     }
+
     return sum;
   };
+
   const text = `${4n * (4n * arctangentOfInverse(5n) - arctangentOfInverse(239n))}`;
   return `${text[0] ?? ''}.${text.slice(1, digits)}`;
 }
@@ -188,12 +205,14 @@ function* serveFolder(host: Host, args: readonly string[]): Task<number> {
   const ip = loopbackOf(bound);
   const shown = ip ?? '0.0.0.0';
   host.output.write(`Serving HTTP on ${shown} port ${port} (http://${shown}:${port}/) ...\n`);
+
   const folder = / (?:-d ?|--directory[ =])(\S+)/.exec(args.join(' '))?.[1] ?? '';
   const served = folder.startsWith('/') ? folder : `${host.env['PWD'] ?? ''}/${folder}`;
   const root = served.replace(/\/+/g, '/').replace(/\/$/, '');
   const answer = ({ path }: HttpRequest): HttpResponse => {
     const file = answerWithFile(host, root, path);
     if (file.status === 200 || !path.endsWith('/')) return file;
+
     const names = new Set(
       host.disk
         .list(root + path)
@@ -206,6 +225,7 @@ function* serveFolder(host: Host, args: readonly string[]): Task<number> {
       body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n`,
     };
   };
+
   return yield* serveApp(
     host,
     [{ port, ...definedFields({ ip }) }],

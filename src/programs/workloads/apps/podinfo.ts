@@ -46,20 +46,24 @@ class Podinfo {
       ['grpc-port', 0],
     ].map(([name, usual]) => Number(this.#flags.get(name as string) ?? usual));
     usage.memoryBytes = 18_000_000;
+
     const log = (message: string): void =>
       output.write(
         `{"level":"info","ts":${clock.wallMs() / 1000},"caller":"podinfo/main.go:153","msg":"${message}","version":"${this.#version}","port":"${port ?? ''}"}\n`,
       );
     log('Starting podinfo');
+
     const ports = [port, metrics, grpc].filter(
       (each) => each !== undefined && each > 0,
     ) as number[];
+
     return yield* serveTasks(this.#host, ports, (request) => this.#answer(request));
   }
 
   *#answer(request: HttpRequest): Task<HttpResponse> {
     const { path, headers } = request;
     this.#requests++;
+
     const [, first = '', second = ''] = path.split('/');
     switch (first) {
       case 'grpc.health.v1.Health':
@@ -75,6 +79,7 @@ class Podinfo {
           this.#isReady = second === 'enable';
           return json(202, { status: 'OK' });
         }
+
         return this.#isReady ? json(200, { status: 'OK' }) : plain(503, '');
       case 'version':
         return json(200, { commit: '0000000', version: this.#version });
@@ -141,11 +146,13 @@ class Podinfo {
         headers: { 'content-type': 'application/json' },
         body: request.body ?? '',
       };
+
     const server = { host: backend[1] ?? '', port: Number(backend[2] ?? 80) };
     const client = new HttpClient(this.#host, `${server.host}:${server.port}`, {
       family: 'data',
       timeoutMs: 5000,
     });
+
     try {
       const call = client.call({
         method: 'POST',
@@ -168,12 +175,14 @@ class Podinfo {
       .replace(/^\w+:\/\//, '')
       .split(':');
     if (name === '') return json(400, { code: 400, message: 'cache server is offline' });
+
     const text = typeof body === 'string' ? body : JSON.stringify(body ?? '');
     const words = { GET: ['GET', key], DELETE: ['DEL', key] }[method as 'GET' | 'DELETE'] ?? [
       'SET',
       key,
       text,
     ];
+
     try {
       const server = { host: name, port: Number(port) };
       const call = askOnce<readonly string[], Reply>(
@@ -210,16 +219,19 @@ const podcli: Program = {
       host.output.error(`${notSimulated(`podcli ${command}`, 'It knows check and version.')}\n`);
       return 1;
     }
+
     if (command === 'version') {
       host.output.write(`podcli ${host.env['TERRARIUM_VERSION'] ?? '6.14.1'}\n`);
       return 0;
     }
+
     const [, name = '', port = '80', path] =
       /^(?:\w+:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(target) ?? [];
     const say = (level: string, message: string): void =>
       host.output.error(
         `{"level":"${level}","ts":${host.clock.wallMs() / 1000},"caller":"podcli/check.go:137","msg":"check ${message}","address":"${target}"}\n`,
       );
+
     try {
       const [address = ''] = yield* resolve(host, name);
       if (kind === 'http') {

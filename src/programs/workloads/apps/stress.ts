@@ -14,11 +14,13 @@ const stressNamed = (name: string): Program => ({
       words,
       /^(c|cpu|i|io|m|vm|vm-(bytes|hang|keep)|t|timeout|v|verbose|q|quiet)$/,
     );
+
     const args = words.flatMap((word) => word.split('='));
     const value = (...names: readonly string[]): string | undefined => {
       const at = args.findIndex((arg) => names.includes(arg));
       return at < 0 ? undefined : args[at + 1];
     };
+
     const workers = (kind: string, letter: string): number =>
       Number(value(`--${kind}`, `-${letter}`) ?? 0);
     const [cpu, io, vm] = [workers('cpu', 'c'), workers('io', 'i'), workers('vm', 'm')];
@@ -26,8 +28,10 @@ const stressNamed = (name: string): Program => ({
       host.output.write(
         "`stress' imposes certain types of compute stress on your system\n\nUsage: stress [OPTION [ARG]] ...\n",
       );
+
       return 0;
     }
+
     const [, amount = '0', unit = ''] =
       /^(\d+)([KMG%]?)/.exec((value('--vm-bytes') ?? '256M').toUpperCase()) ?? [];
     const bytes =
@@ -42,15 +46,18 @@ const stressNamed = (name: string): Program => ({
     );
     // stress-ng divides the amount among its workers.
     host.usage.memoryBytes = 1_000_000 + (name === 'stress' ? vm : Math.min(vm, 1)) * bytes;
+
     const startedMs = host.clock.nowMs();
     const terminate = host.signals.catchTerminate();
     while (!terminate.isSet && host.clock.nowMs() - startedMs < seconds * 1000) {
       yield* host.clock.sleep(1000);
       host.usage.cpuMs += 1000 * (cpu + vm * 0.2);
     }
+
     host.output.write(
       `${name}: info: [1] successful run completed in ${Math.round((host.clock.nowMs() - startedMs) / 1000)}s\n`,
     );
+
     return 0;
   },
 });

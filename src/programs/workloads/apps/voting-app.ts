@@ -38,6 +38,7 @@ const vote: Program = {
     host.output.write(
       '[INFO] Starting gunicorn 22.0.0\n[INFO] Listening at: http://0.0.0.0:80 (1)\n',
     );
+
     return yield* serveTasks(host, [80], function* (request) {
       const choice = request.method === 'POST' ? votedFor(request) : undefined;
       if (choice !== undefined) {
@@ -53,8 +54,10 @@ const vote: Program = {
           if (!isUnreachable(error)) throw error;
           return failure(error);
         }
+
         host.output.write(`[INFO] Received vote for ${choice}\n`);
       }
+
       const chosen = choice === undefined ? '' : `<p>You voted for ${choice}</p>\n`;
       return page(
         'Cats vs Dogs!',
@@ -92,6 +95,7 @@ const worker: Program = {
           'create table',
         );
         host.output.error('Connected to db\n');
+
         const connecting = SessionClient.connect<readonly string[], Reply>(
           host,
           'redis',
@@ -112,6 +116,7 @@ const worker: Program = {
               readonly vote: string;
             };
             host.output.write(`Processing vote for '${choice}' by '${voter}'\n`);
+
             const sql = `INSERT INTO votes (id, vote) VALUES ('${voter}', '${choice}')`;
             yield* traceCall(host, databaseServer, database.ask({ sql }, 'INSERT vote'));
           } else yield* host.clock.sleep(1000);
@@ -134,6 +139,7 @@ const result: Program = {
         const database = yield* traceCall(host, databaseServer, openDatabase(host));
         const { results } = yield* database.ask({ sql: 'SELECT vote FROM votes' }, 'count votes');
         database.close();
+
         const votes = (results[0]?.rows ?? []).map(([choice]) => choice);
         const count = (choice: string): number => votes.filter((each) => each === choice).length;
         return page(

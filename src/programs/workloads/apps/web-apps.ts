@@ -29,6 +29,7 @@ function* findDatabaseProblem(host: Host): Task<string | undefined> {
     password: host.env['WORDPRESS_DB_PASSWORD'],
     database: host.env['WORDPRESS_DB_NAME'] ?? 'wordpress',
   };
+
   try {
     const server = { host: name, port: Number(port) };
     const call = askOnce<SqlQuestion, SqlAnswer>(
@@ -38,6 +39,7 @@ function* findDatabaseProblem(host: Host): Task<string | undefined> {
       { login },
       `login ${login.user}`,
     );
+
     return (yield* traceCall(host, server, call, ({ error }) => error)).error;
   } catch (error) {
     if (isUnreachable(error)) return error.message;
@@ -49,6 +51,7 @@ const wordpress: Program = {
   name: imageProgram('wordpress'),
   *main(host) {
     host.usage.memoryBytes = 60_000_000;
+
     const version = host.env['TERRARIUM_VERSION'] ?? '6.9.0';
     const marker = '/var/www/html/wp-includes/version.php';
     if (!host.disk.exists(marker)) {
@@ -64,6 +67,7 @@ const wordpress: Program = {
         "No 'wp-config.php' found in /var/www/html, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php'\n",
       );
     }
+
     host.output.error("AH00094: Command line: 'apache2 -D FOREGROUND'\n");
     return yield* serveTasks(host, [80], function* ({ path }) {
       const problem = yield* findDatabaseProblem(host);
@@ -75,6 +79,7 @@ const wordpress: Program = {
             '<body><h1>Error establishing a database connection</h1></body>\n</html>\n',
         );
       }
+
       if (path === '/wp-admin/install.php')
         return html(
           200,
@@ -105,6 +110,7 @@ function* findExistingName(host: Host, names: readonly string[]): Task<string> {
       if (!(error instanceof DnsError)) throw error;
     }
   }
+
   return names[0] ?? '';
 }
 
@@ -123,6 +129,7 @@ const guestbook: Program = {
           200,
           '<html ng-app="redis">\n<head><title>Guestbook</title></head>\n<body><h2>Guestbook</h2></body>\n</html>\n',
         );
+
       const value = (name: string): string => query.find(([each]) => each === name)?.[1] ?? '';
       const isWrite = value('cmd') === 'set';
       const names = isWrite
@@ -139,6 +146,7 @@ const guestbook: Program = {
         const body = isWrite
           ? '{"message": "Updated"}'
           : `{"data": ${JSON.stringify(reply ?? '')}}`;
+
         return { status: 200, headers: { 'content-type': 'application/json' }, body };
       } catch (error) {
         if (!isUnreachable(error)) throw error;

@@ -33,6 +33,7 @@ export function* runInitScripts(
       `/usr/local/bin/docker-entrypoint.sh: ${line === undefined ? 'ignoring' : 'running'} ${file}\n`,
     );
     if (line === undefined) continue;
+
     const onOutput = (_: string, text: string): void => host.output.write(text);
     yield* host.spawnChild({ program: 'bash', args: ['-c', line, file], env, onOutput }).wait();
   }
@@ -59,6 +60,7 @@ export const asTool =
         host.output.write(`${describe(name, host.env['TERRARIUM_VERSION'] ?? 'unknown')}\n`);
         return 0;
       }
+
       try {
         return yield* program.main(host, args);
       } catch (error) {

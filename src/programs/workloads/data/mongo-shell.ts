@@ -23,12 +23,14 @@ function inspect(value: unknown, indent = ''): string {
   if (typeof value === 'string')
     return indent === '' || value.startsWith('ObjectId(') ? value : `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
+
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const label = (key: string): string => (/^[a-z_$][\w$]*$/i.test(key) ? `${key}: ` : `'${key}': `);
   const parts = Object.entries(value).map(
     ([key, each]) => (open === '[' ? '' : label(key)) + inspect(each, `${indent}  `),
   );
   if (parts.length === 0) return `${open}${close}`;
+
   const line = `${open} ${parts.join(', ')} ${close}`;
   return line.length <= 72
     ? line
@@ -69,6 +71,7 @@ class MongoShell {
     let text = '';
     while (this.exitCode === undefined) {
       if (isTerminal) output.write(text === '' ? `${this.database}> ` : '... ');
+
       const chunk = yield* input.read();
       if (chunk === undefined) return this.print(yield* this.runScript(text));
       try {
@@ -89,11 +92,13 @@ class MongoShell {
 
   *#run(text: string): Task<unknown> {
     if (/^(exit|quit)(\(\))?$/.test(text)) return void (this.exitCode = 0);
+
     const statement = parseStatement(text);
     if (statement.kind === 'use') {
       this.database = statement.database;
       return `switched to db ${this.database}`;
     }
+
     const value = yield* ask(this.client, { database: this.database, statement });
     if (statement.kind === 'ping') this.exitCode = statement.exitCode;
     return value;
@@ -113,6 +118,7 @@ function readTarget(args: readonly string[]) {
     server ??
     '127.0.0.1'
   ).split(':');
+
   return {
     name,
     port: Number(port),
@@ -132,6 +138,7 @@ const shellNamed = (program: string): Program => ({
     try {
       client = yield* SessionClient.connect<MongoQuestion, MongoAnswer>(host, protocol, name, port);
       if (user !== undefined) yield* ask(client, { user, password });
+
       const shell = new MongoShell(host, client, database);
       shell.print(yield* shell.runScript(scripts.join('\n')));
       for (const file of files) {
@@ -142,6 +149,7 @@ const shellNamed = (program: string): Program => ({
           throw new ShellError(`Error: ENOENT: no such file or directory, open '${file}'`);
         yield* shell.runScript(text);
       }
+
       if (scripts.length + files.length === 0) yield* shell.prompt();
       return shell.exitCode ?? 0;
     } catch (error) {

@@ -44,6 +44,7 @@ export function splitStatements(text: string): {
       current = '';
     } else if (!token.startsWith('//')) current += token;
   }
+
   return { statements, rest: current };
 }
 
@@ -65,11 +66,14 @@ const probes: readonly (readonly [pattern: string, result: unknown])[] = [
 export function parseStatement(text: string): MongoStatement {
   const database = /^use\s+([\w-]+)$/.exec(text)?.[1];
   if (database !== undefined) return { kind: 'use', database };
+
   const compact = text.replace(/\s+/g, '').replaceAll("'", '"');
   const probe = probes.find(([pattern]) => new RegExp(`^(?:${pattern})$`).test(compact));
   if (probe !== undefined) return { kind: 'ping', result: probe[1] };
+
   const exitCode = new RegExp(String.raw`^quit\(${ping}\.ok\?(\d{1,2}):\d+\)$`).exec(compact)?.[1];
   if (exitCode !== undefined) return { kind: 'ping', exitCode: Number(exitCode) };
+
   const [, collection = '', kind, inner = ''] =
     /^db\.(\w+)\.(\w+)\(([^]*?)\)(?:\.pretty\(\))?$/.exec(text) ?? [];
   const value = parseLiteral(inner.trim() || '{}');
@@ -106,6 +110,7 @@ function parseLiteral(text: string): unknown {
       return colon === undefined ? token : `"${token.slice(0, -colon.length)}":`;
     },
   );
+
   try {
     return JSON.parse(json);
   } catch {

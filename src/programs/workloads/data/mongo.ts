@@ -42,22 +42,27 @@ class MongoServer {
         isTrusted =
           question.password !== undefined &&
           this.data.accounts[question.user] === question.password;
+
         return isTrusted ? { value: undefined } : { error: 'Authentication failed.' };
       }
+
       const { database, statement } = question;
       if (statement.kind === 'ping') return { value: statement.result };
       if (!isTrusted)
         return {
           error: `Command ${statement.kind.replace(/One|Many/, '')} requires authentication`,
         };
+
       const name = `${database}.${statement.collection}`;
       if ('documents' in statement)
         return this.#insert(name, statement.documents, statement.kind === 'insertOne');
+
       const wanted = Object.entries(statement.filter);
       // A value also matches a list that contains it.
       const found = (this.data.collections[name] ?? []).filter((each) =>
         wanted.every(([key, value]) => [each[key]].flat().includes(value)),
       );
+
       return { value: statement.kind === 'find' ? found : (found[0] ?? null) };
     };
   }
@@ -79,6 +84,7 @@ class MongoServer {
       this.host.disk.write(this.path, this.data);
       ids.push(document._id);
     }
+
     return {
       value: isOne
         ? { acknowledged: true, insertedId: ids[0] }
@@ -91,16 +97,19 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
   name: imageProgram('mongod'),
   *main(host, args) {
     reportIgnored(host, otherFlags(args, ['--port', '--dbpath', '--bind_ip', '--bind_ip_all']));
+
     const version = host.env['TERRARIUM_VERSION'] ?? '8.2.3';
     const port = Number(flagValue(args, 'port') ?? 27017);
     const folder = flagValue(args, 'dbpath') ?? '/data/db';
     host.usage.memoryBytes = 90_000_000;
+
     const log = (component: string, id: number, msg: string, attr = ''): void => {
       const timestamp = formatMicroTime(host.clock.wallMs()).slice(0, 23);
       return host.output.write(
         `{"t":{"$date":"${timestamp}+00:00"},"s":"I",  "c":"${component.padEnd(8)}", "id":${id}, "ctx":"initandlisten","msg":"${msg}"${attr}}\n`,
       );
     };
+
     log(
       'CONTROL',
       4615611,
@@ -112,10 +121,13 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
       host.output.error(
         `DBPathInUse: Unable to lock the lock file: ${folder}/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the ${folder} directory\n`,
       );
+
       return 100;
     }
+
     yield* host.clock.sleep(600);
     log('NETWORK', 23016, 'Waiting for connections', `,"attr":{"port":${port},"ssl":"off"}`);
+
     const path = `${folder}/collections`;
     let data = host.disk.read(path) as StoredData | undefined;
     if (data === undefined) {
@@ -124,12 +136,14 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
       );
       data = { collections: {}, accounts: user === undefined ? {} : { [user]: password } };
       if (host.disk.refusesWrite(path) === undefined) host.disk.write(path, data);
+
       const line = `mongosh --port ${port} \${U:+-u "$U" -p "$P"} "\${MONGO_INITDB_DATABASE:-test}" "$0"`;
       host.tasks.spawn(
         'init scripts',
         runInitScripts(host, { '.js': line }, { ...host.env, U: user ?? '', P: password }),
       );
     }
+
     const server = new MongoServer(host, path, data);
     return yield* serveSessions(host, {
       protocol,

@@ -36,6 +36,7 @@ function initialize(host: Host): StoredData | undefined {
     'RANDOM_ROOT_PASSWORD',
   ].some((name) => (variable(host, name) ?? '') !== '');
   if (root === '' && !mayBeOpen) return undefined;
+
   const database = variable(host, 'DATABASE');
   const user = variable(host, 'USER');
   return {
@@ -57,6 +58,7 @@ function* lockData(host: Host, path: string): Task<boolean> {
     );
     yield* host.clock.sleep(1000);
   }
+
   return false;
 }
 
@@ -79,8 +81,10 @@ const serverNamed = (name: string): Program => ({
       ...otherFlags(args, ['--datadir', '--server-id', '--bind-address']),
       ...(configOf(host).match(/^[a-z][\w-]*/gm) ?? []).filter((key) => key !== 'server-id'),
     ]);
+
     const path = `${flagValue(args, 'datadir') ?? '/var/lib/mysql'}/ibdata1`;
     if (!(yield* lockData(host, path))) return 1;
+
     let kept = host.disk.read(path) as StoredData | undefined;
     const isNew = kept === undefined;
     if (kept === undefined) {
@@ -93,23 +97,28 @@ const serverNamed = (name: string): Program => ({
         host.output.error(
           `    You need to specify one of the following as an environment variable:\n${names}`,
         );
+
         return 1;
       }
+
       note('Note', 'Initializing database files');
       yield* host.clock.sleep(4000);
       host.disk.write(path, kept);
       note('Note', 'MySQL init process done. Ready for start up.'.replace('MySQL', product));
     }
+
     yield* host.clock.sleep(800);
     log('MY-010116', `/usr/sbin/mysqld (mysqld ${version}) starting as process 1`);
     log(
       'MY-010931',
       `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  ${product} Server.`,
     );
+
     const serverId =
       /--server-id=(\d+)/.exec(args.join(' '))?.[1] ??
       /^\s*server-id\s*=\s*(\d+)/m.exec(configOf(host))?.[1] ??
       '1';
+
     if (isNew) {
       const env = {
         ...host.env,
@@ -121,6 +130,7 @@ const serverNamed = (name: string): Program => ({
         runInitScripts(host, { '.sql': 'mysql -uroot $MYSQL_DATABASE < "$0"' }, env),
       );
     }
+
     return yield* serveSql(host, {
       protocol,
       ip: loopbackOnly(flagValue(args, 'bind-address')),
@@ -145,6 +155,7 @@ const serverNamed = (name: string): Program => ({
       refuse({ user, password, database }, remote, reason) {
         if (reason === 'database')
           return `ERROR 1049 (42000): Unknown database '${database ?? ''}'`;
+
         const from = isLoopback(remote) ? 'localhost' : remote.slice(0, remote.lastIndexOf(':'));
         return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === undefined ? 'NO' : 'YES'})`;
       },
@@ -160,6 +171,7 @@ const serverNamed = (name: string): Program => ({
 function explain({ code, subject, cell, use }: SqlError): string {
   if (code === 'no-database' && subject === '')
     return 'ERROR 1046 (3D000) at line 1: No database selected';
+
   const key = cell?.column.key === 'primary' ? 'PRIMARY' : cell?.column.name;
   return {
     'no-table': `ERROR 1146 (42S02) at line 1: Table '${subject}' doesn't exist`,
@@ -255,11 +267,13 @@ const clientNamed = (name: string): Program => ({
       host.output.error(
         'mysql: [Warning] Using a password on the command line interface can be insecure.\n',
       );
+
     const client = yield* connect(host, target, target.operands[0]);
     if (typeof client === 'string') {
       host.output.error(`${client}\n`);
       return 1;
     }
+
     const isBoxed =
       target.flags.has('t') || (isTerminal && !target.flags.has('B') && !target.flags.has('s'));
     const hasTitles = !target.flags.has('N');
@@ -270,10 +284,12 @@ const clientNamed = (name: string): Program => ({
         host.output.error(`${isTerminal ? error.replace(' at line 1', '') : error}\n`);
       return error === undefined;
     };
+
     try {
       if (target.statement !== undefined) return (yield* run(target.statement)) ? 0 : 1;
       if (isTerminal)
         host.output.write('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\nmysql> ');
+
       let text = '';
       for (
         let chunk = yield* host.input.read();
@@ -287,6 +303,7 @@ const clientNamed = (name: string): Program => ({
         text = '';
         host.output.write('mysql> ');
       }
+
       return text.trim() === '' || (yield* run(text)) ? 0 : 1;
     } finally {
       client.close();
@@ -301,12 +318,14 @@ function show(
 ): string {
   if (titles === undefined)
     return isBoxed ? `Query OK, ${affected} row${affected === 1 ? '' : 's'} affected\n\n` : '';
+
   const texts = rows.map((row) => row.map((value) => (value === null ? 'NULL' : `${value}`)));
   if (!isBoxed)
     return [...(hasTitles && rows.length > 0 ? [titles] : []), ...texts]
       .map((row) => `${row.join('\t')}\n`)
       .join('');
   if (rows.length === 0) return 'Empty set\n\n';
+
   const widths = titles.map((title, at) =>
     Math.max(title.length, ...texts.map((row) => (row[at] as string).length)),
   );
@@ -318,8 +337,10 @@ function show(
           ` ${!isHead && typeof rows[0]?.[at] === 'number' ? text.padStart(widths[at] as number) : text.padEnd(widths[at] as number)} `,
       )
       .join('|');
+
     return `|${cells}|\n`;
   };
+
   const pluralEnding = rows.length === 1 ? '' : 's';
   return `${rule}${line(titles, true)}${rule}${texts.map((row) => line(row)).join('')}${rule}${rows.length} row${pluralEnding} in set\n\n`;
 }
@@ -333,8 +354,10 @@ const adminNamed = (name: string): Program => ({
       host.output.error(
         `${notSimulated(`${name} ${command}`.trim(), 'It knows ping and status.')}\n`,
       );
+
       return 1;
     }
+
     const client = yield* connect(host, target);
     const isRefused = typeof client === 'string' && client.includes('Access denied');
     if (typeof client !== 'string') client.close();
@@ -350,6 +373,7 @@ const adminNamed = (name: string): Program => ({
       // A server that rejects the password still counts as alive.
       return isRefused && command === 'ping' ? 0 : 1;
     }
+
     if (command === 'ping') host.output.write('mysqld is alive\n');
     else host.output.write('Uptime: 60  Threads: 2  Questions: 5  Slow queries: 0\n');
     return 0;

@@ -52,6 +52,7 @@ function initialize(host: Host): StoredData | undefined {
   const { env } = host;
   const password = readVariable(host, 'POSTGRES_PASSWORD') ?? '';
   if (password === '' && env['POSTGRES_HOST_AUTH_METHOD'] !== 'trust') return undefined;
+
   const user = readVariable(host, 'POSTGRES_USER') ?? 'postgres';
   const databases = Object.fromEntries(
     ['postgres', 'template0', 'template1', readVariable(host, 'POSTGRES_DB') ?? user].map(
@@ -117,6 +118,7 @@ const postgres: Program = {
     const path = `${folder}/base`;
     const log = (text: string): void => host.output.error(`${stamp(host)} [1] LOG:  ${text}\n`);
     host.usage.memoryBytes = 28_000_000;
+
     let kept = host.disk.read(path) as StoredData | undefined;
     if (kept === undefined) {
       kept = initialize(host);
@@ -124,13 +126,16 @@ const postgres: Program = {
         host.output.error(withoutPassword);
         return 1;
       }
+
       host.output.write(
         'The files belonging to this database system will be owned by user "postgres".\n',
       );
+
       if (host.disk.exists(`${folder}/lost+found`)) {
         host.output.error(notEmpty(folder));
         return 1;
       }
+
       yield* host.clock.sleep(1500);
       host.disk.write(path, kept);
       host.tasks.spawn('init scripts', finishInitialising(host));
@@ -138,9 +143,11 @@ const postgres: Program = {
       host.output.write(
         '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
       );
+
     // `-c name=value` is the same as `--name=value`.
     const flags = args.map((arg, at) => (args[at - 1] === '-c' ? `--${arg}` : arg));
     reportIgnored(host, otherFlags(flags, ['-p', '-c']));
+
     const portFlag = args.indexOf('-p');
     const port = Number(portFlag < 0 ? (host.env['PGPORT'] ?? 5432) : args[portFlag + 1]);
     log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`);
@@ -183,6 +190,7 @@ const postgres: Program = {
 function explain({ code, subject, cell, use }: SqlError): string {
   const constraint =
     cell?.column.key === 'primary' ? `${subject}_pkey` : `${subject}_${cell?.column.name}_key`;
+
   return {
     'no-table': `relation "${subject}" does not exist`,
     'no-column': `column "${subject}"${typeof use === 'object' ? ` of relation "${use.table}"` : ''} does not exist`,
@@ -244,6 +252,7 @@ const pgIsReady: Program = {
     const where = `${isLocal(target.host) ? '/var/run/postgresql' : (target.host as string)}:${target.port}`;
     const say = (text: string): void =>
       options.flags.has('q') ? undefined : host.output.write(`${where} - ${text}\n`);
+
     try {
       const name = isLocal(target.host) ? '127.0.0.1' : (target.host as string);
       (yield* SessionClient.connect(
@@ -272,6 +281,7 @@ function* connect(
   const where = isLocal(target.host)
     ? `connection to server on socket "/var/run/postgresql/.s.PGSQL.${target.port}"`
     : `connection to server at "${name}", port ${target.port}`;
+
   try {
     const client = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(
       host,
@@ -285,6 +295,7 @@ function* connect(
     client.close();
     if (password !== undefined || !error.startsWith('password'))
       return `${where} failed: FATAL:  ${error}`;
+
     const typed = yield* askPassword(host, `Password for user ${user}: `);
     if (typed === undefined) return `${where} failed: fe_sendauth: no password supplied`;
     return yield* connect(host, { ...target, password: typed });
@@ -292,9 +303,11 @@ function* connect(
     if (error instanceof DnsError)
       return `could not translate host name "${name}" to address: Name or service not known`;
     if (!(error instanceof NetworkError)) throw error;
+
     const advice = isLocal(target.host)
       ? 'Is the server running locally and accepting connections on that socket?'
       : 'Is the server running on that host and accepting TCP/IP connections?';
+
     return `${where} failed: ${connectProblem(error)}\n\t${advice}`;
   }
 }
@@ -308,21 +321,25 @@ const psql: Program = {
     const { flags, values, lists } = options;
     const variable = lists.get('v')?.find((each) => !/^ON_ERROR_STOP=(1|on)$/.test(each));
     if (variable !== undefined) throw refuseOption(`-v ${variable}`);
+
     const file = values.get('f') ?? '-';
     const script =
       file === '-'
         ? undefined
         : host.disk.readText(file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`);
+
     if (file !== '-' && script === undefined) {
       host.output.error(`psql: error: ${file}: No such file or directory\n`);
       return 1;
     }
+
     const target = readTarget(options, host.env);
     const client = yield* connect(host, target);
     if (typeof client === 'string') {
       host.output.error(`psql: error: ${client}\n`);
       return 2;
     }
+
     const session = new PsqlSession(host, client, flags, target.database ?? target.user);
     try {
       let error: string | undefined;
@@ -336,6 +353,7 @@ const psql: Program = {
         script ?? (yield* readInput(host)),
         flags.has('v') ? 'stop' : 'continue',
       );
+
       return error !== undefined && (flags.has('v') || saysNotSimulated(error)) ? 3 : 0;
     } finally {
       client.close();
@@ -363,6 +381,7 @@ class PsqlSession {
     output.write(
       `psql (${env['TERRARIUM_VERSION'] ?? '18.4'})\nType "help" for help.\n\n${this.database}=# `,
     );
+
     let text = '';
     for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
       text += chunk;
@@ -372,6 +391,7 @@ class PsqlSession {
       text = '';
       output.write(`${this.database}=# `);
     }
+
     return 0;
   }
 
@@ -395,6 +415,7 @@ function show(
   isPlain: boolean,
 ): string {
   if (names === undefined) return `${tag}\n`;
+
   const texts = rows.map((row) => row.map((value) => (value === null ? '' : `${value}`)));
   const footer = `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`;
   if (isPlain)
@@ -402,6 +423,7 @@ function show(
       [...(isBare ? [] : [names.join('|')]), ...texts.map((row) => row.join('|'))].join('\n') +
       (isBare ? '\n' : `\n${footer}`)
     );
+
   const widths = names.map((name, at) =>
     Math.max(isBare ? 0 : name.length, ...texts.map((row) => (row[at] as string).length)),
   );
@@ -419,10 +441,12 @@ function show(
       .trimEnd();
   const body = texts.map((row) => `${line(row)}\n`).join('');
   if (isBare) return `${body}\n`;
+
   const centered = names.map((name, at) => {
     const space = (widths[at] as number) - name.length;
     return ` ${' '.repeat(space >> 1)}${name}${' '.repeat(space - (space >> 1))} `;
   });
+
   return `${centered.join('|')}\n${widths.map((width) => '-'.repeat(width + 2)).join('+')}\n${body}${footer}\n`;
 }
 

@@ -19,6 +19,7 @@ const memcached: Program = {
     const startedMs = host.clock.nowMs();
     host.usage.memoryBytes = 3_000_000;
     reportIgnored(host, otherFlags(args, ['-p']));
+
     const port = Number(args[args.indexOf('-p') + 1]);
     return yield* serveSessions<string, string>(host, {
       protocol: 'memcached',
@@ -31,15 +32,18 @@ const memcached: Program = {
           values.set(key, value);
           return 'STORED\r\n';
         }
+
         if (command === 'get') {
           const found = values.get(key);
           return found === undefined
             ? 'END\r\n'
             : `VALUE ${key} 0 ${found.length}\r\n${found}\r\nEND\r\n`;
         }
+
         if (command === 'version')
           return `VERSION ${host.env['TERRARIUM_VERSION'] ?? '1.6.40'}\r\n`;
         if (command !== 'stats') return command === 'quit' ? undefined : 'ERROR\r\n';
+
         const seconds = Math.floor((host.clock.nowMs() - startedMs) / 1000);
         return `STAT pid 1\r\nSTAT uptime ${seconds}\r\nSTAT curr_items ${values.size}\r\nEND\r\n`;
       },
@@ -63,6 +67,7 @@ const rabbitServer: Program = {
     yield* host.clock.sleep(3000);
     log('started TCP listener on [::]:5672');
     log('Server startup complete; 4 plugins started.');
+
     const queues = new Map<string, number>();
     host.tasks.spawn(
       'management',
@@ -73,6 +78,7 @@ const rabbitServer: Program = {
         () => undefined,
       ),
     );
+
     return yield* serveSessions<'queues', Queues>(host, {
       protocol: 'amqp',
       port: 5672,
@@ -109,9 +115,11 @@ function manage(
     if (queues.has(key)) queues.set(key, (queues.get(key) ?? 0) + 1);
     return json({ routed: queues.has(key) });
   }
+
   if (!path.startsWith('/api/queues')) return json({ rabbitmq_version: version, status: 'ok' });
   if (method === 'GET')
     return json([...queues].map(([name, messages]) => ({ name, messages, vhost: '/' })));
+
   const name = path.slice(path.lastIndexOf('/') + 1);
   const isNew = !queues.has(name);
   if (method === 'DELETE') queues.delete(name);
@@ -142,6 +150,7 @@ function* fetchQueues(host: Host): Task<Queues | undefined> {
 function report({ env, hostname }: Host, command: string, queues: Queues): string | undefined {
   const node = `rabbit@${hostname}`;
   if (/^check_|^node_health_check$/.test(command)) return `Checking health of node ${node} ...\n`;
+
   const rows = queues.length === 0 ? [] : [['name', 'messages'], ...queues];
   const user = env['RABBITMQ_DEFAULT_USER'] ?? env['RABBITMQ_USERNAME'] ?? 'guest';
   return new Map(
@@ -171,13 +180,16 @@ const rabbitToolNamed = (name: string): Program => ({
       host.output.error(
         `Error: unable to perform an operation on node '${node}'. Please see diagnostics information and suggestions below.\n`,
       );
+
       return 69;
     }
+
     // Hooks call commands such as `stop_app` and `add_user`, and must not fail.
     host.output.write(
       report(host, command, queues) ??
         `${notSimulated(`${name} ${command}`, 'It has no effect here.')}\n`,
     );
+
     return 0;
   },
 });

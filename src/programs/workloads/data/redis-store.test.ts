@@ -28,6 +28,7 @@ it('answers commands as redis does, and finds its keys again', () => {
   expect(script.map(([line]) => [line, ask(line)])).toEqual(script);
   nowMs = 6000;
   expect(ask('EXISTS lock hits')).toBe(1);
+
   const again = new RedisStore(() => nowMs, store.save());
   expect(again.run(['HGET', 'user', 'name'])).toBe('Ann');
   expect(again.run(['KEYS', '*s'])).toEqual(['hits', 'tags']);

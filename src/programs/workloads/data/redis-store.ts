@@ -19,6 +19,7 @@ type Command = (store: RedisStore, args: readonly string[]) => Reply;
 
 const ok: Reply = { ok: 'OK' };
 const wrongType = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' };
+
 class CommandError extends Error {}
 
 export class RedisStore {
@@ -87,6 +88,7 @@ export class RedisStore {
       const shown = args.map((arg) => `'${arg}' `).join('');
       return { error: `ERR unknown command '${name}', with args beginning with: ${shown}` };
     }
+
     const [least, most = least] = arities[upper] ?? [0, Infinity];
     if (args.length < least || args.length > most)
       return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
@@ -150,6 +152,7 @@ function set(store: RedisStore, [key = '', value = '', ...options]: readonly str
   const upper = options.map((option) => option.toUpperCase());
   const exists = store.get(key) !== undefined;
   if ((upper.includes('NX') && exists) || (upper.includes('XX') && !exists)) return null;
+
   const ex = upper.indexOf('EX');
   const px = upper.indexOf('PX');
   let seconds: number | undefined;
@@ -166,6 +169,7 @@ function range(
 ): readonly string[] {
   const at = (text: string | undefined): number =>
     whole(text) < 0 ? items.length + whole(text) : whole(text);
+
   return items.slice(Math.max(0, at(start)), at(end) + 1);
 }
 
@@ -175,6 +179,7 @@ function push(store: RedisStore, [key = '', ...items]: readonly string[], isLeft
     if (isLeft) list.unshift(item);
     else list.push(item);
   }
+
   store.keep(key, list);
   return list.length;
 }
@@ -202,6 +207,7 @@ function matches(pattern: string): RegExp {
   const pieces = pattern
     .split('*')
     .map((piece) => piece.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|[.+^${}()|[\]\\?]/g, translate));
+
   return new RegExp(`^${joinWildcards(pieces)}$`);
 }
 

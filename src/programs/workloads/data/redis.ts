@@ -40,6 +40,7 @@ function readSettings(host: Host, args: readonly string[]): Map<string, string> 
     for (const each of (host.disk.readText(value) ?? '').split('\n'))
       if (/^\s*\w/.test(each)) apply(each);
   };
+
   const [file = '', ...flags] = args.join(' ').split(/(?:^|\s)--/);
   if (file !== '') apply(`include ${file}`);
   for (const flag of flags) apply(flag);
@@ -154,6 +155,7 @@ class RedisServer {
         .push(text)
         .map((words) => encodeReply(answer(words) ?? null))
         .join('');
+
       return reader.problem === undefined
         ? replies
         : { lastWords: replies + encodeReply({ error: reader.problem }) };
@@ -173,6 +175,7 @@ class RedisServer {
         isTrusted = true;
         return { ok: 'OK' };
       }
+
       if (!isTrusted) return { error: 'NOAUTH Authentication required.' };
       return this.#execute(name, words, remote);
     };
@@ -206,9 +209,11 @@ class RedisServer {
       case 'SLAVEOF':
         return this.#changeMaster(words.slice(1));
     }
+
     const isWrite = !readingCommands.has(name);
     if (isWrite && this.#master !== undefined)
       return { error: "READONLY You can't write against a read only replica." };
+
     const reply = this.#store.run(words);
     if (isWrite && !(typeof reply === 'object' && reply !== null && 'error' in reply)) {
       this.#writes.push(words);
@@ -216,6 +221,7 @@ class RedisServer {
       if (this.#settings.get('appendonly') === 'yes')
         this.#host.disk.write(this.#path, this.#store.save());
     }
+
     return reply;
   }
 
@@ -271,6 +277,7 @@ class RedisServer {
           Number(port),
         );
         this.log('*', 'MASTER <-> REPLICA sync started');
+
         const password = this.#settings.get('masterauth');
         if (password !== undefined) yield* client.ask(['AUTH', password], 'AUTH');
         while (this.#master === master) {
@@ -278,6 +285,7 @@ class RedisServer {
             | readonly [string, string]
             | { readonly error: string };
           if ('error' in reply) throw new NetworkError('ECONNRESET', reply.error);
+
           const [position, text] = reply;
           if (seen < 0) {
             this.#store = new RedisStore(
@@ -318,12 +326,15 @@ const redisServerNamed = (name: string): Program => ({
       host.output.write(
         `Redis server v=${host.env['TERRARIUM_VERSION'] ?? '8.8.0'} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`,
       );
+
       return 0;
     }
+
     if (name === 'redis-sentinel' || args.includes('--sentinel')) {
       host.output.error(`${notSimulated('Redis Sentinel')}\n`);
       return 1;
     }
+
     host.usage.memoryBytes = 8_000_000;
     try {
       return yield* new RedisServer(host, readSettings(host, args)).run();
@@ -332,6 +343,7 @@ const redisServerNamed = (name: string): Program => ({
       host.output.write(
         `# Warning: Could not create server TCP listening socket *:6379: bind: Address already in use\n`,
       );
+
       return 1;
     }
   },
@@ -350,6 +362,7 @@ function readCliOptions(args: readonly string[], env: Host['env']): CliOptions {
   });
   const [, password, host, port] =
     /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(values.get('u') ?? '') ?? [];
+
   return {
     host: host ?? values.get('h') ?? '127.0.0.1',
     port: Number(port ?? values.get('p') ?? 6379),
@@ -388,23 +401,28 @@ const redisCliNamed = (name: string): Program => ({
       );
     } catch (error) {
       if (!(error instanceof NetworkError) && !(error instanceof DnsError)) throw error;
+
       const why = error instanceof DnsError ? 'Name or service not known' : connectProblem(error);
       host.output.error(`Could not connect to Redis at ${options.host}:${options.port}: ${why}\n`);
       return 1;
     }
+
     try {
       if (options.password !== undefined) {
         if (options.password !== host.env['REDISCLI_AUTH'] && !args.includes('--no-auth-warning'))
           host.output.error(
             "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
           );
+
         const answer = show(yield* client.ask(['AUTH', options.password], 'AUTH'), false);
         if (answer !== 'OK') host.output.error(`AUTH failed: ${answer}\n`);
       }
+
       if (words.length > 0) {
         host.output.write(`${show(yield* client.ask(words, words.join(' ')), isTerminal)}\n`);
         return 0;
       }
+
       const prompt = isTerminal ? `${options.host}:${options.port}> ` : '';
       host.output.write(prompt);
       for (
@@ -417,8 +435,10 @@ const redisCliNamed = (name: string): Program => ({
           if (['exit', 'quit'].includes(typed[0] ?? '')) return 0;
           host.output.write(`${show(yield* client.ask(typed, line), isTerminal)}\n`);
         }
+
         host.output.write(prompt);
       }
+
       return 0;
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
@@ -438,6 +458,7 @@ export function connectProblem(error: NetworkError): string {
     EHOSTUNREACH: 'No route to host',
     ENETUNREACH: 'Network is unreachable',
   };
+
   return texts[error.code] ?? error.message;
 }
 

@@ -36,6 +36,7 @@ export class CommandReader {
   push(text: string): readonly (readonly string[])[] {
     this.#bytes = this.#bytes.slice(this.#at).concat(encodeUtf8(text));
     this.#at = 0;
+
     const commands: string[][] = [];
     for (;;) {
       const start = this.#at;
@@ -44,6 +45,7 @@ export class CommandReader {
         this.#at = start;
         return commands;
       }
+
       if (words.length > 0) commands.push(words);
     }
   }
@@ -54,6 +56,7 @@ export class CommandReader {
     if (!line.startsWith('*')) return splitWords(line);
     if (!/^\*-?\d+$/.test(line) || Number(line.slice(1)) > maxWords)
       return this.#refuse('invalid multibulk length');
+
     const words: string[] = [];
     while (words.length < Number(line.slice(1))) {
       const header = this.#line();
@@ -61,11 +64,13 @@ export class CommandReader {
       if (!header.startsWith('$')) return this.#refuse(`expected '$', got '${header[0] ?? ' '}'`);
       if (!/^\$\d+$/.test(header) || Number(header.slice(1)) > maxWordBytes)
         return this.#refuse('invalid bulk length');
+
       const end = this.#at + Number(header.slice(1));
       if (end + 2 > this.#bytes.length) return undefined;
       words.push(decodeUtf8(this.#bytes.slice(this.#at, end)));
       this.#at = end + 2;
     }
+
     return words;
   }
 
@@ -79,6 +84,7 @@ export class CommandReader {
       return this.#bytes.length - this.#at > maxLineBytes
         ? this.#refuse('too big inline request')
         : undefined;
+
     const line = decodeUtf8(this.#bytes.slice(this.#at, end));
     this.#at = end + 1;
     return line.trimEnd();

@@ -86,8 +86,10 @@ function* serveSession<Q, A>(
         if (typeof reply !== 'string') return;
         continue;
       }
+
       if (message === undefined || message.protocol !== protocol) return;
       host.usage.cpuMs += 0.1;
+
       const response = answer(message.question as Q);
       if (response === undefined) return;
       connection.send(response, protocol);
@@ -127,6 +129,7 @@ export class SessionClient<Q, A> {
   /** Throws NetworkError if the server disconnects. `note` is for the picture. */
   *ask(question: Q, note: string): Task<A> {
     this.#connection.send({ protocol: this.#protocol, question } satisfies Question, note);
+
     const answer = yield* this.#connection.receive(30_000);
     if (answer !== undefined) return answer as A;
     // A stand-in for a database accepts the connection, but does not speak its protocol.

@@ -17,6 +17,7 @@ function run(dialect: Dialect, sql: string): string {
     rows = [],
     tag = '',
   } = [...parseSql(cats + sql, dialect)].map((statement) => engine.run(statement)).at(-1) ?? {};
+
   return titles === undefined ? tag : [titles, ...rows].map((row) => row.join('|')).join('\n');
 }
 

@@ -138,6 +138,7 @@ export class SqlEngine {
           title,
           statement.what === 'databases' ? databases : this.#database(this.current),
         );
+
         return listing([this.#isMysql ? title : 'Name'], rows);
       }
     }
@@ -152,6 +153,7 @@ export class SqlEngine {
       requireFit({ ...column, maxLength: undefined }, where.value);
       rows = rows.filter((row) => this.#equals(row[at] ?? null, where.value));
     }
+
     const fields = what.flatMap(
       (
         each,
@@ -171,13 +173,16 @@ export class SqlEngine {
             title: column.name,
             read: (row) => row[at],
           }));
+
         const title = each.alias ?? (this.#isMysql ? each.name : each.name.replace(/\(.*/, ''));
         if (each.name === 'count(*)' && what.length === 1)
           return [{ title, read: () => rows.length }];
+
         const value = this.#functions(each.name.toLowerCase());
         if (value !== undefined) return [{ title, read: () => value }];
         if (name === undefined || /[(@]|^(true|false|null|current_\w+)$/i.test(each.name))
           throw new SqlGap(`${each.name} in this SELECT`);
+
         const { at } = this.#findColumn(table, each.name);
         return [{ title, read: (row) => row[at] }];
       },
@@ -186,6 +191,7 @@ export class SqlEngine {
     const result = (isCount ? [[]] : rows).map((row) =>
       fields.map(({ read }) => read(row) ?? null),
     );
+
     return listing(
       fields.map(({ title }) => title),
       result,
@@ -203,6 +209,7 @@ export class SqlEngine {
     for (const values of given) {
       if (values.length !== places.length)
         throw new SqlGap(`an INSERT of ${values.length} values into ${places.length} columns`);
+
       const row = table.columns.map((column, at) => {
         let value = values[places.indexOf(at)];
         requireFit(column, value ?? null);
@@ -212,6 +219,7 @@ export class SqlEngine {
           value = nextNumber++;
         else if (column.isCounted && this.#isMysql)
           nextNumber = Math.max(nextNumber, Number(value) + 1);
+
         const cell = { column, value: value ?? null };
         if (cell.value === null && column.isRequired) throw new SqlError('null', name, cell);
         if (
@@ -223,6 +231,7 @@ export class SqlEngine {
       });
       rows.push(row);
     }
+
     this.#put(full, { ...table, rows, nextNumber });
     return done(`INSERT 0 ${given.length}`, given.length);
   }
@@ -261,6 +270,7 @@ export class SqlEngine {
     if (!this.#isMysql && full === 'pg_roles') return nameTable('rolname', this.data.accounts);
     if (/^(pg_|(information_schema|performance_schema|mysql|sys)\.)/.test(full))
       throw new SqlGap(`the system table ${full}`);
+
     const { database, name } = this.#locate(full);
     const table = own(this.#database(database), name);
     if (table === undefined)

@@ -58,6 +58,7 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
     data = next;
     host.disk.write(options.path, data);
   };
+
   return yield* serveSessions<SqlQuestion, SqlAnswer>(host, {
     protocol: options.protocol,
     ip: options.ip,
@@ -76,16 +77,20 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
               results: [],
               error: options.refuse(login, remote, isTrusted ? 'user' : 'password'),
             };
+
           const database = login.database ?? options.defaultDatabase(login);
           if (database !== '' && databases[database] === undefined)
             return { results: [], error: options.refuse(login, remote, 'database') };
+
           const functions = options.functions(login, () => engine?.current ?? '');
           engine = new SqlEngine(options.protocol, data, database, functions);
           return { results: [] };
         }
+
         if (engine === undefined) return undefined;
         // Sessions see each other's changes.
         engine.data = data;
+
         const answer = runScript(engine, question.sql, question.onError ?? 'stop', options);
         if (
           engine.data !== data &&
@@ -122,6 +127,7 @@ function runScript(
     if (!(error instanceof SqlGap)) throw error;
     errors.push(error.message);
   }
+
   return errors.length === 0
     ? { results, database: engine.current }
     : { results, database: engine.current, error: errors.join('\n') };

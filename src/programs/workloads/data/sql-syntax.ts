@@ -88,6 +88,7 @@ function tokenize(sql: string, dialect: Dialect): readonly Token[] {
       kind === 'text' || kind === 'quoted'
         ? whole.slice(1, -1).replaceAll(quote + quote, quote)
         : whole;
+
     return kind === undefined ? [] : { kind, text, offset: index };
   });
 }
@@ -121,6 +122,7 @@ class Parser {
     if (first === undefined) return undefined;
     this.#statementOffset = first.offset;
     if (!this.#isMysql && first.text.startsWith('\\')) return this.#psqlCommand();
+
     const statement = this.#statement();
     if (this.#at < this.#tokens.length) this.#need(';');
     return statement;
@@ -169,12 +171,14 @@ class Parser {
   /** `messages`, or in MySQL `shop.messages`. */
   #table(): string {
     if (!this.#isMysql) this.#take('PUBLIC .');
+
     const name = this.#name();
     return this.#isMysql && this.#take('.') ? `${name}.${this.#name()}` : name;
   }
 
   #value(): Value {
     if (this.#take('NULL')) return null;
+
     const { kind, text } = this.#token('text', 'number');
     return kind === 'number' ? Number(text) : text;
   }
@@ -187,6 +191,7 @@ class Parser {
 
   #inParentheses<T>(item: () => T): readonly T[] {
     this.#need('(');
+
     const items = this.#list(item);
     this.#need(')');
     return items;
@@ -226,6 +231,7 @@ class Parser {
     const table = this.#take('FROM') ? this.#table() : undefined;
     if (table === undefined || !this.#take('WHERE'))
       return { kind: 'select', what, table, where: undefined };
+
     const column = this.#name();
     this.#need('=');
     return { kind: 'select', what, table, where: { column, value: this.#value() } };
@@ -235,6 +241,7 @@ class Parser {
     if (this.#take('*')) return { name: '*' };
     if (this.#take('COUNT ( * )')) return { name: 'count(*)' };
     if (/^(text|number)$/.test(this.#tokens[this.#at]?.kind ?? '')) return { value: this.#value() };
+
     const name = this.#name();
     return { name: this.#take('( )') ? `${name}()` : name };
   }
@@ -281,6 +288,7 @@ class Parser {
       maxLength = Number(this.#token('number').text);
       this.#need(')');
     }
+
     let isRequired = false;
     let key: Column['key'];
     for (;;) {
@@ -290,6 +298,7 @@ class Parser {
       else if (this.#isMysql && isInteger && this.#take('AUTO_INCREMENT')) isCounted = true;
       else break;
     }
+
     return {
       name,
       type: isInteger ? 'integer' : 'text',

@@ -22,6 +22,7 @@ class Ensemble {
     this.#host = host;
     this.#path = `${folder}/version-2/snapshot.0`;
     this.#nodes = (host.disk.read(this.#path) as Tree | undefined) ?? { '/zookeeper': '' };
+
     // Derive the peers' names from this StatefulSet pod's name and its domain in /etc/hosts.
     const [, base = '', own = ''] = /^(.*)-(\d+)$/.exec(host.hostname) ?? [];
     const domain = new RegExp(`\\s${host.hostname}\\.(\\S+)`).exec(
@@ -50,12 +51,14 @@ class Ensemble {
       this.#keep(JSON.parse(path) as Tree);
       return '';
     }
+
     const known = this.#nodes[path];
     if (command === 'ls')
       return `[${[...new Set(Object.keys(this.#nodes).map((each) => each.split('/')[1]))].join(', ')}]`;
     if (command === 'create' && known !== undefined) return `Node already exists: ${path}`;
     if (command !== 'create' && known === undefined) return `Node does not exist: ${path}`;
     if (command === 'get') return known ?? '';
+
     const { [path]: _, ...others } = this.#nodes;
     this.#keep(command === 'delete' ? others : { ...others, [path]: value });
     for (const peer of this.#peers)
@@ -116,6 +119,7 @@ const server: Program = {
         ? '[main:QuorumPeerMain@127] - Starting quorum peer'
         : '[main:ZooKeeperServerMain@122] - Starting server',
     );
+
     const ensemble = new Ensemble(host, folder, servers);
     yield* ensemble.join();
     log(`[main:NIOServerCnxnFactory@89] - binding to port 0.0.0.0/0.0.0.0:${port}`);
@@ -149,10 +153,12 @@ const control: Program = {
   name: imageProgram('zkServer.sh'),
   *main(host, args) {
     if (args[0] !== 'status') return yield* server.main(host, []);
+
     const isRunning = yield* isUp(host, protocol, 2181);
     host.output.write(
       `ZooKeeper JMX enabled by default\n${isRunning ? 'Mode: standalone' : 'Error contacting service. It is probably not running.'}\n`,
     );
+
     return isRunning ? 0 : 1;
   },
 };

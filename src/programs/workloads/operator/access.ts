@@ -62,6 +62,7 @@ export class Access {
     );
     this.rules =
       (answer?.body as SelfSubjectRulesReview | undefined)?.status?.resourceRules ?? this.rules;
+
     return answer !== undefined;
   }
 
@@ -118,6 +119,7 @@ export class Access {
     const { host, client } = this;
     const isEverywhere = scope !== 'namespace' && (yield* this.#mayListAll(ref));
     if (!isEverywhere && scope === 'cluster') return;
+
     const informer = startInformer(
       host,
       client,
@@ -126,10 +128,12 @@ export class Access {
     );
     const keys = host.tasks.mailbox<string>();
     informer.onChange(({ object }) => keys.put(keyOf(object)));
+
     const retry = function* (key: string): Task<void> {
       yield* host.clock.sleep(retryMs);
       keys.put(key);
     };
+
     for (let key = yield* keys.take(); key !== undefined; key = yield* keys.take()) {
       const object = informer.get(key);
       try {
@@ -151,6 +155,7 @@ export class Access {
       if (!isRequestError(error)) throw error;
       return !isForbidden(error);
     }
+
     return true;
   }
 
@@ -165,6 +170,7 @@ export class Access {
         const object = yield* ignoring(isRequestError, this.client.get<T>(ref, '', name));
         if (object !== undefined) yield* ignoring(isRequestError, reconcile(object));
       }
+
       yield* this.host.clock.sleep(pauseMs);
     }
   }

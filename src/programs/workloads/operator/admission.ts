@@ -16,12 +16,14 @@ export function decidePatch(
   const { fillsImage } = findKnownOperator(image, args);
   const containers = (object as Partial<Pod> | undefined)?.spec?.containers;
   if (fillsImage === undefined || !Array.isArray(containers)) return {};
+
   const value = image.replace(/@.*/, '').replace(/[^/:]+(?=(:[^/]*)?$)/, fillsImage.name);
   const operations = containers.flatMap((container: { readonly image?: string } | null, at) =>
     container?.image === fillsImage.placeholder
       ? [{ op: 'replace', path: `/spec/containers/${at}/image`, value }]
       : [],
   );
+
   return operations.length === 0
     ? {}
     : { patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(operations)) };

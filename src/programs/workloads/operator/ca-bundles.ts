@@ -44,10 +44,12 @@ function decideChange(
       ...webhook,
       clientConfig: fill(webhook.clientConfig),
     }));
+
     return filled.some(({ clientConfig }, at) => clientConfig !== webhooks[at]?.clientConfig)
       ? { webhooks: filled }
       : undefined;
   }
+
   const webhook = spec?.conversion?.webhook;
   const config = webhook?.clientConfig ?? spec ?? {};
   const filled = fill(config);
@@ -75,6 +77,7 @@ export function keepCaBundles(
   function* reconcile(caller: Caller): Task<void> {
     const { name, annotations = {}, resourceVersion } = caller.metadata;
     if (!access.mayChange(ref, name)) return;
+
     const isAsked = known.injectsFor?.some((key) => key in annotations) === true;
     const change = decideChange(caller, (config) => {
       const isOwn =
@@ -85,6 +88,7 @@ export function keepCaBundles(
         decodeCertificates(decodeBase64(config.caBundle ?? '') ?? '').length > 0
       )
         return config;
+
       const trusted = [authority, ...findMountedKeyPairs(access.host)];
       return {
         ...config,
@@ -103,6 +107,7 @@ export function keepCaBundles(
       });
     access.log(`wrote the caBundle of ${ref.resource}/${name}`);
   }
+
   const listed = access.mayChange(ref) ? (known.configurations?.[ref.resource] ?? []) : [];
   const names = [...new Set([...access.namesOf(ref), ...listed])];
   if (access.mayWatch(ref) && (access.mayChange(ref) || names.length > 0))

@@ -36,6 +36,7 @@ export function findMountedKeyPairs({ disk }: Pick<Host, 'disk'>): readonly KeyP
   const folders = disk.mountPoints.filter(
     (path) => !/^\/($|(host|rootfs|proc|sys|dev|var\/lib|var\/log)\b)/.test(path),
   );
+
   return folders.flatMap((folder) => {
     const texts = disk
       .list(folder)

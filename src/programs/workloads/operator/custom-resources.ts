@@ -34,6 +34,7 @@ export function* findOwnResources(access: Access): Task<readonly ResourceRef[]> 
     const about = (yield* get(`/apis/${group}`))?.body as
       | { readonly versions?: readonly { readonly version: string }[] }
       | undefined;
+
     for (const { version } of about?.versions ?? []) {
       const list = (yield* get(`/apis/${group}/${version}`))?.body as
         | { readonly resources?: readonly { readonly name: string }[] }
@@ -45,12 +46,14 @@ export function* findOwnResources(access: Access): Task<readonly ResourceRef[]> 
           found.some((each) => each.group === group && each.resource === resource)
         )
           continue;
+
         const status = names.includes(`${resource}/status`) ? `${resource}/status` : resource;
         if (access.mayWatch({ group, resource }) && access.mayChange({ group, resource: status }))
           found.push({ group, version, resource });
       }
     }
   }
+
   return found;
 }
 
@@ -62,12 +65,14 @@ export function answerResources(
 ): Task<void> {
   const who = `Terrarium runs a stand-in for ${image.replace(/@.*/, '')}`;
   const told = new Set<string>();
+
   function* tell(object: CustomResource): Task<void> {
     const { uid = '' } = object.metadata;
     if (!told.has(uid))
       access.tell(object, `${who}. It stores this ${object.kind} but does not act on it.`);
     told.add(uid);
   }
+
   function* issue(object: CustomResource): Task<void> {
     const name = object.spec?.secretName;
     // The definition may have no schema.
@@ -75,6 +80,7 @@ export function answerResources(
     const { namespace = access.namespace } = object.metadata;
     if (name === undefined || isConditionTrue(object.status?.conditions, 'Ready')) return;
     yield* createPlaceholder(access, namespace, { kind: 'Secret', name, dnsNames });
+
     const message = `${who}. It signs this certificate itself, asks no issuer, and never renews it.`;
     const ready: Condition = { type: 'Ready', status: 'True', reason: 'StandIn', message };
     const conditions = setCondition(
@@ -88,6 +94,7 @@ export function answerResources(
     });
     access.tell(object, message);
   }
+
   return access.watch(
     ref,
     known.issues === `${ref.resource}.${ref.group}` ? issue : tell,

@@ -24,6 +24,7 @@ const pausesMs = [0, 15_000, 60_000];
 export function* playOperator(host: Host, image: string, args: readonly string[]): Task<void> {
   const access = Access.open(host);
   if (access === undefined) return;
+
   const known = findKnownOperator(image, args);
   const started = new Set<string>();
   const start = (name: string, task: Task<void> | undefined): boolean => {
@@ -32,6 +33,7 @@ export function* playOperator(host: Host, image: string, args: readonly string[]
     host.tasks.spawn(name, task);
     return true;
   };
+
   let hasExplained = false;
   for (const pauseMs of pausesMs) {
     yield* host.clock.sleep(pauseMs);
@@ -50,13 +52,16 @@ export function* playOperator(host: Host, image: string, args: readonly string[]
     const keepsWebhooks = callers.slice(0, 2).some(({ resource }) => started.has(resource));
     if (keepsWebhooks && access.mayWatch(refs.pods) && access.may('create', refs.secrets))
       start('pods', supplyWaitingPods(access));
+
     const added: string[] = [];
     for (const ref of yield* findOwnResources(access)) {
       const name = `${ref.resource}.${ref.group}`;
       if (start(name, answerResources(access, ref, image, known))) added.push(name);
     }
+
     if (added.length > 0) access.log(`it does not do the operator's work for ${added.join(', ')}`);
   }
+
   if (started.size === 0) access.client.close();
 }
 

@@ -30,6 +30,7 @@ export function* createPlaceholder(
 ): Task<boolean> {
   const ref = kind === 'Secret' ? refs.secrets : refs.configMaps;
   if (!access.may('create', ref)) return false;
+
   const own = issueFor(dnsNames ?? [`*.${namespace}.svc`]);
   const valueOf = (key: string): string => {
     if (/^(ca|root)\b.*(crt|cert|pem)|^ca$/i.test(key))
@@ -39,6 +40,7 @@ export function* createPlaceholder(
       ? encodeCertificate(own.certificate)
       : access.host.random.hex(16);
   };
+
   const data = Object.fromEntries(
     keys.map((key) => [key, kind === 'Secret' ? encodeBase64(valueOf(key)) : valueOf(key)]),
   );
@@ -65,6 +67,7 @@ export function spreadPlaceholders(
     if (metadata.deletionTimestamp === undefined)
       for (const each of placeholders) yield* createPlaceholder(access, metadata.name, each);
   }
+
   return access.watch(refs.namespaces, supply, 'cluster');
 }
 
@@ -91,6 +94,7 @@ function findCertificateSecrets({ spec }: Pod): readonly Placeholder[] {
       !/cert|tls|webhook/.test(`${volume} ${name}`)
     )
       return [];
+
     const keys = secret?.items?.map(({ key }) => key);
     return [keys === undefined ? { kind: 'Secret', name } : { kind: 'Secret', name, keys }];
   });
@@ -103,8 +107,10 @@ function findCertificateSecrets({ spec }: Pod): readonly Placeholder[] {
 export function supplyWaitingPods(access: Access): Task<void> {
   const { host, client, namespace } = access;
   const seen = new Set<string>();
+
   function* supply(name: string): Task<void> {
     yield* host.clock.sleep(patienceMs);
+
     const { items } = yield* client.list<Pod>(refs.pods, namespace, {
       query: { fieldSelector: 'status.phase=Pending' },
     });
@@ -117,6 +123,7 @@ export function supplyWaitingPods(access: Access): Task<void> {
           `The stand-in in pod ${host.hostname} made up the missing Secret ${secret.name}`,
         );
   }
+
   function* notice(pod: Pod): Task<void> {
     const { name, uid = '' } = pod.metadata;
     const isWaiting =
@@ -127,5 +134,6 @@ export function supplyWaitingPods(access: Access): Task<void> {
     if (!seen.has(uid)) host.tasks.spawn('supply', ignoring(isRequestError, supply(name)));
     seen.add(uid);
   }
+
   return access.watch(refs.pods, notice, 'namespace');
 }

@@ -48,6 +48,7 @@ export class Callee {
         if (!hasHungUp || this.#speaksHttp === true) throw error;
       }
     }
+
     (yield* this.#process.network.dial(address, { family: 'data', timeoutMs })).close();
     this.#speaksHttp ??= false;
     return connected;
@@ -61,6 +62,7 @@ export class Callee {
       headers: { ...headers, host: this.host },
     });
     if (client.connected) return yield* request;
+
     // Add a separate timeout, because the client dials for one request at a time and the others
     // wait.
     const response = yield* this.#process.tasks.timeout(timeoutMs + 1, request);
@@ -80,6 +82,7 @@ export class Callee {
     const addresses = yield* resolve(this.#process, this.host);
     const renewed = this.#freshLink();
     if (renewed !== undefined) return renewed;
+
     const address = `${addresses[random.below(addresses.length)]}:${this.port}`;
     const client = new HttpClient(this.#process, address, {
       family: 'data',

@@ -66,6 +66,7 @@ export class Calls {
     const reached = new Set(reachedBefore.match(/\S+/g));
     const self = `@${network.address}`;
     if (reached.has(self)) return { reached: reachedBefore, failures: [] };
+
     const { own, targets } = this.#currentPlan();
     for (const each of [self, ...own]) reached.add(each);
     // Claim all targets before the first call, so that each Service is called by the stand-in
@@ -81,6 +82,7 @@ export class Calls {
     let firstFailure: number | undefined;
     for (const target of claimed) {
       trace.follow(request);
+
       let problem: string | undefined;
       try {
         const response = yield* traceCall(
@@ -95,10 +97,12 @@ export class Calls {
         if (!isUnreachable(error)) throw error;
         problem = error.message;
       }
+
       if (problem === undefined) continue;
       failures.push(`the call to ${target.host}:${target.port} failed: ${problem}`);
       firstFailure ??= trace.cause;
     }
+
     if (firstFailure !== undefined) trace.follow(firstFailure);
     return { reached: header, failures };
   }
@@ -107,6 +111,7 @@ export class Calls {
     const services =
       (this.#host.disk.read(servicesFile) as readonly Service[] | undefined) ?? noServices;
     if (this.#plan?.services === services) return this.#plan;
+
     const surroundings = {
       namespace: this.#expected?.namespace ?? 'default',
       labels: this.#expected?.labels,
@@ -139,6 +144,7 @@ function readSettings(
   const files = configMapPaths
     .flatMap((path) => [path, ...disk.list(path)])
     .filter((path) => disk.mayRead(path));
+
   return [
     ...variables.map(([key, value]) => ({ key, value })),
     { key: '', value: args.join(' ') },

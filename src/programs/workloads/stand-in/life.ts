@@ -39,6 +39,7 @@ export class Processor {
   /** Returns false, and does nothing, if too many requests are waiting. */
   *compute(workMs: number): Task<boolean> {
     if (workMs === 0) return true;
+
     const { clock, disk, usage } = this.#host;
     const [quota, period] = (disk.readText('/sys/fs/cgroup/cpu.max') ?? 'max').split(' ');
     const waitMs = Math.max(0, this.#busyUntilMs - clock.nowMs());

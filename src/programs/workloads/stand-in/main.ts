@@ -31,6 +31,7 @@ export const standIn: Program = {
     const name = host.argv0.slice(host.argv0.lastIndexOf('/') + 1);
     const what = name === standInName ? 'its program' : host.argv0;
     if (facts.servers?.includes(name) !== true) return yield* work(host, args, facts, what, {});
+
     const told = facts.expected?.told;
     const { behavior, problems } = parseStandInAnnotations(
       told?.annotations,
@@ -40,6 +41,7 @@ export const standIn: Program = {
     if (problems.length > 0) return 2;
     useResources(host, behavior);
     if (behavior.memory === undefined) traceAssumed(host, 'memory', facts.image);
+
     const endsAfterMs = behavior['ends-after'];
     const isTask = facts.expected?.ends === true && endsAfterMs !== Infinity;
     return yield* (isTask ? work : serve)(host, args, facts, what, behavior);
@@ -65,6 +67,7 @@ function* serve(
     `${introduce(facts, what)}: ${describePorts(ports)}\n${describeAssumptions(behavior, calls)}`,
   );
   if (facts.isStandIn === true) host.tasks.spawn('operator', playOperator(host, facts.image, args));
+
   const terminate = host.signals.catchTerminate();
   const stopping = host.tasks.latch();
 
@@ -75,6 +78,7 @@ function* serve(
       answerVisitor(host, facts.image, behavior, { calls, processor }, request)
     );
   }
+
   function log(
     { method, path, headers, body }: HttpRequest,
     { status, body: answered }: HttpResponse,
@@ -90,6 +94,7 @@ function* serve(
     if (path !== grpcHealth && !isProbe(headers) && !isAggregator(headers))
       host.output.write(`stand-in: ${method} ${path} ${status}${note}\n`);
   }
+
   function* listenUntilStopped(): Task<number> {
     const stop = host.tasks.spawn('stop', awaitStop(host, terminate, behavior, stopping));
     const delayMs = behavior['listens-after'] ?? 0;
@@ -98,14 +103,18 @@ function* serve(
     yield* stop.join();
     return 0;
   }
+
   function* end(afterMs: number): Task<number> {
     yield* sleep(host, afterMs);
+
     const code = behavior['exit-code'] ?? 0;
     host.output.write(`stand-in: it exits with ${code}, as its annotations say\n`);
     return code;
   }
+
   const endsAfterMs =
     behavior['ends-after'] ?? (behavior['exit-code'] === undefined ? Infinity : drawWorkMs(host));
+
   return (yield* host.tasks.race(listenUntilStopped(), end(endsAfterMs))).value;
 }
 
@@ -123,6 +132,7 @@ function describeAssumptions(behavior: StandInBehavior, { named }: Calls): strin
       behavior['on-failed-call'] === undefined &&
       'a failed call fails the request',
   ].filter((each) => each !== false);
+
   return assumed.length === 0
     ? ''
     : `stand-in: assumed, unless annotations ${standInPrefix}* say otherwise: ${assumed.join('; ')}\n`;
@@ -131,12 +141,14 @@ function describeAssumptions(behavior: StandInBehavior, { named }: Calls): strin
 function introduce({ image, isStandIn }: ImageFacts, what: string): string {
   const why =
     isStandIn === true ? `nobody knows ${image} here` : 'this simulation cannot run your own code';
+
   return `stand-in: ${why}, so Terrarium plays ${what}`;
 }
 
 function describePorts(ports: readonly AppPort[]): string {
   if (ports.some(({ port, ip }) => port === '*' && ip === ''))
     return 'its pod declares no port, so it listens on any';
+
   const numbers = ports.map(({ port }) => port).filter((port) => port !== '*');
   return numbers.length === 0 ? 'it listens nowhere' : `it listens on ${numbers.join(', ')}`;
 }
@@ -159,6 +171,7 @@ function answerAsApiServer(path: string): HttpResponse {
       headers,
       body: { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] },
     };
+
   const message = 'the server could not find the requested resource: a stand-in serves this API';
   return {
     status: 404,
@@ -201,6 +214,7 @@ function answerCluster(
       headers: { 'content-type': 'application/grpc' },
       body: { status: 'SERVING' },
     };
+
   const review = body as Review | undefined;
   if (review?.kind === 'AdmissionReview')
     return json({
@@ -221,10 +235,13 @@ function answerCluster(
       response: { uid, convertedObjects, result: { status: 'Success' } },
     });
   }
+
   if (headers['x-remote-user'] !== undefined) return answerAsApiServer(path);
+
   const isHealthCheck =
     isProbe(headers) ||
     /^\/(-\/)?_?(health|healthz|livez|readyz|ready|live|ping|status)\b/.test(path);
+
   return isHealthCheck ? text(200, 'ok\n') : undefined;
 }
 
@@ -252,6 +269,7 @@ function* answerVisitor(
     );
   if (fails > 0 && host.random.next() < fails)
     return text(500, `${host.hostname}\nthis request fails, as the annotations say\n`);
+
   const { reached, failures } = yield* calls.make(headers[reachedHeader]);
   for (const failure of failures) host.output.error(`stand-in: ${failure}\n`);
   let response = text(200, `${host.hostname}\na stand-in for ${image}\n`);
@@ -292,6 +310,7 @@ function* work(
   const target = args
     .map(findAddress)
     .find((each) => each !== undefined && !(isMain && /^(localhost|0\.0\.0\.0)$/.test(each.name)));
+
   if (target !== undefined) {
     const problem = yield* tryToReach(host, target);
     if (problem !== undefined) {
@@ -299,13 +318,16 @@ function* work(
       return 1;
     }
   }
+
   if (facts.isTyped === true)
     host.output.error(`stand-in: Terrarium does not have the real ${what}, so it did nothing\n`);
   if (!isMain) {
     traceAssumed(host, 'step', what);
     return 0;
   }
+
   host.output.write(`${introduce(facts, what)}: it works a little\n`);
+
   const working = sleep(host, behavior['ends-after'] ?? drawWorkMs(host));
   if (behavior['stops-after-sigterm'] === undefined) yield* working;
   else if (
@@ -314,10 +336,12 @@ function* work(
   )
     return sigtermExitCode;
   if (facts.isStandIn === true) yield* createNamedSecrets(host, facts.image, args);
+
   const code = behavior['exit-code'] ?? 0;
   host.output.write(
     code === 0 ? 'stand-in: done\n' : `stand-in: it exits with ${code}, as its annotations say\n`,
   );
+
   return code;
 }
 
@@ -330,10 +354,12 @@ export function findAddress(
 ): { readonly name: string; readonly port: number } | undefined {
   const flag = /^--?[\w-]*port=(\d{2,5})$/.exec(arg);
   if (flag !== null) return { name: 'localhost', port: Number(flag[1]) };
+
   const match =
     /^(?:--?[\w-]+=)?(?:[a-z][a-z0-9+]*:\/\/)?(?:[^@/\s]*@)?([a-z][\w.-]*|\d+(?:\.\d+){3})?:(\d{2,5})(?:\/\S*)?$/i.exec(
       arg,
     );
+
   return match === null ? undefined : { name: match[1] ?? 'localhost', port: Number(match[2]) };
 }
 

@@ -73,6 +73,7 @@ export function decideGuessedTargets(
   return named.flatMap(({ name, namespace = surroundings.namespace, port: namedPort }) => {
     const service = findService(surroundings, name, namespace);
     if (service === undefined || service.spec?.type === 'ExternalName') return [];
+
     const ports = portsOf(service);
     const port = namedPort ?? ports[0];
     if (

@@ -44,6 +44,7 @@ function* run(
   const toPath = (word: string) =>
     normalizePath(word.startsWith('/') ? word : `${env['PWD'] ?? ''}/${word}`);
   if (code !== 0) guesses.readErrors([argv0, ...args], errors, code, toPath);
+
   const isGuessed = endStep(code);
   if (code !== 0 && (!isGuessed || code > 128)) return code;
   if (code !== 0) guesses.forgive();
@@ -51,6 +52,7 @@ function* run(
   const isMain = facts.isCommand === true || facts.servers?.includes(argv0.replace(/^.*\//, ''));
   if (!isMain || facts.expected?.ends !== false || !guesses.hasAssumed || guesses.hasServed)
     return 0;
+
   // The part that we could not run may be the one that keeps running, so a stand-in takes over.
   const standInFacts = JSON.stringify({ ...facts, servers: [standInName] });
   return yield* standIn.main(

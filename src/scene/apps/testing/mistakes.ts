@@ -39,6 +39,7 @@ const replace = (right: string, wrong: string) => (text: string) => {
   if (!text.includes(right)) throw new Error(`the application has no ${right}`);
   return text.replace(right, wrong);
 };
+
 const inContainer = (line: string) =>
   replace('image: nginx:1.27', `image: nginx:1.27\n          ${line}`);
 const inPod = (line: string) => replace('      containers:', `      ${line}\n      containers:`);

@@ -40,6 +40,7 @@ export function recordApplication(name: SituationName, { scene, nowMs: atMs }: L
     for (const { container } of containersOf({ spec: object.spec, template: [] }))
       facts[`${uid}/${container.name}`] = observed.factsOf(uid, container.name);
   }
+
   const entries = [...catalog.all()].map((entry) => ({
     id: entry.id,
     object: entry.object,

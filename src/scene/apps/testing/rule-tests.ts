@@ -48,8 +48,10 @@ export function describeRules(load: (name: SituationName) => Application): void 
       const namespace = namespaceOf(mistake);
       const stored = app.catalog.get('Namespace', '', namespace);
       expect(stored, 'a new mistake needs npm run update:fixtures').toBeDefined();
+
       const found = problemsIn(namespace);
       expect(found.map(({ rule }) => rule)).toContain(mistake.rule);
+
       const problem = found.find(({ rule }) => rule === mistake.rule) as Problem;
       for (const value of mistake.shows)
         expect(wordsOf(problem)).toContain(value.replaceAll('NAME', 'web'));

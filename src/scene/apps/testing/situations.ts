@@ -17,6 +17,7 @@ export function runHealthy(manifests: Readonly<Record<string, string>>): Workben
     bench.run(`kubectl create namespace ${namespace}`);
     bench.story(bench.apply(text, namespace));
   }
+
   bench.wait(5);
   for (const addOn of new Set(bench.apps().problems.flatMap(({ install }) => install ?? [])))
     bench.install(addOn);
@@ -32,6 +33,7 @@ export const situations: Readonly<Record<SituationName, () => Workbench>> = {
       bench.run(`kubectl create namespace ${namespaceOf(mistake)}`);
       bench.attemptApply(application('web', mistake), namespaceOf(mistake));
     }
+
     bench.wait(130);
     return bench;
   },
@@ -43,6 +45,7 @@ export const situations: Readonly<Record<SituationName, () => Workbench>> = {
       bench.run(line);
       if (object !== undefined) bench.apply(JSON.stringify(object));
     }
+
     bench.wait(10);
     bench.live.perform({ do: 'power', machine: 'w3-k8s', on: false });
     bench.wait(80);

@@ -36,11 +36,13 @@ export class Workbench {
     const command: Command = { do: 'run', machine: 'laptop', line };
     const [linesBefore, endMs] = [live.linesDone, live.nowMs + commandLimitMs];
     live.terminals.take();
+
     const { event } = live.perform(stdin === undefined ? command : { ...command, stdin });
     while (live.linesDone === linesBefore && live.nowMs < endMs) this.wait(0.1);
     const outputs = live.terminals.take();
     const exitCode = outputs.findLast((output) => output.exitCode !== undefined)?.exitCode;
     if (exitCode === undefined) throw new Error(`no end within ${commandLimitMs} ms: ${line}`);
+
     const errors = outputs.flatMap(({ kind, text }) => (kind === 'stderr' ? text : [])).join('');
     return { root: event, exitCode, errors };
   }
@@ -74,6 +76,7 @@ export class Workbench {
       if (this.live.nowMs >= endMs) throw new Error(`the story goes on after ${storyLimitMs} ms`);
       this.wait(1);
     }
+
     return this.live.scene.story(root);
   }
 

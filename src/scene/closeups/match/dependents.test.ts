@@ -8,6 +8,7 @@ function object(kind: string, name: string, metadata = {}, spec = {}): ApiObject
   const whole = { kind, apiVersion: 'v1', spec };
   return { ...whole, metadata: { namespace: 'a', name, uid: `${kind}-${name}`, ...metadata } };
 }
+
 const ownedBy = (uid: string) => ({ ownerReferences: [{ uid }] });
 const catalogOf = (objects: ApiObject[]) => new Catalog(objects.map((each) => ['', each]));
 const rows = (before: ApiObject[], now: ApiObject[], ref: string, alsoDeleted: string[] = []) =>

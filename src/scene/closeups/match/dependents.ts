@@ -32,11 +32,14 @@ export function dependentsTable(
     if (metadata?.uid !== uid) return { ...row, verdict: 'bad', result: texts.deleted() };
     if (metadata.deletionTimestamp === undefined)
       return { ...row, verdict: 'neutral', result: texts.exists() };
+
     const values = metadata.finalizers ?? [];
     return { ...row, values, verdict: 'later', result: texts.terminating() };
   }
+
   // Owner references can form a cycle.
   const listed = new Set<Entry>();
+
   function* ownedRows(owner: Entry): Iterable<Candidate> {
     listed.add(owner);
     for (const each of before.ownedBy(owner)) {
@@ -49,6 +52,7 @@ export function dependentsTable(
   const columns = [texts.objects(), texts.relation()] as const;
   const deleted = before.find(ref);
   if (deleted === undefined) return { columns, candidates: [] };
+
   // A pod represents its Deployment and ReplicaSet, whose templates have the same references.
   const users = [...before.all()].filter(
     (each) =>

@@ -15,6 +15,7 @@ function tableOf(history: LiteralHistory, subject: string | object): string {
       `${verdict}: ${say('en', result)}`,
     ].join(' | '),
   );
+
   return [
     rule && `${rule.kind} ${rule.name}, ${rule.field}: ${rule.values.join(' ')}`,
     columns.map((each) => say('en', each)).join(' | '),
@@ -24,6 +25,7 @@ function tableOf(history: LiteralHistory, subject: string | object): string {
     .filter((line) => typeof line === 'string')
     .join('\n');
 }
+
 const deleted = { deletionTimestamp: '1970-01-01T00:00:30Z' };
 
 describe('a selector', () => {

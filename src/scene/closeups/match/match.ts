@@ -48,6 +48,7 @@ const builders = new Map<string, Builder>([
 
 function tableOf(snapshot: Snapshot, subject: MatchSubject): MatchTable {
   if ('objects' in subject) return objectTable(snapshot, subject.objects, subject.isSending);
+
   const { ref } = subject;
   const { kind, namespace, name } = parseRef(ref);
   if ('deletedMs' in subject) {
@@ -59,7 +60,9 @@ function tableOf(snapshot: Snapshot, subject: MatchSubject): MatchTable {
       subject.alsoDeleted,
     );
   }
+
   if ('taint' in subject) return taintTable(snapshot, namespace, name, subject.taint);
+
   const table = builders.get(kind)?.(snapshot, namespace, name);
   return table ?? objectTable(snapshot, [{ ref, uses: [] }]);
 }

@@ -82,6 +82,7 @@ export function evaluateTaints(taints: readonly Taint[], pod: Pod): Omit<Candida
   if (stayMs === Infinity)
     return { values, note, verdict: matching ? 'good' : 'neutral', result: texts.stays() };
   if (stayMs === 0) return { values, note, verdict: 'bad', result: texts.evicted() };
+
   const seconds = stayMs / 1000;
   note = verbatim(`tolerationSeconds: ${seconds}`);
   return { values, note, verdict: 'later', result: texts.evictedAfter({ seconds }) };
@@ -111,6 +112,7 @@ export function taintTable(snapshot: Snapshot, _: string, name: string, only?: s
 export function daemonSetTable(snapshot: Snapshot, namespace: string, name: string) {
   const template = snapshot.get<DaemonSet>('DaemonSet', namespace, name)?.spec.template.spec;
   if (template === undefined) return undefined;
+
   const spec = addDaemonTolerations(template);
   const selects = requiredNodes(spec);
   const candidates = snapshot.list<Node>('Node', '').map((node): Candidate => {
@@ -119,6 +121,7 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
     const row = { name: shortMachine(node.metadata.name), values };
     if (selects?.(node.metadata.name, labels) === false)
       return { ...row, verdict: 'neutral', result: texts.unselected() };
+
     const taint = node.spec?.taints?.find(
       (each) => each.effect !== 'PreferNoSchedule' && !tolerates(spec.tolerations, each),
     );
@@ -130,6 +133,7 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
       result: texts.untolerated(),
     };
   });
+
   return {
     rule: { kind: 'DaemonSet', name, field: 'nodeSelector', values: labelTexts(spec.nodeSelector) },
     columns: [texts.nodes(), texts.obstacle()],
@@ -140,10 +144,12 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
 /** Why a machine is unreachable, if it is. A partition cuts off its first side. */
 export function outageOf(snapshot: Snapshot, machine: string): 'off' | 'cut' | undefined {
   if (snapshot.records('machine').some(({ name, on }) => name === machine && !on)) return 'off';
+
   const isCut = snapshot.records('fault').some(({ rule }) => {
     const side = firstSideOf(rule);
     return isolates(rule) && rule.family === undefined && !rule.oneWay && side.includes(machine);
   });
+
   return isCut ? 'cut' : undefined;
 }
 
@@ -154,6 +160,7 @@ export function replicaNodesOf(snapshot: Snapshot, { metadata, spec }: Pod): rea
     .list<Pod>('Pod', metadata.namespace ?? '')
     .filter((other) => isActive(other) && other.metadata.ownerReferences?.[0]?.uid === owner)
     .flatMap((other) => other.spec.nodeName ?? []);
+
   return [...new Set(nodes)].filter((node) => node !== spec.nodeName && !outageOf(snapshot, node));
 }
 
@@ -172,6 +179,7 @@ export function machineTable(snapshot: Snapshot, _: string, machine: string): Ma
     if (outage === 'cut') return { ...row, verdict: 'later', result: texts.cutOff() };
     return { ...row, verdict: 'good', result: texts.running() };
   };
+
   const here = processes.filter((each) => each.machine === machine);
   const pods = podsOn(snapshot, machine).filter(isUsersPod).slice(0, maxPods);
   const podRows = pods.map((pod) => {
@@ -194,9 +202,11 @@ export function machineTable(snapshot: Snapshot, _: string, machine: string): Ma
           peers.map((each) => each.machine),
         ),
       };
+
       // Show no replicas for a node agent, because another node's agent can't take over.
       return /^(kubelet|containerd)$/.test(name) ? { ...row, values: [], note: undefined } : row;
     });
+
   return {
     columns: [texts.runsOn({ node: shortMachine(machine) }), texts.elsewhere()],
     candidates: [...podRows, ...programRows],

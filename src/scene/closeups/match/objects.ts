@@ -32,6 +32,7 @@ const texts = defineTexts('match.object', {
 export function claimTable(snapshot: Snapshot, namespace: string, name: string) {
   const claim = snapshot.get<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name);
   if (claim === undefined) return undefined;
+
   const valuesOf = (object: PersistentVolume | PersistentVolumeClaim, size = '') =>
     [size, ...(object.spec.accessModes ?? []), classNameOf(object)].filter((text) => text !== '');
   const volumes = snapshot.list<PersistentVolume>('PersistentVolume', '');
@@ -41,6 +42,7 @@ export function claimTable(snapshot: Snapshot, namespace: string, name: string) 
     if (isReservedFor(volume, claim)) return { ...row, verdict: 'good', result: texts.bound() };
     if (volume.spec.claimRef !== undefined)
       return { ...row, verdict: 'neutral', result: texts.taken() };
+
     const mismatch = mismatchOf(volume, claim);
     if (mismatch === undefined) return { ...row, verdict: 'later', result: texts.fits() };
     return { ...row, verdict: 'bad', result: verbatim(mismatch) };
@@ -56,6 +58,7 @@ export function claimTable(snapshot: Snapshot, namespace: string, name: string) 
 export function quotaTable(snapshot: Snapshot, namespace: string, name: string) {
   const quota = snapshot.get<ResourceQuota>('ResourceQuota', namespace, name);
   if (quota === undefined) return undefined;
+
   const candidates = Object.entries(quota.spec?.hard ?? {}).map(([resource, hard]): Candidate => {
     const used = quota.status?.used?.[resource] ?? '0';
     const row = { name: resource, values: [`${used} / ${hard}`] };
@@ -63,6 +66,7 @@ export function quotaTable(snapshot: Snapshot, namespace: string, name: string) 
     if (isFull) return { ...row, verdict: 'bad', result: texts.full() };
     return { ...row, verdict: 'good', result: texts.room() };
   });
+
   return {
     rule: { kind: 'ResourceQuota', name, field: 'namespace', values: [namespace] },
     columns: [texts.resource(), texts.usage()],

@@ -20,15 +20,18 @@ export function securityTable(snapshot: Snapshot, _: string, name: string): Matc
   const labels = snapshot.get<Namespace>('Namespace', '', name)?.metadata.labels ?? {};
   const level = labels[enforce];
   if (level !== 'baseline' && level !== 'restricted') return undefined;
+
   const minor = Number(labels[`${enforce}-version`]?.split('.')[1] ?? Infinity);
   const candidates = snapshot.list<Pod>('Pod', name).map((pod): Candidate => {
     const tile = podTile(snapshot, pod);
     const row = { name: tile.name, pod: tile, values: [] };
     const found = violations({ level, minor }, pod.metadata.annotations, { ...pod.spec });
     if (found.length === 0) return { ...row, verdict: 'good', result: texts.meets() };
+
     const note = verbatim(shortList(found.map(({ reason }) => reason)));
     return { ...row, note, verdict: 'bad', result: texts.violates() };
   });
+
   return {
     rule: { kind: 'Namespace', name, field: 'enforce', values: [level] },
     columns: [texts.pods(), texts.violations()],

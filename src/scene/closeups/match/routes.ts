@@ -43,18 +43,22 @@ function routeTable(snapshot: Snapshot, namespace: string, routes: readonly Rout
         verdict: share === 0 ? 'neutral' : 'good',
         result: texts.share({ percent: Math.round(share * 100) }),
       };
+
     const rivals = routes.filter((each) => each.host === host && each.path !== path);
     if (rivals.some((each) => each.path.startsWith(path)))
       return { verdict: 'good', result: texts.rest() };
+
     const wins = rivals.some((each) => path.startsWith(each.path));
     return { verdict: 'good', result: wins ? texts.longer() : texts.all() };
   };
+
   const hosts = routes.map(({ host }) => host);
   const candidates = routes
     .toSorted(
       (a, b) => hosts.indexOf(a.host) - hosts.indexOf(b.host) || b.path.length - a.path.length,
     )
     .map((route) => ({ name: route.host + route.path, values: [route.service], ...judge(route) }));
+
   return { columns: [texts.request(), texts.service()], candidates };
 }
 
@@ -63,6 +67,7 @@ export function ingressTable(snapshot: Snapshot, namespace: string, name: string
   const all = snapshot.list<Ingress>('Ingress', namespace);
   const own = all.find(({ metadata }) => metadata.name === name);
   if (own === undefined) return undefined;
+
   const className = own.spec?.ingressClassName;
   const peers = all.filter(({ spec }) => spec?.ingressClassName === className);
   const routes = peers
@@ -86,6 +91,7 @@ export function httpRouteTable(snapshot: Snapshot, namespace: string, name: stri
   const all = snapshot.list<HttpRoute>('HTTPRoute', namespace);
   const gateway = all.find(({ metadata }) => metadata.name === name)?.spec?.parentRefs?.[0]?.name;
   if (gateway === undefined) return undefined;
+
   const attached = all.filter(({ spec }) =>
     spec?.parentRefs?.some((each) => each.name === gateway),
   );

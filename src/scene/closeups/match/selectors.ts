@@ -46,6 +46,7 @@ function selectorTable(
     const row = { name: tile.name, pod: tile, values };
     if (matchesSelector(selector, pod.metadata.labels))
       return { ...row, valuesVerdict: 'good', ...judge(pod) };
+
     const note = values.length === 0 ? texts.noLabel() : undefined;
     return { ...row, note, verdict: 'neutral', result: texts.unselected() };
   });
@@ -67,6 +68,7 @@ function evaluateReadiness(pod: Pod): Verdict {
 export function serviceTable(snapshot: Snapshot, namespace: string, name: string) {
   const labels = snapshot.get<Service>('Service', namespace, name)?.spec.selector;
   if (labels === undefined) return undefined;
+
   const selector = mapToSelector(labels);
   const table = selectorTable(snapshot, namespace, selector, (pod) => {
     const node = pod.spec.nodeName ?? '';
@@ -74,6 +76,7 @@ export function serviceTable(snapshot: Snapshot, namespace: string, name: string
     if (outage === undefined) return evaluateReadiness(pod);
     return { verdict: 'bad', result: texts[outage]({ node: shortMachine(node) }) };
   });
+
   return {
     ...table,
     rule: { kind: 'Service', name, field: 'selector', values: termsOf(selector) },
@@ -83,6 +86,7 @@ export function serviceTable(snapshot: Snapshot, namespace: string, name: string
 export function policyTable(snapshot: Snapshot, namespace: string, name: string) {
   const spec = snapshot.get<NetworkPolicy>('NetworkPolicy', namespace, name)?.spec;
   if (spec === undefined) return undefined;
+
   const selector = toSelector(spec.podSelector ?? {});
   const applies = (): Verdict => ({ verdict: 'good', result: texts.isolated() });
   return {
@@ -94,6 +98,7 @@ export function policyTable(snapshot: Snapshot, namespace: string, name: string)
 export function budgetTable(snapshot: Snapshot, namespace: string, name: string) {
   const spec = snapshot.get<PodDisruptionBudget>('PodDisruptionBudget', namespace, name)?.spec;
   if (spec === undefined) return undefined;
+
   const field = spec.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
   return {
     ...selectorTable(snapshot, namespace, toSelector(spec.selector), evaluateReadiness),

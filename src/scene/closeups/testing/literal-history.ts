@@ -120,6 +120,7 @@ export class LiteralHistory {
       lost,
       arriveMs: this.nowMs + 1,
     });
+
     const event = this.events.at(-1) as TraceEvent;
     this.log.seeRaft(event, event.data as MessageEvent);
     return this;
@@ -131,6 +132,7 @@ export class LiteralHistory {
       state: 'running',
       ...fields,
     });
+
     return this;
   }
 

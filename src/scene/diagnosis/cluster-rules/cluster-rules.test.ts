@@ -450,6 +450,7 @@ describe('visitors', () => {
     expect(broken.health).toBe(
       'down: Changes are blocked: etcd is down / Service web is still responding',
     );
+
     const works = (each: LiteralCluster) =>
       diagnose(each.application()).health.stillWorks.map((sentence) => say('en', sentence));
     expect(works(broken)).toEqual(['One pod is still running', 'Service web is still responding']);

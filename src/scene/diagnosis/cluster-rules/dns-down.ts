@@ -28,13 +28,16 @@ export const dnsDown: Rule = {
   *find(app) {
     const service = app.catalog.get('Service', 'kube-system', 'kube-dns');
     if (service === undefined || !app.catalog.knows('EndpointSlice')) return;
+
     const losses = app
       .endpointsOf(service)
       .map(({ nodeName = '' }) => app.infrastructure.outagesOf(nodeName, 'coredns'));
     if (losses.some((outages) => outages.length === 0)) return;
+
     const [workload] = app.selectedBy(service);
     const isScaledAway = workload !== undefined && wantedOf(workload) === 0;
     if (losses.length === 0 && !isScaledAway && isStarting(app)) return;
+
     const callers = app.workloads.filter((each) => isOwn(each) && app.callsOf(each).length > 0);
     // Visitors look up their Service by name too.
     const visited = app.observed.visitors.flatMap(({ target, failed }) =>

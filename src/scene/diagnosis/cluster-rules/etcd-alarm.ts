@@ -27,6 +27,7 @@ export const etcdAlarm: Rule = {
     const { together } = readControlPlane(app.infrastructure).etcd;
     const alarm = together.find((member) => member.alarm !== undefined)?.alarm;
     if (alarm === undefined) return;
+
     const { consequences, explains } = withoutWrites(app);
     yield {
       about: partOfCluster('etcd'),

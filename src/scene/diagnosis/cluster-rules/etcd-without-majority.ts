@@ -35,6 +35,7 @@ export const etcdWithoutMajority: Rule = {
     const isGone =
       state === 'absent' && app.infrastructure.processesOf('kube-apiserver').length > 0;
     if ((state !== 'no-majority' && !isGone) || (outages.length === 0 && isStarting(app))) return;
+
     const counts = { left: together.length, all: voters.length };
     const members = listOf(together.map(({ machine }) => shortMachine(machine)));
     const needed = Math.floor(voters.length / 2) + 1;

@@ -41,6 +41,7 @@ export const noApiServer: Rule = {
     const { infrastructure } = app;
     const { etcd, servers } = readControlPlane(infrastructure);
     if (etcd.state !== 'led') return;
+
     const all = infrastructure.processesOf('kube-apiserver');
     const base = { ...withoutWrites(app), about: partOfCluster('kube-apiserver') };
     if (servers.length > 0) {
@@ -74,6 +75,7 @@ export const noApiServer: Rule = {
         ...etcd.outages,
       ];
       if (outages.length === 0 && isStarting(app)) return;
+
       const words = { title: texts.title(), headline: texts.headline(), sentence: texts.usual() };
       yield { ...base, ...words, outages };
     }

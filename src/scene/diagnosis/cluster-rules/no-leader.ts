@@ -48,8 +48,10 @@ export function leadershipOf(
     .processesOf(program)
     .filter((process) => process.state === 'running' && hasServer(process));
   if (able.some(({ lease }) => lease !== '')) return 'led';
+
   const isNew = (process: ProcessRecord) =>
     app.nowMs - infrastructure.changedMs(process) < takeoverMs;
+
   return able.some((process) => process.standby || isNew(process)) ? 'changing' : 'none';
 }
 

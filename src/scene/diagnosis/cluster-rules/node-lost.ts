@@ -51,11 +51,13 @@ const texts = defineTexts('problem.node-lost', {
 function outagesOfNode({ infrastructure }: Application, name: string): readonly Outage[] {
   const own = infrastructure.outagesOf(name, 'kubelet');
   if (own.length > 0) return own;
+
   const { servers } = readControlPlane(infrastructure);
   const blocked =
     servers.length > 0
       ? findBlockedWay(infrastructure, name)
       : infrastructure.cutsBetween(name, 'laptop');
+
   return blocked.filter(({ kind, machines }) => kind === 'cut' && machines.includes(name));
 }
 
@@ -82,6 +84,7 @@ function describeLoss(app: Application, node: Entry<Node>, outages: readonly Out
   if (isListed && arePodsGone)
     consequences.push(isWatched ? texts.listed() : texts.listedForGood());
   if (isNoticed) consequences.push(count > 0 ? texts.evicted({ count }) : texts.noNewPods());
+
   const name = shortMachine(node.name);
   const sinceMs = outages[0] && outages[0].sinceMs - app.infrastructure.epochMs;
   return {
@@ -125,6 +128,7 @@ export const nodeLost: Rule = {
       const isUnknown =
         findCondition(node.object.status?.conditions, 'Ready')?.status === 'Unknown';
       if (outages.length === 0 && (!isUnknown || isAllSilent)) continue;
+
       const finding = describeLoss(app, node, outages);
       const isTold = outages.length > 0 && outages.every((outage) => told.has(outage));
       const isMaster = app.infrastructure
@@ -134,6 +138,7 @@ export const nodeLost: Rule = {
       const isLeftToOthers = isTold || (isMaster && outages.length > 0);
       if (finding.level === 'broken' || !isLeftToOthers) findings.push(finding);
     }
+
     for (const finding of findings)
       yield findings.length > 1 ? { ...finding, headline: nameAll(findings) } : finding;
   },

@@ -45,12 +45,14 @@ function explain(app: Application, outage: Outage): { sentence: Sentence; subjec
     const sentence = spare > 0 ? texts.spare({ left, all, spare }) : texts.last({ left, all });
     return { sentence, subject: { name: 'election' } };
   }
+
   const { kind, program, rule, machines } = outage;
   if (program === 'kube-scheduler' || program === 'kube-controller-manager')
     return { sentence: texts.usual(), subject: { name: 'lease', program } };
   if (program === 'kubelet') return { sentence: texts.kubelet() };
   if (kind === 'clock') return { sentence: texts.clock() };
   if (rule !== undefined) return { sentence: texts.wire() };
+
   const machine = app.infrastructure.machines.find(({ name }) => name === machines[0]);
   return { sentence: machine && jobOf(machine) === 'registry' ? texts.registry() : texts.usual() };
 }
@@ -70,6 +72,7 @@ export const otherOutages: Rule = {
       // A scheduler or controller manager that cannot renew its Lease exits.
       const isEffect = outage.kind === 'stopped' && isWriteBlocked;
       if (told.has(outage) || isUnused || isEffect) continue;
+
       const { sentence, subject } = explain(app, outage);
       yield {
         about: { ref: refOf('Machine', '', name), kind: 'Machine', namespace: '', name },

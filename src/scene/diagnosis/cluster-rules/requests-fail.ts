@@ -26,12 +26,15 @@ export const requestsFail: Rule = {
   level: 'broken',
   *find(app, earlier) {
     if (hasClusterFault(earlier)) return;
+
     const causes = earlier.filter(({ level }) => level === 'broken');
     for (const { target, seconds } of recentResults(app, lastingMs)) {
       if (seconds.filter(({ failed }) => failed > 0).length < lastingMs / 1000 - 3) continue;
+
       const service = app.serviceNamed(target);
       const path = service && dependenciesOf(app, service);
       if (causes.some((cause) => path === undefined || concerns(cause, path))) continue;
+
       const error = app.observed.visitors.find((each) => each.target === target)?.error ?? '';
       const failure = app.observed.failures.find(
         ({ address, isOngoing }) => isOngoing && app.serviceAt(address) === service,

@@ -20,6 +20,7 @@ export const autoscalerWithoutRequests: Rule = {
       for (const autoscaler of autoscalersOf(app, workload))
         for (const { resource } of autoscaler.object.spec?.metrics ?? []) {
           if (resource?.target.type !== 'Utilization') continue;
+
           // A LimitRange or a limit gives the pod a request that its template lacks.
           const containers = livePods(workload)[0]?.object.spec?.containers ?? [];
           const at = containers.findIndex(

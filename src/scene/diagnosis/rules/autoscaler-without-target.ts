@@ -29,6 +29,7 @@ export const autoscalerWithoutTarget: Rule = {
     for (const autoscaler of app.catalog.list('HorizontalPodAutoscaler')) {
       const { spec, status } = autoscaler.object;
       if (findCondition(status?.conditions, 'AbleToScale')?.reason !== 'FailedGetScale') continue;
+
       const ref = spec?.scaleTargetRef;
       const target = app
         .workloadsIn(autoscaler.namespace)
@@ -36,6 +37,7 @@ export const autoscalerWithoutTarget: Rule = {
           ({ name, kind }) => name === ref?.name && kind.toLowerCase() === ref.kind.toLowerCase(),
         );
       if (ref === undefined || target === undefined) continue;
+
       const { name, kind } = target;
       const base = { about: autoscaler, title: texts.title({ name }) };
       const key = ref.kind === kind ? 'apiVersion' : 'kind';

@@ -30,6 +30,7 @@ export const balancerWithoutAddress: Rule = {
       if (spec?.type !== 'LoadBalancer' || (status?.loadBalancer?.ingress ?? []).length > 0)
         continue;
       if (hasProvider && app.since(metadata.creationTimestamp) < 90_000) continue;
+
       const reachable = spec.externalTrafficPolicy === 'Local' ? texts.local : texts.usual;
       const { name } = service;
       yield {

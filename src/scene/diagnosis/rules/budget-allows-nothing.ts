@@ -39,6 +39,7 @@ export const budgetAllowsNothing: Rule = {
           }),
         };
     }
+
     for (const budget of app.catalog.list('PodDisruptionBudget')) {
       const { expectedPods: count = 0, desiredHealthy = 0 } = budget.object.status ?? {};
       const field = [

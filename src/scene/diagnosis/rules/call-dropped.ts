@@ -27,6 +27,7 @@ const wasSeen = (app: Application, caller: Workload, callee: Workload): boolean 
     const pod = app.podAt(source);
     const isBetween =
       app.workloadOf(pod) === caller && app.workloadOf(app.podAt(target)) === callee;
+
     return isBetween && sendsRealRequests(app, pod);
   });
 
@@ -44,6 +45,7 @@ function checkCall(app: Application, caller: Workload, call: NamedCall): Finding
   const to = call.service && destinationOf(app, call.service, call.port);
   const finding = to && checkConnection(app, caller, to.callee, to.port);
   if (to === undefined || finding === undefined) return undefined;
+
   const isKnown = call.basis === 'declared' || wasSeen(app, caller, to.callee);
   if (!isKnown && call.basis === 'guessed' && finding.repair === undefined) return undefined;
   return {
@@ -61,6 +63,7 @@ function checkBackend(
 ): Finding | undefined {
   const to = destinationOf(app, service, port);
   if (to === undefined || servesIngresses(app)) return undefined;
+
   const findings = app.workloads
     .filter((each) => isRouter(each) && isLasting(each) && each !== to.callee)
     .map((router) =>
@@ -81,6 +84,7 @@ function describeDrop(
   const isolated = direction === 'ingress' ? callee : caller;
   const policy = app.catalog.find(`NetworkPolicy/${policies[0]}`);
   if (policy === undefined || isolated === undefined) return undefined;
+
   const [ip = '', port = ''] = target.split(':');
   const params = { caller: caller?.name ?? source, callee: callee?.name ?? ip, port };
   const isVisitor = from.process.startsWith('traffic/');
@@ -94,6 +98,7 @@ function describeDrop(
     caller === undefined && node !== undefined
       ? texts.throughNode({ ...params, node: node.name })
       : texts.blocked(params);
+
   return {
     about: policy,
     field: ['spec', direction],
@@ -118,6 +123,7 @@ export const callDropped: Rule = {
   isSymptom: true,
   *find(app, earlier) {
     if (app.catalog.list('NetworkPolicy').length === 0 || !enforcesPolicies(app)) return;
+
     const named = app.workloads.flatMap((caller) =>
       app.callsOf(caller).flatMap((call) => checkCall(app, caller, call) ?? []),
     );

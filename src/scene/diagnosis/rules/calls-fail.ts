@@ -78,6 +78,7 @@ function resolve(app: Application, failure: Recent<RequestFailure>) {
       : explainConnection(app, { name: callerName, pod, isExternal }, dialed),
   };
 }
+
 type Request = ReturnType<typeof resolve>;
 
 /** Where the request stopped, for when the objects don't show why. */
@@ -96,11 +97,13 @@ function describeStop(request: Request): Sentence {
 function pathOf(app: Application, { caller, service, owner, stage }: Request): ReadonlySet<Ref> {
   const ends = [caller, service ?? owner].flatMap((each) => each?.ref ?? []);
   if (service === undefined) return new Set(ends);
+
   // What a server depends on can spoil its response, but can't keep a connection from opening.
   const behind =
     stage === 'connect'
       ? app.selectedBy(service).map(({ ref }) => ref)
       : dependenciesOf(app, service);
+
   return new Set([...ends, ...behind]);
 }
 
@@ -119,12 +122,14 @@ function isNoteworthy(app: Application, request: Request): boolean {
 function describeFailure(app: Application, request: Request): Finding | undefined {
   const { caller, service, owner, target, cause, error, isUsers } = request;
   if (!isUsers && (service === undefined || !isOwn(service))) return undefined;
+
   const isLasting = request.isOngoing && request.lastedMs >= lastingMs;
   // One failure is enough if a field is at fault. Otherwise it may have been a typo.
   const isVerified =
     (cause?.fault !== undefined && request.isReal) ||
     (isLasting && (service ?? cause ?? (request.isReal ? owner : undefined)) !== undefined);
   if (!isVerified && !isNoteworthy(app, request)) return undefined;
+
   // A host without a Service may exist outside the simulation.
   const isInside = isVerified || (isLasting && !target.includes('.'));
   const subject = cause?.fault?.about ?? (caller && isOwn(caller) ? caller : (service ?? owner));
@@ -156,6 +161,7 @@ export const callsFail: Rule = {
       const request = resolve(app, failure);
       // During an outage, only a wrong field shows that a failure has a cause of its own.
       if (hasClusterFault(earlier) && request.cause?.fault === undefined) return [];
+
       const finding = describeFailure(app, request);
       return finding === undefined ? [] : { request, finding };
     });
@@ -163,6 +169,7 @@ export const callsFail: Rule = {
     // report is more informative than the network's error code.
     const rank = ({ request, finding }: (typeof failures)[number]) =>
       2 * Number(finding.level === 'note') + Number(request.stage !== 'program');
+
     for (const { request, finding } of failures.sort((a, b) => rank(a) - rank(b))) {
       const path = new Set([finding.about.ref, ...pathOf(app, request)]);
       const isChanging = app.workloads.some(

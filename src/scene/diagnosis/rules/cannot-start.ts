@@ -33,6 +33,7 @@ function findModeField({ workload, container }: RunningContainer, message: strin
   const source = (['configMap', 'secret', 'projected'] as const).find(
     (key) => volumes[index]?.[key],
   );
+
   return source && [...workload.template, 'spec', 'volumes', index, source, 'defaultMode'];
 }
 
@@ -51,6 +52,7 @@ export const cannotStart: Rule = {
       [status.state?.waiting, recentEnd(app, status)].find((state) =>
         /^(CreateContainer|RunContainer|Start)\w*Error$/.test(state?.reason ?? ''),
       );
+
     for (const failed of containersWhere(app, (each) => failureOf(each) !== undefined)) {
       const { workload, pod, container, field, status } = failed;
       const message =
@@ -63,6 +65,7 @@ export const cannotStart: Rule = {
         commands: [describe(pod)],
         why: closeUpOfPod('start', pod),
       };
+
       if (mode !== undefined) {
         yield {
           ...common,
@@ -74,6 +77,7 @@ export const cannotStart: Rule = {
         };
         continue;
       }
+
       const cause = message.startsWith('exec: ') && explainSystemError(app, failed, message);
       yield {
         ...common,

@@ -79,6 +79,7 @@ function explainProvisioning(
     );
   if (failure !== undefined)
     return { sentence: texts.failed({ name: claim.name, message: failure.message }) };
+
   const provisioner =
     claim.object.metadata.annotations?.['volume.kubernetes.io/storage-provisioner'];
   const waitedMs = app.nowMs - Math.max(...[claim, storageClass, ...consumers].map(createdMs));
@@ -137,11 +138,13 @@ function explainBinding(app: Application, claim: Claim): Cause | undefined {
       repair: setField(claim, classField, meant ?? classes[0]),
     };
   if (closest === undefined) return { sentence: texts.usual({ name }) };
+
   const { volume, mismatch, isTaken } = closest;
   const places = { field: ['spec'], against: { object: volume.ref, field: ['spec'] } };
   if (mismatch !== undefined)
     return { ...places, sentence: texts.mismatch({ volume: volume.name, ...mismatch }) };
   if (!isTaken) return undefined;
+
   const {
     spec: { claimRef },
     status,
@@ -165,12 +168,15 @@ export const claimUnbound: Rule = {
   *find(app) {
     const { catalog } = app;
     if (!catalog.knows('StorageClass')) return;
+
     const classes = catalog.list('StorageClass').map(({ object }) => object);
     for (const { claim, users } of waitingClaims(app)) {
       if (defaultClassFor(claim.object, classes) !== undefined) continue;
+
       const storageClass = catalog.get('StorageClass', '', classNameOf(claim.object));
       if (storageClass?.object.volumeBindingMode === 'WaitForFirstConsumer' && users.length === 0)
         continue;
+
       const isDynamic =
         storageClass !== undefined &&
         storageClass.object.provisioner !== noProvisioner &&

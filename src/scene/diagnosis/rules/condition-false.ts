@@ -61,6 +61,7 @@ export const conditionFalse: Rule = {
     for (const entry of app.catalog.all()) {
       const check = required.get(entry.kind);
       if (check === undefined) continue;
+
       const failed = conditionsOf(entry).find(
         ({ type, status, since, reason }) =>
           check.types.includes(type) &&
@@ -69,11 +70,13 @@ export const conditionFalse: Rule = {
       );
       // An autoscaler is disabled on purpose by scaling its target to 0.
       if (failed === undefined || failed.reason === 'ScalingDisabled') continue;
+
       const related = new Set([
         entry.ref,
         ...referencesOf(entry.object).map(({ target }) => target),
       ]);
       if (earlier.some((each) => each.level !== 'note' && concerns(each, related))) continue;
+
       const { type, reason, message } = failed;
       yield {
         about: entry,

@@ -32,6 +32,7 @@ function checkNodes(app: Application, workload: Workload): Finding | undefined {
   const { metadata, status } = workload.object as DaemonSet;
   if (status?.observedGeneration !== metadata.generation || status?.desiredNumberScheduled !== 0)
     return undefined;
+
   const [field, sentence] = findObstacle(app, { metadata, spec: workload.spec }, '') ?? [];
   return (
     sentence && {
@@ -69,11 +70,13 @@ function checkUpdate(app: Application, workload: Workload): Finding | undefined 
       commands: [kubectl(`delete pod ${stuck.name}`, stuck)],
     };
   }
+
   const isOutdated =
     workload.kind === 'DaemonSet'
       ? ((workload.object as DaemonSet).status?.updatedNumberScheduled ?? 0) < pods.length
       : pods.some(isOld);
   if (!isOutdated || (type !== 'OnDelete' && partition === 0)) return undefined;
+
   const sentence = type === 'OnDelete' ? texts.onDelete() : texts.partition({ partition });
   return { ...base, level: 'note', sentence };
 }
@@ -86,6 +89,7 @@ export const controllerWaits: Rule = {
   *find(app) {
     for (const workload of app.workloads.filter(isOwn)) {
       if (workload.kind !== 'DaemonSet' && workload.kind !== 'StatefulSet') continue;
+
       const finding = checkNodes(app, workload) ?? checkUpdate(app, workload);
       if (finding !== undefined) yield finding;
     }

@@ -66,10 +66,12 @@ export const crashLoop: Rule = {
         status.restartCount >= (status.state?.running === undefined ? 1 : 3)
       );
     };
+
     for (const failed of containersWhere(app, isLooping)) {
       const { workload, pod, container, field, status } = failed;
       // The Job's own rule reports its failed pods.
       if (workload.kind !== 'Pod' && hasEnded(pod)) continue;
+
       const { exitCode: code = 0, finishedAt, message = '' } = recentEnd(app, status) ?? {};
       const hook = app.catalog
         .warningsOf(pod)

@@ -49,6 +49,7 @@ export const dataNotPersisted: Rule = {
     for (const workload of app.workloads) {
       const storage = findDatabaseStorage(app, workload);
       if (storage === undefined || !losesData(storage)) continue;
+
       const { name } = workload;
       const { container, directory, unusedMount, mount } = storage;
       const base = { about: workload, title: texts.title({ name }) };
@@ -66,6 +67,7 @@ export const dataNotPersisted: Rule = {
         };
         continue;
       }
+
       const { mountPath } = unusedMount;
       const { image = '', volumeMounts = [], env = [] } = container;
       const declared = declaredVolumeOf(storage.database);
@@ -98,6 +100,7 @@ export const dataNotPersisted: Rule = {
         };
         continue;
       }
+
       yield {
         ...base,
         field,

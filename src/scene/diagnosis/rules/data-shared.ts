@@ -35,6 +35,7 @@ export const dataShared: Rule = {
     for (const workload of app.workloads) {
       const storage = findDatabaseStorage(app, workload);
       if (storage === undefined || !sharesData(storage)) continue;
+
       const pods = livePods(workload).filter(
         ({ object: { status } }) =>
           status?.phase === 'Running' && app.since(status.startTime) > overlapMs,
@@ -46,6 +47,7 @@ export const dataShared: Rule = {
         ),
       );
       if (pod === undefined) continue;
+
       const params = { name: workload.name, directory: storage.directory };
       const base = {
         about: workload,
@@ -53,6 +55,7 @@ export const dataShared: Rule = {
         field: ['spec', 'replicas'],
         commands: [kubectl(`logs ${pod.name}`, pod)],
       };
+
       if (storage.database.locksData !== true) {
         yield { ...base, level: 'warning', sentence: texts.unlocked(params) };
       } else if (wantedOf(workload) > 1) {

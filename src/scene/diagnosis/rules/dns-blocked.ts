@@ -30,6 +30,7 @@ export const dnsBlocked: Rule = {
   lesson: 'network-policies',
   *find(app) {
     if (!enforcesPolicies(app)) return;
+
     const affected = new Map<Entry<NetworkPolicy>, Workload[]>();
     for (const workload of app.workloads) {
       const limiting = policiesOf(app, workload).filter(({ object }) =>
@@ -42,6 +43,7 @@ export const dnsBlocked: Rule = {
       )
         affected.set(first, [...(affected.get(first) ?? []), workload]);
     }
+
     for (const [policy, workloads] of affected) {
       // A workload that makes no calls may be isolated on purpose.
       const callers = workloads.filter((workload) =>

@@ -36,6 +36,7 @@ export const evicted: Rule = {
         (workload.kind === 'Pod' ||
           app.since(rejected.object.metadata.creationTimestamp) < 330_000) &&
         !['ready', 'done', 'stopped'].includes(healthOf(app, workload).health);
+
       if (isCurrent && rejection.test(refusal)) {
         const node = rejected.object.spec.nodeName ?? '';
         yield {
@@ -48,11 +49,13 @@ export const evicted: Rule = {
         };
         continue;
       }
+
       const evicted = workload.pods.filter(({ object }) => object.status?.reason === 'Evicted');
       const pod = evicted.find((each) =>
         app.catalog.warningsOf(each).some(({ atMs }) => app.nowMs - atMs < 600_000),
       );
       if (pod === undefined) continue;
+
       const message = pod.object.status?.message?.split('. ')[0]?.replace(/\.?\s*$/, '') ?? '';
       yield {
         about: workload,

@@ -36,6 +36,7 @@ function explain({ catalog }: Application, entry: Entry) {
       ? texts.discovery({ name, message: failure.message ?? '' })
       : undefined;
   }
+
   const user = [
     ...catalog.list('Pod', entry.namespace).filter((pod) => !hasEnded(pod)),
     ...catalog.list('PersistentVolumeClaim'),

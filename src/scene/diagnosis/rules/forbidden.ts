@@ -27,6 +27,7 @@ export const forbidden: Rule = {
         (each) => each.user === user && !isGrantedNow(app, each),
       );
       if (denial === undefined) continue;
+
       const { verb, resource } = denial;
       // Requests from a script's tools are really the workload's. Any other program is simulated by
       // one of ours.

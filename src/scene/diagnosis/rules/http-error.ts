@@ -41,6 +41,7 @@ function findHostPath({ catalog }: Application, { namespace, object: { spec } }:
     const hostPath = volume?.hostPath ?? (bound?.nodeAffinity ? undefined : bound?.hostPath);
     if (hostPath !== undefined) return { mountPath, path: hostPath.path };
   }
+
   return undefined;
 }
 
@@ -65,6 +66,7 @@ function mayServe(
   host: string,
 ) {
   if (kind !== 'Ingress') return kind === 'Gateway' || kind === 'HTTPRoute';
+
   const { rules = [] } = catalog.get(kind, namespace, name)?.object.spec ?? {};
   return rules.some((rule) => rule.host === undefined || rule.host === host.split(':')[0]);
 }
@@ -75,6 +77,7 @@ function describeError(app: Application, failure: Recent<HttpError>): Finding | 
   const caller = app.workloadOf(pod);
   // A controller's requests to its backends are reported from its own client's perspective.
   if (caller !== undefined && (isRouter(caller) || !sendsRealRequests(app, pod))) return undefined;
+
   const isLasting = isOngoing && lastedMs >= lastingMs;
   const service = app.serviceAt(address);
   const title = texts.title({ url: host + path, status });
@@ -84,15 +87,18 @@ function describeError(app: Application, failure: Recent<HttpError>): Finding | 
       : app.podAt(address.startsWith('127.') ? client : address);
     const about = service ?? app.workloadOf(server);
     if (about === undefined || !isOwn(about)) return undefined;
+
     // The kubelet's probes have their own rules.
     const isTyped = isOngoing && isLaptop(app, client);
     if (caller === undefined && !isTyped && (service === undefined || !isLasting)) return undefined;
+
     const hostPath = server && /^40[34]$/.test(status) ? findHostPath(app, server) : undefined;
     const node = server?.object.spec.nodeName ?? '';
     let sentence = service
       ? routingTexts.app({ service: service.name, status, path })
       : texts.pod({ name: about.name, status, path });
     if (hostPath !== undefined) sentence = texts.hostPath({ name: about.name, ...hostPath, node });
+
     // A single request may have a typo in its path, or may be meant to be rejected.
     const isMeant = isLasting || status.startsWith('5') || (path === '/' && status !== '401');
     return {
@@ -105,10 +111,12 @@ function describeError(app: Application, failure: Recent<HttpError>): Finding | 
       sentence,
     };
   }
+
   const { route = '', sentence } = explainRouting(routing, failure);
   const found = app.catalog.find(route);
   const about = found ?? service;
   if (about === undefined) return undefined;
+
   // An allowlist or a login is meant to reject some requests.
   const isDeclared =
     found !== undefined &&
@@ -133,6 +141,7 @@ export const httpError: Rule = {
   lesson: 'ingress',
   *find(app, earlier) {
     if (hasClusterFault(earlier)) return;
+
     const causes = earlier.filter(({ level }) => level !== 'note');
     // The latest error comes first, so sort them to keep the list stable.
     for (const failure of app.observed.httpErrors.toSorted((a, b) =>
@@ -140,6 +149,7 @@ export const httpError: Rule = {
     )) {
       const finding = describeError(app, failure);
       if (finding === undefined) continue;
+
       const service = app.serviceAt(failure.address);
       const related = new Set([
         finding.about.ref,

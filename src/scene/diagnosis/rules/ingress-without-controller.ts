@@ -33,6 +33,7 @@ function isRunning({ workloads }: Application, controller: string): boolean {
   const words = controller
     .split(/\W+/)
     .filter((word) => !/^(k8s|io|com|org|ingress|controller)$/.test(word));
+
   return workloads
     .filter(isRouter)
     .flatMap(({ spec }) => spec.containers)
@@ -56,6 +57,7 @@ export const ingressWithoutController: Rule = {
         args?.some((arg) => /^--watch-ingress-without-class(=true)?$/.test(arg)),
       ),
     );
+
     for (const ingress of app.catalog.knows('IngressClass') ? app.catalog.list('Ingress') : []) {
       const { metadata, spec, status } = ingress.object;
       const isTaken = (status?.loadBalancer?.ingress ?? []).length > 0 || servesIngresses(app);
@@ -63,6 +65,7 @@ export const ingressWithoutController: Rule = {
         spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
       const commands = ['kubectl get ingressclass', describe(ingress)];
       if (isTaken || (takesAll && hasClass === undefined)) continue;
+
       const { name } = ingress;
       const title = texts.title();
       if (!app.workloads.some(isRouter))

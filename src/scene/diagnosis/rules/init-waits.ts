@@ -42,6 +42,7 @@ export const initWaits: Rule = {
         (isStarting && app.since(status.state?.running?.startedAt) <= 90_000)
       )
         continue;
+
       const script = [container.command, container.args].flat().join(' ');
       yield {
         about: workload,

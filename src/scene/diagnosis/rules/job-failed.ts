@@ -27,9 +27,11 @@ export const jobFailed: Rule = {
     const exits = [
       ...containersWhere(app, ({ state }, pod) => hasEnded(pod) && !!state?.terminated?.exitCode),
     ];
+
     for (const workload of app.workloads) {
       const job = workload.kind.endsWith('Job') ? failingJob(app, workload) : undefined;
       if (job === undefined) continue;
+
       const { conditions, failed: count = 0 } = job.object.status ?? {};
       const failure = findCondition(conditions, 'Failed');
       const exit = exits.find((each) => each.workload === workload);

@@ -55,6 +55,7 @@ function checkSidecar(app: Application, workload: Workload): Finding | undefined
         commands: [describe(pod)],
       };
   }
+
   return undefined;
 }
 
@@ -67,9 +68,11 @@ function checkSchedule(app: Application, cronJob: Entry<CronJob>): Finding | und
   if (dueMs === undefined || app.nowMs - dueMs < graceMs) return undefined;
   if (spec?.suspend === true)
     return { ...base, level: 'note', field: ['spec', 'suspend'], sentence: texts.suspended() };
+
   const job = status?.active?.[0]?.name;
   if (job !== undefined && spec?.concurrencyPolicy === 'Forbid')
     return { ...base, field: ['spec', 'concurrencyPolicy'], sentence: texts.forbid({ job }) };
+
   const text = app.catalog.warningsOf(cronJob)[0]?.message;
   const seconds = spec?.startingDeadlineSeconds;
   return {

@@ -39,6 +39,7 @@ export const lookupFails: Rule = {
       const pod = clientAt(app, client);
       const caller = app.workloadOf(pod);
       if (pod === undefined || caller === undefined || !isOwn(caller)) continue;
+
       const { sentence, service, mayExist, isCertain } = explainLookup(app, host, pod);
       const isReal = sendsRealRequests(app, pod);
       const isProven = isCertain === true || (isReal && isOngoing && lastedMs >= lastingMs);
@@ -46,6 +47,7 @@ export const lookupFails: Rule = {
       if (!isProven && !(isReal && sentence !== undefined && mayExist !== true)) continue;
       // The lookup may have come from the node itself.
       if (pod.object.spec.hostNetwork === true && service === undefined) continue;
+
       const related = new Set([caller.ref, ...(service ? dependenciesOf(app, service) : [])]);
       if (earlier.some((each) => each.level !== 'note' && concerns(each, related))) continue;
       // The members of a set look each other up while they start.
@@ -54,6 +56,7 @@ export const lookupFails: Rule = {
         app.selectedBy(service).some((each) => healthOf(app, each).health === 'starting')
       )
         continue;
+
       const certainty = isProven ? 'known' : 'assumed';
       yield {
         about: caller,

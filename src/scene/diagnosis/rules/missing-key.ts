@@ -20,6 +20,7 @@ const texts = defineTexts('problem.missing-key', {
 /** The `subPath` of each mount of the volume whose source is named at `field`. */
 function subPathsOf(workload: Workload, field: Field): readonly string[] {
   if (field.at(-4) !== 'volumes') return [];
+
   const volume = valueAt(workload.object, [...field.slice(0, -2), 'name']);
   return containersOf(workload)
     .flatMap(({ container }) => container.volumeMounts ?? [])
@@ -42,6 +43,7 @@ export const missingKey: Rule = {
           !['ConfigMap', 'Secret'].includes(source.kind)
         )
           continue;
+
         const keys = ['data', 'binaryData'].flatMap((list) =>
           Object.keys(valueAt(source.object, [list]) ?? {}),
         );
@@ -49,6 +51,7 @@ export const missingKey: Rule = {
         const mounted = beside.items === undefined ? subPathsOf(workload, field) : [];
         const key = [...required, ...mounted].find((each) => !keys.includes(each));
         if (key === undefined) continue;
+
         const asked = { name: workload.name, key, targetKind: source.kind, target: source.name };
         const meant = findMeant(key, keys);
         const shown = keys.slice(0, 8).join(', ') + (keys.length > 8 ? ', …' : '');

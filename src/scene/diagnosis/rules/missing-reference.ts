@@ -75,6 +75,7 @@ function mayBeMade(app: Application, kind: string, namespace: string): boolean {
       )
       .map(({ object }) => object.roleRef?.name),
   );
+
   return roles.some(
     ({ name, object }) =>
       bound.has(name) &&
@@ -115,6 +116,7 @@ export const missingReference: Rule = {
           (entry.name.startsWith('system:') || isSystemNamespace(namespace))
         )
           continue;
+
         // Installers create their certificates with a Job.
         const isComing =
           kind === 'Secret' &&
@@ -122,6 +124,7 @@ export const missingReference: Rule = {
             .list('Job', namespace)
             .some(({ object }) => (object.status?.active ?? 0) > 0 && object !== entry.object);
         reported.add(target);
+
         const meant = findMeant(
           name,
           catalog.list(kind, namespace).map((each) => each.name),
@@ -133,6 +136,7 @@ export const missingReference: Rule = {
         if (meant !== undefined) sentence = texts.meant({ ...named, meant });
         else if (elsewhere !== undefined) sentence = texts.elsewhere({ ...named, elsewhere });
         else if (actual !== undefined) sentence = texts.otherKind({ ...named, actual });
+
         let level: Problem['level'] = isComing || isHarmless(field.join('.')) ? 'note' : 'broken';
         // The certificate exists, so nothing is about to issue it, and clients get the default one.
         if (

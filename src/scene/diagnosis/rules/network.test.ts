@@ -724,6 +724,7 @@ describe('a failed lookup', () => {
   const headless = (parts: WorkloadParts) =>
     cluster().workload('db', parts).service('db', { clusterIP: 'None' });
   const served = () => withWeb().service('web');
+
   function explain(broken: LiteralCluster, host: string, template: object = {}) {
     const system = { namespace: 'kube-system' };
     const app = broken
@@ -741,6 +742,7 @@ describe('a failed lookup', () => {
       .filter(Boolean)
       .join(', ');
   }
+
   const ownServer = (address: string, more: object = {}) => ({
     dnsPolicy: 'None',
     dnsConfig: { nameservers: [address], ...more },
@@ -909,11 +911,13 @@ describe('a failed connection', () => {
     const app = broken.workload('client', { spec: { nodeName: 'w2' } }).application();
     const { sentence, fault } =
       explainConnection(app, { name: 'client', pod: clientOf(app) }, address) ?? {};
+
     return (
       sentence &&
       say('en', sentence) + (fault ? ` [${fault.about.ref} ${fault.field.join('.')}]` : '')
     );
   }
+
   const listening = (...listens: number[]) => withWeb({ listens });
   const twoPorts = {
     ports: [
@@ -1086,6 +1090,7 @@ describe('an HTTP error', () => {
     const cause = explainRouting(routing as never, { host: 'exampel.com', path, error });
     return `${cause.route}: ${say('en', cause.sentence)}`;
   };
+
   const candidates = (...values: string[]) => [
     { route: 'Ingress/team/far', value: 'something.else' },
     ...values.map((value) => ({ route, value })),

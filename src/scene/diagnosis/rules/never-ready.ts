@@ -49,6 +49,7 @@ export const neverReady: Rule = {
         app.since(status.state?.running?.startedAt) <= patienceMs
       )
         continue;
+
       // A readiness check may return 5xx because a Service that the program calls is down.
       const isServerError = failure.params.answer.startsWith('5');
       const callees = app.callsOf(workload).flatMap(({ service }) => service?.ref ?? []);

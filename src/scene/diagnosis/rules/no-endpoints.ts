@@ -31,6 +31,7 @@ export const noEndpoints: Rule = {
         !isRequested(app, service)
       )
         continue;
+
       const { name } = service;
       const base = { about: service, title: texts.title({ name }), field: ['spec', 'selector'] };
       const workloads = app.selectedBy(service);

@@ -30,6 +30,7 @@ export const noNodeFits: Rule = {
         app.since(pod.object.metadata.creationTimestamp) <= 30_000
       )
         continue;
+
       const { name, template } = workload;
       const [field, sentence] = findObstacle(app, pod.object, message) ?? [];
       const owner = pod.object.metadata.ownerReferences?.[0]?.uid;

@@ -33,6 +33,7 @@ export const notSetUp: Rule = {
         app.since(pod.object.metadata.creationTimestamp) < 40_000
       )
         continue;
+
       const field = [...workload.template, 'spec', 'volumes'];
       yield {
         about: workload,

@@ -25,6 +25,7 @@ export const notSimulated: Rule = {
         sentence: texts.usual({ kind: entry.kind, name: entry.name, message }),
         commands: [],
       });
+
       if (
         entry.object.metadata.ownerReferences === undefined &&
         !isSystemNamespace(entry.namespace)
@@ -35,6 +36,7 @@ export const notSimulated: Rule = {
             .map((step) => (/^\d+$/.test(step) ? Number(step) : step));
           yield { ...findingOf(message), field };
         }
+
       for (const { reason, message } of app.catalog.warningsOf(entry))
         if (reason === notSimulatedReason) yield findingOf(message);
     }

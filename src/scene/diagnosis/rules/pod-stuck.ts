@@ -47,6 +47,7 @@ function findBlocker({ catalog }: Application, { spec, status }: Pod) {
     catalog.get('Node', '', nodeName) === undefined
   )
     return { key: 'nodeName', value: nodeName } as const;
+
   const closed = spec.readinessGates?.find(
     ({ conditionType }) => !isConditionTrue(conditions, conditionType),
   );
@@ -65,6 +66,7 @@ function probeDelayMs({ spec }: Pod): number {
       ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) =>
         initialDelaySeconds + periodSeconds * failureThreshold,
     );
+
   return 1000 * Math.max(0, ...seconds);
 }
 
@@ -82,6 +84,7 @@ export const podStuck: Rule = {
         earlier.some((each) => each.level !== 'note' && concerns(each, new Set([workload.ref])))
       )
         continue;
+
       const { metadata, status } = pod.object;
       const ready = findCondition(status?.conditions, 'Ready');
       const waitedMs = app.since(ready?.lastTransitionTime ?? metadata.creationTimestamp);

@@ -30,6 +30,7 @@ export const policyMissesPort: Rule = {
           const rule = rules.find(({ ports }) => ports.some((each) => each.port === port));
           if (target === undefined || rule === undefined) continue;
           if (rules.some((each) => coversPort(each, callee, target))) continue;
+
           const index = rule.ports.findIndex((each) => each.port === port);
           const field = [...rule.field, 'ports', index, 'port'];
           yield {

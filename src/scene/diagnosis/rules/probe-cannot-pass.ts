@@ -38,6 +38,7 @@ export const probeCannotPass: Rule = {
         const probe = container[`${kind}Probe`];
         const failure = probe && findProbeFailure(app, pod, container, kind);
         if (probe === undefined || failure === undefined) continue;
+
         const hasPassed = app.observed.factsOf(pod.uid, container.name)?.probes[kind];
         const isBlocking =
           kind === 'startup' ? status.started !== true : kind === 'readiness' && !status.ready;
@@ -49,6 +50,7 @@ export const probeCannotPass: Rule = {
           failure.reason !== 'silent' &&
           app.since(status.state?.running?.startedAt) > startupMs;
         if (!isErrored && !isOverdue) continue;
+
         const { port } = probe.httpGet ?? probe.tcpSocket ?? {};
         const isUnnamed =
           typeof port === 'string' && !container.ports?.some(({ name }) => name === port);

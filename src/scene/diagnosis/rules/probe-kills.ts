@@ -66,6 +66,7 @@ export const probeKills: Rule = {
           endMs - 1000 * ((pod.object.spec?.terminationGracePeriodSeconds ?? 30) + 60)
         )
           continue;
+
         const isSlow = failure.reason === 'silent' && container.startupProbe === undefined;
         const { httpGet, tcpSocket } = probe;
         const startupProbe = {

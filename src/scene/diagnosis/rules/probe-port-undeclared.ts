@@ -25,6 +25,7 @@ export const probePortUndeclared: Rule = {
   *find(app) {
     for (const { workload, pod, container, field } of containersWhere(app, ({ ready }) => ready)) {
       if (!isOwn(workload) || !arePortsAssumed(app, pod, container.name)) continue;
+
       const declared = containersOf(workload).flatMap((each) =>
         (each.container.ports ?? []).map(({ containerPort }) => containerPort),
       );

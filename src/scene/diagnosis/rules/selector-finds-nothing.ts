@@ -37,6 +37,7 @@ function compare(selector: Labels, labels: Labels) {
   const actual = Object.entries(labels).filter(
     ([key, value]) => Object.hasOwn(selector, key) && selector[key] !== value,
   );
+
   return {
     selector: formatLabels(Object.fromEntries(differing)),
     labels: formatLabels(actual.length > 0 ? Object.fromEntries(actual) : labels),
@@ -63,6 +64,7 @@ export const selectorFindsNothing: Rule = {
         app.observed.refusals.some(({ object }) => parseRef(object).namespace === service.namespace)
       )
         continue;
+
       const meant = findNearMiss(app, service);
       const elsewhere = app.workloads.find(
         (each) => !isDemo(app, each) && matchesMap(selector, each.labels),
@@ -84,6 +86,7 @@ export const selectorFindsNothing: Rule = {
           meant: meant.name,
           labels: formatLabels(meant.labels),
         });
+
       // Tutorials often create a Service before its pods.
       const isEarly =
         meant === undefined &&

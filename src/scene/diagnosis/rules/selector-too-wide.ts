@@ -38,6 +38,7 @@ const startupMs = 15_000;
 function portsOf(app: Application, workload: Workload) {
   const pod = workload.pods.find(isReady);
   if (pod === undefined) return undefined;
+
   const isKnown = pod.object.spec.containers.every(({ name }) => !arePortsAssumed(app, pod, name));
   const declared = containersOf(workload)
     .flatMap(({ container }) => container.ports ?? [])
@@ -61,6 +62,7 @@ export const selectorTooWide: Rule = {
       const { ports = [], selector = {}, clusterIP } = service.object.spec ?? {};
       const workloads = app.selectedBy(service);
       if (clusterIP === 'None' || workloads.length < 2) continue;
+
       const candidates = workloads.flatMap((workload) => {
         const listening = portsOf(app, workload);
         const targets = ports
@@ -82,6 +84,7 @@ export const selectorTooWide: Rule = {
           !serves && (isKnown || imageOf(workload) !== (meant && imageOf(meant))),
       );
       if (meant === undefined || stray === undefined) continue;
+
       const other = stray.workload;
       const field = ['spec', 'selector'];
       const labelsSeparate = candidates.every(

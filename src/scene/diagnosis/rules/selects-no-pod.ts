@@ -24,6 +24,7 @@ export const selectsNoPod: Rule = {
     const budgets = app.catalog
       .list('PodDisruptionBudget')
       .map((about) => ({ about, key: 'selector', selector: about.object.spec?.selector }));
+
     for (const { about, key, selector } of [...policies, ...budgets]) {
       const workloads = app.workloadsIn(about.namespace);
       if (

@@ -41,6 +41,7 @@ function* checkVariables({ catalog }: Application, workload: Workload): Iterable
         (key) => ({ name: prefix + key, valueFrom: { secretKeyRef: { name, key } } }),
       );
     });
+
     for (const [index, { name: variable, value = '', valueFrom }] of [
       ...env,
       ...imported,
@@ -59,6 +60,7 @@ function* checkVariables({ catalog }: Application, workload: Workload): Iterable
           title: texts.newlineTitle({ variable }),
           sentence: texts.newline({ secret, key }),
         };
+
       const later = env.find(
         ({ name }, at) =>
           at > index &&
@@ -93,6 +95,7 @@ function* checkStale(app: Application): Iterable<Finding> {
       containers[at]?.volumeMounts?.some(
         (mount) => mount.subPath && mount.name === volumes[Number(index)]?.name,
       );
+
     return referencesOf(pod.object)
       .filter(({ field: [, list, index] }) =>
         list === 'volumes' ? isCopied(index) : list === 'containers' && index === at,
@@ -100,6 +103,7 @@ function* checkStale(app: Application): Iterable<Finding> {
       .flatMap(({ target }) => app.catalog.find(target) ?? [])
       .find((source) => sinceWrite(app, source) < app.since(startedAt) - 1000);
   };
+
   for (const { workload, pod, container, field, status } of containersWhere(
     app,
     ({ name, state }, each) =>

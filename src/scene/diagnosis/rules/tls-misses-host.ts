@@ -24,12 +24,14 @@ export const tlsMissesHost: Rule = {
       .list('Ingress')
       .flatMap(({ object }) => object.spec?.rules ?? [])
       .flatMap(({ host }) => (host === undefined ? [] : [host, host.replace(/^[^.]+/, '*')]));
+
     for (const ingress of catalog.list('Ingress')) {
       const { tls = [], rules = [] } = ingress.object.spec ?? {};
       const secured = tls.flatMap(({ hosts = [] }) => hosts);
       const isServed = (host: string) =>
         allHosts.includes(host) || rules.some((rule) => rule.host === host.replace(/^[^.]+/, '*'));
       if (secured.length === 0 || rules.length === 0 || secured.some(isServed)) continue;
+
       const served = rules.map(({ host = '*' }) => host).join(', ');
       yield {
         about: ingress,

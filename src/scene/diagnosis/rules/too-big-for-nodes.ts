@@ -32,6 +32,7 @@ export const tooBigForNodes: Rule = {
       for (const [resource, amount, format] of resources) {
         const asked = requestsOf(pod.object)[amount];
         if (!message.includes(`Insufficient ${resource}`)) continue;
+
         const free = new Map<string | undefined, number>();
         for (const { name, object } of app.catalog.list('Node')) {
           const isBarred = object.spec?.taints?.some(
@@ -45,13 +46,16 @@ export const tooBigForNodes: Rule = {
           )
             free.set(name, resourcesOf(object.status?.allocatable)[amount]);
         }
+
         for (const other of app.catalog.list('Pod')) {
           const left = hasEnded(other) ? undefined : free.get(other.object.spec?.nodeName);
           if (left !== undefined)
             free.set(other.object.spec?.nodeName, left - requestsOf(other.object)[amount]);
         }
+
         const most = Math.max(0, ...free.values());
         if (most >= asked) continue;
+
         const at = containersOf(workload).find(
           ({ container }) =>
             container.resources?.requests?.[resource] ?? container.resources?.limits?.[resource],

@@ -42,6 +42,7 @@ export const unknownHost: Rule = {
           app.catalog.list('Service', namespace).map((each) => each.name),
         );
         if (service !== undefined) continue;
+
         // In `db.example`, the second label may be a domain rather than a namespace.
         const isInCluster =
           basis !== 'guessed' &&
@@ -51,6 +52,7 @@ export const unknownHost: Rule = {
           .find((each) => isInCluster && each.name === name && !isDemo(app, each))?.namespace;
         const hasNearMatch = (meant ?? elsewhere) !== undefined;
         if (!isAddress && !hasNearMatch) continue;
+
         const params = { name: workload.name, host: name };
         let sentence = texts.usual(params);
         if (meant !== undefined) sentence = texts.meant({ ...params, meant });

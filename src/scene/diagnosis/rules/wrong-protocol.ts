@@ -25,6 +25,7 @@ export const wrongProtocol: Rule = {
       const { ports = [], clusterIP } = service.object.spec ?? {};
       const [workload] = clusterIP === 'None' ? [] : app.selectedBy(service);
       if (workload === undefined) continue;
+
       const declared = containersOf(workload).flatMap(({ container }) => container.ports ?? []);
       const pod = workload.pods.findLast(isReady);
       const isRun = pod?.object.spec?.containers.every(
@@ -44,6 +45,7 @@ export const wrongProtocol: Rule = {
         );
         if (port === undefined || spoken === undefined || isServedToo) continue;
         if (protocols.includes(protocol)) continue;
+
         const field = ['spec', 'ports', index, 'protocol'];
         yield {
           about: service,

@@ -23,6 +23,7 @@ export const wrongServicePort: Rule = {
           const { kind, namespace, name } = parseRef(target);
           const service =
             kind === 'Service' ? app.catalog.get('Service', namespace, name) : undefined;
+
           return {
             about,
             service,
@@ -36,6 +37,7 @@ export const wrongServicePort: Rule = {
     const calls = app.workloads.flatMap((about) =>
       app.callsOf(about).map((call) => ({ about, ...call, number: undefined })),
     );
+
     for (const { about, service, field, port, basis, number } of [...routes, ...calls]) {
       const { ports = [], clusterIP, type } = service?.object.spec ?? {};
       if (

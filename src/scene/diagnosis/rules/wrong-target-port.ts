@@ -65,6 +65,7 @@ function checkNames(service: Entry<Service>, workloads: readonly Workload[]): De
   const at = ports.findIndex(isLacking);
   const [workload] = workloads;
   if (at < 0 || workload === undefined) return undefined;
+
   const names = declaredBy(workload).flatMap(({ name }) => name ?? []);
   const port = String(ports[at]?.targetPort);
   const params = { name: service.name, port, workload: workload.name };
@@ -88,6 +89,7 @@ function checkNumbers(
 ): Detail | undefined {
   const pod = workload.pods.findLast(isReady);
   if (pod === undefined) return undefined;
+
   const listeners = app.observed.listenersOf(pod.object.status?.podIP ?? '') ?? [];
   const isKnown =
     pod.object.spec?.containers.every(({ name }) => !arePortsAssumed(app, pod, name)) === true;
@@ -99,12 +101,15 @@ function checkNumbers(
   );
   // Simulated servers open only their main ports, so one open target port is enough to pass.
   if (targets.some((target) => target !== undefined && open.includes(target))) return undefined;
+
   const at = targets.findIndex((target) => target !== undefined);
   const port = targets[at];
   if (port === undefined) return undefined;
+
   const field = ['spec', 'ports', at, 'targetPort'];
   const params = { name: service.name, port, workload: workload.name, open: open.join(', ') };
   if (listeners.includes(`127.0.0.1:${port}`)) return { field, sentence: texts.loopback(params) };
+
   // Beside a stand-in, a simulated server may have opened the port that the Service exposes.
   const exposed = ports[at]?.port;
   if (open.length === 0 && exposed !== port && listeners.includes(`0.0.0.0:${exposed}`))
@@ -132,6 +137,7 @@ export const wrongTargetPort: Rule = {
     for (const service of app.catalog.list('Service')) {
       // Clients of a headless Service connect directly to the pods, on any port.
       if (service.object.spec?.clusterIP === 'None') continue;
+
       const workloads = app.selectedBy(service).filter(isLasting);
       const details = workloads.flatMap((workload) => checkNumbers(app, service, workload) ?? []);
       const detail = checkNames(service, workloads) ?? details[0];

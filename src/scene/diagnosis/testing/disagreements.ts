@@ -13,11 +13,13 @@ function findRedMarks({ nodes, wires }: Space, { rates, dropped }: Apps): string
       for (const chip of node.chips) if (chip.isMissing) marks.push(`${chip.ref} is missing`);
     } else if (node.role === 'missing') marks.push(`${node.ref} is missing`);
   }
+
   for (const { id, kind } of wires) {
     const { sent = 0, failed = 0 } = rates[id] ?? {};
     if (kind === 'broken' || id in dropped || (sent > 0 && failed >= sent / 2))
       marks.push(`${id} is red`);
   }
+
   return marks;
 }
 
@@ -50,5 +52,6 @@ export function findDisagreements(apps: Apps): string[] {
       else if (isAllClear) found.push(`${mark}, but the line is all clear`);
     }
   }
+
   return found;
 }

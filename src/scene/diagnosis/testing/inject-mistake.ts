@@ -33,6 +33,7 @@ function inService(change: (spec: NonNullable<Service['spec']>) => readonly Chan
     const { spec } = object as Service;
     const isUsual =
       object.kind === 'Service' && spec?.selector !== undefined && spec.clusterIP !== 'None';
+
     return isUsual && spec.ports?.length === 1 ? change(spec) : [];
   };
 }
@@ -79,6 +80,7 @@ export function injectMistake(objects: readonly ApiObject[], seed: number) {
   const places = kinds[random.below(kinds.length)] ?? [];
   const chosen = places[random.below(places.length)];
   if (chosen === undefined) throw new Error('no usual mistake fits this application');
+
   const { name, object, field, value } = chosen;
   return {
     objects: objects.map((each) => (each === object ? withValue(each, field, value) : each)),

@@ -168,6 +168,7 @@ export class LiteralCluster {
     };
     const template = { metadata: { labels, annotations }, spec };
     if (kind === 'Pod') return this.pod(name, name, 0, { namespace, labels }, spec, parts);
+
     const isScaled = kind === 'Deployment' || kind === 'StatefulSet';
     const ownSpec = kind === 'CronJob' ? { jobTemplate: { spec: { template } } } : { template };
     this.put(kind, name, {
@@ -175,6 +176,7 @@ export class LiteralCluster {
       spec: { ...ownSpec, ...(isScaled && { replicas: pods.length }), ...own.spec },
       status: { observedGeneration: 1, desiredNumberScheduled: pods.length, ...own.status },
     });
+
     if (kind === 'Deployment')
       for (const set of ['1', '2']) {
         const revision = { 'deployment.kubernetes.io/revision': set };
@@ -183,6 +185,7 @@ export class LiteralCluster {
           spec: { template },
         });
       }
+
     for (const [at, pod] of pods.entries()) {
       const owner =
         kind === 'Deployment'
@@ -190,6 +193,7 @@ export class LiteralCluster {
           : ownedBy(kind, name);
       this.pod(`${name}-${at}`, name, at, { namespace, labels, ...owner }, spec, pod);
     }
+
     return this;
   }
 
@@ -285,6 +289,7 @@ export class LiteralCluster {
       for (const name of ['kube-scheduler', 'kube-controller-manager'])
         this.process(`m${at}/${name}`, at === 1 ? { lease: name } : { standby: true });
     }
+
     return this;
   }
 
@@ -300,6 +305,7 @@ export class LiteralCluster {
       ...this.records.get(id),
       ...fields,
     } as MachineRecord);
+
     return this;
   }
 
@@ -324,6 +330,7 @@ export class LiteralCluster {
         if (record.table === 'process' && record.machine === name)
           this.process(`${name}/${record.name}`, { state: 'absent', ready: false, lease: '' });
     }
+
     return this;
   }
 
@@ -351,6 +358,7 @@ export class LiteralCluster {
       ratePerSecond: 1,
       seconds,
     });
+
     return this.see({ visitors: [...(this.observed.visitors ?? []), { target, error }] });
   }
 
@@ -380,6 +388,7 @@ export class LiteralCluster {
     for (const { name, namespace, object } of catalog.list('Service')) {
       const { selector = {} } = object.spec;
       if (Object.keys(selector).length === 0) continue;
+
       const endpoints = catalog
         .list('Pod', namespace)
         .filter((pod) => matchesMap(selector, pod.object.metadata.labels))
@@ -465,6 +474,7 @@ function describeProblem(problem: Problem): string {
       .join('; '),
     remedy: remedy && `${english([remedy.label])} ${JSON.stringify(remedy.command)}`,
   };
+
   return [
     `${headOf(problem)}: ${english([title])}`,
     english([...problem.facts, problem.sentence]),

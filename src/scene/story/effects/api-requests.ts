@@ -59,12 +59,15 @@ export class ApiRequests {
   receive(event: TraceEvent, data: Traced<'apiserver.received'>): void {
     const isExternal = this.root.data.type === 'gateway.request' && this.sent.size === 0;
     if (!isExternal && !this.isFromCommand(event, data)) return;
+
     const isRead = data.method === 'GET' && !data.resource.includes('/');
     const isDiscovery = data.resource === '';
     if (isDiscovery && this.sent.size > 0) return;
     if (isRead && !isDiscovery && ++this.reads > maxReads) return;
+
     const request = requestOf(this.stores, event, data);
     if (isWrite(data)) this.writes++;
+
     const isMain = isWrite(data) || (isRead && this.reads === 1 && this.writes === 0);
     this.sent.add(event.id);
     this.open.set(event.id, request);
@@ -87,6 +90,7 @@ export class ApiRequests {
     const request = this.open.get(data.request);
     this.open.delete(data.request);
     if (request === undefined || data.code >= 400) return undefined;
+
     const effect = plainEffect(event, { type: 'answer', request });
     return { ...effect, actor: 'user', place: this.root, object: this.objectOf(request) };
   }
@@ -95,12 +99,14 @@ export class ApiRequests {
     const { trace, keys, requests, observations } = this.stores;
     const arrival = findCause(trace, event.id, 'apiserver.received');
     if (arrival === undefined) return undefined;
+
     const own = this.open.get(arrival.id);
     const request = own ?? requestOf(this.stores, arrival, arrival.data);
     if (own === undefined) {
       // Conflicts and missing objects are routine for a controller.
       if (data.code === 404 || data.code === 409 || ++this.rejections > maxRejections)
         return undefined;
+
       const login = findCause(trace, event.id, 'apiserver.authenticated');
       const earlier = login !== undefined && login.id > arrival.id ? [login] : [];
       requests.follow(request, arrival.atMs, false, [...earlier, event]);
@@ -108,6 +114,7 @@ export class ApiRequests {
       const loaded = this.findLoaded(request);
       if (loaded !== undefined) observations.refuse(loaded, data.message, event.atMs);
     }
+
     const denial = findCause(trace, event.id, 'apiserver.denied');
     const plugin = denial !== undefined && denial.id > arrival.id ? denial.data.plugin : undefined;
     const place = senderOf(trace, arrival);

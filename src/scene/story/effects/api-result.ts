@@ -29,6 +29,7 @@ const maxObjects = 30;
 export function readResult(request: Request, body: unknown): ApiResult | undefined {
   const { kind, apiVersion = '', metadata, items, rows, columnDefinitions } = (body ?? {}) as Body;
   if (request.resource === '' || kind === undefined || metadata === undefined) return undefined;
+
   const result = { type: 'result', request, columns: [] } as const;
   if (kind === 'Table') {
     const first = (rows ?? []).slice(0, maxObjects);
@@ -40,8 +41,10 @@ export function readResult(request: Request, body: unknown): ApiResult | undefin
     const objects = first.flatMap(({ object }) => object ?? []);
     return { ...result, count: rows?.length ?? 0, objects, columns };
   }
+
   if (request.verb !== 'list' || items === undefined)
     return { ...result, count: 1, objects: [body as ApiObject] };
+
   // List items omit their type.
   const type = { apiVersion, kind: kind.replace(/List$/, '') };
   const objects = items.slice(0, maxObjects).map((item) => ({ ...item, ...type }));

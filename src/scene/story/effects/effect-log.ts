@@ -80,6 +80,7 @@ export class EffectLog {
       printedLength: 0,
       activeMs: root.atMs,
     });
+
     for (const [id, oldest] of this.inputs) {
       if (this.size <= limits.effects && this.inputs.size <= limits.inputs) break;
       this.size -= oldest.effects.splice(0).length;
@@ -95,6 +96,7 @@ export class EffectLog {
     else this.begin(root);
     this.latestFault = this.inputs.get(root.id);
     this.timeouts.disturb(root.id, root);
+
     const data = { ...fault, type: 'fault', what: root.data as TracedEvent } as const;
     this.add(root.id, { ...plainEffect(root, data), actor: 'user' });
   }
@@ -141,6 +143,7 @@ export class EffectLog {
         // A pod may finally be started by a retry timer, which has no associated input.
         const creator = root === 0 && 'pod' in data ? this.unstarted.find(`Pod/${data.pod}`) : 0;
         if (creator !== 0) this.stores.trace.setRoot(event.id, creator);
+
         const input = this.inputs.get(creator || root);
         if (input !== undefined) this.add(creator || root, this.read(input, event, data));
       }
@@ -182,9 +185,11 @@ export class EffectLog {
       case 'command.ended':
       case 'shell.done': {
         if (!requests.isRunning) return undefined;
+
         const isLast = data.type === 'shell.done';
         requests.endCommand(isLast);
         input.printedLength = 0;
+
         const exit = { type: 'exit', exitCode: data.exitCode, isLast } as const;
         return { ...plainEffect(event, exit), actor: 'user' };
       }
@@ -251,11 +256,14 @@ export class EffectLog {
     const { isJobOutput } = this;
     this.isJobOutput = false;
     if (isJobOutput) return;
+
     const input = this.inputs.get(this.commands.get(`${machine}/${process}`) ?? 0);
     if (input?.requests.isRunning !== true || input.printedLength >= limits.printedLength) return;
+
     // A plain slice would keep all of a huge output in memory.
     const text = printed.text.split('', limits.printedLength).join('');
     input.printedLength += text.length;
+
     const effect = plainEffect(input.root, { ...printed, text });
     this.append(input.root.id, { ...effect, event: this.stores.trace.last, atMs });
   }
@@ -266,10 +274,12 @@ export class EffectLog {
     const watched = watches.read(event, message);
     if (watched !== undefined) return this.append(watched.root, watched.effect);
     if (answered?.event !== event.cause) return;
+
     const frame = message.body as HttpFrame | undefined;
     const { request } = answered.data;
     if (request.verb === 'watch' && frame?.kind === 'response')
       watches.begin(`${message.connection}/${frame.stream}`, request);
+
     const isRead = request.verb === 'get' || request.verb === 'list';
     const data = isRead && frame?.kind === 'response' && readResult(request, frame.response.body);
     if (data) this.append(this.stores.trace.root(event.id), { ...answered, event: event.id, data });
@@ -281,13 +291,16 @@ export class EffectLog {
     const root = this.stores.trace.root(event.id);
     const input = this.inputs.get(root);
     if (input?.requests.isRunning !== true) return;
+
     const known = this.stores.observations.connections.get(connection);
     if (frame?.kind === 'request' && known !== undefined) {
       // A request on a keep-alive connection follows the path of the original dial.
       const dial = { ...known, type: 'net.opened', connection, from, to, family } as const;
       this.add(root, this.readNetwork(input, plainEffect(event, dial)));
     }
+
     if (frame?.kind !== 'response') return;
+
     const data = { type: 'response', connection, status: frame.response.status } as const;
     this.add(root, this.readNetwork(input, plainEffect(event, data)));
   }
@@ -295,6 +308,7 @@ export class EffectLog {
   /** Handles each change to a stored object, except Leases and Events. */
   seeChange(event: TraceEvent, change: ObjectChange): void {
     if (this.inputs.size === 0) return;
+
     const root = this.stores.trace.root(event.id);
     const requests = this.inputs.get(root)?.requests;
     const { resource } = change.parts;
@@ -327,6 +341,7 @@ export class EffectLog {
   private add(root: EventId, effect: Effect | undefined): void {
     if (effect === undefined) return;
     this.traffic.note(root, effect);
+
     const creator = this.unstarted.creatorOf(root, effect);
     if (creator !== undefined && this.inputs.get(creator) !== this.inputs.get(root))
       this.append(creator, effect);

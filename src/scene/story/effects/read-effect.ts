@@ -38,6 +38,7 @@ export const programOf = (process: string): string => process.split('/')[0] ?? p
 /** Controllers share one process, so they can only be distinguished by service account. */
 export function actorOf(trace: TraceStore, event: EventId, sender: Place): string {
   if (sender.process !== 'kube-controller-manager') return programOf(sender.process);
+
   const user = findCause(trace, event, 'apiserver.authenticated')?.data.user;
   return displayNameOf(user ?? sender.process);
 }
@@ -48,6 +49,7 @@ const lastStored = (keys: KeyStore, key: string) =>
 export function workloadOf(keys: KeyStore, { kind, metadata }: ApiObject): Ref {
   const { namespace = '', name, ownerReferences: [owner] = [] } = metadata;
   if (owner === undefined) return refOf(kind, namespace, name);
+
   const key = `/registry/${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`;
   const isIntermediate = owner.kind === 'ReplicaSet' || owner.kind === 'Job';
   const top = isIntermediate ? lastStored(keys, key)?.metadata?.ownerReferences?.[0] : undefined;
@@ -63,8 +65,10 @@ export function plainEffect(event: TraceEvent, data = event.data as EffectData):
 export function tracedEffect({ keys }: Sources, event: TraceEvent): Effect {
   const { data } = event;
   if (!('pod' in data)) return plainEffect(event);
+
   const pod = lastStored(keys, `/registry/pods/${data.pod}`) as Pod | undefined;
   if (pod?.metadata === undefined) return plainEffect(event);
+
   const object = `Pod/${data.pod}`;
   return { ...plainEffect(event), object, pod, workload: workloadOf(keys, pod) };
 }

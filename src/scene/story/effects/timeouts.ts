@@ -73,10 +73,12 @@ export class Timeouts {
   ofControlPlane(program: string): EventId {
     const found = this.disturbances.findLast(({ machine, process }) => {
       if (process !== '') return [program, 'etcd', 'kube-apiserver'].includes(process);
+
       const record = this.store.get(`machine:${machine}`);
       const roles = program === 'etcd' ? ['master', 'etcd'] : ['master', 'etcd', 'load-balancer'];
       return record?.table === 'machine' && roles.includes(record.role);
     });
+
     return found?.root ?? 0;
   }
 
@@ -95,11 +97,13 @@ export class Timeouts {
         return Math.max(0, ...data.sources.map((ref) => this.writers.get(ref) ?? 0));
       default:
     }
+
     if (!hasType(effect, 'write') || effect.actor === 'user') return undefined;
     if (effect.actor === 'pod-garbage-collector')
       return this.writers.get(`Node//${pod?.spec.nodeName}`);
     if (effect.actor === 'kubelet' && pod?.status?.reason === 'Evicted')
       return this.find(place.machine, []);
+
     const { before, after } = versionsOf(effect, 'Node');
     if (after === undefined || healthOf(before) === healthOf(after)) return undefined;
     return this.find(after.metadata.name, nodeAgents);

@@ -54,6 +54,7 @@ export class TrafficWatch {
   ): void {
     // Only calls to a Service have their address rewritten.
     if (this.targets.size === 0 || data.remote === data.target) return;
+
     const call = { ...data, machine, atMs, lookups: [], error: data.code };
     this.failedCalls = [...this.failedCalls.slice(-11), call];
   }
@@ -61,12 +62,15 @@ export class TrafficWatch {
   /** Records an effect that may break or restore requests. */
   note(root: EventId, effect: Effect): void {
     if (this.targets.size === 0) return;
+
     const cause = { root, atMs: effect.atMs };
     if (hasType(effect, 'fault')) {
       if (effect.data.isRepair) this.help = cause;
       else this.harm = this.fault = cause;
     }
+
     if (!hasType(effect, 'write') || effect.object === apiServerEndpoints) return;
+
     const isRule = changesRouting(effect);
     const { added, removed } = endpointChange(effect);
     if (isRule || removed.length > 0) this.harm = cause;
@@ -80,8 +84,10 @@ export class TrafficWatch {
     const { name } = data;
     // The map counts whole seconds, so a failure is reported when the map shows it too.
     if (data.type === 'traffic.failed') return void this.errors.set(name, data.error);
+
     const { target } = data;
     this.targets.set(name, target);
+
     const change = { type: 'traffic', target, error: '', outageMs: 0 } as const;
     const outage = this.outages.get(name);
     const { harm, help, fault } = this;
@@ -92,12 +98,14 @@ export class TrafficWatch {
       else {
         const root = harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : 0;
         this.outages.set(name, { roots: [root], atMs, lastFailureMs: atMs });
+
         const calls = this.failedCalls.filter((call) => atMs - (call.atMs ?? 0) < recoveryMs);
         yield [root, { ...change, state: 'failing', error: this.errors.get(name) ?? '', calls }];
       }
     } else if (data.ok === 0) return;
     else if (outage !== undefined && atMs - outage.lastFailureMs > recoveryMs) {
       this.outages.delete(name);
+
       const helper = help !== undefined && atMs - help.atMs < timeoutMs ? help.root : 0;
       const outageMs = outage.lastFailureMs - outage.atMs + 1000;
       for (const root of new Set([...outage.roots, helper]))

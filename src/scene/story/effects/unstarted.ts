@@ -21,9 +21,11 @@ export class Unstarted {
     const { object = '', pod, actor } = effect;
     const creator = actor === 'user' ? undefined : this.creators.get(object);
     if (!hasType(effect, 'write')) return creator;
+
     const { action } = effect.data;
     const claim = versionsOf(effect, 'PersistentVolumeClaim').after;
     if (action === 'create' && (pod ?? claim) !== undefined) this.creators.set(object, root);
+
     const hasStarted = pod ? isReady(pod) || isTerminal(pod) : claim?.status?.phase === 'Bound';
     if (hasStarted || action === 'delete') this.creators.delete(object);
     return action === 'update' ? creator : undefined;

@@ -47,16 +47,20 @@ export class Watches {
   read(event: TraceEvent, { connection, body }: MessageEvent) {
     const frame = body as HttpFrame | undefined;
     if (this.open.size === 0 || frame?.kind !== 'data') return undefined;
+
     const watch = this.open.get(`${connection}/${frame.stream}`);
     if (watch === undefined || ++watch.changes > maxChanges) return undefined;
+
     const { request } = watch;
     const { type: change = '', object } = frame.data as WatchEvent;
     watch.columnDefinitions ??= object?.columnDefinitions;
+
     const row = readResult(request, { ...object, columnDefinitions: watch.columnDefinitions });
     const { trace } = this;
     const write = findCause(trace, event.id, 'apiserver.received');
     // A watch may begin by replaying the current state, which kubectl has already printed.
     if (row === undefined || write === undefined || write.id === request.id) return undefined;
+
     const actor = isFromCli(write.data) ? '' : actorOf(trace, event.id, senderOf(trace, write));
     const effect: Effect = { ...plainEffect(event, { type: 'watched', change, row }), actor };
     return { effect, root: watch.root };

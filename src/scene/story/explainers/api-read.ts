@@ -155,6 +155,7 @@ function* releaseSteps(results: readonly Effect<'result'>[]): Iterable<Draft> {
     ]),
   );
   if (lines.size === 0) return;
+
   const names = [...new Set(revisions.map(({ name = '' }) => name))];
   const sentence = texts.releases({ names: shortList(names), count: names.length });
   yield {
@@ -175,6 +176,7 @@ export const apiRead = defineExplainer({
   matches: ({ data: { request } }) => request.resource !== '' && readVerbs.includes(request.verb),
   *explain(group, story) {
     if (!story.isMainCommand && isToldByClient(story)) return;
+
     const [first] = group;
     const { request } = first.data;
     const step = { at: first, closeUp: closeUpOf(first) };
@@ -190,6 +192,7 @@ export const apiRead = defineExplainer({
           ? texts.aboutReleases()
           : (aboutKind(request.kind) ?? texts.aboutRead()),
     };
+
     const labels = parameter(request, 'labelSelector');
     const selector = labels || (request.name === '' && parameter(request, 'fieldSelector'));
     if (selector) {
@@ -202,6 +205,7 @@ export const apiRead = defineExplainer({
         closeUp,
       };
     }
+
     const others = group.filter(({ data }) => data.request.resource !== request.resource);
     const resources = shortList(others.map(({ data }) => data.request.resource));
     // These commands read related objects on their own, which isn't worth a step.
@@ -214,6 +218,7 @@ export const apiRead = defineExplainer({
       };
     const results = effectsOf(story.command, 'result');
     yield* request.client === 'Helm' ? releaseSteps(results) : resultSteps(results, story);
+
     const watch = group.find(({ data }) => data.request.verb === 'watch');
     if (watch !== undefined)
       yield { sentence: texts.watches(), about: texts.aboutWatch(), closeUp: closeUpOf(watch) };

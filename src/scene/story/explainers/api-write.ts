@@ -165,6 +165,7 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
   const { arrival, revision, object } = write.data;
   const followed = story.at(write).request(arrival);
   if (followed === undefined) return;
+
   const { request, events } = followed;
   const server = apiServerElementId(request.server);
   const stage = {
@@ -198,6 +199,7 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
   const closeUp = { name: 'write', arrival } as const;
   const model = writeModel(story.at(write), closeUp);
   if (model === undefined) return;
+
   const members = model.members.map(({ machine }) => componentElementId(machine, 'etcd'));
   const leader = members[model.members.findIndex(({ isLeader }) => isLeader)] ?? server;
   const inEtcd = { beat: 'etcd', closeUp, highlighted: members } as const;
@@ -241,6 +243,7 @@ function listOf(group: Group<'write'>): Subject {
     const template = templateFields[object.kind];
     return template && (valueAt(object, [...template, 'metadata', 'labels']) as Labels | undefined);
   };
+
   const objects = group.map((effect) => {
     const { object } = effect.data;
     const selector = versionsOf(effect, 'Service').after?.spec?.selector;
@@ -253,11 +256,13 @@ function listOf(group: Group<'write'>): Subject {
     const named = referencesOf(object)
       .map(({ target }) => target)
       .filter((ref) => !/\/(default|kube-root-ca\.crt)$/.test(ref));
+
     return {
       ref: effect.object ?? '',
       uses: [...new Set([...selected.flatMap((each) => each.object ?? []), ...named])],
     };
   });
+
   return { name: 'match', objects, isSending: true };
 }
 
@@ -265,6 +270,7 @@ function listOf(group: Group<'write'>): Subject {
 function describeUpdate(names: string, lines: readonly DiffLine[]): Sentence {
   const [first, second] = lines;
   if (first === undefined) return texts.records({ names });
+
   const textOf = ({ text }: DiffLine) => text.replace(/^[ -]+/, '');
   const valueOf = (line: DiffLine) => shorten(textOf(line).replace(/^.*?: /, ''), 44);
   if (
@@ -278,12 +284,14 @@ function describeUpdate(names: string, lines: readonly DiffLine[]): Sentence {
       from: valueOf(first),
       to: valueOf(second),
     });
+
   const parentOf = ({ path }: DiffLine) => path.slice(0, -1).findLast((key) => !/^\d+$/.test(key));
   const field = parentOf(first);
   const values = lines.map(textOf).join(', ');
   const isOneEdit = lines.every((line) => line.sign === first.sign && parentOf(line) === field);
   if (field !== undefined && isOneEdit && values.length <= 64)
     return (first.sign === '+' ? texts.adds : texts.removes)({ names, field, values });
+
   const item = first.path.slice(0, -1).join();
   const named = lines.find(({ path }) => path.join() === `${item},name`);
   if (
@@ -308,6 +316,7 @@ function describeFields(names: string, lines: readonly DiffLine[]): Sentence {
         .replace(/\.\d+$/, ''),
     ),
   );
+
   return texts.update({ names, fields: [...fields].slice(0, 2).join('`, `') });
 }
 
@@ -323,6 +332,7 @@ function changedLines(write: Effect<'write'>, story: StoryContext): readonly Dif
       (sign === '-' && request?.verb !== 'patch') ||
       (request && namesField(request, path.at(-1) ?? '')),
   );
+
   return asked.some(({ sign }) => sign === '+') ? asked : all;
 }
 
@@ -340,12 +350,14 @@ function describe(group: Group<'write'>, story: StoryContext): Pick<Draft, 'sent
     return { sentence: texts.delete({ names }), about: texts.aboutNoGrace() };
   if (isGone) return { sentence: texts.delete({ names }), about };
   if (action === 'delete') return { sentence: texts.mark({ names }), about: texts.aboutMark() };
+
   const lines = changedLines(group[0], story);
   const isAlike = group.every((each) => sameJson(changedLines(each, story), lines));
   const term =
     group[0].data.subresource === 'resize'
       ? 'resize'
       : fieldTerms.find((name) => lines.some(({ path }) => path[1] === name));
+
   return {
     sentence: isAlike
       ? describeUpdate(names, lines)
@@ -377,6 +389,7 @@ export const apiWrite = defineExplainer({
       )
     )
       return;
+
     const isCreation = first.data.action === 'create';
     const followed = group.find(
       ({ workload }) => isCreation && workload === story.followed.workload,
@@ -394,6 +407,7 @@ export const apiWrite = defineExplainer({
       };
       if (followed === undefined) return;
     }
+
     if (stages.length > 0 && (followed ?? mutationOf(first, story)) !== undefined) yield* stages;
     else {
       const closeUp = first.data.isGone ? deletionOf(first, story) : changeOf(first);

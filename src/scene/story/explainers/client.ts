@@ -365,12 +365,15 @@ function describeCommand(
       sentence: texts.readsConfig({ command: `kubectl ${command}` }),
       about: texts.aboutConfig(),
     };
+
   const known = describedCommands.find((name) => `${command} `.startsWith(`${name} `));
   if (known !== undefined) return { sentence: texts[known]() };
   if (flags.includes('server-side')) return { sentence: texts.serverSide() };
   if (flags.includes('rm')) return { sentence: texts.rm() };
+
   const deletesPod =
     command === 'delete' && effects.some(({ actor, pod }) => actor === 'user' && pod);
+
   return deletesPod && flags.includes('force') ? { sentence: texts.force() } : undefined;
 }
 
@@ -384,9 +387,11 @@ export const clientWork = defineExplainer({
     // A command that failed immediately never did any work.
     const isError = hasFailed(effects) && errorOf(effects) !== '';
     if (isError && !hasWritten(effects) && !/^(diff|top )/.test(effect.data.command)) return;
+
     const step = { at: effect, closeUp: commandCloseUp([effect]) };
     const words = describeCommand(effect, effects);
     if (words !== undefined) return yield { ...step, ...words };
+
     const { command, flags } = effect.data;
     const isImperative =
       !['get', 'exec', 'logs'].includes(command) &&
@@ -450,14 +455,17 @@ function describeOutput(
       const sentence = texts.stores({ name });
       return { sentence, about: texts.aboutVariable(), outcome: () => sentence };
     }
+
     const ran =
       text === '' ? texts.runs({ programs: shortList(others) }) : texts.formats({ program });
     if (program !== 'grep') return { sentence: result ?? ran, about, outcome };
     if (failureCodeOf(effects) !== 1 || errorOf(effects) !== '')
       return { sentence: result ?? texts.filters(), about, outcome };
+
     const sentence = texts.noMatch({ command: shorten(quoteWords(last), 40) });
     return { sentence, about, outcome: () => sentence };
   }
+
   if (template !== '')
     return {
       sentence: texts.template({ format, template }),
@@ -469,12 +477,14 @@ function describeOutput(
       sentence: texts.whole({ format }),
       about: text.includes('spec') ? texts.aboutWhole() : undefined,
     };
+
   const flag = parsed.flags.find(({ name }) => ![...plainFlags, 'selector'].includes(name));
   if (parsed.command === 'get' && flag !== undefined)
     return {
       sentence: texts.withFlag({ flag: flag.name }),
       about: flag.name === 'sort-by' ? texts.aboutSorting() : undefined,
     };
+
   // Earlier steps have shown what these commands print, in more detail.
   const isConfigEdit = effectsOf(effects, 'kubectl.configured').length > 0;
   if (
@@ -483,6 +493,7 @@ function describeOutput(
     (parsed.command === 'get' && format !== 'name')
   )
     return undefined;
+
   // A loop may run several kubectl commands, and their output is recorded as one text.
   const isOnly = effectsOf(effects, 'kubectl.parsed').length === 1;
   const program = isOnly ? `kubectl ${parsed.command}` : 'kubectl';
@@ -508,6 +519,7 @@ export const clientOutput = defineExplainer({
         closeUp: commandCloseUp(effects, path, content),
       };
     }
+
     const text = printedBy(effects, 'stdout');
     const closeUp = commandCloseUp(effects, 'stdout', text);
     // The steps for a stream or a plain table have already shown the output.
@@ -520,8 +532,10 @@ export const clientOutput = defineExplainer({
       effectsOf(effects, 'kubectl.forwarding').length > 0 ||
       (errorOf(effects) === '' ? text === '' && !isPipeline : text === '' || hasFailed(effects));
     if (effects.some(isStream) || isPlainTable || isSilent) return;
+
     const words = describeOutput(effects, text);
     if (words !== undefined) yield { ...words, closeUp };
+
     const { command = '' } = effectsOf(effects, 'kubectl.parsed').at(-1)?.data ?? {};
     const columns = describePrintedColumns(command, text);
     if (columns.length > 0)
@@ -556,6 +570,7 @@ function describeUnusable(
   if (refusal?.reason === 'input')
     return { sentence: texts.unreadable(), about: texts.aboutInput() };
   if (refusal?.reason !== 'unknown-type') return undefined;
+
   const { unknownType: type, servedVersion: version } = refusal;
   const about = version === '' ? texts.aboutUnknownType() : texts.aboutVersion({ version });
   return { sentence: texts.unknownType({ type }), about };
@@ -597,6 +612,7 @@ function syntaxStep({ command, syntax, examples }: Effect<'kubectl.refused'>['da
     text,
     note: verbatim(note),
   }));
+
   return {
     sentence: texts.syntax({ command }),
     about: syntax.includes(' -- ') ? texts.aboutSeparator() : texts.aboutSyntax(),
@@ -617,10 +633,12 @@ export const localCommand = defineExplainer({
         yield { sentence: texts.local(), closeUp: commandCloseUp(effects) };
       return;
     }
+
     const closeUp = commandCloseUp(effects, 'stderr', printedBy(effects, 'stderr'));
     const refusal = effectsOf(effects, 'kubectl.refused').at(-1)?.data;
     const unusable = describeUnusable(effects);
     if (unusable !== undefined) return yield { ...unusable, closeUp };
+
     const hasSent = effects.some(({ data }) => /^(answer|rejection|net\.)/.test(data.type));
     if (refusal === undefined || hasSent) return yield { sentence: texts.failed(), closeUp };
     yield { sentence: texts.refused(), closeUp };

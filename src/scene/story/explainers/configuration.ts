@@ -76,13 +76,16 @@ export const configChange = defineExplainer({
     const closeUp = { name: 'config', ref: effect.object ?? '' } as const;
     const model = configModel(story.at(effect), closeUp);
     if (model === undefined || isHelmRecord(effect)) return;
+
     const { kind, pod, uses } = model;
     if (pod === undefined) {
       const unused = stateOf(closeUp.ref, story.at(effect));
       if (unused !== undefined) yield { ...unused, arrows: [] };
       return;
     }
+
     if (effect.data.action !== 'update') return;
+
     const stale = uses.shown.filter(({ isStale }) => isStale);
     yield {
       sentence: (stale.length > 0 ? texts.stale : texts.unaffected)({ pod: pod.name }),
@@ -137,6 +140,7 @@ export function* configSteps(
   const sources = [...refs].filter(
     (ref) => /^(ConfigMap|Secret)\//.test(ref) && !ref.endsWith('/kube-root-ca.crt'),
   );
+
   for (const ref of [...sources.slice(0, 2), `Pod/${keyOf(effect)}`]) {
     const closeUp = { name: 'config', ref, pod: keyOf(effect) } as const;
     const model = configModel(story.at(effect), closeUp);

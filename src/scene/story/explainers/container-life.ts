@@ -193,6 +193,7 @@ function aboutRestart({ pod, data }: Effect<'kubelet.container-died'>): Sentence
   const { containers = [], initContainers = [], restartPolicy = 'Always' } = pod?.spec ?? {};
   const own = [...containers, ...initContainers].find(({ name }) => name === data.container);
   if (own?.restartPolicyRules !== undefined) return texts.aboutRules();
+
   const policy = own?.restartPolicy ?? restartPolicy;
   const restarts = policy === 'Always' || (policy === 'OnFailure' && data.exitCode !== 0);
   return (restarts ? texts.willRestart : texts.wontRestart)({ policy });
@@ -215,6 +216,7 @@ export const containerExit = defineExplainer({
     const isRoutine =
       code === 0 && (isInit ? !isFollowed(effect, story) : !isInFocus(effect, story));
     if (wasKilled || isRoutine) return;
+
     const params = { container, code, pod: nameOf(effect.object) };
     const step = { at: effect, closeUp: lifeOf(effect) };
     if (reason === 'OOMKilled')
@@ -280,6 +282,7 @@ export const termination = defineExplainer({
       ({ object, atMs }) => object === first.object && first.atMs - atMs >= 1000,
     );
     if (first.data.type === 'kubelet.container-died' && !hasWaited) return;
+
     const graceOf = ({ pod }: Effect) => pod?.metadata.deletionGracePeriodSeconds ?? 0;
     const seconds = graceOf(first);
     const params = { ...objectsOf(group.filter((each) => graceOf(each) === seconds)), seconds };

@@ -121,6 +121,7 @@ export const containerOutput = defineExplainer({
     const stream = findStream(effects);
     const pod = stream && story.at(stream).pod(keyOf(stream))?.pod;
     if (stream === undefined || pod === undefined) return;
+
     const { query, subresource } = stream.data.request;
     const valuesOf = (name: string) => query.flatMap(([key, value]) => (key === name ? value : []));
     const words = valuesOf('command');
@@ -149,6 +150,7 @@ export const containerOutput = defineExplainer({
       )
     )
       aboutLog = texts.aboutInit();
+
     // What a stand-in has, or prints, says nothing about the real image.
     const target = pod.spec.containers.filter(({ name }) => name === container);
     const standIn = aboutStandIn(pod, story.at(stream), target);
@@ -192,6 +194,7 @@ export const containerOutput = defineExplainer({
       effects.some(({ data }) => data.type.startsWith('net.'))
     )
       return;
+
     const main = pod.spec.containers.find(({ name }) => name === container);
     const ran = subresource === 'exec' ? words : [...(main?.command ?? []), ...(main?.args ?? [])];
     const seen = [...ran, text].join(' ');
@@ -203,6 +206,7 @@ export const containerOutput = defineExplainer({
       .map(({ field }) => field);
     if (shown.includes('volumeMounts')) shown.push('volumes');
     if (subresource === 'log') shown.push('command', 'args');
+
     const sections = own.filter(({ field }) => shown.includes(field));
     const steps = sectionSteps(pod as ApiObject, sections, (fields) => ({
       sentence: (text === '' && subresource === 'exec' ? texts.uses : texts.related)({ fields }),

@@ -72,9 +72,11 @@ export const blockedEviction = defineExplainer({
         'PodDisruptionBudget',
         effect.data.request.namespace,
       );
+
       return budgets.find(({ spec }) => matchesLabelSelector(spec?.selector, labels))?.metadata
         .name;
     };
+
     const budget = budgetOf(group[0]);
     if (budget === undefined) return;
     yield {

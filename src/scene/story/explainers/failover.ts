@@ -65,6 +65,7 @@ export const leaderLease = defineExplainer({
     const { data, actor, place } = effect;
     const program = elected.find((name) => name === actor);
     if (program === undefined) return;
+
     const params = { program, node: shortMachine(place.machine) };
     const step = {
       at: effect,

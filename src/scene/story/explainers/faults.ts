@@ -163,6 +163,7 @@ function aboutFault(
   if (what.type === 'machine.clock')
     return what.skewMs > yearMs ? texts.aboutCertificates() : undefined;
   if (what.type === 'process.frozen' || what.type === 'process.exited') return aboutLoss(what.name);
+
   const app = now.application();
   const alone = lost
     .flatMap((node) => podsOn(now, node))
@@ -172,6 +173,7 @@ function aboutFault(
     .map(({ name }) => name);
   if (names.length > 0)
     return texts.aboutSingle({ workloads: shortList(names), count: names.length });
+
   const machine = now.records('machine').find(({ name }) => name === lost.join());
   return machine && forecastOutside(machine);
 }
@@ -180,6 +182,7 @@ function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
   const { together: had, leader } = etcdGroupOf(earlier);
   const { together, members, needed } = etcdGroupOf(now);
   if (together.length >= had.length) return;
+
   const params = {
     left: together.length,
     members: members.length,
@@ -193,6 +196,7 @@ function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
   } as const;
   if (together.length < needed)
     return yield { ...step, sentence: texts.quorumLost(params), about: texts.aboutLost() };
+
   const text = leader === '' || together.includes(leader) ? texts.quorumKept : texts.leaderLost;
   yield { ...step, sentence: text(params), about: texts.aboutQuorum() };
 }
@@ -206,6 +210,7 @@ function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft
     .filter((name) => isReady(now.get<Node>('Node', '', name)));
   const [node] = ready;
   if (node === undefined) return;
+
   const { together, needed } = etcdGroupOf(now);
   const text = together.length < needed ? texts.unwatched : texts.unnoticed;
   yield {
@@ -236,6 +241,7 @@ export const fault = defineExplainer({
     if (what.type === 'machine.on') sentence = texts.on(params);
     if (what.type === 'machine.off' && lost.length > 0) sentence = texts.off(params);
     if (what.type === 'fault.added' && lost.length > 0) sentence = texts.cut(params);
+
     const process = processOf(what);
     yield {
       beat: isRepair ? 'recovery' : 'fault',
@@ -249,6 +255,7 @@ export const fault = defineExplainer({
     };
     yield* quorumSteps(earlier, now);
     yield* heartbeatSteps(now, lost);
+
     const program = elected.find((name) => name === process);
     const closeUp = program && ({ name: 'lease', program } as const);
     const { machine } = first.place;
@@ -293,6 +300,7 @@ export const componentProcess = defineExplainer({
         about: aboutLoss(data.name),
         waitMs: faultWaitMs,
       };
+
     const isUnit = data.name === 'kubelet' || data.name === 'containerd';
     yield {
       ...step,

@@ -117,13 +117,16 @@ export function sectionSteps(
     const closeUp = { name: 'annotated', title, lines, more } as const;
     const step = { closeUp, arrows: [] };
     if (words !== undefined) return { ...step, ...words(fieldsIn(shown)) };
+
     const [{ field, description }, ...others] = shown;
     if (description === undefined || others.length > 0)
       return { ...step, sentence: texts.sets({ ...title, fields: fieldsIn(shown) }) };
+
     // The name of a single field says nothing, so its note becomes the heading.
     const rest = lines.map((line) =>
       line.note?.key === description.key ? { ...line, note: undefined, isMarked: true } : line,
     );
+
     return {
       ...step,
       closeUp: { ...closeUp, lines: rest },
@@ -138,9 +141,11 @@ function settingsOf(before: ApiObject | undefined, after: ApiObject): readonly S
       description !== undefined && path[0] !== 'status' && !shownElsewhere.includes(field),
   );
   if (!Object.hasOwn(templateFields, after.kind)) return sections;
+
   const isBasic = ({ field, lines }: Section) =>
     basics.includes(field) &&
     !lines.some(({ text }) => /hostPort|FallbackToLogs|Path: (?!\/dev)/.test(text));
+
   return sections.filter((section) => !isBasic(section));
 }
 
@@ -156,11 +161,13 @@ function* serverChanges(
       withoutUsual(before as ApiObject),
       withoutUsual({ ...(after as ApiObject), kind: object.kind, apiVersion: object.apiVersion }),
     );
+
   for (const { data } of ofType(
     story.at(effect).request(arrival)?.events ?? [],
     'apiserver.mutated',
   )) {
     if (!/^[A-Z]/.test(data.plugin)) continue;
+
     const sections = changes(data.before, data.after).filter(({ field }) => field !== 'metadata');
     const words = (fields: string) => ({
       sentence: texts.mutated({ plugin: data.plugin, fields }),
@@ -168,7 +175,9 @@ function* serverChanges(
     });
     yield* sectionSteps(object, sections, words).slice(0, 1);
   }
+
   if (findKindDefinition(object.apiVersion, object.kind) !== undefined) return;
+
   const words = (fields: string) => ({
     sentence: texts.schema({ fields }),
     about: texts.aboutSchema(),

@@ -165,15 +165,18 @@ export const cronSchedule = defineExplainer({
       arrows: [],
       outcome: stateOutcome(ref),
     } as const;
+
     if (suspend === true) {
       const state = stateOf(ref, story.at(effect));
       if (state !== undefined) yield { ...step, ...state };
       return;
     }
+
     const nowMs = story.at(effect).epochMs + effect.atMs;
     const parsed = parseSchedule(schedule);
     const dueMs = 'problem' in parsed ? undefined : nextTime(parsed, nowMs, timeZone);
     if (dueMs === undefined) return;
+
     const leftMs = dueMs - nowMs;
     if (leftMs < longestWaitMs)
       return yield {
@@ -181,6 +184,7 @@ export const cronSchedule = defineExplainer({
         sentence: texts.soon({ schedule, seconds: Math.round(leftMs / 1000) }),
         waitMs: leftMs + 2000,
       };
+
     const name = nameOf(ref);
     const next = offerKubectl(
       offers.runNow(),

@@ -48,6 +48,7 @@ export const labelChange = defineExplainer({
     // If a controller reacted, its own steps explain the label's effect.
     const hasReaction = effectsOf(story.effects, 'write').some(({ actor }) => actor !== 'user');
     if (hasReaction || (kind !== 'Pod' && kind !== 'Node')) return;
+
     const selector = changedLabel(effect) ?? '';
     const matching = story
       .at(effect)

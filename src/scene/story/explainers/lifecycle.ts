@@ -103,6 +103,7 @@ export const podCollection = defineExplainer({
     const node = shortMachine(name);
     if (first.actor !== 'user')
       return yield { ...step, sentence: texts.sweeps({ node, ...objectsOf(group) }) };
+
     const pods = podsOn(story.at(first), name).filter(isUsersPod);
     const names = shortList(pods.map(({ metadata }) => shortPod(metadata.name)));
     if (pods.length > 0)
@@ -155,6 +156,7 @@ export const namespaceDefaults = defineExplainer({
   *explain(group, { effects }) {
     // This is a distraction if there's more to explain than a namespace.
     if (effectsOf(effects, 'write').filter(({ actor }) => actor === 'user').length > 1) return;
+
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
     const sentence = texts.furnishes({ names: namesOf(group), namespace: namespaceOf(group[0]) });
     yield { sentence, about: texts.aboutDefaults(), closeUp: { name: 'match', objects } };

@@ -193,9 +193,11 @@ function callOf(dial: Dial, story: StoryContext): Call {
       drop: { direction, policies },
     };
   }
+
   const status = effectsOf(effects, 'response').find(
     (each) => each.data.connection === data.connection,
   )?.data.status;
+
   return { ...call, path: data.path, status };
 }
 
@@ -244,6 +246,7 @@ function* allowingPolicies(call: Call, dial: Dial, story: StoryContext): Iterabl
   const [source, target] = [app.podAt(call.source), app.podAt(call.target)];
   const isBetweenPods = source !== undefined && target !== undefined && source !== target;
   if (dial.data.type !== 'net.opened' || !isBetweenPods || !enforcesPolicies(app)) return;
+
   const key = `${target.namespace}/${target.name}`;
   const policies = app.catalog.list('NetworkPolicy', target.namespace);
   const selecting = policies.filter(
@@ -253,6 +256,7 @@ function* allowingPolicies(call: Call, dial: Dial, story: StoryContext): Iterabl
   );
   const shown = selecting.find(({ object }) => object.spec?.ingress) ?? policies[0];
   if (shown === undefined) return;
+
   const params = { name: shortPod(key), policies: shortList(selecting.map(({ name }) => name)) };
   yield {
     at: dial,
@@ -301,9 +305,11 @@ export const connection = defineExplainer({
       for (const step of shown) yield { ...step, outcome };
       return yield* allowingPolicies(call, dial, story);
     }
+
     // A server's own downstream calls work the same way, so each is one expandable step.
     const { hops = [], stops = [] } = pathModel(story.at(dial), { name: 'path', call }) ?? {};
     yield* steps.filter((_, hop) => hops[hop]?.kind === 'proxy');
+
     const about = texts.caller({ name: stops[0]?.title ?? '' });
     for (const last of steps.slice(-1)) yield { ...last, about, details: steps.slice(0, -1) };
   },
@@ -348,6 +354,7 @@ export const tunnelEnd = defineExplainer({
       (each) => each.data.request.subresource === 'portforward',
     );
     if (stream === undefined) return;
+
     const pod = keyOf(stream);
     const status = effectsOf(effects, 'response').find(
       (each) => 'connection' in data && each.data.connection === data.connection,
@@ -374,6 +381,7 @@ export const lookup = defineExplainer({
     const dialed = story.effects.filter(isDial).map((dial) => hostOf(remoteOf(dial)));
     const asked = group.filter(({ data }) => data.queryType !== 'PTR');
     if (asked.some(({ data }) => data.values.some((value) => dialed.includes(value)))) return;
+
     const call = {
       machine: '',
       source: hostOf(group[0].data.from),
@@ -397,9 +405,11 @@ function aboutClusterName(effect: Effect<'dns.failed'>, story: StoryContext): Se
   const { catalog } = story.at(effect).application();
   const rules = catalog.list('Ingress').flatMap(({ object }) => object.spec?.rules ?? []);
   if (rules.some(({ host }) => host === name)) return texts.aboutIngressHost();
+
   const isService = catalog
     .list('Service')
     .some((each) => `${each.name}.${each.namespace}.svc.cluster.local.`.startsWith(`${name}.`));
+
   return isService ? texts.aboutServiceName() : undefined;
 }
 

@@ -54,6 +54,7 @@ function conditionChange(effect: Effect<'write'>): string | undefined {
   const pressure = changed.find(
     ({ type, status }) => type.endsWith('Pressure') && status === 'True',
   );
+
   return changed.find(({ type }) => type === 'Ready')?.status ?? pressure?.type;
 }
 
@@ -76,6 +77,7 @@ export const nodeStatus = defineExplainer({
         about: texts.aboutPressure(),
         closeUp,
       };
+
     const monitor = ofType(story.at(first).events('node-monitor'), 'controller.node-monitor').at(
       -1,
     );

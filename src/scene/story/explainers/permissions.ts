@@ -44,6 +44,7 @@ const kinds = ['RoleBinding', 'ClusterRoleBinding', 'Role', 'ClusterRole', 'Serv
 function revocationOf(binding: RoleBinding, snapshot: Snapshot): ObjectState | undefined {
   const requester = requesterOf(binding);
   if (requester === undefined) return undefined;
+
   const closeUp = { name: 'access', requester } as const;
   const subject = labelOf(accessModel(snapshot, closeUp)?.subject);
   const sentence = rbacTexts.revokes({ subject, role: labelOf(binding.roleRef) });
@@ -59,6 +60,7 @@ export const permissions = defineExplainer({
     const rank = ({ data }: Effect<'write'>) => kinds.indexOf(data.object.kind);
     const [{ data, object: ref = '' } = group[0]] = group.toSorted((a, b) => rank(a) - rank(b));
     if (data.object.kind === 'ServiceAccount' && data.action !== 'create') return;
+
     const removed =
       data.isGone && 'roleRef' in data.object ? (data.object as RoleBinding) : undefined;
     const snapshot = story.at(lastOf(group));
@@ -85,6 +87,7 @@ function limitedReader(effect: Effect<'answer'>, story: StoryContext) {
   const { verb, group, name, namespace, resource: type, subresource } = effect.data.request;
   const login = type !== '' && ['get', 'list'].includes(verb) ? loginOf(effect, story) : undefined;
   if (login === undefined || login.groups.includes('system:masters')) return undefined;
+
   const asked = { verb, group, name, resource: [type, subresource].filter(Boolean).join('/') };
   const requester = { user: login.user, groups: login.groups, namespace, asked };
   const role = accessModel(story.at(effect), { name: 'access', requester })?.role;
@@ -102,6 +105,7 @@ export const permittedRead = defineExplainer({
   *explain([effect], story) {
     const requester = limitedReader(effect, story);
     if (requester === undefined) return;
+
     const user = requester.user.replace('system:serviceaccount:', '');
     yield {
       at: effect,
@@ -123,6 +127,7 @@ export const accessReview = defineExplainer({
     const snapshot = story.at(effect);
     const login = loginOf(effect, story);
     if (login === undefined) return;
+
     const spec = valueAt(body, ['spec', 'resourceAttributes']) ?? valueAt(body, ['spec']);
     const {
       verb,

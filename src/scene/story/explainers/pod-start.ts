@@ -231,6 +231,7 @@ function aboutContainer(
 ): Sentence {
   if (lifecycle?.postStart !== undefined) return texts.aboutPostStart();
   if (name !== spec.containers[0]?.name) return texts.aboutSibling();
+
   const hasResources = (resources?.requests ?? resources?.limits) !== undefined;
   return hasResources ? texts.aboutQos({ qos: status?.qosClass ?? '' }) : texts.aboutContainer();
 }
@@ -283,6 +284,7 @@ export const podReady = defineExplainer({
     // A faster sibling shouldn't interrupt the followed pod's startup.
     if (story.followed.pod !== undefined && followed === undefined) return;
     if (shown.pod?.metadata.ownerReferences?.[0]?.kind === 'Job') return;
+
     // The report can arrive after a very short-lived container has already exited.
     const isMain = (name: string) => shown.pod?.spec.containers.some((each) => each.name === name);
     const hasExited = effectsOf(story.effects, 'kubelet.container-died').some(
@@ -290,6 +292,7 @@ export const podReady = defineExplainer({
         object === shown.object && isMain(data.container) && Math.abs(atMs - shown.atMs) < pauseMs,
     );
     if (hasExited && followed !== undefined) return;
+
     const probe = shown.pod?.spec.containers.find((each) => each.readinessProbe)?.readinessProbe;
     const { name } = shown.data.object.metadata;
     // A StatefulSet's next pod is created only after this one is ready.

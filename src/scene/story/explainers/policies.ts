@@ -43,6 +43,7 @@ export const networkPolicy = defineExplainer({
     const snapshot = story.at(effect);
     const policy = snapshot.application().catalog.get('NetworkPolicy', namespace, name);
     if (policy === undefined) return;
+
     const pods = selectedByPolicy(policy, snapshot);
     const highlighted = pods.map(({ pod }) => podElementId(pod?.key ?? ''));
     for (const state of policyDirections(policy, snapshot))

@@ -81,8 +81,10 @@ function phaseOf(effect: Effect<'etcd.role'>, story: StoryContext): keyof typeof
   if (members.length < 2) return undefined;
   if (role === 'leader') return 'wins';
   if (role === 'candidate') return 'campaigns';
+
   const hasQuorum = together.length >= needed && together.includes(machine);
   if (role === 'pre-candidate') return hasQuorum ? 'preVote' : 'isolated';
+
   const earlier = etcdGroupOf(story.at(justBefore(story.root)));
   if (leader === '') return earlier.leader === machine && !hasQuorum ? 'stepsDown' : undefined;
   return !earlier.together.includes(machine) || story.root.machine === machine
@@ -98,6 +100,7 @@ export const election = defineExplainer({
   *explain([effect], story) {
     const phase = phaseOf(effect, story);
     if (phase === undefined) return;
+
     const { machine } = effect.place;
     const { members, together } = etcdGroupOf(story.at(effect));
     const params = {

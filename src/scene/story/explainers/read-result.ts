@@ -101,6 +101,7 @@ const statusesIn = ({ columns }: ApiResult) =>
 function exampleRow(result: ApiResult): number {
   const unusual = statusesIn(result).findIndex((status) => !usualStates.includes(status));
   if (unusual >= 0) return unusual;
+
   const rankOf = ({ metadata }: ApiObject) =>
     isSystemNamespace(metadata.namespace ?? '') ? '' : (metadata.creationTimestamp ?? '');
   const ranks = result.objects.map(rankOf);
@@ -130,6 +131,7 @@ function tableStep(result: ApiResult, isWide: boolean): Draft {
       text: `NAME: ${fullName}`,
       note: texts.owner({ kind: owner.kind, name: owner.name }),
     });
+
   const tally = [...new Set(states)].map(
     (state) => `${states.filter((each) => each === state).length} ${state}`,
   );
@@ -213,6 +215,7 @@ function eventStep({ count, objects }: ApiResult): Draft {
     const { reason = '', message = '' } = event as Event;
     return { text: reason, note: verbatim(shorten(message, 100)) };
   });
+
   return {
     sentence: texts.events({ count }),
     about: kindTerms.Event(),
@@ -236,6 +239,7 @@ function eventTableStep(result: ApiResult): Draft {
     text: shorten(`${reasons[row]} ${subjects[row] ?? ''}`, 40),
     note: verbatim(shorten(messages[row] ?? '', 84)),
   }));
+
   return {
     sentence: texts.events({ count: result.count }),
     about: kindTerms.Event(),
@@ -278,6 +282,7 @@ function* stepsOf(read: Effect<'result'>, isMain: boolean, story: StoryContext):
     const filter = otherPrograms(effects).flatMap(([, ...words]) => words);
     if (filter.length === 0 || filter.some((word) => /\bEvents\b/i.test(word)))
       return yield eventStep(result);
+
     const phrases = filter
       .flatMap((word) => word.split('"'))
       .filter((phrase) => /^[\w -]{5,}$/.test(phrase));
@@ -311,6 +316,7 @@ export function* resultSteps(
   const distinct = results.filter(
     (each) => results.find(({ data }) => data.request.kind === each.data.request.kind) === each,
   );
+
   for (const result of distinct) {
     const highlighted = refsIn(result.data).slice(0, 12).map(elementIdOf);
     for (const step of stepsOf(result, result === results[0], story))

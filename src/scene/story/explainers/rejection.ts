@@ -145,13 +145,16 @@ const isFailedStream = ({ data: { code, request } }: Rejected) =>
 function aboutMissing(effect: Rejected, story: StoryContext): Sentence {
   const flags = effectsOf(story.command, 'kubectl.parsed').flatMap(({ data }) => data.flags);
   if (flags.some((flag) => flag.name === 'ignore-not-found')) return texts.aboutIgnored();
+
   const { kind, namespace, name } = effect.data.request;
   if (namespace !== '' && story.at(effect).get('Namespace', '', namespace) === undefined)
     return texts.noNamespace({ namespace });
+
   const pods = kind === 'Pod' ? story.at(effect).list<Pod>('Pod', namespace) : [];
   const meant = pods.find(
     ({ metadata }) => metadata.name !== name && shortPod(metadata.name) === name,
   );
+
   return meant ? texts.shortName({ name: meant.metadata.name }) : texts.aboutMissing();
 }
 
@@ -194,13 +197,16 @@ function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<D
       closeUp: { name: 'life', pod: keyOf(effect) },
       isFailure: story.root.data.type === 'gateway.request',
     };
+
     return;
   }
+
   const snapshot = story.at(effect);
   const step = { at: effect, closeUp: { name: 'request', arrival: request.id } } as const;
   const login = ofType(snapshot.request(request.id)?.events ?? [], 'apiserver.authenticated').at(
     -1,
   );
+
   if (stage === 'authorize' && login !== undefined) {
     const { user, groups } = login.data;
     const { verb, group, name, namespace } = request;
@@ -217,13 +223,16 @@ function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<D
       about: kindTerms.RoleBinding(),
       closeUp: { name: 'access', requester },
     };
+
     return;
   }
+
   yield {
     ...step,
     ...describe(effect, story),
     isFailure: story.root.data.type === 'gateway.request',
   };
+
   const quotas =
     plugin === 'ResourceQuota' ? snapshot.list<ResourceQuota>(plugin, request.namespace) : [];
   for (const { metadata } of quotas
@@ -267,6 +276,7 @@ function isWorthExplaining(effect: Rejected, story: StoryContext): boolean {
       effect.atMs - story.root.atMs > 5000 ||
       story.root.data.type === 'machine.disk'
     );
+
   // Controllers race with namespace deletion, and kubelets race with pod deletion.
   const isDeleting = effectsOf(story.effects, 'write').some((each) =>
     isAction(each, 'delete', 'Namespace'),

@@ -80,6 +80,7 @@ export const removal = defineExplainer({
       const outcome = isOnly ? () => sentence : undefined;
       return yield { at: effect, sentence, closeUp: changeOf(effect), outcome };
     }
+
     const text = byKind.get(effect.data.object.kind);
     if (text !== undefined && !isHelmRecord(effect))
       yield {

@@ -127,6 +127,7 @@ export const replicaCount = defineExplainer({
   *explain(group, story) {
     const [first] = group;
     if (!isInFocus(first, story) && first.data.action === 'create') return;
+
     const { decision, step } = reconciliationOf(first, story);
     const { actor } = first;
     const workloads = [...new Set(group.map(({ workload }) => nameOf(workload)))];
@@ -134,6 +135,7 @@ export const replicaCount = defineExplainer({
     // A rollout's second decision follows within milliseconds, so the first doesn't cover these pods.
     const hasDecidedAgain =
       decision !== undefined && 'count' in decision && group.length > decision.count;
+
     if (decision?.says === 'too-few' && workloads.length > 1)
       sentence = texts.several({ actor, workloads: shortList(workloads) });
     else if (hasDecidedAgain && workloads.length === 1)
@@ -146,6 +148,7 @@ export const replicaCount = defineExplainer({
       const { wanted: desired, count } = decision;
       sentence = texts.tooMany({ actor, desired, count, current: desired + count });
     }
+
     const isResize =
       actor !== 'job-controller' && workloads.length === 1 && story.followed.workload === undefined;
     yield {
@@ -166,6 +169,7 @@ export const statefulPods = defineExplainer({
   *explain(group, story) {
     const [effect] = group;
     if (!isInFocus(effect, story)) return;
+
     const { decision, step } = reconciliationOf(effect, story);
     const name = nameOf(effect.object);
     const outcome = stateOutcome(effect.workload);
@@ -173,6 +177,7 @@ export const statefulPods = defineExplainer({
       const sentence = decision?.says === 'delete-old' ? texts.outdated({ name }) : plainly(group);
       return yield { ...step, at: effect, sentence, about: texts.aboutOrdinals(), outcome };
     }
+
     const previous = name.replace(/\d+$/, (ordinal) => String(Number(ordinal) - 1));
     const hasWaited = story.effects.some(
       ({ event, object, pod }) =>

@@ -111,6 +111,7 @@ const isRollout = ({ workload }: Effect, { effects }: StoryContext): boolean =>
 function rolloutOutcome(end: Snapshot, ref: Ref): Sentence | undefined {
   const model = rolloutModel(end, { name: 'rollout', ref });
   if (model?.isDone !== true || model.replicas === 0) return undefined;
+
   const { deployment: name, images } = model;
   return images ? texts.runsImage({ name, image: images.now }) : texts.replaced({ name });
 }
@@ -128,6 +129,7 @@ export const replicaSets = defineExplainer({
     const { workload: ref = '', data } = effect;
     const rolls = isRollout(effect, story);
     if (!isInFocus(effect, story) && !rolls) return;
+
     const { namespace, name } = parseRef(ref);
     const scales = texts.scales({
       name: nameOf(effect.object),
@@ -152,6 +154,7 @@ export const replicaSets = defineExplainer({
         outcome: isNew ? undefined : stateOutcome(ref),
       };
     }
+
     const isReused = replicasOf(data.before) === 0;
     const resizes = isReused ? texts.reuses({ name: nameOf(effect.object) }) : scales;
     const closeUp = { name: 'rollout', ref } as const;
@@ -235,8 +238,10 @@ export const autoscaling = defineExplainer({
         from: replicasOf(data.before),
         to: replicasOf(data.object),
       };
+
       return yield { sentence: texts.autoscales(params), about, closeUp: changeOf(effect) };
     }
+
     const chart = { name: 'scaling', ref } as const;
     yield {
       sentence: texts.watches({

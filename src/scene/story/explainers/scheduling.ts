@@ -124,6 +124,7 @@ function aboutScores({ feasible, plugins, isTie }: ChoiceModel): Sentence | unde
     .filter((node) => node !== winner)
     .sort((a, b) => sum(b.scores) - sum(a.scores));
   if (isTie || winner === undefined || second === undefined) return undefined;
+
   const gains = winner.scores.map((score, at) => score - (second.scores[at] ?? 0));
   const plugin = plugins[gains.indexOf(Math.max(...gains))];
   // The picture shows what is free of one resource, which isn't all that this plugin counts.
@@ -135,6 +136,7 @@ function aboutScores({ feasible, plugins, isTie }: ChoiceModel): Sentence | unde
 function aboutFilters({ refused }: ChoiceModel): Sentence | undefined {
   const row = refused.find(({ taint }) => taint !== 'node-role.kubernetes.io/control-plane');
   if (row === undefined) return undefined;
+
   const { shown, more } = row.nodes;
   const nodes = (more > 0 ? [...shown, `+${more}`] : shown).join(', ');
   return texts.aboutRefused({ nodes, reason: row.reason });
@@ -180,6 +182,7 @@ export const scheduling = defineExplainer({
   key: (effect, story) => (isLate(effect, story) ? 'late' : String(isInFocus(effect, story))),
   *explain(group, story) {
     if (!isInFocus(group[0], story) && !isLate(group[0], story)) return;
+
     const followed = group.find((each) => isFollowed(each, story));
     if (followed !== undefined) {
       const { pod, feasibleCount: feasible, refusedCount } = followed.data;
@@ -198,10 +201,12 @@ export const scheduling = defineExplainer({
       };
       yield describeChoice(followed, story);
     }
+
     const others = group.filter((each) => each !== followed);
     const last = others.at(-1);
     if (last === undefined) return;
     if (others.length === 1) return yield describeChoice(last, story);
+
     // The earlier steps of a new pod or a fault have already said which nodes are out.
     const isKnown = followed !== undefined || story.effects[0]?.data.type === 'fault';
     const model = isKnown

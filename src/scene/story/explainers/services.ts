@@ -107,6 +107,7 @@ export const serviceType = defineExplainer({
     const hasNewPods = story.followed.workload !== undefined;
     // The steps about its endpoints and rules will show it.
     if (hasNewPods && type === 'ClusterIP') return;
+
     const table = serviceTable(story.at(effect), namespace, name);
     const closeUp =
       table === undefined || hasNewPods ? changeOf(effect) : ({ name: 'match', ref } as const);
@@ -118,6 +119,7 @@ export const serviceType = defineExplainer({
       outcome: hasNewPods ? undefined : stateOutcome(ref),
     } as const;
     yield { ...step, sentence: texts[type]({ name, address }), about: aboutExposure[type]() };
+
     const isUnmatched = table?.candidates.every(({ verdict }) => verdict === 'neutral');
     const state = isUnmatched && !hasNewPods ? stateOf(ref, story.at(effect)) : undefined;
     if (state !== undefined) yield { ...step, ...state };
@@ -158,11 +160,13 @@ const endpoints = (change: 'added' | 'removed') =>
       const podsOf = (effect: Effect<'write'>) => endpointChange(effect)[change].map(shortPod);
       const followed = group.find((each) => podsOf(each).includes(nameOf(pod)));
       if (change === 'added' && isStillStarting(lastOf(group), story)) return;
+
       const emptied = group.find(isEmptied);
       const shown = followed ?? emptied ?? group[0];
       const { workload: ref = '' } = shown;
       // The controller may react to the pods before the same command deletes their Service.
       if (change === 'removed' && deletedByUser(story).includes(ref)) return;
+
       const services = [...new Set(group.map(({ workload }) => nameOf(workload)))];
       const params = {
         pods: shortList(group.flatMap(podsOf)),
@@ -199,12 +203,14 @@ export const proxyRules = defineExplainer({
   beat: 'service',
   *explain(group, story) {
     if (isStillStarting(lastOf(group), story)) return;
+
     // The step about the endpoints comes first.
     const additions = effectsOf(story.effects, 'write').filter(
       (each) => endpointChange(each).added.length > 0,
     );
     const last = additions.at(-1);
     if (last && (last.event > lastOf(group).event || isStillStarting(last, story))) return;
+
     const routed = group
       .flatMap(({ data }) => Object.entries(data.backends))
       .filter(([, backends]) => backends.length > 0);

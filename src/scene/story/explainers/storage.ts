@@ -73,6 +73,7 @@ export const newClaim = defineExplainer({
         sentence: texts.perPod({ actor, name }),
         about: kindTerms.PersistentVolumeClaim(),
       };
+
     // A new claim has a state only if it waits for a pod.
     const state = versionsOf(effect, 'PersistentVolumeClaim').after?.spec?.volumeName
       ? undefined
@@ -132,6 +133,7 @@ export function claimOf(pod: Pod | undefined, volume?: string): Ref {
   const claim = pod?.spec.volumes?.find(
     ({ name, persistentVolumeClaim }) => persistentVolumeClaim && name === (volume ?? name),
   )?.persistentVolumeClaim;
+
   return claim
     ? refOf('PersistentVolumeClaim', pod?.metadata.namespace ?? '', claim.claimName)
     : '';
@@ -147,6 +149,7 @@ export const claimMount = defineExplainer({
     const ref = claimOf(effect.pod);
     // If this story has bound the claim, it has already shown it.
     if (story.effects.some(({ object }) => object === ref)) return;
+
     const state = stateOf(ref, story.at(effect));
     if (state !== undefined) yield { ...state, at: effect };
   },
@@ -208,6 +211,7 @@ export const volumePhase = defineExplainer({
   *explain([effect]) {
     const phase = newPhaseOf(effect);
     if (phase !== 'Available' && phase !== 'Released') return;
+
     const policy =
       versionsOf(effect, 'PersistentVolume').after?.spec.persistentVolumeReclaimPolicy ?? '';
     yield {

@@ -113,6 +113,7 @@ function taintChange(effect: Effect<'write'>) {
   const added = without(now, old).filter(
     (taint) => !isHealthTaint(taint) || taint.effect === 'NoExecute',
   );
+
   return {
     now,
     added: added[0],
@@ -147,12 +148,14 @@ export const taints = defineExplainer({
         };
       return;
     }
+
     // A drain's story has already mentioned cordoning the node, and its pods don't stay.
     if (
       added.key === cordon &&
       effectsOf(story.command, 'kubectl.parsed').some(({ data }) => data.command === 'drain')
     )
       return;
+
     const params = { node, taint: shortTaint(added) };
     if (added.effect !== 'NoExecute') {
       const next =
@@ -173,6 +176,7 @@ export const taints = defineExplainer({
         next: isKept(story.at(story.effects.at(-1) ?? effect)) ? next : undefined,
       };
     }
+
     const leaving = podsOn(story.at(effect), name).filter(
       (pod) => isUsersPod(pod) && isActive(pod) && stayMsOf(now, pod) < Infinity,
     );
@@ -185,6 +189,7 @@ export const taints = defineExplainer({
         next: untaint(name, added),
       };
     if (delays.length === 0) return;
+
     const soonestMs = Math.min(...delays);
     const names = shortList(
       leaving
@@ -227,6 +232,7 @@ export const taintEviction = defineExplainer({
       outcome: evictionOutcome(node),
       next: taint && untaint(node, taint),
     };
+
     const bare = group.filter(({ object, workload }) => object === workload);
     if (bare.length > 0)
       yield {
@@ -235,6 +241,7 @@ export const taintEviction = defineExplainer({
         closeUp,
         arrows: [],
       };
+
     const stateful = group.filter(({ workload }) => workload?.startsWith('StatefulSet/'));
     if (stateful.length > 0 && taint?.key === 'node.kubernetes.io/unreachable')
       yield {

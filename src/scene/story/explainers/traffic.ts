@@ -104,6 +104,7 @@ function servicesBehind(app: Application, target: string): readonly Entry<Servic
     app.serviceNamed(target) ??
     fromOutside.map(({ remote }) => app.serviceAt(remote)).find(Boolean);
   if (entrance === undefined) return [];
+
   const refs = dependenciesOf(app, entrance);
   const called = app.catalog
     .list('Service')
@@ -148,11 +149,13 @@ function findCause(
     const outageCause = (dead.length === total ? causes.none : causes.stale)(params);
     if (total === 0)
       return { ...step, sentence: texts.empty(params), about: texts.aboutEmpty(), outageCause };
+
     const call = calls.findLast(
       ({ remote, target }) =>
         app.serviceAt(remote)?.ref === entry.ref &&
         dead.includes(app.podAt(target)?.object.spec.nodeName ?? ''),
     );
+
     return {
       ...step,
       ...(call && { closeUp: { name: 'path', call } }),
@@ -161,8 +164,10 @@ function findCause(
       about: texts.aboutStale(),
     };
   }
+
   const policy = app.observed.drops[0]?.policies[0];
   if (policy === undefined) return undefined;
+
   const ref = `NetworkPolicy/${policy}`;
   return {
     sentence: texts.dropped({ policy: nameOf(ref) }),
@@ -186,6 +191,7 @@ function findGap(
       endpointChange(each).removed.length > 0 &&
       isEmptied(each),
   );
+
   return (
     write && {
       sentence: texts.gap({ service: nameOf(write.workload) }),
@@ -206,6 +212,7 @@ function findFailedCall(
     const app = snapshot.at(call.atMs ?? snapshot.atMs).application();
     const service = services.find(({ ref }) => ref === app.serviceAt(call.remote)?.ref);
     if (service === undefined || call.target === '') continue;
+
     const pod = app.podAt(call.target);
     const params = {
       service: service.name,
@@ -222,6 +229,7 @@ function findFailedCall(
     if (call.error === 'ECONNREFUSED')
       return { ...step, sentence: texts.closed(params), about: texts.aboutStale() };
   }
+
   return undefined;
 }
 

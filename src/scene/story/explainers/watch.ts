@@ -63,12 +63,14 @@ function describe(effect: Effect<'watched'>, name: string, story: StoryContext):
   if (kind === 'Event')
     return texts.event({ object: cells.get('Object') ?? '', reason: cells.get('Reason') ?? '' });
   if (change === 'ADDED') return texts.added({ kind, name });
+
   const previous = previousCells(effect, story) ?? cells;
   const changed = [...cells.keys()].filter(
     (column) => column !== 'Age' && cells.get(column) !== previous.get(column),
   );
   const column = changed.includes('Status') ? 'Status' : changed[0];
   if (column === undefined) return texts.changed({ kind, name });
+
   const value = shorten(cells.get(column) ?? '', 40);
   return texts.column({ kind, name, column: column.toUpperCase(), value });
 }

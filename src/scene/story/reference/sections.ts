@@ -63,7 +63,9 @@ export function describeField(
     else if (shape?.kind === 'list') shape = shape.items;
     else shape = shape?.kind === 'map' ? shape.values : undefined;
   }
+
   if (shape?.kind !== 'struct' || definition === '') return undefined;
+
   const field = path.at(-1) ?? '';
   const text = fieldDescription(shape.definition, field);
   return text && { key: `field.${shape.definition}.${field}`, params: {}, text };
@@ -81,9 +83,11 @@ export function sectionsOf(before: ApiObject | undefined, after: ApiObject): rea
   for (const line of diffFields(before, after, after.kind === 'Secret')) {
     const depth = line.path.findIndex((key) => !wrapper.test(key));
     if (depth < 0 || line.path[depth] === 'name') continue;
+
     const id = line.path.slice(0, depth + 1).join();
     if (groups.get(id)?.push(line) === undefined) groups.set(id, [line]);
   }
+
   const sections = [...groups.values()].map((lines): Section => {
     const [{ path, text: heading }] = lines;
     const field = path.at(-1) ?? '';
@@ -96,6 +100,7 @@ export function sectionsOf(before: ApiObject | undefined, after: ApiObject): rea
       lines: lines.map((line) => {
         const isObvious =
           line.path.length > path.length && obvious.includes(line.path.at(-1) ?? '');
+
         return {
           text: line.text.slice(heading.indexOf(field)),
           sign: before === undefined ? '' : line.sign,
@@ -151,6 +156,7 @@ function linesInPlace(sections: readonly Section[]): readonly AnnotatedLine[] {
         const id = path.slice(0, depth + 1).join();
         if (shown.has(id)) return [];
         shown.add(id);
+
         const text = /^\d+$/.test(key) ? `- name: ${container ?? ''}` : `${key}:`;
         return [{ text: '  '.repeat(depth) + text, sign: '', isContext: true }];
       });
@@ -158,6 +164,7 @@ function linesInPlace(sections: readonly Section[]): readonly AnnotatedLine[] {
       const own = section.lines.map((line) => ({ ...line, text: indent + line.text }));
       return { ...section, lines: [...parents, ...own] };
     });
+
   return linesOf(nested, false);
 }
 
@@ -172,6 +179,7 @@ export function paginate(sections: readonly Section[]) {
     if (page === undefined) pages.push([section]);
     else page.push(section);
   }
+
   return pages.map((page) => {
     const inPlace = linesInPlace(page);
     const hasRoom = rowsOf(inPlace) <= maxRows - 4;

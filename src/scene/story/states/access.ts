@@ -79,11 +79,13 @@ export const permissionState: DescribeState = ({ ref }, snapshot) => {
   const closeUp = { name: 'access', ref } as const;
   const model = accessModel(snapshot, closeUp);
   if (model === undefined) return undefined;
+
   const { subject, binding, role, namespace } = model;
   let text = binding?.kind === 'ClusterRoleBinding' ? rbacTexts.grantsAll : rbacTexts.grants;
   if (role === undefined) text = rbacTexts.account;
   else if (role.isMissing) text = rbacTexts.missing;
   else if (binding === undefined) text = rbacTexts.unbound;
+
   const sentence = text({ subject: labelOf(subject), role: labelOf(role), namespace });
   return { sentence, about: rbacTexts.about(), closeUp };
 };
@@ -100,6 +102,7 @@ export const certificateState: DescribeState = ({ kind, name, object }) => {
     { text: `CONDITION: ${condition}`, note: texts.decision() },
     { text: `signerName: ${signer}`, note: signerNote },
   ];
+
   return {
     sentence: texts[condition]({ name }),
     about: kindTerms.CertificateSigningRequest(),

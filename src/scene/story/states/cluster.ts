@@ -38,10 +38,12 @@ const texts = defineTexts('state.cluster', {
 export const nodeState: DescribeState<'Node'> = (entry, snapshot) => {
   const { spec, status } = entry.object;
   if (status?.conditions?.find(({ type }) => type === 'Ready')?.status !== 'True') return undefined;
+
   const name = shortMachine(entry.name);
   const taint = spec?.taints?.find(({ effect }) => effect !== 'PreferNoSchedule');
   let sentence = taint ? texts.tainted({ name, taint: taint.key }) : texts.open({ name });
   if (spec?.unschedulable) sentence = texts.cordoned({ name });
+
   const pods = snapshot
     .application()
     .catalog.list('Pod')

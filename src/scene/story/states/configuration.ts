@@ -35,6 +35,7 @@ export const configState: DescribeState<'ConfigMap' | 'Secret'> = (entry, snapsh
   const closeUp = { name: 'config', ref } as const;
   const model = configModel(snapshot, closeUp);
   if (model === undefined) return undefined;
+
   const { kind, source: name, pod, podCount: count, uses } = model;
   const step = { about: texts.aboutKeys(), closeUp };
   // A typed Secret is usually read by something other than a pod: an Ingress, the kubelet or Helm.
@@ -42,8 +43,10 @@ export const configState: DescribeState<'ConfigMap' | 'Secret'> = (entry, snapsh
   const isTyped = 'type' in object && object.type !== 'Opaque';
   if (pod === undefined && (isTyped || isSystemNamespace(namespace))) return undefined;
   if (pod === undefined) return { ...step, sentence: texts.unused({ kind, name }) };
+
   const use = uses.shown.find(({ isStale }) => isStale) ?? uses.shown[0];
   if (use === undefined) return undefined;
+
   const text = use.isStale ? texts.stale : texts.used;
   return { ...step, sentence: text({ kind, name, count, pod: pod.name, target: use.target }) };
 };

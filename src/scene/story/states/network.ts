@@ -75,6 +75,7 @@ export const serviceState: DescribeState<'Service'> = (entry, snapshot) => {
   const { name, ref, object } = entry;
   const [type] = exposureOf(object);
   if (object.spec.selector === undefined || type === 'ExternalName') return undefined;
+
   const pods = snapshot
     .application()
     .endpointsOf(entry)
@@ -85,6 +86,7 @@ export const serviceState: DescribeState<'Service'> = (entry, snapshot) => {
       about: kindTerms.EndpointSlice(),
       closeUp: { name: 'match', ref },
     };
+
   const text = type === 'Headless' ? texts.resolves : texts.routes;
   return {
     sentence: text({ name, names: shortList(pods.map(shortPod)) }),
@@ -109,11 +111,13 @@ export const ingressState: DescribeState<'Ingress'> = ({ namespace, name, object
     ),
   );
   if (routes.length === 0) return undefined;
+
   const lines = routes.map((route) => {
     const service = app.catalog.get('Service', namespace, route.name);
     const note = service
       ? texts.backend({ name: route.name, count: app.endpointsOf(service).length })
       : texts.noBackend({ name: route.name });
+
     return { text: route.text, note };
   });
   const options = Object.entries(object.metadata.annotations ?? {})
@@ -122,6 +126,7 @@ export const ingressState: DescribeState<'Ingress'> = ({ namespace, name, object
       text: shorten(`${key.replace(/.*\//, '')}: ${value}`, 60),
       note: at === 0 ? texts.options() : undefined,
     }));
+
   return {
     sentence: texts.ingress({ name, names: shortList(routes.map((route) => route.name)) }),
     about: kindTerms.Ingress(),

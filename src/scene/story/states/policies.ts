@@ -90,6 +90,7 @@ export const budgetState: DescribeState<'PodDisruptionBudget'> = ({ ref, object:
 export const quotaState: DescribeState<'ResourceQuota'> = ({ namespace, name, ref, object }) => {
   const limited = Object.keys(object.spec?.hard ?? {});
   if (limited.length === 0) return undefined;
+
   const resources = shortList(limited.map((each) => `\`${each}\``));
   const limitsCompute = limited.some((each) => /(^|\.)(cpu|memory)$/.test(each));
   return {

@@ -10,6 +10,7 @@ function describe(ref: string, history: LiteralHistory) {
     state && [say('en', state.sentence), state.about && say('en', state.about), state.closeUp?.name]
   );
 }
+
 const sentenceOf = (ref: string, history: LiteralHistory) => describe(ref, history)?.[0];
 const cluster = () => new LiteralHistory();
 const clusterWide = { namespace: '' };

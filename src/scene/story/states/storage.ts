@@ -61,7 +61,9 @@ export const claimState: DescribeState<'PersistentVolumeClaim'> = (entry, snapsh
     const about = describeValue('volumeBindingMode', 'WaitForFirstConsumer');
     return { sentence: texts.waits({ name }), about, closeUp };
   }
+
   if (model?.claim.phase !== 'Bound') return undefined;
+
   const volume = shortVolume(object.spec?.volumeName ?? '');
   return {
     sentence: (pods === '' ? texts.bound : texts.used)({ name, volume, pods }),
@@ -77,6 +79,7 @@ export const volumeState: DescribeState<'PersistentVolume'> = ({ name: fullName,
   if (phase === 'Available' || phase === 'Released')
     return { sentence: texts[phase]({ name }), closeUp: undefined };
   if (phase !== 'Bound' || (policy !== 'Retain' && policy !== 'Delete')) return undefined;
+
   const { namespace = '', name: claim = '' } = claimRef ?? {};
   return {
     sentence: texts[policy]({ name, claim }),

@@ -104,6 +104,7 @@ const texts = defineTexts('state.workloads', {
 function aboutPod({ metadata, status }: Pod) {
   const count = (status?.containerStatuses ?? []).reduce((sum, each) => sum + each.restartCount, 0);
   if (count > 0) return texts.aboutRestarts({ count });
+
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
   if (owner === undefined) return texts.aboutBare();
   if (owner.kind === 'Node') return texts.aboutStatic();
@@ -122,18 +123,21 @@ export function aboutStandIn(
       !image.startsWith('example.com/') &&
       observed.factsOf(metadata.uid ?? '', name)?.program === 'stand-in',
   );
+
   return container && texts.aboutStandIn({ image: shortImage(container.image ?? '') });
 }
 
 export const podState: DescribeState<'Pod'> = (entry, snapshot) => {
   const { spec, status } = entry.object;
   if (!spec.nodeName) return undefined;
+
   const pod = `${entry.namespace}/${entry.name}`;
   const params = { name: shortPod(entry.name), node: shortMachine(spec.nodeName) };
   const phase = status?.phase;
   const closeUp = { name: phase === 'Pending' ? 'start' : 'life', pod } as const;
   if (phase === 'Succeeded' || phase === 'Failed')
     return { sentence: texts[phase](params), about: texts.aboutEnded(), closeUp };
+
   const text = isReady(entry) ? texts.ready : texts.unready;
   const about = aboutStandIn(entry.object, snapshot) ?? aboutPod(entry.object);
   return { sentence: text(params), about, closeUp };
@@ -163,6 +167,7 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
   const desired = object.spec.replicas ?? 1;
   let text = count === desired ? texts.pods : texts.somePods;
   if (desired === 0 && pods.length === 0) text = texts.noPods;
+
   const about = isRevision ? texts.aboutRevision() : kindTerms[kind as 'Deployment']();
   return { sentence: text({ kind, name, count, desired }), about, closeUp };
 };
@@ -201,6 +206,7 @@ export const cronJobState: DescribeState<'CronJob'> = ({ name, ref, object: { sp
 export const autoscalerState: DescribeState<'HorizontalPodAutoscaler'> = (entry, snapshot) => {
   const { namespace, ref, object } = entry;
   if (object.spec === undefined) return undefined;
+
   const { scaleTargetRef, minReplicas: min = 1, maxReplicas: max } = object.spec;
   const chart = { name: 'scaling', ref } as const;
   const uses = [refOf(scaleTargetRef.kind, namespace, scaleTargetRef.name)];

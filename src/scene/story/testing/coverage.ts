@@ -53,6 +53,7 @@ function drawInputs(seed: number, masters: readonly string[]): readonly string[]
       .replaceAll('MASTER', masters[(first + at) % masters.length] ?? '')
       .replaceAll('COUNT', String(1 + random.below(4))),
   );
+
   return [...new Set(drawn)];
 }
 
@@ -85,6 +86,7 @@ function changesOf({ live }: Workbench, fromMs: number, toMs: number): ReadonlyS
       /\/(events|endpoints|endpointslices|controllerrevisions)\//.test(key)
     )
       continue;
+
     let before: ApiObject | null = null;
     for (const { atMs, value } of keys.versions(key)) {
       const after = value as ApiObject | null;
@@ -94,13 +96,16 @@ function changesOf({ live }: Workbench, fromMs: number, toMs: number): ReadonlyS
       const [wasLive, isLive] = [before, after].map(
         (each) => each !== null && each.metadata.deletionTimestamp === undefined,
       );
+
       if (atMs >= fromMs && atMs <= toMs) {
         if (wasLive !== isLive) note(isLive ? 'create' : 'delete');
         if (restartsOf(after) > restartsOf(before)) note('restart');
       }
+
       before = after;
     }
   }
+
   return changes;
 }
 
@@ -136,6 +141,7 @@ function countRejections({ live }: Workbench, fromMs: number): number {
       kind === 'stderr' &&
       /Error from server|is forbidden|is invalid|already exists|Cannot evict/.test(text),
   );
+
   return events.length + errors.length;
 }
 
@@ -153,17 +159,21 @@ export function findGaps(seed: number): readonly string[] {
     const witness = new Witness(bench, masters);
     const performed = lines.map((line) => {
       bench.wait(25);
+
       const [verb, machine = ''] = line.split(' ');
       if (verb === 'off' || verb === 'cut')
         witness.faults.push({ machine, isOff: verb === 'off', atMs: bench.live.nowMs });
       return bench.live.perform(parseAction(line));
     });
+
     return { bench, witness, performed };
   };
+
   const { bench, witness, performed } = play(inputs);
   const { event = 0, atMs: fromMs = 0 } = performed.at(-1) ?? {};
   const story = bench.story(event);
   if (story?.end?.atMs === undefined) return [`no story: ${inputs.join('; ')}`];
+
   // A story that ends too early misses what happens shortly afterward.
   const toMs = story.end.atMs + 10_000;
   const control = play(inputs.slice(0, -1)).bench;
@@ -178,6 +188,7 @@ export function findGaps(seed: number): readonly string[] {
     !story.steps.some(({ beat }) => beat === 'traffic')
   )
     gaps.push('no step tells of the failed requests');
+
   const tellsRejection = (told: Story | undefined) =>
     told?.steps.some(({ id }) => /^(rejection|failed-lookup|blocked-eviction)/.test(id)) === true;
   const [rejected = 0, rejectedAnyway = 0] = [bench, control].map((each) =>
@@ -189,6 +200,7 @@ export function findGaps(seed: number): readonly string[] {
     !performed.some((each) => tellsRejection(bench.story(each.event)))
   )
     gaps.push('no step tells of the rejection');
+
   // With two faults, which pod an earlier one replaces can depend on the later one.
   const earlier = performed.slice(0, -1).flatMap((each) => claimsOf(bench.story(each.event)));
   const isOverlapping = anyway.size > 0;
@@ -203,6 +215,7 @@ export function findGaps(seed: number): readonly string[] {
     if (!happened.has(claim)) gaps.push(`never happened: ${claim}`);
     else if (earlier.includes(claim) && anyway.has(claim)) gaps.push(`claimed twice: ${claim}`);
   }
+
   if (claims.length > 0 && [...happened].every((change) => anyway.has(change)))
     gaps.push('all of it would have happened anyway');
   return gaps.map((gap) => `${gap} (${inputs.join('; ')})`);

@@ -59,9 +59,11 @@ export class Witness {
   private findFalseInCloseUp(step: StoryStep): Iterable<string> {
     const { closeUp } = step;
     if (closeUp === undefined) return [];
+
     const atMs = subjectMsOf(step);
     const model = this.bench.live.scene.closeUp(closeUp, step.atMs, step.event);
     if (model === undefined) return [`its close-up ${closeUp.name} is empty`];
+
     const faults = this.faults.filter((fault) => fault.atMs <= atMs);
     return findFalseValues(model, {
       keys: this.bench.live.scene.keys,
@@ -83,12 +85,14 @@ export class Witness {
       .map((name) => String(sentence.params[name] ?? ''))
       .map((value) => (words.includes(value) ? value : ''));
     if (pod === '') return true;
+
     // A step may describe a write that etcd hasn't committed yet.
     const pods = [atMs, atMs + 1000].flatMap((ms) => this.catalogAt(ms).list('Pod'));
     const spec = pods.findLast(({ name }) => shortPod(name) === pod)?.object.spec;
     const images = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].map((each) =>
       shortImage(each.image ?? ''),
     );
+
     return (
       spec !== undefined &&
       (node === '' || shortMachine(spec.nodeName ?? '') === node) &&
@@ -140,6 +144,7 @@ export class Witness {
         const dead = pods.filter(({ object }) =>
           faults.some(({ machine }) => machine === object.spec.nodeName),
         );
+
         return { dead: dead.length, total: pods.length };
       }
       default:
@@ -167,9 +172,11 @@ export function* findFalseClaims(seed: number): Iterable<string> {
   );
   if (story === undefined) return yield 'the apply has no story';
   yield* witness.findFalse(story);
+
   const rules = planted.flatMap((each) => each?.rule ?? []);
   if (story.hasFailed !== rules.length > 0)
     yield `${story.hasFailed ? 'fails' : 'succeeds'} with the mistakes [${rules.join()}]`;
+
   const { catalog } = live.scene.applicationAt(live.nowMs);
   for (const { object, state } of story.rows ?? []) {
     const stored = catalog.find(object)?.object as
@@ -196,6 +203,7 @@ export function* findFalseClaims(seed: number): Iterable<string> {
       rule: { kind: 'cut', from: [machine], to: ['*'] },
     };
     witness.faults.push({ machine, isOff, atMs: live.nowMs });
+
     const { event } = live.perform(isOff ? { do: 'power', machine, on: false } : cut);
     bench.wait(1 + random.below(20));
     return event;

@@ -87,6 +87,7 @@ function* pairsOf(
       yield ['most pods', model.limits?.maxPods, replicas + Number(maxSurge)];
       yield ['fewest ready', model.limits?.minReady, replicas - Number(maxUnavailable)];
       yield ['image', model.images?.now ?? 'nginx:1.27', image];
+
       const isNew = ({ spec }: Pod) => spec?.containers[0]?.image === image;
       yield ['new and ready', last?.ready, ready.filter(isNew).length];
       yield ['ready', last && last.ready + last.oldReady + last.leaving, ready.length];
@@ -141,6 +142,7 @@ export function* findFalseLiveValues(seed: number): Iterable<string> {
     const change = changes[random.below(changes.length)] ?? '';
     bench.run(change);
     bench.wait(random.below(20));
+
     const startMs = live.nowMs;
     const [list = '', lease = ''] = bench.attempt(listLine).errors.split('\n---\n');
     const printed: readonly ApiObject[] = [...JSON.parse(list).items, JSON.parse(lease)];
@@ -158,6 +160,7 @@ export function* findFalseLiveValues(seed: number): Iterable<string> {
             );
         if ([...complaints.values()].every((complaint) => complaint === '')) break;
       }
+
       for (const complaint of complaints.values())
         if (complaint !== '') yield `${subject.name} after ${change}: ${complaint}`;
     }

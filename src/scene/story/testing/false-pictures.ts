@@ -60,6 +60,7 @@ function* claimsOf(
   const both = <T>(read: (catalog: Catalog) => T) => [read(now), read(soon)];
   const stored = (catalog: Catalog, kind: string, name: string) =>
     catalog.list(kind).find((each) => each.name === name)?.object;
+
   for (const { key, name, node, state } of tilesIn(model)) {
     const pods = both((catalog) => podOf(catalog, key));
     yield [`name of ${key}`, name, ...pods.map((pod) => pod && shortPod(pod.metadata.name ?? ''))];
@@ -73,6 +74,7 @@ function* claimsOf(
     if (state === 'ready')
       yield [`${key} is ready`, true, ...pods.map((pod) => pod && isReady(pod))];
   }
+
   switch (model.name) {
     case 'request':
       if (model.user !== undefined && model.client === 'kubectl')
@@ -93,6 +95,7 @@ function* claimsOf(
         if (typeof value === 'number' || typeof value === 'string')
           yield [path, drawn, String(value), JSON.stringify(value)];
       }
+
       return;
     case 'loop': {
       const owner = model.owners.find(({ kind }) => kind === model.controller);
@@ -101,7 +104,9 @@ function* claimsOf(
           catalog.list('Deployment').find(({ name }) => name === owner?.name)?.object.spec.replicas;
         yield ['wanted', model.wanted, ...both(replicas)];
       }
+
       if (model.controller !== 'ReplicaSet' || owner === undefined) return;
+
       const set = (catalog: Catalog) =>
         catalog.list('ReplicaSet').find(({ name }) => name === owner.name);
       const pods = (catalog: Catalog) =>
@@ -119,16 +124,19 @@ function* claimsOf(
       const refused = sum(model.refused.map(({ nodes }) => nodes.shown.length + nodes.more));
       const rows = refused + model.feasible.length + sum(Object.values(model.unlisted));
       yield ['nodes', rows, now.list('Node').length];
+
       const asked = podOf(soon, model.pod.key)?.spec?.containers.map(({ resources }) =>
         milliValue(resources?.requests?.['cpu'] ?? '0'),
       );
       yield ['request', model.request.cpuMilli, sum(asked ?? [])];
+
       const totals = model.feasible.map(({ scores }) => sum(scores));
       const winner = totals[model.feasible.findIndex(({ isChosen }) => isChosen)];
       if (winner !== undefined) {
         yield ["the winner's score", winner, Math.max(...totals)];
         yield ['a tie', model.isTie, totals.filter((total) => total === winner).length > 1];
       }
+
       for (const { name, room, isChosen } of model.feasible) {
         const node = now.list('Node').find((each) => shortMachine(each.name) === name);
         const cpu = node?.object.status?.allocatable?.['cpu'] ?? '0';
@@ -151,8 +159,10 @@ function* claimsOf(
             room.requested >= Math.min(...both(others));
           yield [`${room.requested}m taken on ${name}`, isBetween, true];
         }
+
         if (isChosen) yield ['winner', node?.name, podOf(soon, model.pod.key)?.spec?.nodeName];
       }
+
       return;
     }
     case 'start': {
@@ -174,6 +184,7 @@ function* claimsOf(
         model.clusterIP ?? 'None',
         (service?.object as Service | undefined)?.spec?.clusterIP,
       ];
+
       const { ports = [], selector = {} } = service?.object.spec ?? {};
       yield [
         'ports',
@@ -192,12 +203,14 @@ function* claimsOf(
       for (const { pod, endpoint } of model.selected.shown) {
         if (endpoint === undefined) continue;
         yield [pod.key, endpoint.address, podOf(now, pod.key)?.status?.podIP];
+
         const isListed = (catalog: Catalog) =>
           endpointsOf(catalog, model.service).find(
             ({ addresses }) => addresses[0] === endpoint.address,
           )?.conditions?.ready;
         yield [`endpoint of ${pod.key} is ready`, endpoint.isReady, ...both(isListed)];
       }
+
       return;
     }
     case 'election':
@@ -222,10 +235,12 @@ function* claimsOf(
           `/registry/deployments/${stored(soon, kind, name)?.metadata.namespace}/${name}`,
         ];
       }
+
       if (model.name === 'write' && model.isCommitted) {
         const copies = model.members.filter(({ hasEntry }) => hasEntry).length;
         yield [`committed with ${copies} copies`, copies >= model.needed, true];
       }
+
       if (model.name === 'write') return;
       for (const pair of model.cuts)
         yield [pair.join(' | '), true, pair.some((each) => cut.includes(each))];
@@ -249,10 +264,12 @@ function* claimsOf(
       yield ['grace period', model.grace.durationMs, 50_000];
       if (model.toleration) yield ['toleration', model.toleration.durationMs, 300_000];
       yield ['is Ready', model.readiness.at(-1)?.value, ...both(isNodeReady)];
+
       const nodeOf = (name: string) => (catalog: Catalog) => {
         const pod = catalog.list('Pod').find((each) => shortPod(each.name) === name);
         return pod && shortMachine(pod.object.spec?.nodeName ?? '');
       };
+
       const { pod, replacement, service } = model;
       if (pod) yield [`node of ${pod.name}`, model.node, ...both(nodeOf(pod.name))];
       if (replacement) yield ['the new node', replacement.node, ...both(nodeOf(replacement.name))];
@@ -261,6 +278,7 @@ function* claimsOf(
           endpointsOf(catalog, service.name).filter(({ conditions }) => conditions?.ready).length;
         yield ['pods of the Service', service.ready.at(-1)?.value, count(before), count(now)];
       }
+
       return;
     }
     default:

@@ -104,16 +104,21 @@ export function playStory(script: string): string {
     if (action === '') throw new Error(`Can't read this line: ${line}`);
     startMs = Number(at) * 1000;
     live.advance(startMs);
+
     const command = parseAction(fillIn(live, action));
     if (command.do === 'run') linesRun++;
+
     const { event } = live.perform(command);
     if (!isMarked) [root, rootMs] = [event, startMs];
     isMarked ||= mark !== '';
   }
+
   const { scene } = live;
   live.advance(startMs + longestMs, () => scene.story(root)?.isOver !== false);
+
   const story = scene.story(root);
   if (story === undefined) return 'no story\n';
+
   const text = write(story, rootMs, scene);
   const isBusy = live.linesDone < linesRun;
   if (story.end?.next !== undefined && !isBusy) takeOffer(live, story.end.next);
@@ -124,6 +129,7 @@ export function playStory(script: string): string {
 function takeOffer(live: LiveRun, { command, then = [] }: Offer): void {
   // The story may end when kubectl exits, before the shell has finished the command line.
   live.advance(live.nowMs);
+
   const codes: number[] = [];
   live.world.onTrace((event) => {
     live.scene.see(event);
@@ -157,6 +163,7 @@ function write(story: Story, startMs: number, scene: Scene): string {
       ...body.map((line) => `  ${line}`),
     );
   }
+
   if (story.end === undefined) lines.push('', '(goes on)');
   else
     lines.push(
@@ -164,6 +171,7 @@ function write(story: Story, startMs: number, scene: Scene): string {
       `${clock((story.end.atMs ?? 0) - startMs)} summary`,
       ...both(story.end.sentence),
     );
+
   const { rows = [], problems = [], outageCause } = story.end?.summary ?? {};
   for (const { depth, actor, sentence } of rows)
     lines.push(`${'  '.repeat(depth)}- ${actor}: ${say('en', sentence)}`);

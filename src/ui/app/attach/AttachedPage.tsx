@@ -74,6 +74,7 @@ function Connections() {
   const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   useCluster();
+
   const having = (state: Connection['state']) =>
     [...cluster.cache.connections].filter(([, connection]) => connection.state === state);
   const isApps = useApps(({ picture }) => picture === 'apps');

@@ -43,6 +43,7 @@ export function ApplyDialog() {
       setProblem((error as Error).message);
     }
   };
+
   return (
     <DialogFrame
       title={t('change.title')}
@@ -89,6 +90,7 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
       ({ message }: Error) => setProgress({ state: 'refused', message }),
     );
   }, [cluster, change]);
+
   const commit = async (result: DryRun) => {
     setProgress({ state: 'waiting' });
     try {
@@ -99,6 +101,7 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
       setProgress({ state: 'failed', message: (error as Error).message });
     }
   };
+
   return (
     <div className={css.form}>
       <p>{t('line')}</p>

@@ -32,6 +32,7 @@ export function CopyDialog() {
     setChosen(chosen.includes(name) ? chosen.filter((each) => each !== name) : [...chosen, name]);
     setCopy(undefined);
   };
+
   const prepare = async () => {
     setReading(true);
     setProblem('');
@@ -47,8 +48,10 @@ export function CopyDialog() {
     } catch (error) {
       setProblem((error as Error).message);
     }
+
     setReading(false);
   };
+
   return (
     <DialogFrame
       title={t('copy.title')}

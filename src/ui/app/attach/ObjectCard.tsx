@@ -35,11 +35,14 @@ function findSubject(page: Page, key: string): Subject | undefined {
       kind: 'Pod',
       facts: [pod.status, pod.ip, ...pod.containers.map(({ image }) => image)],
     };
+
   const object = cluster.cache.objects.items.get(key)?.record;
   if (object !== undefined)
     return { ...object, kind: object.kind as Kind, facts: [object.summary] };
+
   const [node] = cluster.cache.nodes.group(key);
   if (node === undefined) return undefined;
+
   const conditions = (node.status?.conditions ?? []).filter(
     ({ type, status }) => type === 'Ready' || status === 'True',
   );
@@ -49,6 +52,7 @@ function findSubject(page: Page, key: string): Subject | undefined {
     ...conditions.map(({ type, status }) => `${type}=${status}`),
     ...taints,
   ];
+
   return { kind: 'Node', namespace: '', name: key, uid: node.metadata?.uid ?? '', facts };
 }
 
@@ -56,6 +60,7 @@ export function ObjectCard({ elementId }: { readonly elementId: string }) {
   const page = usePage();
   const { t } = useTranslation('attach');
   useCluster();
+
   const { table, rest } = parseElementId(
     useScene((scene) => scene.processes.get(elementId)?.pod ?? elementId),
   );
@@ -90,6 +95,7 @@ function Details({ subject }: { readonly subject: Subject }) {
       (object) => setYaml(printYaml(object)),
       (error: Error) => setYaml(error.message),
     );
+
   return (
     <>
       <p>{[kind, namespace, ...facts].filter(Boolean).join(' · ')}</p>

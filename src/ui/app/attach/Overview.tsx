@@ -33,6 +33,7 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
   const [search, setSearch] = useState('');
   useCluster();
   if (isHidden) return null;
+
   const word = search.trim().toLowerCase();
   const matches = ({ record }: { record: { name: string; namespace: string } }) =>
     record.name.includes(word) || record.namespace === word;
@@ -43,6 +44,7 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
     size === 0 && cluster.cache.connections.get(kind)?.state !== 'live'
       ? '?'
       : size.toLocaleString('en');
+
   return (
     <div className={css.body}>
       <h2>{t('title')}</h2>

@@ -63,6 +63,7 @@ function ObjectRow({ record, object }: CachedObject) {
   const { kind, name, namespace, summary } = record;
   const onClick = () => page.view.select(record.id);
   if (kind === 'Lease') return <Row name={name} note={summary || t('none')} onClick={onClick} />;
+
   const { state, ...counts } = rolloutOf(object);
   const hasNews =
     workloadKinds.some((each) => each === kind) && (kind !== 'Job' || state === 'failed');

@@ -38,6 +38,7 @@ function followSelection(page: Page): void {
     // The simulator's fault menu makes no sense here, so a right-click just selects.
     if (menu !== undefined) return page.view.selectFromMenu(menu.elementId);
     if (selected === undefined || selected === before.selected) return;
+
     const { rest } = parseElementId(selected);
     cluster.session.showObject(rest);
     cluster.refresh();

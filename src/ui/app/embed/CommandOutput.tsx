@@ -14,6 +14,7 @@ export function CommandOutput() {
     )
     .map((entry) => entry.text.trimEnd())
     .join('\n');
+
   return (
     <pre className={css.output} role="log" tabIndex={0} data-command-output>
       {withoutTerminalCodes(text)}

@@ -69,6 +69,7 @@ export function EmbedApp({
 
   if ((page.address.lesson ?? page.address.lessonFiles) !== undefined && phase === 'running')
     return <div className={css.lesson}>{layout}</div>;
+
   const tools = options.controls.filter((name) => name === 'terminal' || name === 'yaml');
   const link = (
     <a
@@ -148,6 +149,7 @@ function Foot({
       )
     );
   if (!controls.includes('subtitle') && !controls.includes('caption')) return null;
+
   const remedy = told?.story.end?.next === undefined ? told?.story.remedy : undefined;
   const atEnd = (
     <>
@@ -159,6 +161,7 @@ function Foot({
       {again}
     </>
   );
+
   return (
     <SceneFoot>
       <StoryPanel

@@ -74,6 +74,7 @@ export class BlockServer {
     const embed = this.page.part(EmbedStore);
     await embed.startScene();
     if (embed.state.problem !== undefined) throw new Error(embed.state.problem);
+
     const query = new URLSearchParams(this.page.address.search);
     const setup = { addOns: query.get('add-ons') ?? '', script: query.get('setup') ?? '' };
     await setUp(this.runner, setup, this.readerOf(0));
@@ -152,6 +153,7 @@ export class BlockServer {
         this.questions.set(id, resolve);
         post({ type: 'question', id, question });
       });
+
     return {
       fillIn: async (text, placeholders) =>
         (await ask({ wants: 'values', text, placeholders })).text,

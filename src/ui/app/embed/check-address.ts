@@ -24,17 +24,21 @@ export function findAddressProblem(address: Address): string | undefined {
   for (const [name, known] of Object.entries(choices)) {
     const value = query.get(name);
     if (value === null) continue;
+
     const words = name === 'controls' ? (value.toLowerCase().match(/[^\s,]+/g) ?? []) : [value];
     const bad = words.find((word) => !known.includes(word));
     if (bad !== undefined) return `${name}: "${bad}" isn't one of ${known.join(', ')}.`;
   }
+
   for (const [name, [min, max]] of Object.entries(ranges)) {
     const value = query.get(name);
     if (value === null || (/^\d+$/.test(value) && Number(value) >= min && Number(value) <= max))
       continue;
+
     const range = max === Number.MAX_SAFE_INTEGER ? '' : ` from ${min} to ${max}`;
     return `${name}: "${value}" isn't a whole number${range}.`;
   }
+
   const [first, second] = (['story', 'lesson', 'yaml', 'command'] as const).filter(
     (name) => address[name] !== undefined,
   );

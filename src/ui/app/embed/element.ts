@@ -56,6 +56,7 @@ function readWrappedBlocks(scene: Element): { commands: string[]; manifests: str
     else if (block !== undefined || /ya?ml/.test(source.language ?? ''))
       manifests.push(dedent(source.text));
   }
+
   return { commands, manifests };
 }
 
@@ -79,6 +80,7 @@ export class TerrariumScene extends HTMLElement {
   connectedCallback(): void {
     this.#root.adoptedStyleSheets = [styles];
     this.#connection = new AbortController();
+
     const { signal } = this.#connection;
     addEventListener('message', this.#receive, { signal });
     watchAppearance(() => this.#updateTheme(), signal);
@@ -134,22 +136,26 @@ export class TerrariumScene extends HTMLElement {
     const isFigure = this.hasAttribute('figure');
     const url = new URL(isFigure ? 'figure.html' : '?embed=v1', pageUrl);
     url.searchParams.set('theme', this.#theme());
+
     const { commands, manifests } = readWrappedBlocks(this);
     if (commands.length > 0) url.searchParams.set('command', commands.join('\n'));
     for (const name of parameters)
       if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
     const language = this.closest('[lang]')?.getAttribute('lang');
     if (language) url.searchParams.set('lang', language.slice(0, 2).toLowerCase());
+
     const moment = this.getAttribute('moment');
     const yaml =
       this.getAttribute('yaml') ?? this.querySelector('script[type="text/yaml"]')?.textContent;
     if (yaml) manifests.push(dedent(yaml));
+
     const src = this.getAttribute('src');
     if (src) {
       const text = await fetchText(src);
       if (text === undefined) throw new Error(`src: couldn't load ${src}.`);
       manifests.push(dedent(text));
     }
+
     const ownLesson = /#lesson-files=.*/.exec(this.getAttribute('lesson') ?? '')?.[0];
     if (ownLesson !== undefined) {
       url.searchParams.delete('lesson');
@@ -165,6 +171,7 @@ export class TerrariumScene extends HTMLElement {
 
   #updateTheme(): void {
     if (this.#frame === undefined) return;
+
     const theme = this.#theme() === 'dark' ? 'dark' : 'light';
     // A frame is transparent only if both documents have the same color scheme.
     this.#frame.style.colorScheme = theme;
@@ -185,6 +192,7 @@ export class TerrariumScene extends HTMLElement {
 
   #fetch(): void {
     this.#nearScreen.disconnect();
+
     const frame = this.#frame;
     if (frame === undefined || this.#isRequested) return;
     this.#isRequested = true;
@@ -218,6 +226,7 @@ export class TerrariumScene extends HTMLElement {
       this.#updateTheme();
       for (const command of pending) this.#send(command);
     }
+
     this.dispatchEvent(new CustomEvent(data.event, { detail: data }));
   };
 }

@@ -57,6 +57,7 @@ export class EmbedStore extends Store<EmbedState> {
     try {
       if (this.state.phase === 'poster') this.page.connect();
       this.setState({ phase: 'starting' });
+
       const before = this.page.run.state.run;
       await openAddress(this.page, await openingRun(this.page));
       await this.page.run.waitFor(({ run, isRecorded }) => run !== before && !isRecorded);
@@ -106,6 +107,7 @@ export class EmbedStore extends Store<EmbedState> {
       this.setPlaying(false);
       this.resumesInView = true;
     };
+
     new IntersectionObserver((entries) => {
       isOnScreen = entries.at(-1)?.isIntersecting === true;
       this.page.presentation.setOnScreen(isOnScreen);

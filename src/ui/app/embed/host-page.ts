@@ -46,6 +46,7 @@ export async function fetchText(url: URL | string): Promise<string | undefined> 
     });
     const isHtml = response.headers.get('content-type')?.includes('text/html') === true;
     if (!response.ok || (isHtml && !String(url).endsWith('.html'))) return undefined;
+
     const text = await response.text();
     return text.length > maxFileLength ? undefined : text;
   } catch {
@@ -56,6 +57,7 @@ export async function fetchText(url: URL | string): Promise<string | undefined> 
 /** Like `fetchText`, but makes no request unless `path` is inside the folder `base`. */
 export async function fetchBelow(base: URL, path: string): Promise<string | undefined> {
   if (!URL.canParse(path, base) || /%2f|%5c/i.test(path)) return undefined;
+
   const { href } = new URL(path, base);
   return href.startsWith(base.href) && href !== base.href ? fetchText(href) : undefined;
 }

@@ -21,6 +21,7 @@ function currentState(page: Page): Extract<SceneEvent, { event: 'state' }> {
   const { lesson, stepIndex } = page.lesson.state;
   const step =
     lesson === undefined ? (page.story.state.openStory?.story.steps.length ?? 0) : stepIndex + 1;
+
   return {
     event: 'state',
     started,
@@ -40,6 +41,7 @@ function currentProgress(page: Page): Extract<SceneEvent, { event: 'step' | 'don
       ? { event: 'step', step: stepIndex + 1, text, atMs: page.run.state.nowMs }
       : undefined;
   }
+
   const { openStory } = page.story.state;
   const last = openStory?.story.steps.at(-1);
   if (openStory === undefined || last === undefined) return undefined;
@@ -58,8 +60,10 @@ async function execute(page: Page, message: SceneCommand): Promise<void> {
   if (message.command === 'state') return post({ ...currentState(page), requested: true });
   if (message.command === 'theme') return page.settings.setTheme(message.theme);
   await embed.startScene();
+
   const { problem } = embed.state;
   if (problem !== undefined) throw new Error(problem);
+
   const told = await settledStory(page);
   if (told === undefined && ['next', 'back', 'goto'].includes(message.command))
     throw new Error(`${message.command}: no story is open`);
@@ -99,12 +103,14 @@ function postChanges(page: Page, read: () => SceneEvent | undefined): void {
     if (event !== undefined && key !== posted) post(event);
     posted = key;
   };
+
   for (const store of [page.run, page.story, page.lesson, embed]) store.subscribe(update);
 }
 
 export function connectToHost(page: Page): void {
   const embed = page.part(EmbedStore);
   if (parent === window) return;
+
   // Run one command at a time, so that two consecutive `next` commands advance two steps.
   let queue = Promise.resolve();
   addEventListener('message', ({ source, data }) => {

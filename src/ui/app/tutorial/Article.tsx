@@ -22,6 +22,7 @@ function Link({
 }: Props & { readonly href: string | undefined; readonly children: ReactNode }) {
   const base = tutorial.url ?? new URL(`file:///${tutorial.name}`);
   if (!href || href.startsWith('#') || !URL.canParse(href, base)) return children;
+
   const url = new URL(href, base);
   // Another chapter opens in place, so that it shares the cluster.
   if (url.host === base.host && isMarkdown(url.pathname)) {
@@ -29,12 +30,14 @@ function Link({
       tutorial.url === undefined
         ? store.openChapter(decodeURIComponent(url.pathname.slice(1)))
         : store.openUrl(url.href).catch(reportError);
+
     return (
       <button type="button" onClick={open}>
         {children}
       </button>
     );
   }
+
   if (!/^https?:$/.test(url.protocol)) return children;
   return (
     <a href={url.href} target="_blank" rel="noreferrer">
@@ -70,6 +73,7 @@ export const Article = memo(function Article(props: Props) {
       );
     },
   };
+
   return (
     <article>
       <Markdown remarkPlugins={[remarkFrontmatter, remarkGfm]} components={components} skipHtml>

@@ -15,9 +15,11 @@ export const isMarkdown = (name: string): boolean => /\.(md|markdown)$/i.test(na
 /** The URL of the raw Markdown. Undefined unless it's on this site or on a public https site. */
 export function tutorialUrl(typed: string, pageUrl: string): URL | undefined {
   if (!URL.canParse(typed, pageUrl)) return undefined;
+
   const url = new URL(typed, pageUrl);
   url.hash = '';
   if (url.origin === new URL(pageUrl).origin) return url;
+
   const folder = /^(https:\/\/github\.com\/[^/]+\/[^/]+)(?:\/tree\/(.+?))?\/?$/.exec(url.href);
   return sourceOf(folder ? `${folder[1]}/blob/${folder[2] ?? 'HEAD'}/README.md` : url.href);
 }

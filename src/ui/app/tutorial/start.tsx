@@ -31,6 +31,7 @@ export async function startTutorial(): Promise<ReactNode> {
     event.preventDefault();
     store.openFiles(readDrop(event.dataTransfer)).catch(reportError);
   });
+
   const text = new URLSearchParams(location.hash.slice(1)).get('markdown');
   if (text === null) await store.followAddress();
   else await store.openFiles(Promise.resolve([{ name: 'tutorial.md', text }]));

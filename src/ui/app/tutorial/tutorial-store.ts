@@ -40,6 +40,7 @@ export class TutorialStore extends Store<TutorialState> {
     const url = tutorialUrl(typed, location.href);
     if (url === undefined) return this.setState({ problem: texts.badUrl() });
     this.allowedOrigins.add(url.origin);
+
     const address = new URL(location.href);
     address.searchParams.set('tutorial', typed);
     if (typed !== addressedTutorial()) history.pushState(null, '', address);
@@ -49,6 +50,7 @@ export class TutorialStore extends Store<TutorialState> {
   async openFiles(reading: Promise<readonly HomeFile[]>): Promise<void> {
     const files = await reading.catch(() => undefined);
     if (files === undefined) return this.setState({ problem: texts.unreadable() });
+
     const [first] = listChapters(files);
     if (first === undefined) return this.setState({ problem: texts.noMarkdown() });
     this.setState({ files });

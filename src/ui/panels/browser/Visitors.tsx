@@ -107,6 +107,7 @@ export function MakeService() {
   );
   const create =
     name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
+
   return (
     <>
       <p>{t('traffic.needsService')}</p>

@@ -52,6 +52,7 @@ export function lastVisit(entries: readonly TerminalEntry[]): Visit | undefined 
   const at = entries.findLastIndex(({ kind }) => kind === 'line');
   const line = entries[at];
   if (line === undefined) return undefined;
+
   const printed = (stream: string): string =>
     entries
       .slice(at)

@@ -28,5 +28,6 @@ export function sanitizeHtml(html: string): string {
     ALLOWED_URI_REGEXP: /^data:image\//,
     ALLOW_DATA_ATTR: false,
   });
+
   return `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}">${clean}`;
 }

@@ -101,6 +101,7 @@ export function sitesOf(objects: readonly ApiObject[], node: string | undefined)
         behind(entrance, undefined, '', `Service ${service.metadata?.name}`),
       ),
     );
+
   return [
     ...new Map(
       [...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site]),

@@ -22,6 +22,7 @@ export function ClassDialog() {
   const { t } = useTranslation('panels');
   const library = useLesson((state) => state.library);
   useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
+
   const lessons =
     library === undefined ? [] : lessonIds(library).flatMap((id) => library.lessons[id] ?? []);
   const usualTab = page.address.lesson === undefined ? 0 : 1;
@@ -58,11 +59,13 @@ function Assign({ lessons }: { readonly lessons: readonly Lesson[] }) {
   const [seed] = useState(randomSeed);
   const lesson = lessons.find(({ id }) => id === place.id) ?? lessons[0];
   if (lesson === undefined) return null;
+
   const hide = hidden.length === 0 ? '' : `&hide=${hidden.join(',')}`;
   const link =
     what === 'lesson'
       ? `${page.address.pageUrl}?lesson=${lesson.id}&step=${place.step}&lang=${language}${hide}`
       : `${page.address.pageUrl}?lang=${language}${hide}#task=${chosen.map((id) => `${id}:${seed}`).join(',')}`;
+
   return (
     <>
       <Fields>
@@ -144,6 +147,7 @@ function TaskChoice({
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
   if (library === undefined) return null;
+
   const exams = allExams(library.curricula).map((exam) => ({
     id: examName(exam),
     title: t(`exam.${exam.size}`, { name: exam.curriculum.toUpperCase() }),
@@ -151,6 +155,7 @@ function TaskChoice({
   const tasks = library.tracks
     .flatMap((track) => tasksOf(library, track))
     .map(({ id, title }) => ({ id, title: title[language] }));
+
   return (
     <div className={css.tasks}>
       {[...exams, ...tasks].map(({ id, title }) => (
@@ -180,6 +185,7 @@ function HandIn() {
   const link =
     page.address.pageUrl +
     encodeReport({ name, done: [...done], started, alone: [...alone], scores });
+
   return (
     <>
       <Field label={t('class.name')}>
@@ -225,18 +231,21 @@ function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
     const [name = '', size, seed] = key.split(/[-:]/);
     return `${t(size === 'full' ? 'exam.full' : 'exam.short', { ns: 'practice', name: name.toUpperCase() })} #${seed}`;
   };
+
   const cellOf = ({ done, alone, started }: Report, id: string, steps: number): string => {
     if (done.includes(id))
       return t(alone?.includes(id) === true ? 'class.doneAlone' : 'class.done');
     if (steps > 0) return `${started[id] ?? 0} / ${steps}`;
     return id in started ? t('class.begun') : '–';
   };
+
   const addFiles = async (files: readonly File[]): Promise<void> => {
     const texts = await Promise.all(files.map((file) => file.slice(0, maxFileBytes).text()));
     // A file without a report counts as a corrupted report.
     const links = texts.flatMap((each) => each.match(/#report=[\w-]*/g) ?? '#report=');
     setText((before) => [before, ...links].join('\n'));
   };
+
   return (
     <>
       <Field label={t('class.paste')}>

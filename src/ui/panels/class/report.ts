@@ -46,5 +46,6 @@ export function findReports(text: string): {
       damaged++;
     }
   }
+
   return { reports: [...byName.values()].sort((a, b) => a.name.localeCompare(b.name)), damaged };
 }

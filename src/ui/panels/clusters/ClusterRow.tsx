@@ -46,17 +46,20 @@ export function ClusterRow({ listed, follow }: ClusterRowProps) {
     follow(page.saver.rename(id, String(form.get('name')).trim()));
     setMode(undefined);
   }
+
   function remove(): void {
     if (isShown) startPreset(page, 'default');
     follow(page.saver.remove(id));
     setMode(undefined);
   }
+
   async function open(): Promise<void> {
     page.view.closeDialog();
     if (cluster?.attempt !== undefined) {
       const { continueAttempt } = await import('../lesson/lesson-store.ts');
       if (await continueAttempt(page, id, cluster.attempt)) return;
     }
+
     await openCluster(page, id);
   }
 

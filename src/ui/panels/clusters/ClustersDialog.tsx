@@ -64,6 +64,7 @@ export function ClustersDialog() {
           follow={(change) => page.errors.catch(follow(change))}
         />
       ));
+
   return (
     <DialogFrame
       title={t('title')}

@@ -35,6 +35,7 @@ export function Assumed({
       onChange={(value) => drills.changeAssumptions({ [name]: value })}
     />
   );
+
   const setCalls = (caller: string, input: HTMLInputElement) => {
     const callees = input.value.trim() || 'none';
     const isValid = standInAnnotations.calls.read(callees) !== undefined;
@@ -42,6 +43,7 @@ export function Assumed({
     input.reportValidity();
     if (isValid) drills.changeAssumptions({ calls: { ...assumptions.calls, [caller]: callees } });
   };
+
   return (
     <div className={css.assumed}>
       <h3>{say(assumedTexts.title())}</h3>

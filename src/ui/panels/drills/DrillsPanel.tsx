@@ -30,10 +30,12 @@ function describeState({ phase, report, error, assumptions }: DrillsState): Sent
   if (phase === 'failed') return pageTexts.failed({ message: error });
   if (phase === 'nothing' || phase === 'cancelled') return pageTexts[phase]();
   if (report === undefined) return pageTexts.preparing();
+
   const { plan, survey, results } = report;
   if (survey.refusal !== undefined) return pageTexts.refused({ message: survey.refusal });
   if (phase === 'done')
     return sameData(plan.assumptions, assumptions) ? sumUp(report) : pageTexts.changed();
+
   const [drills, run] = [results.length, results.filter(({ shown }) => shown !== undefined).length];
   if (run < drills) return pageTexts.progress({ done: run, drills });
   return pageTexts.more({ done: results.filter(({ isDone }) => isDone).length, drills });
@@ -53,6 +55,7 @@ async function saveReport(
   const folder = new URL('./', page.address.pageUrl).href;
   const worded = wordReport(report, { say, sources, page: folder, notes: [] });
   if (!(await confirmCredentials(page, findCredentialsLeft(report, worded)))) return;
+
   const html = printHtml(worded, say, {
     page: folder,
     language: currentLanguage(),
@@ -67,15 +70,19 @@ export function DrillsPanel() {
   const state = useStoreState(drills, (all) => all);
   const { phase, report, subject, sources } = state;
   useEffect(() => page.errors.catch(drills.drillIfChanged()), [page, drills]);
+
   const [isSaving, setIsSaving] = useState(false);
+
   function save(drilled: Report): void {
     setIsSaving(true);
     page.errors.catch(saveReport(page, drilled, state, say).finally(() => setIsSaving(false)));
   }
+
   const name = nameApplication(subject?.workloads ?? []) ?? say(reportTexts.yours());
   const rows = report === undefined ? [] : rowsOf(report);
   const waiting =
     phase === 'running' ? (report?.results.filter(({ shown }) => shown === undefined) ?? []) : [];
+
   return (
     <Dialog.Root open modal={false} onOpenChange={() => page.view.closeDialog()}>
       <Dialog.Content

@@ -27,6 +27,7 @@ async function forecast(
   const drills = page.part(DrillsStore);
   const subject = await readSubject(page);
   if (subject === undefined) return undefined;
+
   const edit = objects.map((object) => ({
     ...object,
     metadata: { namespace: 'default', ...object.metadata },
@@ -44,6 +45,7 @@ function wordTrial(page: Page, outcome: Outcome): readonly Sentence[] {
   const { listensAfterMs, stopsAfterMs } = drills.state.assumptions;
   const withoutLosses =
     sent === 0 ? forecastTexts.triedUnvisited() : forecastTexts.triedNone({ sent });
+
   return [
     lost > 0 ? forecastTexts.tried({ lost, sent }) : withoutLosses,
     cause?.sentence,
@@ -66,6 +68,7 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
       if (!controller.signal.aborted) setTried({ edit, outcome });
       controller.abort();
     };
+
     const timer = setTimeout(() => page.errors.catch(run()), pauseMs);
     return () => {
       clearTimeout(timer);
@@ -79,6 +82,7 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
         <p className={story.say}>{say(forecastTexts.trying())}</p>
       </section>
     );
+
   const { outcome } = tried;
   if (outcome === undefined) return null;
   return (

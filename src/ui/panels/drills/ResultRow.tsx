@@ -84,6 +84,7 @@ function Repair({
     () => writeEdits(offer.edits, sources, plan.subject.objects),
     [offer, sources, plan],
   );
+
   return (
     <>
       <p>

@@ -25,11 +25,13 @@ import { pageTexts } from './texts.ts';
 export async function readSubject(page: Page): Promise<DrilledApplication | undefined> {
   if (page.lesson.state.phase !== 'list') return undefined;
   await page.run.whenLive();
+
   const [copy, run] = await Promise.all([
     page.session.query({ query: 'copy' }),
     page.session.query({ query: 'run' }),
   ]);
   if (copy === undefined || run === undefined) return undefined;
+
   const objects = [copy.definitions ?? '', copy.manifest]
     .flatMap(objectsIn)
     .map(({ value }) => value);
@@ -53,12 +55,14 @@ const findVisited = ({ inputs }: Run): readonly Ref[] =>
   inputs.flatMap(({ command }) => {
     const [name, namespace = 'default'] =
       command.do === 'traffic' ? command.target.replace(/:\d+$/, '').split('.') : [];
+
     return name === undefined ? [] : refOf('Service', namespace, name);
   });
 
 /** Starts a worker that is terminated when `signal` aborts, even in the middle of a job. */
 export function startDrillWorker(signal: AbortSignal): DrillWorker {
   signal.throwIfAborted();
+
   const worker = newWorker();
   signal.addEventListener('abort', () => worker.terminate());
   return (job) =>
@@ -70,6 +74,7 @@ export function startDrillWorker(signal: AbortSignal): DrillWorker {
         if (data.kind === 'job-done') resolve(data.answer as Answer<typeof job>);
         else if (data.kind === 'crashed') reject(new Error(data.message));
       };
+
       worker.postMessage({ kind: 'job', job } satisfies ToWorker);
     });
 }

@@ -44,6 +44,7 @@ export class DrillsStore extends Store<DrillsState> {
   private async refresh(): Promise<boolean> {
     // While a drill's run is shown, keep the subject: that run is not the user's cluster.
     if (isWatching(this.page) && this.state.subject !== undefined) return false;
+
     const [subject] = await Promise.all([readSubject(this.page), this.page.files.refresh()]);
     const manifests = Object.entries(this.page.files.texts()).filter(([path]) =>
       /\.(ya?ml|json)$/.test(path),
@@ -53,6 +54,7 @@ export class DrillsStore extends Store<DrillsState> {
       subject,
       sources: manifests.map(([path, text]) => ({ name: nameOf(path), text })),
     });
+
     return isNew;
   }
 
@@ -72,11 +74,14 @@ export class DrillsStore extends Store<DrillsState> {
 
   private async drill(): Promise<void> {
     this.running?.abort();
+
     const { subject, assumptions } = this.state;
     if (subject === undefined || subject.workloads.length === 0)
       return this.setState({ phase: 'nothing', report: undefined });
+
     const controller = (this.running = new AbortController());
     this.setState({ phase: 'running', report: undefined });
+
     // Leave one core for the page and its own cluster.
     const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
     const workers = Array.from({ length: count }, () => startDrillWorker(controller.signal));

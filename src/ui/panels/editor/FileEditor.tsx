@@ -43,6 +43,7 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
   const { notes, differing } = marks;
   usePlan(marks.objects, file.project?.kind === 'manifest');
   useForecast(file, marks);
+
   const save = () => page.errors.catch(saveChanged(page, [path]));
   const editor = {
     file,

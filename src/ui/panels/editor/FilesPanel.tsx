@@ -21,6 +21,7 @@ import css from './editor.module.css';
 async function openSomething(page: Page): Promise<void> {
   await page.files.refresh();
   if (page.files.tabs().length > 0) return;
+
   const stored = new Set(
     [...page.scene.state.objects.values()].map(({ kind, name }) => `${kind} ${name}`),
   );
@@ -51,6 +52,7 @@ function useUnsaved(): Drafts {
   const edited = Object.values(useTerminal((state) => state.edits)).map(
     (edit) => edit && draftPathOf(edit),
   );
+
   return Object.fromEntries(Object.entries(useDrafts()).filter(([path]) => !edited.includes(path)));
 }
 
@@ -64,6 +66,7 @@ export function FilesPanel() {
   const [isListed, setListed] = useState(false);
   useEffect(() => page.errors.catch(openSomething(page)), [page]);
   useEffect(() => page.files.onOpen(() => setListed(false)), [page]);
+
   const texts = textsOf(state, unsaved);
   const tabs = tabsOf(state, unsaved);
   const path = tabs.find((each) => each === state.chosen) ?? tabs.at(-1);
@@ -71,6 +74,7 @@ export function FilesPanel() {
     if (!(closed in unsaved) || confirm(t('files.discard', { name: nameOf(closed) })))
       page.files.close(closed);
   };
+
   const downloads = () => [
     path !== undefined && {
       label: nameOf(path),
@@ -79,6 +83,7 @@ export function FilesPanel() {
     { label: t('files.downloadFolder'), run: () => page.errors.catch(downloadFolder(page)) },
     { label: t('files.downloadObjects'), run: () => page.errors.catch(downloadObjects(page)) },
   ];
+
   return (
     <div className={css.panel} data-files>
       <TabStrip

@@ -50,6 +50,7 @@ function create(element: HTMLElement): Editor {
     const cursor = editor.getPosition();
     if (cursor !== null && editor.hasTextFocus()) editor.revealPosition(cursor);
   });
+
   return editor;
 }
 
@@ -61,6 +62,7 @@ function markLines(editor: Editor, lines: readonly number[], className = ''): ()
       options: { isWholeLine: true, className },
     })),
   );
+
   return () => marks.clear();
 }
 
@@ -80,6 +82,7 @@ function showNotes(
       startColumn: column ?? 1,
       endColumn,
     };
+
     return column === undefined
       ? []
       : [
@@ -91,6 +94,7 @@ function showNotes(
         ];
   });
   monaco.editor.setModelMarkers(model, 'cluster', markers);
+
   const onLines = notes.filter(({ column }) => column === undefined);
   const unmark = markLines(
     editor,
@@ -110,6 +114,7 @@ function showNotes(
       return accessor.addZone({ afterLineNumber: line, heightInPx: text.offsetHeight, domNode });
     });
   });
+
   return () => {
     unmark();
     editor.changeViewZones((accessor) => zones.forEach((zone) => accessor.removeZone(zone)));
@@ -137,12 +142,15 @@ export default function MonacoEditor({
   useEffect(() => paint(theme), [theme]);
   useEffect(() => {
     if (element.current === null) return undefined;
+
     const made = create(element.current);
     editor.current = made;
+
     const { CtrlCmd } = monaco.KeyMod;
     made.addCommand(CtrlCmd | monaco.KeyCode.Enter, () => onApply());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyS, () => onSave());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyK, () => page.view.openSearch());
+
     const completion = registerCompletion(page, monaco);
     return () => {
       completion.dispose();
@@ -171,6 +179,7 @@ export default function MonacoEditor({
         [{ range: model.getFullModelRange(), text: stored }],
         () => null,
       );
+
     const typed = model.onDidChangeContent(() => page.files.edit(path, model.getValue()));
     return () => typed.dispose();
   }, [page, path, text]);

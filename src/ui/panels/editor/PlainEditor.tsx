@@ -18,6 +18,7 @@ export interface EditorProps {
  */
 function keepIndent(area: HTMLTextAreaElement, input: Event): void {
   if (!(input instanceof InputEvent) || input.inputType !== 'insertLineBreak') return;
+
   const above = area.value.slice(0, area.selectionStart).split('\n').at(-2) ?? '';
   area.setRangeText(/^ */.exec(above)?.[0] ?? '', area.selectionStart, area.selectionStart, 'end');
 }
@@ -30,6 +31,7 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
   useEffect(() => {
     const element = area.current;
     if (reveal === undefined || element === null) return;
+
     const lines = element.value.split('\n');
     const at =
       lines.slice(0, reveal.line - 1).reduce((sum, line) => sum + line.length + 1, 0) +
@@ -40,6 +42,7 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
     element.scrollTop = Math.max(0, (reveal.line - 4) * 20);
     page.files.noteRevealed();
   }, [page, reveal]);
+
   return (
     <div className={css.plain} key={file.path}>
       <pre ref={numbers} aria-hidden="true">

@@ -23,12 +23,14 @@ export async function sendFile(
       page,
       Object.keys(page.drafts.state).filter((other) => other !== path && !isEditorDraft(other)),
     );
+
   const isAtHome = promptOf(page.terminal.state, 'laptop') === firstPrompt('laptop');
   const line = commandOf(project, how === 'diff' ? 'diff' : 'apply', isAtHome);
   const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'tell') {
     page.view.revealCard();
     await runAndTell(page, line, file);
+
     const told = await settledStory(page);
     const hasAdded = told !== undefined && (await addUsualAddOns(page));
     // Installing the add-ons moved the picture to the present, so reopen the story.
@@ -36,8 +38,10 @@ export async function sendFile(
     if (hasAdded && story !== undefined) tell(page, story.root, story.steps.length);
     return;
   }
+
   page.terminal.choose('laptop');
   page.view.openDrawer('terminal');
+
   const accepted = await runLine(page, line, 'laptop', { file });
   if (how !== 'apply' || accepted === undefined) return;
   await page.run.waitFor(({ nowMs }) => nowMs > accepted.atMs);

@@ -56,6 +56,7 @@ async function walk(
         ),
       );
   }
+
   return found;
 }
 
@@ -75,10 +76,12 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
     const { files, leftOut } = await readIncoming(await list());
     if (leftOut.length > 0) page.notices.showProblem(describe(leftOut));
     else if (files.length === 0) page.notices.showProblem(t('bring.empty', { ns: 'desk' }));
+
     const taken = await withoutRefused(page, files);
     if (taken.length === 0 || (await saveFiles(page, taken)) === undefined) return;
     for (const { name } of taken) page.drafts.discard(pathOf(name));
     await page.files.refresh();
+
     const names = taken.map(({ name }) => name).toSorted();
     const first = [/(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
       .map((pattern) => names.find((name) => pattern.test(name)))
@@ -116,9 +119,11 @@ async function withoutRefused(
   files: readonly HomeFile[],
 ): Promise<readonly HomeFile[]> {
   await page.files.refresh();
+
   const present = { ...page.files.state.saved, ...page.drafts.state };
   const clashing = files.filter(({ name, text }) => (present[pathOf(name)] ?? text) !== text);
   if (clashing.length === 0) return files;
+
   const names = clashing.map(({ name }) => name).join(', ');
   const { title, text, yes, no } = replacing;
   const question = { title: title(), text: text({ names }), yes: yes(), no: no() };
@@ -131,6 +136,7 @@ function describe(leftOut: readonly SkippedInput[]): string {
   const named = leftOut
     .slice(0, maxNamed)
     .map(({ name, why }) => `${name} (${t(`bring.why.${why}`, { ns: 'desk' })})`);
+
   return t('bring.leftOut', {
     ns: 'desk',
     count: leftOut.length,

@@ -25,6 +25,7 @@ function cleanSpec(kind: string, spec: Fields): Fields {
   if (kind === 'PersistentVolumeClaim') return without(spec, 'volumeName');
   if (kind === 'PersistentVolume') return without(spec, 'claimRef');
   if (kind !== 'Job' || spec['manualSelector'] === true) return spec;
+
   // A Job's selector and its pods' labels contain its uid.
   const template = spec['template'] as { readonly metadata?: { readonly labels?: Fields } };
   const labels = without(
@@ -32,6 +33,7 @@ function cleanSpec(kind: string, spec: Fields): Fields {
     'controller-uid',
     'batch.kubernetes.io/controller-uid',
   );
+
   return {
     ...without(spec, 'selector'),
     template: { ...template, metadata: { ...template.metadata, labels } },
@@ -44,6 +46,7 @@ function clean(object: ApiObject & { readonly spec?: Fields }): Fields {
     ([key]) =>
       key !== lastApplied && !/^(deployment|pv|volume(\.beta)?)\.kubernetes\.io\//.test(key),
   );
+
   return {
     ...without(object, 'status'),
     metadata: omitEmpty({ name, namespace, labels, annotations: Object.fromEntries(own) }),

@@ -20,6 +20,7 @@ export function registerCompletion(page: Page, monaco: typeof Monaco): { dispose
         line: position.lineNumber,
         column: position.column,
       });
+
       return {
         suggestions: (answer ?? []).map((offer, index) => ({
           label: offer.label,

@@ -64,10 +64,12 @@ class Intake {
       this.leaveOut(name, 'private');
       return;
     }
+
     if (!isBinary(text) || isChartArchive(name)) {
       this.files.push({ name, text });
       return;
     }
+
     this.bytes -= bytes.length;
     this.leaveOut(name, 'binary');
   }
@@ -102,5 +104,6 @@ export async function readIncoming(
       intake.leaveOut(file.name, 'unreadable');
     }
   }
+
   return { files: intake.files, leftOut: intake.leftOut };
 }

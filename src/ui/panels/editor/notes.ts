@@ -84,9 +84,11 @@ function useReading({ path, text }: OpenFile): Reading {
         objects: !isYaml && last.path === path ? last.objects : objectsIn(text),
       }));
     };
+
     const timer = setTimeout(() => page.errors.catch(read()), pauseMs);
     return () => clearTimeout(timer);
   }, [page, path, text]);
+
   return reading.path === path ? reading : unread;
 }
 
@@ -120,6 +122,7 @@ export function useMarks(file: OpenFile): Marks {
         notes.push({ line, message, severity: level === 'broken' ? 'error' : 'warning' });
       related.push(...others);
     }
+
     for (const mistake of mistakes.filter((each) => appliesTo(path, kind, each)))
       notes.push({
         ...mistake,
@@ -127,5 +130,6 @@ export function useMarks(file: OpenFile): Marks {
       });
     return { notes, related };
   }, [problems, objects, mistakes, path, kind, t]);
+
   return { objects, differing, ...placed };
 }

@@ -28,6 +28,7 @@ export function projectOf(name: string, names: readonly string[]): Project | und
     if (mark !== undefined && (depth > 0 || name === mark[1]))
       return { kind: mark[0], name: folder.join('/') };
   }
+
   return /\.(ya?ml|json)$/.test(name) ? { kind: 'manifest', name } : undefined;
 }
 
@@ -39,6 +40,7 @@ export function commandOf(
 ): string {
   const path = `${isAtHome ? '' : '~/'}${shellWord(name.replace(/^(?=-)/, './') || '.')}`;
   if (kind !== 'chart') return `kubectl ${verb} ${kind === 'manifest' ? '-f' : '-k'} ${path}`;
+
   const release = shellWord(name.split('/').at(-1)?.toLowerCase() || 'release');
   if (verb === 'diff') return `helm template ${release} ${path} | kubectl diff -f -`;
   return `helm upgrade --install ${release} ${path.replace(/^(?![~.])/, './')}`;

@@ -51,6 +51,7 @@ export function useForecast(
     differing.length > 0 && !isInLesson && notes.every(({ column }) => column === undefined);
   useEffect(() => {
     if (!isWanted || name === undefined) return undefined;
+
     const apply = () =>
       page.errors.catch(sendFile(page, { path, project: { kind: 'manifest', name } }, 'apply'));
     page.files.offerEdit({ objects: objects.map(({ value }) => value), apply });

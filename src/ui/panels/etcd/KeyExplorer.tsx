@@ -110,6 +110,7 @@ const context = 2;
 function folded(value: string, changed: boolean, first: boolean, last: boolean): string {
   const lines = value.split('\n').filter((line, n, all) => n < all.length - 1 || line !== '');
   if (changed || lines.length <= 2 * context + 1) return lines.join('\n');
+
   const head = first ? [] : lines.slice(0, context);
   const tail = last ? [] : lines.slice(-context);
   return [...head, `⋯ ${lines.length - head.length - tail.length}`, ...tail].join('\n');

@@ -32,6 +32,7 @@ export function Messages() {
   useEffect(() => {
     if (!playing) look();
   }, [playing, nowMs, look]);
+
   const next = () => page.session.control({ control: 'next-message', family: 'raft' });
   const doTo = (work: Promise<unknown>) => page.errors.catch(work.then(look));
   return (
@@ -93,6 +94,7 @@ function Message({
             ),
         )
       : setBody(undefined);
+
   return (
     <li data-message={message.id}>
       <strong>{message.note}</strong>

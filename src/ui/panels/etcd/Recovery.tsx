@@ -17,9 +17,11 @@ export function Recovery() {
   const machines = useScene((scene) => scene.machines);
   const lines = drillLines(machines.values());
   if (lines === undefined) return <p className={panels.soft}>{t('recovery.stackedOnly')}</p>;
+
   const masters = [...machines.values()]
     .filter((machine) => machine.role === 'master')
     .map((machine) => machine.name);
+
   return (
     <>
       <p className={panels.soft}>{t('recovery.about', { machine: lines[0]?.machine ?? '' })}</p>
@@ -60,6 +62,7 @@ function Lost({ machine }: { readonly machine: string }) {
     answer === undefined || answer === 'none'
       ? []
       : [...answer.writes].sort((a, b) => Number(isLease(a.key)) - Number(isLease(b.key)));
+
   return (
     <section aria-label={t('recovery.lostTitle')}>
       <Button onClick={look}>{t('recovery.what')}</Button>

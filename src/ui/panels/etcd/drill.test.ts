@@ -31,6 +31,7 @@ describe('the recovery drill', () => {
       'laptop',
       'kubectl create deployment web --image=nginx --replicas=2 && kubectl wait deployment/web --for=condition=Available --timeout=60s',
     );
+
     const masters = topology.machines
       .filter((machine) => machine.role === 'master')
       .map(({ name }) => world.machine(name));
@@ -65,9 +66,12 @@ describe('the recovery drill', () => {
         const done = sh(world, machine, line);
         expect(done.code, `${machine}$ ${line}\n${done.text}`).toBe(0);
       }
+
       world.run(world.nowMs + (step === 'start' ? 60_000 : 10_000));
     }
+
     world.run(world.nowMs + 60_000);
+
     const nodes = sh(world, 'laptop', 'kubectl get nodes --no-headers').text.trim().split('\n');
     expect(nodes).toHaveLength(6);
     for (const node of nodes) expect(node).toMatch(/ Ready /);
@@ -75,6 +79,7 @@ describe('the recovery drill', () => {
       'configmaps "written-later" not found',
     );
     expect(pods()).toEqual(before);
+
     const members = sh(
       world,
       'm1-k8s',

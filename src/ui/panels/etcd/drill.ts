@@ -35,6 +35,7 @@ export function drillLines(machines: Iterable<MachineRecord>): readonly DrillLin
     .sort((a, b) => a.slot - b.slot);
   const [first, ...others] = masters;
   if (first === undefined || all.some((machine) => machine.role === 'etcd')) return undefined;
+
   const endpoint = `${(all.find((machine) => machine.role === 'load-balancer') ?? first).address}:6443`;
   const peer = `https://${first.address}:2380`;
   const on = (step: DrillStep, line: string | undefined, machine = first.name): DrillLine => ({
@@ -42,6 +43,7 @@ export function drillLines(machines: Iterable<MachineRecord>): readonly DrillLin
     machine,
     line,
   });
+
   return [
     on('save', `etcdctl ${identity} snapshot save ${snapshotFile}`),
     on(

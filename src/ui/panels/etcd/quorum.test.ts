@@ -23,6 +23,7 @@ function member(
     raft: { role: 'follower', term: 2, leader: 'm1', lastIndex: 9, commitIndex: 9, ...raft },
   };
 }
+
 const on = () => true;
 
 const rows: readonly {

@@ -61,6 +61,7 @@ export function rankQuorum(
     };
   });
   members.sort((a, b) => (a.machine < b.machine ? -1 : 1));
+
   const voters = Math.max(members.filter((each) => each.isVoter).length, 1);
   const needed = quorumOf(voters);
   const inTouch = members.filter((each) => each.isVoter && each.inTouch).length;

@@ -30,11 +30,13 @@ export function About({
     if (table === 'pod') {
       const pod = scene.pods.get(elementId);
       if (pod === undefined) return '';
+
       const state = say(`pod.${pod.mark}`, { node: pod.node, status: pod.status });
       return [pod.name, say('podIs'), state, hasStandIn(scene, pod) ? say('standIn') : ''].join(
         '\n',
       );
     }
+
     if (table === 'process') {
       const process =
         scene.processes.get(elementId) ??
@@ -48,6 +50,7 @@ export function About({
         say(`now.${processLook(process, record?.on ?? true)}`),
       ].join('\n');
     }
+
     if (table === 'machine' && record !== undefined) {
       const node = scene.nodes.get(record.name);
       const state =
@@ -61,6 +64,7 @@ export function About({
         isNodeRole(record.role) || job === 'registry'
           ? record.name
           : say(`role.${job}`, { ns: 'ui' });
+
       return [
         name,
         say(`machine.${job}_${preset}`, { defaultValue: say(`machine.${job}`) }),
@@ -68,6 +72,7 @@ export function About({
         state,
       ].join('\n');
     }
+
     if (table === 'wire') {
       const { from, to } = scene.wires.get(elementId) ?? {};
       return from && to
@@ -77,8 +82,10 @@ export function About({
           ].join('\n')
         : say('wireClosed');
     }
+
     const object = scene.objects.get(elementId);
     if (object === undefined) return rest;
+
     const hasLine =
       object.kind === 'Service' &&
       [...scene.pods.values()].some((pod) => pod.mark === 'ready' && selects(object, pod));
@@ -86,6 +93,7 @@ export function About({
       Service: hasLine ? 'service.line' : 'service.is',
       NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy',
     };
+
     return [
       `${object.kind} ${object.name}`,
       say(keys[object.kind] ?? `kind.${object.kind}`, { defaultValue: say('object') }),

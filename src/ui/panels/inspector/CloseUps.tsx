@@ -16,12 +16,15 @@ import { TrafficCharts } from './TrafficCharts.tsx';
 
 export function CloseUps({ record }: { readonly record: SceneRecord }) {
   if (record.table === 'machine' && jobOf(record) === 'traffic') return <TrafficCharts />;
+
   const subject = subjectOf(record);
   if (subject === undefined) return null;
+
   const isActiveScheduler =
     record.table === 'process' &&
     record.name === 'kube-scheduler' &&
     processLook(record, true) === 'leads';
+
   return (
     <div className={css.closeUp}>
       {isActiveScheduler && <Enlargeable subject={{ name: 'choice' }} />}

@@ -53,6 +53,7 @@ export function Details({ elementId }: { readonly elementId: string }) {
     title: t(`inspector.tab.${id}`),
     body: withoutHistory.includes(id) ? <PresentOnly>{content}</PresentOnly> : content,
   }));
+
   return tabs.length === 0 ? null : <DialogTabs tabs={tabs} isCompact />;
 }
 
@@ -106,6 +107,7 @@ function useTabs(elementId: string): readonly TabContent[] {
       });
     return tabs;
   }
+
   if (process !== undefined) {
     const tabs: TabContent[] = [why];
     if (process.program === 'kube-controller-manager')
@@ -123,6 +125,7 @@ function useTabs(elementId: string): readonly TabContent[] {
     tabs.push({ id: 'logs', content: <Logs machine={machine} process={name} /> });
     return tabs;
   }
+
   if (node !== undefined)
     return [
       why,
@@ -161,6 +164,7 @@ function useTabs(elementId: string): readonly TabContent[] {
       { id: 'missing', content: <TextView machine={machine} process="registry" view="missing" /> },
       way,
     ];
+
   const balancer = table === 'machine' ? balancerPrograms.get(machine) : undefined;
   if (balancer !== undefined)
     return [

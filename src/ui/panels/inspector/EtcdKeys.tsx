@@ -24,6 +24,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     const rest = key.slice(prefix.length);
     const slash = rest.indexOf('/');
     if (slash < 0) return true;
+
     const folder = prefix + rest.slice(0, slash + 1);
     folders.set(folder, (folders.get(folder) ?? 0) + 1);
     return false;
@@ -32,6 +33,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     prefix === '/registry/'
       ? undefined
       : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
+
   return (
     <div data-etcd-keys>
       <label className={css.revision}>

@@ -102,6 +102,7 @@ function machineRows(
       requested: format(node.requested[field]),
       capacity: format(node.capacity[field]),
     });
+
   return [
     [t('inspector.address'), address],
     [t('inspector.status'), t(on ? 'machine.on' : 'machine.off')],
@@ -127,6 +128,7 @@ function processRows(page: Page, process: ProcessRecord, state: SceneState): rea
   const wires = [...state.wires.values()].filter(({ from, to }) =>
     [from, to].some((end) => end.machine === machine && end.process === name),
   );
+
   return [
     [t('inspector.node'), link(page, `machine:${machine}`, machine)],
     [t('inspector.status'), statusOf(process, state.machines.get(machine)?.on)],

@@ -21,12 +21,14 @@ export function Gaps({ uid }: { readonly uid?: string }) {
           ...all.filter(({ object }) => object.uid === uid),
           ...all.filter(({ object }) => object.owner?.uid === uid),
         ];
+
   const work = ({ wanted, present, unready, isRolling }: Gap): string => {
     if (isRolling) return t('roll');
     if (wanted !== present)
       return t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
     return unready > 0 ? t('wait', { pods: unready }) : t('none');
   };
+
   return (
     <table className={css.gaps} data-gaps>
       <caption className={panels.soft}>

@@ -42,6 +42,7 @@ export function InspectorPanel() {
   const hasCloseUps = !useLesson(isWithoutPicture);
   const isWide = useIsWide();
   if (selected === undefined) return null;
+
   const record = recordOf(state, selected);
   const ref =
     record?.table === 'object'

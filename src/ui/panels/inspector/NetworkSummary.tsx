@@ -27,9 +27,11 @@ export function NetworkSummary({
       .reduce((sum, { summary }) => sum + Number.parseInt(summary), 0),
   );
   if (!stored) return null;
+
   const sentences =
     kind === 'Service'
       ? describeService(t, stored as Service, ready)
       : describePolicy(t, stored as NetworkPolicy);
+
   return <p className={css.summary}>{sentences.join(' ')}</p>;
 }

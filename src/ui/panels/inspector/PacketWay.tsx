@@ -109,6 +109,7 @@ function placesOf(page: Page, start: Place, { hops, process: taker = '' }: Way):
     // Skip hops that add no location: DNS is queried at the start, a link is between two locations,
     // and `local` and `closed` are where the packet already is.
     if (kind === 'dns' || kind === 'link' || kind === 'local' || kind === 'closed') continue;
+
     const ip = /\d+\.\d+\.\d+\.\d+$/.exec(what)?.[0] ?? '';
     const processes: Readonly<Record<string, string | undefined>> = {
       veth: podsByNode.get(machine)?.find((pod) => ip !== '' && pod.ip === ip)?.name,
@@ -121,5 +122,6 @@ function placesOf(page: Page, start: Place, { hops, process: taker = '' }: Way):
     const last = places.at(-1);
     if (last?.machine !== machine || last.process !== process) places.push({ machine, process });
   }
+
   return places;
 }

@@ -20,6 +20,7 @@ export function Software({ process }: { readonly process: ProcessRecord }) {
       : undefined,
   );
   if (!isProxy && chipProgram(process) !== 'containerd') return null;
+
   const menu = softwareMenu(page, isProxy ? 'proxyMode' : 'runtime');
   return (
     <>

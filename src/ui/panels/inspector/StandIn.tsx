@@ -43,6 +43,7 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
   const owner = findTemplateOwner(pod, [...objects.values()]);
   const line = annotationPatchLine(owner, pod.namespace, typed);
   if (line === undefined) return <p className={panels.soft}>{t('fixed', owner)}</p>;
+
   const fields = Object.entries(standInAnnotations).map(([name, format]) => {
     const value = typed[name] ?? stored?.metadata?.annotations?.[standInPrefix + name] ?? '';
     return {
@@ -52,6 +53,7 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
       isInvalid: value.trim() !== '' && format.read(value.trim()) === undefined,
     };
   });
+
   return (
     <form
       className={css.tell}

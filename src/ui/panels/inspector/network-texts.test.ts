@@ -8,6 +8,7 @@ import { translatorOf } from '../../i18n/translate.ts';
 import { describePolicy, describeService } from './network-texts.ts';
 
 addCatalogs({ en: { about } });
+
 const t = translatorOf('about');
 const policy = (spec: NetworkPolicy['spec']) =>
   describePolicy(t, { metadata: { namespace: 'shop' }, spec } as NetworkPolicy);

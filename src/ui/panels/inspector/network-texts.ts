@@ -17,6 +17,7 @@ export function describeService(
   readyEndpoints: number,
 ): readonly string[] {
   if (spec.type === 'ExternalName') return [t('service.alias', { name: spec.externalName })];
+
   const [outside] = status?.loadBalancer?.ingress ?? [];
   const ports = (spec.ports ?? []).map(
     ({ port, protocol = 'TCP', targetPort = port, nodePort }) => {
@@ -48,6 +49,7 @@ export function describePolicy(t: Say, { metadata, spec = {} }: NetworkPolicy): 
       return ipBlock.except?.length
         ? t('rule.except', { cidr: ipBlock.cidr, except: ipBlock.except.join(', ') })
         : ipBlock.cidr;
+
     const others =
       labels(namespaceSelector) === ''
         ? t('rule.anyNamespace')
@@ -58,6 +60,7 @@ export function describePolicy(t: Say, { metadata, spec = {} }: NetworkPolicy): 
       where,
     });
   };
+
   const portText = ({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): string =>
     port === undefined
       ? protocol
@@ -75,6 +78,7 @@ export function describePolicy(t: Say, { metadata, spec = {} }: NetworkPolicy): 
       }),
     );
   });
+
   return [
     t('rule.selects', { pods: peerText({ podSelector: spec.podSelector ?? {} }) }),
     ...allowed,

@@ -33,6 +33,7 @@ export function ObjectYaml({ apiVersion, resource, namespace, name }: ObjectProp
     name,
   });
   if (object === undefined || object === null) return <Nothing />;
+
   const { managedFields: _left, ...metadata } = object.metadata ?? {};
   const { [lastApplied]: applied, ...others } = metadata.annotations ?? {};
   const annotations = Object.keys(others).length === 0 ? undefined : others;
@@ -112,6 +113,7 @@ export function Events({ kind, namespace, name, troublesOnly = false }: EventsPr
     </ul>
   );
 }
+
 function count(event: EventObject): number {
   return event.series?.count ?? event.count ?? event.deprecatedCount ?? 1;
 }

@@ -58,6 +58,7 @@ function Order({ ask, texts, answered }: AskProps) {
     next.splice(index + by, 0, taken as string);
     setList(next);
   };
+
   const isRight = answered?.every((each, index) => each === ask.answer[index]) === true;
   return (
     <form

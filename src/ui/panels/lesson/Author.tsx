@@ -31,10 +31,13 @@ export function Author() {
   const hasDraft = Object.keys(files).length > 0;
   // Don't start stories while recording, because one would replace this card after every action.
   useEffect(() => page.story.setTellsAtOnce(!isRecording), [page, isRecording]);
+
   const finish = async (draft: typeof draftLesson): Promise<void> => {
     if (page.run.state.inputs !== marks.at(-1)?.inputs) recording.addMark();
+
     const [start, ...ends] = recording.takeMarks();
     if (start === undefined || ends.length === 0) return;
+
     const words = {
       title: t('write.draft.title'),
       intro: t('write.draft.intro'),
@@ -50,6 +53,7 @@ export function Author() {
     recording.setFiles(draft(await page.session.readRun(), [start, ...ends], words));
     setEditing(true);
   };
+
   return (
     <>
       <p role="status">
@@ -156,5 +160,6 @@ function zipOf(id: string, files: LessonFiles): File {
   const zip = zipSync({
     [id]: Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])),
   });
+
   return new File([Uint8Array.from(zip)], `${id}.zip`, { type: 'application/zip' });
 }

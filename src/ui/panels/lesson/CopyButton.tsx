@@ -20,6 +20,7 @@ export function CopyButton({ label, makeText, isQuiet = false }: Props) {
     readonly text: string;
     readonly state: 'copied' | 'copyByHand';
   }>();
+
   const copy = async (): Promise<void> => {
     const text = await makeText();
     if (text === undefined) return;
@@ -30,6 +31,7 @@ export function CopyButton({ label, makeText, isQuiet = false }: Props) {
       setMade({ text, state: 'copyByHand' });
     }
   };
+
   const Press = isQuiet ? 'button' : Button;
   return (
     <div className={css.copy}>

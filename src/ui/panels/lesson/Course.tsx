@@ -46,6 +46,7 @@ export function Course({ library }: { readonly library: Library }) {
   const chapters = library.tracks.flatMap((track) =>
     track.chapters.map((chapter) => ({ track, chapter })),
   );
+
   return (
     <>
       <section className={css.next}>
@@ -111,6 +112,7 @@ function Contents({ library, chapter, isOpen }: ContentsProps) {
       ))}
     </ul>
   );
+
   return (
     <>
       <details open={isOpen || lessons.some((id) => (left[id]?.place.step ?? 0) > 0)}>

@@ -30,6 +30,7 @@ export function Debrief({
   const { milestones = [], day, usedShowMe, isShared, sawPicture } = attempt;
   const [first, last] = [milestones[0], milestones.at(-1)];
   if (first === undefined || last === undefined) return null;
+
   const time = span(Math.max(1, Math.round((last.atMs - first.atMs) / 1000)) * 1000);
   const blindly = sawPicture === true || isShared === true ? '' : t('onCall.blind');
   const result =
@@ -91,5 +92,6 @@ function Timeline({ milestones }: { readonly milestones: readonly Milestone[] })
     ),
     note: lost > 0 ? t('onCall.lost', { lost }) : undefined,
   }));
+
   return <Replay stops={stops} label={t('onCall.replay')} />;
 }

@@ -17,6 +17,7 @@ export function EarlierSteps({
   const { t } = useTranslation('lesson');
   const done = lesson.steps.slice(0, count);
   if (done.length === 0) return null;
+
   const sections = done.map(({ id, ask }, index) => {
     const { blocks = [], texts = {} } = prose.steps[id] ?? {};
     // The explanation of a guess is hidden until the step that shows the answer.
@@ -24,6 +25,7 @@ export function EarlierSteps({
     const results = [texts['seen'], hasStory ? texts['why'] : undefined].filter(
       (inlines) => inlines !== undefined,
     );
+
     return (
       <section key={id}>
         <h3>{t('progress', { step: index + 1, count: lesson.steps.length })}</h3>
@@ -37,6 +39,7 @@ export function EarlierSteps({
       </section>
     );
   });
+
   return (
     <details
       className={css.terms}

@@ -128,7 +128,9 @@ export function TimeLeft({ endsAtMs }: { readonly endsAtMs: number }) {
       () => (Date.now() < endsAtMs ? setNowMs(Date.now()) : page.errors.catch(handIn(page))),
       1000,
     );
+
     return () => clearInterval(timer);
   }, [page, endsAtMs]);
+
   return <time role="timer">{t('exam.left', { time: clock(endsAtMs - nowMs).slice(0, -4) })}</time>;
 }

@@ -132,6 +132,7 @@ function Result({ exam, library }: { readonly exam: Exam; readonly library: Libr
             const { points, of, percent } = countPoints(
               exam.questions.filter(({ domain }) => domain === id),
             );
+
             return (
               of > 0 && (
                 <div key={id}>

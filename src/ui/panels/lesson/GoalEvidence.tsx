@@ -20,6 +20,7 @@ export function GoalEvidence({ body, found, texts }: GoalEvidenceProps) {
   const { t } = useTranslation('practice');
   const now = found?.now;
   if (now === undefined) return null;
+
   const { told, printed } = splitOutput(body, now.kind === 'output' ? now.value : '');
   // Collapse a passing check's output: it may include an error or an unfamiliar value, which would
   // look like a mistake.
@@ -30,6 +31,7 @@ export function GoalEvidence({ body, found, texts }: GoalEvidenceProps) {
         <samp>{printed}</samp>
       </details>
     );
+
   const say = (): string => {
     switch (now.kind) {
       case 'output':
@@ -46,6 +48,7 @@ export function GoalEvidence({ body, found, texts }: GoalEvidenceProps) {
         return now.value === '' ? t('saw.there') : t('saw.value', { value: now.value });
     }
   };
+
   return (
     <small className={css.saw} data-saw>
       <Marked text={say()} />{' '}

@@ -65,6 +65,7 @@ function usePresentAndGoal({
     case 'http': {
       const success = (value: number, sign = '') =>
         percentBar(value, sign + t('now.percent', { value }));
+
       return [
         now?.kind === 'percent' && !now.isEarly
           ? success(now.value)
@@ -93,6 +94,7 @@ function countedSides(
     if (at < value) return filledKind;
     return at < value + starting ? 'starting' : 'missing';
   };
+
   return [
     dots(Math.max(value, op.startsWith('<') ? 0 : wanted), kindOf, `${value}`),
     // "At least 3" is the usual goal, and a plain 3 reads more easily.

@@ -36,6 +36,7 @@ export function Goals({
     if (isSpoilt(id)) return 'red';
     return state === 'green' && !isMet(index) ? 'amber' : state;
   };
+
   const hasActed = useLesson((state) => state.hasActed);
   return (
     <div

@@ -18,6 +18,7 @@ export function LessonPanel() {
   const lesson = useLesson((state) => state.lesson);
   const language = useSettings((settings) => settings.language);
   useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
+
   const prose = lesson === undefined ? undefined : proseOf(lesson, language);
   const isTaken = phase !== 'list' && lesson !== undefined && prose !== undefined;
   return (

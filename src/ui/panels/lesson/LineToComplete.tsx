@@ -18,6 +18,7 @@ export function LineToComplete({ line }: { readonly line: string }) {
         runLine(page, parts.map((part, at) => part + (typed[at]?.trim() ?? '')).join('')),
       );
   };
+
   return (
     <span className={css.fill} role="group" aria-label={t('fill.label')} data-fill>
       <code>

@@ -18,6 +18,7 @@ export function Manifest({ manifest: { file, marks }, original }: Props) {
   const page = usePage();
   // While no tab is open, Files may still hold the disk contents from an earlier lesson.
   useEffect(() => page.errors.catch(page.files.refresh()), [page, file]);
+
   const saved = useFiles((files) => files.saved[pathOf(file)]);
   const lines = excerpt(saved ?? original, marks);
   return (

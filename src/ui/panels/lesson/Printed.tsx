@@ -30,6 +30,7 @@ export function Printed() {
     if (!isDone) box.current?.scrollIntoView({ block: 'nearest' });
   }, [isShown, isBusy, isDone, lines]);
   if (!isShown) return null;
+
   const count = text.split('\n').length;
   return (
     <div className={css.printed} ref={box} data-printed>

@@ -105,6 +105,7 @@ function Code({ text }: { readonly text: string }) {
   const saved = useFiles((files) => (isYaml ? files.saved[pathOf(text)] : undefined));
   const manifest = saved ?? original;
   if (manifest === undefined) return <CommandText line={text} />;
+
   const open = (): void => {
     const shown = page.lesson.state.step?.step.staging.manifest;
     const lines = shown?.file === text ? excerpt(manifest, shown.marks) : [];
@@ -113,6 +114,7 @@ function Code({ text }: { readonly text: string }) {
     if (marked !== undefined) page.files.goTo(marked.number);
     showPanel(page, 'files');
   };
+
   return (
     <button type="button" className={css.link} onClick={open}>
       <code>{text}</code>
@@ -141,6 +143,7 @@ export function plainText(inlines: readonly Inline[] | undefined): string {
     if ('line' in inline) return inline.line;
     return inline.kind === 'label' ? translate(inline.key as 'ui:menu.powerOff') : inline.text;
   };
+
   return (inlines ?? []).map(say).join('');
 }
 

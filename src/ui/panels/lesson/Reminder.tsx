@@ -52,6 +52,7 @@ function withoutControls(block: Block): readonly Block[] {
     'text' in inline
       ? inline
       : { kind: inline.kind === 'label' ? 'strong' : 'code', text: plainText([inline]) };
+
   if (block.kind === 'paragraph') {
     // Each command starts a new paragraph, so that two commands aren't read as one line.
     const paragraphs: Inline[][] = [[]];
@@ -59,8 +60,10 @@ function withoutControls(block: Block): readonly Block[] {
       if ('line' in inline) paragraphs.push([]);
       paragraphs.at(-1)?.push(toText(inline));
     }
+
     return paragraphs.map((inlines) => ({ ...block, inlines }));
   }
+
   if (block.kind === 'list')
     return [{ ...block, items: block.items.map((item) => item.map(toText)) }];
   return block.kind === 'code' ? [block] : [];

@@ -39,10 +39,12 @@ export function Replay({
     page.session.control({ control: toMs === undefined ? 'play' : 'pause' });
     page.session.control(toMs === undefined ? { control: 'live' } : { control: 'seek', toMs });
     if (!shown.autoAdvances) return undefined;
+
     const index = shown.index + 1;
     const timer = setTimeout(() => setShown({ index, autoAdvances: index < count }), readingMs);
     return () => clearTimeout(timer);
   }, [page, shown, toMs, count]);
+
   const isPlaying = shown?.autoAdvances === true;
   return (
     <>

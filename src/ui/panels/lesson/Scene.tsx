@@ -16,6 +16,7 @@ export function Scene({ story, caption }: { readonly story: string; readonly cap
   const query = new URLSearchParams({ embed: 'v1', start: 'now', story, lang, theme });
   const masters =
     disasters.find(({ id }) => id === story)?.run.preset === 'ha' ? [1, 25, 49] : [25];
+
   return (
     <figure
       className={css.scene}

@@ -19,6 +19,7 @@ export function Standing({ library }: { readonly library: Library }) {
   const due = findDue(progress, today());
   const later = Object.keys(progress.due).length - due.length;
   if (progress.done.length + due.length + later === 0) return null;
+
   const rows = [
     ...library.tracks.map((track) => ({
       title: track.title[language],
@@ -26,6 +27,7 @@ export function Standing({ library }: { readonly library: Library }) {
     })),
     { title: t('lesson:onCall.title'), ids: incidentsOf(library).map(({ id }) => id) },
   ];
+
   return (
     <section className={task.standing} data-standing>
       <table>

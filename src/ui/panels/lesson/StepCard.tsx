@@ -59,6 +59,7 @@ export function StepCard({
   useEffect(() => {
     if (isDone) scrollTo(outcome.current);
   }, [isDone, index, lastEntry]);
+
   // The Next button becomes disabled, which drops keyboard focus. Move focus to the new step's
   // heading.
   const heading = useRef<HTMLHeadingElement>(null);
@@ -67,6 +68,7 @@ export function StepCard({
       heading.current?.focus({ preventScroll: true });
   }, [index]);
   useStaging(lesson, step && index);
+
   const manifest = step?.step.staging.manifest;
   const isOwnTask = step?.step.id === nowYou;
   const section = step === undefined ? undefined : prose.steps[step.step.id];
@@ -76,6 +78,7 @@ export function StepCard({
     !hasActed &&
     !isDone &&
     step?.step.solution.some((action) => action.do !== 'wait');
+
   return (
     <>
       <div className={css.body} key={index} data-step={step?.step.id}>
@@ -240,6 +243,7 @@ function Footer() {
   // Hide the footer until the question is answered, to leave space for its options.
   if (step === undefined || (step.step.ask?.kind === 'choose' && step.answered === undefined))
     return null;
+
   const isOpen = !step.done && step.step.ask === undefined;
   return (
     <footer className={css.footer}>
@@ -305,6 +309,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     const timer = setTimeout(() => setGuarded(offersSkip), offersSkip ? 0 : guardMs);
     return () => clearTimeout(timer);
   }, [offersSkip]);
+
   // An open story pauses the cluster and has its own controls, so Play is not offered.
   const hasStory = useStory((state) => state.openStory !== undefined);
   const isPlaying = useRun((run) => run.playing) || hasStory;

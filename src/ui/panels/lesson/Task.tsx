@@ -50,6 +50,7 @@ function ActionButtons({ solution }: { readonly solution: readonly Action[] }) {
   const isInPicture = solution.some(
     (action) => 'machine' in action && action.do !== 'run' && action.machine.startsWith('@'),
   );
+
   return (
     <div className={css.actions}>
       {solution.map((action, index) => (
@@ -78,6 +79,7 @@ function ActionButton({ action }: { readonly action: Action }) {
   if (action.do === 'power')
     return button(`${action.machine}: ${t(action.on ? 'ui:menu.powerOn' : 'ui:menu.powerOff')}`);
   if (!('process' in action)) return null;
+
   const name = t(`picture:part.${action.process}`, { defaultValue: action.process });
   return button(`${name}: ${t(`ui:menu.${action.do}`)}`);
 }

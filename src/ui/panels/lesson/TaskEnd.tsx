@@ -81,8 +81,10 @@ function OwnAttempt() {
       ),
       actions: [action],
     }));
+
     return [{ id: 'start', atMs: startedMs, title: t('attempt.start'), actions: [] }, ...after];
   }, [page, startedMs, t]);
+
   return (
     <section className={task.attempt}>
       <h3>{t('attempt.title')}</h3>

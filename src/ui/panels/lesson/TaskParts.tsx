@@ -72,6 +72,7 @@ export function Solution({ lesson }: { readonly lesson: Lesson }) {
         return `${action.machine === 'laptop' ? '' : action.machine}$ ${action.line.trimEnd()}`;
       case 'apply': {
         if (!isHidden(action.file)) return `$ kubectl apply -f ${action.file}`;
+
         const name = action.file.slice(1);
         return `# ${name}\n${lesson.files[action.file]}\n$ kubectl apply -f ${name}`;
       }
@@ -79,6 +80,7 @@ export function Solution({ lesson }: { readonly lesson: Lesson }) {
         return undefined;
     }
   };
+
   return (
     <section className={task.solution} data-solution>
       <h3>{t('solution')}</h3>

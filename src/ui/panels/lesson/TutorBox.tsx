@@ -67,6 +67,7 @@ export function TutorBox() {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => scrollTo(box.current), [id, deadEnd, mayUndo]);
   if (first === undefined) return null;
+
   const isFixing = id === fixing && deadEnd !== 'lost';
   return (
     <div key={id} className={css.tutor} role="status" ref={box} data-dead-end={deadEnd}>

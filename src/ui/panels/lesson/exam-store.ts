@@ -29,6 +29,7 @@ export async function startExam(page: Page, plan: ExamPlan): Promise<void> {
   const { curricula, tasks } = await page.lesson.loadLibrary();
   const curriculum = curricula.find(({ id }) => id === plan.curriculum);
   if (curriculum === undefined) return;
+
   const endsAtMs = Date.now() + examSizes[plan.size].minutes * 60_000;
   page.lesson.setProgress({
     exam: { ...plan, endsAtMs, questions: drawQuestions(plan, curriculum, tasks), at: 0 },
@@ -55,6 +56,7 @@ export async function openQuestion(page: Page, at: number): Promise<boolean> {
     { seed: task.setup.seed, question: at },
     exam.questions[at]?.saved,
   );
+
   return true;
 }
 
@@ -62,6 +64,7 @@ export async function openQuestion(page: Page, at: number): Promise<boolean> {
 export async function handIn(page: Page): Promise<void> {
   await page.lesson.loadLibrary();
   leaveLesson(page);
+
   const exam = present(page);
   if (isExamRunning(exam)) page.lesson.setProgress({ exam: { ...exam, endsAtMs: Date.now() } });
   page.lesson.chooseShelf('exam');
@@ -78,6 +81,7 @@ export async function gradeQuestion(page: Page, at: number): Promise<void> {
   if (question === undefined || verdict === undefined || present(page)?.questions[at] !== question)
     return;
   page.lesson.changeQuestion(at, { verdict, given });
+
   const { exam, scores, ...marks } = page.lesson.state.progress;
   page.lesson.setProgress(
     mark(marks, question.id, isSolved(verdict) ? 'alone' : 'missed', today()),
@@ -99,10 +103,12 @@ async function checker(
   const left = saved && runOf(countsWork ? saved : { ...saved, work: undefined });
   if (task === undefined || step === undefined || left === undefined || !saved?.work?.inputs.length)
     return {};
+
   const outcome = await page.session.query({
     query: 'trial',
     trial: trialOf(step, left.run, saved.atMs ?? 0, left.atMs + afterwardsMs),
   });
+
   return outcome && verdictOf(task, step, outcome);
 }
 
@@ -111,6 +117,7 @@ export async function reviewQuestion(page: Page, at: number): Promise<void> {
   const question = present(page)?.questions[at];
   const task = await taskOf(page, question);
   if (task === undefined || question === undefined) return;
+
   const left = question.saved && runOf(question.saved);
   const attempt = { seed: question.seed, question: at, verdict: question.verdict ?? {} };
   openReview(page, task, attempt, left && { ...left, atMs: left.atMs + afterwardsMs });

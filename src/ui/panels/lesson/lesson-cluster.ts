@@ -40,6 +40,7 @@ export const lessonView = (page: Page): LessonView => ({
     const shown = Object.values(entries).flatMap((list) =>
       list.filter((entry) => entry.kind === 'stdout' || entry.kind === 'stderr'),
     );
+
     return shown.sort((a, b) => a.id - b.id);
   },
   get inspected() {
@@ -73,6 +74,7 @@ export function startCluster(
     const saved = { lesson: lesson.id, address: addressOf(lesson, attempt) };
     return startRun(page, timed.run, { ...options, attempt: saved }, 'lesson');
   }
+
   page.apps.showPicture(page.apps.pinnedPicture ?? 'machines');
   page.saver.retry(timed);
   playRun(page, timed.run, options);
@@ -96,8 +98,10 @@ export function lastOutput(page: Page, afterId: number): string | undefined {
   const entries = newestEntries(page);
   const at = entries.findLastIndex(({ id, kind }) => kind === 'line' && id > afterId);
   if (at < 0) return undefined;
+
   const texts = entries
     .slice(at)
     .map(({ kind, text }) => (kind === 'stdout' || kind === 'stderr' ? text : ''));
+
   return texts.join('').trimEnd();
 }

@@ -44,6 +44,7 @@ export async function startLesson(page: Page, id: string, step = 0): Promise<voi
   const lesson = library.lessons[id];
   if (library.tasks.some((task) => task.id === id)) return startTask(page, id, randomSeed());
   if (lesson === undefined) return;
+
   const seeds = verifiedSeeds(lesson);
   const round = lesson.setup.actions.some((action) => action.do === 'one-of')
     ? (page.lesson.state.progress.rounds[id] ?? 0)
@@ -68,6 +69,7 @@ export async function startFirstLesson(page: Page): Promise<void> {
 export async function startTask(page: Page, id: string, seed: number): Promise<void> {
   const task = await findLesson(await page.lesson.loadLibrary(), id, seed);
   if (task === undefined) return;
+
   const left = page.lesson.state.progress.left[id];
   const saved = left?.attempt.seed === seed ? left : await findSavedStep(addressOf(task, { seed }));
   await resumeLesson(page, task, { seed }, saved);
@@ -88,6 +90,7 @@ export async function continueAttempt(
   { lesson: id, step }: SavedAttempt,
 ): Promise<boolean> {
   if (step === undefined || step.attempt.question !== undefined) return false;
+
   const lesson = await findLesson(await page.lesson.loadLibrary(), id, step.attempt.seed ?? 1);
   if (lesson !== undefined) await resumeLesson(page, lesson, step.attempt, { ...step, record });
   return lesson !== undefined;
@@ -138,16 +141,19 @@ export async function resumeLesson(
   saved: SavedStep | undefined,
 ): Promise<void> {
   if (saved === undefined) return openLesson(page, lesson, attempt);
+
   const { readWholeRun } = await import('#session/link.ts');
   const { place, stepId } = saved;
   const isWhole = readWholeRun(runOf(saved)?.run) !== undefined;
   page.part(OpenLesson).stop();
+
   const opened =
     saved.record === undefined ? 'missing' : await page.saver.open(saved.record, 'lesson');
   if (opened === 'overtaken') return;
   enter(page, lesson, saved.attempt, false, typeof opened !== 'string').resume(
     isWhole ? saved : { place, stepId, attempt: saved.attempt },
   );
+
   const oldDrafts = page.lesson.state.progress.drafts[lesson.id];
   if (oldDrafts === undefined) return;
   page.drafts.replace(oldDrafts);
@@ -199,6 +205,7 @@ function enter(
   page.story.offerStory(undefined);
   if (page.story.state.openStory !== undefined) leaveStory(page);
   page.lesson.showLesson(lesson, isForeign);
+
   const machine = new LessonMachine(
     lesson,
     attempt,
@@ -271,6 +278,7 @@ function follow(page: Page, machine: LessonMachine): readonly (() => void)[] {
     machine.showDueHints();
     machine.prepareTutor();
   }, 1000);
+
   return [
     () => clearInterval(hintTimer),
     // Typing in a file also creates the attempt's record, and the saved position must point to it.

@@ -27,6 +27,7 @@ export function openTodaysIncident(page: Page, library: Library): void {
   const day = today();
   const chosen = incidentOfDay(incidentsOf(library), day);
   if (chosen === undefined) return;
+
   const { lesson, seed } = chosen;
   if (page.lesson.state.progress.left[lesson.id]?.attempt.day === day)
     page.errors.catch(continueLesson(page, lesson.id));
@@ -35,10 +36,12 @@ export function openTodaysIncident(page: Page, library: Library): void {
 
 export async function openLink(page: Page, kind: string, value: string): Promise<void> {
   if (kind === 'lesson-files') return openFiles(page, value);
+
   const library = await page.lesson.loadLibrary();
   if (kind === 'replay') return (await import('./replay-link.ts')).openReplay(page, library, value);
   if (kind === 'exam') return openExamQuestion(page, Number(value) - 1);
   if (kind === 'task') return openTasks(page, library, value.split(','));
+
   const named = [...Object.values(library.lessons), ...library.tasks].filter(({ id }) =>
     value.split(',').includes(id),
   );
@@ -116,6 +119,7 @@ function addProgress(page: Page, library: Library, parts: readonly string[]): vo
     done: [...new Set([...done, ...ids.filter((id) => parts.includes(id)), ...doneAlone])],
     alone: [...new Set([...alone, ...doneAlone])],
   });
+
   for (const { id, steps } of Object.values(library.lessons)) {
     const { left } = page.lesson.state.progress;
     for (const [step, { id: stepId }] of steps.entries())

@@ -29,6 +29,7 @@ export function openReplay(page: Page, library: Library, text: string): void {
   const linked = solved && decodeLink(solved.packed).value;
   if (solved === undefined || lesson === undefined || linked?.momentMs === undefined)
     return page.notices.showProblem(t('lesson:link.damagedReplay'));
+
   const { milestones, usedShowMe } = solved;
   const { run, momentMs, release, landmark = {} } = linked;
   openReview(

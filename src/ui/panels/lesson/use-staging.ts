@@ -30,10 +30,12 @@ export function useStaging({ steps }: Lesson, index: number | undefined): void {
     const step = index === undefined ? undefined : steps[index];
     const picture = pictureAt(steps, index ?? -1);
     if (step === undefined || picture === undefined) return undefined;
+
     const hasCommand = step.solution.some((action) => action.do === 'run' || action.do === 'apply');
     if (isWide() && (hasCommand || picture === 'terminal')) page.view.openDrawer('terminal');
     return direct(page, picture, step);
   }, [page, steps, index]);
+
   // The editor replaces the picture, so it closes when there is a result to see.
   const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
   useEffect(() => {
@@ -50,6 +52,7 @@ function direct(page: Page, picture: StepPicture, step: LessonStep): () => void 
   const follow = (): void => {
     const view = lessonView(page);
     page.story.highlight(step.staging.lit.flatMap((subject) => findLit(subject, view)));
+
     // Until the learner acts, the latest request belongs to an earlier step.
     const isEarly = (picture === 'request' || picture === 'write') && !page.lesson.state.hasActed;
     const subject = isEarly ? undefined : findCloseUp(picture, step, view);
@@ -59,8 +62,10 @@ function direct(page: Page, picture: StepPicture, step: LessonStep): () => void 
     shown = subject;
     page.apps.showCloseUp(shown);
   };
+
   page.apps.showPicture(onMachines.includes(picture) ? 'machines' : 'apps');
   follow();
+
   const { holds } = step.staging;
   // Don't hold a moment while the step needs the map's buttons, because it would cover them.
   const needsMap = step.solution.some((action) => 'machine' in action && action.do !== 'run');
@@ -70,17 +75,20 @@ function direct(page: Page, picture: StepPicture, step: LessonStep): () => void 
       needsMap && state?.done !== true ? undefined : holds && { ...holds, fromMs },
     );
   };
+
   hold();
   if (picture === 'sequence')
     page.errors.catch(
       findLastStory(page).then((story) => isOver || page.apps.showSequenceOf(story)),
     );
+
   const stops = [
     page.scene.subscribe(follow),
     page.lesson.subscribe((now, before) => now.hasActed !== before.hasActed && follow()),
     page.lesson.subscribe((now, before) => now.step?.done !== before.step?.done && hold()),
     page.story.subscribe(({ highlighted }) => highlighted === undefined && follow()),
   ];
+
   return () => {
     isOver = true;
     for (const stop of stops) stop();

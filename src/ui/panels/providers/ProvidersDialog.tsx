@@ -54,6 +54,7 @@ export function ProvidersDialog() {
       </div>
     ),
   }));
+
   return (
     <DialogFrame
       title={t('title')}

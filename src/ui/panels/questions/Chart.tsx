@@ -21,6 +21,7 @@ export function Chart({ lines, fromMs, toMs, markMs, shownMs }: ChartProps) {
   const x = (ms: number) => (100 * (ms - fromMs)) / Math.max(1, toMs - fromMs);
   const pathOf = (points: Series['points']) =>
     points.map(([ms, value], at) => `${at === 0 ? 'M0 ' : `H${x(ms)}V`}${top - value}`).join('');
+
   return (
     <div className={css.chart} aria-hidden="true">
       <small>{top}</small>

@@ -38,10 +38,12 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
         setResult({ actual, changed, differences: diffSeries(actual.series, changed.series) }),
       (error: Error) => setResult(abort.signal.aborted ? undefined : error),
     );
+
     return () => abort.abort();
   }, [experiment]);
   if (result === undefined) return <p role="status">{t('ask.running')}</p>;
   if (result instanceof Error) return <p role="alert">{result.message}</p>;
+
   const { toMs } = experiment;
   // Include a little of the shared history, to show where the lines diverge.
   const fromMs = Math.max(0, experiment.fromMs - 10_000);

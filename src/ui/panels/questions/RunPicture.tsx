@@ -25,6 +25,7 @@ export function RunPicture({ heading, packed, atMs }: RunPictureProps) {
       theme,
       lang: language,
     });
+
     return `${page.address.pageUrl}?${query}#run=${packed}`;
   }, [page, heading, packed]);
   useEffect(() => {
@@ -34,5 +35,6 @@ export function RunPicture({ heading, packed, atMs }: RunPictureProps) {
         location.origin,
       );
   }, [isStarted, atMs]);
+
   return <iframe ref={frame} src={src} title={heading} />;
 }

@@ -27,16 +27,19 @@ function namedInputs(
   const marks = page.run.state.moments.filter(
     ({ sentence }) => sentence.key.startsWith('input.') && !('line' in sentence.params),
   );
+
   const nameOf = ({ atMs, command }: RecordedInput): string | undefined => {
     if (command.do === 'run') return command.line;
     if (command.do === 'request')
       return command.request.method === 'GET'
         ? undefined
         : `${command.request.method} ${command.request.path}`;
+
     // Several actions can share one instant, so each marker is used only once.
     const at = marks.findIndex((mark) => mark.atMs === atMs);
     return at < 0 ? undefined : marks.splice(at, 1).map(({ sentence }) => say(sentence))[0];
   };
+
   return inputs.flatMap((input, index) => {
     const name = nameOf(input);
     return name === undefined
@@ -65,10 +68,12 @@ export function WhatIf() {
     [page],
   );
   if (run === undefined) return null;
+
   const named = namedInputs(page, run);
   const index = form.index ?? named.at(-1)?.[0] ?? -1;
   const input = run.inputs[index];
   if (input === undefined) return <p>{t('ask.nothingDone')}</p>;
+
   const { atMs, command } = input;
   const changes: readonly Change[] =
     command.do === 'run' ? ['remove', 'delay', 'rewrite'] : ['remove', 'delay'];
@@ -94,6 +99,7 @@ export function WhatIf() {
       toMs: atMs + horizonMs,
     });
   };
+
   return (
     <>
       <div onChange={() => setExperiment(undefined)}>

@@ -28,25 +28,31 @@ export function When({ close }: { readonly close: () => void }) {
   const [number, setNumber] = useState('0');
   const [typed, setTyped] = useState('');
   useEffect(() => page.errors.catch(page.session.query({ query: 'series' }).then(setAll)), [page]);
+
   const series = all?.find((each) => each.id === id) ?? all?.[0];
   if (all === undefined || series === undefined) return null;
+
   const periods = findPeriods(series, (value) => Math.sign(value - Number(number)) === sign);
   const jump = (toMs: number): void => {
     pauseAt(page, toMs);
     close();
   };
+
   const question = typed.trim() === '' ? undefined : parseQuestion(typed, all);
   // The form shows how the typed text was interpreted.
   const type = (text: string): void => {
     setTyped(text);
+
     const parsed = parseQuestion(text, all);
     if (typeof parsed === 'string') return;
     setId(parsed.id);
     setSign(parsed.sign);
     setNumber(String(parsed.number));
   };
+
   const answer =
     periods[0] === undefined ? t('ask.never') : t('ask.first', { time: clock(periods[0].fromMs) });
+
   return (
     <>
       <form

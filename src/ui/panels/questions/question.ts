@@ -50,6 +50,7 @@ const unsupported =
 function findNumber(text: string): number | undefined {
   const digits = /(?<![\w.-])\d+(?![\w-]|\.\d)/.exec(text);
   if (digits !== null) return Number(digits[0]);
+
   const spelled = numberWords.findIndex((word) => text.split(/\W+/).includes(word));
   if (spelled >= 0) return spelled;
   return /\b(no|none)\b|없/.test(text) ? 0 : undefined;
@@ -72,13 +73,16 @@ export function parseQuestion(
   const text = words.filter((word) => word !== name).join('');
   const measures = measureWords.find(([pattern]) => pattern.test(text))?.slice(1) ?? [];
   if (measures.length === 0 || unsupported.test(text)) return 'measure';
+
   const series = all.find(
     ({ measure, subject }) => measures.includes(measure) && isNamed(subject, name),
   );
   if (series === undefined) return name === '' ? 'subject' : 'measure';
+
   const number = findNumber(text);
   if (number === undefined)
     return series.measure === 'restarts' ? { id: series.id, sign: 1, number: 0 } : 'number';
+
   const [, sign = 0, offset = 0] = comparisonWords.find(([pattern]) => pattern.test(text)) ?? [];
   return { id: series.id, sign, number: number + offset };
 }

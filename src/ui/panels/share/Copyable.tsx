@@ -32,6 +32,7 @@ export function Copyable({
       setState('byHand');
     }
   };
+
   return (
     <section className={css.part}>
       <h3 id={labelId}>{name}</h3>

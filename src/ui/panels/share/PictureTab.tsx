@@ -57,6 +57,7 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
 
   const save = async (format: Format): Promise<void> => {
     if (preview === undefined) return;
+
     const report = (text: string) => setStatus({ isBusy: true, text });
     const onStep = (at: number) => report(t('share.recording', { step: at }));
     const wasPlaying = page.run.state.playing;
@@ -65,6 +66,7 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
       // Pause, so that the image shows exactly the moment that is embedded in it.
       page.story.setAutoAdvances(false);
       page.session.control({ control: 'pause' });
+
       const { packed, problem } = await packMoment(page);
       if (problem !== undefined) throw new Error(problem);
       // Grow the width first, then the height twice, because each change can alter the layout.
@@ -72,10 +74,12 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
         const lack = await lackOf(preview, side);
         flushSync(() => setGrowth((before) => ({ ...before, [side]: before[side] + lack })));
       }
+
       const film = moves(format)
         ? (story.current ??= await recordStory(page, preview, onStep))
         : await recordMoment(preview);
       report(t('share.encoding'));
+
       const file = await encodePicture(film, format, packed);
       download(file);
       setStatus({

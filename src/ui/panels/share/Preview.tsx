@@ -21,6 +21,7 @@ export function Preview({ width, height, ...frame }: PreviewProps) {
     if (box.current !== null) observer.observe(box.current);
     return () => observer.disconnect();
   }, [width]);
+
   return (
     <div
       ref={box}

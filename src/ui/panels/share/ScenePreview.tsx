@@ -22,6 +22,7 @@ interface ScenePreviewProps {
 
 export function ScenePreview({ width, height, theme, onReady }: ScenePreviewProps) {
   const [preview, setPreview] = useState<Document>();
+
   async function prepare(blank: Document): Promise<void> {
     Object.assign(blank.documentElement, { lang: document.documentElement.lang });
     Object.assign(blank.documentElement.dataset, { theme, embed: '' });
@@ -29,6 +30,7 @@ export function ScenePreview({ width, height, theme, onReady }: ScenePreviewProp
     setPreview(blank);
     onReady(blank);
   }
+
   const page = usePage();
   return (
     <>

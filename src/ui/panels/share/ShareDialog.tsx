@@ -97,6 +97,7 @@ function FigureSnippet({
   const { t } = useTranslation('panels');
   const objects = useAnswer({ query: 'objects' });
   if (objects === undefined) return null;
+
   const yaml = figureYaml(subject, objects);
   const contents = yaml === undefined ? texts.withoutYaml() : texts.withYaml();
   return (
@@ -118,6 +119,7 @@ function Ways({ packed, momentMs }: Shared) {
     () => page.errors.catch(findRelease(page.address.pageUrl, release).then(setPinnedUrl)),
     [page],
   );
+
   const embedUrl = pinnedUrl ?? page.address.pageUrl;
   const scene = `?embed=v1#run=${packed}`;
   const iframe = `<iframe src="${embedUrl}${scene}" title="Terrarium" width="100%" height="720" loading="lazy" style="border:0"></iframe>`;
@@ -154,6 +156,7 @@ function Ways({ packed, momentMs }: Shared) {
       {preview}
     </>
   );
+
   return (
     <DialogTabs
       tabs={[

@@ -25,6 +25,7 @@ export async function copyStyles(preview: Document): Promise<void> {
     copy.dataset['source'] = sheet.outerHTML;
     copy.textContent =
       sheet instanceof HTMLLinkElement ? await fetchStyleSheet(sheet.href) : sheet.textContent;
+
     return copy;
   });
   preview.head.append(...(await Promise.all(copies)));

@@ -18,6 +18,7 @@ function topOwnerOf(object: ApiObject, objects: readonly ApiObject[]): ApiObject
     const [owner] = owned.metadata.ownerReferences ?? [];
     return (owner && objects.find(({ metadata }) => metadata.uid === owner.uid)) ?? owned;
   };
+
   return ownerOf(ownerOf(object));
 }
 
@@ -26,12 +27,14 @@ function findShown(subject: Subject, { kinds = [] }: Figure, objects: readonly A
   const suitable = objects.filter((each) => isMadeByHand(each) && kinds.includes(each.kind));
   if (subject.name === 'labels')
     return suitable.filter(({ metadata }) => metadata.namespace === subject.namespace);
+
   let ref = 'ref' in subject ? subject.ref : undefined;
   if ('pod' in subject) ref ??= `Pod/${subject.pod}`;
   if (ref === undefined) {
     const created = ({ metadata }: ApiObject) => metadata.creationTimestamp ?? '';
     return suitable.toSorted((a, b) => ascending(created(a), created(b))).slice(-1);
   }
+
   return objects
     .filter((each) => refTo(each) === ref)
     .map((each) => topOwnerOf(each, objects))
@@ -56,12 +59,14 @@ export function figureYaml(subject: Subject, objects: readonly ApiObject[]): str
     // For example, a Deployment has more replicas than the figure has room for.
     return undefined;
   }
+
   const needed = new Set(
     shown.flatMap((each) => [
       refOf('Namespace', '', each.metadata.namespace ?? ''),
       ...referencesOf(each).map(({ target }) => target),
     ]),
   );
+
   return cleanManifest([...shown, ...objects.filter((each) => needed.has(refTo(each)))]);
 }
 

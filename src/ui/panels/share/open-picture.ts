@@ -11,6 +11,7 @@ const maxBytes = 64 * 1024 * 1024;
 export async function openPicture(page: Page, file: File): Promise<void> {
   const packed = findRun(new Uint8Array(await file.slice(0, maxBytes).arrayBuffer()));
   if (packed === undefined) return page.notices.showProblem(t('share.noRun', { ns: 'panels' }));
+
   const opening = await readRun(page, packed, false);
   if (opening !== undefined) startRun(page, opening.run, opening.options);
 }

@@ -28,6 +28,7 @@ export async function packMoment(page: Page): Promise<Shared> {
   // picture may still lag behind it.
   const run = await page.session.readRun();
   page.presentation.applyPending();
+
   const told = page.story.state.openStory?.story;
   const momentMs = page.run.state.nowMs;
   const story =
@@ -44,6 +45,7 @@ export async function packMoment(page: Page): Promise<Shared> {
       view: page.apps.state.picture === 'apps' ? ('apps' as const) : undefined,
     }),
   });
+
   return {
     run,
     packed: packed ?? '',

@@ -52,6 +52,7 @@ async function settledShapes(preview: Document): Promise<readonly string[]> {
  */
 export async function lackOf(preview: Document, side: 'width' | 'height'): Promise<number> {
   await painted(100);
+
   const name = `data-lacks-${side}`;
   const lack = Number(rootOf(preview).querySelector(`[${name}]`)?.getAttribute(name) ?? 0);
   // The legend and the margins need some extra space.
@@ -78,6 +79,7 @@ export async function recordStory(
     await goToStep(page, 1);
     for (let step = 1; ; step++) {
       onStep(step);
+
       const shown = await settledStory(page);
       const shapes = await settledShapes(preview);
       const sentence = preview.querySelector('[data-sentence]')?.textContent ?? '';

@@ -15,6 +15,7 @@ export function BareGuide() {
   )?.address;
   const endpoint =
     balancer === undefined ? '' : `--control-plane-endpoint=${balancer}:6443 --upload-certs `;
+
   return (
     <ol className={css.guide}>
       <li>

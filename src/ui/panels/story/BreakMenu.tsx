@@ -37,6 +37,7 @@ function FaultPicture({ fault }: { readonly fault: OwnFault }) {
     const first = Math.max(0, hit + 1 - maxDrawn);
     return row.slice(first, first + maxDrawn);
   };
+
   return (
     <span className={css.faultPicture} data-fault={fault.id} aria-hidden="true">
       {[rowOf('master', 'etcd'), rowOf('worker')].map((row, at) => (
@@ -60,6 +61,7 @@ export function BreakList() {
     page.view.closeDialog();
     page.errors.catch(injectAll(page, commands));
   };
+
   return (
     <div className={css.disasters}>
       <h3>{t('break.here')}</h3>

@@ -23,6 +23,7 @@ export function Problems() {
   const notes = all.filter(({ level }) => level === 'note');
   const more = ({ length }: readonly Problem[]) =>
     length > maxProblems && <p>{say(texts.more({ count: length - maxProblems }))}</p>;
+
   return (
     <>
       {causes.length > 0 && (

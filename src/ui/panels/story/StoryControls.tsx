@@ -30,6 +30,7 @@ export function StoryControls({ told, place, atEnd }: ControlsProps) {
   useEffect(() => {
     if (!autoAdvances || isSearching) return undefined;
     if (isAtEnd) return page.story.setAutoAdvances(false);
+
     const timer = setTimeout(() => nextStep(page), waitMs);
     return () => clearTimeout(timer);
   }, [page, autoAdvances, isSearching, isAtEnd, waitMs, story.steps.length]);
@@ -75,6 +76,7 @@ function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
     if (at !== now) return at <= furthest ? 'done' : 'later';
     return isAtEnd && story.hasFailed ? 'failed' : 'now';
   };
+
   return (
     <ol className={css.beats}>
       {story.beats.map((beat, at) => {
@@ -112,6 +114,7 @@ function Onward({ told: { story, isAtEnd, isSearching } }: { readonly told: Show
     const timer = setTimeout(() => setCalm(isAtEnd), isAtEnd ? calmMs : 0);
     return () => clearTimeout(timer);
   }, [isAtEnd, earlyPresses]);
+
   const offer = isAtEnd ? story.end?.next : undefined;
   const press = (): void => {
     if (!isAtEnd) nextStep(page);
@@ -119,6 +122,7 @@ function Onward({ told: { story, isAtEnd, isSearching } }: { readonly told: Show
     else if (offer === undefined) leaveStory(page);
     else page.errors.catch(takeOffer(page, offer));
   };
+
   const last = offer === undefined ? t('story.leave') : say(offer.label);
   return (
     // Don't use `disabled`, which would drop focus at every step.

@@ -70,6 +70,7 @@ export function StoryPanel({ controls, isBare = false, isSmall = false, atEnd }:
   const wanted = usePanelSize();
   const [expanded, setExpanded] = useState({ step: '', index: -1 });
   if (wanted === undefined) return null;
+
   const size = isSmall ? 'small' : wanted;
   if (told === undefined)
     return (
@@ -79,6 +80,7 @@ export function StoryPanel({ controls, isBare = false, isSmall = false, atEnd }:
         </p>
       </section>
     );
+
   const { story, isAtEnd } = told;
   const step = isAtEnd ? undefined : story.steps.at(-1);
   const { details = [] } = step ?? {};
@@ -221,6 +223,7 @@ function Tools({
       label: parseRef(object).name,
       run: () => tell(page, root),
     }));
+
   return (
     <footer className={css.tools} data-story-tools>
       {children}

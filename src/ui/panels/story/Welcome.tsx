@@ -22,6 +22,7 @@ export function Welcome() {
     if (!isShop(run)) return 'welcome.textEmpty';
     return run?.preset === 'ha' ? 'welcome.text' : 'welcome.textAlone';
   });
+
   return (
     <div className={css.card} data-welcome>
       <h1 className={css.headline}>{t('welcome.title')}</h1>

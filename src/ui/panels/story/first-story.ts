@@ -7,6 +7,7 @@ import type { Page } from '../../store/page.ts';
 export async function showWhatApplyDoes(page: Page): Promise<void> {
   page.view.revealCard();
   flyPods(() => page.apps.showPicture('machines'));
+
   // A second apply would change nothing, so reopen the first one's story.
   const earlier = page.run.state.moments.find(
     ({ sentence }) => sentence.params['line'] === 'kubectl apply -f nginx.yaml',

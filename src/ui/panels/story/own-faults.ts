@@ -63,6 +63,7 @@ function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[
     const half = followers.slice(0, Math.ceil((followers.length + 1) / 2));
     faults.push(powerOff('leader', [leader]), cutOff(leader), powerOff('majority', half));
   }
+
   if (scheduler !== undefined)
     faults.push({
       id: 'freeze',
@@ -79,6 +80,7 @@ export function ownFaults(records: readonly SceneRecord[]): readonly OwnFault[] 
   const isManaged = records.some((each) => each.table === 'machine' && each.provider !== undefined);
   const others = isManaged ? [] : controlPlaneFaults(records);
   if (worker === undefined) return others;
+
   const hasCut = others.some(({ id }) => id === 'cut');
   return [powerOff('worker', [worker.name]), ...(hasCut ? [] : [cutOff(worker.name)]), ...others];
 }

@@ -13,15 +13,19 @@ export function useFit(content: unknown) {
   useLayoutEffect(() => {
     const box = ref.current;
     if (box === null) return;
+
     const fit = () => {
       for (const name of fits) {
         box.dataset['fit'] = name;
         if (box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth) return;
       }
     };
+
     fit();
+
     const resizes = new ResizeObserver(fit);
     resizes.observe(box, { box: 'border-box' });
+
     // The close-up's code loads on demand, so it may appear later.
     const arrivals = new MutationObserver(fit);
     arrivals.observe(box, { childList: true });
@@ -30,5 +34,6 @@ export function useFit(content: unknown) {
       arrivals.disconnect();
     };
   }, [content]);
+
   return ref;
 }

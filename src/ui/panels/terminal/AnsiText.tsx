@@ -25,6 +25,7 @@ function colorOf(name: string | null, trueColor: string | null): string | undefi
   if (name === null || name === '') return undefined;
   if (name === 'ansi-truecolor')
     return `color-mix(in oklab, rgb(${trueColor ?? '128,128,128'}) 55%, var(--text))`;
+
   const palette = /^ansi-palette-(\d+)$/.exec(name);
   return palette === null
     ? `var(--${name})`
@@ -37,6 +38,7 @@ function paletteColor(index: number): string {
     const grey = 8 + (index - 232) * 10;
     return `${grey},${grey},${grey}`;
   }
+
   const step = (value: number): number => (value === 0 ? 0 : 55 + value * 40);
   const at = index - 16;
   return [Math.floor(at / 36), Math.floor(at / 6) % 6, at % 6].map(step).join(',');
@@ -49,10 +51,12 @@ function styleOf(part: AnserJsonEntry): CSSProperties | undefined {
   const back = colorOf(part.bg, part.bg_truecolor);
   const paint = isReverse ? (front ?? 'var(--text)') : back;
   if (has.size === 0 && front === undefined && paint === undefined) return undefined;
+
   const lines = [
     has.has('underline') ? 'underline' : '',
     has.has('strikethrough') ? 'line-through' : '',
   ].filter((each) => each !== '');
+
   return {
     color: isReverse ? back : front,
     // Backgrounds are faint, so that any text is readable on them.

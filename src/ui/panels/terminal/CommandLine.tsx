@@ -71,23 +71,28 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
     lines.set(terminal, { ...next, killed: next.killed || line.killed });
     onTyped();
   };
+
   const put = (next: Line) => {
     setLine(next);
     setOptions(undefined);
     cursor.current = next.search === undefined ? next.cursor : next.search.text.length;
   };
+
   /** The input's current value. */
   const current = (): Line => {
     const at = input.current?.selectionStart ?? line.text.length;
     if (at === line.cursor || line.search !== undefined) return line;
     return { ...line, cursor: at, isKilling: false, yanked: undefined };
   };
+
   const found =
     line.search === undefined ? undefined : findLine(page.terminal.state.history, line.search);
+
   const submit = () => {
     send(found ?? line.text);
     put(emptyLine);
   };
+
   const ask = async (of: Line): Promise<Completion | undefined> => {
     const answer = await page.session.query({
       query: 'completions',
@@ -95,20 +100,25 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
       line: of.text,
       cursor: of.cursor,
     });
+
     return Array.isArray(answer?.options) ? answer : undefined;
   };
+
   const completeNow = async () => {
     const from = current();
     const completion = await ask(from);
     if (completion === undefined || input.current?.value !== from.text) return;
+
     const done = complete(from, completion);
     put(done.line);
     if (done.isOpen) setOptions(completion);
   };
+
   const pressCtrlC = () => {
     interrupt(page, terminal);
     put(emptyLine);
   };
+
   /** Handles a key in the row above a touch keyboard. */
   const tap = (key: Key) => {
     const { text, cursor: at } = current();
@@ -120,8 +130,10 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
     else put({ ...line, cursor: Math.max(0, at + (key === 'ArrowLeft' ? -1 : 1)) });
     input.current?.focus();
   };
+
   const onKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (event.nativeEvent.isComposing) return;
+
     const key = keyOf(event);
     const next = pressKey(current(), key, page.terminal.state.history);
     if (next !== undefined) put(next);
@@ -141,6 +153,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
     event.preventDefault();
     event.stopPropagation();
   };
+
   /** A touch keyboard pastes by inserting the text, without a clipboard event. */
   const paste = (event: SyntheticEvent<HTMLTextAreaElement>, text: string) => {
     const { whole, rest } = splitPaste(
@@ -153,6 +166,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
     send(whole);
     put(rest);
   };
+
   const shown = line.search?.text ?? line.text;
   return (
     <>
@@ -177,6 +191,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onTyped }
               // Enter on a touch keyboard, or an Enter that commits a syllable, may not fire a key
               // event.
               if ((nativeEvent as InputEvent).inputType === 'insertLineBreak') return submit();
+
               const at = target.selectionStart ?? target.value.length;
               setOptions(undefined);
               setLine(

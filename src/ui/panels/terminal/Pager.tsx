@@ -57,6 +57,7 @@ export function Pager({ text, quit }: Props) {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     // Keep letter keys from triggering the page's shortcuts.
     event.stopPropagation();
+
     const distance = distanceOf(event, currentTarget);
     if (distance !== undefined) currentTarget.scrollTop += distance;
     else if (code === 'KeyQ') quit();
@@ -65,12 +66,15 @@ export function Pager({ text, quit }: Props) {
     else return;
     event.preventDefault();
   };
+
   const search = (form: FormData) => {
     setPattern(String(form.get('pattern')) || pattern);
     setSearching(false);
   };
+
   const parts = pattern === '' ? [text] : text.split(pattern);
   if (parts.length > maxMatches) parts.push(parts.splice(maxMatches).join(pattern));
+
   const isMissing = pattern !== '' && parts.length === 1;
   return (
     <div className={css.editor} data-pager>

@@ -49,6 +49,7 @@ function selectName(): void {
   const selection = getSelection();
   const node = selection?.anchorNode;
   if (!selection || !(node instanceof Text)) return;
+
   const [from, to] = nameAround(node.data, selection.anchorOffset);
   if (to > selection.anchorOffset) selection.setBaseAndExtent(node, from, node, to);
 }
@@ -57,6 +58,7 @@ function selectName(): void {
 function typeOn(event: KeyboardEvent<HTMLElement>): void {
   const { key, code, ctrlKey, metaKey, target, currentTarget } = event;
   if (!(target instanceof Element) || target.getAttribute('role') !== 'log') return;
+
   const isText = key.length === 1 || ['Backspace', 'Process', 'Dead'].includes(key);
   if (ctrlKey || metaKey ? code !== 'KeyV' : !isText) return;
   // The browser sends the key's text to whichever element has focus afterward.
@@ -80,10 +82,12 @@ export function Screen(props: Props) {
     if (wasCovered.current && !isCovered) showPanel(page, 'terminal');
     wasCovered.current = isCovered;
   }, [page, isCovered]);
+
   const quitPager = () => {
     if (pager?.isGrowing === true) interrupt(page, props.id);
     page.terminal.closePager(props.id);
   };
+
   if (!isCovered) return <Shell {...props} />;
   if (edit === undefined) return <Pager text={pager?.text ?? ''} quit={quitPager} />;
   return (
@@ -110,6 +114,7 @@ function Shell({ id, isActive }: Props) {
     resume();
     page.errors.catch(submit(page, id, text));
   };
+
   return (
     <div
       className={css.screen}
@@ -163,11 +168,13 @@ function AwaitedFile({ id }: { readonly id: TerminalId }) {
   if (!isAwaited) return null;
   if (fetching === undefined) return <p className={css.hint}>{say(texts.waitsForFile())}</p>;
   if (fetching.question === undefined) return null;
+
   const { host, answer: settle } = fetching.question;
   const answer = (isAllowed: boolean) => {
     settle(isAllowed);
     showPanel(page, 'terminal');
   };
+
   return (
     <div
       className={css.question}
@@ -192,6 +199,7 @@ function ForwardedPorts({ entries }: { readonly entries: readonly TerminalEntry[
   const ports = output.flatMap(({ text }) =>
     [...text.matchAll(/^Forwarding from 127\.0\.0\.1:(\d+)/gm)].map(([, port]) => port),
   );
+
   return ports.map((port) => (
     <button
       key={port}
@@ -216,6 +224,7 @@ function FullName({ output }: { readonly output: string }) {
       short &&
       [...pods.values()].find((pod) => pod.name !== short && shortPod(pod.name) === short)?.name,
   );
+
   return (
     name !== undefined && (
       <p role="status" className={css.hint}>

@@ -59,6 +59,7 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
   const { text } = line;
   useEffect(() => {
     if (text === '') return undefined;
+
     let isCurrent = true;
     const timer = setTimeout(() => {
       page.errors.catch(
@@ -67,12 +68,14 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
         }),
       );
     }, 80);
+
     return () => {
       isCurrent = false;
       clearTimeout(timer);
     };
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- only a new text asks again
   }, [page, text]);
+
   const completion = text !== '' && offered?.text === text ? offered.completion : undefined;
   // A tap must not steal focus, so that the keyboard stays open.
   const keep = (event: React.PointerEvent) => event.preventDefault();

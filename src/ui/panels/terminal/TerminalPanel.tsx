@@ -51,11 +51,13 @@ export function TerminalPanel() {
   const beside = useTerminal((state) => state.beside);
   const busy = useTerminal((state) => state.busy);
   useEffect(guardAgainstLeaving, []);
+
   const machines = () =>
     machinesToLogIn(page).map((name) => ({
       label: name,
       run: () => andFocus(page, () => page.terminal.addTab(name)),
     }));
+
   return (
     <div className={css.terminal} data-terminal>
       <TabStrip

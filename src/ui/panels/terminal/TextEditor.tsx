@@ -58,6 +58,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
   }));
   useEffect(() => {
     if (element.current === null) return undefined;
+
     const now = (): EditorOperations => latest().editor;
     const made = new EditorView({
       parent: element.current,
@@ -98,6 +99,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     else if (message === nanoAsks.save && ['KeyY', 'KeyN'].includes(event.code))
       editor.leave(event.code === 'KeyY');
   };
+
   const press = (key: Key) => {
     const isUnused = view.current?.contentDOM.dispatchEvent(
       new globalThis.KeyboardEvent('keydown', { key, cancelable: true }),
@@ -105,6 +107,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     if (isUnused === true && key.length === 1)
       view.current?.dispatch(view.current.state.replaceSelection(key));
   };
+
   return (
     <>
       <div className={css.buffer} ref={element} onKeyDownCapture={answer} />

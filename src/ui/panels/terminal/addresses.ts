@@ -23,8 +23,10 @@ const rawAddresses = [
 export function sourceOf(typed: string): URL | undefined {
   const raw = rawAddresses.reduce((url, [page, file]) => url.replace(page, file), typed);
   if (!URL.canParse(raw)) return undefined;
+
   const url = new URL(raw);
   const isPlain =
     url.protocol === 'https:' && url.port === '' && url.username === '' && url.password === '';
+
   return isPlain && !privateName.test(url.hostname.replace(/\.$/, '')) ? url : undefined;
 }

@@ -62,16 +62,20 @@ function quit(editor: EditorOperations, isForced: boolean): void {
 function write(view: EditorView, params: ExParams, quits: boolean): void {
   const editor = leavingOf(view);
   if (editor === undefined) return;
+
   const { isForced, name, isUnsupported } = parseArgument(params);
   if (isUnsupported) return editor.say(notSimulated(`:${params.input}`));
+
   const { doc } = view.state;
   const first = (params.line ?? 0) + 1;
   const last = params.line === undefined ? doc.lines : (params.lineEnd ?? params.line) + 1;
   if (first < 1 || first > last || last > doc.lines) return editor.say('E16: Invalid range');
+
   const isWhole = first === 1 && last === doc.lines;
   const isOpenFile = name === '' || name === '%' || name === editor.name;
   if (isOpenFile && isWhole) return quits ? editor.leave(true) : editor.write();
   if (isOpenFile && !isForced) return editor.say('E140: Use ! to write partial buffer');
+
   const lines = `${doc.sliceString(doc.line(first).from, doc.line(last).to)}\n`;
   const verb = isForced ? 'overwrite' : 'write';
   editor.otherFile({ verb, name: isOpenFile ? editor.name : name }, lines, ({ message }) => {
@@ -84,8 +88,10 @@ function write(view: EditorView, params: ExParams, quits: boolean): void {
 function read(view: EditorView, params: ExParams): void {
   const editor = leavingOf(view);
   if (editor === undefined) return;
+
   const { isForced, name, isUnsupported } = parseArgument(params);
   if (isForced || isUnsupported) return editor.say(notSimulated(`:${params.input}`));
+
   const cursorLine = view.state.doc.lineAt(view.state.selection.main.head).number;
   const below = params.line === undefined ? cursorLine : params.line + 1;
   editor.otherFile({ verb: 'read', name: name || editor.name }, '', ({ message, text }) => {
@@ -96,6 +102,7 @@ function read(view: EditorView, params: ExParams): void {
       const insert = below < 1 ? `${lines}\n` : `\n${lines}`;
       view.dispatch({ changes: { from, insert }, selection: { anchor: below < 1 ? 0 : from + 1 } });
     }
+
     editor.say(message);
   });
 }
@@ -116,6 +123,7 @@ Vim.defineOption('autoindent', false, 'boolean', ['ai']);
 CodeMirror.commands.newlineAndIndent = ({ cm6 }: CodeMirror) => {
   breakLine(cm6);
 };
+
 // The library ignores case in an all-lowercase pattern, so `:s/path/…/` would also change
 // `mountPath`. Vim only does that with the `i` flag.
 const { getSearchCursor } = CodeMirror.prototype;
@@ -127,6 +135,7 @@ CodeMirror.prototype.getSearchCursor = function (query, from) {
     from,
   );
 };
+
 Vim.map('ZZ', ':x<CR>', 'normal');
 Vim.map('ZQ', ':q!<CR>', 'normal');
 // Tutorials often start by setting these options. The editor already behaves that way, so they are
@@ -157,6 +166,7 @@ function nano(editor: EditorOperations): Extension {
   const run =
     (work: (view: EditorView) => void): Command =>
     (view) => (work(view), true);
+
   const cutLine = (view: EditorView): void => {
     const { from, to } = view.state.doc.lineAt(view.state.selection.main.head);
     const changes = { from, to: Math.min(to + 1, view.state.doc.length) };
@@ -165,10 +175,12 @@ function nano(editor: EditorOperations): Extension {
     lastCutAt = from;
     view.dispatch({ changes });
   };
+
   const paste = (view: EditorView): void => {
     lastCutAt = -1;
     view.dispatch(view.state.replaceSelection(cut));
   };
+
   return keymap.of([
     { key: 'Ctrl-o', run: run(() => editor.say(nanoAsks.name)) },
     { key: 'Ctrl-s', run: run(editor.write) },

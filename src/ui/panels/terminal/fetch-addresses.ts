@@ -26,6 +26,7 @@ async function get(url: URL): Promise<string> {
   const response = await fetch(url, options);
   if (!response.ok)
     throw new FetchProblem(t('fetch.status', { ns: 'desk', host, status: response.status }));
+
   const reader = response.body?.getReader();
   const decoder = new ByteTextDecoder();
   let text = '';
@@ -37,6 +38,7 @@ async function get(url: URL): Promise<string> {
       reader?.cancel().catch(() => undefined);
       throw new FetchProblem(t('fetch.tooLarge', { ns: 'desk', host, megabytes: maxMegabytes }));
     }
+
     text += decoder.decode(piece);
   }
 }
@@ -91,6 +93,7 @@ export class Fetcher extends Store<Readonly<Record<TerminalId, Fetching | undefi
     this.setState({ [id]: undefined });
     if (url === undefined || this.entered.get(id)?.includes(url) !== true) return;
     this.setState({ [id]: {} });
+
     const text = await this.fetchText(id, url);
     // The user may have interrupted the command in the meantime.
     if (page.terminal.state.fetches[id] === url) await answerFetch(page, id, url, text);
@@ -107,8 +110,10 @@ export class Fetcher extends Store<Readonly<Record<TerminalId, Fetching | undefi
       notices.showNews(t('fetch.standsIn', { ns: 'desk' }));
       return own;
     }
+
     const source = sourceOf(url);
     if (source === undefined || !(await this.isAllowed(id, source.host))) return undefined;
+
     const { host } = source;
     notices.showNews(t('fetch.started', { ns: 'desk', host }));
     try {
@@ -117,12 +122,14 @@ export class Fetcher extends Store<Readonly<Record<TerminalId, Fetching | undefi
       notices.showProblem(
         error instanceof FetchProblem ? error.message : t('fetch.failed', { ns: 'desk', host }),
       );
+
       return undefined;
     }
   }
 
   private async isAllowed(id: TerminalId, host: string): Promise<boolean> {
     if (this.allowedHosts.has(host)) return true;
+
     const isAllowed = await new Promise<boolean>((answer) =>
       this.setState({ [id]: { question: { host, answer } } }),
     );

@@ -20,6 +20,7 @@ test.each([
   vi.stubGlobal('document', { activeElement: new Field() });
   guardAgainstLeaving();
   tab.dispatchEvent(Object.assign(new Event('keydown'), { ctrlKey }));
+
   const leaving = new Event('beforeunload', { cancelable: true });
   tab.dispatchEvent(leaving);
   expect(leaving.defaultPrevented).toBe(asks);

@@ -14,10 +14,12 @@ export function guardAgainstLeaving(): () => void {
     (event) => {
       const field = document.activeElement;
       if (!field?.closest('[data-terminal]')) return;
+
       const hasText = field instanceof HTMLTextAreaElement && field.value !== '';
       if (isCtrlDown || hasText) event.preventDefault();
     },
     options,
   );
+
   return () => listening.abort();
 }

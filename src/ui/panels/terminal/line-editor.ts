@@ -43,6 +43,7 @@ export function lineOf(text: string, cursor = text.length): Line {
 /** The newest history line that contains the search text. */
 export function findLine(history: readonly string[], search: Search): string | undefined {
   if (search.text === '') return undefined;
+
   const matches = [...new Set(history.filter((line) => line.includes(search.text)).reverse())];
   return matches[Math.min(search.skip, matches.length - 1)];
 }
@@ -50,6 +51,7 @@ export function findLine(history: readonly string[], search: Search): string | u
 function recall(line: Line, step: number, history: readonly string[]): Line {
   const back = Math.max(0, Math.min(history.length, line.back + step));
   if (back === line.back) return line;
+
   const draft = line.back === 0 ? line.text : line.draft;
   const text = back === 0 ? draft : (history.at(-back) ?? '');
   return { ...line, text, cursor: text.length, back, draft };
@@ -69,6 +71,7 @@ function replace(line: Line, from: number, to: number, inserted: string): Line {
 function kill(line: Line, to: number, adds: boolean): Line {
   const { text, cursor } = line;
   if (to === cursor) return line;
+
   const earlier = adds ? line.killed : '';
   const killed = to < cursor ? text.slice(to, cursor) + earlier : earlier + text.slice(cursor, to);
   const rest = replace(line, Math.min(cursor, to), Math.max(cursor, to), '');
@@ -79,6 +82,7 @@ function yankLastWord(line: Line, before: Line['yanked'], history: readonly stri
   const back = (before?.back ?? 0) + 1;
   const word = history.at(-back)?.match(shellWords)?.at(-1);
   if (word === undefined) return { ...line, yanked: before };
+
   const from = line.cursor - (before?.length ?? 0);
   return { ...replace(line, from, line.cursor, word), yanked: { back, length: word.length } };
 }
@@ -90,6 +94,7 @@ function yankLastWord(line: Line, before: Line['yanked'], history: readonly stri
 export function pressKey(before: Line, key: string, history: readonly string[]): Line | undefined {
   const { text, cursor, search, isKilling = false, yanked } = before;
   if (search !== undefined) return pressInSearch(before, search, key, history);
+
   const line = { ...before, isKilling: false, yanked: undefined };
   const [left, right] = [text.slice(0, cursor), text.slice(cursor)];
   const previous = cursor - ([...left].at(-1)?.length ?? 0);
@@ -137,6 +142,7 @@ export function pressKey(before: Line, key: string, history: readonly string[]):
     case 'Alt-Period':
       return yankLastWord(line, yanked, history);
   }
+
   return undefined;
 }
 
@@ -159,6 +165,7 @@ function pressInSearch(
     case 'Down':
       return lineOf(findLine(history, search) ?? line.text);
   }
+
   return undefined;
 }
 
@@ -213,6 +220,7 @@ export function complete(
   const [only] = texts;
   if (only === undefined) return { line, isOpen: false };
   if (texts.length === 1) return { line: choose(line, completion, only), isOpen: false };
+
   const start = commonStart(texts);
   const isLonger = start.length > line.cursor - completion.from;
   const text = line.text.slice(0, completion.from) + start + line.text.slice(line.cursor);

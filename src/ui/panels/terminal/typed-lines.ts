@@ -26,6 +26,7 @@ export class TypedLines extends Store<Readonly<Record<TerminalId, Line>>> {
 
   set(id: TerminalId, line: Line): void {
     this.setState({ [id]: line });
+
     const texts = Object.entries(this.state).map(([each, { text }]) => [each, text]);
     this.page.tab.write(storageKey, JSON.stringify(Object.fromEntries(texts)));
   }

@@ -8,6 +8,7 @@ function targetOf(box: HTMLElement): number {
   const end = box.scrollHeight - box.clientHeight;
   const screen = box.querySelector('[data-screen="true"]');
   if (screen === null) return end;
+
   const top = screen.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
   return Math.min(end, top);
 }
@@ -37,6 +38,7 @@ export function useFollow(isEmpty: boolean): {
   useLayoutEffect(follow);
   useLayoutEffect(() => {
     if (box.current === null) return undefined;
+
     const observer = new ResizeObserver(follow);
     // On a phone, the last child has no box of its own, so observe its children.
     for (const each of [
@@ -46,15 +48,18 @@ export function useFollow(isEmpty: boolean): {
       observer.observe(each);
     return () => observer.disconnect();
   }, [follow]);
+
   const onScroll = () => {
     const element = box.current;
     // A resize also fires a scroll event, which must not count as the user scrolling away.
     if (element === null || isEmpty || sizeOf(element) !== size.current) return;
     isFollowing.current = Math.abs(targetOf(element) - element.scrollTop) < nearPx;
   };
+
   const resume = () => {
     isFollowing.current = true;
     follow();
   };
+
   return { box, onScroll, resume };
 }

@@ -75,6 +75,7 @@ export const Timeline = memo(function Timeline() {
                     .filter((mark) => mark.lane === span.lane)
                     .map((mark) => (mark.part - left) * width),
                 );
+
           // The markers provide the same information as text, so the spans are hidden from screen
           // readers.
           return (
@@ -143,6 +144,7 @@ function bucket(moments: readonly Moment[], axis: Axis, width: number): readonly
     string,
     { moments: Moment[]; lane: Lane; part: number; level: Moment['level'] }
   >();
+
   for (const moment of moments) {
     const lane = laneOf[moment.lane];
     const part = axis.toPart(moment.atMs);
@@ -154,6 +156,7 @@ function bucket(moments: readonly Moment[], axis: Axis, width: number): readonly
       if (order[moment.level] > order[mark.level]) mark.level = moment.level;
     }
   }
+
   return [...marks.values()];
 }
 
@@ -183,6 +186,7 @@ const MarkButton = memo(function MarkButton({
   const { t } = useTranslation();
   const first = mark.moments[0];
   if (first === undefined) return null;
+
   const text =
     mark.moments
       .slice(0, 4)

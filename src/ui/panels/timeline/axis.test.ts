@@ -20,6 +20,7 @@ describe('axis of the timeline', () => {
       expect(part).toBeGreaterThanOrEqual(before);
       before = part;
     }
+
     expect(axis.toPart(600_000)).toBeLessThanOrEqual(1);
   });
   test('ends are rounded up, so that marks stand still', () => {

@@ -37,14 +37,17 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
     readonly shown: number;
     readonly folded: boolean;
   }[] = [];
+
   for (let at = 1; at < points.length; at += 1) {
     const fromMs = points[at - 1] ?? 0;
     const toMs = points[at] ?? fromMs;
     const gap = toMs - fromMs;
     if (gap <= 0) continue;
+
     const folded = gap > longest && at < points.length - 1;
     pieces.push({ fromMs, toMs, shown: folded ? shownAs : gap, folded });
   }
+
   const used = pieces.reduce((sum, piece) => sum + piece.shown, 0);
   const total = Math.max(1, roundEnd(used));
   pieces.push({ fromMs: endMs, toMs: endMs + (total - used), shown: total - used, folded: false });
@@ -62,8 +65,10 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
         );
       before += piece.shown;
     }
+
     return 1;
   };
+
   return {
     endMs,
     folds: pieces
@@ -85,6 +90,7 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
           );
         left -= piece.shown;
       }
+
       return endMs;
     },
   };

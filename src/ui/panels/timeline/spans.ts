@@ -35,6 +35,7 @@ class Lane {
 
   private close(toMs: number | undefined): void {
     if (this.open === undefined || (toMs !== undefined && toMs <= this.open.fromMs)) return;
+
     const { fromMs, level, name } = this.open;
     this.spans.push({
       lane: this.lane,
@@ -102,6 +103,7 @@ export function spansOf(moments: readonly Moment[]): readonly Span[] {
     const level = [...traffic.values()].includes('bad') ? 'bad' : 'good';
     lanes.traffic.turn(atMs, traffic.size === 0 ? undefined : level);
   };
+
   for (const moment of moments) {
     const { atMs, sentence } = moment;
     const { key, params } = sentence;
@@ -161,5 +163,6 @@ export function spansOf(moments: readonly Moment[]): readonly Span[] {
       }
     }
   }
+
   return Object.values(lanes).flatMap((lane) => lane.end());
 }

@@ -160,6 +160,7 @@ function useAppsLayout(spaces: readonly Space[], room: Size, toldSpace: string |
     () => toNodes(layout, (name, isOpen) => setOpened((before) => ({ ...before, [name]: isOpen }))),
     [layout],
   );
+
   return { layout, nodes, setDetail };
 }
 
@@ -228,10 +229,12 @@ export function AppsCanvas({
     marks,
     fitsRoom,
   );
+
   const placedAt = (target: EventTarget) => {
     const id = (target as Element).closest('[data-id]')?.getAttribute('data-id');
     return layout.nodes.find(({ key }) => key === id);
   };
+
   // Without clipping, the overflow would show in the gaps between the panels.
   const clip = `inset(${y - 6}px 0 ${Math.max(0, insets.bottom - below - 2)}px ${Math.max(0, x - 12)}px)`;
   const toolsBottom = hasStory && width < offerAndToolsWidth ? 0 : (insets.spare ?? 0);
@@ -248,6 +251,7 @@ export function AppsCanvas({
         {...events}
         onFocus={(event) => {
           events.onFocus(event);
+
           const placed = placedAt(event.target);
           if (placed !== undefined && event.target.matches(':focus-visible')) show(placed);
         }}
@@ -332,6 +336,7 @@ function Legend({ layout: { nodes, wires, width, height } }: { readonly layout: 
   const hasGuess = calls.some(({ wire }) => wire.kind === 'allowed' || wire.isGuess === true);
   const lacksCalls = cards.length > 1 && calls.length < cards.length - 1;
   if (!hasGuess && !lacksCalls) return null;
+
   const known = calls.length === 0 ? 'legend.none' : 'legend.lines';
   return (
     <small className={css.legend} style={{ left: width / 2, top: height + 10 }}>
@@ -350,6 +355,7 @@ function toNodes(
     height,
     measured: { width, height },
   });
+
   return [
     ...frames.map((frame): FrameNode => ({
       id: `frame ${frame.space.name}`,

@@ -169,6 +169,7 @@ function Bar({
     ...set,
     planned: set.pods.length === 0 && set.planned > 0 ? 'new' : undefined,
   });
+
   return (
     <span
       className={css.bar}

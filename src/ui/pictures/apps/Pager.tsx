@@ -18,10 +18,12 @@ export function useFocus(spaces: readonly Space[], { highlighted, selected, trou
     behindLit.map((ref) => order.find(({ card }) => refsOn(card).includes(ref))).find(Boolean) ??
     order.find(({ card }) => card.id === selected);
   if (named !== undefined && named.card.ref !== turned) turnTo(named.card.ref);
+
   const focus =
     order.find(({ card }) => card.ref === turned) ??
     order.find(({ card }) => trouble.has(card.ref)) ??
     order[0];
+
   return { order, focus, turnTo };
 }
 

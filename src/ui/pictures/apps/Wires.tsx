@@ -40,6 +40,7 @@ function strandsOf({ wire, points, target }: PlacedWire): readonly Strand[] {
   };
   if (wire.kind === 'near') return [];
   if (wire.kind !== 'endpoints' || node.shape !== 'card') return [whole];
+
   const served =
     detail === 'full'
       ? seatPods(node, target.width).slots.filter(
@@ -58,6 +59,7 @@ function strandsOf({ wire, points, target }: PlacedWire): readonly Strand[] {
       { x: middle, y: entry.y },
       { x: middle, y: target.y },
     ];
+
     return {
       id: wireId(wire.from, pod?.id ?? ''),
       wire,
@@ -91,6 +93,7 @@ function withDrop(placed: PlacedWire, dropped: Dropped | undefined): readonly St
       },
     ];
   }
+
   const leadsOn = target.node.shape === 'pill' && target.node.role !== 'elsewhere';
   const arrival = leadsOn ? undefined : { x: end.x, y: end.y - 10 };
   const cross = dropped.direction === 'egress' ? { x: start.x, y: start.y + 10 } : arrival;
@@ -121,10 +124,12 @@ export const Wires = memo(function Wires({ layout, hovered }: WiresProps) {
   const strands = [...layout.wires, ...unfolded].flatMap((each) =>
     withDrop(each, dropped[each.wire.id]),
   );
+
   const refsAt = (ref: string) => {
     const node = layout.nodes.find((each) => each.node.ref === ref)?.node;
     return node?.shape === 'card' ? refsOn(node) : [ref];
   };
+
   const isLit = ({ wire, ends }: Strand) =>
     highlighted === undefined
       ? isChosen(wire)
@@ -134,6 +139,7 @@ export const Wires = memo(function Wires({ layout, hovered }: WiresProps) {
     highlighted === undefined && !prefersReducedMotion()
       ? strands.flatMap((strand) => dotsOf(strand, rates[strand.id]))
       : [];
+
   return (
     <div className={css.wires} aria-hidden="true">
       <svg width={layout.width} height={layout.height}>
@@ -215,6 +221,7 @@ const Dot = memo(function Dot({ path, phase, hasFailed, isPlaying }: DotProps) {
   useEffect(() => {
     const line = document.createElementNS('http://www.w3.org/2000/svg', 'path');
     line.setAttribute('d', path);
+
     const length = line.getTotalLength();
     const steps = Math.ceil(length / 14) + 1;
     const frames = Array.from({ length: steps + 1 }, (_, step) => {
@@ -232,5 +239,6 @@ const Dot = memo(function Dot({ path, phase, hasFailed, isPlaying }: DotProps) {
     if (!isPlaying) animation?.pause();
     return () => animation?.cancel();
   }, [path, phase, isPlaying]);
+
   return <i ref={element} className={css.dot} data-dot data-failed={hasFailed} />;
 });

@@ -19,10 +19,12 @@ export function callsMenu(page: Page, workload: Ref): MenuItem | false {
   const services = nodes.filter(({ kind, ref }) => kind === 'Service' && !own.includes(ref));
   if (services.length === 0 || annotationPatchLine(owner, namespace, {}) === undefined)
     return false;
+
   const hostOf = (ref: Ref): string => {
     const service = parseRef(ref);
     return service.namespace === namespace ? service.name : `${service.name}.${service.namespace}`;
   };
+
   const hosts = called.map(({ to }) => hostOf(to));
   const items = services.map(({ ref }) => {
     const host = hostOf(ref);
@@ -31,5 +33,6 @@ export function callsMenu(page: Page, workload: Ref): MenuItem | false {
     const line = annotationPatchLine(owner, namespace, { calls: calls.join(', ') || 'none' }) ?? '';
     return { label: host, isChecked, run: () => page.errors.catch(runAndTell(page, line)) };
   });
+
   return { label: t('calls', { ns: 'apps' }), items };
 }

@@ -42,6 +42,7 @@ export function reveal(view: Viewport, rect: Rect, room: Rect): Viewport {
     const [start, end] = [rect[at] * view.zoom - 10, (rect[at] + rect[size]) * view.zoom + 10];
     return Math.round(Math.max(room[at] - start, Math.min(view[at], room[at] + room[size] - end)));
   };
+
   return isInView(view, rect, room, 1)
     ? view
     : { zoom: view.zoom, x: along('x', 'width'), y: along('y', 'height') };
@@ -56,15 +57,18 @@ export function isInView(view: Viewport, rect: Rect, room: Rect, share: number):
       rect[size] * view.zoom * share - 1
     );
   };
+
   return isAlong('x', 'width') && isAlong('y', 'height');
 }
 
 export function boundsOf(rects: readonly Rect[]): Rect | undefined {
   if (rects.length === 0) return undefined;
+
   const [x, y] = [
     Math.min(...rects.map((rect) => rect.x)),
     Math.min(...rects.map((rect) => rect.y)),
   ];
+
   return {
     x,
     y,

@@ -7,6 +7,7 @@ import { type } from './testing/tidy-layout.ts';
 it('fits fifteen workloads in five rows into 1280x720, and folds what they all call', () => {
   const rows = [['front'], ['shop', 'admin'], ['cart', 'search', 'orders', 'users']];
   rows.push(['stock', 'payment', 'mail', 'index'], ['stock-db', 'payment-db', 'users-db']);
+
   const bench = new Workbench();
   for (const [at, row] of [...rows, ['collector']].entries())
     for (const [column, name] of row.entries()) {
@@ -15,6 +16,7 @@ it('fits fifteen workloads in five rows into 1280x720, and folds what they all c
       bench.run(`kubectl create deployment ${name} --image=example.com/${name} -- run ${hosts}`);
       bench.run(`kubectl expose deployment ${name} --port=80`);
     }
+
   const room = { width: 1240, height: 520 };
   const { nodes, wires, hubWires } = layOutApps(type, bench.apps().spaces, {
     room,
@@ -38,7 +40,9 @@ it('gives the room that is left to the card that has the most to show', () => {
     bench.run(`kubectl set env deployment/${name} NAME=${callee} 'URL=http://$(NAME):80'`);
     bench.run(`kubectl expose deployment ${name} --port=80`);
   }
+
   bench.run('kubectl scale deployment api --replicas=3');
+
   const options = { room: { width: 900, height: 460 }, detail: undefined, isOpen: {} };
   const { nodes, wires } = layOutApps(type, bench.apps().spaces, options);
   expect(Object.fromEntries(nodes.map(({ node, detail }) => [node.name, detail]))).toEqual({

@@ -114,6 +114,7 @@ function pack<T extends Size>(
     if (last !== undefined && widthOf([...last, item]) <= maxWidth) last.push(item);
     else rows.push([item]);
   }
+
   const width = Math.max(0, ...rows.map(widthOf));
   let y = 0;
   const placed = rows.flatMap((row) => {
@@ -126,6 +127,7 @@ function pack<T extends Size>(
     y += Math.max(...row.map(({ height }) => height)) + gap;
     return seated;
   });
+
   return { width, height: Math.max(0, y - gap), items: placed };
 }
 
@@ -138,6 +140,7 @@ function splitGraph(boxes: readonly Box[], links: readonly Link[]): readonly (re
     kept.push(...joined);
     for (const box of joined) groups.set(box.id, kept);
   }
+
   return [...new Set(groups.values())].sort((a, b) => b.length - a.length);
 }
 
@@ -152,15 +155,18 @@ function findBadges({ nodes, wires }: Space, detail: Detail): ReadonlyMap<Ref, R
       node.shape === 'pill' &&
       (detail === 'compact' || isHeadless(node)),
   );
+
   return new Map(
     services.flatMap(({ ref }) => {
       const [wire, ...others] = wires.filter(({ from }) => from === ref);
       if (wire?.kind !== 'endpoints' || others.length > 0) return [];
+
       // Skip the badge if it would block the connections from a Service that is drawn separately.
       const isInTheWay = wires.some(
         ({ from, to, kind }) =>
           kind === 'endpoints' && to === wire.to && !services.some((each) => each.ref === from),
       );
+
       return isInTheWay ? [] : [[ref, wire.to] as const];
     }),
   );
@@ -204,6 +210,7 @@ function shortestWay(from: Rect, to: Rect): readonly Point[] {
 function widthForArrows(incoming: readonly Link[]): number {
   const widths = incoming.map(({ labelWidth }) => labelWidth).filter((width) => width > 0);
   if (widths.length < 2) return 0;
+
   const roundedEnds = 44;
   return Math.ceil(widths.reduce((sum, width) => sum + width) - Math.min(...widths) + roundedEnds);
 }
@@ -226,16 +233,19 @@ function layOutSpace(
   const shapes = new Map(
     space.nodes.flatMap((node) => {
       if (cardOf.has(node.ref)) return [];
+
       const badges = space.nodes.filter((each): each is Pill => cardOf.get(each.ref) === node.ref);
       const callers = hubs.get(node.ref);
       const isFenced = node.shape === 'card' && node.fence !== undefined;
       const margin = isFenced ? { ...fenceGap, top: fenceGap.side } : { side: 0, top: 0, foot: 0 };
       if (badges.length > 0) margin.top = badgeRow;
+
       const ownDetail = fullCards.includes(node.ref) ? 'full' : detail;
       let size: Size;
       if (node.shape === 'pill') size = pillSize(type, node);
       else if (ownDetail === 'compact') size = compactSize(type, node, badges, callers);
       else size = fullSize(type, node, badges, maxWidth - 2 * margin.side);
+
       const incoming = links.filter(({ to }) => to === node.ref);
       size = { ...size, width: Math.max(size.width, widthForArrows(incoming)) };
       return [[node.ref, { node, detail: ownDetail, badges, callers, margin, ...size }] as const];
@@ -270,6 +280,7 @@ function layOutSpace(
         });
       }
     }
+
     return {
       nodes: [...nodes.values()],
       wires: wires.map(({ wire, link }) => ({
@@ -283,6 +294,7 @@ function layOutSpace(
       }),
     };
   };
+
   return { width: packed.width, height: packed.height, at };
 }
 
@@ -399,6 +411,7 @@ function layOutAt(
       y: each.y + each.head,
     }),
   );
+
   return {
     detail: density.detail,
     width,
@@ -443,10 +456,12 @@ export function layOutApps(
   const fits = ({ width, nodes }: AppsLayout) =>
     width <= room.width && nodes.every(({ y, height }) => y + height <= room.height);
   if (options.detail === 'full') return layOut({ detail: 'full' });
+
   const compact = layOut({ detail: 'compact' });
   const cards = compact.nodes.flatMap(({ node }) => (node.shape === 'card' ? node : []));
   if (cards.length > 1 && !fits(compact)) return layOut({ detail: 'compact', isTight: true });
   if (options.detail === 'compact' || cards.length > mostForFull) return compact;
+
   const full = layOut({ detail: 'full' });
   if ((cards.length <= 1 && room.height >= leastForFull) || fits(full)) return full;
 
@@ -458,5 +473,6 @@ export function layOutApps(
     const layout = layOut({ detail: 'compact', fullCards });
     if (fits(layout) && layout.height + legendHeight <= room.height) best = { layout, fullCards };
   }
+
   return best.layout;
 }

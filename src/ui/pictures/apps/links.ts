@@ -19,8 +19,10 @@ export function describeLinks(
       ? `${kind} ${name}`
       : `${kind} ${namespace}/${name}`;
   };
+
   const describe = ({ id, from, to, kind, label }: Wire): string | [] => {
     if (kind === 'near') return [];
+
     const { sent = 0, failed = 0 } = rates[id] ?? {};
     const leaving = t(`link.to.${to.endsWith('#pods') ? 'nothing' : kind}`, { name: nameOf(to) });
     return [
@@ -36,6 +38,7 @@ export function describeLinks(
       .filter(Boolean)
       .join(' · ');
   };
+
   const wires = spaces.flatMap((space) => space.wires);
   return [
     ...wires.filter(({ to }) => to === ref),

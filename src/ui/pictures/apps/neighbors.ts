@@ -22,6 +22,7 @@ export function orderWorkloads(
     const nodes = [...new Set([...order, ...jobsLast.map(({ ref }) => ref)])].map((ref) =>
       space.nodes.find((node) => node.ref === ref),
     );
+
     return nodes.flatMap((card) =>
       card?.shape === 'card' && !space.isSystem ? [{ space, card }] : [],
     );
@@ -53,6 +54,7 @@ export function around(space: Space, focus: Card): Space {
       (node.shape === 'pill' && (kept.has(node.ref) || node.role === 'missing'))
     )
       return [node];
+
     const { ref, id, kind, name } = node;
     // Show only the name if the pill is beside the card or among many callees.
     const isCramped = callees.length > mostCallees || shared.some(({ to }) => to === ref);
@@ -73,6 +75,7 @@ export function around(space: Space, focus: Card): Space {
     ({ from, to }) =>
       from === focus.ref || (kept.has(from) && kept.has(to) && (to === focus.ref || !isCard(to))),
   );
+
   return { ...space, nodes, wires: [...wires, ...shared], unused: [] };
 }
 

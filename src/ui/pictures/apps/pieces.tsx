@@ -32,6 +32,7 @@ export function PillView({ pill }: { readonly pill: Pill }) {
   const failure = rate !== undefined && rate.failed > 0 ? 'broken' : undefined;
   const endpoints =
     pill.endpoints === undefined ? '' : `, ${t('endpoints', { count: pill.endpoints })}`;
+
   return (
     <button
       type="button"

@@ -53,10 +53,12 @@ function runDagre(
   for (const { from, to } of links)
     graph.setEdge(from, to, { minlen: Math.abs((rowOf?.get(to) ?? 1) - (rowOf?.get(from) ?? 0)) });
   layout(graph);
+
   const middleOf = (id: string) => graph.node(id) as Point;
   const levels = [...new Set(boxes.map(({ id }) => middleOf(id).y))].sort((a, b) => a - b);
   const pointsOf = ({ from, to }: Link) =>
     (graph.edge(from, to) as { readonly points: readonly Point[] }).points;
+
   return {
     middleOf,
     levels,
@@ -98,6 +100,7 @@ function relieveRows(
       rowOf.set(leaf.id, row + 1);
       hasMoved = true;
     }
+
   return hasMoved ? rowOf : undefined;
 }
 
@@ -107,12 +110,15 @@ function relieveRows(
  */
 function spread(row: Seat[], width: number): void {
   row.sort((a, b) => a.x - b.x);
+
   const distance = (a: Seat, b: Seat) =>
     (a.width + b.width) / 2 + (a.isLane || b.isLane ? laneGap : boxGap);
+
   for (const [at, seat] of row.entries()) {
     const left = row[at - 1];
     seat.x = Math.max(seat.x, left === undefined ? seat.width / 2 : left.x + distance(left, seat));
   }
+
   for (const [at, seat] of [...row.entries()].reverse()) {
     const right = row[at + 1];
     seat.x = Math.min(
@@ -148,6 +154,7 @@ export function placeGraph(
     rows[row]?.push(seat);
     return seat;
   };
+
   const seats = new Map(
     boxes.map(({ id, width }) => [
       id,
@@ -159,6 +166,7 @@ export function placeGraph(
       const passed = pointsOf(link)
         .slice(1, -1)
         .filter(({ y }) => levels.includes(y));
+
       return [
         link,
         passed.map(({ x, y }) => ({
@@ -200,6 +208,7 @@ export function placeGraph(
       entry +
       labelRoom +
       Math.max(...given.filter(({ id }) => rowOf.get(id) === row).map(({ height }) => height));
+
     return { entry, top: entry + labelRoom, bottom: y };
   });
   const bandOf = (row: number | undefined) => bands[row ?? 0] ?? { entry: 0, top: 0, bottom: 0 };
@@ -240,9 +249,11 @@ export function placeGraph(
         { x: endX, y: below.entry },
         { x: endX, y: below.top },
       ];
+
       return [link.id, isUpwards ? points.reverse() : points];
     }),
   );
+
   return { width: Math.ceil(right - left), height: y, boxes: rects, routes };
 }
 

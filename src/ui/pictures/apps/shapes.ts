@@ -55,6 +55,7 @@ export function pillSize(type: Typesetting, pill: Pill): Size {
     type.measure(title, 'title') +
     Math.max(...details.map((text) => type.measure(text, 'small'))) +
     (title === '' ? 58 : 66);
+
   return { width, height: pillHeight };
 }
 
@@ -84,6 +85,7 @@ export function compactSize(
     compactMarks(card) * (mark.size + mark.gap) + words + measure(card.kind, 'small') + mark.gap,
     badgesWidth(measure, card, badges),
   );
+
   return { width: 2 * pad + 3 + inner, height: 58 };
 }
 
@@ -111,6 +113,7 @@ export function fullSize(
   const inner = Math.ceil(
     Math.max(Math.min(wished, Math.floor(most) - 2 * pad - 3), title, ...chips),
   );
+
   return {
     width: inner + 2 * pad + 3,
     height: podsTop + tile.height + 33 + countRows(chips, inner) * chipRow,
@@ -186,5 +189,6 @@ export function seatPods({ sets }: Card, width: number): Seating {
     x += share + setGap;
     return bar;
   });
+
   return { isTiles, slots, bars };
 }

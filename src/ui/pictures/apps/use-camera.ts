@@ -39,9 +39,11 @@ export function useCamera(
   const [lastOccasion, setLastOccasion] = useState(occasion);
   if (occasion !== lastOccasion) {
     setLastOccasion(occasion);
+
     const middle = { x: layout.width / 2, y: layout.height / 2, width: 0, height: 0 };
     moveTo(moved && !fits(layout) ? reveal(moved, subject ?? middle, room) : undefined);
   }
+
   const resting = restingView(layout, room, zoom);
   // A picture that doesn't fit opens at its first problem.
   const [troubled] = [...trouble.keys()].flatMap(
@@ -52,6 +54,7 @@ export function useCamera(
   const folded = layout.frames.filter(
     ({ look, space }) => look === 'folded' && !space.isSystem && space.isDemo !== true,
   );
+
   return {
     view,
     moveTo,

@@ -32,19 +32,24 @@ export function healthWords(
   if (health === 'ready') return [count, `${ready}/${wanted}`];
   if (health === 'scheduled') {
     if (nextInMinutes === undefined) return [t('health.scheduled')];
+
     const next =
       nextInMinutes < 120
         ? t('next', { minutes: nextInMinutes })
         : t('nextHours', { hours: Math.round(nextInMinutes / 60) });
+
     return [next, t('health.scheduled')];
   }
+
   if (health !== 'starting' && health !== 'updating' && health !== 'failing')
     return [t(`health.${health}`)];
+
   const failing = sets.flatMap(({ pods }) => pods).find(({ mark }) => mark === 'failing');
   if (health !== 'starting') {
     const word = failing === undefined ? t(`health.${health}`) : podWord(t, failing);
     return [`${word} · ${count}`, word, `${ready}/${wanted}`];
   }
+
   // A workload may be short of pods for a long time, so show the state of a pod that isn't ready.
   const behind = sets
     .flatMap(({ pods }) => pods)
@@ -63,6 +68,7 @@ export function podWord(t: Say, { mark, node, status, restarts }: PodMark): stri
     return node.length > 20 ? shortMachine(node) : t('pod.on', { node: shortMachine(node) });
   if (mark !== 'failing') return t(`pod.${mark}`);
   if (/Image/.test(status)) return t('pod.noImage');
+
   const hasEnded = /OOM|^(Init:)?Error/.test(status);
   // Without a restart, don't call it crashing: the container may never be started again.
   if (hasEnded && restarts === 0) return t('pod.failed');
@@ -75,10 +81,12 @@ export const podEnding = ({ name }: PodMark, card: Card): string =>
 
 export function setWords(t: Say, { kind, age, image }: PodSet): readonly string[] {
   if (kind === 'none' || (kind === 'revision' && age === 'only')) return [image];
+
   const name =
     age === 'only'
       ? kind
       : t(`set.${age}`, { kind: kind === 'revision' ? t('set.revision') : kind });
+
   return [
     `${name} · ${image}`,
     image,
@@ -107,6 +115,7 @@ export function badgeWord(service: Pill, card: Card, badges: readonly Pill[]): s
   const port = isHeadless(service) ? 'headless' : /:\d+/.exec(service.detail)?.[0];
   const omitsName =
     badges.length > 1 || (service.name === card.name && card.name.length > longNameLength);
+
   return ['Service', omitsName ? '' : service.name, port].filter(Boolean).join(' ');
 }
 
@@ -122,9 +131,11 @@ export const holdsData = ({ kind }: Chip): boolean =>
 export function dataWords(t: Say, { chips }: Card): readonly string[] {
   const [first, ...others] = chips.filter(holdsData);
   if (first === undefined) return [];
+
   // If the data isn't on a claim, say so instead of listing the claims.
   const data = chips.find(({ kind }) => kind === 'Data');
   if (data !== undefined) return [t(`data.short.${data.detail as DataPlace}`)];
+
   const count = t('data.claims', { count: others.length + 1 });
   return others.length > 0 || first.isMissing ? [count] : [`PVC ${first.detail}`, count];
 }
@@ -140,6 +151,7 @@ export function fenceWords(t: Say, { from, to, policies }: PolicyBoundary): read
     [from && t('fence.from', { peers: list(from) }), to && t('fence.to', { peers: list(to) })]
       .filter(Boolean)
       .join(' · ');
+
   return [both(name), both(count), t('fence.policies', { count: policies.length })];
 }
 

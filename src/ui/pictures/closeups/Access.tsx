@@ -44,10 +44,12 @@ export function Access({ model }: { readonly model: AccessModel }) {
       {named === undefined ? missing : <ObjectName kind={named.kind} name={named.name} />}
     </div>
   );
+
   const verdictOf = ({ isAllowed, isLimited }: Permission) => {
     if (isLimited) return say(texts.limited());
     return say(isAllowed ? texts.allowed() : texts.denied());
   };
+
   return (
     <div className={css.access}>
       <div className={css.chain}>

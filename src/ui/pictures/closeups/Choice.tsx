@@ -161,6 +161,7 @@ export function Choice({ model }: { readonly model: ChoiceModel }) {
     Object.hasOwn(pluginTexts, plugin)
       ? say(pluginTexts[plugin as keyof typeof pluginTexts]())
       : plugin;
+
   return (
     <div className={css.choice}>
       <div className={css.pod}>

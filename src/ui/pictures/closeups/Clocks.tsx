@@ -91,9 +91,11 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
     });
   if (nowMs - (lostMs ?? 0) > 1000)
     markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
+
   const wait = toleration && periodOf(toleration);
   if (wait !== undefined)
     markers.push({ atMs: wait.toMs, label: say(texts.givenUp()), tone: 'planned' });
+
   const lastBeatMs = model.heartbeats.at(-1) ?? fromMs;
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];

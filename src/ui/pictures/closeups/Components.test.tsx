@@ -26,6 +26,7 @@ function cluster() {
     .process('m1', 'kube-scheduler', { state: 'frozen' })
     .process('w2', 'kubelet', { state: 'exited' })
     .process('laptop', 'kubectl');
+
   const place = (id: string) => ({ machine: id.split('/')[0], process: id.split('/')[1] });
   const wire = (from: string, to = 'm1/kube-apiserver') => ({
     table: 'wire',
@@ -95,6 +96,7 @@ describe.each([24, 43, 44, 60])('%i em wide', (width) => {
         expect(group.filter((other) => overlap(box, other))).toEqual([box]);
         expect(Math.min(box.width, box.height)).toBeGreaterThan(3);
       }
+
     expect(Math.max(...frames.map(right))).toBeCloseTo(width);
     expect(right(frames[2] as Box)).toBeCloseTo(width);
   });
@@ -111,6 +113,7 @@ describe.each([24, 43, 44, 60])('%i em wide', (width) => {
           true,
         );
     }
+
     for (const { frame, pods } of workers)
       expect([contains(frame, pods), pods.height > 2 * 2.4]).toEqual([true, true]);
   });
@@ -125,6 +128,7 @@ it.each([44, 60])('starts no label on a component, %i em wide', (width) => {
     const targets = { 'kube-apiserver': ['etcd'], kubelet: ['kube-apiserver', 'containerd'] }[
       from.program as string
     ];
+
     for (const to of targets ?? ['kube-apiserver']) {
       const { top, left, right: fromRight = 0 } = labelAt(from, byProgram(to));
       const corner = { left: left ?? width - fromRight - 1, top, width: 1, height: 1 };
@@ -146,6 +150,7 @@ it.each([
   const paths = connect({ left: 10, top: 10, ...size }, { ...corner, ...size });
   expect(numbersIn(paths.line)?.slice(0, 2)).toEqual(start);
   expect(numbersIn(paths.head)).toEqual(head);
+
   const [x = 0, y = 0, dx = 0, dy = 0] = numbersIn(paths.line)?.slice(-4) ?? [];
   expect(Math.hypot(x + dx - (head[0] as number), y + dy - (head[1] as number))).toBeLessThan(0.2);
 });

@@ -46,6 +46,7 @@ export function Components({ model }: { readonly model: ComponentsModel }) {
   const edges = model.connections.flatMap((ends) => {
     const [from, to] = [byId.get(ends.from), byId.get(ends.to)];
     if (from === undefined || to === undefined) return [];
+
     const isActive = from.id === selection || to.id === selection;
     return { key: `${from.id}>${to.id}`, from, to, isActive, ...connect(boxOf(from), boxOf(to)) };
   });
@@ -56,6 +57,7 @@ export function Components({ model }: { readonly model: ComponentsModel }) {
     const purpose = purposeOf(edge.from, edge.to);
     return purpose === undefined ? [] : { ...edge, text: say(purpose) };
   });
+
   return (
     <div ref={ref} className={css.components} data-narrow={isNarrow}>
       <div className={css.diagram} style={inEm({ height })}>

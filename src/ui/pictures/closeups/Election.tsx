@@ -82,6 +82,7 @@ function messagesOf(model: ElectionModel): readonly Message[] {
             return { from, to, text: texts.heartbeat(), isLost, isPaired: false };
           }),
       );
+
   const { candidate } = ballot;
   const text = ballot.isPreVote ? texts.wouldYou() : texts.voteForMe();
   return Object.entries(ballot.answers).flatMap(([other, answer]) => {
@@ -118,6 +119,7 @@ function tallyOf(model: ElectionModel) {
   const count = counted.length;
   const verdict =
     count >= needed ? texts.majority({ count, total }) : texts.minority({ count, total, needed });
+
   if (ballot !== undefined) {
     const name = voters.find(({ machine }) => machine === ballot.candidate)?.name ?? '';
     return {
@@ -127,7 +129,9 @@ function tallyOf(model: ElectionModel) {
       title: ballot.isPreVote ? texts.preVotes({ name }) : texts.votes({ name }),
     };
   }
+
   if (leader !== undefined) return { counted, total, verdict, title: texts.together() };
+
   const running = voters.filter(({ state }) => state === 'running').length;
   return {
     counted,
@@ -149,6 +153,7 @@ function Messages({ model, circle }: { readonly model: ElectionModel; readonly c
     const [a, b] = [from, to].map((machine) => circle.places[machines.indexOf(machine)]);
     return between(a ?? { x: 0, y: 0 }, b ?? { x: 1, y: 1 }, circle.radius, aside);
   };
+
   const messages = messagesOf(model).map((message) => {
     const whole = segmentOf(message.from, message.to, message.isPaired ? 0.6 : 0);
     return {
@@ -163,6 +168,7 @@ function Messages({ model, circle }: { readonly model: ElectionModel; readonly c
       (a, b) => Number(a.isLost) - Number(b.isLost) || lengthOf(b.segment) - lengthOf(a.segment),
     )
     .filter(({ text }, at, all) => all.findIndex((each) => each.text.key === text.key) === at);
+
   return (
     <>
       <svg viewBox={`0 0 ${circle.width} ${circle.height}`} aria-hidden="true">
@@ -247,6 +253,7 @@ function Member({
       {state === 'running' ? say(texts.term({ term })) : state === 'off' && <PowerSign />}
     </>
   );
+
   return (
     <Pressable
       className={css.member}
@@ -284,6 +291,7 @@ function LogEnd({ behind }: { readonly behind: number | undefined }) {
     return Array.from({ length: logCells }, (_, at) => (
       <i key={at} data-has={at < logCells - behind} />
     ));
+
   const text = behind === undefined ? texts.unread() : texts.behind({ count: behind });
   return <span className={parts.faint}>{say(text)}</span>;
 }

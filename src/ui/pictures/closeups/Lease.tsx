@@ -54,6 +54,7 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
   const renewing = candidates.filter(({ machine }) =>
     renewals.some((each) => each.machine === machine),
   );
+
   return (
     <div className={css.timers}>
       <p className={parts.faint}>{say(texts.program({ program }))}</p>
@@ -63,6 +64,7 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
           const leads = state === 'running' && believesItLeads;
           const label =
             candidates.length > 3 ? undefined : say(leads ? texts.renews() : texts.reads());
+
           return (
             <li key={machine}>
               <Pressable

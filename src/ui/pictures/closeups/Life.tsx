@@ -46,6 +46,7 @@ const maxMounts = 6;
 
 function spanTexts({ kind, fromMs, toMs }: LifeSpan): readonly Sentence[] {
   if (kind === 'run') return [toMs === undefined ? texts.runs() : texts.ran()];
+
   const seconds = Math.round(((toMs ?? fromMs) - fromMs) / 1000);
   return [texts.waits({ seconds }), commonTexts.seconds({ seconds })];
 }
@@ -140,6 +141,7 @@ function LastFailure({ container }: { readonly container: LifeContainer }) {
   const { name, spans, errorLine } = container;
   const exit = spans.findLast((span) => span.exit !== undefined)?.exit;
   if (exit === undefined || exit.exitCode === 0) return null;
+
   // A process that was killed by a signal had no chance to log why.
   const isSignaled = exit.exitCode > 128;
   return (
@@ -162,15 +164,18 @@ export function Life({ model }: { readonly model: LifeModel }) {
     const { sinceMs, graceMs, sigtermMs, sigkillMs } = termination;
     markers.push({ atMs: sinceMs, label: say(texts.deleted()), tone: 'bad' });
     if (sigtermMs !== undefined) markers.push({ atMs: sigtermMs, label: 'SIGTERM', tone: 'bad' });
+
     const tone = sigkillMs === undefined ? 'planned' : 'bad';
     markers.push({ atMs: sigkillMs ?? sinceMs + graceMs, label: 'SIGKILL', tone });
   }
+
   // Mark the last exit, because a quick restart wouldn't leave a visible gap.
   const endedMs = containers
     .find(({ restarts }) => restarts > 0)
     ?.spans.findLast(({ exit }) => exit !== undefined)?.toMs;
   if (termination === undefined && endedMs !== undefined && endedMs > fromMs)
     markers.push({ atMs: endedMs, label: say(texts.ended()), tone: 'bad' });
+
   const mounts = containers.flatMap((container) => container.mounts);
   return (
     <div className={css.timers} style={usePodColor(pod)}>

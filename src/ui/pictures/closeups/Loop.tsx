@@ -48,6 +48,7 @@ function wordsOf({
       gap: texts.change(),
       verb: texts.updates(),
     };
+
   const gap = wanted > there ? texts.create() : texts.remove();
   return {
     wanted: { sets: texts.wantedSets, jobs: texts.wantedJobs, pods: texts.wantedPods }[unit](),

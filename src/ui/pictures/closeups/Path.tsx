@@ -32,6 +32,7 @@ function byMachine(stops: readonly Stop[]): readonly (readonly [Stop, ...Stop[]]
     if (last?.[0].machine === stop.machine) last.push(stop);
     else boxes.push([stop]);
   }
+
   return boxes;
 }
 
@@ -48,6 +49,7 @@ export function Path({ model }: { readonly model: PathModel }) {
       </div>
     );
   };
+
   return (
     <div className={css.path}>
       {lookups.length > 0 && (

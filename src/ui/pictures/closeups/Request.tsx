@@ -68,6 +68,7 @@ const meanings = defineTexts('request.default', {
 function noteOf({ text, addedBy }: ManifestLine): Sentence | undefined {
   if (addedBy === undefined) return undefined;
   if (addedBy !== 'defaults') return texts.addedBy({ plugin: addedBy });
+
   const isKnown = Object.hasOwn(meanings, text);
   return isKnown ? meanings[text as keyof typeof meanings]() : texts.byDefault();
 }
@@ -145,6 +146,7 @@ function Manifest({ lines }: { readonly lines: readonly ManifestLine[] }) {
       <ol>
         {lines.map((line) => {
           if (!isUnfolded && !line.isKey) return null;
+
           const note = noteOf(line);
           return (
             <li

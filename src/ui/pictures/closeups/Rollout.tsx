@@ -61,6 +61,7 @@ export function Rollout({ model }: { readonly model: RolloutModel }) {
     });
   const describe = (column: RolloutColumn) =>
     shownKinds.map((kind) => `${say(kindTexts[kind]())}: ${column[kind]}`).join(', ');
+
   return (
     <div className={css.rollout}>
       <p className={css.head}>

@@ -63,6 +63,7 @@ function Verdict({ model }: { readonly model: ScalingModel }) {
       </div>
     );
   }
+
   const comparison =
     use === undefined
       ? texts.unmeasured()

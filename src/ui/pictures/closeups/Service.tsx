@@ -89,6 +89,7 @@ function Policy({ policy: { names, admits, isEnforced } }: { readonly policy: In
     if (caller === '*') return say(texts.anybody());
     return caller.startsWith(':') ? say(texts.anybodyOn({ port: caller.slice(1) })) : caller;
   };
+
   return (
     <p className={css.policy} data-enforced={isEnforced}>
       <span className={parts.title}>{names.join(', ')}</span>

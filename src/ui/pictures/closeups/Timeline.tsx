@@ -76,6 +76,7 @@ export function Timeline({ fromMs, toMs, zeroMs, markers, band, children }: Time
     { length: Math.max(0, last - first + 1) },
     (_, at) => (first + at) * step,
   );
+
   return (
     <AxisContext value={axis}>
       <div className={css.timeline} style={{ paddingTop: `${levels * 1.4 + 0.4}em` }}>
@@ -232,6 +233,7 @@ export function Chart({ periods, untilMs, top, limit }: ChartProps) {
           width: percent(share, 1),
           height: percent(value, top),
         };
+
         return (
           <i
             key={at}

@@ -80,6 +80,7 @@ export function Write({ model }: { readonly model: WriteModel }) {
               />
             </span>
           );
+
           return (
             <Fragment key={machine}>
               {at > leaderAt && arrow}

@@ -87,6 +87,7 @@ export function layOutComponents(model: ComponentsModel, width: number) {
   function boxOf({ machine, program }: Component): Box {
     const boxes: Partial<Record<ComponentName, Box>> =
       workers.find(({ worker }) => worker.machine === machine) ?? controlPlane;
+
     return boxes[program] ?? controlPlane.frame;
   }
 
@@ -115,6 +116,7 @@ function endsOf(from: Box, to: Box): { start: Point; end: Point; direction: Poin
       return { start: [rightOf(from), y], end: [to.left, y], direction: [1, 0] };
     return { start: [from.left, y], end: [rightOf(to), y], direction: [-1, 0] };
   }
+
   // Lines fan out along the target's edge in the order of their sources, so they never cross.
   const offset = centerOf(from) - centerOf(to);
   const x =

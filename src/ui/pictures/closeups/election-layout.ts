@@ -26,6 +26,7 @@ export function layOutMembers(count: number, width: number): Circle {
     const places = xs.map((x) => ({ x, y: radius + 1, isAbove: false }));
     return { width, height: radius + margin + 2, radius, places };
   }
+
   const height = count === 3 ? 27 : 30;
   const points = Array.from({ length: count }, (_, at) => {
     // The last member is at the top, and the first follows it counterclockwise.
@@ -61,6 +62,7 @@ export function between(a: Point, b: Point, radius: number, aside = 0): Segment 
     x: point.x + dx * forward + dy * aside,
     y: point.y + dy * forward - dx * aside,
   });
+
   return { from: at(a, gap), to: at(b, -gap) };
 }
 
@@ -75,5 +77,6 @@ export function headOf({ from, to }: Segment): string {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const corner = (turn: number) =>
     `${to.x - 0.85 * Math.cos(angle + turn)},${to.y - 0.85 * Math.sin(angle + turn)}`;
+
   return `${to.x},${to.y} ${corner(0.45)} ${corner(-0.45)}`;
 }

@@ -105,6 +105,7 @@ describe('annotated', () => {
       4 more lines
       [wraps] stdout one …"
     `);
+
     const document = documentOf(model);
     expect([...document.querySelectorAll('del')].map((each) => each.textContent)).toEqual([
       'replicas: 1',
@@ -393,11 +394,13 @@ describe('request', () => {
     isKey: true,
     ...fields,
   });
+
   function at(position: number, fields: Partial<Model<'request'>> = {}): Model<'request'> {
     const states = gates.map((gate, index) => ({
       gate,
       state: index < position ? ('passed' as const) : ('ahead' as const),
     }));
+
     return {
       name: 'request',
       client: 'helm',

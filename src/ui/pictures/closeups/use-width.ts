@@ -8,14 +8,18 @@ export function useWidthInEm<Element extends HTMLElement>(guess: number) {
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
+
     const measure = () => {
       if (element.clientWidth > 0)
         setWidth(element.clientWidth / parseFloat(getComputedStyle(element).fontSize));
     };
+
     measure();
+
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
+
   return { ref, width };
 }

@@ -14,6 +14,7 @@ async function rasterize(
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svgDocument(film, body))}`;
   await image.decode();
+
   const canvas = new OffscreenCanvas(film.width * scale, film.height * scale);
   const paint = canvas.getContext('2d', {
     willReadFrequently: true,
@@ -33,11 +34,13 @@ function indexChanges(pixels: Uint32Array, before: Uint32Array) {
   pixels.forEach((pixel, at) => {
     if (pixel !== before[at]) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
   });
+
   const colors = [...counts].sort((a, b) => b[1] - a[1]).map(([pixel]) => pixel);
   const palette = colors.slice(0, 255).map(rgbOf);
   const indexOf = new Map(
     colors.map((pixel) => [pixel, nearestColorIndex(palette, rgbOf(pixel)) + 1]),
   );
+
   return {
     palette,
     indices: new Uint8Array(
@@ -66,6 +69,7 @@ async function encodeGif(film: Film): Promise<Uint8Array> {
     });
     before = pixels;
   }
+
   gif.finish();
   return gif.bytes();
 }

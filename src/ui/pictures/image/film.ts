@@ -40,14 +40,17 @@ export function animatedSvg(film: Film): string {
     if (!ids.has(shape)) ids.set(shape, `s${ids.size.toString(36)}`);
     return `<use href="#${ids.get(shape)}"/>`;
   };
+
   const rules: string[] = [];
   const animate = (keyframes: string): string => {
     const name = `a${rules.length}`;
     rules.push(
       `@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms step-end infinite}`,
     );
+
     return name;
   };
+
   let startMs = 0;
   const groups = film.frames.map(({ shapes, durationMs }, index) => {
     const name = animate(

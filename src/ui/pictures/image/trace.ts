@@ -12,11 +12,13 @@ export function hexColor(color: string): string {
     const paint = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
     paint.fillStyle = color;
     paint.fillRect(0, 0, 1, 1);
+
     const hex = Array.from(paint.getImageData(0, 0, 1, 1).data, (byte) =>
       byte.toString(16).padStart(2, '0'),
     ).join('');
     colors.set(color, hex.endsWith('00') ? 'none' : `#${hex.replace(/ff$/, '')}`);
   }
+
   return colors.get(color) ?? 'none';
 }
 
@@ -62,6 +64,7 @@ function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): strin
         `fill="${hexColor(style.borderTopColor)}"`,
       )
     );
+
   const dashes = style.borderTopStyle === 'dashed' ? ' stroke-dasharray="4 3"' : '';
   return (
     ring +
@@ -84,9 +87,11 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
   for (const { 0: letter, index } of node.data.matchAll(/./gsu)) {
     range.setStart(node, index);
     range.setEnd(node, index + letter.length);
+
     const { left, right, top, height, width } = range.getBoundingClientRect();
     const middle = top + height / 2;
     if (width === 0 || right > clip.right + 1 || middle > clip.bottom) continue;
+
     const line = lines.at(-1);
     // SVG drops a space at either end, and would stretch the words over its width.
     const isSpace = letter.trim() === '';
@@ -94,6 +99,7 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
       Object.assign(line, { right: isSpace ? line.right : right, text: line.text + letter });
     else if (!isSpace) lines.push({ left, right, middle, text: letter });
   }
+
   const size = parseFloat(style.fontSize) * zoom;
   const weight = Number(style.fontWeight) > 500 ? ' font-weight="600"' : '';
   const family = style.fontFamily.includes('monospace') ? ' font-family="monospace"' : '';
@@ -102,6 +108,7 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
     const length = `textLength="${round(right - left)}" lengthAdjust="spacingAndGlyphs"`;
     return `<text x="${round(left)}" y="${round(middle + size * 0.35)}" ${length} ${font}>${escapeXml(text.trimEnd())}</text>`;
   });
+
   return shapes.join('');
 }
 
@@ -118,6 +125,7 @@ function traceSvg(svg: Element): string {
       shape.getScreenCTM(),
     ];
     if (matrix === null || (fill === 'none' && stroke === 'none')) return '';
+
     const geometry = [...shape.attributes].filter(({ name }) =>
       /^(d|points|[cr]?[xy][12]?|r|width|height)$/.test(name),
     );
@@ -131,8 +139,10 @@ function traceSvg(svg: Element): string {
         ? ''
         : `stroke-dasharray="${style.strokeDasharray}" stroke-dashoffset="${style.strokeDashoffset}"`,
     ];
+
     return `<${shape.localName} ${attributes.join(' ')}/>`;
   });
+
   return shapes.join('');
 }
 
@@ -141,6 +151,7 @@ function traceSvg(svg: Element): string {
  */
 function traceCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: DOMRect): string {
   if (canvas.width * canvas.height === 0) return '';
+
   const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
   if (pixels === undefined || new Uint32Array(pixels.buffer).every((pixel) => pixel === 0))
     return '';
@@ -161,6 +172,7 @@ export function traceShapes(root: Element): readonly string[] {
       (element !== root && element.matches('.visually-hidden, a svg'))
     )
       return [];
+
     const box = element.getBoundingClientRect();
     const clip = style.overflow === 'visible' ? outerClip : box;
     const zoom = Math.round((box.width / (element as HTMLElement).offsetWidth) * 50) / 50 || 1;
@@ -168,6 +180,7 @@ export function traceShapes(root: Element): readonly string[] {
       if (child.nodeType === Node.TEXT_NODE) return [traceText(child as Text, style, zoom, clip)];
       return child.nodeType === Node.ELEMENT_NODE ? visit(child as Element, clip) : [];
     };
+
     let shapes: string[];
     if (element.localName === 'svg') shapes = [traceSvg(element)];
     else if (element.localName === 'canvas')
@@ -182,6 +195,7 @@ export function traceShapes(root: Element): readonly string[] {
     if (Number(style.zIndex) < 0) behind.push(...shapes.splice(0));
     return element.localName === 'button' ? [shapes.join('')] : shapes;
   };
+
   const front = visit(root, root.ownerDocument.body.getBoundingClientRect());
   return [...behind, ...front].filter((shape) => shape !== '');
 }

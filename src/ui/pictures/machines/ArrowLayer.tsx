@@ -37,6 +37,7 @@ function Head({ leg, isLost }: { readonly leg: Leg; readonly isLost: boolean }) 
   const tip = leg.at(-1);
   const before = leg.findLast(({ x, y }) => x !== tip?.x || y !== tip.y);
   if (tip === undefined || before === undefined) return null;
+
   const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
   const transform = `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
   if (isLost) return <path className={css.lostMark} transform={transform} d="M-6-6 6 6M-6 6 6-6" />;
@@ -52,13 +53,16 @@ export function ArrowLayer() {
     openStory?.isAtEnd === false ? openStory.story.steps.at(-1) : undefined,
   );
   if (step === undefined) return null;
+
   const places = podPlaces(layout, page.scene.state);
   const legsOf = ({ from, to, lost }: Arrow, order: number): readonly Leg[] => {
     const [sender, receiver] = [endOf(layout, from, places), endOf(layout, to, places)];
     if (sender === undefined || receiver === undefined) return [];
+
     const legs = routeOf(layout, sender, receiver, order);
     return legs.map((leg, at) => (lost && at === legs.length - 1 ? shorten(leg, lostShare) : leg));
   };
+
   // A watch event and the response to it would share one line, so the map shows only the response.
   const answers = step.arrows.filter(({ isWatch }) => isWatch !== true);
   const arrows = answers.length > 0 ? answers : step.arrows;

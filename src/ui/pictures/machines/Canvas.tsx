@@ -119,12 +119,14 @@ export function Canvas({ quiet = false, insets = nothingCovered, scale = 1 }: St
   const onNodesChange = useCallback(
     (changes: NodeChange<Node>[]) => {
       if (!lasso.current) return;
+
       const chosen = new Set(page.view.state.chosenMachines);
       for (const change of changes) {
         if (change.type !== 'select') continue;
         if (change.selected) chosen.add(change.id);
         else chosen.delete(change.id);
       }
+
       page.view.chooseMachines([...chosen]);
     },
     [page],
@@ -133,12 +135,14 @@ export function Canvas({ quiet = false, insets = nothingCovered, scale = 1 }: St
   /** On a phone, swiping moves to the neighbor of the touched machine. */
   const swipe = (fromX: number, fromY: number, toX: number): void => {
     if (!layout.isPhone || Math.abs(toX - fromX) < 56) return;
+
     const y =
       (fromY - (wrapper.current?.getBoundingClientRect().top ?? 0) - viewport.y) / viewport.zoom;
     const box = [...layout.boxes.values()].find(
       (one) => one.isFocus === true && y >= one.y && y <= one.y + one.h,
     );
     if (box === undefined) return;
+
     const row = neighbors([...page.scene.state.machines.values()], box);
     const next = row[row.indexOf(box.name) + (toX < fromX ? 1 : -1)];
     if (next !== undefined) turnTo(next);
@@ -169,6 +173,7 @@ export function Canvas({ quiet = false, insets = nothingCovered, scale = 1 }: St
             page.view.toggleChosen(elementId.slice('machine:'.length));
             return;
           }
+
           // On a phone, a tapped worker stays wide after the inspector closes.
           const box = layout.boxes.get(elementId?.replace(/^machine:/, '') ?? '');
           if (layout.isPhone && box?.row === 1 && box.isFocus === false) turnTo(box.name);
@@ -221,6 +226,7 @@ export function Canvas({ quiet = false, insets = nothingCovered, scale = 1 }: St
             onMoveEnd={(_event, { x, y, zoom: near }) => {
               if (!hasMoved.current) return;
               hasMoved.current = false;
+
               // Rounded to keep shared links short.
               const middle = {
                 x: Math.round((size.width / 2 - x) / near),
@@ -269,6 +275,7 @@ function Camera({ x, y, zoom }: Viewport) {
     page.errors.catch(flow.getState().panZoom?.setViewport({ x, y, zoom }));
     flow.setState({ transform: [x, y, zoom] });
   }, [page, flow, x, y, zoom]);
+
   return null;
 }
 

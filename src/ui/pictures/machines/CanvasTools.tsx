@@ -80,6 +80,7 @@ function ShowMenu() {
       isChecked: shown[kind],
       run: () => page.view.toggleLayer(kind),
     }));
+
   return (
     <MenuButton label={t('show.title')} items={items}>
       <Eye size={15} />

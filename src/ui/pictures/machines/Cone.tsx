@@ -24,6 +24,7 @@ export function Cone({ to, viewport: { x, y, zoom } }: ConeProps) {
   );
   const actor = ends.find(({ box }) => box.row >= 0);
   if (actor === undefined) return null;
+
   const from = center(actor.rect);
   return (
     <svg className={css.cone} aria-hidden="true">

@@ -29,9 +29,11 @@ function Sheet() {
     const leave = (event: KeyboardEvent) => {
       if (event.code === 'Escape') page.view.setDrawingCut(false);
     };
+
     window.addEventListener('keydown', leave);
     return () => window.removeEventListener('keydown', leave);
   }, [page]);
+
   const side =
     line === undefined
       ? []

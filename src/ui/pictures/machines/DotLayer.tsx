@@ -27,12 +27,14 @@ function createWays(layout: Layout): (from: Place, to: Place) => readonly Point[
     wires.set(`${from} ${to}`, points);
     wires.set(`${to} ${from}`, [...points].reverse());
   }
+
   const port = ({ machine, process }: Place) =>
     endOf(layout, `part:${machine}/${process.split('/')[0] ?? ''}`, () => undefined);
   const known = new Map<string, readonly Point[] | undefined>();
   return (from, to) => {
     const key = `${from.machine}/${from.process} ${to.machine}/${to.process}`;
     if (known.has(key)) return known.get(key);
+
     const [a, b] = [port(from), port(to)];
     const isStill =
       a === undefined || b === undefined || (a.rect.x === b.rect.x && a.rect.y === b.rect.y);
@@ -48,6 +50,7 @@ function createWays(layout: Layout): (from: Place, to: Place) => readonly Point[
 function fly(layer: HTMLElement, way: readonly Point[], isLost: boolean): void {
   const dot = layer.appendChild(document.createElement('i'));
   dot.dataset['lost'] = String(isLost);
+
   const steps = 24;
   const frames = Array.from({ length: steps + 1 }, (_, step) => {
     const part = step / steps;
@@ -67,6 +70,7 @@ export function DotLayer() {
   useEffect(() => {
     const layer = element.current;
     if (layer === null) return undefined;
+
     const wayOf = createWays(layout);
     const lastOnWay = new Map<readonly Point[], number>();
     const launch = (from: Place, to: Place, lost: boolean): void => {
@@ -76,6 +80,7 @@ export function DotLayer() {
         page.story.state.openStory?.isAtEnd === false
       )
         return;
+
       const way = wayOf(from, to);
       const nowMs = performance.now();
       if (
@@ -87,16 +92,19 @@ export function DotLayer() {
       lastOnWay.set(way, nowMs);
       fly(layer, way, lost);
     };
+
     let lastSampleMs = 0;
     return page.presentation.onFlights((flights) => {
       if (page.view.state.layers.messages)
         return flights.forEach(({ from, to, lost }) => launch(from, to, lost));
       if (page.run.state.speed > 1 || performance.now() - lastSampleMs < sampleMs) return;
+
       const sample = flights.find(({ from }) => layout.boxes.get(from.machine)?.role === 'traffic');
       if (sample === undefined) return;
       lastSampleMs = performance.now();
       launch(sample.from, sample.to, sample.lost);
     });
   }, [page, layout]);
+
   return <div ref={element} className={css.dots} aria-hidden="true" />;
 }

@@ -19,6 +19,7 @@ export function DropLayer() {
     .flatMap(({ name, dropped }) => (dropped === undefined ? [] : [{ ...dropped, machine: name }]))
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-maxMarks);
+
   return drops.map((each) => (
     <Drop key={each.machine} dropped={each} hasLabel={each === drops.at(-1)} />
   ));
@@ -37,6 +38,7 @@ function Drop({ dropped, hasLabel }: { readonly dropped: Dropped; readonly hasLa
   );
   const box = boxes.get(dropped.machine);
   if (!isRecent || box === undefined) return null;
+
   const middle = box.x + box.w / 2;
   const policies = dropped.policies
     .map((policy) => policy.slice(policy.indexOf('/') + 1))

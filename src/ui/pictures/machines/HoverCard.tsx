@@ -14,6 +14,7 @@ export function HoverCard() {
     view.menu === undefined && view.hover?.elementId !== view.selected ? view.hover : undefined,
   );
   if (hover === undefined) return null;
+
   const { table, rest } = parseElementId(hover.elementId);
   return (
     <div
@@ -66,6 +67,7 @@ function useLingering(): boolean {
     const timer = setTimeout(() => setLate(true), 280);
     return () => clearTimeout(timer);
   }, []);
+
   return late;
 }
 

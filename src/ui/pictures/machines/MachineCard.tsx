@@ -53,6 +53,7 @@ function useNodeFacts(name: string): NodeFacts | undefined {
     useShallow((scene) => {
       const node = scene.nodes.get(name);
       if (node === undefined) return undefined;
+
       const { ready, unschedulable, pressure, taints } = node;
       return { ready, unschedulable, hasTaint: taints.length > 0, ...(pressure && { pressure }) };
     }),
@@ -62,6 +63,7 @@ function useNodeFacts(name: string): NodeFacts | undefined {
 /** Returns as much of a name as fits. Long cloud node names differ only at the end. */
 function titleOf(name: string, width: number): string {
   if (name.length <= 20) return shortMachine(name);
+
   const [host = name] = name.split('.');
   const [letterWidth, margins] = [10, 60];
   if (host.length * letterWidth + margins <= width) return host;
@@ -85,6 +87,7 @@ function NodeCard({ machine, box, light }: CardProps & { readonly light: string 
   const hasRole =
     box.w >= (on ? 150 : 200) + title.length * 8 ||
     (box.w >= 150 && on && tag === undefined && title.length < 5);
+
   return (
     <div
       className={css.machine}
@@ -161,6 +164,7 @@ function Programs({ machine, box, light }: CardProps & { readonly light: string 
         {t(box.w < 260 ? 'lookInsideShort' : 'lookInside')}
       </button>
     );
+
   const ownAgents = role === 'etcd' ? agents.slice(0, 2) : agents;
   return (
     <>
@@ -205,6 +209,7 @@ function PowerButton({ machine: { name, on, provider }, box }: CardProps) {
   const page = usePage();
   const { t } = useTranslation('picture');
   if (!page.can.runCommands || provider !== undefined) return null;
+
   const label = t(on ? 'powerOff' : 'powerOn', { name: shortMachine(name) });
   return (
     <button
@@ -237,6 +242,7 @@ function FilterMark({ name }: { readonly name: string }) {
       : undefined,
   );
   if (hasPassed === undefined) return null;
+
   const Sign = hasPassed ? Check : Minus;
   return (
     <i className={css.verdict} data-passed={hasPassed} aria-hidden="true">
@@ -272,6 +278,7 @@ function Reserved({ name, isAskedFor }: { readonly name: string; readonly isAske
       const { requested, used, capacity } = scene.nodes.get(name) ?? {};
       const share = (part: typeof used, of: 'cpuMilli' | 'memoryBytes') =>
         Math.round((100 * (part?.[of] ?? 0)) / (capacity?.[of] || 1));
+
       return [
         share(requested, 'cpuMilli'),
         share(used, 'cpuMilli'),
@@ -280,11 +287,13 @@ function Reserved({ name, isAskedFor }: { readonly name: string; readonly isAske
       ];
     }),
   );
+
   return (
     <span className={css.bars}>
       {(['cpu', 'memory'] as const).map((of, at) => {
         const [reserved = 0, used = 0] = shares.slice(2 * at);
         if (!isAskedFor && reserved < nearlyFull) return null;
+
         const words = t('bars.words', { of: t(`bars.${of}`), reserved, used });
         return (
           <span key={of} role="img" aria-label={words} title={words} data-bar={of}>
@@ -306,6 +315,7 @@ function Disks({ node, width }: { readonly node: string; readonly width: number 
   const disks = useApps(useShallow((apps) => apps.disks.filter((disk) => disk.node === node)));
   const [first] = disks;
   if (first === undefined) return null;
+
   const words = disks.map(({ name, size }) => `${name} ${size}`);
   const isNamed = disks.length === 1 && first.name.length * 7 + 220 <= width;
   return (

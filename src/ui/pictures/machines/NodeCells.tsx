@@ -72,6 +72,7 @@ const Cell = memo(function Cell({
 function podAt(page: Page, { currentTarget, clientX, clientY }: React.MouseEvent, node: string) {
   const { x, y, width, height } = currentTarget.getBoundingClientRect();
   if (height < detailedHeight) return undefined;
+
   const state = page.scene.state;
   const { area, grid } = cellGrid({ x, y, w: width, h: height }, slotsOf(state, node));
   const slot = slotAt(grid, clientX - area.x, clientY - area.y);

@@ -66,5 +66,6 @@ function successOf(
       ok += second.ok;
       all += second.ok + second.failed;
     }
+
   return all === 0 ? undefined : Math.round((100 * ok) / all);
 }

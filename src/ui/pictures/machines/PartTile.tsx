@@ -96,6 +96,7 @@ export const AgentChip = memo(function AgentChip({ machine, agent, isAskedFor }:
   // Omit an agent that isn't running if it's optional: Calico, or any agent on a real cluster.
   const isMissing = (agent === 'calico-node' || !can.showInternals) && process === undefined;
   if (isMissing || !(isAskedFor || isLit || isChosen || hasFailed)) return null;
+
   const name = t(`process.${agent}`);
   const label = t('process.label', { name, machine, state: t(`state.${look}`, { code: '' }) });
   return (

@@ -23,6 +23,7 @@ export function PhonePager({ turnTo }: { readonly turnTo: (machine: string) => v
           const role = nodeRoles.find((each) =>
             hidden.every((name) => machines.get(name)?.role === each),
           );
+
           return (
             next !== undefined && (
               <button key={box.row} type="button" onClick={() => turnTo(next)}>

@@ -29,6 +29,7 @@ function frameOf(
       Math.max(0, Math.min(last, stride * Math.ceil((window - offset) / stride)) - from),
     ] as const;
   };
+
   return [...span('x', 'w', left, width), ...span('y', 'h', top, height), zoom] as const;
 }
 
@@ -44,6 +45,7 @@ export function PodLayer() {
   useEffect(() => {
     const element = canvas.current;
     if (element === null) return undefined;
+
     let palette = currentPalette(page);
     let asked = 0;
     let rects: readonly Rect[] = [];
@@ -51,17 +53,21 @@ export function PodLayer() {
 
     const draw = (): void => {
       asked = 0;
+
       const state = page.scene.state;
       const areas = [...state.podsByNode].flatMap(([node, pods]) => {
         const area = podArea(layout, state, node);
         if (area === undefined || pods.length === 0 || node === '') return [];
+
         const grid = gridOf(area, state, node);
         return isPainted(isCrowded(state), grid) ? [{ area, pods, grid }] : [];
       });
       rects = [...layout.cells, ...areas.map(({ area }) => area)];
       element.hidden = rects.length === 0;
+
       const paint = element.hidden ? null : element.getContext('2d');
       if (paint === null) return;
+
       const frame = frameOf(rects, flow.getState());
       const [x, width, y, height, zoom] = frame;
       const scale = Math.min(2, window.devicePixelRatio);
@@ -80,14 +86,18 @@ export function PodLayer() {
       paint.transform(zoom, 0, 0, zoom, -x, -y);
       for (const { area, pods, grid } of areas) paintPods(paint, pods, grid, area, palette);
     };
+
     const redraw = (): void => {
       asked ||= requestAnimationFrame(draw);
     };
+
     const recolor = (): void => {
       palette = currentPalette(page);
       redraw();
     };
+
     redraw();
+
     const stops = [
       flow.subscribe(
         (view) => rects.length > 0 && frameOf(rects, view).join() !== paintedFrame && redraw(),
@@ -99,6 +109,7 @@ export function PodLayer() {
       page.story.subscribe((now, before) => now.highlighted !== before.highlighted && recolor()),
       page.settings.subscribe(recolor),
     ];
+
     return () => {
       for (const stop of stops) stop();
       cancelAnimationFrame(asked);

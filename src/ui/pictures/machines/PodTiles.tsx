@@ -103,6 +103,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const isCalm = useReducedMotion() === true || mode === 'mark';
   // Subscribe, so that the tile changes color when its ReplicaSet becomes an old one.
   useApps(({ spaces }) => isOld(pod, spaces));
+
   const { color, isFilled, sign } = podLook(page, pod);
   const hasName = mode !== 'mark';
   const isOneLine = mode === 'low' || (mode === 'chip' && h < 30);
@@ -119,6 +120,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
     if (pod.mark === 'ready' && pod.ip !== '') return pod.ip;
     return word(`pod.${pod.mark}`);
   };
+
   return (
     <m.button
       type="button"
@@ -197,8 +199,10 @@ const PaintedPods = memo(function PaintedPods({ node, pods, area }: PaintedProps
       (event.clientX - bounds.left) * scale,
       (event.clientY - bounds.top) * scale,
     );
+
     return pods.find((pod) => pod.slot % grid.capacity === slot);
   };
+
   return (
     <div
       style={{ left: area.x, top: area.y, width: area.w, height: area.h }}
@@ -221,5 +225,6 @@ export function podHandlers(page: Page, podAt: (event: React.MouseEvent) => PodR
     if (event.type === 'click') page.view.select(pod.id);
     else page.view.openMenu(pod.id, event.clientX, event.clientY);
   };
+
   return { onClick: handle, onContextMenu: handle };
 }

@@ -22,6 +22,7 @@ export function faultBetween(
     const { from, to } = fault.rule;
     if ((side(from, a) && side(to, b)) || (side(from, b) && side(to, a))) return fault;
   }
+
   return undefined;
 }
 
@@ -40,6 +41,7 @@ function namedWires(wires: Iterable<WireRecord>): ReadonlyMap<string, string> {
     const key = pair(from.machine, to.machine);
     if (!named.has(key)) named.set(key, id);
   }
+
   return named;
 }
 
@@ -62,6 +64,7 @@ export const WireLayer = memo(function WireLayer() {
     layout,
     way.map(({ machine }) => machine),
   );
+
   return (
     <svg
       width={layout.width}

@@ -28,12 +28,15 @@ export function endOf(layout: Layout, elementId: ElementId, podPlace: PodPlace):
     const box = rect && [...layout.boxes.values()].find((each) => isInside(each, center(rect)));
     return rect && box && { box, rect, program: '' };
   }
+
   const [machine = '', program = ''] = name.split('/');
   const box = layout.boxes.get(machine);
   if (box === undefined) return undefined;
+
   const tile = isPart(program) ? partRect(box, program, layout.etcd.isExternal) : undefined;
   if (tile !== undefined)
     return { box, program, rect: { ...tile, x: box.x + tile.x, y: box.y + tile.y } };
+
   // An active agent is drawn to the right of its machine's name.
   const isAgent = program !== '' && box.role === 'worker' && box.face === 'node';
   return { box, program, rect: isAgent ? { x: box.x + box.w - 84, y: box.y, w: 76, h: 36 } : box };
@@ -47,6 +50,7 @@ function stub({ box, rect }: End, y: number): readonly Point[] {
       { x: middle.x, y: box.y },
       { x: middle.x, y },
     ];
+
   const isLowest = rect.y + rect.h > box.y + box.h - 64 && box.face !== 'rows';
   if (
     rect === box ||
@@ -59,6 +63,7 @@ function stub({ box, rect }: End, y: number): readonly Point[] {
       { x: middle.x, y: box.row === 0 ? rect.y + rect.h : box.y + box.h },
       { x: middle.x, y },
     ];
+
   // Other tiles are in the way, so it exits through the nearer side.
   const isRight = middle.x >= center(box).x - 1;
   const side = isRight ? box.x + box.w + 7 : box.x - 7;
@@ -87,6 +92,7 @@ export function routeOf(layout: Layout, from: End, to: End, order = 0): readonly
     const height = from.box === to.box ? 26 : 16 + 7 * Math.min(order, 2);
     return [join(from, to, isAbove ? -height : upper)];
   }
+
   // Registries and visitors are below the workers.
   const below = [from, to].find(({ box }) => box.y > gap.y + gap.h && box.row < 0);
   if (below !== undefined) return [join(from, to, below.box.y - Math.min(16, inset))];
@@ -101,6 +107,7 @@ export function routeOf(layout: Layout, from: End, to: End, order = 0): readonly
     master.program !== 'kube-apiserver'
   )
     return [join(from, to, other.box.row < 0 ? upper : gap.y + gap.h / 2)];
+
   const hub: End = { box: balancer, rect: balancer, program: '' };
   const { y } = center(balancer);
   const toHub: Leg =
@@ -122,6 +129,7 @@ export function roundedPath(leg: Leg): string {
     const share = Math.min(0.5, 12 / distance(from, to));
     return `${from.x + (to.x - from.x) * share} ${from.y + (to.y - from.y) * share}`;
   };
+
   return points
     .map((point, at) => {
       const [before, after] = [points[at - 1], points[at + 1]];
@@ -147,8 +155,10 @@ export function shorten(leg: Leg, share: number): Leg {
         { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part },
       ];
     }
+
     left -= length;
   }
+
   return leg;
 }
 
@@ -176,11 +186,13 @@ export function labelPlace(
   const outside = stretches.filter(({ length }) => length > 20);
   const stretch = outside.sort((a, b) => b.length - a.length)[0] ?? stretches.at(-1);
   if (stretch === undefined) return undefined;
+
   const { x, y, length } = stretch;
   const isTight = length < width + 2 * visibleEnd;
   // Put the label above an arrow between two control plane nodes. Beside it, the label would appear
   // to belong to a third.
   if (isTight && y < 0 && y > -20) return { x, y: y - 14 };
+
   const aside = isTight ? (length + width) / 2 + 10 : 0;
   const wanted = x < mapWidth / 2 ? x + aside : x - aside;
   return { x: Math.min(mapWidth - width / 2, Math.max(width / 2, wanted)), y };

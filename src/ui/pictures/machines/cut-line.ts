@@ -13,12 +13,14 @@ export function cutOff(
   machines: Iterable<Rect & { readonly name: string }>,
 ): readonly string[] {
   if (Math.hypot(b.x - a.x, b.y - a.y) < 1) return [];
+
   const left: string[] = [];
   const right: string[] = [];
   for (const { name, x, y, w, h } of machines) {
     const side = (b.x - a.x) * (y + h / 2 - a.y) - (b.y - a.y) * (x + w / 2 - a.x);
     (side < 0 ? left : right).push(name);
   }
+
   if (left.length === 0 || right.length === 0) return [];
   return left.length <= right.length ? left : right;
 }

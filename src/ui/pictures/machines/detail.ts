@@ -13,6 +13,7 @@ export function useMapDetail(): MapDetail {
   const detail = useLesson(({ phase, lesson, stepIndex }) =>
     detailAt(phase === 'list' ? undefined : lesson, phase === 'finished' ? Infinity : stepIndex),
   );
+
   return isTold ? 'programs' : detail;
 }
 
@@ -26,9 +27,11 @@ export function useDrawnMachines(): readonly MachineRecord[] {
     const nodes = isNarrowed ? [...podsByNode] : [];
     return nodes.flatMap(([node, pods]) => (pods.every(isSystem) ? [] : node)).join(' ');
   });
+
   return useMemo(() => {
     const all = [...machines.values()];
     if (!isNarrowed) return all;
+
     const workers = all.filter(({ role }) => role === 'worker');
     const busy = workers.filter(({ name }) => hosts.split(' ').includes(name));
     const outside = all.filter(({ role }) => !isNodeRole(role));

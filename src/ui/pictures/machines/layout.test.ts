@@ -17,9 +17,11 @@ const one = (name: string, role: MachineRecord['role'], slot: number): MachineRe
   slot,
   images: [],
 });
+
 function machines(masters: number, workers: number, members = 0): MachineRecord[] {
   const many = (count: number, letter: string, role: MachineRecord['role']) =>
     Array.from({ length: count }, (_, slot) => one(`${letter}${slot + 1}`, role, slot));
+
   return [
     one('laptop', 'client', 0),
     one('traffic', 'traffic', 0),
@@ -30,6 +32,7 @@ function machines(masters: number, workers: number, members = 0): MachineRecord[
     ...many(workers, 'w', 'worker'),
   ];
 }
+
 const apart = (a: Rect, b: Rect) =>
   a.x + a.w <= b.x + 0.01 ||
   b.x + b.w <= a.x + 0.01 ||
@@ -73,6 +76,7 @@ describe('places of machines', () => {
   test('in a window of 1440x900 the cluster has its full size, and workers stand below masters', () => {
     const room = { width: 1020, height: 640 };
     expect(fittingZoom(room)).toBe(1);
+
     const { boxes } = layoutMachines(machines(3, 3), room);
     expect(boxes.get('m2')).toMatchObject({ face: 'quad', x: boxes.get('w2')?.x, y: 0 });
     expect(boxes.get('w2')?.w).toBeGreaterThan(300);
@@ -105,6 +109,7 @@ describe('places of machines', () => {
       });
       const box = layout.boxes.get('m1');
       if (box?.podArea === undefined) throw new Error('no master');
+
       const pods = { ...box.podArea, x: box.podArea.x - box.x, y: box.podArea.y - box.y };
       const rects = parts.flatMap((part) => partRect(box, part, members !== undefined) ?? []);
       expect(rects.length).toBe(members === undefined ? 4 : 3);
@@ -134,6 +139,7 @@ describe('lines', () => {
   ])('an arrow from %s to %s crosses no other machine', (...elementIds) => {
     const [from, to] = elementIds.map((elementId) => endOf(ha, elementId, () => undefined));
     if (from === undefined || to === undefined) throw new Error('an end is not drawn');
+
     const spots = routeOf(ha, from, to).flatMap((leg) =>
       Array.from({ length: 101 }, (_, at) => ({ ...along(leg, at / 100), w: 0, h: 0 })),
     );
@@ -200,6 +206,7 @@ test('a thousand workers are cells that fit the room and do not overlap', () => 
   expect(layout.cells).toHaveLength(1000);
   expect(layout.height).toBeLessThan(designed.height + 1);
   expect(Math.min(...layout.cells.map(({ w, h }) => Math.min(w, h)))).toBeGreaterThan(10);
+
   const overlaps = (a: Rect, b: Rect) =>
     a !== b && Math.abs(a.x - b.x) < a.w && Math.abs(a.y - b.y) < a.h;
   expect(layout.cells.filter((a) => layout.cells.some((b) => overlaps(a, b)))).toEqual([]);

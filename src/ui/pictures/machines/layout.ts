@@ -91,6 +91,7 @@ export function fittingZoom(room: Size, scale = 1): number {
       0.4,
       Math.min(1, room.width / minOnPhone.width, room.height / minOnPhone.height),
     );
+
   const near = Math.min(room.width / designed.width, room.height / designed.height);
   if (near > 1.08 * scale) return Math.min(near, 1.4 * scale);
   return Math.min(
@@ -181,10 +182,12 @@ function placeMasters(
     const isMember = machine.role === 'etcd';
     const own = { x, y: 0, w: isMember ? memberWidth : w, h };
     x += own.w + space;
+
     const hasPods = podsHeight > 0 && !isMember;
     const podArea = hasPods
       ? { x: own.x + 11, y: h - podsHeight - 8, w: w - 22, h: podsHeight - 4 }
       : undefined;
+
     return [machine, { ...own, face: isMember ? 'rows' : face, tilesHeight, podArea, row: 0 }];
   });
 }
@@ -208,6 +211,7 @@ function placeWorkers(
     const box = hasCells
       ? { ...rect, face: 'cell' as const, podArea: undefined }
       : workerBox(rect, options);
+
     return [machine, { ...box, row: row + 1 }];
   });
 }
@@ -289,6 +293,7 @@ function footPlaces(machines: readonly MachineRecord[], width: number) {
   return machines.map((machine) => {
     if (machine.role === 'traffic')
       return { machine, x: (width - visitorsWidth) / 2, w: visitorsWidth };
+
     const at = others.indexOf(machine);
     const offset = Math.floor(at / 2) * (each + 8);
     return { machine, x: at % 2 === 0 ? width - each - offset : offset, w: each };
@@ -306,8 +311,10 @@ function gridOf(
     const columns = 10 * Math.ceil(Math.sqrt(count) / 8);
     return { columns, rows: Math.ceil(count / columns) };
   }
+
   let best = { columns: Math.max(1, count), rows: 1 };
   if (count <= 3) return best;
+
   let most = 0;
   for (let columns = 1; columns <= count; columns += 1) {
     const rows = Math.ceil(count / columns);
@@ -316,6 +323,7 @@ function gridOf(
     most = roomy;
     best = { columns, rows };
   }
+
   return best;
 }
 
@@ -332,6 +340,7 @@ function workerBox(
     const podArea = { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) };
     return { ...rect, face: 'small', podArea };
   }
+
   const foot = hasFoot(rect) ? 28 : 4;
   const podArea = { x: x + 11, y: y + plate + 2, w: w - 22, h: h - plate - 2 - foot, hasAddresses };
   return { ...rect, face: 'node', podArea };
@@ -400,6 +409,7 @@ function layoutPhone(
       row: 0,
     });
   });
+
   let x = 0;
   for (const machine of workers.shown) {
     const w =
@@ -423,6 +433,7 @@ function layoutPhone(
       podArea: undefined,
       row: -1,
     });
+
   const from = [masters, workers].filter((row) => row.hasMore).length * pagerWidth;
   const to = guest === undefined ? width : width - pillWidth - space;
   const pending = isAlone ? undefined : { x: from, y: upper + 9, w: to - from, h: 28 };
@@ -449,11 +460,14 @@ export const isPart = (program: string): program is Part => parts.some((part) =>
 /** The position of a control plane component's tile inside its machine, if it runs there. */
 export function partRect(box: MachineBox, part: Part, isEtcdExternal: boolean): Rect | undefined {
   if (box.row !== 0) return undefined;
+
   let shown = box.face === 'wide' || box.face === 'thumb' ? [...parts] : [...quadOrder];
   if (box.role === 'etcd') shown = ['etcd'];
   else if (isEtcdExternal) shown = shown.filter((each) => each !== 'etcd');
+
   const at = shown.indexOf(part);
   if (at < 0) return undefined;
+
   const isOnPhone = box.face === 'thumb' || box.face === 'column';
   const [margin, space] = isOnPhone || box.w < 110 ? [4, 3] : [10, 6];
   const top = box.face === 'column' ? 27 : plate;
@@ -485,6 +499,7 @@ const drawnPrograms = [
   'registry',
   'traffic',
 ];
+
 export function chipProgram(process: {
   readonly program: string;
   readonly name: string;

@@ -21,6 +21,7 @@ export function useLitMachines<T extends string | boolean>(
     },
     [page],
   );
+
   return useSyncExternalStore(onStepOrScene, () => {
     const { highlighted = [] } = page.story.state;
     return select(

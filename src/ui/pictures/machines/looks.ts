@@ -26,8 +26,10 @@ export function chipProcess(
     if (best === undefined || ranks.indexOf(process.state) >= ranks.indexOf(best.state))
       best = process;
   }
+
   return best;
 }
+
 const ranks: readonly ProcessRecord['state'][] = ['absent', 'exited', 'frozen', 'running'];
 
 export type ProcessLook =
@@ -75,6 +77,7 @@ export function cutSide({ rule }: FaultRecord): readonly string[] {
   if (rule.from.includes('*')) return rule.to;
   return rule.from.length <= rule.to.length ? rule.from : rule.to;
 }
+
 export const isPartition = ({ rule }: FaultRecord): boolean => isolates(rule);
 
 /** Which side of a partition a machine is on, or undefined if there is no partition. */
@@ -104,6 +107,7 @@ const oldSetsOf = memoizeByIdentity((spaces: readonly Space[]) => {
   const sets = spaces.flatMap(({ nodes }) =>
     nodes.flatMap((node) => (node.shape === 'card' ? node.sets : [])),
   );
+
   return new Set(sets.flatMap(({ age, ref }) => (age === 'old' ? [ref] : [])));
 });
 

@@ -94,6 +94,7 @@ export function etcdFactsAt(
     // A stopped member has no Raft state, but still counts.
     const isVoter =
       process?.name === 'etcd' && process.isRemoved !== true && process.raft?.role !== 'learner';
+
     return isVoter ? [{ name, raft: process.raft, runs: on && process.state === 'running' }] : [];
   });
   const names = reachedFrom(
@@ -136,6 +137,7 @@ export function partLook(
       ? as('failing', texts.noEtcd())
       : as('standby', texts.cannotWrite());
   }
+
   const raft = process?.raft;
   if (raft?.role === 'leader' && raft.term < etcd.leadingTerm)
     return as('failing', texts.deposed());

@@ -30,6 +30,7 @@ export function cellGrid(
     w: w - 2 * inset,
     h: h * (1 - nameShare) - inset,
   };
+
   for (let rows = 2; ; rows = Math.ceil(rows * 1.3)) {
     const side = area.h / rows;
     const columns = Math.max(1, Math.floor(area.w / side));
@@ -81,6 +82,7 @@ export function paintCells(
       Math.max(1, Math.round(h)),
     );
   };
+
   paint.font = `600 13px ${token('sans')}`;
   for (const box of cells) {
     const rect = {
@@ -93,6 +95,7 @@ export function paintCells(
     const machine = scene.machines.get(box.name);
     if (machine === undefined || x > view.width || y > view.height || x + w < 0 || y + h < 0)
       continue;
+
     const node = scene.nodes.get(box.name);
     const state = nodeState(machine, node);
     const isInDoubt =
@@ -102,6 +105,7 @@ export function paintCells(
     const ground = isInDoubt ? 'warn-soft' : grounds[state];
     fill('line-strong', rect);
     fill(ground, { x: x + 1, y: y + 1, w: w - 2, h: h - 2 });
+
     const pods = scene.podsByNode.get(box.name) ?? [];
     if (h < detailedHeight) {
       let from = x + 2;
@@ -110,21 +114,26 @@ export function paintCells(
         h < 10
           ? { top: y, height: h }
           : { top: y + h * nameShare, height: h * (1 - nameShare) - 2 };
+
       for (const { color, isFilled, count } of pods.length === 0 ? [] : barOf(pods)) {
         const length = ((w - 4) * count) / fullBar;
         fill(color, { x: from, y: bar.top, w: length, h: bar.height }, isFilled && machine.on);
         from += length;
       }
+
       continue;
     }
+
     present = ground === 'bad' || ground === 'text-soft' ? 'raised' : 'text';
     paint.fillStyle = token(present);
     paint.fillText(shortMachine(box.name), x + h * 0.06, y + (h * nameShare) / 2 + 5, w - h * 0.12);
+
     const { area, grid } = cellGrid(rect, slotsOf(scene, box.name));
     for (const pod of pods) {
       const { color, isFilled } = lookOf(pod);
       fill(color, slotRect(grid, pod.slot, area), isFilled && machine.on);
     }
   }
+
   paint.globalAlpha = 1;
 }

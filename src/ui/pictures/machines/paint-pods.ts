@@ -18,6 +18,7 @@ const maxElements = 80;
 export function isCrowded(scene: SceneState): boolean {
   return scene.pods.size > maxElements;
 }
+
 export function isPainted(crowded: boolean, grid: PodGrid): boolean {
   return (
     grid.mode === 'dot' ||
@@ -44,11 +45,13 @@ export function createPalette(
       pod.id === selected ||
       (object !== undefined && selects(object, pod)) ||
       lit?.has(elementIdOfPod(pod)) === true;
+
     // A failing pod stays red among its highlighted siblings.
     return isLit && (pod.mark !== 'failing' || pod.id === selected)
       ? { ...podLook(page, pod), color: 'accent' }
       : podLook(page, pod);
   };
+
   return {
     lookOf,
     /** The value of a token in design/tokens.css. */
@@ -63,6 +66,7 @@ export function createPalette(
         if (part === undefined) parts.push({ color, isFilled, count: 1 });
         else part.count++;
       }
+
       return parts;
     }),
   };

@@ -54,6 +54,7 @@ export function gridFor(area: Omit<PodArea, 'x' | 'y'>, slots: number, nameWidth
           ...each,
           width: Math.min(nameWidth, area.w) + each.space,
         }));
+
   for (const { mode, width, height, space } of [
     ...wide.filter((each) => each.width > 118),
     ...roomy,
@@ -76,6 +77,7 @@ export function gridFor(area: Omit<PodArea, 'x' | 'y'>, slots: number, nameWidth
         capacity: Math.max(columns, capacity),
       };
   }
+
   throw new Error('unreachable: the last mode takes any number');
 }
 
@@ -96,6 +98,7 @@ export function gridOf(
   // Narrow workers, on a phone or in a large cluster, use whatever space they have.
   if (area.h <= stripHeight || area.w < 120)
     return gridFor(area, slots, nameWidthOf(state.podsByNode.get(node) ?? noPods));
+
   const most = mostNeededOf(state.podsByNode);
   return gridFor(area, Math.max(slots, most.slots), most.nameWidth);
 }
@@ -156,6 +159,7 @@ export function slotsOf(
 ): number {
   return Math.max(slotsUsed(podsByNode.get(node) ?? none), slotsUsed(ghosts.get(node) ?? none));
 }
+
 const none: readonly { readonly slot: number }[] = [];
 const slotsUsed = memoizeByIdentity((list: typeof none) =>
   list.reduce((count, { slot }) => Math.max(count, slot + 1), 0),

@@ -51,6 +51,7 @@ export function wiresOf(layout: Layout): readonly Line[] {
       const before = row[at - 1];
       const { y } = center(box);
       if (before === undefined) return;
+
       const line = straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y });
       lines.push({ ...line, isQuiet: before.role !== 'etcd' && box.role !== 'etcd' });
     });
@@ -76,6 +77,7 @@ export function wiresOf(layout: Layout): readonly Line[] {
       lines.push(straight(balancer.name, box.name, center(balancer), center(box)));
     else lines.push(curve(first, box));
   }
+
   return lines;
 }
 
@@ -88,10 +90,12 @@ function phoneWires({ boxes, gap, etcd }: Layout, { name }: MachineBox): readonl
   const middle = center(gap);
   const branches = [...boxes.values()].map((box) => {
     if (box.row < 0) return straight(hub, box.name, middle, { x: box.x, y: middle.y });
+
     const socket = socketOf(box, middle.y);
     const y = socket.y + (box.row === 0 ? 5 : -5);
     return straight(hub, box.name, { x: middle.x, y }, { x: socket.x, y }, socket);
   });
+
   return [
     straight('', '', { x: middle.x, y: gap.y + 5 }, { x: middle.x, y: gap.y + gap.h - 5 }),
     ...branches,
@@ -131,8 +135,10 @@ function curve(from: MachineBox, to: MachineBox): Line {
     const s = 1 - t;
     const mix = (one: number, two: number, three: number, four: number) =>
       s * s * s * one + 3 * s * s * t * two + 3 * s * t * t * three + t * t * t * four;
+
     return { x: mix(a.x, c.x, d.x, b.x), y: mix(a.y, c.y, d.y, b.y) };
   });
+
   return {
     from: from.name,
     to: to.name,
@@ -161,6 +167,7 @@ export function cutLines(
           { x, y: box.y + box.h + 4 },
         ]);
       }
+
       const above = rowAbove
         .filter((other) => row > 0 && other.row >= 0)
         .sort(
@@ -168,6 +175,7 @@ export function cutLines(
             Math.abs(center(one).x - center(box).x) - Math.abs(center(two).x - center(box).x),
         )[0];
       if (above === undefined || isIn(above) === isIn(box)) return;
+
       const { x, w } = isIn(above) ? above : box;
       const y = isIn(above) ? above.y + above.h + 4 : box.y - 4;
       if (lines.some(([start]) => start.x === x - 4 && start.y === y)) return;
@@ -177,6 +185,7 @@ export function cutLines(
       ]);
     });
   }
+
   return lines;
 }
 
@@ -197,5 +206,6 @@ export function along(points: readonly Point[], part: number): Point {
       };
     left -= length;
   }
+
   return points.at(-1) ?? first;
 }

@@ -75,9 +75,11 @@ export function useLayoutOptions(isPhone: boolean): {
   const outside = [...machines.values()]
     .filter(({ name, role, on }) => {
       if (!isOptional(role)) return false;
+
       const hasFaults =
         !on ||
         [...faults.values()].some(({ rule }) => rule.from.includes(name) && rule.from.length < 3);
+
       return (
         showAll ||
         hasFaults ||
@@ -104,6 +106,7 @@ export function useLayoutOptions(isPhone: boolean): {
     }),
     [outside, focus, hasAddresses, hasMasterPods],
   );
+
   return {
     options,
     turnTo: (machine) =>

@@ -32,10 +32,12 @@ export function Rows({
 }) {
   const say = useSay();
   if (rows.length === 0) return null;
+
   const shown =
     rows.length > maxRows
       ? [...rows.slice(0, maxRows), texts.more({ count: rows.length - maxRows })]
       : rows;
+
   return (
     <>
       <p className={css.label}>{say(title)}</p>
@@ -164,6 +166,7 @@ function Actions({ problem }: { readonly problem: Problem }) {
     // An object that isn't in any file is shown as stored in the API server.
     if (!(await revealInFiles(page, place.object, place.field))) page.apps.selectObject(object);
   };
+
   const hasLine = !/^(Cluster|Machine|Node)\//.test(object) && install === undefined;
   return (
     <>
@@ -207,10 +210,12 @@ function Further({ problem: { commands, lesson } }: { readonly problem: Problem 
   const page = usePage();
   const say = useSay();
   if (commands.length === 0) return null;
+
   const run = (line: string) => {
     showPanel(page, 'terminal');
     page.errors.catch(runLine(page, line));
   };
+
   return (
     <div className={css.further}>
       <p className={css.label}>{say(texts.commands())}</p>

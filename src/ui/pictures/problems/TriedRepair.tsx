@@ -28,11 +28,13 @@ async function tryRepair(page: Page, rule: string, object: string): Promise<Trie
     verdict: 'gone',
   };
   if (outcome.verdict !== 'helps') return { outcome, changes: [] };
+
   const all = page.files.texts();
   // If two files describe the object, prefer the open one.
   const sources = [...new Set([...page.files.tabs(), ...Object.keys(all)])]
     .filter((path) => /\.(ya?ml|json)$/.test(path))
     .map((path) => ({ name: nameOf(path), text: all[path] ?? '' }));
+
   return { outcome, changes: writeEdits(outcome.edits, sources, outcome.stored) };
 }
 
@@ -45,6 +47,7 @@ function changedLines(patch: string): readonly string[] {
     // top.
     if (lines.length > 1 && lines.at(-1) === `+${before}`)
       lines = [`+${before}`, ...lines.slice(0, -1)];
+
     const indent = Math.min(...lines.map((line) => line.slice(1).search(/\S|$/)));
     return lines
       .filter((line) => line !== '+---')
@@ -60,6 +63,7 @@ export default function TriedRepair({ problem: { rule, object } }: { readonly pr
     () => page.errors.catch(tryRepair(page, rule, object).then(setTried)),
     [page, rule, object],
   );
+
   const { outcome, changes = [] } = tried ?? {};
   let words = texts.trying();
   if (outcome?.verdict === 'fails') words = texts.fails({ left: say(outcome.left) });

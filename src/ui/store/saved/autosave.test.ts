@@ -17,6 +17,7 @@ test('asks for persistent storage at the first work, and not before', async () =
   vi.stubGlobal('document', new EventTarget());
   vi.stubGlobal('addEventListener', vi.fn());
   vi.stubGlobal('setInterval', vi.fn());
+
   const { page } = fakePage();
   const run = newRun('default');
   startAutosave(page);

@@ -26,6 +26,7 @@ export function startAutosave(page: Page): void {
       page.saver.runCrashed();
       page.errors.catch(offerCopy(page, 'stopped'));
     }
+
     if (!playing && before.playing) page.errors.catch(savePosition(page));
   });
   page.story.subscribe(({ openStory }, before) => {
@@ -35,6 +36,7 @@ export function startAutosave(page: Page): void {
     )
       page.errors.catch(savePosition(page));
   });
+
   // Request persistent storage, or the browser may evict the records when its disk fills up.
   // Firefox prompts the user, so wait until there is a record.
   const hasWork = page.saver.waitFor(({ recordId }) => recordId !== undefined);
@@ -66,6 +68,7 @@ export function startAutosave(page: Page): void {
 async function savePosition(page: Page): Promise<void> {
   const run = page.saver.place?.run;
   if (!page.saver.isPlaceShown) return;
+
   const { openStory } = page.story.state;
   const { endMs } = page.run.state;
   const step =

@@ -33,6 +33,7 @@ export class Claims {
       this.add(id);
       return true;
     }
+
     // Try without a timeout first. On a busy page, the timeout can fire before even a free lock is
     // granted.
     if (await this.request(locks, id, { ifAvailable: true })) return true;
@@ -43,6 +44,7 @@ export class Claims {
     return new Promise((resolve) => {
       const deadline = AbortSignal.timeout(answerTimeoutMs);
       deadline.addEventListener('abort', () => resolve(false));
+
       const hold = async (lock: Lock | null): Promise<void> => {
         if (lock === null || deadline.aborted) return resolve(false);
         await new Promise<void>((release) => {
@@ -50,6 +52,7 @@ export class Claims {
           resolve(true);
         });
       };
+
       locks.request(lockName(id), options, hold).catch(() => resolve(false));
     });
   }
@@ -64,6 +67,7 @@ export class Claims {
       claim.count++;
       return;
     }
+
     const released = new Promise<void>((release) => this.claimed.set(id, { count: 1, release }));
     // A browser that blocks locks also blocks storage, and the failed write will notify the user.
     this.locks?.request(lockName(id), () => released).catch(() => undefined);

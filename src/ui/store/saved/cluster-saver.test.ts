@@ -20,10 +20,12 @@ function fillStorage(): void {
     throw new DOMException('full', 'QuotaExceededError');
   });
 }
+
 async function cleanUp(): Promise<void> {
   vi.restoreAllMocks();
   for (const { id } of await database.list()) await database.remove(id);
 }
+
 afterEach(cleanUp);
 
 describe('the keeper', () => {
@@ -33,6 +35,7 @@ describe('the keeper', () => {
     first.enter('mine');
     browser.close(first);
     await settle();
+
     const id = first.saver.sourceRecord ?? '';
     const stale = { ...savedCluster({ run: link, atMs: 0 }), savedAt: 1 };
     browser.device.write('terrarium.stash', JSON.stringify({ [id]: stale }));
@@ -73,6 +76,7 @@ describe('the keeper', () => {
       tab.start(newRun('ha'), 'lesson');
       tab.enter(line);
     }
+
     expect(await shelved()).toEqual(['first variant', 'mine', 'second variant']);
     browser.close(tab);
     expect((await browser.visit()).lines).toEqual(['mine']);
@@ -97,6 +101,7 @@ describe('the keeper', () => {
     const first = await browser.visit();
     first.enter('mine');
     browser.close(first);
+
     const linked = await browser.visit({ link, before: first });
     expect(linked.saver.state.returnTo).toBe(first.saver.state.recordId);
     browser.close(linked);
@@ -117,6 +122,7 @@ describe('the keeper', () => {
     const dead = await browser.visit();
     dead.enter('bomb');
     browser.kill(dead);
+
     const asking = await browser.reload(await browser.visit());
     expect(asking.opened?.crashedLastTime).toBe(true);
     asking.saver.retry({ run: newRun('default'), atMs: 0 });
@@ -129,6 +135,7 @@ describe('the keeper', () => {
     const tab = await browser.visit();
     const old = savedCluster({ run: link, atMs: 30 * 86_400_000 });
     expect(await tab.open(await tab.saver.add(old))).toBe(true);
+
     const newer = { ...old, run: { ...link, version: 99 } };
     await database.write('newer', newer);
     browser.device.write('terrarium.last', 'newer');
@@ -144,6 +151,7 @@ describe('the keeper', () => {
     const browser = new Browser();
     const holder = await browser.visit();
     holder.enter('mine');
+
     const id = holder.saver.state.recordId ?? '';
     const other = await browser.visit();
     expect([await other.saver.rename(id, 'x'), await other.saver.remove(id)]).toEqual([
@@ -188,6 +196,7 @@ class Day {
   async replace(tab: Tab, next: () => Promise<Tab>): Promise<Tab> {
     if (this.isFull) await settle();
     this.downloads.push(...tab.saver.state.unsaved.values());
+
     const successor = await next();
     this.tabs[this.tabs.indexOf(tab)] = successor;
     return successor;
@@ -201,6 +210,7 @@ class Day {
       ...linesOf(run),
       ...Object.values(drafts),
     ]);
+
     return [...this.owed].filter((word) => !found.includes(word));
   }
 }
@@ -235,10 +245,12 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
   async hastyReload(day, tab) {
     if (day.isFull) return;
     await settle();
+
     const write = vi.spyOn(database, 'write').mockReturnValue(new Promise(() => undefined));
     events['type']?.(day, tab, 0);
     day.browser.close(tab);
     write.mockRestore();
+
     const after = await day.replace(tab, () => day.browser.visit({ before: tab, isReload: true }));
     expect(after.drafts).toEqual(tab.drafts);
   },

@@ -156,8 +156,10 @@ export class ClusterSaver extends Store<SaverState> {
    */
   async findLastCluster(isReload: boolean): Promise<LastCluster | undefined> {
     if (!this.hasSavedWork) return undefined;
+
     const { device, tab } = this.dependencies;
     await this.writer.unstash();
+
     const stored = (await loadSchemas()).readNote(tab.readJson(noteKey));
     // A user who returns from a link to the plain URL wants their own cluster.
     const note = isReload || typeof stored?.shown === 'string' ? stored : undefined;
@@ -171,6 +173,7 @@ export class ClusterSaver extends Store<SaverState> {
       purpose: note?.isPractice === true ? 'practice' : 'own',
       returnTo: note?.returnTo,
     });
+
     return target === undefined ? undefined : { target, purpose, isThisTabs: shown !== undefined };
   }
 
@@ -203,8 +206,10 @@ export class ClusterSaver extends Store<SaverState> {
       this.begin(target, purpose);
       return { place: target };
     }
+
     const turn = ++this.generation;
     await this.writer.unstash();
+
     const mayWrite = this.claims.areExclusive || this.ownIds.has(target);
     const isHeld = mayWrite && (await this.claims.take(target));
     const record = await database.read(target).catch(() => undefined);
@@ -212,6 +217,7 @@ export class ClusterSaver extends Store<SaverState> {
       target === this.state.recordId
         ? this.currentWork()
         : (this.writer.newest(target) ?? record?.cluster);
+
     if (cluster === undefined || turn !== this.generation) {
       if (isHeld) this.claims.drop(target);
       if (turn !== this.generation) return 'overtaken';
@@ -219,6 +225,7 @@ export class ClusterSaver extends Store<SaverState> {
       this.forgetRecord(target);
       return record.stored === undefined ? 'missing' : 'damaged';
     }
+
     const place = { run: cluster.run, atMs: cluster.atMs, landmark: cluster.landmark };
     this.switchTo(target, place, purpose);
     this.name = cluster.name;
@@ -311,6 +318,7 @@ export class ClusterSaver extends Store<SaverState> {
   runRestarted(run: Run, atMs: number, leftOut = 0): void {
     const place = this.shownPlace;
     if (place === undefined || (this.isAwaited && !isReplayOf(place, run, leftOut))) return;
+
     const wasAwaited = this.isAwaited;
     this.isAwaited = false;
     this.crashedLastTime = false;
@@ -330,11 +338,13 @@ export class ClusterSaver extends Store<SaverState> {
   inputAccepted(input: RecordedInput, isUrgent = true): void {
     const place = this.shownPlace;
     if (place === undefined || this.isAwaited) return;
+
     const { future } = this.state;
     if (future !== undefined) {
       this.setState({ future: undefined });
       this.saveBranch(future);
     }
+
     // Insert by time, because a link may contain inputs that haven't been played yet.
     const { inputs } = place.run;
     const index = inputs.findLastIndex(({ atMs }) => atMs <= input.atMs) + 1;
@@ -379,6 +389,7 @@ export class ClusterSaver extends Store<SaverState> {
       this.save();
       this.writer.stash();
     }
+
     this.saveTabNote();
   }
 
@@ -391,6 +402,7 @@ export class ClusterSaver extends Store<SaverState> {
   private keepLeftRun(next: Run): void {
     const left = this.state.future ?? this.shownPlace;
     if (left === undefined) return;
+
     const isContained = beginsWith(next, left.run);
     const isAhead = !isContained && beginsWith(left.run, next);
     this.setState({ future: isAhead ? left : undefined });
@@ -400,6 +412,7 @@ export class ClusterSaver extends Store<SaverState> {
   private saveBranch(place: RunPosition): void {
     // Without a record, the inputs came from a link or a story, so there is no work to save.
     if (this.source === undefined) return;
+
     const branch = { ...savedCluster(place, {}, this.name), isBranch: true };
     this.dependencies.errors.catch(this.add(branch));
     this.dependencies.onBranch?.();
@@ -416,6 +429,7 @@ export class ClusterSaver extends Store<SaverState> {
       this.setState({ recordId: this.source });
       this.saveTabNote();
     }
+
     if (purpose !== 'lesson') this.dependencies.device.write(lastKey, this.source);
     this.save();
   }
@@ -428,6 +442,7 @@ export class ClusterSaver extends Store<SaverState> {
       attempt,
       state: { future },
     } = this;
+
     return shownPlace && { ...savedCluster(shownPlace, drafts, name), future, attempt };
   }
 
@@ -464,6 +479,7 @@ export class ClusterSaver extends Store<SaverState> {
 
   private saveTabNote(): void {
     if (this.shownPlace === undefined) return;
+
     const { purpose, returnTo } = this.state;
     // No need to store the position of an untouched first visit, which starts over, or of a lesson,
     // which restores itself.
@@ -481,6 +497,7 @@ export class ClusterSaver extends Store<SaverState> {
       (note.shown ?? returnTo) === undefined ? undefined : JSON.stringify(note),
     );
     this.markPlaying(this.isVisible);
+
     const named = this.source === undefined ? this.address : `#saved=${this.source}`;
     const address = purpose === 'lesson' ? this.attempt?.address : named;
     const target = this.source ?? this.shownPlace;
@@ -515,6 +532,7 @@ export class ClusterSaver extends Store<SaverState> {
       const { cluster } = await database.read(id);
       const isHeld = id === this.state.recordId;
       if (isHeld) this.name = name;
+
       const newest = isHeld ? this.currentWork() : (this.writer.newest(id) ?? cluster);
       if (newest !== undefined) await this.writer.write(id, { ...newest, name });
     });
@@ -554,5 +572,6 @@ export class ClusterSaver extends Store<SaverState> {
 function isReplayOf({ run: asked }: RunPosition, run: Run, leftOut: number): boolean {
   const outline = ({ preset, seed, nodes, proxyMode, runtime }: Run): string =>
     [preset, seed, nodes, proxyMode, runtime].join();
+
   return outline(run) === outline(asked) && run.inputs.length + leftOut === asked.inputs.length;
 }

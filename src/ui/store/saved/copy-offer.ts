@@ -8,6 +8,7 @@ import type { Page } from '../page.ts';
 export async function offerCopy(page: Page, why: CopyOffer['why']): Promise<void> {
   const id = page.saver.sourceRecord;
   if (id === undefined) return;
+
   const copy = (await database.readSnapshot(id))?.copy;
   if (id === page.saver.sourceRecord && (copy !== undefined || why === 'differs'))
     page.notices.offerCopy({ why, copy });

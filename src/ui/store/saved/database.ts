@@ -49,6 +49,7 @@ export const database = {
       loadSchemas(),
       get<unknown>(id, clusters),
     ]);
+
     return { id, cluster: readCluster(stored), stored };
   },
   /** Never rejects, because the page works without a snapshot. */

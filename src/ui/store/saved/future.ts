@@ -16,6 +16,7 @@ export function beginsWith(run: Run, start: Run): boolean {
     const other = run.inputs[at];
     return other !== undefined && outline(other) === outline(input);
   };
+
   return run.preset === start.preset && run.seed === start.seed && start.inputs.every(isShared);
 }
 

@@ -28,12 +28,14 @@ export async function openCluster(
     page.notices.showProblem(t(`clusters:${opened}`));
     return false;
   }
+
   const { place, isElsewhere, crashedLastTime } = opened;
   page.view.setCard('play');
   if (isElsewhere === true) page.notices.showNews(t('clusters:elsewhere'));
   if (snapshot?.picture !== undefined && page.address.view === undefined)
     page.apps.showPicture(snapshot.picture);
   page.session.setSnapshotFiles(snapshot?.files);
+
   const drawn = sceneOf(snapshot);
   if (drawn !== undefined) {
     page.presentation.clear();
@@ -42,6 +44,7 @@ export async function openCluster(
     page.scene.restart(drawn.records);
     page.apps.showApps(drawn.apps);
   }
+
   if (crashedLastTime === true) page.session.stop({ why: 'unfinished', message: '' });
   else play(page, place);
   if (crashedLastTime !== true && place.atMs > longRunMs)
@@ -69,6 +72,7 @@ function play(
 export function recover(page: Page, to: 'end' | 'before-last-input'): void {
   const { place } = page.saver;
   if (place === undefined) return;
+
   const last = to === 'end' ? undefined : place.run.inputs.at(-1);
   const run =
     last === undefined ? place.run : { ...place.run, inputs: place.run.inputs.slice(0, -1) };

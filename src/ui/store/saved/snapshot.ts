@@ -28,6 +28,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   // A canceled replay stopped before the record's time, so its objects aren't the latest.
   const isLatest = page.saver.isPlaceShown && !past && endMs >= (page.saver.place?.atMs ?? 0);
   if (id === undefined || !isLatest || phase !== 'live') return;
+
   const { picture, spaces, disks, rates, dropped, problems, health } = page.apps.state;
   const drawn = outline(page);
   const summary = JSON.stringify([id, inputs, picture, drawn]);
@@ -35,6 +36,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   const last = page.part(LastSnapshot);
   if (summary === last.summary && (endMs === last.endMs || realMs - last.realMs < quietMs)) return;
   Object.assign(last, { summary, endMs, realMs });
+
   const shown = {
     build,
     records: [...page.scene.records()],
@@ -59,6 +61,7 @@ function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
   const workloads = [...objects.values()].filter(
     (each) => each.wantedPods !== undefined && each.owner === null && !isSystem(each),
   );
+
   return {
     workloads: workloads.slice(-most.workloads).map(({ name }) => name),
     thumbnail: nodes.map(({ name, role, on }) => ({

@@ -16,6 +16,7 @@ export class StorageTimeout {
     return new Promise((resolve, reject) => {
       const fail = () => reject(new Error("the browser's storage is not responding"));
       if (this.overdue.size > 0) return fail();
+
       const operation = start();
       const timer = setTimeout(() => {
         this.overdue.add(operation);

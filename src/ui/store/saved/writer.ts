@@ -41,6 +41,7 @@ export class Writer {
     if (this.isClosed) return;
     if (!this.pending.has(id)) this.claims.add(id);
     this.pending.set(id, cluster);
+
     const isStored = await database.write(id, cluster).then(
       () => true,
       () => false,
@@ -66,6 +67,7 @@ export class Writer {
   dropPending(id: string): void {
     if (this.pending.delete(id)) this.claims.drop(id);
     if (this.refused.delete(id)) this.report(new Map(this.refused));
+
     const { [id]: done, ...rest } = this.readStash();
     if (done !== undefined)
       this.device.write(
@@ -87,6 +89,7 @@ export class Writer {
   async unstash(): Promise<void> {
     for (const [id, value] of Object.entries(this.readStash())) {
       if (this.pending.has(id) || !(await this.claims.take(id))) continue;
+
       const stashed = (await loadSchemas()).readCluster(value);
       const inDatabase = await database.read(id).catch(() => undefined);
       // If the database can't be read, it may hold newer work, so the stash is left for later.
@@ -96,6 +99,7 @@ export class Writer {
           await this.write(id, stashed);
         else this.dropPending(id);
       }
+
       this.claims.drop(id);
     }
   }

@@ -26,12 +26,14 @@ export class KeyTree<T extends Keyed> {
       this.leaves.push([item]);
       return;
     }
+
     const at = this.leafOf(item.key);
     const leaf = this.leaves[at] as T[];
     const place = lowerBound(leaf, item.key);
     if (place === leaf.length) leaf.push(item);
     else leaf.splice(place, 0, item);
     if (leaf.length <= leafSize) return;
+
     // Keys often arrive in order, so splitting near the end keeps the leaves full.
     const cut = place === leaf.length - 1 ? leafSize : leafSize >> 1;
     this.leaves.splice(at + 1, 0, leaf.splice(cut));
@@ -40,6 +42,7 @@ export class KeyTree<T extends Keyed> {
   /** Replaces the item that has the same key. */
   replace(item: T): void {
     this.exact.set(item.key, item);
+
     const leaf = this.leaves[this.leafOf(item.key)] as T[];
     leaf[lowerBound(leaf, item.key)] = item;
   }
@@ -51,6 +54,7 @@ export class KeyTree<T extends Keyed> {
 
   remove(key: string): void {
     if (!this.exact.delete(key)) return;
+
     const at = this.leafOf(key);
     const leaf = this.leaves[at] as T[];
     leaf.splice(lowerBound(leaf, key), 1);
@@ -63,6 +67,7 @@ export class KeyTree<T extends Keyed> {
    */
   walk(from: string, end: string | undefined, visit: (item: T) => boolean | void): void {
     if (this.leaves.length === 0) return;
+
     let at = this.leafOf(from);
     let place = lowerBound(this.leaves[at] as T[], from);
     for (; at < this.leaves.length; at++, place = 0) {
@@ -86,6 +91,7 @@ export class KeyTree<T extends Keyed> {
       if (((this.leaves[mid] as T[])[0] as T).key <= key) low = mid + 1;
       else high = mid;
     }
+
     return low === 0 ? 0 : low - 1;
   }
 }
@@ -98,5 +104,6 @@ function lowerBound<T extends Keyed>(leaf: readonly T[], key: string): number {
     if ((leaf[mid] as T).key < key) low = mid + 1;
     else high = mid;
   }
+
   return low;
 }

@@ -34,11 +34,13 @@ class Model {
         for (const key of [...next.keys()])
           if (inside(key, op.key, op.end)) changed = next.delete(key) || changed;
     }
+
     if (changed) this.worlds.push(next);
   }
   range(key: string, end: string | undefined, revision: number): KeyValue[] | string {
     if (revision > this.revision) return 'future';
     if (revision > 0 && revision < this.compacted) return 'compacted';
+
     const world = this.worlds[revision === 0 ? this.revision : revision] as World;
     return [...world.values()]
       .filter((kv) => inside(kv.key, key, end))
@@ -87,10 +89,12 @@ describe('the MVCC store', () => {
                   (b, j) => j !== i && (inside(b.key, a.key, a.end) || b.op === 'delete'),
                 ),
             );
+
             for (const one of ops) {
               if (one.op === 'put') store.put(one.key, one.value, '');
               else store.deleteRange(one.key, one.end);
             }
+
             store.commit();
             model.txn(ops);
           } else if ('compact' in each) {
@@ -100,6 +104,7 @@ describe('the MVCC store', () => {
             } catch (error) {
               refused = error instanceof EtcdError;
             }
+
             expect(refused).toBe(each.compact <= model.compacted || each.compact > model.revision);
             if (!refused) model.compacted = each.compact;
           } else {
@@ -108,8 +113,10 @@ describe('the MVCC store', () => {
             expect(copy.hash()).toBe(store.hash());
             store = copy;
           }
+
           expect(store.revision).toBe(model.revision);
         }
+
         for (let revision = 0; revision <= model.revision + 1; revision++) {
           let got: readonly KeyValue[] | string;
           try {
@@ -121,8 +128,10 @@ describe('the MVCC store', () => {
           } catch (error) {
             got = (error as Error).message.includes('future') ? 'future' : 'compacted';
           }
+
           expect(got).toEqual(model.range(from, to, revision));
         }
+
         // Reading old revisions returns the same states.
         const since = Math.max(model.compacted, 1);
         const world: World = new Map(model.worlds[since]);
@@ -132,6 +141,7 @@ describe('the MVCC store', () => {
             if (change.type === 'PUT') world.set(change.kv.key, change.kv);
             else world.delete(change.kv.key);
           }
+
           expect([...world.values()].sort((a, b) => (a.key < b.key ? -1 : 1))).toEqual(
             model.range('', '\0', revision.revision),
           );
@@ -147,8 +157,10 @@ describe('the MVCC store', () => {
       store.put(each, `v${each}`, '');
       store.commit();
     }
+
     store.put('a', 'again', '');
     store.commit();
+
     const keys = (request: object): string =>
       store
         .range({ key: 'a', rangeEnd: '\0', ...request })
@@ -203,6 +215,7 @@ test('a snapshot shares records with the store, yet later writes and compactions
     store.put(key, value, '');
     store.commit();
   };
+
   for (const value of [1, 2]) for (const key of ['changed', 'deleted', 'trimmed']) put(key, value);
   const snapshot = store.snapshot();
   const before = JSON.stringify(snapshot);

@@ -84,6 +84,7 @@ export class MvccStore {
     const at = request.revision ?? 0;
     if (at > this.revision) throw new EtcdError(errors.futureRevision);
     if (at > 0 && at < this.compacted) throw new EtcdError(errors.compacted);
+
     const revision = at > 0 ? at : this.visibleRevision;
     const filters = hasFilters(request);
     const order = request.sortOrder ?? 'NONE';
@@ -99,6 +100,7 @@ export class MvccStore {
       count++;
       if (request.countOnly !== true && found.length < fetchLimit) found.push(kv);
     };
+
     const { single, end } = rangeBounds(request.rangeEnd);
     if (single) {
       const record = this.tree.get(request.key);
@@ -106,8 +108,10 @@ export class MvccStore {
     } else this.tree.walk(request.key, end, take);
     if (request.countOnly === true)
       return { kvs: [], count, more: false, revision: this.visibleRevision };
+
     let kvs = filters ? found.filter((kv) => passes(kv, request)) : found;
     if (sorted) kvs = sortBy(kvs, target, order === 'DESCEND');
+
     const more = limit > 0 && kvs.length > limit;
     if (more) kvs = kvs.slice(0, limit);
     if (request.keysOnly === true) kvs = kvs.map((kv) => ({ ...kv, value: undefined }));
@@ -128,17 +132,20 @@ export class MvccStore {
       const kv = this.get(key);
       return kv === undefined ? [] : [kv];
     }
+
     const found: KeyValue[] = [];
     this.tree.walk(key, end, (record) => {
       const last = record.versions[record.versions.length - 1];
       if (last !== undefined && last.version > 0) found.push(last);
     });
+
     return found;
   }
 
   /** The changes at and after `revision`. Throws if any of them have been compacted. */
   changesSince(revision: number): readonly Revision[] {
     if (revision < this.compacted) throw new EtcdError(errors.compacted);
+
     let low = 0;
     let high = this.history.length;
     while (low < high) {
@@ -146,6 +153,7 @@ export class MvccStore {
       if ((this.history[mid] as Revision).revision < revision) low = mid + 1;
       else high = mid;
     }
+
     return low === this.history.length ? none : this.history.slice(low);
   }
 
@@ -197,12 +205,14 @@ export class MvccStore {
       this.addVersion(tombstone);
       this.pending.push({ type: 'DELETE', kv: tombstone, prevKv: prev });
     }
+
     return toDelete;
   }
 
   /** Turns the pending puts and deletes into one revision. Returns undefined if there were none. */
   commit(): Revision | undefined {
     if (this.pending.length === 0) return undefined;
+
     const done: Revision = { revision: ++this.revision, changes: this.pending.slice(), cause: 0 };
     this.pending = [];
     this.history.push(done);
@@ -246,12 +256,14 @@ export class MvccStore {
   compact(revision: number): void {
     this.checkCompact(revision);
     this.compacted = revision;
+
     let gone = 0;
     for (; gone < this.history.length; gone++) {
       const each = this.history[gone] as Revision;
       if (each.revision > revision) break;
       for (const change of each.changes) this.trim(change.kv.key, revision);
     }
+
     // Keep the changes of `revision` itself, so that a watch from it still works, as in etcd.
     const keep =
       gone > 0 && (this.history[gone - 1] as Revision).revision === revision ? gone - 1 : gone;
@@ -261,6 +273,7 @@ export class MvccStore {
   private trim(key: string, revision: number): void {
     const record = this.tree.get(key);
     if (record === undefined) return;
+
     const { versions } = record;
     let newest = -1;
     while (
@@ -269,6 +282,7 @@ export class MvccStore {
     )
       newest++;
     if (newest < 0) return;
+
     // If the newest version is a tombstone, drop it too.
     const from = (versions[newest] as KeyValue).version === 0 ? newest + 1 : newest;
     if (from === 0) return;
@@ -296,6 +310,7 @@ export class MvccStore {
       this.tree.insert({ key: record.key, versions: record.versions.slice() });
       for (const version of record.versions) this.inUseBytes += sizeOf(version);
     }
+
     this.fileBytes = this.inUseBytes;
     this.revision = snapshot.revision;
     this.compacted = snapshot.compacted;
@@ -313,6 +328,7 @@ export class MvccStore {
       for (const value of [kv.createRevision, kv.modRevision, kv.version, checksumOf(kv.value)])
         hash = mixHash(hash, value);
     });
+
     return hash >>> 0;
   }
 }
@@ -340,6 +356,7 @@ function versionAt(record: KeyRecord, revision: number): KeyValue | undefined {
     const version = versions[i] as KeyValue;
     if (version.modRevision <= revision) return version.version === 0 ? undefined : version;
   }
+
   return undefined;
 }
 
@@ -376,6 +393,7 @@ function sortBy(
     if (target === 'CREATE') return kv.createRevision;
     return target === 'MOD' ? kv.modRevision : String(kv.value);
   };
+
   const sign = descending ? -1 : 1;
   return kvs.slice().sort((a, b) => {
     const x = field(a);

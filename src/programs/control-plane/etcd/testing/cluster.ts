@@ -72,6 +72,7 @@ class TestClient {
 }
 
 let pki: ReturnType<typeof makePki> | undefined;
+
 function makePki() {
   let state = 7;
   const random = {
@@ -98,6 +99,7 @@ function makePki() {
       },
       ca,
     );
+
   return {
     ca,
     member,
@@ -122,6 +124,7 @@ export function createTestCluster(
   const names = Array.from({ length: count }, (_, i) => `m${i + 1}`);
   const addressOf = (i: number): string => `10.0.0.${i + 1}`;
   pki ??= makePki();
+
   const { ca, member, client } = pki;
   const jobs: { task: (host: Host, etcd: TestClient) => Task<void> }[] = [];
   const tester: Program = {
@@ -136,6 +139,7 @@ export function createTestCluster(
           { own: client, trust: [ca.certificate] },
         ),
       );
+
       return 0;
     },
   };
@@ -145,9 +149,11 @@ export function createTestCluster(
   });
   const events: TraceEvent[] = [];
   if (options.keepEvents !== false) world.onTrace((event) => events.push(event));
+
   const logs = new Map<string, string>();
   const initialCluster = (members: readonly string[]): string =>
     members.map((name) => `${name}=https://${addressOf(Number(name.slice(1)) - 1)}:2380`).join(',');
+
   const addMachine = (
     name: string,
     members: readonly string[],
@@ -192,6 +198,7 @@ export function createTestCluster(
     });
     world.machine(name).powerOn();
   };
+
   for (const name of names) addMachine(name, names, 'new');
   world.addMachine({
     name: 'client',
@@ -203,8 +210,10 @@ export function createTestCluster(
     },
   });
   world.machine('client').powerOn();
+
   const raft = (name: string): RaftView | undefined =>
     world.view(name, 'etcd', 'raft') as RaftView | undefined;
+
   return {
     world,
     names,
@@ -245,6 +254,7 @@ export function createTestCluster(
         input.put(stdin as string);
         input.close();
       }
+
       const process = world.spawn(machine, {
         program,
         args,
@@ -260,6 +270,7 @@ export function createTestCluster(
           if (world.machine(name).on && raft(name)?.role === 'leader') return name;
         world.run(world.nowMs + 100);
       }
+
       throw new Error('no leader');
     },
   };

@@ -8,6 +8,7 @@ export function message(act: () => unknown): string {
   } catch (error) {
     return (error as Error).message;
   }
+
   return 'no error';
 }
 
@@ -31,6 +32,7 @@ export function rpcHelpers(cluster: TestCluster): Conversation {
         const response = yield* etcd
           .client(member)
           .call({ method: 'GET', path }, { timeoutMs: 5000 });
+
         return { status: response.status, body: String(response.body) };
       }),
     settle: (ms) => cluster.world.run(cluster.world.nowMs + ms),

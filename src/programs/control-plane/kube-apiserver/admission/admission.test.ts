@@ -46,6 +46,7 @@ describe('pod security', () => {
       yield* prepare(client);
       yield* client.create(core('pods'), 'default', pod('b', { hostNetwork: true }));
       yield* client.create(core('pods'), 'default', pod('a', { hostNetwork: true }));
+
       const tightened = yield* label(client, { 'pod-security.kubernetes.io/enforce': 'baseline' });
       const refused = yield* catching(() =>
         client.create(core('pods'), 'default', pod('c', { hostNetwork: true })),
@@ -68,6 +69,7 @@ describe('pod security', () => {
       const loose = yield* catching(() =>
         label(client, { 'pod-security.kubernetes.io/enforce': 'lax' }),
       );
+
       return [tightened.headers['warning'], refused, warned.headers['warning'], loose];
     });
     expect(result).toEqual([
@@ -88,6 +90,7 @@ describe('quota', () => {
       spec,
       status: { hard: (spec as { hard: object }).hard, used },
     }) as Any;
+
   function* enforce(client: ApiClient, name: string, spec: object, used: object): Task<void> {
     const made = yield* client.create<Any>(
       core('resourcequotas'),
@@ -99,6 +102,7 @@ describe('quota', () => {
       status: quota(name, spec, used)['status'],
     } as Any);
   }
+
   it('is charged for objects that match its scopes, and refuses with one message', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
@@ -160,6 +164,7 @@ describe('limits', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
+
       const limits = [
         { type: 'Pod', max: { cpu: '1' }, min: { memory: '64Mi' } },
         { type: 'Container', maxLimitRequestRatio: { cpu: '2' } },
@@ -171,12 +176,14 @@ describe('limits', () => {
         metadata: { name: 'l' },
         spec: { limits },
       } as Any);
+
       const claim = {
         apiVersion: 'v1',
         kind: 'PersistentVolumeClaim',
         metadata: { name: 'p' },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '2Gi' } } },
       } as Any;
+
       return [
         yield* catching(() =>
           client.create(core('pods'), 'default', sized('a', { cpu: '500m' }, { cpu: '2' })),
@@ -237,11 +244,13 @@ describe('runtime classes', () => {
           scheduling: { nodeSelector: { sandbox: 'yes' } },
         } as Any,
       );
+
       const made = yield* client.create<Any>(
         core('pods'),
         'default',
         pod('a', { runtimeClassName: 'gvisor' }),
       );
+
       return [
         made['spec'].overhead,
         made['spec'].nodeSelector,
@@ -278,6 +287,7 @@ describe('claims', () => {
             allowVolumeExpansion,
           } as Any,
         );
+
         const claim = yield* client.create<Any>(claims, 'default', {
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',
@@ -294,12 +304,14 @@ describe('claims', () => {
           status: { phase: 'Bound', accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } },
         } as Any);
       }
+
       const grow = (name: string) =>
         catching(() =>
           client.patch<Any>(claims, 'default', name, 'application/merge-patch+json', {
             spec: { resources: { requests: { storage: '2Gi' } } },
           }),
         );
+
       return [
         yield* grow('fixed'),
         ((yield* grow('loose')) as Any)['spec'].resources.requests.storage,

@@ -36,6 +36,7 @@ function isAllowedForSigner(
       name,
       path: '',
     }).allowed;
+
   return ask(signerName) || ask(`${signerName.split('/')[0] as string}/*`);
 }
 
@@ -69,6 +70,7 @@ export const certificateSigning: AdmissionPlugin = {
       sameValue(before['conditions'], after['conditions'])
     )
       return;
+
     const signerName = signerOf(request.old);
     if (!isAllowedForSigner(authorizer, request.user, 'sign', signerName))
       throw forbidden(
@@ -86,6 +88,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   handles: handles('CREATE', ''),
   validate(request) {
     if (signerOf(request.object) !== clientSigner) return;
+
     const facts = parseSigningRequest(String(specOf(request.object)['request'] ?? ''));
     if (typeof facts !== 'string' && facts.organizations.includes(mastersGroup))
       throw forbidden(

@@ -123,6 +123,7 @@ export class AdmissionChain implements Admission {
     let current = request;
     for (const plugin of this.mutating) {
       if (!plugin.handles(current) || plugin.isIdle?.(context) === true) continue;
+
       const mutation =
         plugin.mutate === undefined
           ? yield* (plugin.mutateSlowly as NonNullable<typeof plugin.mutateSlowly>)(
@@ -142,6 +143,7 @@ export class AdmissionChain implements Admission {
       // After a policy or webhook mutates the object, the earlier plugins must run again.
       if (plugin.mutateSlowly !== undefined) context.reinvocation.wanted = true;
     }
+
     return current;
   }
 

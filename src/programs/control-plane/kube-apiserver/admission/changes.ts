@@ -28,6 +28,7 @@ function compare(before: unknown, after: unknown, path: string, lines: string[])
       if (Array.isArray(before)) return `${path}[${key}]`;
       return path === '' ? key : `${path}.${key}`;
     };
+
     for (const key of new Set([...Object.keys(was), ...Object.keys(newFields)]))
       compare(own(was, key), own(newFields, key), step(key), lines);
   } else lines.push(`${path}: ${text(before)} → ${text(after)}`);

@@ -26,6 +26,7 @@ export const limitRanger: AdmissionPlugin = {
   },
   mutate(request, { watchCaches }) {
     if (request.resource !== 'pods' || request.operation !== 'CREATE') return undefined;
+
     let pod = request.object as StoredObject;
     const notes: string[] = [];
     for (const range of watchCaches.cache('limitranges').values(request.namespace)) {
@@ -34,6 +35,7 @@ export const limitRanger: AdmissionPlugin = {
         for (const list of ['containers', 'initContainers'] as const) {
           const containers = specOf(pod)[list] as readonly Container[] | undefined;
           if (containers === undefined) continue;
+
           const kind = list === 'containers' ? 'container' : 'init container';
           const completed = containers.map((container) =>
             completeContainer(container, item, kind, notes),
@@ -43,11 +45,14 @@ export const limitRanger: AdmissionPlugin = {
         }
       }
     }
+
     if (notes.length === 0) return undefined;
+
     const annotations = {
       ...pod.metadata.annotations,
       [annotation]: `LimitRanger plugin set: ${notes.join('; ')}`,
     };
+
     return { object: { ...pod, metadata: { ...pod.metadata, annotations } }, changes: notes };
   },
   validate(request, { watchCaches }) {
@@ -60,6 +65,7 @@ export const limitRanger: AdmissionPlugin = {
             : checkClaim(request.object as StoredObject, item)),
         );
     }
+
     if (problems.length > 0) throw refuse(request, problems);
   },
 };
@@ -91,11 +97,13 @@ function completeContainer(
     requests[resource] = canonicalQuantity(quantity);
     setRequests.push(resource);
   }
+
   for (const [resource, quantity] of Object.entries(item.default ?? {})) {
     if (limits[resource] !== undefined) continue;
     limits[resource] = canonicalQuantity(quantity);
     setLimits.push(resource);
   }
+
   if (setRequests.length === 0 && setLimits.length === 0) return container;
   if (setRequests.length > 0)
     notes.push(`${setRequests.sort().join(', ')} request for ${kind} ${container.name}`);
@@ -121,14 +129,17 @@ function checkPod(pod: StoredObject, item: LimitRangeItem): string[] {
       ),
     );
   if (item.type !== 'Pod') return [];
+
   const total = (kind: ResourceKind) => podTotal(spec as unknown as PodSpec, kind);
   return check('Pod', total('requests'), total('limits'), item);
 }
 
 function checkClaim(claim: StoredObject, item: LimitRangeItem): string[] {
   if (item.type !== 'PersistentVolumeClaim') return [];
+
   const requests =
     ((specOf(claim)['resources'] ?? {}) as { requests?: ResourceList }).requests ?? {};
+
   return check('PersistentVolumeClaim', requests, {}, { ...item, maxLimitRequestRatio: {} }, true);
 }
 
@@ -151,6 +162,7 @@ function check(
     else if (limit !== undefined && less(limit, min))
       problems.push(`minimum ${resource} usage per ${type} is ${min}, but limit is ${limit}`);
   }
+
   for (const [resource, max] of Object.entries(item.max ?? {})) {
     const request = requests[resource];
     const limit = limits[resource];
@@ -161,6 +173,7 @@ function check(
         problems.push(`maximum ${resource} usage per ${type} is ${max}, but request is ${request}`);
       continue;
     }
+
     if (limit === undefined)
       problems.push(`maximum ${resource} usage per ${type} is ${max}.  No limit is specified`);
     else if (less(max, limit))
@@ -168,6 +181,7 @@ function check(
     else if (request !== undefined && less(max, request))
       problems.push(`maximum ${resource} usage per ${type} is ${max}, but request is ${request}`);
   }
+
   for (const [resource, ratio] of Object.entries(item.maxLimitRequestRatio ?? {})) {
     const request = requests[resource];
     const limit = limits[resource];
@@ -187,5 +201,6 @@ function check(
         );
     }
   }
+
   return problems;
 }

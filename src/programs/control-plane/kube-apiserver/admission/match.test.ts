@@ -41,11 +41,13 @@ function requestOf(fields: object): AdmissionRequest {
     dryRun: false,
     ...fields,
   };
+
   return {
     ...request,
     ...find(request.group, request.version, request.resource),
   } as unknown as AdmissionRequest;
 }
+
 const match = (resources: object, request: object = {}) =>
   matchResources(resources, requestOf(request), context)?.resource.declaration;
 const createPods = {
@@ -137,6 +139,7 @@ describe('the AdmissionRequest', () => {
     const request = requestOf(fields);
     return admissionRequestJson(request, { resource: ownResource(request, context) }, context);
   }
+
   const options = (kind: string) => ({ kind, apiVersion: 'meta.k8s.io/v1' });
 
   it('of a new pod', () => {

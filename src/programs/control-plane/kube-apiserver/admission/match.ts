@@ -43,6 +43,7 @@ export function matchResources(
   const own = ownResource(request, context);
   if (match === undefined) return { resource: own };
   if (!selects(match, request, context)) return undefined;
+
   const candidates =
     match.matchPolicy === 'Exact' ? [own] : [own, ...equivalents(request, context)];
   const by = (rules: readonly NamedRuleWithOperations[] | undefined): ServedResource | undefined =>
@@ -50,11 +51,13 @@ export function matchResources(
       (candidate) => rules?.some((rule) => ruleMatches(rule, request, candidate)) === true,
     );
   if (by(match.excludeResourceRules) !== undefined) return undefined;
+
   // A binding may narrow the match with selectors only.
   const found =
     match.resourceRules === undefined || match.resourceRules.length === 0
       ? own
       : by(match.resourceRules);
+
   return found === undefined ? undefined : { resource: found };
 }
 
@@ -90,6 +93,7 @@ export function* prepareConversion(
   to: ServedResource,
 ): Task<void> {
   if (from === to || from.prepare === undefined) return;
+
   const present = objects.filter((each) => each !== undefined);
   yield* convertVersions(from, present, 'stored');
   yield* convertVersions(
@@ -137,6 +141,7 @@ export function decodeMutated(
 ): StoredObject | string {
   // Bindings, evictions and stream options have their own kinds.
   if (request.subresource !== '' && request.subresource !== 'status') return value;
+
   const decoded = decodeKind(value, declaration);
   if (decoded.error !== undefined)
     return `${declaration.kind} in version ${JSON.stringify(declaration.version)} cannot be handled as a ${declaration.kind}: ${decoded.error}`;
@@ -156,6 +161,7 @@ function ruleMatches(
     !has(rule.apiVersions, declaration.version)
   )
     return false;
+
   const clusterWide =
     request.namespace === '' || (request.group === '' && request.resource === 'namespaces');
   if (rule.scope === 'Namespaced' ? clusterWide : rule.scope === 'Cluster' && !clusterWide)
@@ -169,6 +175,7 @@ function ruleMatches(
     const slash = each.indexOf('/');
     const [resource, subresource] =
       slash < 0 ? [each, ''] : [each.slice(0, slash), each.slice(slash + 1)];
+
     return (
       (resource === '*' || resource === declaration.resource) &&
       (subresource === '*' || subresource === request.subresource)
@@ -197,6 +204,7 @@ function selects(
     )
       return false;
   }
+
   if (isEmptySelector(objectSelector)) return true;
   return [request.object, request.old].some(
     (object) =>

@@ -19,8 +19,10 @@ export const namespaceLifecycle: AdmissionPlugin = {
         throw forbidden(request, request.name, 'this namespace may not be deleted');
       return;
     }
+
     // Access reviews are allowed for any namespace.
     if (request.group === 'authorization.k8s.io') return;
+
     const { namespace } = request;
     let found = watchCaches.get('namespaces', '', namespace);
     // The cache may not yet have a namespace that was just created.

@@ -20,6 +20,7 @@ export const nodeRestriction: AdmissionPlugin = {
   validate(request, context) {
     const node = nodeNameOf(request.user);
     if (node === undefined) return;
+
     const check = checks[`${request.resource}.${request.group}`];
     const why = check?.(node, request, context);
     if (why !== undefined)
@@ -44,6 +45,7 @@ const quoted = JSON.stringify;
 const checkLease: Check = (node, { namespace, name, object, operation }) => {
   if (namespace !== leaseNamespace)
     return `can only access leases in the ${quoted(leaseNamespace)} system namespace`;
+
   const asked = operation === 'CREATE' ? object?.metadata.name : name;
   return asked === node
     ? undefined
@@ -98,12 +100,15 @@ function mirrorProblem(
 ): string | undefined {
   if (!isMirrorPod(pod))
     return `pod does not have "kubernetes.io/config.mirror" annotation, node ${quoted(node)} can only create mirror pods`;
+
   const spec = specOf(pod);
   if (spec['nodeName'] !== node)
     return `node ${quoted(node)} can only create pods with spec.nodeName set to itself`;
+
   const owners = pod.metadata.ownerReferences ?? [];
   if (owners.length > 1)
     return `node ${quoted(node)} can only create pods with a single owner reference set to itself`;
+
   const [owner] = owners;
   if (
     owner === undefined ||
@@ -116,6 +121,7 @@ function mirrorProblem(
     return `node ${quoted(node)} can only create pods with a controller owner reference set to itself`;
   if (owner.blockOwnerDeletion === true)
     return `node ${quoted(node)} must not set blockOwnerDeletion on an owner reference`;
+
   const own = watchCaches.get('minions', '', node)?.metadata.uid;
   if (own !== undefined && owner.uid !== own)
     return `node ${node} UID mismatch: expected ${owner.uid} got ${own}`;
@@ -128,6 +134,7 @@ function referenceProblem(node: string, spec: Fields): string | undefined {
     `node ${quoted(node)} can not create pods that reference ${what}`;
   if (typeof spec['serviceAccountName'] === 'string' && spec['serviceAccountName'] !== '')
     return refuse('a service account');
+
   const containers = ['containers', 'initContainers', 'ephemeralContainers'].flatMap(
     (list) => (spec[list] ?? []) as readonly Fields[],
   );
@@ -167,6 +174,7 @@ const checkNode: Check = (node, { operation, name, object, old }) => {
   const asked = operation === 'CREATE' ? (object?.metadata.name ?? name) : name;
   if (asked !== node) return `node ${quoted(node)} is not allowed to modify node ${quoted(asked)}`;
   if (operation !== 'CREATE' && operation !== 'UPDATE') return undefined;
+
   const before = old?.metadata.labels ?? {};
   const after = object?.metadata.labels ?? {};
   const changed =
@@ -196,6 +204,7 @@ const mayReport = ['capacity', 'conditions', 'allocatedResources', 'allocatedRes
 const checkClaim: Check = (node, { subresource, operation, old, object }) => {
   if (subresource !== 'status') return 'may only update PVC status';
   if (operation !== 'UPDATE') return `unexpected operation ${quoted(operation)}`;
+
   const rest = (claim: StoredObject | undefined): object => {
     const {
       resourceVersion: _version,
@@ -205,8 +214,10 @@ const checkClaim: Check = (node, { subresource, operation, old, object }) => {
     const status = Object.fromEntries(
       Object.entries(fieldsOf(claim?.['status'])).filter(([key]) => !mayReport.includes(key)),
     );
+
     return { ...claim, metadata, status };
   };
+
   return sameJson(rest(old), rest(object))
     ? undefined
     : `node ${quoted(node)} is not allowed to update fields other than status.capacity and status.conditions`;
@@ -218,10 +229,12 @@ const checkToken: Check = (
   { watchCaches },
 ) => {
   if (operation !== 'CREATE' || subresource !== 'token') return undefined;
+
   const ref = fieldsOf(specOf(object)['boundObjectRef']);
   if (ref['apiVersion'] !== 'v1' || ref['kind'] !== 'Pod' || !ref['name'])
     return 'node requested token not bound to a pod';
   if (!ref['uid']) return 'node requested token with a pod binding without a uid';
+
   const pod = watchCaches.get('pods', namespace, String(ref['name']));
   if (pod === undefined) return undefined;
   if (pod.metadata.uid !== ref['uid'])

@@ -14,8 +14,10 @@ export const alwaysPullImages: AdmissionPlugin = {
         ...container,
         imagePullPolicy: 'Always',
       }));
+
       return containers === undefined ? [] : [[list, containers] as const];
     });
+
     return {
       object: withSpec(object as StoredObject, Object.fromEntries(lists)),
       changes: ['imagePullPolicy: Always'],
@@ -49,6 +51,7 @@ export const podNodeSelector: AdmissionPlugin = {
       'scheduler.alpha.kubernetes.io/node-selector'
     ];
     if (!text) return undefined;
+
     const own = (request.object as unknown as Pod).spec.nodeSelector ?? {};
     const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()));
     if (pairs.some(([key = '', value]) => own[key] !== undefined && own[key] !== value))
@@ -57,6 +60,7 @@ export const podNodeSelector: AdmissionPlugin = {
         nameForErrors(request),
         'pod node label selector conflicts with its namespace node label selector',
       );
+
     const nodeSelector = { ...Object.fromEntries(pairs), ...own };
     return {
       object: withSpec(request.object as StoredObject, { nodeSelector }),

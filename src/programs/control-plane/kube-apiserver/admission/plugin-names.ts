@@ -34,6 +34,7 @@ export function choosePlugins(flags: Flags, gaps: string[]): ReadonlySet<string>
     if (unknown !== undefined) throw new PlainError(`${flag} plugin "${unknown}" is unknown`);
     return flags.list(flag);
   };
+
   const [enabled, disabled] = [read('enable-admission-plugins'), read('disable-admission-plugins')];
   const both = enabled.filter((name) => disabled.includes(name));
   if (both.length > 0)
@@ -49,5 +50,6 @@ export function choosePlugins(flags: Flags, gaps: string[]): ReadonlySet<string>
       );
     if (pluginNames.notSimulated.includes(name)) gaps.push(`the admission plugin ${name}`);
   }
+
   return new Set([...pluginNames.on.filter((name) => !disabled.includes(name)), ...enabled]);
 }

@@ -32,6 +32,7 @@ function keptPriority(request: AdmissionRequest): Mutation | undefined {
       .filter((field) => spec[field] === undefined && old[field] !== undefined)
       .map((field) => [field, old[field]]),
   );
+
   return Object.keys(kept).length === 0
     ? undefined
     : {
@@ -51,6 +52,7 @@ export const priority: AdmissionPlugin = {
   mutate(request, { watchCaches }) {
     if (isPodUpdate(request)) return keptPriority(request);
     if (!isPodCreate(request)) return undefined;
+
     const pod = request.object as StoredObject;
     const spec = specOf(pod);
     const name = spec['priorityClassName'] as string | undefined;
@@ -75,6 +77,7 @@ export const priority: AdmissionPlugin = {
       value = found.value ?? 0;
       policy = found.preemptionPolicy ?? policy;
     }
+
     if (spec['priority'] !== undefined && spec['priority'] !== value)
       throw forbidden(
         request,
@@ -100,6 +103,7 @@ export const priority: AdmissionPlugin = {
   },
   validate(request, { watchCaches }) {
     if (request.resource !== 'priorityclasses') return;
+
     const made = request.object as PriorityClass;
     if (made.globalDefault !== true) return;
     for (const each of watchCaches.cache('priorityclasses').values() as Iterable<PriorityClass>) {
@@ -187,6 +191,7 @@ export const defaultIngressClass: AdmissionPlugin = {
       ingress.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined
     )
       return undefined;
+
     const ingressClassName = newestOf(
       watchCaches
         .cache('ingressclasses')
@@ -217,6 +222,7 @@ export const podTopologyLabels: AdmissionPlugin = {
         ? (object as { target?: { name?: string } }).target?.name
         : (specOf(object)['nodeName'] as string | undefined);
     if (node === undefined || node === '') return undefined;
+
     const labels = watchCaches.get('minions', '', node)?.metadata.labels ?? {};
     const copied: Record<string, string> = {};
     for (const key of topologyLabels)

@@ -15,9 +15,11 @@ export const podResizeValidator: AdmissionPlugin = {
   validate(request, { watchCaches }) {
     const { spec } = request.object as unknown as Pod;
     if (!spec.nodeName) return;
+
     const node = watchCaches.get('minions', '', spec.nodeName) as Node | undefined;
     if (node === undefined)
       throw forbidden(request, request.name, `node "${spec.nodeName}" not found`);
+
     const requests = requestedAmounts(spec);
     const lacking = Object.entries({ cpu: milliValue, memory: wholeValue }).flatMap(
       ([name, valueOf]) => {
@@ -29,6 +31,7 @@ export const podResizeValidator: AdmissionPlugin = {
       },
     );
     if (lacking.length === 0) return;
+
     const { status } = forbidden(
       request,
       request.name,

@@ -79,19 +79,23 @@ function policyOf(labels: Readonly<Record<string, string>> | undefined): Policy 
       });
     if (levelLabel !== undefined && known === undefined)
       refuse(mode, levelLabel, 'must be one of privileged, baseline, restricted');
+
     const version = /^v1\.(0|[1-9][0-9]*)$/.exec(versionLabel ?? '');
     if (versionLabel !== undefined && versionLabel !== 'latest' && version === null)
       refuse(`${mode}-version`, versionLabel, 'must be "latest" or "v1.x"');
+
     const level =
       levelLabel === undefined
         ? 'privileged'
         : (known ?? (mode === 'enforce' ? 'restricted' : 'privileged'));
+
     return {
       level,
       minor: version === null ? Infinity : Number(version[1]),
       given: levelLabel !== undefined,
     };
   };
+
   const enforce = read('enforce');
   const audit = read('audit');
   const warn = read('warn');
@@ -120,6 +124,7 @@ function describeViolations(standard: LevelVersion, pod: Fields): string | undef
     fieldsOf(pod['spec']),
   );
   if (found.length === 0) return undefined;
+
   const details = found.map(({ reason, detail }) => `${reason} (${detail})`).join(', ');
   return `PodSecurity ${JSON.stringify(levelText(standard))}: ${details}`;
 }
@@ -130,6 +135,7 @@ function checkPod(request: AdmissionRequest, context: AdmissionContext): void {
   const policy = policyFor(request, context);
   const pod = request.object as StoredObject;
   if (request.old !== undefined && !changesImages(pod, request.old)) return;
+
   const violation = describeViolations(policy.enforce, pod);
   context.annotate(`${prefix}enforce-policy`, levelText(policy.enforce));
   audit(policy, pod, context);
@@ -140,6 +146,7 @@ function checkPod(request: AdmissionRequest, context: AdmissionContext): void {
 function checkTemplate(request: AdmissionRequest, context: AdmissionContext): void {
   const policy = policyFor(request, context);
   if (policy.warn.level === 'privileged' && policy.audit.level === 'privileged') return;
+
   const template = templateOf(request);
   if (template['spec'] === undefined) return;
   audit(policy, template, context);
@@ -162,6 +169,7 @@ function warn(policy: Policy, pod: Fields, context: AdmissionContext): void {
 
 function templateOf({ object, resource }: AdmissionRequest): Fields {
   if (resource === 'podtemplates') return fieldsOf(object?.['template']);
+
   const spec = specOf(object);
   return fieldsOf(
     resource === 'cronjobs'
@@ -179,6 +187,7 @@ function changesImages(next: StoredObject, old: StoredObject): boolean {
     ['containers', 'initContainers', 'ephemeralContainers'].map((list) =>
       ((specOf(pod)[list] ?? []) as Fields[]).map((container) => container['image']),
     );
+
   return !sameJson(imagesOf(next), imagesOf(old));
 }
 
@@ -227,15 +236,18 @@ function podWarnings(
   for (const pod of pods.slice(0, maxPods)) {
     const found = violations(enforce, pod.metadata.annotations, specOf(pod));
     if (found.length === 0) continue;
+
     const reason = found.map((each) => each.reason).join(', ');
     byReason.set(reason, [...(byReason.get(reason) ?? []), pod.metadata.name]);
   }
+
   const lines = [...byReason]
     .map(([reason, names]) => {
       const otherPods =
         names.length === 1
           ? ''
           : ` (and ${names.length - 1} other pod${names.length === 2 ? '' : 's'})`;
+
       return `${[...names].sort()[0] as string}${otherPods}: ${reason}`;
     })
     .sort();

@@ -58,6 +58,7 @@ export const resourceQuota: AdmissionPlugin = {
       .cache('resourcequotas')
       .list(request.namespace) as readonly Quota[];
     if (quotas.length === 0) return;
+
     const usage = measure(request, context.host.clock.wallMs());
     const matchingQuotas = quotas.filter((quota) => check(request, quota, usage) !== undefined);
     if (request.dryRun) return;
@@ -87,6 +88,7 @@ function* recordUsage(
   for (let attempt = 0; attempt < attempts && quota !== undefined; attempt++) {
     const used = check(request, quota, usage);
     if (used === undefined) return;
+
     const next: Quota = {
       ...quota,
       status: { ...quota.status, used: { ...quota.status?.used, ...used } },
@@ -113,6 +115,7 @@ function measure(request: AdmissionRequest, wallMs: number): Measured {
   const after = usageOf(group, resource, request.object as StoredObject, wallMs);
   if (request.operation === 'CREATE' || request.old === undefined)
     return { whole: after, more: after };
+
   const before = usageOf(group, resource, request.old, wallMs);
   const change = new Map<string, Quantity>();
   for (const [name, value] of after) {
@@ -120,6 +123,7 @@ function measure(request: AdmissionRequest, wallMs: number): Measured {
     const more = was === undefined ? value : subtractQuantity(value, was);
     if (more.nanos > 0n) change.set(name, more);
   }
+
   return { whole: after, more: change };
 }
 
@@ -136,6 +140,7 @@ function check(
   const object = request.object as StoredObject;
   const isPod = request.resource === 'pods' && request.group === '';
   if (!isInScopes(quota.spec, request.group, request.resource, object)) return undefined;
+
   const { old } = request;
   const usage =
     old === undefined || isInScopes(quota.spec, request.group, request.resource, old)
@@ -151,10 +156,12 @@ function check(
       name,
       `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`,
     );
+
   const asked = [...usage]
     .filter(([resource, value]) => hard[resource] !== undefined && value.nanos !== 0n)
     .sort(([a], [b]) => ascending(a, b));
   if (asked.length === 0) return undefined;
+
   const used = quota.status?.used ?? {};
   const unknown = asked.filter(([resource]) => used[resource] === undefined);
   if (unknown.length > 0)
@@ -163,6 +170,7 @@ function check(
       name,
       `status unknown for quota: ${quota.metadata.name}, resources: ${unknown.map(([resource]) => resource).join(',')}`,
     );
+
   const next: Record<string, string> = {};
   const exceeded: (readonly [string, Quantity])[] = [];
   for (const [resource, value] of asked) {
@@ -170,7 +178,9 @@ function check(
     if (compareQuantity(sum, quantityOf(hard[resource])) > 0) exceeded.push([resource, value]);
     next[resource] = formatQuantity(sum);
   }
+
   if (exceeded.length === 0) return next;
+
   const say = (pick: (resource: string, value: Quantity) => string): string =>
     exceeded.map(([resource, value]) => `${resource}=${pick(resource, value)}`).join(',');
   throw forbidden(

@@ -135,11 +135,13 @@ describe('ResourceQuota', () => {
   const cpu = (used: string, spec?: object) =>
     quotaOf({ 'requests.cpu': '5' }, { 'requests.cpu': used }, spec);
   const object = podWith(container('2'));
+
   /** The usage that the request is charged, or why it's rejected. */
   function charge(request: object, state: ReturnType<typeof quotaOf>) {
     const { verdict, written } = runPlugin(resourceQuota, { object, ...request }, state);
     return verdict === admitted ? written.map((quota) => quota['status']) : verdict;
   }
+
   const charged = (used: string) => [cpu(used)['resourcequotas/shop/team'].status];
   const resize = (from: string) => ({
     operation: 'UPDATE',

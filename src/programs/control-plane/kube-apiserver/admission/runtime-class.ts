@@ -20,6 +20,7 @@ export const runtimeClass: AdmissionPlugin = {
   mutate(request, context) {
     const found = classOf(request, context);
     if (found === undefined) return undefined;
+
     const pod = request.object as StoredObject;
     const spec = specOf(pod);
     const changes: Record<string, unknown> = {};
@@ -32,6 +33,7 @@ export const runtimeClass: AdmissionPlugin = {
         );
       changes['overhead'] = overhead;
     }
+
     const scheduling = fieldsOf(found['scheduling']);
     const wanted = fieldsOf(scheduling['nodeSelector']);
     const given = fieldsOf(spec['nodeSelector']);
@@ -42,12 +44,15 @@ export const runtimeClass: AdmissionPlugin = {
           `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${String(wanted[key])}; pod.spec.nodeSelector[${key}] = ${String(given[key])}`,
         );
     }
+
     if (Object.keys(wanted).length > 0) changes['nodeSelector'] = { ...given, ...wanted };
+
     const tolerations = (spec['tolerations'] ?? []) as readonly Fields[];
     const added = ((scheduling['tolerations'] ?? []) as readonly Fields[]).filter(
       (each) => !tolerations.some((known) => sameJson(known, each)),
     );
     if (added.length > 0) changes['tolerations'] = [...tolerations, ...added];
+
     const names = Object.keys(changes);
     return names.length === 0
       ? undefined
@@ -76,6 +81,7 @@ function classOf(
   const name = specOf(request.object)['runtimeClassName'];
   if (typeof name !== 'string') return undefined;
   if (name === '') throw unknownError('resource name may not be empty');
+
   const found = watchCaches.get('runtimeclasses', '', name);
   if (found === undefined)
     throw refuse(request, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);

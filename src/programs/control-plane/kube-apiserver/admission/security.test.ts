@@ -21,6 +21,7 @@ describe('NodeRestriction for w1', () => {
     'pods/shop/own': own,
     'pods/shop/foreign': foreign,
   };
+
   function ask(operation: string, path: string, fields: object): string {
     const [resource, subresource = ''] = path.split('/');
     const kubelet = user('system:node:w1', 'system:nodes');
@@ -30,6 +31,7 @@ describe('NodeRestriction for w1', () => {
       state,
     );
   }
+
   const lease = { group: 'coordination.k8s.io', namespace: 'kube-node-lease' };
   const relabeled = object(own.spec, { labels: { app: 'db' } });
   const tainted = object({ taints: [{ key: 'quarantine' }] });

@@ -27,6 +27,7 @@ export const serviceAccount: AdmissionPlugin = {
   mutate(request, { watchCaches, host }) {
     const pod = request.object as StoredObject;
     if (isMirrorPod(pod)) return undefined;
+
     const spec = specOf(pod);
     const changes: string[] = [];
     const given = spec['serviceAccountName'];
@@ -36,6 +37,7 @@ export const serviceAccount: AdmissionPlugin = {
       next = withSpec(next, { serviceAccountName: name, serviceAccount: name });
       changes.push(`spec.serviceAccountName: ${name}`);
     }
+
     const account = watchCaches.get('serviceaccounts', request.namespace, name);
     if (account === undefined)
       throw forbidden(
@@ -43,8 +45,10 @@ export const serviceAccount: AdmissionPlugin = {
         nameForErrors(request),
         `error looking up service account ${request.namespace}/${name}: serviceaccount "${name}" not found`,
       );
+
     const wanted =
       spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true;
+
     if (wanted === true && needsMount(spec)) {
       // A container that a policy or webhook added later shares the existing volume.
       const existingName = ((spec['volumes'] ?? []) as readonly Fields[])
@@ -58,16 +62,19 @@ export const serviceAccount: AdmissionPlugin = {
       next = withSpec(next, addVolume(specOf(next), volume, existingName === undefined));
       changes.push(existingName === undefined ? `+ volume ${volume}` : `+ volumeMount ${volume}`);
     }
+
     const secrets = account['imagePullSecrets'];
     if (Array.isArray(secrets) && secrets.length > 0 && !hasItems(spec['imagePullSecrets'])) {
       next = withSpec(next, { imagePullSecrets: secrets });
       changes.push('+ imagePullSecrets');
     }
+
     return changes.length === 0 ? undefined : { object: next, changes };
   },
   validate(request) {
     const pod = request.object as StoredObject;
     if (!isMirrorPod(pod)) return;
+
     const spec = specOf(pod);
     if (typeof spec['serviceAccountName'] === 'string' && spec['serviceAccountName'] !== '')
       throw forbidden(
@@ -75,6 +82,7 @@ export const serviceAccount: AdmissionPlugin = {
         pod.metadata.name,
         'a mirror pod may not reference service accounts',
       );
+
     const volumes = (spec['volumes'] ?? []) as readonly Fields[];
     if (volumes.some((volume) => volume['secret'] !== undefined))
       throw forbidden(request, pod.metadata.name, 'a mirror pod may not reference secrets');
@@ -91,6 +99,7 @@ export function* awaitAccount(
 ): Task<void> {
   const pod = request.object as StoredObject;
   if (isMirrorPod(pod)) return;
+
   const given = specOf(pod)['serviceAccountName'];
   const name = typeof given === 'string' && given !== '' ? given : 'default';
   for (let attempt = 0; attempt < (name === 'default' ? 10 : 1); attempt++) {

@@ -55,6 +55,7 @@ export const defaultStorageClass: AdmissionPlugin = {
       { metadata: claim.metadata, spec: specOf(claim) },
       classes,
     );
+
     return storageClassName === undefined
       ? undefined
       : {
@@ -84,9 +85,11 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
       compareQuantity(quantityOf(after), quantityOf(before)) <= 0
     )
       return;
+
     const refuse = (why: string) => forbidden(request, request.name, why);
     if (fieldsOf(request.old?.['status'])['phase'] !== 'Bound')
       throw refuse('Only bound persistent volume claims can be expanded');
+
     const name = specOf(request.object)['storageClassName'];
     const found =
       typeof name === 'string' && name !== ''

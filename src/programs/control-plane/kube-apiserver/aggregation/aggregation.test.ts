@@ -62,6 +62,7 @@ const weather: Program = {
       },
       { tls: { own } },
     );
+
     return 0;
   },
 };
@@ -100,6 +101,7 @@ function* condition(client: ApiClient): Task<string> {
     reason: string;
     message: string;
   }[];
+
   return `${first?.status} ${first?.reason}: ${first?.message}`;
 }
 
@@ -110,6 +112,7 @@ describe('aggregation', () => {
       function* (client, host) {
         yield* client.create(services, '', apiService());
         yield* host.clock.sleep(3000);
+
         const without = yield* condition(client);
         const refused = yield* verdict(
           () => client.raw('GET', '/apis/weather.example.com/v1/reports'),
@@ -129,6 +132,7 @@ describe('aggregation', () => {
           spec: { clusterIP: address, ports: [{ port: 443 }] },
         } as unknown as ApiObject);
         yield* host.clock.sleep(6000);
+
         const lonely = yield* condition(client);
         yield* client.create(
           { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
@@ -143,6 +147,7 @@ describe('aggregation', () => {
           } as unknown as ApiObject,
         );
         yield* host.clock.sleep(6000);
+
         const there = yield* condition(client);
         const answer = (yield* client.raw('GET', '/apis/weather.example.com/v1/reports/today', {
           headers: { 'x-remote-user': 'somebody else' },
@@ -154,6 +159,7 @@ describe('aggregation', () => {
             },
           })).body as { items: Any[] }
         ).items.find((each) => each.metadata.name === 'weather.example.com') as Any;
+
         return {
           without,
           refused,

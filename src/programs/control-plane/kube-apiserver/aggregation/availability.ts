@@ -44,15 +44,18 @@ export class AvailabilityController {
         yield* this.services.change();
         continue;
       }
+
       const changed = seen !== this.services.generation;
       const due =
         all.some((each) => !this.services.isAvailable(each)) ||
         this.host.clock.nowMs() - checkedMs >= resyncMs;
+
       if (changed || due) {
         checkedMs = this.host.clock.nowMs();
         seen = this.services.generation;
         for (const each of all) yield* this.check(each);
       }
+
       yield* this.host.clock.sleep(changed ? soonMs : periodMs);
     }
   }
@@ -86,11 +89,13 @@ export class AvailabilityController {
         reason: 'ServiceNotFound',
         message: `service/${name} in ${JSON.stringify(namespace)} is not present`,
       };
+
     const spec = found['spec'] as {
       readonly type?: string;
       readonly ports?: readonly { readonly port: number; readonly name?: string }[];
     };
     if (spec.type === 'ExternalName') return undefined;
+
     const wanted = spec.ports?.find((each) => each.port === port);
     if (wanted === undefined)
       return {
@@ -98,6 +103,7 @@ export class AvailabilityController {
         reason: 'ServicePortError',
         message: `service/${name} in ${JSON.stringify(namespace)} is not listening on port ${port}`,
       };
+
     const slices = this.services.slicesOf(service);
     if (slices.length === 0)
       return {
@@ -105,6 +111,7 @@ export class AvailabilityController {
         reason: 'EndpointsNotFound',
         message: `cannot find endpointslices for service/${name} in ${JSON.stringify(namespace)}`,
       };
+
     const ready = slices.some((slice) => {
       const { endpoints, ports } = slice as unknown as EndpointSlice;
       return (
@@ -112,6 +119,7 @@ export class AvailabilityController {
         ports?.some((each) => (each.name ?? '') === (wanted.name ?? '')) === true
       );
     });
+
     return ready
       ? undefined
       : {
@@ -134,6 +142,7 @@ export class AvailabilityController {
         { method: 'GET', path, headers: { ...asAggregator, ...headers } },
         { timeoutMs: checkTimeoutMs, note: `OpenAPI of ${group}/${version}` },
       );
+
     try {
       yield* this.learnDocuments(name, known, get);
     } catch (error) {

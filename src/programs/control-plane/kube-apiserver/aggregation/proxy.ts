@@ -38,6 +38,7 @@ export class AggregationProxy {
   *answer(http: HttpRequest, user: User): Task<HttpResponse | StreamReply | undefined> {
     const service = this.serviceFor(http.path);
     if (service === undefined) return undefined;
+
     const client = this.services.isAvailable(service) ? this.services.clientOf(service) : undefined;
     if (client === undefined)
       return {
@@ -45,6 +46,7 @@ export class AggregationProxy {
         headers: { 'content-type': 'text/plain; charset=utf-8' },
         body: 'service unavailable\n',
       };
+
     const headers: Record<string, string> = {};
     for (const [name, value] of Object.entries(http.headers))
       if (!own.test(name)) headers[name] = value;
@@ -58,6 +60,7 @@ export class AggregationProxy {
       if (!(error instanceof NetworkError)) throw error;
       throw serviceUnavailable(`error trying to reach service: ${error.message}`);
     }
+
     if (!stream.open) return stream.response;
     return {
       response: stream.response,

@@ -88,6 +88,7 @@ export class RemoteServices {
     const found = this.watchCaches.get(apiServicesPrefix, '', `${version}.${group}`) as unknown as
       | APIService
       | undefined;
+
     return found?.spec?.service === undefined || this.table.hasGroupVersion(group, version)
       ? undefined
       : found;
@@ -130,6 +131,7 @@ export class RemoteServices {
       const openApi = this.isAvailable(service)
         ? this.openApis.get(service.metadata.name)
         : undefined;
+
       return openApi === undefined ? [] : [{ service, openApi }];
     });
   }
@@ -170,6 +172,7 @@ export class RemoteServices {
     const spec = this.serviceOf(service)?.['spec'] as { readonly clusterIP?: string } | undefined;
     if (spec?.clusterIP === undefined || spec.clusterIP === '' || spec.clusterIP === 'None')
       return undefined;
+
     const target = `${spec.clusterIP}:${port}`;
     const bundle =
       service.spec?.insecureSkipTLSVerify === true ? undefined : (service.spec?.caBundle ?? '');
@@ -188,6 +191,7 @@ export class RemoteServices {
       });
       this.clients.set(key, client);
     }
+
     return client;
   }
 }

@@ -29,6 +29,7 @@ export function decideNames(
     for (const each of [names.kind, names.listKind])
       if (each !== undefined && each !== '') kinds.add(each);
   }
+
   const wanted = definition.spec.names;
   const before = definition.status?.acceptedNames;
   let accepted: CustomResourceDefinitionNames = before ?? { plural: '', kind: '' };
@@ -36,6 +37,7 @@ export function decideNames(
   const refuse = (reason: string, message: string): void => {
     condition = { type: 'NamesAccepted', status: 'False', reason, message };
   };
+
   const inUse = (name: string): string => `"${name}" is already in use`;
   const singular = wanted.singular ?? '';
   const listKind = wanted.listKind ?? '';
@@ -44,6 +46,7 @@ export function decideNames(
   else accepted = { ...accepted, plural: wanted.plural };
   if (singular !== '' && resources.has(singular)) refuse('SingularConflict', inUse(singular));
   else accepted = { ...accepted, singular };
+
   const taken = shortNames.filter((each) => resources.has(each));
   if (taken.length > 0)
     refuse(
@@ -61,6 +64,7 @@ export function decideNames(
       ? {}
       : { categories: wanted.categories }),
   };
+
   if (condition.status === 'Unknown') {
     // Names that the spec no longer lists are released.
     accepted = {
@@ -78,5 +82,6 @@ export function decideNames(
       message: 'no conflicts found',
     };
   }
+
   return { accepted, condition };
 }

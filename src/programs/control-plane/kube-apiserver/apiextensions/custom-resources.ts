@@ -85,6 +85,7 @@ export class CustomResources {
     const same =
       known !== undefined && sameJson(known.spec, definition.spec) && sameJson(known.names, names);
     if (same && known.terminating === terminating) return;
+
     const declarations = same
       ? known.resources.map((each) => each.declaration)
       : customKinds(definition);
@@ -107,6 +108,7 @@ export class CustomResources {
             converter.convert(objects, to === 'served' ? groupVersion : custom.storageVersion),
         };
       }
+
       return {
         declaration,
         groupVersion,

@@ -66,11 +66,13 @@ export class DefinitionController {
       yield* this.registerGroups();
       return;
     }
+
     if (definition.metadata.deletionTimestamp !== undefined) {
       if ((definition.metadata.finalizers ?? []).includes(cleanupFinalizer))
         yield* this.empty(definition);
       return;
     }
+
     if (yield* this.acceptNames(definition)) return;
     if (yield* this.establish(definition)) return;
     yield* this.registerGroups();
@@ -115,6 +117,7 @@ export class DefinitionController {
             },
       );
     }
+
     return yield* this.writeStatus(definition, conditions, { acceptedNames: accepted });
   }
 
@@ -149,6 +152,7 @@ export class DefinitionController {
       ...definition,
       status,
     });
+
     return true;
   }
 
@@ -161,9 +165,11 @@ export class DefinitionController {
     if (hasCondition(definition, 'Established') && version !== undefined) {
       const collection = `/apis/${group}/${version}/${names.plural}`;
       yield* this.deleteObjects(collection, definition.spec.scope === 'Namespaced');
+
       const left = (yield* this.loopback.call('GET', collection)) as {
         readonly items: readonly unknown[];
       };
+
       if (left.items.length > 0) {
         // The remaining objects have finalizers that other controllers must remove.
         yield* this.writeStatus(
@@ -182,6 +188,7 @@ export class DefinitionController {
         return;
       }
     }
+
     const done: Condition = {
       type: 'Terminating',
       status: 'False',
@@ -208,9 +215,11 @@ export class DefinitionController {
     const plural = collection.slice(base.length + 1);
     for (const { metadata } of list.items) {
       if (metadata.deletionTimestamp !== undefined) continue;
+
       const path = namespaced
         ? `${base}/namespaces/${metadata.namespace ?? ''}/${plural}/${metadata.name}`
         : `${collection}/${metadata.name}`;
+
       try {
         yield* this.loopback.call('DELETE', path);
       } catch (error) {
@@ -232,6 +241,7 @@ export class DefinitionController {
       for (const { name, served } of definition.spec.versions ?? [])
         if (served) wanted.set(`${name}.${definition.spec.group}`, [definition.spec.group, name]);
     }
+
     for (const [name, [group, version]] of wanted) {
       if (this.registered.has(name)) continue;
       yield* this.loopback.create(services, {
@@ -242,6 +252,7 @@ export class DefinitionController {
       });
       this.registered.add(name);
     }
+
     for (const name of [...this.registered]) {
       if (wanted.has(name)) continue;
       this.registered.delete(name);

@@ -19,6 +19,7 @@ export function terminatingDefinition(definition: StoredObject, now: string): St
     message:
       'CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon',
   };
+
   return {
     ...definition,
     metadata: {

@@ -51,6 +51,7 @@ export class WebhookConverter {
     );
     const [first] = wanted;
     if (first === undefined) return;
+
     const fail = (what: string) => unknownError(`conversion webhook for ${kindOf(first)} ${what}`);
     const converted = yield* this.ask(wanted, apiVersion, fail);
     if (converted.length !== wanted.length)
@@ -60,6 +61,7 @@ export class WebhookConverter {
       const problem = problemOf(object, result, apiVersion);
       if (problem !== undefined)
         throw fail(`returned invalid converted object at index ${index}: ${problem}`);
+
       let versions = this.known.get(object);
       if (versions === undefined) this.known.set(object, (versions = new Map()));
       versions.set(apiVersion, withOwnMetadata(object, result));
@@ -76,6 +78,7 @@ export class WebhookConverter {
       reviewVersions.includes(each),
     );
     if (version === undefined) throw unknownError('no supported conversion review versions');
+
     const uid = `${this.host.random.hex(8)}-${this.host.random.hex(4)}-4${this.host.random.hex(3)}-8${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
     const review = {
       kind: 'ConversionReview',
@@ -97,6 +100,7 @@ export class WebhookConverter {
       if (!(error instanceof WebhookError)) throw error;
       throw fail(`failed: ${error.message.replace(/^failed to call webhook: /, '')}`);
     }
+
     const { response } = answer;
     if (version === 'v1') {
       const got = kindOf(answer as unknown as StoredObject);
@@ -105,11 +109,13 @@ export class WebhookConverter {
           `failed: expected webhook response of ${kindOf(review as unknown as StoredObject)}, got ${got}`,
         );
     }
+
     if (response === undefined || response === null) throw fail('failed: no response provided');
     if (version === 'v1' && response.uid !== uid)
       throw fail(
         `failed: expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`,
       );
+
     const { status = '', message = '' } = response.result ?? {};
     if (status !== 'Success')
       throw fail(
@@ -148,6 +154,7 @@ function problemOf(
     const [is, was] = [after.metadata[field] ?? '', before.metadata[field] ?? ''];
     if (is !== was) return `must have the same ${words}: ${was} != ${is}`;
   }
+
   return undefined;
 }
 

@@ -42,6 +42,7 @@ describe('the audit log', () => {
     run((client) => client.delete({ group: '', version: 'v1', resource: 'pods' }, 'default', 'x'), {
       tls: clientIdentity('jane'),
     });
+
     const lines = (
       (world.machine('m1')?.readFile('/var/log/audit.log') ?? []) as readonly string[]
     ).map((line) => JSON.parse(line) as Record<string, Record<string, unknown>>);

@@ -38,6 +38,7 @@ export class AuditLog {
   /** Returns undefined if the flags aren't set. Throws an Error if the policy cannot be read. */
   static open(host: Host, { auditPolicyFile, auditLogPath }: Config): AuditLog | undefined {
     if (auditPolicyFile === undefined) return undefined;
+
     const text = host.disk.readText(auditPolicyFile);
     if (text === undefined)
       throw new Error(
@@ -61,6 +62,7 @@ export class AuditLog {
   ): AuditedRequest | undefined {
     const decision = this.policy.decide(user, info);
     if (decision.level === 'None') return undefined;
+
     const { random, clock } = this.host;
     const id =
       http.headers['audit-id'] ??
@@ -86,17 +88,20 @@ export class AuditLog {
 
   private write(audited: AuditedRequest, stage: Stage, response?: HttpResponse): void {
     if (audited.decision.omitStages.includes(stage)) return;
+
     const line = JSON.stringify(this.event(audited, stage, response));
     if (this.path === '-') {
       this.host.output.write(`${line}\n`);
       return;
     }
+
     // Imitate log rotation by dropping the older half.
     if (this.lines >= maxLines) {
       const kept = this.host.disk.readLog(this.path).slice(maxLines / 2);
       this.host.disk.rewriteLog(this.path, 0, kept);
       this.lines = kept.length;
     }
+
     this.host.disk.append(this.path, line);
     this.lines++;
   }
@@ -117,6 +122,7 @@ export class AuditLog {
       typeof body === 'object' &&
       body !== null &&
       stage === 'ResponseComplete';
+
     return {
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
@@ -181,6 +187,7 @@ function objectRef({ info, http }: AuditedRequest, body: unknown): object {
       : undefined) ?? {};
   const name =
     info.name === '' && info.verb === 'create' ? (metadata?.name ?? asked.name ?? '') : info.name;
+
   return {
     resource: info.resource,
     ...definedFields({
@@ -217,6 +224,7 @@ function statusOf({ status, body }: HttpResponse): object {
 
 function withoutManagedFields(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
+
   const object = value as {
     readonly metadata?: Readonly<Record<string, unknown>>;
     readonly items?: readonly unknown[];

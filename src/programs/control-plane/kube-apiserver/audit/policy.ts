@@ -54,6 +54,7 @@ export class AuditPolicy {
     } | null;
     if (value?.kind !== 'Policy' || value.apiVersion !== 'audit.k8s.io/v1')
       throw new Error(`unknown group version field ${value?.apiVersion ?? ''} in policy`);
+
     const rules = value.rules ?? [];
     if (rules.length === 0) throw new Error('loaded illegal policy with 0 rules');
     rules.forEach(({ level }, index) => {
@@ -62,6 +63,7 @@ export class AuditPolicy {
           `rules[${index}].level: Unsupported value: ${JSON.stringify(level)}: supported values: "None", "Metadata", "Request", "RequestResponse"`,
         );
     });
+
     return new AuditPolicy(rules, value.omitStages ?? [], value.omitManagedFields ?? false);
   }
 
@@ -102,6 +104,7 @@ function matches(rule: Rule, user: User, info: RequestInfo): boolean {
 function matchesResource({ namespaces, resources }: Rule, info: RequestInfo): boolean {
   if (given(namespaces) && namespaces?.includes(info.namespace) !== true) return false;
   if (!given(resources)) return true;
+
   const whole = info.subresource === '' ? info.resource : `${info.resource}/${info.subresource}`;
   return (
     resources?.some((each) => {

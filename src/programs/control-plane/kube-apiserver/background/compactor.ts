@@ -10,6 +10,7 @@ const key = 'compact_rev_key';
 
 export function* runCompactor(host: Host, etcd: EtcdClient, intervalMs: number): Task<void> {
   if (intervalMs <= 0) return;
+
   let version = 0;
   let revision = 0;
   for (;;) {
@@ -32,6 +33,7 @@ export function* runCompactor(host: Host, etcd: EtcdClient, intervalMs: number):
         version = kv?.version ?? 0;
         continue;
       }
+
       version++;
       if (previous === 0) continue;
       yield* etcd.compact({ revision: previous });

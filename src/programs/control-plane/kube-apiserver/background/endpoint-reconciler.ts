@@ -30,6 +30,7 @@ export class EndpointReconciler {
   *run(): Task<void> {
     for (;;) {
       if (this.stopped) return;
+
       let pauseMs = periodMs;
       try {
         yield* this.ensureService();
@@ -40,6 +41,7 @@ export class EndpointReconciler {
         this.host.output.error(`unable to sync kubernetes service: ${(error as Error).message}\n`);
         pauseMs = 1000;
       }
+
       yield* this.host.clock.sleep(pauseMs);
     }
   }
@@ -60,6 +62,7 @@ export class EndpointReconciler {
     if ((yield* this.loopback.tryGet(`${path}/kubernetes`)) !== undefined) return;
     if ((yield* this.loopback.tryGet('/api/v1/namespaces/default')) === undefined)
       yield* this.loopback.create('/api/v1/namespaces', namespaceObject('default'));
+
     const clusterIP = formatIpv4((parseCidr(this.config.serviceClusterIpRange)?.base ?? 0) + 1);
     yield* this.loopback.create(path, {
       apiVersion: 'v1',
@@ -99,6 +102,7 @@ export class EndpointReconciler {
     const answer = yield* this.etcd.range({ key: prefix, rangeEnd: endOf(prefix) });
     const addresses = answer.kvs.map((kv) => kv.key.slice(prefix.length)).sort();
     if (addresses.length === 0) return;
+
     const ports = [{ name: 'https', port: this.config.securePort, protocol: 'TCP' }];
     const path = '/api/v1/namespaces/default/endpoints';
     const found = (yield* this.loopback.tryGet(`${path}/kubernetes`)) as Endpoints | undefined;
@@ -128,6 +132,7 @@ export class EndpointReconciler {
       addresses: [address],
       conditions: { ready: true },
     }));
+
     if (found === undefined) {
       yield* this.loopback.create(path, {
         apiVersion: 'discovery.k8s.io/v1',
@@ -141,8 +146,10 @@ export class EndpointReconciler {
         endpoints,
         ports,
       });
+
       return;
     }
+
     const has = (found.endpoints ?? []).flatMap((each) => each.addresses).sort();
     if (has.join() !== addresses.join())
       yield* this.loopback.replace(`${path}/kubernetes`, { ...found, endpoints });

@@ -111,6 +111,7 @@ export class StartHooks {
         spec: { cidrs: [this.config.serviceClusterIpRange] },
       },
     ]);
+
     const stored = (yield* this.loopback.tryGet(
       '/apis/networking.k8s.io/v1/servicecidrs/kubernetes',
     )) as ServiceCIDR | undefined;
@@ -157,6 +158,7 @@ export class StartHooks {
     completes = false,
   ): Task<void> {
     if (!this.serves(path)) return;
+
     const list = (yield* this.loopback.call('GET', path)) as {
       readonly items: readonly BootstrapObject[];
     };
@@ -192,6 +194,7 @@ export class StartHooks {
     const file = this.config.clientCaFile;
     const text = file === undefined ? undefined : this.host.disk.readText(file);
     if (text === undefined) return;
+
     const path = '/api/v1/namespaces/kube-system/configmaps';
     yield* this.loopback.create(path, {
       apiVersion: 'v1',
@@ -199,6 +202,7 @@ export class StartHooks {
       metadata: { name: 'extension-apiserver-authentication', namespace: 'kube-system' },
       data: { 'client-ca-file': text, ...this.frontProxyData() },
     });
+
     const since = formatTime(this.host.clock.wallMs()).slice(0, 10);
     yield* this.loopback.create(path, {
       apiVersion: 'v1',
@@ -260,6 +264,7 @@ export class StartHooks {
       } catch (error) {
         if (!isApiError(error) && !(error instanceof EtcdError)) throw error;
       }
+
       yield* this.host.clock.sleep(10_000);
     }
   }

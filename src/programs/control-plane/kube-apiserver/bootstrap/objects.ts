@@ -36,6 +36,7 @@ export function clusterRoles(): readonly BootstrapObject[] {
     name: `system:controller:${name}`,
     rules,
   }));
+
   return [...clusterRoleDeclarations, ...controllers].map((role) => ({
     apiVersion: rbacVersion,
     kind: 'ClusterRole',
@@ -69,6 +70,7 @@ type Subject = {
   readonly namespace?: string;
   readonly apiGroup?: string;
 };
+
 /** `group:x`, `user:x` or `namespace/serviceaccount` */
 function subject(text: string): Subject {
   const slash = text.indexOf('/');
@@ -120,6 +122,7 @@ export function clusterRoleBindings(): readonly BootstrapObject[] {
       `kube-system/${name}`,
     ]);
   });
+
   return [...named, ...controllers];
 }
 
@@ -218,6 +221,7 @@ export function priorityClasses(): readonly BootstrapObject[] {
     description,
     preemptionPolicy: 'PreemptLowerPriority',
   });
+
   return [
     make(
       'system-node-critical',
@@ -270,6 +274,7 @@ export function priorityLevels(): readonly BootstrapObject[] {
               queuing: { queues: queues[0], handSize: queues[1], queueLengthLimit: queues[2] },
               type: 'Queue',
             };
+
       return {
         apiVersion: flowVersion,
         kind: 'PriorityLevelConfiguration',
@@ -281,6 +286,7 @@ export function priorityLevels(): readonly BootstrapObject[] {
       };
     },
   );
+
   return [exempt, ...limited];
 }
 

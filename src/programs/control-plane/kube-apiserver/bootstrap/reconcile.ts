@@ -14,6 +14,7 @@ export function reconciled(
   wanted: BootstrapObject,
 ): BootstrapObject | undefined {
   if (existing.metadata.annotations?.[autoUpdate] === 'false') return undefined;
+
   const labels = { ...existing.metadata.labels, ...wanted.metadata.labels };
   const annotations = { ...wanted.metadata.annotations, ...existing.metadata.annotations };
   const content =
@@ -43,10 +44,12 @@ function roleContent(existing: BootstrapObject, wanted: BootstrapObject): Partia
     const missing = selectorsOf(wanted).filter(
       (selector) => !selectorsOf(existing).some((each) => sameJson(each, selector)),
     );
+
     return missing.length === 0
       ? {}
       : { aggregationRule: { clusterRoleSelectors: [...selectorsOf(existing), ...missing] } };
   }
+
   const rules = (existing['rules'] as readonly PolicyRule[] | null | undefined) ?? [];
   const missing = missingRules(rules, wanted['rules'] as readonly PolicyRule[]);
   return missing.length === 0 ? {} : { rules: [...rules, ...missing] };
@@ -61,5 +64,6 @@ function bindingContent(
   const missing = subjectsOf(wanted).filter(
     (subject) => !subjectsOf(existing).some((each) => sameJson(each, subject)),
   );
+
   return missing.length === 0 ? {} : { subjects: [...subjectsOf(existing), ...missing] };
 }

@@ -67,11 +67,13 @@ describe('aggregated discovery', () => {
       const other = yield* get(client, '/api', { accept: aggregated });
       yield* client.create(definitions, '', definition);
       yield* host.clock.sleep(3000);
+
       const changed = yield* ask({ 'if-none-match': first.tag });
       const plain = yield* get(client, '/apis');
       return { first, again, other: other.tag, changed, plain: plain.headers };
     });
     if (typeof result === 'string') throw new Error(result);
+
     const { first, again, other, changed, plain } = result;
     expect(first.tag).toMatch(/^"[0-9A-F]{128}"$/);
     expect(first.headers).toMatchObject({
@@ -106,10 +108,12 @@ describe('OpenAPI', () => {
       });
       yield* client.create(definitions, '', definition);
       yield* host.clock.sleep(3000);
+
       const changed = yield* get(client, '/openapi/v2', { 'if-none-match': first.tag });
       return { first, again, since: since.status, protobuf, changed };
     });
     if (typeof result === 'string') throw new Error(result);
+
     const { first, again, since, protobuf, changed } = result;
     expect(first.headers).toMatchObject({ vary: 'Accept', 'cache-control': 'no-cache, private' });
     expect(first.headers['last-modified']).toMatch(/^Thu, 01 Jan 2026 00:00:0\d GMT$/);
@@ -132,6 +136,7 @@ describe('OpenAPI', () => {
       const old = yield* get(client, '/openapi/v3/apis/apps/v1?hash=0123');
       yield* client.create(definitions, '', definition);
       yield* host.clock.sleep(3000);
+
       const later = yield* get(client, '/openapi/v3');
       return {
         index: index.headers,
@@ -144,6 +149,7 @@ describe('OpenAPI', () => {
       };
     });
     if (typeof result === 'string') throw new Error(result);
+
     const { index, url, kept, plain, old, stays, added } = result;
     // With a time-based validator, the list would look unchanged for up to a second after a change.
     expect([index['etag'], index['last-modified'], index['cache-control']]).toEqual([
@@ -174,6 +180,7 @@ describe('OpenAPI', () => {
       for (const each of [definition, other]) yield* client.create(definitions, '', each);
       yield* host.clock.sleep(3000);
     });
+
     const [one, two] = ['https://10.0.0.1:6443', 'https://10.0.0.2:6443'].map(
       (server) => run((client) => get(client, '/openapi/v3'), { server }) as Answer,
     );

@@ -56,6 +56,7 @@ test('a custom resource has its storage version hash in every served version', (
     };
     yield* client.raw('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { body });
     yield* host.clock.sleep(10_000);
+
     const found: unknown[] = [];
     for (const name of ['v1', 'v2'])
       found.push(

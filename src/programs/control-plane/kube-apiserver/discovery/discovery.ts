@@ -37,6 +37,7 @@ const subresources: Readonly<Record<string, Subresource>> = {
 function subresource(resource: ServedResource, name: string): Subresource {
   if (name === 'proxy')
     return { kind: `${resource.declaration.kind}ProxyOptions`, verbs: proxyVerbs };
+
   const known = subresources[name] ?? { kind: '', verbs: change };
   return known.kind === '' ? { ...known, kind: resource.declaration.kind } : known;
 }
@@ -62,6 +63,7 @@ function storageVersionHash({
   readonly storageVersionHash?: string;
 } {
   if (!verbs.includes('watch')) return {};
+
   const stored =
     custom?.storageVersion ?? storedElsewhere[`${resource}.${group}`] ?? `${group}/${version}`;
   const digest = sha256Hex(`${stored}/${kind}`).slice(0, 16);
@@ -101,6 +103,7 @@ const groupOrder = [
 const versionRank = (version: string): number => {
   const match = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version);
   if (match === null) return -1;
+
   const stability = { stable: 900_000, beta: 400_000 }[match[2] ?? 'stable'] ?? 0;
   return Number(match[1]) * 1000 + stability + Number(match[3] ?? 0);
 };
@@ -115,6 +118,7 @@ function aggregatedResources(list: unknown): readonly object[] {
     version,
     kind,
   });
+
   return all
     .filter((each) => !each.name.includes('/'))
     .map((each) => {
@@ -125,6 +129,7 @@ function aggregatedResources(list: unknown): readonly object[] {
           responseKind: kindOf(other),
           verbs: other.verbs ?? [],
         }));
+
       return {
         resource: each.name,
         responseKind: kindOf(each),
@@ -162,6 +167,7 @@ export class Discovery {
       this.hashes.clear();
       this.generation = generation;
     }
+
     const key = `${path} ${aggregated}`;
     if (!this.documents.has(key))
       this.documents.set(key, this.make(path.replace(/\/+$/, ''), aggregated));
@@ -185,6 +191,7 @@ export class Discovery {
         serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress: this.address }],
       };
     }
+
     if (path === '/apis') {
       if (aggregated) return this.aggregate(this.groups());
       return {
@@ -193,6 +200,7 @@ export class Discovery {
         groups: this.groups().map((group) => this.group(group)),
       };
     }
+
     const parts = path.split('/').slice(1);
     if (parts[0] === 'api' && parts.length === 2) return this.resourceList('', parts[1] as string);
     if (parts[0] === 'apis' && parts.length === 2) {
@@ -201,6 +209,7 @@ export class Discovery {
         ? { kind: 'APIGroup', apiVersion: 'v1', ...this.group(group) }
         : undefined;
     }
+
     if (parts[0] === 'apis' && parts.length === 3)
       return this.resourceList(parts[1] as string, parts[2] as string);
     return undefined;
@@ -235,6 +244,7 @@ export class Discovery {
       groupVersion: `${name}/${version}`,
       version,
     }));
+
     return { name, versions, preferredVersion: versions[0] };
   }
 
@@ -248,6 +258,7 @@ export class Discovery {
   private resourceList(group: string, version: string): unknown {
     const resources = this.resourcesOf(group, version);
     if (resources.length === 0) return undefined;
+
     const entries = resources.flatMap((resource) => {
       const { declaration } = resource;
       const main = {
@@ -270,8 +281,10 @@ export class Discovery {
           verbs,
         };
       });
+
       return [main, ...below];
     });
+
     return {
       kind: 'APIResourceList',
       ...(group === '' ? {} : { apiVersion: 'v1' }),
@@ -306,12 +319,14 @@ export class Discovery {
                   kind,
                   verbs,
                 } = subresource(resource, name);
+
                 return {
                   subresource: name,
                   responseKind: { group: subGroup, version: subVersion, kind },
                   verbs,
                 };
               });
+
               return {
                 resource: declaration.resource,
                 responseKind: { group: '', version: '', kind: declaration.kind },
@@ -329,6 +344,7 @@ export class Discovery {
           },
       ),
     }));
+
     return {
       kind: 'APIGroupDiscoveryList',
       apiVersion: 'apidiscovery.k8s.io/v2',

@@ -53,11 +53,14 @@ export class OpenApi {
       const { paths } = openApiV3Index(this.kinds(), (each) => this.hashOf(each)) as {
         readonly paths: object;
       };
+
       // No Last-Modified caching, unlike the real server: here a CRD can be created and requested
       // within the header's one-second resolution.
       return respond(200, { paths: { ...this.remotes.openApiPaths(), ...paths } });
     }
+
     if (!path.startsWith('/openapi/v3/')) return undefined;
+
     const name = path.slice('/openapi/v3/'.length);
     const made = this.groupVersion(name);
     return made === undefined ? undefined : this.answerV3(request, name, made);
@@ -120,6 +123,7 @@ export class OpenApi {
       return this.document(name, group.hash, () => openApiV3Document(group.kinds, this.info));
     if (name.startsWith('apis/') && !this.kinds().some((kind) => name === `apis/${kind.group}`))
       return undefined;
+
     const root = openApiV3RootDocument(name, this.info);
     return root === undefined ? undefined : this.document(name, '', () => root);
   }
@@ -138,12 +142,14 @@ export class OpenApi {
         if (old.startsWith(`${path} `)) this.documents.delete(old);
       this.documents.set(key, document);
     }
+
     return document;
   }
 
   private refresh(): void {
     if (this.generation === this.table.generation) return;
     this.generation = this.table.generation;
+
     const groups = new Map<string, KindDeclaration[]>();
     for (const kind of this.kinds()) {
       const path = openApiPathOf(kind.group, kind.version);
@@ -151,6 +157,7 @@ export class OpenApi {
       if (list === undefined) groups.set(path, [kind]);
       else list.push(kind);
     }
+
     this.groups = new Map(
       [...groups].map(([path, kinds]) => [
         path,
@@ -173,6 +180,7 @@ export class OpenApi {
    */
   private mark(kind: KindDeclaration): string {
     if (kind.custom === undefined) return kind.definition;
+
     let mark = this.marks.get(kind);
     if (mark === undefined)
       this.marks.set(

@@ -61,6 +61,7 @@ function matchesRule(
           ),
       ) === true
     );
+
   const resource = info.subresource === '' ? info.resource : `${info.resource}/${info.subresource}`;
   return (
     resourceRules?.some(

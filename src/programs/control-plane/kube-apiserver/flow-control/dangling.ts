@@ -35,6 +35,7 @@ export function* keepDanglingConditions(
         );
       }
     }
+
     yield* host.clock.sleep(periodMs);
   }
 }
@@ -52,6 +53,7 @@ function* setCondition(
   const message = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)} ${existence}`;
   const status = dangling ? 'True' : 'False';
   if (known?.['status'] === status && known['message'] === message) return;
+
   const condition = {
     type: 'Dangling',
     status,
@@ -59,6 +61,7 @@ function* setCondition(
     reason: dangling ? 'NotFound' : 'Found',
     message,
   };
+
   try {
     yield* loopback.replace(`${path}/${schema.metadata.name}/status`, {
       ...schema,

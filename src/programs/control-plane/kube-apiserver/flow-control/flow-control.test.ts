@@ -44,11 +44,13 @@ describe('a priority level', () => {
     });
     world.addMachine({ name: 'm', address: '10.0.0.1', units: [{ program: 'p' }] }).powerOn();
     world.run(world.nowMs + 50_000);
+
     const first = Number(notes[0]?.split(' ')[0] ?? 0);
     return notes.map(
       (note) => `${Number(note.split(' ')[0]) - first}${note.slice(note.indexOf(' '))}`,
     );
   }
+
   const shape = (seats: number, queuing: LevelShape['queuing']): LevelShape => ({
     name: 'l',
     exempt: false,
@@ -63,12 +65,14 @@ describe('a priority level', () => {
         shape(1, { queues: 64, handSize: 1, queueLengthLimit: 50 }),
         '',
       );
+
       function* request(flow: string) {
         const admission = yield* level.enter(flow, 1, 15_000);
         note(`${flow} ${admission}`);
         yield* host.clock.sleep(100);
         level.leave(1);
       }
+
       for (let i = 0; i < 4; i++) host.tasks.spawn('flood', request('flood'));
       host.tasks.spawn('calm', request('calm'));
     });
@@ -89,6 +93,7 @@ describe('a priority level', () => {
         '',
       );
       const strict = new PriorityLevel(host, shape(1, undefined), '');
+
       function* request(level: PriorityLevel, name: string) {
         const admission = yield* level.enter('f', 1, 500);
         note(`${name} ${admission}`);
@@ -96,6 +101,7 @@ describe('a priority level', () => {
         yield* host.clock.sleep(10_000);
         level.leave(1);
       }
+
       for (const [level, name] of [
         [queued, 'queued'],
         [strict, 'strict'],
@@ -134,6 +140,7 @@ describe('the server', () => {
       } as Any);
     });
     world.run(world.nowMs + 15_000);
+
     const result = run(function* (client) {
       const answer = yield* client.raw('GET', '/version');
       const schema = yield* client.get<Any>(flow('flowschemas'), '', 'exempt');
@@ -143,6 +150,7 @@ describe('the server', () => {
         status?.['conditions']?.[0]?.status,
         status?.['conditions']?.[0]?.reason,
       ];
+
       return [
         answer.headers['x-kubernetes-pf-flowschema-uid'] === schema.metadata.uid,
         answer.headers['x-kubernetes-pf-prioritylevel-uid'] === level.metadata.uid,
@@ -211,9 +219,11 @@ describe('the server', () => {
         } as Any,
       );
     });
+
     const codes = run(
       function* (client, host) {
         const done = host.tasks.mailbox<number>();
+
         function* ask() {
           try {
             yield* client.list({ group: '', version: 'v1', resource: 'pods' }, '');
@@ -223,6 +233,7 @@ describe('the server', () => {
             done.put(error.code);
           }
         }
+
         for (let i = 0; i < 3; i++) host.tasks.spawn('ask', ask());
         return [yield* done.take(), yield* done.take(), yield* done.take()];
       },

@@ -61,12 +61,14 @@ export class FlowControl {
     prefix: string | undefined,
   ): Task<FlowDecision | undefined> {
     this.refresh();
+
     const schema = this.schemasOf(user).find((each) => matchesFlow(each, user, info));
     const level =
       schema === undefined
         ? undefined
         : this.levels.get(schema.spec.priorityLevelConfiguration.name);
     if (schema === undefined || level === undefined) return undefined;
+
     const width = level.shape.exempt ? 1 : this.widthOf(info, prefix);
     const admission = yield* level.enter(
       `${schema.metadata.name}\n${distinguisherOf(schema, user, info)}`,
@@ -119,6 +121,7 @@ export class FlowControl {
           0,
         ].join(', '),
       );
+
     return `${[head, ...rows].join('\n')}\n`;
   }
 
@@ -131,14 +134,17 @@ export class FlowControl {
       };
       this.headers.set(schema, known);
     }
+
     return known;
   }
 
   private widthOf(info: RequestInfo, prefix: string | undefined): number {
     if (info.verb !== 'list' || prefix === undefined) return 1;
+
     const stored = this.watchCaches.cache(prefix).size;
     const limit = Number(info.query.get('limit') ?? 0);
     if (info.name !== '') return 1;
+
     const read = limit > 0 ? Math.min(limit, stored) : stored;
     return Math.min(maxSeats, Math.max(1, Math.ceil(read / objectsPerSeat)));
   }
@@ -147,6 +153,7 @@ export class FlowControl {
     const generation = this.schemaCache.generation + this.levelCache.generation;
     if (generation === this.generation) return;
     this.generation = generation;
+
     const configurations = this.levelCache.list('') as readonly Configuration[];
     const shares = (each: Configuration): number =>
       each.spec?.limited?.nominalConcurrencyShares ??
@@ -157,6 +164,7 @@ export class FlowControl {
     for (const configuration of configurations) {
       const { name, uid = '' } = configuration.metadata;
       gone.delete(name);
+
       const shape: LevelShape = {
         name,
         exempt: configuration.spec.type === 'Exempt',
@@ -174,6 +182,7 @@ export class FlowControl {
         level.dispatch();
       }
     }
+
     for (const name of gone) this.levels.delete(name);
     // Skip schemas whose level does not exist. Their requests fall through to later schemas.
     const schemas = (this.schemaCache.list('') as unknown as readonly FlowSchema[])

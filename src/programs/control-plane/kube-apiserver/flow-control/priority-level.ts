@@ -55,15 +55,18 @@ export class PriorityLevel {
       this.seat(width);
       return 'at once';
     }
+
     if (queuing === undefined) {
       this.counts.rejected++;
       return 'concurrency-limit';
     }
+
     const queue = this.queueFor(flow, queuing.queues, queuing.handSize);
     if (queue.requests.length >= queuing.queueLengthLimit) {
       this.counts.rejected++;
       return 'queue-full';
     }
+
     const request: Waiting = { width, waiter: undefined, seated: false };
     // A queue that was empty starts at the current virtual time: being idle earns no credit.
     if (queue.requests.length === 0) queue.served = Math.max(queue.served, this.virtual);
@@ -76,6 +79,7 @@ export class PriorityLevel {
       // A caller that is canceled while waiting is removed from the queue.
       if (!request.seated) this.giveUp(queue, request);
     }
+
     if (request.seated) return 'waited';
     this.counts.rejected++;
     return 'time-out';
@@ -149,6 +153,7 @@ export class PriorityLevel {
       if (shortest === undefined || queue.requests.length < shortest.requests.length)
         shortest = queue;
     }
+
     return shortest as Queue;
   }
 }
@@ -162,6 +167,7 @@ export function dealHand(flow: string, count: number, handSize: number): readonl
     hand.push(Number(hash % left));
     hash /= left;
   }
+
   // Each number is an index into the remaining cards. Reinsert the earlier cards in reverse order
   // to get the actual card.
   return hand.map((position, at) =>

@@ -88,6 +88,7 @@ export class ApiHandler {
     if (resource === undefined) return noSuchPage;
     if (resource.declaration.custom?.deprecation !== undefined)
       given.warnings.push(resource.declaration.custom.deprecation);
+
     const request = withWriteOptions(given);
     const { declaration } = resource;
     const target: Target = {
@@ -110,10 +111,12 @@ export class ApiHandler {
       if (declaration.custom !== undefined || info.name !== '') return noSuchPage;
       throw methodNotAllowed();
     }
+
     if (info.subresource !== '') {
       if (!declaration.subresources.includes(info.subresource)) throw resourceNotFound();
       return yield* this.handleSubresource(request, target);
     }
+
     if (!declaration.verbs.includes(info.verb)) throw unsupportedVerb(request, declaration);
     // POST goes to a collection, and PUT and PATCH go to its members.
     if (
@@ -127,6 +130,7 @@ export class ApiHandler {
       (info.verb === 'create' || info.verb === 'deletecollection')
     )
       throw definitionTerminating(declaration, info.verb);
+
     const form = negotiate(request.http.headers['accept']);
     const finish = (status: number, object: StoredObject): HttpResponse =>
       respond(
@@ -135,6 +139,7 @@ export class ApiHandler {
         form,
         request.warnings,
       );
+
     switch (info.verb) {
       case 'get':
         return finish(200, yield* this.store.get(target, info.query.get('resourceVersion') ?? ''));
@@ -170,6 +175,7 @@ export class ApiHandler {
               : undefined,
           },
         );
+
         return finish(created ? 201 : 200, stored);
       }
       case 'patch': {
@@ -194,6 +200,7 @@ export class ApiHandler {
                     ),
           },
         );
+
         return finish(created ? 201 : 200, stored);
       }
       case 'delete': {
@@ -242,6 +249,7 @@ export class ApiHandler {
         if (!(error instanceof ApiError) || error.code !== 404) throw error;
       }
     }
+
     return answer;
   }
 
@@ -286,6 +294,7 @@ export class ApiHandler {
         request.warnings,
       );
     if (verb !== 'update' && verb !== 'patch') throw unsupportedVerb(request, resource.declaration);
+
     const own = resource.declaration.prepareForStatusUpdate;
     const change = this.changeOf(request, target);
     const { object } = yield* this.store.update(
@@ -305,6 +314,7 @@ export class ApiHandler {
       },
       { prepare: 'none' },
     );
+
     return respond(
       200,
       shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()),
@@ -316,11 +326,13 @@ export class ApiHandler {
   private changeOf(request: ApiRequest, target: Target): Patch {
     if (request.info.verb === 'patch')
       return readPatch(request, target.resource, this.host.clock.wallMs());
+
     const given = this.checkNameMatchesPath(
       decodeBody(request, target.resource),
       target,
       target.name,
     );
+
     return { isApply: false, change: () => given };
   }
 
@@ -342,7 +354,9 @@ export class ApiHandler {
         request.warnings,
       );
     }
+
     if (verb !== 'update' && verb !== 'patch') throw methodNotAllowed();
+
     const asScale = {
       kind: 'Scale',
       groupVersion: 'autoscaling/v1',
@@ -397,6 +411,7 @@ export class ApiHandler {
       },
       { prepare: 'main' },
     );
+
     return respond(200, scaleOf(object, paths), form, request.warnings);
   }
 
@@ -424,6 +439,7 @@ export class ApiHandler {
       );
     if (said === namespace) return object;
     if (namespace !== '') return withMeta(object, { namespace });
+
     const { namespace: _, ...clusterScoped } = metadata;
     return { ...object, metadata: clusterScoped };
   }
@@ -439,6 +455,7 @@ export class ApiHandler {
     const { subresource } = request.info;
     if (untracked.has(declaration.resource) && request.user.name.startsWith('system:'))
       return keepManaged(existing, next);
+
     const managers = next.metadata.managedFields;
     // A single empty entry resets managedFields. Tracking stays off until the next apply.
     const isReset =
@@ -450,6 +467,7 @@ export class ApiHandler {
       !untracked.has(declaration.resource) &&
       (managers ?? existing.metadata.managedFields ?? []).length === 0;
     if (isReset || isUnmanaged) return withMeta(next, { managedFields: undefined });
+
     // A field that the client omitted and the server defaulted belongs to the client.
     const whole = subresource === '' ? (declaration.defaults(next) as StoredObject) : next;
     // A no-op update leaves managedFields unchanged.
@@ -457,6 +475,7 @@ export class ApiHandler {
       return next.metadata.resourceVersion === undefined
         ? withMeta(existing, { resourceVersion: undefined })
         : existing;
+
     const given = managers ?? existing?.metadata.managedFields;
     const carried =
       given === undefined || managers !== undefined
@@ -469,6 +488,7 @@ export class ApiHandler {
       time: formatTime(this.host.clock.wallMs()),
       ...(reset === undefined ? {} : { reset }),
     });
+
     return withMeta(next, { managedFields: tracked.metadata.managedFields });
   }
 }

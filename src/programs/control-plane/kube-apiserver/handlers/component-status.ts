@@ -28,12 +28,14 @@ export class ComponentStatuses {
     const port = ports[name];
     if (port === undefined && name !== 'etcd-0')
       throw notFound({ group: '', resource: 'componentstatuses' }, name);
+
     const problem =
       port === undefined ? yield* this.askEtcd() : yield* this.ask(`127.0.0.1:${port}`);
     const condition =
       problem === undefined
         ? { type: 'Healthy', status: 'True', message: 'ok' }
         : { type: 'Healthy', status: 'False', message: problem, error: problem };
+
     return {
       apiVersion: 'v1',
       kind: 'ComponentStatus',
@@ -48,6 +50,7 @@ export class ComponentStatuses {
       family: 'probe',
       dialTimeoutMs: 5000,
     });
+
     try {
       const answer = yield* http.call({ method: 'GET', path: '/healthz' }, { timeoutMs: 5000 });
       return answer.status === 200 ? undefined : String(answer.body);

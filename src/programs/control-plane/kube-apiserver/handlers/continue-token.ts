@@ -12,6 +12,7 @@ export function historicalStart({
   limit,
 }: ListOptions): { readonly revision: number; readonly after: string } | undefined {
   if (token !== '') return readToken(token);
+
   const exact = match === 'Exact' || (match === '' && limit > 0);
   return exact && resourceVersion !== '' && resourceVersion !== '0'
     ? { revision: Number(resourceVersion), after: '' }
@@ -27,9 +28,11 @@ export const anyRevision = -1;
  */
 export function tooOld({ after }: { readonly after: string }): ApiError {
   if (after === '') return expired('The resourceVersion for the provided list is too old.');
+
   const { status } = expired(
     'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.',
   );
+
   return new ApiError({ ...status, metadata: { continue: writeToken(anyRevision, after) } });
 }
 
@@ -39,13 +42,16 @@ export const writeToken = (revision: number, after: string): string =>
 function readToken(token: string): { revision: number; after: string } {
   const bytes = decodeBase64Url(token);
   if (bytes === undefined) throw badToken(': illegal base64 data');
+
   let parsed: { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown };
   try {
     parsed = JSON.parse(bytes) as typeof parsed;
   } catch {
     throw badToken(': no JSON');
   }
+
   if (typeof parsed !== 'object' || parsed === null) throw badToken(': no JSON object');
+
   const { v, rv, start } = parsed;
   if (v !== 'meta.k8s.io/v1')
     throw badToken(

@@ -65,6 +65,7 @@ export class CoreHandlers implements KindHandlers {
     const { info } = request;
     const deprecated = deprecations[`${info.group}/${info.version}/${info.resource}`];
     if (deprecated !== undefined) request.warnings.push(deprecated);
+
     const review = this.parts.reviews.answer(request, target.resource);
     if (review !== undefined) return at(review);
     if (info.group !== '') return undefined;
@@ -83,6 +84,7 @@ export class CoreHandlers implements KindHandlers {
   private *bindByName(request: ApiRequest, target: Target): Task<HttpResponse> {
     const podResource = this.parts.table.find('', 'v1', 'pods');
     if (podResource === undefined) throw resourceNotFound();
+
     const binding = decodeBody(request, target.resource);
     return yield* bindPod(
       this.parts.pods,

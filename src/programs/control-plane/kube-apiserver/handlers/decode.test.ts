@@ -58,6 +58,7 @@ describe('bodies of another kind', () => {
           messages.push(error instanceof ApiError && error.code === 400 ? error.message : error);
         }
       }
+
       return messages;
     });
     expect(found).toEqual(rows.map(([, , message]) => message));

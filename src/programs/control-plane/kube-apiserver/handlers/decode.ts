@@ -32,6 +32,7 @@ export function readBody(request: ApiRequest, kind: string, accepted = acceptedT
     (request.http.headers['content-type'] || 'application/json').split(';')[0] as string
   ).trim();
   if (!accepted.includes(type)) throw unsupportedMediaType(accepted.join(', '));
+
   const { body } = request.http;
   if (body instanceof UnreadableBody) throw badRequest(unreadable(body, kind));
   if (typeof body !== 'string') return body;
@@ -72,10 +73,12 @@ function unreadable(
 ): string {
   if (kind !== '')
     return `${kind} in version "${apiVersion.slice(apiVersion.indexOf('/') + 1)}" cannot be handled as a ${expected}: ${problem}`;
+
   const hex = start
     .slice(0, 30)
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join('');
+
   return `the object provided is unrecognized (must be of type ${expected}): ${problem} (${start.length > 30 ? `${hex} ...` : hex})`;
 }
 
@@ -107,7 +110,9 @@ export function decodeValue(
     if (typeof request.http.body === 'string') return request.http.body;
     return value === undefined ? '' : JSON.stringify(value);
   };
+
   checkReadable(value, kind, text);
+
   const given = (value ?? {}) as { readonly kind?: unknown; readonly apiVersion?: unknown };
   const version = groupVersion.slice(groupVersion.indexOf('/') + 1);
   const isNamed = given.kind === kind && given.apiVersion === groupVersion;
@@ -116,6 +121,7 @@ export function decodeValue(
       checkIdentity(given, kind, groupVersion);
     else checkCustomIdentity(given, resource, () => withoutKind(request, kind, version, text()));
   }
+
   const typed = isNamed ? value : { ...given, kind, apiVersion: groupVersion };
   const decoded = decodeKind(typed, resource.declaration, as?.definition);
   if (decoded.error !== undefined)
@@ -132,6 +138,7 @@ export function decodeValue(
         : decoded.strict,
     );
   else report(decoded.strict);
+
   const object = decoded.object as StoredObject;
   return object.metadata === undefined ? { ...object, metadata: { name: '' } } : object;
 }
@@ -157,16 +164,19 @@ function withDuplicates(
   { declaration }: ServedResource,
 ): readonly string[] {
   if (fieldValidation === 'Ignore') return strict;
+
   const type = http.headers['content-type'] ?? 'application/json';
   if (type.includes('patch')) return strict;
   if (!type.includes('yaml')) {
     if (!hasDuplicateFields(body)) return strict;
+
     const fields = orderOfFields(body);
     // Custom resources are first parsed as is, and then checked against their schema.
     return declaration.custom === undefined
       ? fields.inOrder(strict)
       : [...fields.problems, ...strict];
   }
+
   const problem = duplicateKeysProblem(body);
   return problem === undefined ? strict : [problem, ...strict];
 }

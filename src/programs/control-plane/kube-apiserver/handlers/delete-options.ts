@@ -11,6 +11,7 @@ const kind = 'DeleteOptions';
 export function readDeleteOptions(request: ApiRequest): DeleteOptions {
   const body = request.http.body === undefined ? {} : fromBody(readBody(request, kind));
   if (Object.keys(body).some((field) => field !== 'kind' && field !== 'apiVersion')) return body;
+
   const { query } = request.info;
   const grace = query.get('gracePeriodSeconds');
   const policy = query.get('propagationPolicy');
@@ -30,6 +31,7 @@ export function readDeleteOptions(request: ApiRequest): DeleteOptions {
 function fromBody(value: unknown): DeleteOptions {
   const givenKind = (value as { readonly kind?: unknown } | null)?.kind ?? kind;
   if (givenKind !== kind) throw badRequest('decoded object cannot be converted to DeleteOptions');
+
   const { object, error } = decodeObject<DeleteOptions>(value, 'meta.v1.DeleteOptions');
   if (error !== undefined) throw badRequest(error);
   return object;

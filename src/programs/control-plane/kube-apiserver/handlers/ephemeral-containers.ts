@@ -21,6 +21,7 @@ export function withEphemeralContainers(
   const before = (specOf(existing)['ephemeralContainers'] ?? []) as readonly EphemeralContainer[];
   // Do not add an empty list: it would make the pod's next update look like a spec change.
   if (wanted.length === 0 && before.length === 0) return existing;
+
   const merged = resource.declaration.defaults(
     withSpec(existing, { ephemeralContainers: wanted as unknown as Json }) as never,
   ) as StoredObject;
@@ -38,11 +39,13 @@ export function withEphemeralContainers(
     else if (seen.has(name) || others.includes(name))
       errors.push({ type: 'Duplicate', field: `${field}.name`, value: name, detail: '' });
     if ((container.image ?? '') === '') errors.push(required(`${field}.image`));
+
     const target = container.targetContainerName;
     if (target && !others.includes(target))
       errors.push(notFound(`${field}.targetContainerName`, target));
     seen.add(name);
   });
+
   for (const container of before) {
     const now = after.find((each) => each.name === container.name);
     if (now === undefined)
@@ -60,6 +63,7 @@ export function withEphemeralContainers(
         ),
       );
   }
+
   if (errors.length > 0) throw invalidObject(resource, existing.metadata.name, errors);
   return merged;
 }

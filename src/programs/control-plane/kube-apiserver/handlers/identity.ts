@@ -29,6 +29,7 @@ export function unrecognized(kind: string, problem: string, body: string): ApiEr
   const shown = body.startsWith('{')
     ? textOfBytes(bytes.subarray(0, shownBytes))
     : [...bytes.subarray(0, shownBytes)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+
   return badRequest(
     `the object provided is unrecognized (must be of type ${kind}): ${problem} (${shown === '' ? '<empty>' : `${shown}${rest}`})`,
   );
@@ -50,6 +51,7 @@ function unreadableIdentity(value: unknown): string | undefined {
     if (typeof text !== 'string')
       return `${noIdentity}json: cannot unmarshal ${jsonKindOf(text)} into Go struct field .${field} of type string`;
   }
+
   const givenVersion = ((value as RawIdentity).apiVersion ?? '') as string;
   return givenVersion.split('/').length > 2
     ? `unexpected GroupVersion string: ${givenVersion}`
@@ -61,6 +63,7 @@ export function checkIdentity(given: RawIdentity, kind: string, groupVersion: st
   const givenKind = (given.kind as string | null | undefined) || kind;
   const givenVersion = (given.apiVersion as string | null | undefined) || groupVersion;
   if (givenKind === kind && givenVersion === groupVersion) return;
+
   const problem = otherKindProblem(givenVersion, givenKind, groupVersion, kind);
   if (problem !== undefined)
     throw badRequest(
@@ -85,11 +88,13 @@ export function checkCustomIdentity(
     throw badRequest(
       `the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`,
     );
+
   const problems: FieldError[] = [];
   if (kind !== declaration.kind)
     problems.push(invalidField('kind', kind, `must be ${declaration.kind}`));
   if (givenVersion !== groupVersion)
     problems.push(invalidField('apiVersion', givenVersion, `must be ${groupVersion}`));
+
   const name = given.metadata?.name;
   if (problems.length > 0)
     throw invalid(
@@ -116,6 +121,7 @@ function otherKindProblem(
     return undefined;
   if (findKindDefinition(givenVersion, givenKind) === undefined)
     return unregisteredKind(givenVersion, givenKind);
+
   const home = kind === 'Event' ? '' : groupOf(expected);
   const groupName = home === '' ? 'core' : (home.split('.')[0] as string);
   return `converting (${givenVersion.slice(givenVersion.indexOf('/') + 1)}.${givenKind}) to (${groupName}.${kind}): unknown conversion`;

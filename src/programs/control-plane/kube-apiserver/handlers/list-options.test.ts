@@ -9,17 +9,20 @@ import { readListOptions } from './list-options.ts';
 function read(text: string): unknown {
   const pairs =
     text === '' ? [] : text.split('&').map((pair) => pair.split('=') as [string, string]);
+
   try {
     const { resourceVersion, initial } = readListOptions(
       new Query(pairs),
       pairs.some(([name]) => name === 'watch'),
     );
+
     return `ok ${resourceVersion}${initial === undefined ? '' : ` ${String(initial)}`}`;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     return `${error.code} ${error.message.replace('ListOptions.meta.k8s.io "" is invalid: ', '')}`;
   }
 }
+
 const match = 'resourceVersionMatch';
 
 describe('list options', () => {
@@ -80,12 +83,14 @@ describe('list options', () => {
         const { items, metadata } = yield* client.list(maps, 'default', { query });
         return `${items.length} ${metadata.continue === undefined ? 'whole' : 'part'} ${metadata.remainingItemCount ?? '-'}`;
       };
+
       const first = yield* client.list(maps, 'default', { query: { limit: '3' } });
       yield* client.create(maps, 'default', {
         apiVersion: 'v1',
         kind: 'ConfigMap',
         metadata: { name: 'aa' },
       });
+
       const version = first.metadata.resourceVersion ?? '';
       const lists = [
         yield* list({ limit: '2' }),
@@ -104,6 +109,7 @@ describe('list options', () => {
         { allowWatchBookmarks: 'true' },
         { sendInitialEvents: 'false', resourceVersionMatch: 'NotOlderThan' },
       ];
+
       for (const query of beginnings) {
         const stream = yield* client.stream('GET', path, {
           query: { watch: 'true', timeoutSeconds: '1', ...query },
@@ -117,6 +123,7 @@ describe('list options', () => {
           seen.push((event as { readonly type: string }).type);
         began.push(seen.join(' '));
       }
+
       return { lists, refused, began };
     });
     expect(result).toEqual({

@@ -45,6 +45,7 @@ export function readListOptions(query: Query, watch: boolean): ListOptions {
     initial = true;
     match = 'NotOlderThan';
   }
+
   const errors = watch
     ? validateWatch(initial, match, token)
     : validateList(initial, match, token, resourceVersion);
@@ -55,6 +56,7 @@ export function readListOptions(query: Query, watch: boolean): ListOptions {
       `${messagePrefix}resourceVersion: Invalid value: ${JSON.stringify(resourceVersion)}: ${notNumber('ParseUint', resourceVersion)}`,
     );
   }
+
   if (token !== '' && resourceVersion !== '' && resourceVersion !== '0')
     throw badRequest('specifying resource version is not allowed when using continue');
   return {
@@ -87,6 +89,7 @@ function validateList(
     if (match === 'Exact' && resourceVersion === '0')
       errors.push(forbidden(field, `${field} "exact" is forbidden for resourceVersion "0"`));
   }
+
   if (initial !== undefined)
     errors.push(forbidden('sendInitialEvents', 'sendInitialEvents is forbidden for list'));
   return errors;
@@ -105,12 +108,14 @@ function validateWatch(initial: boolean | undefined, match: string, token: strin
     if (token !== '')
       errors.push(forbidden(field, `${field} is forbidden when continue is provided`));
   }
+
   return errors;
 }
 
 export function readInteger(text: string | undefined): number {
   if (text === undefined) return 0;
   if (!/^[+-]?\d+$/.test(text)) throw badRequest(notNumber('ParseInt', text));
+
   const value = Number(text);
   if (Math.abs(value) > 2 ** 63 - 1)
     throw badRequest(notNumber('ParseInt', text, 'value out of range'));

@@ -62,6 +62,7 @@ export class ListWatch {
     if (from !== undefined)
       return yield* this.listAtRevision(request, resource, selection, form, options.limit, from);
     yield* this.makeFresh(cache, options.resourceVersion, resource);
+
     const { revision } = cache;
     const objects = yield* selectServed(cache, resource, selection);
     // With resourceVersion=0 the limit is ignored.
@@ -94,8 +95,10 @@ export class ListWatch {
     resource: ServedResource,
   ): Task<{ readonly objects: readonly StoredObject[]; readonly answer: HttpResponse }> {
     readListOptions(request.info.query, false);
+
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
     yield* this.makeFresh(cache, '', resource);
+
     const objects = yield* selectServed(cache, resource, readSelection(request.info, resource));
     return {
       objects,
@@ -119,7 +122,9 @@ export class ListWatch {
       if (!(yield* cache.waitReady(freshTimeoutMs)))
         throw serverTimeout(resource.declaration, 'list');
     }
+
     if (wanted === '0') return;
+
     const revision = wanted === '' ? yield* this.currentRevision(cache) : Number(wanted);
     if (cache.revision >= revision) return;
     // The watched member may lag behind the one that responded. Request progress until it catches
@@ -128,6 +133,7 @@ export class ListWatch {
       this.hub.requestProgress();
       if (yield* cache.waitFresh(revision, 100)) return;
     }
+
     if (wanted !== '') throw resourceVersionTooLarge(revision, cache.revision);
     throw unknownError('etcdserver: request timed out');
   }
@@ -163,6 +169,7 @@ export class ListWatch {
         throw resourceVersionTooLarge(from.revision, yield* this.currentRevision(cache));
       throw error;
     }
+
     const revision = from.revision === anyRevision ? answer.header.revision : from.revision;
     const objects = answer.kvs.map((kv): StoredObject => {
       const object = kv.value as StoredObject;
@@ -202,6 +209,7 @@ export class ListWatch {
     let metadata: ListMeta = revision === 0 ? {} : { resourceVersion: String(revision) };
     if (limit > 0 && objects.length > limit) {
       shown = objects.slice(0, limit);
+
       const last = shown.at(-1) as StoredObject;
       const after = resource.declaration.namespaced
         ? `${last.metadata.namespace ?? ''}/${last.metadata.name}`
@@ -218,6 +226,7 @@ export class ListWatch {
         ...(whole ? { remainingItemCount: objects.length - limit } : {}),
       };
     }
+
     const items =
       resource.fromStorage === undefined
         ? shown
@@ -266,6 +275,7 @@ export class ListWatch {
       throw notAcceptable(
         'application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch',
       );
+
     const { resourceVersion, initial, bookmarks, timeoutSeconds } = readListOptions(
       request.info.query,
       true,
@@ -281,6 +291,7 @@ export class ListWatch {
     if (!cache.ready && !(yield* cache.waitReady(freshTimeoutMs)))
       throw serverTimeout(resource.declaration, 'watch');
     if (initial === true) yield* this.makeFresh(cache, resourceVersion, resource);
+
     const wanted =
       resourceVersion === '' && initial === false
         ? yield* this.currentRevision(cache)
@@ -300,6 +311,7 @@ export class ListWatch {
       bookmarks,
       timeoutMs,
     };
+
     return {
       response: { status: 200, headers: jsonHeaders },
       run: (stream) => this.streams.run(stream, open),

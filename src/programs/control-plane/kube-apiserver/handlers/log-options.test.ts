@@ -9,6 +9,7 @@ function check(text: string): string {
       new Query(text.split('&').map((pair) => pair.split('=') as [string, string])),
       'web',
     );
+
     return 'fine';
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

@@ -28,6 +28,7 @@ const accepted = 'application/json, application/yaml, application/vnd.kubernetes
 export function negotiate(accept: string | undefined): ResponseFormat {
   if (accept === undefined || accept === '' || accept === 'application/json') return plain;
   if (!memo.has(accept)) memo.set(accept, parseAccept(accept));
+
   const form = memo.get(accept);
   if (form === undefined) throw notAcceptable(accepted);
   return form;
@@ -63,6 +64,7 @@ function parseAccept(accept: string): ResponseFormat | undefined {
     if (type !== 'application/json' && !yaml && type !== '*/*' && type !== 'application/*')
       continue;
     if (as === undefined) return { kind: 'plain', yaml, aggregated: false };
+
     const kind = transforms[as];
     if (kind !== undefined && version === 'v1') return { kind, yaml, aggregated: false };
     if (kind !== undefined && version === 'v1beta1')
@@ -70,6 +72,7 @@ function parseAccept(accept: string): ResponseFormat | undefined {
     if (as === 'APIGroupDiscoveryList' && version === 'v2')
       return { kind: 'plain', yaml, aggregated: true };
   }
+
   return undefined;
 }
 
@@ -98,6 +101,7 @@ export const noSuchPage: HttpResponse = {
  */
 export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   if (form.metaVersion === undefined || !isMeta(body)) return body;
+
   const apiVersion = `meta.k8s.io/${form.metaVersion}`;
   const { rows, items } = body;
   return {
@@ -132,6 +136,7 @@ export function respond(
       ...headers,
       warning: [...new Set(warnings)].map((text) => `299 - ${JSON.stringify(text)}`).join(', '),
     };
+
   const versioned = inMetaVersion(form, body);
   return { status, headers, body: form.yaml ? printYaml(versioned) : versioned };
 }

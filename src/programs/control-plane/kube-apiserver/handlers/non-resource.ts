@@ -47,7 +47,9 @@ export class NonResource {
         );
       return answer;
     }
+
     if (http.method !== 'GET' && http.method !== 'HEAD') return noSuchPage;
+
     const form = path.startsWith('/api') ? negotiate(http.headers['accept']) : undefined;
     const aggregated = form?.aggregated === true && /^\/apis?\/?$/.test(path);
     const document = this.parts.discovery.document(path, aggregated);

@@ -51,6 +51,7 @@ function* patch(
     const warnings = [...(headers['warning'] ?? '').matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)].map(
       (each) => JSON.parse(`"${each[1] as string}"`) as string,
     );
+
     return { code: status, reason: '', message: '', details: undefined, warnings };
   } catch (error) {
     if (!isApiError(error)) throw error;
@@ -70,6 +71,7 @@ function answers(
 ): readonly Answer[] {
   return startTestApiserver().run(function* (client) {
     yield* client.create(apps, 'default', deployment);
+
     const found: Answer[] = [];
     for (const [type, body, validation] of patches)
       found.push(yield* patch(client, type, body, validation));
@@ -89,6 +91,7 @@ describe('a strict patch with unknown or duplicate fields', () => {
     expect(answer?.message).toMatch(
       /^ "" is invalid: patch: Invalid value: "\{\\"kind\\":\\"Deployment\\",\\"apiVersion\\":\\"apps\/v1\\",\\"metadata\\":\{\\"name\\":\\"web\\"/,
     );
+
     const causes = (
       answer?.details as {
         readonly causes: readonly {
@@ -101,6 +104,7 @@ describe('a strict patch with unknown or duplicate fields', () => {
     expect(causes.map(({ reason, field }) => [reason, field])).toEqual([
       ['FieldValueInvalid', 'patch'],
     ]);
+
     const order = (text: string): readonly string[] =>
       (text.split('strict decoding error: ')[1] ?? '').split(', ').sort();
     expect(order(causes[0]?.message ?? '')).toEqual(order(problems));

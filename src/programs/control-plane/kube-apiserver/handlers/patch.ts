@@ -51,6 +51,7 @@ export function readPatch(request: ApiRequest, resource: ServedResource, wallMs:
   if (!acceptedOf(resource).split(', ').includes(type))
     throw unsupportedMediaType(acceptedOf(resource));
   if (type.startsWith('application/apply')) return compilePatch(request, resource, type, wallMs);
+
   let patch: Patch | undefined;
   return {
     isApply: false,
@@ -148,6 +149,7 @@ function compileApply(
     ((body as { readonly metadata?: ObjectMeta | null }).metadata?.managedFields ?? null) !== null
   )
     throw badRequest('metadata.managedFields must be nil');
+
   const keysTwice =
     request.fieldValidation !== 'Ignore' && typeof request.http.body === 'string'
       ? duplicateKeysProblem(request.http.body)
@@ -159,9 +161,11 @@ function compileApply(
       if (twice !== undefined && request.fieldValidation === 'Strict')
         throw badRequest(`error strict decoding YAML: ${twice}`);
       if (twice !== undefined) addStrictWarnings(request, [twice]);
+
       const whole = decodeValue(request, resource, result.object, undefined, () => undefined);
       return manager === 'kubectl' ? withLastApplied(whole, body as ApiObject) : whole;
     }
+
     throw new ApiError({
       kind: 'Status',
       apiVersion: 'v1',
@@ -179,6 +183,7 @@ function compileApply(
       code: 409,
     });
   };
+
   const { uid } = applied.metadata;
   const create = (): StoredObject => {
     if (uid !== undefined && uid !== '')
@@ -189,6 +194,7 @@ function compileApply(
       );
     return apply(undefined);
   };
+
   return { isApply: true, change: apply, create };
 }
 
@@ -212,6 +218,7 @@ function decodeApplied(
       `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${jsonType} into Go value of type map[string]interface {}`,
     );
   }
+
   const { apiVersion, kind } = body as { readonly apiVersion?: unknown; readonly kind?: unknown };
   const text = typeof apiVersion === 'string' ? apiVersion : '';
   const [group, version] = (text.includes('/') ? text : `/${text}`).split('/');
@@ -223,6 +230,7 @@ function decodeApplied(
     throw badRequest(
       `invalid object type: ${group ?? ''}/${version ?? ''}, Kind=${typeof kind === 'string' ? kind : ''}`,
     );
+
   const problems =
     schema !== undefined && typeof body === 'object' && body !== null && !Array.isArray(body)
       ? typedProblems(body as JsonObject, schema)
@@ -235,6 +243,7 @@ function decodeApplied(
     throw unknownError(
       `failed to create typed patch object (${namespace}/${name}; ${resource.groupVersion.replace(/^[^/]*$/, '/$&')}, Kind=${resource.declaration.kind}): ${typedProblemText(problems)}`,
     );
+
   const read = decodeValue(request, resource, body, undefined, () => undefined);
   return withoutAddedZeros(read, { metadata: read.metadata, ...body }) as StoredObject;
 }
@@ -249,6 +258,7 @@ function withoutAddedZeros(read: unknown, given: unknown): unknown {
     return Array.isArray(given) && given.length === read.length
       ? read.map((each, index) => withoutAddedZeros(each, given[index]))
       : read;
+
   const givenFields = given as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
     Object.entries(read)
@@ -264,6 +274,7 @@ function asText(result: object): string {
     readonly apiVersion?: unknown;
     readonly metadata?: unknown;
   };
+
   return JSON.stringify({ kind, apiVersion, metadata, ...rest });
 }
 
@@ -288,6 +299,7 @@ function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
       `${isStrict ? 'error decoding patch: ' : ''}json: cannot unmarshal ${jsonKindOf(value)} into Go ${into}`,
     );
   };
+
   if (body === null) return [];
   if (!Array.isArray(body))
     return refuse(body, `value of type ${isStrict ? '[]handlers.jsonPatchOp' : 'jsonpatch.Patch'}`);
@@ -300,6 +312,7 @@ function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
       if (typeof text !== 'string') refuse(text, `struct field jsonPatchOp.${name} of type string`);
     }
   }
+
   if (body.length > maxOperations)
     throw tooLargeRequest(
       `The allowed maximum operations in a JSON patch is ${maxOperations}, got ${body.length}`,
@@ -310,6 +323,7 @@ function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
 /** The duplicate and unknown fields in a JSON patch's operations. */
 function strictOperations(request: ApiRequest, body: unknown): readonly string[] {
   if (request.fieldValidation === 'Ignore' || !Array.isArray(body)) return [];
+
   const unknown = (body as readonly unknown[]).flatMap((each, index) =>
     typeof each !== 'object' || each === null
       ? []
@@ -322,6 +336,7 @@ function strictOperations(request: ApiRequest, body: unknown): readonly string[]
     typeof text === 'string' && hasDuplicateFields(text)
       ? orderOfFields(text).inOrder(unknown)
       : unknown;
+
   return problems.map((each) => `json patch ${each}`);
 }
 
@@ -363,6 +378,7 @@ function parseBody(body: unknown, type: string): unknown {
 /** A merge patch must be an object. */
 function requireObject(body: unknown, before = ''): void {
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return;
+
   const kind = body === null ? 'null' : jsonKindOf(body);
   throw badRequest(
     `${before}json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`,

@@ -41,10 +41,12 @@ export function decodePatched(
       formatFieldError,
     );
   };
+
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return refuse(
       `json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type ${identityStruct}`,
     );
+
   const { declaration, groupVersion } = resource;
   const given = value as Fields;
   const changed: Record<string, unknown> = {};
@@ -54,6 +56,7 @@ export function decodePatched(
       given[field] === known[field] && typeof given[field] === 'object' && given[field] !== null;
     (same ? kept : changed)[field] = given[field];
   }
+
   if (kept['metadata'] !== undefined) changed['metadata'] = kept['metadata'];
   if (declaration.custom !== undefined)
     checkCustomIdentity(given, resource, () => refuse(missingKind(words.shown(given))), true);
@@ -62,8 +65,10 @@ export function decodePatched(
     if (kind !== declaration.kind || apiVersion !== groupVersion)
       refuse(unregisteredKind(String(apiVersion), String(kind)));
   }
+
   changed['kind'] = declaration.kind;
   changed['apiVersion'] = groupVersion;
+
   const decoded = decodeKind(changed, declaration);
   if (decoded.error !== undefined) refuse(words.unreadable?.(given) ?? decoded.error);
   if (request.fieldValidation !== 'Ignore') {
@@ -71,6 +76,7 @@ export function decodePatched(
     if (request.fieldValidation === 'Warn') addStrictWarnings(request, strict);
     else if (strict.length > 0) refuse(`strict decoding error: ${strict.join(', ')}`);
   }
+
   const object = { ...(decoded.object as StoredObject), ...kept };
   return withDefaults(
     resource,

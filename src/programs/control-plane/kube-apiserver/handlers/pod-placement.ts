@@ -33,6 +33,7 @@ function withDisruption(pod: StoredObject, wallMs: number): StoredObject {
     message: 'Eviction API: evicting',
     ...observed,
   };
+
   return {
     ...pod,
     status: merged(status, {
@@ -58,6 +59,7 @@ function assignNode(
       pod.metadata.name,
       `pod ${pod.metadata.name} is being deleted, cannot be assigned to a host`,
     );
+
   const spec = specOf(pod);
   const now = String(spec['nodeName'] ?? '');
   if (now !== '')
@@ -72,6 +74,7 @@ function assignNode(
       pod.metadata.name,
       `pod ${pod.metadata.name} has non-empty .spec.schedulingGates`,
     );
+
   const labels = binding.metadata.labels ?? {};
   let next = withSpec(pod, { nodeName: node });
   const meta: { labels?: object; annotations?: object } = {};
@@ -79,6 +82,7 @@ function assignNode(
   if (binding.metadata.annotations !== undefined)
     meta.annotations = { ...pod.metadata.annotations, ...binding.metadata.annotations };
   if (meta.labels !== undefined || meta.annotations !== undefined) next = withMeta(next, meta);
+
   // Clear the nomination and the reason why the pod was unschedulable.
   const { nominatedNodeName: _past, ...status } = fieldsOf(pod['status']);
   const time = formatTime(wallMs);
@@ -95,6 +99,7 @@ function assignNode(
     } as unknown as Condition,
     time,
   );
+
   return { ...next, status: { ...status, conditions } };
 }
 
@@ -117,6 +122,7 @@ export function* bindPod(
   const node = String(to['name'] ?? '');
   if (node === '' || (to['kind'] !== undefined && to['kind'] !== '' && to['kind'] !== 'Node'))
     throw badRequest('Binding.target.name: Required value');
+
   const admitted = yield* parts.admission.mutate(
     admissionRequest(request, { ...target, subresource: 'binding' }, 'CREATE', binding, undefined),
     request,
@@ -125,6 +131,7 @@ export function* bindPod(
     admissionRequest(request, { ...target, subresource: 'binding' }, 'CREATE', admitted, undefined),
     request,
   );
+
   const uid = binding.metadata.uid;
   yield* parts.store.update(
     request,
@@ -140,6 +147,7 @@ export function* bindPod(
     },
     { prepare: 'none', skipAdmission: true },
   );
+
   return respond(201, success());
 }
 
@@ -155,6 +163,7 @@ export function* evictPod(
     admissionRequest(request, target, 'CREATE', eviction, undefined),
     request,
   );
+
   const pod = yield* parts.store.get(target);
   const phase = fieldsOf(pod['status'])['phase'];
   // Finished, pending and terminating pods do not count against a disruption budget.
@@ -179,6 +188,7 @@ export function* evictPod(
       ...(pod.metadata.uid === undefined ? {} : { uid: pod.metadata.uid }),
     },
   });
+
   return respond(201, success());
 }
 
@@ -190,6 +200,7 @@ function* takeFromBudget(
 ): Task<void> {
   const cache = parts.watchCaches.cache('poddisruptionbudgets');
   yield* cache.waitReady(3000);
+
   const budgets = cache
     .list(target.namespace)
     .filter((each) =>
@@ -203,11 +214,13 @@ function* takeFromBudget(
     throw unknownError(
       'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
     );
+
   const name = (budgets[0] as StoredObject).metadata.name;
   const key = keyFor('poddisruptionbudgets', target.namespace, name);
   for (let attempt = 0; attempt < 10; attempt++) {
     const budget = yield* parts.storage.get(key);
     if (budget === undefined) return;
+
     const status = fieldsOf(budget['status']);
     const allowed = Number(status['disruptionsAllowed'] ?? 0);
     const spec = specOf(budget);
@@ -222,6 +235,7 @@ function* takeFromBudget(
       (spec['unhealthyPodEvictionPolicy'] === 'AlwaysAllow' || (healthy >= desired && desired > 0))
     )
       return;
+
     const refuse = (detail: string, retryAfterSeconds = 0): ApiError =>
       tooManyRequests(
         "Cannot evict pod as it would violate the pod's disruption budget.",
@@ -235,6 +249,7 @@ function* takeFromBudget(
         `The disruption budget ${name} needs ${desired} healthy pods and has ${healthy} currently`,
       );
     if (request.dryRun) return;
+
     const disrupted = {
       ...fieldsOf(status['disruptedPods']),
       [pod.metadata.name]: formatTime(parts.host.clock.wallMs()),
@@ -249,5 +264,6 @@ function* takeFromBudget(
     );
     if (written.ok) return;
   }
+
   throw tooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 10);
 }

@@ -74,11 +74,13 @@ export class PodSubresources {
 
   *log(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
     checkLogOptions(request.info.query, target.name);
+
     const pod = yield* this.store.get(target);
     const container = this.chooseContainer(pod, request.info.query.get('container') ?? '');
     const node = nodeOf(pod);
     // An unscheduled pod has no log.
     if (node === '') return { status: 200, headers: { 'content-type': 'text/plain' }, body: '' };
+
     const { query: given } = request.info;
     const query = given.entries
       .filter(([name]) => name !== 'container' && !(logFlags.has(name) && !given.bool(name)))
@@ -86,6 +88,7 @@ export class PodSubresources {
         name,
         logFlags.has(name) ? 'true' : value,
       ]);
+
     return yield* this.proxy(
       node,
       'GET',
@@ -107,23 +110,28 @@ export class PodSubresources {
       target,
       what === 'exec' ? 'PodExecOptions' : 'PodAttachOptions',
     );
+
     const container = this.chooseContainer(pod, request.info.query.get('container') ?? '');
     const phase = fieldsOf(pod['status'])['phase'];
     if (isTerminalPhase(phase))
       throw badRequest(
         `cannot exec into a container in a completed pod; current phase is ${String(phase)}`,
       );
+
     const node = nodeOf(pod);
     if (node === '') throw badRequest(`pod ${target.name} does not have a host assigned`);
+
     // The kubelet uses different parameter names and expects only the requested streams.
     const query = request.info.query.entries.flatMap(
       ([name, value]): readonly (readonly [string, string])[] => {
         if (name === 'container') return [];
+
         const flag = streamFlags.get(name);
         if (flag === undefined) return [[name, value]];
         return request.info.query.bool(name) ? [[flag, '1']] : [];
       },
     );
+
     return yield* this.proxy(
       node,
       'POST',
@@ -137,6 +145,7 @@ export class PodSubresources {
   *portForward(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
     const pod = yield* this.store.get(target);
     yield* this.admitConnect(request, target, 'PodPortForwardOptions');
+
     const node = nodeOf(pod);
     if (node === '') throw badRequest(`pod ${target.name} does not have a host assigned`);
     return yield* this.proxy(
@@ -215,12 +224,14 @@ export class PodSubresources {
         status: 301,
         headers: { location: `${info.path}/${queryText(info.query.entries)}` },
       };
+
     // Like upstream's proxy transport, do not verify the backend's certificate.
     const http = new HttpClient(this.host, address, {
       family: 'data',
       dialTimeoutMs: 10_000,
       ...(scheme === 'https' ? { tls: {} } : {}),
     });
+
     try {
       const { method, headers, body } = asked;
       const response = yield* http.call(
@@ -233,6 +244,7 @@ export class PodSubresources {
         },
         { timeoutMs: 30_000 },
       );
+
       return rewriteLinks(response, info.path.slice(0, info.path.length - suffix.length));
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
@@ -247,6 +259,7 @@ export class PodSubresources {
     const first = ((specOf(pod)['containers'] ?? []) as readonly Fields[]).flatMap(
       (each) => (each['ports'] ?? []) as readonly Fields[],
     )[0];
+
     return ip === ''
       ? undefined
       : `${ip}:${port === '' ? String(first?.['containerPort'] ?? 80) : port}`;
@@ -260,6 +273,7 @@ export class PodSubresources {
     const slices = this.watchCaches.cache('endpointslices').list(service.metadata.namespace ?? '');
     for (const slice of slices) {
       if (slice.metadata.labels?.['kubernetes.io/service-name'] !== service.metadata.name) continue;
+
       const target = ((slice['ports'] ?? []) as readonly Fields[]).find(
         (each) => (each['name'] ?? '') === (chosen?.['name'] ?? ''),
       );
@@ -267,11 +281,14 @@ export class PodSubresources {
         (each) => fieldsOf(each['conditions'])['ready'] !== false,
       );
       if (target === undefined || ready.length === 0) continue;
+
       const addresses = (ready[this.host.random.below(ready.length)] as Fields)[
         'addresses'
       ] as readonly string[];
+
       return `${addresses[0] ?? ''}:${String(target['port'])}`;
     }
+
     return undefined;
   }
 
@@ -286,11 +303,14 @@ export class PodSubresources {
         throw badRequest(`container ${wanted} is not valid for pod ${pod.metadata.name}`);
       return wanted;
     }
+
     if (main.length === 1) return main[0] as string;
     if (main.length === 0)
       throw badRequest(`a container name must be specified for pod ${pod.metadata.name}`);
+
     const byDefault = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'];
     if (byDefault !== undefined && main.includes(byDefault)) return byDefault;
+
     const inits = names('initContainers');
     const initChoices =
       inits.length > 0 ? ` or one of the init containers: [${inits.join(' ')}]` : '';
@@ -326,6 +346,7 @@ export class PodSubresources {
           }),
         })),
       );
+
     let upstream: HttpStream;
     try {
       const open = () => client.open({ method, path, query }, { note: `${method} ${path}` });
@@ -337,11 +358,13 @@ export class PodSubresources {
         )) ?? (yield* open());
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
+
       const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
       throw internalError(
         `${verb === 'Get' ? `Get "https://${address}${path}${queryText(query)}": ` : 'error dialing backend: '}${error.message}`,
       );
     }
+
     const { response } = upstream;
     if (response.status < 200 || response.status > 206) {
       const text =
@@ -356,6 +379,7 @@ export class PodSubresources {
         throw refusedByKubelet(response.status, text);
       throw unknownError(text, response.status);
     }
+
     const headers = contentType === '' ? response.headers : { 'content-type': contentType };
     if (!upstream.open && response.body !== undefined)
       return { status: response.status, headers, body: response.body };
@@ -366,12 +390,14 @@ export class PodSubresources {
         if (part === undefined) break;
         parts.push(part);
       }
+
       return {
         status: response.status,
         headers,
         body: parts.every((part) => typeof part === 'string') ? parts.join('') : parts,
       };
     }
+
     const { host } = this;
     return {
       response: {
@@ -393,6 +419,7 @@ export class PodSubresources {
   private kubeletAddress(name: string): string {
     const node = this.watchCaches.get('minions', '', name);
     if (node === undefined) throw notFound({ group: '', resource: 'nodes' }, name);
+
     const status = fieldsOf(node['status']);
     const addresses = (status['addresses'] ?? []) as readonly {
       readonly type: string;
@@ -401,11 +428,13 @@ export class PodSubresources {
     const port = Number(
       fieldsOf(fieldsOf(status['daemonEndpoints'])['kubeletEndpoint'])['Port'] ?? 10250,
     );
+
     for (const type of this.config.kubeletPreferredAddressTypes) {
       const found = addresses.find((each) => each.type === type);
       // Machine host names aren't in DNS here, so use addresses.
       if (found !== undefined && type.endsWith('IP')) return `${found.address}:${port}`;
     }
+
     const internal = addresses.find((each) => each.type === 'InternalIP');
     if (internal === undefined)
       throw internalError(
@@ -424,6 +453,7 @@ function* copy(from: HttpStream, to: HttpStream): Task<void> {
       if (error instanceof NetworkError) return;
       throw error;
     }
+
     if (data === undefined) return;
     to.send(data);
   }
@@ -459,5 +489,6 @@ function notFoundText(text: string): ApiError {
     details: { causes: [{ reason: 'UnexpectedServerResponse', message: text }] },
     code: 404,
   };
+
   return new ApiError(status);
 }

@@ -31,10 +31,12 @@ export function resized(
     (spec.initContainers ?? []).map(({ resources }) => resources ?? {});
   if (!sameJson(initResourcesOf(next as unknown as Pod), initResourcesOf(old)))
     warnings.push(notSimulated('resizing init containers', 'They stay as they were.'));
+
   const ofPod = resizedPodResources(old.spec, (next as unknown as Pod).spec, warnings);
   const refuse = (errors: FieldErrors): void => {
     if (errors.length > 0) throw invalidObject(resource, old.metadata.name, errors);
   };
+
   // Everything except the resources stays unchanged, regardless of what was sent.
   const containers = asked.map(({ name, resources }, index) =>
     withResources(
@@ -54,6 +56,7 @@ export function resized(
       ...errors,
       forbidden('spec.containers', 'containers may not be added or removed on resize'),
     ]);
+
   const moved = before.flatMap(({ name }, index) =>
     containers[index]?.name === name
       ? []
@@ -77,6 +80,7 @@ export function resized(
         );
     }
   });
+
   const fixed: PodSpec = {
     ...old.spec,
     containers: containers.map((container, index) =>
@@ -112,6 +116,7 @@ function resizedPodResources(old: PodSpec, next: PodSpec, warnings: string[]) {
       'They stay as they were.',
     ),
   );
+
   return old.resources;
 }
 
@@ -136,11 +141,13 @@ function withOldCpuAndMemory(
       ),
     };
   };
+
   const lists = (['limits', 'requests'] as const).map(
     (list) => [list, munged(resources?.[list], old?.[list])] as const,
   );
   const filled = Object.fromEntries(
     lists.filter(([list, amounts]) => Object.keys(amounts).length > 0 || old?.[list] !== undefined),
   );
+
   return Object.keys(filled).length === 0 && old === undefined ? undefined : { ...old, ...filled };
 }

@@ -33,6 +33,7 @@ export class Reviews {
     if (verb !== 'create') return undefined;
     if (!reviewGroups.has(group) || !declaration.verbs.includes('create')) return undefined;
     requirePlain(request.http.headers['accept']);
+
     const body = fieldsOf(decodeBody(request, served));
     if (group === 'authorization.k8s.io') {
       switch (resource) {
@@ -45,6 +46,7 @@ export class Reviews {
           return this.rulesReview(body, request.user);
       }
     }
+
     if (group === 'authentication.k8s.io') {
       if (resource === 'tokenreviews') return this.tokenReview(body);
       if (resource === 'selfsubjectreviews') {
@@ -57,6 +59,7 @@ export class Reviews {
         });
       }
     }
+
     return undefined;
   }
 
@@ -67,6 +70,7 @@ export class Reviews {
     user: User,
   ): HttpResponse {
     this.check(body, declaration);
+
     const spec = fieldsOf(body['spec']);
     const resource = spec['resourceAttributes'] as Fields | undefined;
     const path = spec['nonResourceAttributes'] as Fields | undefined;
@@ -75,6 +79,7 @@ export class Reviews {
     // A local review must refer to its own namespace.
     if (declaration.namespaced && text(resource, 'namespace') !== namespace)
       throw badRequest(`spec.resourceAttributes.namespace must match namespace: ${namespace}`);
+
     const selector = fieldsOf(resource?.['fieldSelector']);
     const attributes: Attributes = {
       user,
@@ -95,6 +100,7 @@ export class Reviews {
       allowed: decision.allowed,
       ...(decision.reason === '' ? {} : { reason: decision.reason }),
     };
+
     return respond(
       201,
       {
@@ -118,6 +124,7 @@ export class Reviews {
   private rulesReview(body: Fields, user: User): HttpResponse {
     const namespace = String(fieldsOf(body['spec'])['namespace'] ?? '');
     if (namespace === '') throw badRequest('no namespace on request');
+
     const rules = this.authorizer.rulesFor(user, namespace);
     // The node authorizer cannot list its rules.
     const problem =
@@ -139,6 +146,7 @@ export class Reviews {
       incomplete: problem !== undefined,
       ...(problem === undefined ? {} : { evaluationError: problem }),
     };
+
     return respond(201, {
       kind: 'SelfSubjectRulesReview',
       apiVersion: 'authorization.k8s.io/v1',
@@ -152,6 +160,7 @@ export class Reviews {
     const spec = fieldsOf(body['spec']);
     const token = String(spec['token'] ?? '');
     if (token === '') throw badRequest('token is required for TokenReview in authentication');
+
     const audiences = (spec['audiences'] ?? undefined) as readonly string[] | undefined;
     const answer = this.authenticator.authenticateToken(token, audiences);
     const status =
@@ -162,6 +171,7 @@ export class Reviews {
             ...(answer.audiences === undefined ? {} : { audiences: answer.audiences }),
           }
         : { user: {}, error: answer.problem };
+
     return respond(201, {
       kind: 'TokenReview',
       apiVersion: 'authentication.k8s.io/v1',

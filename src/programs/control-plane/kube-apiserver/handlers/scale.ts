@@ -31,11 +31,13 @@ export function scaleOf(
 ): StoredObject {
   const scale = paths === undefined ? plainScaleOf(object) : customScaleOf(object, paths);
   if (!withOwners) return scale;
+
   const managedFields = ownersOf(object, paths).map((entry) => ({
     ...entry,
     apiVersion: 'autoscaling/v1',
     fieldsV1: ownedReplicas(['spec', 'replicas']),
   }));
+
   return managedFields.length === 0
     ? scale
     : { ...scale, metadata: { ...scale.metadata, managedFields } };
@@ -51,6 +53,7 @@ function plainScaleOf(object: StoredObject): StoredObject {
       ? mapToSelector(selector as Labels | undefined)
       : toSelector(selector as LabelSelector | undefined),
   );
+
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
@@ -79,6 +82,7 @@ function customScaleOf(object: StoredObject, paths: ScalePaths): StoredObject {
     throw internalError(
       `the spec replicas field ${JSON.stringify(paths.specReplicasPath)} does not exist`,
     );
+
   const status = at(object, paths.statusReplicasPath);
   const selector =
     paths.labelSelectorPath === undefined ? undefined : at(object, paths.labelSelectorPath);
@@ -114,11 +118,13 @@ export function withScale(
       ? changed
       : { ...changed, metadata: { ...changed.metadata, resourceVersion: wanted } };
   }
+
   const version = scale.metadata.resourceVersion;
   const metadata =
     version === undefined || version === ''
       ? object.metadata
       : { ...object.metadata, resourceVersion: version };
+
   return { ...withSpec(object, { replicas: Number(specOf(scale)['replicas'] ?? 0) }), metadata };
 }
 
@@ -151,6 +157,7 @@ export function withScaleOwners(
     const fields = parseFields(entry.fieldsV1);
     if (owners.some((owner) => isSame(owner, entry)))
       return [{ ...entry, fieldsV1: printFields(fields.union(replicas)) as Json }];
+
     const rest = fields.difference(replicas);
     return rest.isEmpty ? [] : [{ ...entry, fieldsV1: printFields(rest) as Json }];
   });
@@ -161,5 +168,6 @@ export function withScaleOwners(
       apiVersion: object.apiVersion ?? '',
       fieldsV1: ownedReplicas(pathOf(paths)),
     }));
+
   return { ...object, metadata: { ...object.metadata, managedFields: [...added, ...kept] } };
 }

@@ -36,7 +36,9 @@ function select(cache: WatchCache, selection: Selection): readonly StoredObject[
     const one = cache.get(`${cache.prefix}${namespace}/${name}`);
     return one !== undefined && (matches === undefined || matches(one)) ? [one] : [];
   }
+
   if (name !== undefined && node === undefined && !cache.hasNamespaces) return [];
+
   let objects: readonly StoredObject[] =
     node !== undefined ? [...cache.onNode(node)].sort(byKey) : cache.list(namespace);
   if (node !== undefined && namespace !== '')

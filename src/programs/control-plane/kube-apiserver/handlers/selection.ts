@@ -28,11 +28,13 @@ export function readSelection(info: RequestInfo, resource: ServedResource): Sele
     if (parsed.selector === undefined) throw badRequest(parsed.problem);
     labels = parsed.selector;
   }
+
   if (fieldText !== '') {
     const parsed = parseFieldSelector(fieldText);
     if (parsed.selector === undefined) throw badRequest(parsed.problem);
     fields = parsed.selector;
   }
+
   const { declaration } = resource;
   let name: string | undefined;
   let namespace = declaration.namespaced ? info.namespace : '';
@@ -43,6 +45,7 @@ export function readSelection(info: RequestInfo, resource: ServedResource): Sele
   )
     ? selectableNames(resource)
     : undefined;
+
   for (const term of fields) {
     if (term.field === 'metadata.name' && term.equal && name === undefined) name = term.value;
     else if (
@@ -70,14 +73,18 @@ export function readSelection(info: RequestInfo, resource: ServedResource): Sele
       else rest.push(term);
     }
   }
+
   if (declaration.storagePrefix !== 'pods') node = undefined;
+
   const hasLabels = labels.length > 0;
   if (!hasLabels && rest.length === 0) return { namespace, name, node, matches: undefined };
+
   // Selectors apply to the object in the requested version.
   const seen =
     resource.prepare === undefined
       ? (object: StoredObject): StoredObject => object
       : (object: StoredObject): StoredObject => fromStorageForm(resource, object);
+
   return {
     namespace,
     name,
@@ -104,6 +111,7 @@ function selectableNames(resource: ServedResource): ReadonlySet<string> {
     spec: {},
     status: {},
   } as StoredObject;
+
   try {
     return new Set(Object.keys(resource.declaration.selectableFields?.(probe) ?? {}));
   } catch {

@@ -54,6 +54,7 @@ export class TokenRequests {
     this.storage = parts.storage;
     this.watchCaches = parts.watchCaches;
     this.admission = parts.admission;
+
     const file = parts.config.serviceAccountSigningKeyFile;
     this.privateKey =
       file === undefined ? undefined : decodePrivateKey(parts.host.disk.readText(file) ?? '');
@@ -62,6 +63,7 @@ export class TokenRequests {
   *create(request: ApiRequest, target: Target, body: unknown): Task<HttpResponse> {
     if (this.privateKey === undefined)
       throw internalError('service account token signing is not configured');
+
     const account = yield* this.store.get(target, '0');
     const given = fieldsOf(body);
     const spec = fieldsOf(given['spec']);
@@ -75,6 +77,7 @@ export class TokenRequests {
       ),
       request,
     );
+
     const audiences = (spec['audiences'] ?? []) as readonly string[];
     const aud = audiences.length > 0 ? audiences : this.config.apiAudiences;
     let seconds = Number(spec['expirationSeconds'] ?? 3600);
@@ -88,6 +91,7 @@ export class TokenRequests {
       );
     if (!(seconds >= minSeconds)) throw refuse('may not specify a duration less than 10 minutes');
     if (seconds > maxSeconds) throw refuse('may not specify a duration larger than 2^32 seconds');
+
     const ref =
       spec['boundObjectRef'] === undefined || spec['boundObjectRef'] === null
         ? undefined
@@ -101,6 +105,7 @@ export class TokenRequests {
       warnAfter = nowSeconds + seconds;
       seconds = yearSeconds;
     }
+
     const claims: TokenClaims = {
       aud,
       exp: nowSeconds + seconds,
@@ -131,6 +136,7 @@ export class TokenRequests {
       }),
       status: { token, expirationTimestamp: formatTime((warnAfter ?? claims.exp) * 1000) },
     };
+
     return respond(201, answer, undefined, request.warnings);
   }
 
@@ -145,6 +151,7 @@ export class TokenRequests {
       throw badRequest(
         `cannot bind token to object of type ${String(ref['apiVersion'] ?? '')}, Kind=${kind}`,
       );
+
     const prefix = plural === 'nodes' ? 'minions' : plural;
     const namespace = plural === 'nodes' ? '' : target.namespace;
     // The cache may not yet have an object that was just created.
@@ -152,6 +159,7 @@ export class TokenRequests {
       this.watchCaches.get(prefix, namespace, name) ??
       (yield* this.storage.get(keyFor(prefix, namespace, name)));
     if (found === undefined) throw notFound({ group: '', resource: plural }, name);
+
     const own: BoundObject = { name, uid: found.metadata.uid ?? '' };
     const uid = ref['uid'];
     if (kind === 'Pod' && specOf(found)['serviceAccountName'] !== target.name)
@@ -166,6 +174,7 @@ export class TokenRequests {
       );
     if (kind === 'Secret') return { secret: own };
     if (kind === 'Node') return { node: own };
+
     const nodeName = String(specOf(found)['nodeName'] ?? '');
     if (nodeName === '') return { pod: own };
     return {

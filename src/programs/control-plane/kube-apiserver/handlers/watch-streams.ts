@@ -81,6 +81,7 @@ export class WatchStreams {
       resource: described,
       user: request.user.name,
     });
+
     if (options.initial) {
       const { revision } = cache;
       const objects = yield* selectServed(cache, resource, {
@@ -109,14 +110,17 @@ export class WatchStreams {
         send('ERROR', status, 0);
         return;
       }
+
       for (const change of missed) {
         const type = cache.transition(watcher, change);
         if (type === undefined) continue;
         if (change.cause !== 0) this.host.trace.follow(change.cause);
         deliver(watcher, type, change);
       }
+
       watcher.fromRevision = Math.max(options.fromRevision, cache.revision);
     }
+
     const converting =
       waiting === undefined
         ? undefined
@@ -133,6 +137,7 @@ export class WatchStreams {
           0,
         );
     };
+
     if (options.bookmarks) this.keepBookmarking(bookmark);
     try {
       // Send a bookmark just before the watch times out.
@@ -164,6 +169,7 @@ export class WatchStreams {
     for (;;) {
       const change = yield* waiting.take();
       if (change === undefined) return;
+
       let next:
         | {
             readonly type: CacheChange['type'];
@@ -175,6 +181,7 @@ export class WatchStreams {
         const seen =
           change.previous === undefined ? [change.object] : [change.previous, change.object];
         yield* convertVersions(resource, seen, 'served');
+
         const watcher: Watcher = {
           ...selection,
           matches,
@@ -192,6 +199,7 @@ export class WatchStreams {
         stream.send({ type: 'ERROR', object: error.status, cause: change.cause }, 'ERROR');
         return stream.close();
       }
+
       stream.send(
         { type: next.type, object: encode(next.object), cause: next.cause },
         `${next.type} ${next.object.metadata.name}`,
@@ -214,6 +222,7 @@ export class WatchStreams {
         ? (object) => object
         : (object) => fromStorageForm(resource, object);
     if (form.kind === 'metadata') return metadataOf;
+
     let first = true;
     return (object) => {
       const { resourceVersion } = object.metadata;

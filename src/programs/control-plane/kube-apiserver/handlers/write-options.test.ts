@@ -38,6 +38,7 @@ describe('a write', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* client.create(deployments, 'default', web as ApiObject);
+
       const told: string[] = [];
       const ask = function* (
         method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
@@ -53,6 +54,7 @@ describe('a write', () => {
           ),
         );
       };
+
       yield* ask('POST', path, web, { fieldValidation: 'Loud' });
       yield* ask('POST', path, web, { fieldManager: 'x'.repeat(129) });
       yield* ask('PUT', `${path}/web`, web, { dryRun: 'Some' });
@@ -106,6 +108,7 @@ describe('a write', () => {
         spec: { replicas: 9 },
         status: { conditions: [{ type: 'Told', status: 'True' }] },
       });
+
       const scale = {
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',
@@ -114,6 +117,7 @@ describe('a write', () => {
       };
       const refused = yield* verdict(() => apply(client, 'web/scale', 'scaler', scale));
       yield* apply(client, 'web/scale', 'scaler', scale, { force: 'true' });
+
       const { metadata } = yield* client.get(deployments, 'default', 'web');
       const owners = (metadata.managedFields ?? []).map(
         ({ manager, operation, subresource, fieldsV1 }) => {
@@ -123,6 +127,7 @@ describe('a write', () => {
             .join(' ')}`;
         },
       );
+
       return { refused, owners: owners.sort() };
     });
     expect(result).toEqual({
@@ -143,6 +148,7 @@ describe('a write', () => {
         ...web,
         metadata: { ...made.metadata, managedFields: undefined, labels: { a: 'b' } },
       } as unknown as ApiObject);
+
       return ((yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? []).map(
         ({ fieldsV1 }) =>
           Object.keys((fieldsV1 as Readonly<Record<string, object>>)['f:spec'] ?? {}),
@@ -174,6 +180,7 @@ describe('a write', () => {
           },
         },
       } as ApiObject);
+
       const [entry] =
         (yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? [];
       const {
@@ -185,6 +192,7 @@ describe('a write', () => {
           readonly 'f:template': { readonly 'f:spec': { readonly 'f:containers': object } };
         };
       };
+
       return pod['f:containers'];
     });
     const owned = {
@@ -208,6 +216,7 @@ describe('a write', () => {
         metadata: { name: 'web' },
         spec: { clusterIP: '10.96.0.77', ports: [{ port: 80 }] },
       } as ApiObject);
+
       const sameAfter = function* (
         at: string,
         change: (object: Readonly<Record<string, unknown>>) => unknown,
@@ -216,11 +225,13 @@ describe('a write', () => {
         const written = yield* client.raw('PUT', at, {
           body: change(body as Readonly<Record<string, unknown>>),
         });
+
         return (
           (written.body as ApiObject).metadata.resourceVersion ===
           (body as ApiObject).metadata.resourceVersion
         );
       };
+
       const event = {
         apiVersion: 'events.k8s.io/v1',
         kind: 'Event',
@@ -238,6 +249,7 @@ describe('a write', () => {
         'default',
         event as ApiObject,
       );
+
       return [
         yield* sameAfter('/apis/networking.k8s.io/v1/ipaddresses/10.96.0.77', (object) => object),
         yield* sameAfter('/apis/events.k8s.io/v1/namespaces/default/events/e', (object) => ({

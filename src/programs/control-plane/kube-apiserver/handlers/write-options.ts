@@ -36,6 +36,7 @@ export function withWriteOptions(request: ApiRequest): ApiRequest {
   const { info } = request;
   const kind = kinds[info.verb];
   if (kind === undefined || forwardedSubresources.has(info.subresource)) return request;
+
   const isDelete = kind === 'DeleteOptions';
   const options = isDelete ? readDeleteOptions(request) : {};
   const errors = isDelete ? validateDelete(options) : validateWrite(request);
@@ -53,7 +54,9 @@ function validateWrite({ info: { verb, query }, http }: ApiRequest): FieldErrors
     if (!isApply && query.get('force') !== undefined)
       errors.push(forbidden('force', 'may not be specified for non-apply patch'));
   }
+
   if (manager.length > maxManagerLength) errors.push(tooLong('fieldManager', maxManagerLength));
+
   let at = 0;
   for (const letter of manager) {
     if (!/^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u.test(letter))
@@ -66,7 +69,9 @@ function validateWrite({ info: { verb, query }, http }: ApiRequest): FieldErrors
       );
     at += letter.length;
   }
+
   checkDryRun(errors, query.all('dryRun'));
+
   const validation = query.get('fieldValidation') ?? '';
   if (!validations.includes(validation))
     errors.push(notSupported('fieldValidation', validation, validations));

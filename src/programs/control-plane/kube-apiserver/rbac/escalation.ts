@@ -21,6 +21,7 @@ export function escalationProblem(
 ): string | undefined {
   const missing = missingRules(held, wanted);
   if (missing.length === 0) return undefined;
+
   const lines = [...new Set(missing.map(ruleText))].sort();
   return `user ${JSON.stringify(user.name)} (groups=${quotedList(user.groups)}) is attempting to grant RBAC permissions not currently held:\n${lines.join('\n')}`;
 }
@@ -36,9 +37,11 @@ function split(rule: PolicyRule): readonly PolicyRule[] {
         for (const name of rule.resourceNames ?? [])
           singles.push({ ...single, resourceNames: [name] });
       }
+
     for (const url of rule.nonResourceURLs ?? [])
       singles.push({ nonResourceURLs: [url], verbs: [verb] });
   }
+
   return singles;
 }
 
@@ -58,6 +61,7 @@ function compact(singles: readonly PolicyRule[]): readonly PolicyRule[] {
         : { ...known, verbs: [...new Set([...known.verbs, ...rule.verbs])] },
     );
   });
+
   return [...merged.values()];
 }
 
@@ -106,5 +110,6 @@ function ruleText(rule: PolicyRule): string {
   ).flatMap(([name, values]) =>
     values === undefined || values.length === 0 ? [] : [`${name}:${quotedList(values)}`],
   );
+
   return `{${parts.join(', ')}}`;
 }

@@ -23,6 +23,7 @@ export class NodeAuthorizer {
       if (refusal !== undefined)
         return refusal === '' ? { allowed: true, reason: '' } : { allowed: false, reason: refusal };
     }
+
     if (nodeRules.some((rule) => ruleAllows(rule, attributes)))
       return { allowed: true, reason: '' };
     return undefined;
@@ -85,6 +86,7 @@ export class NodeAuthorizer {
       case 'resourceclaims.resource.k8s.io': {
         const claims = (pod: StoredObject): boolean =>
           claimKeysOf(pod as unknown as Pod).includes(`${namespace}/${name}`);
+
         return this.checkGet(node, attributes, () => this.anyPod(node, namespace, claims));
       }
       case 'resourceslices.resource.k8s.io':
@@ -134,6 +136,7 @@ export class NodeAuthorizer {
       const pod = this.watchCaches.get('pods', namespace, name);
       return pod === undefined || (specOf(pod) as { nodeName?: string }).nodeName === node;
     };
+
     if (subresource !== '') return undefined;
     if (verb === 'get') return this.related(node, attributes, isOwn);
     if (verb !== 'list' && verb !== 'watch') return undefined;
@@ -167,6 +170,7 @@ export class NodeAuthorizer {
         if (bound !== undefined) found.push(bound);
       }
     }
+
     return found;
   }
 
@@ -250,7 +254,9 @@ function refersTo(
     )
       return true;
   }
+
   if (what === 'persistentVolumeClaim') return false;
+
   const keyRef = what === 'secret' ? 'secretKeyRef' : 'configMapKeyRef';
   const ref = what === 'secret' ? 'secretRef' : 'configMapRef';
   return [

@@ -75,6 +75,7 @@ export class RbacAuthorizer {
 
   private reach(user: User, namespace: string): readonly GrantedRule[] {
     this.refresh();
+
     const key = `${namespace}\n${user.name}\n${user.groups.join('\n')}`;
     let reached = this.memo.get(key);
     if (reached === undefined) {
@@ -95,6 +96,7 @@ export class RbacAuthorizer {
       if (this.memo.size > 2000) this.memo.clear();
       this.memo.set(key, reached);
     }
+
     return reached;
   }
 
@@ -113,6 +115,7 @@ export class RbacAuthorizer {
       kind === 'ClusterRole'
         ? this.clusterRoles.get(`/registry/clusterroles/${name}`)
         : this.roles.get(`/registry/roles/${binding.metadata.namespace ?? ''}/${name}`);
+
     return role === undefined
       ? undefined
       : ((role as { rules?: readonly PolicyRule[] | null }).rules ?? []);
@@ -121,6 +124,7 @@ export class RbacAuthorizer {
   private bindingsFor(user: User, namespace: string): readonly SubjectBinding[] {
     const index = namespace === '' ? this.clusterIndex : this.namespaceIndex.get(namespace);
     if (index === undefined) return [];
+
     const found: SubjectBinding[] = [...(index.get(`User ${user.name}`) ?? [])];
     for (const group of user.groups) found.push(...(index.get(`Group ${group}`) ?? []));
     const account = serviceAccountOf(user.name);

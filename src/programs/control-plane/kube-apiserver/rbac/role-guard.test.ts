@@ -38,6 +38,7 @@ function write(
     { metadata, ...fields },
     old && { metadata, ...old },
   ];
+
   return verdictOf(() =>
     finish(authorize!(...(args as Parameters<NonNullable<typeof authorize>>))),
   ).replace(`${resource}.${group} "new" is forbidden: `, '');

@@ -50,6 +50,7 @@ export class RoleGuard {
       this.may(request, 'escalate', resource, target.namespace, role.metadata.name)
     )
       return;
+
     const held = this.authorizer.rulesFor(request.user, target.namespace);
     const problem = escalationProblem(request.user, held, rulesOf(role));
     if (problem !== undefined) throw forbidden({ group, resource }, role.metadata.name, problem);
@@ -73,14 +74,17 @@ export class RoleGuard {
   ): Task<void> {
     const { resource } = target.resource.declaration;
     if (isExempt(request) || onlyMetadata(binding, old)) return;
+
     const ref = (binding['roleRef'] ?? {}) as { readonly kind?: string; readonly name?: string };
     const roles = ref.kind === 'ClusterRole' ? 'clusterroles' : 'roles';
     const name = ref.name ?? '';
     if (this.may(request, 'bind', roles, target.namespace, name)) return;
+
     const role = yield* this.storage.get(
       keyFor(roles, roles === 'roles' ? target.namespace : '', name),
     );
     if (role === undefined) throw notFound({ group, resource: roles }, name);
+
     const problem = escalationProblem(
       request.user,
       this.authorizer.rulesFor(request.user, target.namespace),
@@ -115,6 +119,7 @@ const isExempt = ({ user }: ApiRequest): boolean => user.groups.includes(masters
 /** Changes to owners and finalizers, such as the garbage collector's, grant no permissions. */
 function onlyMetadata(next: StoredObject, old: StoredObject | undefined): boolean {
   if (old === undefined) return false;
+
   const { ownerReferences: _a, finalizers: _b, managedFields: _c, ...mine } = next.metadata;
   const { ownerReferences: _d, finalizers: _e, managedFields: _f, ...theirs } = old.metadata;
   return sameValue({ ...next, metadata: mine }, { ...old, metadata: theirs });

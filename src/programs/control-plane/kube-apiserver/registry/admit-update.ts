@@ -65,6 +65,7 @@ interface Update {
 export function* admitUpdate(update: Update, given: StoredObject): Task<StoredObject> {
   const { admission, request, target, existing, options } = update;
   checkIdentity(update, given);
+
   let next = keepSystemFields(
     withoutDuplicateOwners(given, request),
     existing,
@@ -109,6 +110,7 @@ function checkIdentity({ request, target, existing }: Update, given: StoredObjec
       ],
       formatFieldError,
     );
+
   const immutable = (field: string, value: string | number): ApiError =>
     invalidObject(target.resource, target.name, [
       { type: 'Invalid', field: `metadata.${field}`, value, detail: 'field is immutable' },
@@ -147,6 +149,7 @@ function* prepareObject(
   if (options.prepare === 'main') next = dropGatedFields(next);
   if (options.prepare === 'main')
     next = (declaration.prepareForUpdate?.(next, existing) ?? next) as StoredObject;
+
   const errors =
     options.prepare === 'main'
       ? [
@@ -170,6 +173,7 @@ function* prepareSubresource(
   merged: StoredObject,
 ): Task<StoredObject> {
   if (options.skipAdmission === true) return merged;
+
   const next = yield* admission.mutate(
     admissionRequest(request, target, 'UPDATE', merged, existing),
     request,

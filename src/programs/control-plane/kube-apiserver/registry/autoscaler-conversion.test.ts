@@ -98,6 +98,7 @@ describe('autoscalers as v1', () => {
       desiredReplicas: 2,
       currentCPUUtilizationPercentage: 20,
     });
+
     const { annotations = {} } = old.metadata;
     expect(annotations['autoscaling.alpha.kubernetes.io/current-metrics']).toBe(
       '[{"type":""},{"type":"Resource","resource":{"name":"cpu","currentAverageUtilization":20,"currentAverageValue":"40m"}}]',

@@ -182,6 +182,7 @@ const sources = ['resource', 'containerResource', 'pods', 'object', 'external'] 
 function metricTo(metric: MetricSpec | MetricStatus, side: 'target' | 'current'): Fields {
   const source = sources.find((name) => metric[name] !== undefined);
   if (source === undefined) return { type: metric.type };
+
   const {
     name,
     container,
@@ -202,6 +203,7 @@ function metricTo(metric: MetricSpec | MetricStatus, side: 'target' | 'current')
     [`${side}Value`]: value ?? (source === 'object' ? '0' : undefined),
     container,
   };
+
   return {
     type: metric.type,
     [source]: Object.fromEntries(Object.entries(fields).filter(([, each]) => each !== undefined)),
@@ -211,6 +213,7 @@ function metricTo(metric: MetricSpec | MetricStatus, side: 'target' | 'current')
 function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
   const source = sources.find((name) => metric[name] !== undefined);
   if (source === undefined) return { type: metric['type'] ?? '' };
+
   const old = fieldsOf(metric[source]);
   const averageUtilization = old[`${side}AverageUtilization`];
   const averageValue = old[source === 'object' ? 'averageValue' : `${side}AverageValue`];
@@ -228,6 +231,7 @@ function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
           ...(old['container'] === undefined ? {} : { container: old['container'] }),
         }
       : { metric: { name: old['metricName'], ...(selector === undefined ? {} : { selector }) } };
+
   return {
     type: metric['type'],
     [source]: {

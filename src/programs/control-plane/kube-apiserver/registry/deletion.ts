@@ -35,6 +35,7 @@ export function decideDeletion(
 ): DeletionStep {
   const grace = decideGrace(object, resource, group, options, nowMs);
   if (grace === 'pending') return { update: undefined, remove: false };
+
   const name = group === '' ? resource : `${resource}.${group}`;
   const present = object.metadata.finalizers ?? [];
   const finalizers = withoutGarbageCollection.has(name)
@@ -48,6 +49,7 @@ export function decideDeletion(
     if (finalizers.length === 0) return { update: undefined, remove: true };
     return { update: markDeleting(base, nowMs), remove: false };
   }
+
   const metadata = {
     deletionTimestamp: grace.deletionTimestamp,
     deletionGracePeriodSeconds: grace.seconds,
@@ -55,6 +57,7 @@ export function decideDeletion(
       ? { generation: (object.metadata.generation ?? 0) + 1 }
       : {}),
   };
+
   return {
     update: withMeta(base, metadata),
     remove: finalizers.length === 0 && grace.seconds === 0,
@@ -70,6 +73,7 @@ function markDeleting(object: StoredObject, nowMs: number): StoredObject {
       ? { generation: (generation ?? 0) + 1 }
       : {}),
   };
+
   return withMeta(object, metadata);
 }
 
@@ -93,9 +97,11 @@ function decideGrace(
   if (deletionTimestamp !== undefined) {
     // A grace period of 0 means that an earlier delete did not finish. Remove the object now.
     if (deletionGracePeriodSeconds === undefined || deletionGracePeriodSeconds === 0) return 'none';
+
     const wanted = options.gracePeriodSeconds;
     if (wanted === undefined) return 'pending';
     if (wanted >= deletionGracePeriodSeconds) return 'pending';
+
     const startedMs = (parseTime(deletionTimestamp) ?? nowMs) - deletionGracePeriodSeconds * 1000;
     return {
       deletionTimestamp: formatTime(startedMs + wanted * 1000),
@@ -103,13 +109,16 @@ function decideGrace(
       first: false,
     };
   }
+
   if (resource !== 'pods' || group !== '') return 'none';
+
   const spec = specOf(object);
   let seconds =
     options.gracePeriodSeconds ??
     (spec['terminationGracePeriodSeconds'] as number | undefined) ??
     0;
   if (seconds < 0) seconds = 1;
+
   const phase = fieldsOf(object['status'])['phase'];
   if (spec['nodeName'] === undefined || spec['nodeName'] === '' || isTerminalPhase(phase))
     seconds = 0;
@@ -157,6 +166,7 @@ export function requireDeletable(
   isMarked: boolean,
 ): StoredObject {
   if (object === undefined) throw notFound(nameOf(target), target.name);
+
   const mismatch = findFailedPrecondition(object, options, isMarked);
   if (mismatch === undefined) return object;
   // This is the only error where upstream reports the kind instead of the resource.

@@ -22,6 +22,7 @@ function validateSelectors(
   return (owner?.selectors ?? []).flatMap(({ cel }, index) => {
     const at = `${field}.selectors[${index}].cel`;
     if (cel === undefined) return [required(at)];
+
     const { error } = compileDeviceSelector(cel.expression ?? '');
     return error === undefined ? [] : [invalid(`${at}.expression`, cel.expression ?? '', error)];
   });
@@ -36,10 +37,12 @@ export function deviceHooks(watchCaches: WatchCaches): Readonly<Record<string, K
     validate(object, old) {
       // The spec is immutable.
       if (old !== undefined) return [];
+
       const mayAdminister =
         watchCaches.get('namespaces', '', object.metadata.namespace ?? '')?.metadata.labels?.[
           adminLabel
         ] === 'true';
+
       return (specOf(object)?.devices?.requests ?? []).flatMap(
         ({ exactly, firstAvailable = [] }, index) => {
           const at = `${field}.devices.requests[${index}]`;
@@ -53,6 +56,7 @@ export function deviceHooks(watchCaches: WatchCaches): Readonly<Record<string, K
       );
     },
   });
+
   return {
     deviceclasses: {
       validate: (object) => validateSelectors(object['spec'] as DeviceClassSpec, 'spec'),

@@ -39,9 +39,11 @@ const withRequiredFields = ({
 });
 const isLeftOut = ([field, value]: readonly [string, unknown]): boolean =>
   value === '' && (field === 'reportingComponent' || field === 'reportingInstance');
+
 /** events.k8s.io always includes the series count; core events omit a zero. */
 function countedSeries({ series }: StoredObject, countMode: 'always' | 'if any'): Fields {
   if (series === undefined || series === null) return {};
+
   const { count = 0, ...rest } = series as Fields;
   return { series: countMode === 'always' || count !== 0 ? { count, ...rest } : rest };
 }
@@ -57,6 +59,7 @@ export function eventFromStorage(event: StoredObject): StoredObject {
   const compacted = Object.fromEntries(
     Object.entries(event).filter((each) => !isLeftOut(each)),
   ) as unknown as StoredObject;
+
   return rename(
     { ...compacted, ...countedSeries(event, 'always') },
     'events.k8s.io/v1',

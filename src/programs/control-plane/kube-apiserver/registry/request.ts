@@ -57,6 +57,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
     for (let i = 0; i < a.length; i++) if (!sameValue(a[i], b[i])) return false;
     return true;
   }
+
   const x = a as Record<string, unknown>;
   const y = b as Record<string, unknown>;
   let count = 0;
@@ -65,6 +66,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
     count++;
     if (!sameValue(x[key], y[key])) return false;
   }
+
   for (const key in y) if (y[key] !== undefined) count--;
   return count === 0;
 }

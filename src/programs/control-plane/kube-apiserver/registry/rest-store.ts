@@ -99,8 +99,10 @@ export class RestStore {
         admissionRequest(request, target, 'CREATE', object, undefined),
         request,
       );
+
     const sent = object;
     object = declaration.defaults(object) as StoredObject;
+
     const filled = filledFields(sent, object);
     if (filled.length > 0)
       this.host.trace.emit<ApiserverEvent>({
@@ -115,6 +117,7 @@ export class RestStore {
       request,
     );
     if (generated) object = withMeta(object, { name: object.metadata.name ?? name });
+
     const hooks = this.hooks.get(declaration.storagePrefix);
     if (hooks?.authorize !== undefined) yield* hooks.authorize(request, target, object, undefined);
     object = dropGatedFields(object);
@@ -134,6 +137,7 @@ export class RestStore {
         admissionRequest(request, target, 'CREATE', object, undefined),
         request,
       );
+
       const key = keyFor(
         declaration.storagePrefix,
         declaration.namespaced ? target.namespace : '',
@@ -142,18 +146,22 @@ export class RestStore {
       // Upstream rejects this in the storage layer, so admission runs first and a dry run passes.
       if (!request.dryRun && Number(given.metadata?.resourceVersion) > 0)
         throw plainError('resourceVersion should not be set on objects to be created');
+
       const completed = yield* this.complete(
         target,
         (hooks) => hooks.beforeCreate?.(object, request.dryRun),
         object,
       );
+
       if (request.dryRun) {
         const current = yield* this.storage.get(key);
         if (current !== undefined)
           throw alreadyExists(of, object.metadata.name, isTerminating(current));
         return asIfStored(target.resource, completed.object);
       }
+
       yield* convertVersions(target.resource, [completed.object], 'stored');
+
       const stored = toStorageVersion(target.resource, completed.object);
       const lease =
         this.eventLease !== undefined && isShortLived(declaration.storagePrefix)
@@ -176,6 +184,7 @@ export class RestStore {
     const rest = ownMetadata(given.metadata ?? {});
     const name =
       rest.name || (rest.generateName ? this.generateName(target, rest.generateName) : '');
+
     return {
       ...given,
       metadata: {
@@ -233,6 +242,7 @@ export class RestStore {
         throw resourceVersionTooLarge(Number(resourceVersion), cache.revision);
       found = cache.get(key);
     }
+
     found ??= yield* this.storage.get(key);
     if (found === undefined) throw notFound(nameOf(target), target.name);
     return yield* readStorageForm(target.resource, found);
@@ -258,14 +268,17 @@ export class RestStore {
         base = { object: attempt.current, isFromEtcd: true };
         continue;
       }
+
       // A rejection or a no-op is final only if the cached object wasn't stale.
       const latest = base.isFromEtcd ? base : yield* this.readEtcd(target);
       if (latest.object?.metadata.resourceVersion === base.object.metadata.resourceVersion) {
         if (attempt.outcome === 'rejected') throw attempt.error;
         return { object: attempt.object, created: false };
       }
+
       base = latest;
     }
+
     if (options.createWhenMissing === undefined || target.subresource !== '')
       throw notFound(nameOf(target), target.name);
     return {
@@ -280,6 +293,7 @@ export class RestStore {
     // client lists or watches them.
     if (isShortLived(target.resource.declaration.storagePrefix))
       return yield* this.readEtcd(target);
+
     const cache = this.watchCaches.cache(target.resource.declaration.storagePrefix);
     const object = cache.ready ? cache.get(storageKey(target)) : undefined;
     return object === undefined ? yield* this.readEtcd(target) : { object, isFromEtcd: false };
@@ -317,6 +331,7 @@ export class RestStore {
       if (!(error instanceof ApiError)) throw error;
       return { outcome: 'rejected', error };
     }
+
     const { object: next, undo } = yield* this.complete(
       target,
       (hooks) => hooks.beforeUpdate?.(admitted, existing, request.dryRun),
@@ -327,13 +342,17 @@ export class RestStore {
       const removed = yield* this.storage.remove(storageKey(target), current);
       if (!removed.ok) return { outcome: 'conflict', current: removed.current };
       yield* this.afterDelete(target, removed.object);
+
       const last = withMeta(next, { resourceVersion: removed.object.metadata.resourceVersion });
       return { outcome: 'done', object: yield* readStorageForm(resource, last) };
     }
+
     yield* convertVersions(resource, [next], 'stored');
+
     const stored = toStorageVersion(resource, next);
     if (sameValue(stored, current) && !this.storage.etcd.encryption?.isStale(storageKey(target)))
       return { outcome: 'unchanged', object: existing };
+
     const written = yield* this.storage.write(
       storageKey(target),
       stored,
@@ -362,11 +381,13 @@ export class RestStore {
       findFailedPrecondition(base.object, options, false) !== undefined
     )
       base = { object: yield* this.storage.get(key), isFromEtcd: true };
+
     let current = requireDeletable(target, base.object, options, false);
     yield* this.admission.validate(
       admissionRequest(request, target, 'DELETE', undefined, current),
       request,
     );
+
     for (;;) {
       const step = decideDeletion(
         current,
@@ -385,13 +406,17 @@ export class RestStore {
           step.update,
           Number(current.metadata.resourceVersion),
         );
+
         if (!written.ok) {
           current = requireDeletable(target, written.current, options, false);
           continue;
         }
+
         current = written.object;
       }
+
       if (!step.remove) return yield* readStorageForm(resource, current);
+
       const removed = yield* this.storage.remove(key, current);
       if (removed.ok) return yield* this.finishDelete(target, removed.object);
       if (step.update !== undefined)
@@ -417,6 +442,7 @@ export class RestStore {
       if (removed.ok) return yield* this.finishDelete(target, removed.object);
       current = removed.current;
     }
+
     return success(detailsOf(target, undefined));
   }
 
@@ -438,6 +464,7 @@ export class RestStore {
       admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)),
       request,
     );
+
     return yield* this.mark(request, target, options, (namespace) => ({
       ...withMeta(namespace, {
         deletionTimestamp:
@@ -457,6 +484,7 @@ export class RestStore {
       admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)),
       request,
     );
+
     const now = formatTime(this.host.clock.wallMs());
     return yield* this.mark(request, target, options, (definition) =>
       terminatingDefinition(definition, now),
@@ -471,6 +499,7 @@ export class RestStore {
   ): Task<StoredObject> {
     const check = (existing: StoredObject): StoredObject =>
       checkPreconditions(target, existing, options);
+
     return (yield* this.update(request, target, check, {
       prepare: 'none',
       skipAdmission: true,
@@ -499,12 +528,14 @@ export class RestStore {
 /** The names of the spec fields that defaulting added, for display. */
 function filledFields(before: StoredObject, after: StoredObject): readonly string[] {
   if (before === after) return [];
+
   const was = ((before as { readonly spec?: unknown }).spec ?? {}) as Readonly<
     Record<string, unknown>
   >;
   const newSpec = ((after as { readonly spec?: unknown }).spec ?? {}) as Readonly<
     Record<string, unknown>
   >;
+
   return Object.keys(newSpec)
     .filter((key) => was[key] !== newSpec[key])
     .map((key) => `spec.${key}`);

@@ -49,10 +49,12 @@ export class ServiceAddresses implements KindHooks {
     dryRun: boolean,
   ): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
     checkFamilies(service);
+
     const undos: Undo[] = [];
     const undo: Undo = function* () {
       for (const each of undos) yield* each();
     };
+
     try {
       let object = yield* this.assignAddress(service, dryRun, undos);
       object = yield* this.assignPorts(object, undefined, dryRun, undos);
@@ -70,6 +72,7 @@ export class ServiceAddresses implements KindHooks {
     dryRun: boolean,
   ): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
     checkFamilies(service);
+
     const undos: Undo[] = [];
     const wasExternal = specOf(old)['type'] === 'ExternalName';
     const isExternal = specOf(service)['type'] === 'ExternalName';
@@ -81,12 +84,14 @@ export class ServiceAddresses implements KindHooks {
         clusterIPs: specOf(old)['clusterIPs'],
       });
     }
+
     if (!isExternal && wasExternal) object = yield* this.assignAddress(object, dryRun, undos);
     if (isExternal && !wasExternal && !dryRun) yield* this.releaseAddress(old);
     if (isExternal && !wasExternal) {
       const { clusterIP: _ip, clusterIPs: _ips, ...spec } = specOf(object);
       object = { ...object, spec };
     }
+
     object = yield* this.assignPorts(object, old, dryRun, undos);
     object = yield* this.assignHealthPort(object, dryRun, undos);
     if (!dryRun) {
@@ -95,6 +100,7 @@ export class ServiceAddresses implements KindHooks {
       if (gone.length > 0)
         yield* this.changePorts((used) => gone.forEach((port) => used.delete(port)));
     }
+
     return {
       object,
       *undo() {
@@ -105,6 +111,7 @@ export class ServiceAddresses implements KindHooks {
 
   *afterDelete(service: StoredObject): Task<void> {
     yield* this.releaseAddress(service);
+
     const ports = nodePortsOf(service);
     if (ports.length > 0)
       yield* this.changePorts((used) => ports.forEach((port) => used.delete(port)));
@@ -119,8 +126,10 @@ export class ServiceAddresses implements KindHooks {
   ): Task<StoredObject> {
     const spec = specOf(service);
     if (spec['type'] === 'ExternalName') return withoutTrafficPolicy(service);
+
     const wanted = spec['clusterIP'] as string | undefined;
     if (wanted === 'None') return withSpec(service, { clusterIPs: ['None'], ...familiesOf(spec) });
+
     let address: string;
     if (wanted !== undefined && wanted !== '') {
       const problem = yield* this.tryAddress(service, wanted, dryRun);
@@ -161,6 +170,7 @@ export class ServiceAddresses implements KindHooks {
     const first = added.find(({ metadata }) => metadata.name === 'kubernetes')?.spec.cidrs ?? [
       this.cidr,
     ];
+
     return [...new Set([...first, ...ready.flatMap(({ spec }) => spec.cidrs ?? [])])].flatMap(
       (cidr) => parseCidr(cidr) ?? [],
     );
@@ -171,6 +181,7 @@ export class ServiceAddresses implements KindHooks {
       const address = yield* this.anyAddressOf(range, service, dryRun);
       if (address !== undefined) return address;
     }
+
     throw internalError('failed to allocate a serviceIP: range is full');
   }
 
@@ -195,6 +206,7 @@ export class ServiceAddresses implements KindHooks {
           return address;
       }
     }
+
     return undefined;
   }
 
@@ -205,11 +217,13 @@ export class ServiceAddresses implements KindHooks {
   ): Task<string | undefined> {
     if (!/^\d+\.\d+\.\d+\.\d+$/.test(address))
       return `the provided IP (${address}) is not a valid IP`;
+
     const number = parseIpv4(address) ?? -1;
     if (!this.ranges().some(({ base, size }) => number > base && number < base + size - 1))
       return dryRun
         ? `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${this.cidr}`
         : 'the provided network does not match the current range';
+
     const key = keyFor('ipaddresses', '', address);
     const object: StoredObject = {
       apiVersion: 'networking.k8s.io/v1',
@@ -263,6 +277,7 @@ export class ServiceAddresses implements KindHooks {
     const wanted =
       type === 'NodePort' ||
       (type === 'LoadBalancer' && spec['allocateLoadBalancerNodePorts'] !== false);
+
     if (!wanted) {
       if (
         old === undefined ||
@@ -273,16 +288,19 @@ export class ServiceAddresses implements KindHooks {
       // The new type has no node ports, so drop them.
       return withSpec(service, { ports: ports.map(({ nodePort: _nodePort, ...rest }) => rest) });
     }
+
     const oldPorts = portsOf(old);
     const had = new Set(nodePortsOf(old));
     const kept = ports.map((port) => {
       if (port.nodePort !== undefined && port.nodePort !== 0) return port;
+
       // Ports are matched by name, even if their other fields changed.
       const same = oldPorts.find(
         (each) =>
           (each.name ?? '') === (port.name ?? '') &&
           (each.port === healthPort) === (port.port === healthPort),
       )?.nodePort;
+
       return same === undefined || ports.some((each) => each.nodePort === same)
         ? port
         : { ...port, nodePort: same };
@@ -292,15 +310,18 @@ export class ServiceAddresses implements KindHooks {
     );
     if (needs.length === 0)
       return kept.some((port, index) => port !== ports[index]) ? withPorts(service, kept) : service;
+
     let assigned: readonly Port[] = kept;
     const taken: number[] = [];
     const decide = (used: Set<number>): void => {
       taken.length = 0;
+
       const byPort = new Map<number, number>();
       assigned = kept.map((port, index) => {
         const given = port.nodePort;
         if (given !== undefined && given !== 0) {
           if (had.has(given) || taken.includes(given)) return port;
+
           const [low, high] = this.ports;
           // The real server doesn't check the range in a dry run.
           if (!dryRun && (given < low || given > high))
@@ -336,6 +357,7 @@ export class ServiceAddresses implements KindHooks {
           taken.push(given);
           return port;
         }
+
         const shared = byPort.get(port.port);
         const chosen = shared ?? this.anyPort(service, used, taken);
         byPort.set(port.port, chosen);
@@ -344,11 +366,13 @@ export class ServiceAddresses implements KindHooks {
       });
       for (const port of taken) used.add(port);
     };
+
     yield* this.changePorts(decide, dryRun);
     if (!dryRun && taken.length > 0) {
       const mine = [...taken];
       undos.push(() => this.changePorts((used) => mine.forEach((port) => used.delete(port))));
     }
+
     return withPorts(service, assigned);
   }
 
@@ -368,6 +392,7 @@ export class ServiceAddresses implements KindHooks {
       (healthCheckNodePort ?? 0) !== 0
     )
       return service;
+
     let chosen = 0;
     yield* this.changePorts((used) => {
       chosen = this.anyPort(service, used, []);
@@ -394,6 +419,7 @@ export class ServiceAddresses implements KindHooks {
       const port = low + (attempt < 150 ? band + random.below(size - band) : random.below(size));
       if (!used.has(port) && !taken.includes(port)) return port;
     }
+
     throw internalError('failed to allocate a nodePort: range is full');
   }
 
@@ -405,6 +431,7 @@ export class ServiceAddresses implements KindHooks {
       const used = this.readPorts(current);
       change(used);
       if (dryRun) return;
+
       const next: StoredObject = {
         apiVersion: 'v1',
         kind: 'RangeAllocation',
@@ -430,6 +457,7 @@ export class ServiceAddresses implements KindHooks {
         if ((byte & (1 << bit)) !== 0)
           used.add(this.ports[0] + (bytes.length - 1 - index) * 8 + bit);
     });
+
     return used;
   }
 
@@ -443,6 +471,7 @@ export class ServiceAddresses implements KindHooks {
       const index = bytes.length - 1 - Math.floor(offset / 8);
       bytes[index] = (bytes[index] ?? 0) | (1 << (offset % 8));
     }
+
     return encodeBase64Bytes(bytes);
   }
 }
@@ -461,6 +490,7 @@ const isSelectorless = (spec: Fields): boolean =>
 function checkFamilies(service: StoredObject): void {
   const spec = specOf(service);
   if (spec['type'] === 'ExternalName' || isSelectorless(spec)) return;
+
   const errors: FieldError[] = [];
   const refuse = (field: string, value: string, detail: string): unknown =>
     errors.push({ type: 'Invalid', field, value, detail });
@@ -497,6 +527,7 @@ function portsOf(service: StoredObject | undefined): readonly Port[] {
   const spec = specOf(service);
   const ports = (spec['ports'] ?? []) as readonly Port[];
   if (spec['type'] !== 'LoadBalancer' || spec['externalTrafficPolicy'] !== 'Local') return ports;
+
   const nodePort = spec['healthCheckNodePort'] as number | undefined;
   return [...ports, { port: healthPort, ...(nodePort === undefined ? {} : { nodePort }) }];
 }

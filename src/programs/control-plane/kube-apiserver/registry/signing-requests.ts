@@ -12,6 +12,7 @@ export function withRequester({ user }: ApiRequest, object: StoredObject): Store
     groups: user.groups,
     ...definedFields({ uid: user.uid, extra: nonEmpty(user.extra) }),
   };
+
   return { ...object, spec: { ...spec, ...requester }, status: {} };
 }
 
@@ -26,15 +27,18 @@ export function withConditionTimes(
   const known = of(old);
   const conditions = of(next).map((condition) => {
     if (condition['lastUpdateTime'] && condition['lastTransitionTime']) return condition;
+
     const before = known.find(
       (each) => each['type'] === condition['type'] && each['status'] === condition['status'],
     );
+
     return {
       ...condition,
       lastUpdateTime: condition['lastUpdateTime'] || now,
       lastTransitionTime: condition['lastTransitionTime'] || before?.['lastTransitionTime'] || now,
     };
   });
+
   return conditions.length === 0
     ? next
     : { ...next, status: { ...fieldsOf(next['status']), conditions } };

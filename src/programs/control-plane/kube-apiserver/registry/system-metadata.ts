@@ -14,6 +14,7 @@ function withoutDeletionMarks(metadata: Metadata): StoredObject['metadata'] {
     metadata.selfLink === undefined
   )
     return metadata;
+
   const { deletionTimestamp: _a, deletionGracePeriodSeconds: _b, selfLink: _c, ...rest } = metadata;
   return rest;
 }
@@ -21,6 +22,7 @@ function withoutDeletionMarks(metadata: Metadata): StoredObject['metadata'] {
 /** Like `withoutDeletionMarks`, and also drops the resource version, for a new object. */
 export function ownMetadata(metadata: Metadata): StoredObject['metadata'] {
   if (metadata.resourceVersion === undefined) return withoutDeletionMarks(metadata);
+
   const { resourceVersion: _version, ...rest } = metadata;
   return withoutDeletionMarks(rest);
 }
@@ -59,6 +61,7 @@ export function keepSystemFields(
 export function withoutDuplicateOwners(object: StoredObject, request: ApiRequest): StoredObject {
   const owners = object.metadata.ownerReferences;
   if (owners === undefined || owners.length < 2) return object;
+
   const isRepeated = owners.map(
     (owner, index) =>
       owners.findIndex((each) => each.uid === owner.uid && sameJson(each, owner)) < index,
@@ -68,5 +71,6 @@ export function withoutDuplicateOwners(object: StoredObject, request: ApiRequest
   request.warnings.push(
     `.metadata.ownerReferences contains duplicate entries${request.info.verb === 'patch' ? ' after mutating admission happens' : ''}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids.join(', ')}`,
   );
+
   return withMeta(object, { ownerReferences: owners.filter((_, index) => !isRepeated[index]) });
 }

@@ -48,6 +48,7 @@ export function checkPreconditions(
         `Precondition failed: ${name} in precondition: ${wanted}, ${name} in object meta: ${stored}`,
       );
   }
+
   return object;
 }
 

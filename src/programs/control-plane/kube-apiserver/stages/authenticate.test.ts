@@ -176,6 +176,7 @@ describe('a service account token', () => {
 
 describe('a bootstrap token', () => {
   const token = 'abcdef.0123456789abcdef';
+
   function secret(
     change: Record<string, string> = {},
     fields = {},
@@ -192,6 +193,7 @@ describe('a bootstrap token', () => {
     const data = Object.fromEntries(
       Object.entries(values).map(([key, value]) => [key, encodeBase64(value)]),
     );
+
     return {
       [`secrets/${namespace}/bootstrap-token-abcdef`]: {
         type: 'bootstrap.kubernetes.io/token',

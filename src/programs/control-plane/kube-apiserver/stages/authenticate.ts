@@ -62,6 +62,7 @@ export class Authenticator {
       });
       if (problem === undefined) return { user: this.certificateUser(certificate) };
     }
+
     const header = request.headers['authorization'];
     if (header !== undefined && /^bearer /i.test(header))
       return this.authenticateToken(header.slice(7).trim());
@@ -97,6 +98,7 @@ export class Authenticator {
       };
       this.certificateUsers.set(certificate, user);
     }
+
     return user;
   }
 
@@ -108,6 +110,7 @@ export class Authenticator {
       if (this.claims.size > 5000) this.claims.delete(this.claims.keys().next().value as string);
       this.claims.set(token, claims);
     }
+
     if (claims.iss === legacyIssuer)
       return this.authenticateLegacy(token, claims as LegacyClaims, audiences);
     return this.authenticateBound(claims as TokenClaims, audiences);
@@ -121,6 +124,7 @@ export class Authenticator {
   ): Authentication {
     if (!this.config.apiAudiences.some((audience) => audiences.includes(audience)))
       return { problem: 'invalid bearer token' };
+
     const namespace = claims['kubernetes.io/serviceaccount/namespace'];
     const name = claims['kubernetes.io/serviceaccount/service-account.name'];
     const uid = claims['kubernetes.io/serviceaccount/service-account.uid'];
@@ -138,6 +142,7 @@ export class Authenticator {
       decodeBase64(held ?? '') !== token
     )
       return { problem: '[invalid bearer token, Token has been invalidated]' };
+
     const account = this.watchCaches.get('serviceaccounts', namespace, name);
     if (account === undefined)
       return {
@@ -164,6 +169,7 @@ export class Authenticator {
       return {
         problem: `[invalid bearer token, token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}]`,
       };
+
     const bound = claims['kubernetes.io'];
     const { namespace } = bound;
     const account = this.watchCaches.get('serviceaccounts', namespace, bound.serviceaccount.name);
@@ -177,11 +183,13 @@ export class Authenticator {
       const pod = this.watchCaches.get('pods', namespace, bound.pod.name);
       if (pod === undefined || pod.metadata.uid !== bound.pod.uid)
         return { problem: '[invalid bearer token, service account token has been invalidated]' };
+
       // A token stays valid for a minute after its pod is deleted.
       const deleted = parseTime(pod.metadata.deletionTimestamp);
       if (deleted !== undefined && this.host.clock.wallMs() > deleted + 60_000)
         return { problem: '[invalid bearer token, service account token has been invalidated]' };
     }
+
     if (
       bound.secret !== undefined &&
       this.watchCaches.get('secrets', namespace, bound.secret.name)?.metadata.uid !==
@@ -208,10 +216,12 @@ export class Authenticator {
       field('usage-bootstrap-authentication') !== 'true'
     )
       return { problem: 'invalid bearer token' };
+
     // A malformed expiration counts as expired.
     const expiration = field('expiration');
     if (expiration !== '' && (parseTime(expiration) ?? 0) < this.host.clock.wallMs())
       return { problem: 'invalid bearer token' };
+
     const groups = field('auth-extra-groups')
       .split(',')
       .filter((group) => group !== '');
@@ -232,6 +242,7 @@ export class Authenticator {
     for (const line of text.split('\n')) {
       const match = /^\s*([^,#]+),([^,]+),([^,]*)(?:,"?([^"]*)"?)?\s*$/.exec(line);
       if (match === null) continue;
+
       const groups = (match[4] ?? '').split(',').filter((group) => group !== '');
       this.staticTokens.set(match[1] as string, {
         name: match[2] as string,
@@ -253,6 +264,7 @@ function loadPublicKeys(host: Host, config: Config): readonly string[] {
     if (key !== undefined) keys.push(key);
     else if (own !== undefined) keys.push(publicKeyOf(own));
   }
+
   return keys;
 }
 
@@ -260,12 +272,14 @@ const boundUser = memoizeByIdentity(({ jti, 'kubernetes.io': bound }: TokenClaim
   const extra: Record<string, readonly string[]> = {
     'authentication.kubernetes.io/credential-id': [`JTI=${jti}`],
   };
+
   for (const kind of ['pod', 'node'] as const) {
     const object = bound[kind];
     if (object === undefined) continue;
     extra[`authentication.kubernetes.io/${kind}-name`] = [object.name];
     extra[`authentication.kubernetes.io/${kind}-uid`] = [object.uid];
   }
+
   return serviceAccountUser(
     bound.namespace,
     bound.serviceaccount.name,

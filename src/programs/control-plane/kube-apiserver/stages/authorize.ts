@@ -23,15 +23,18 @@ export class Authorizer {
 
   authorize(attributes: Attributes): Decision {
     if (attributes.user.groups.includes(mastersGroup)) return { allowed: true, reason: '' };
+
     const reasons: string[] = [];
     for (const mode of this.modes) {
       if (mode === 'AlwaysAllow') return { allowed: true, reason: '' };
       if (mode !== 'Node' && mode !== 'RBAC') continue;
+
       const decision =
         mode === 'Node' ? this.node.authorize(attributes) : this.rbac.authorize(attributes);
       if (decision?.allowed === true) return decision;
       if (decision !== undefined && decision.reason !== '') reasons.push(decision.reason);
     }
+
     return { allowed: false, reason: reasons.join('\n') };
   }
 
@@ -62,6 +65,7 @@ export function forbiddenFor(attributes: Attributes, reason: string): ApiError {
   const tail = reason === '' ? '' : `: ${reason}`;
   if (!attributes.isResource)
     return forbiddenPath(`User "${user.name}" cannot ${verb} path "${path}"${tail}`);
+
   const full = subresource === '' ? resource : `${resource}/${subresource}`;
   const where = namespace === '' ? ' at the cluster scope' : ` in the namespace "${namespace}"`;
   return forbidden(

@@ -10,6 +10,7 @@ function actAs(parts: Record<string, string>, resources = ['*'], resourceNames: 
   const request = { headers: { accept: '*/*', ...Object.fromEntries(given) } } as HttpRequest;
   return impersonated(user('ada', 'admins'), request, authorizerOf(cachesWith(grantToAda(rule))));
 }
+
 const robot = 'system:serviceaccount:ci:robot';
 const everything = { user: 'bob', group: 'devs', uid: '42', 'extra-scopes': 'view' };
 

@@ -41,6 +41,7 @@ function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
     if (name.startsWith(extraPrefix))
       extra[percentDecode(name.slice(extraPrefix.length))] = listOf(headers[name]);
   }
+
   return found
     ? {
         user: headers['impersonate-user'] ?? '',
@@ -61,6 +62,7 @@ export function impersonated(
   if (wanted === undefined) return undefined;
   if (wanted.user === '')
     throw internalError('requested groups, uid or extra fields without impersonating a user');
+
   const check = (what: Pick<Attributes, 'resource' | 'name'> & Partial<Attributes>): void => {
     const attributes: Attributes = {
       user,
@@ -75,6 +77,7 @@ export function impersonated(
     const decision = authorizer.authorize(attributes);
     if (!decision.allowed) throw forbiddenFor(attributes, decision.reason);
   };
+
   const account = serviceAccountOf(wanted.user);
   if (account === undefined) check({ resource: 'users', name: wanted.user });
   else check({ resource: 'serviceaccounts', namespace: account.namespace, name: account.name });
@@ -84,6 +87,7 @@ export function impersonated(
       check({ group: 'authentication.k8s.io', resource: 'userextras', subresource: key, name });
   if (wanted.uid !== '')
     check({ group: 'authentication.k8s.io', resource: 'uids', name: wanted.uid });
+
   const implied =
     account === undefined
       ? []

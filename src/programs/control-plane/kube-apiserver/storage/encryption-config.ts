@@ -57,6 +57,7 @@ export function readEncryption(host: Host, path: string | undefined, gaps: strin
       const own = providers.flatMap((entry, at) =>
         readProviders(entry, `resources[${index}].providers[${at}]`),
       );
+
       for (const resource of resources) {
         if (!simulatedResources.includes(resource))
           gaps.push(
@@ -67,6 +68,7 @@ export function readEncryption(host: Host, path: string | undefined, gaps: strin
             byResource.set(each, [...(byResource.get(each) ?? []), ...own]);
       }
     });
+
     return new Encryption(host, byResource);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
@@ -81,8 +83,10 @@ function readProviders(entry: ProviderEntry, path: string): readonly Provider[] 
       `${path}: Invalid value: must contain exactly one of the providers kms, aesgcm, aescbc, secretbox and identity`,
     );
   if (entry.identity !== undefined) return ['identity'];
+
   const cipher = ciphers.find((each) => entry[each] !== undefined);
   if (cipher === undefined) return [];
+
   const keys = entry[cipher]?.keys ?? [];
   if (keys.length === 0)
     throw new PlainError(`${path}.${cipher}.keys: Required value: at least one keys is required`);
@@ -90,6 +94,7 @@ function readProviders(entry: ProviderEntry, path: string): readonly Provider[] 
     const at = `${path}.${cipher}.keys[${index}]`;
     if (!name)
       throw new PlainError(`${at}.name: Required value: name is a mandatory field for a key`);
+
     const key = decodeBase64Bytes(secret);
     const invalid = `${at}.secret: Invalid value: "REDACTED"`;
     if (key === undefined) throw new PlainError(`${invalid}: secrets must be base64 encoded`);

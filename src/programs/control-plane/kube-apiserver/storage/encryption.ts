@@ -34,6 +34,7 @@ export class Encryption {
   seal(key: string, value: object): object | string {
     const [provider = 'identity'] = this.providersOf(key) ?? [];
     if (provider === 'identity') return value;
+
     const nonce = Array.from({ length: nonceBytes }, () => this.host.random.below(256));
     return (
       provider.prefix +
@@ -46,6 +47,7 @@ export class Encryption {
     const providers = this.providersOf(key);
     const sealed = typeof value === 'string' && value.startsWith('k8s:enc:') ? value : undefined;
     if (value === undefined || (providers === undefined && sealed === undefined)) return value;
+
     const fail = (why: string) =>
       new UnreadableError(
         'Unknown',
@@ -63,6 +65,7 @@ export class Encryption {
     if (provider === providers?.[0]) this.stale.delete(key);
     else this.stale.add(key);
     if (provider === 'identity' || sealed === undefined) return value;
+
     const bytes = decodeBase64Bytes(sealed.slice(provider.prefix.length)) ?? [];
     try {
       return JSON.parse(
@@ -76,6 +79,7 @@ export class Encryption {
   private providersOf(key: string): readonly Provider[] | undefined {
     const providers =
       this.byResource.size === 0 ? undefined : this.byResource.get(key.split('/')[2] ?? '');
+
     return providers?.length === 0 ? undefined : providers;
   }
 }

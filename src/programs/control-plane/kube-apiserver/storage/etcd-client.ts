@@ -80,6 +80,7 @@ export class EtcdClient {
       const write = based.value === 0 ? 'create' : 'update';
       this.measure('deleteRange' in change ? 'delete' : write, based.key, beganMs);
     }
+
     return answer;
   }
   *put(request: PutRequest): Task<PutResponse> {
@@ -103,6 +104,7 @@ export class EtcdClient {
       'LeaseGrant',
       false,
     )) as { readonly id: string };
+
     return answer.id;
   }
 
@@ -117,10 +119,12 @@ export class EtcdClient {
         { method: 'POST', path: '/etcdserverpb.Watch/Watch', headers: { hasleader: 'true' } },
         { timeoutMs: 10_000, note: 'Watch' },
       );
+
       if (stream.response.status >= 400) {
         stream.close();
         throw this.refusal(stream.response.body);
       }
+
       this.noteState(endpoint, true, '');
       return stream;
     } catch (error) {
@@ -150,6 +154,7 @@ export class EtcdClient {
       const { client, endpoint } = this.pick();
       const leftMs = deadlineMs - this.host.clock.nowMs();
       if (leftMs <= 0) throw new EtcdError('DeadlineExceeded', 'context deadline exceeded');
+
       let response;
       try {
         response = yield* client.call(
@@ -162,6 +167,7 @@ export class EtcdClient {
         this.rotate();
         if (error.code === 'ETIMEDOUT' && error.message.startsWith('context'))
           throw new EtcdError('DeadlineExceeded', 'context deadline exceeded');
+
         // A write may have been applied even though its connection broke, so retry only if it was
         // never sent.
         const mayRetry =
@@ -172,15 +178,18 @@ export class EtcdClient {
         if (!mayRetry || tries >= this.clients.length) throw unavailable(error, endpoint);
         continue;
       }
+
       if (response.status < 400) {
         if (!this.connected) this.noteState(endpoint, true, '');
         return response.body;
       }
+
       const refused = this.refusal(response.body);
       if (refused.code === 'Unavailable' && tries < this.clients.length && isRead) {
         this.rotate();
         continue;
       }
+
       throw refused;
     }
   }
@@ -237,8 +246,10 @@ export function* reachEtcd(host: Host, etcd: EtcdClient): Task<boolean> {
         host.output.error(
           'Error creating leases: error creating storage factory: context deadline exceeded\n',
         );
+
         return false;
       }
+
       yield* host.clock.sleep(1000);
     }
   }

@@ -24,6 +24,7 @@ export class EventLeases {
       this.used = 0;
       this.lease = yield* this.etcd.leaseGrant(this.ttlSeconds + reuseMs / 1000);
     }
+
     this.used++;
     return this.lease;
   }

@@ -11,6 +11,7 @@ import { withRevision, type StoredObject } from './watch-cache.ts';
 /** The object as it's stored, without its resource version. */
 function toStored(object: StoredObject): StoredObject {
   if (object.metadata.resourceVersion === undefined) return object;
+
   const { resourceVersion: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }
@@ -55,6 +56,7 @@ export class Storage {
       `Txn put ${key}`,
     );
     if (!answer.succeeded) return { ok: false, current: this.found(answer) };
+
     const revision = answer.header.revision;
     assert(revision > basedOn, 'a write is not newer than the version that it replaces');
     this.host.trace.emit<ApiserverEvent>({
@@ -77,6 +79,7 @@ export class Storage {
       `Txn delete ${key}`,
     );
     if (!answer.succeeded) return { ok: false, current: this.found(answer) };
+
     const revision = answer.header.revision;
     this.host.trace.emit<ApiserverEvent>({
       type: 'apiserver.stored',
@@ -84,6 +87,7 @@ export class Storage {
       revision,
       change: 'delete',
     });
+
     return { ok: true, object: withRevision(toStored(basedOn), revision), revision };
   }
 
@@ -91,6 +95,7 @@ export class Storage {
     const first = answer.responses[0];
     const kv: KeyValue | undefined =
       first !== undefined && 'range' in first ? first.range.kvs[0] : undefined;
+
     return kv === undefined ? undefined : withRevision(this.etcd.open(kv).value, kv.modRevision);
   }
 }

@@ -96,6 +96,7 @@ export class WatchCache {
   list(namespace: string): readonly StoredObject[] {
     const map = namespace === '' ? this.objects : this.byNamespace.get(namespace);
     if (map === undefined) return [];
+
     const keys = [...map.keys()].sort();
     return keys.map((key) => map.get(key) as StoredObject);
   }
@@ -158,6 +159,7 @@ export class WatchCache {
       this.advance(revision);
       return;
     }
+
     this.store(key, undefined, previous);
     this.publish({
       type: 'DELETED',
@@ -183,9 +185,11 @@ export class WatchCache {
   ): void {
     if (object === undefined) this.objects.delete(key);
     else this.objects.set(key, object);
+
     const namespace = (object ?? previous)?.metadata.namespace;
     if (namespace !== undefined) file(this.byNamespace, namespace, key, object);
     if (this.nodeOf === undefined) return;
+
     const before = previous === undefined ? '' : this.nodeOf(previous);
     const after = object === undefined ? '' : this.nodeOf(object);
     if (before !== '' && before !== after) file(this.byNode, before, key, undefined);
@@ -201,6 +205,7 @@ export class WatchCache {
       this.history.splice(0, 256);
       this.oldest = (this.history[0] as CacheChange).revision - 1;
     }
+
     for (const listener of this.listeners) listener(change.key);
     this.dispatch(change);
     if (this.freshWaiters.length > 0) this.wakeFresh();
@@ -242,6 +247,7 @@ export class WatchCache {
 
   private wakeFresh(): void {
     if (this.freshWaiters.length === 0) return;
+
     const due = this.freshWaiters.filter((each) => each.revision <= this.revision);
     if (due.length === 0) return;
     this.freshWaiters = this.freshWaiters.filter((each) => each.revision > this.revision);
@@ -253,6 +259,7 @@ export class WatchCache {
   /** Changes after `revision`, oldest first; undefined when some of them are no longer stored. */
   since(revision: number): readonly CacheChange[] | undefined {
     if (revision < this.oldest) return undefined;
+
     let low = 0;
     let high = this.history.length;
     while (low < high) {
@@ -260,6 +267,7 @@ export class WatchCache {
       if ((this.history[middle] as CacheChange).revision <= revision) low = middle + 1;
       else high = middle;
     }
+
     return this.history.slice(low);
   }
 
@@ -291,6 +299,7 @@ export class WatchCache {
 
   private dispatch(change: CacheChange): void {
     if (this.watcherCount === 0) return;
+
     const meta = change.object.metadata;
     const namespace = meta.namespace ?? '';
     const targets: { watcher: Watcher; type: CacheChange['type'] }[] = [];
@@ -305,6 +314,7 @@ export class WatchCache {
       if (before !== '' && before !== after)
         this.collect(targets, this.watchers.get(`node ${before}`), change);
     }
+
     if (targets.length === 0) return;
     if (change.cause !== 0) this.host.trace.follow(change.cause);
     this.host.trace.emit<ApiserverEvent>({
@@ -335,6 +345,7 @@ export class WatchCache {
    */
   transition(watcher: Watcher, change: CacheChange): CacheChange['type'] | undefined {
     if (change.revision <= watcher.fromRevision) return undefined;
+
     const was = change.previous !== undefined && this.selects(watcher, change.previous);
     const matchesNow = change.type !== 'DELETED' && this.selects(watcher, change.object);
     if (matchesNow) return was ? 'MODIFIED' : 'ADDED';
@@ -380,6 +391,7 @@ function file(
     if (map?.size === 0) index.delete(value);
     return;
   }
+
   if (map === undefined) index.set(value, (map = new Map()));
   map.set(key, object);
 }

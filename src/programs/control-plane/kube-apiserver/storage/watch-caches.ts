@@ -21,6 +21,7 @@ export class WatchCaches {
       );
       this.known.set(storagePrefix, cache);
     }
+
     return cache;
   }
 

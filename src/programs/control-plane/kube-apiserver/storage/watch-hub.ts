@@ -35,13 +35,16 @@ export class WatchHub {
       cache = new WatchCache(this.host, prefix, nodeOf);
       this.byPrefix.set(prefix, cache);
       this.caches.push(cache);
+
       const id = this.caches.length - 1;
       if (!this.started) {
         this.started = true;
         this.host.tasks.spawn('etcd watch', this.run());
       }
+
       this.host.tasks.spawn(`cache ${prefix}`, this.fill(id));
     }
+
     return cache;
   }
 
@@ -72,10 +75,12 @@ export class WatchHub {
             `cacher (${cache.prefix}): unexpected ListAndWatch error: ${error.message}; reinitializing...\n`,
           );
         }
+
         yield* this.host.clock.sleep(pauseMs);
         pauseMs = Math.min(pauseMs * 2, 5000);
       }
     }
+
     if (this.stream !== undefined) this.create(this.stream, id);
     else this.wanted.put(id);
   }
@@ -98,6 +103,7 @@ export class WatchHub {
   private *run(): Task<void> {
     // There is nothing to watch until the first cache is populated.
     yield* this.wanted.take();
+
     let pauseMs = 100;
     for (;;) {
       let stream: HttpStream;
@@ -110,12 +116,14 @@ export class WatchHub {
         pauseMs = Math.min(pauseMs * 2, 3000);
         continue;
       }
+
       this.stream = stream;
       this.confirmed.clear();
       while (this.wanted.poll() !== undefined);
       this.caches.forEach((cache, id) => {
         if (cache.ready) this.create(stream, id);
       });
+
       const lost = yield* this.read(stream);
       this.stream = undefined;
       stream.close();
@@ -134,6 +142,7 @@ export class WatchHub {
           for (const id of this.confirmed) this.caches[id]?.advance(response.header.revision);
           continue;
         }
+
         const cache = this.caches[response.watchId];
         if (cache === undefined) continue;
         if (response.created === true) this.confirmed.add(response.watchId);
@@ -143,9 +152,11 @@ export class WatchHub {
             this.refill(response.watchId);
             continue;
           }
+
           // The member has no leader or is stopping: restart all watches.
           return true;
         }
+
         for (const event of response.events) {
           const { kv } = event;
           if (kv.modRevision <= cache.revision) {
@@ -157,9 +168,11 @@ export class WatchHub {
             )
               continue;
           }
+
           if (event.type !== 'PUT') cache.remove(kv.key, kv.modRevision, event.cause);
           else if (!this.tryPut(response.watchId, kv, event.cause)) return true;
         }
+
         if (response.events.length === 0 && response.created !== true)
           cache.advance(response.header.revision);
       }

@@ -30,6 +30,7 @@ export function storageWith(state: State, written: StoredObject[] = []) {
   const immediately = <T>(value: T) => ({
     [Symbol.iterator]: () => ({ next: () => ({ done: true, value }) }),
   });
+
   return {
     get: (key: string) => immediately(state[key.replace('/registry/', '')]),
     write: (_: string, object: StoredObject) => immediately({ ok: written.push(object) > 0 }),
@@ -67,12 +68,14 @@ export function runPlugin(plugin: AdmissionPlugin, fields: object, state: State 
   } as unknown as AdmissionContext;
   const verdict = verdictOf(() => {
     if (!plugin.handles(request)) return;
+
     const mutation = plugin.mutate?.(request, context);
     if (mutation !== undefined) request = { ...request, object: mutation.object };
     changes = mutation?.changes ?? [];
     plugin.validate?.(request, context);
     if (plugin.validateSlowly !== undefined) finish(plugin.validateSlowly(request, context));
   });
+
   return { verdict, object: request.object, changes, warnings, annotations, written };
 }
 

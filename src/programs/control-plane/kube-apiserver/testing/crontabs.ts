@@ -121,5 +121,6 @@ export function* establish(client: ApiClient, host: Host, object: Any = definiti
       return found;
     yield* host.clock.sleep(100);
   }
+
   throw new Error('never established');
 }

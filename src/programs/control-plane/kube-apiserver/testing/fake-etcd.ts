@@ -38,6 +38,7 @@ export const fakeEtcd: Program = {
       if (end === undefined) return key === from;
       return end === '\0' ? key >= from : key >= from && key < end;
     };
+
     const range = (r: {
       key: string;
       rangeEnd?: string;
@@ -54,6 +55,7 @@ export const fakeEtcd: Program = {
           else view.delete(event.kv.key);
         }
       }
+
       const found = [...view.values()]
         .filter((kv) => inside(kv.key, r.key, r.rangeEnd))
         .sort((a, b) => ascending(a.key, b.key));
@@ -65,6 +67,7 @@ export const fakeEtcd: Program = {
         count: found.length,
       };
     };
+
     const holds = (c: Compare): boolean => {
       const kv = keys.get(c.key);
       let have: unknown;
@@ -74,12 +77,14 @@ export const fakeEtcd: Program = {
       else have = kv?.value;
       return have === c.value;
     };
+
     const emit = (event: Event): void => {
       log.push(event);
       for (const each of watchers)
         if (inside(event.kv.key, each.key, each.end))
           each.stream.send({ header: header(), watchId: each.id, events: [event] });
     };
+
     const apply = (op: RequestOp): ResponseOp => {
       if ('range' in op) return { range: range(op.range) };
       if ('put' in op) {
@@ -96,6 +101,7 @@ export const fakeEtcd: Program = {
         emit({ type: 'PUT', kv, cause: host.trace.cause, revision });
         return { put: { header: header() } };
       }
+
       if ('deleteRange' in op) {
         const gone = range(op.deleteRange).kvs;
         for (const kv of gone) {
@@ -107,16 +113,21 @@ export const fakeEtcd: Program = {
             revision,
           });
         }
+
         return { deleteRange: { header: header(), deleted: gone.length, prevKvs: [] } };
       }
+
       throw new Error('nested');
     };
+
     const writes = (ops: readonly RequestOp[]): boolean =>
       ops.some((op) => 'put' in op || ('deleteRange' in op && range(op.deleteRange).count > 0));
+
     const run = (ops: readonly RequestOp[]): ResponseOp[] => {
       if (writes(ops)) revision++;
       return ops.map(apply);
     };
+
     const listener = host.network.listen(':2379');
     yield* serveHttp(host, listener, function* (request) {
       const body = request.body as never;
@@ -138,6 +149,7 @@ export const fakeEtcd: Program = {
           return ok(range(body));
         case 'KV/Txn': {
           yield* host.clock.sleep(1);
+
           const txn = body as TxnRequest;
           const succeeded = txn.compare.every(holds);
           const responses = run(succeeded ? txn.success : txn.failure);
@@ -163,6 +175,7 @@ export const fakeEtcd: Program = {
                 end: string | undefined;
                 stream: HttpStream;
               }[] = [];
+
               try {
                 for (;;) {
                   const message = (yield* stream.receive()) as WatchRequest | undefined;
@@ -204,6 +217,7 @@ export const fakeEtcd: Program = {
           };
       }
     });
+
     return 0;
   },
 };

@@ -24,6 +24,7 @@ export function cachesWith(state: State): WatchCaches {
     const metadata = { name: path.at(-1), namespace: path.at(-2), ...object.metadata };
     caches.cache(prefix).put(`/registry/${key}`, { ...object, metadata }, 1, 0);
   }
+
   return caches;
 }
 

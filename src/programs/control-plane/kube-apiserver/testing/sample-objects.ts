@@ -26,6 +26,7 @@ export function* prepare(client: ApiClient): Task<void> {
     metadata: { name: 'n1', labels: { 'topology.kubernetes.io/zone': 'z1' } },
   } as ApiObject);
 }
+
 export const bind = (client: ApiClient, name: string, node = 'n1') =>
   client.subresource('POST', pods, 'default', name, 'binding', {
     apiVersion: 'v1',

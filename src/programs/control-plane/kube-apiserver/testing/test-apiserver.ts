@@ -40,11 +40,13 @@ export const servingFiles = (
     { commonName, dnsNames: names, ipAddresses: addresses, usages: ['server auth'], ...times },
     ca,
   );
+
   return {
     certificate: encodeCertificate(pair.certificate),
     key: encodePrivateKey(pair.privateKey),
   };
 };
+
 const serving = (ip: string): KeyPair =>
   issueCertificate(
     countingRandom,
@@ -152,6 +154,7 @@ export function startTestApiserver(
       units: [{ program: 'etcd', args: realEtcdArgs }],
     })
     .powerOn();
+
   for (let i = 1; i <= servers; i++) {
     const ip = `10.0.0.${i}`;
     const own = serving(ip);
@@ -187,6 +190,7 @@ export function startTestApiserver(
       })
       .powerOn();
   }
+
   for (const { name, address, program, args, files } of neighbors)
     world
       .addMachine({
@@ -211,15 +215,18 @@ export function startTestApiserver(
           tls: options.tls ?? admin,
           userAgent: 'test/1',
         });
+
         try {
           result = yield* main(client, host);
         } catch (error) {
           if (error instanceof ApiError) result = error.message;
           else failure = error;
         }
+
         client.close();
         done = true;
       };
+
       world.spawn('laptop', { program: 'client' });
       world.run(world.nowMs + (options.maxMs ?? 60_000), () => done);
       if (failure !== undefined) throw failure;

@@ -55,6 +55,7 @@ export function startAttachDetachController(context: ControllerContext): void {
           claims.get(`${pod.metadata.namespace}/${claim}`)?.spec.volumeName ?? '',
         );
         if (volume?.spec.csi === undefined) continue;
+
         const name = attachmentName(volume.spec.csi, node);
         wanted.set(name, {
           volume,
@@ -64,6 +65,7 @@ export function startAttachDetachController(context: ControllerContext): void {
         });
       }
     }
+
     return wanted;
   }
 
@@ -73,16 +75,19 @@ export function startAttachDetachController(context: ControllerContext): void {
     const csi = volumeOf(attachment)?.spec.csi;
     const isInUse =
       csi !== undefined && node?.status?.volumesInUse?.includes(uniqueVolumeName(csi)) === true;
+
     if (
       isInUse &&
       node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') !== true
     ) {
       const sinceMs = unwantedSinceMs.get(name) ?? context.nowMs();
       unwantedSinceMs.set(name, sinceMs);
+
       const leftMs = sinceMs + maxWaitForUnmountMs - context.nowMs();
       if (leftMs > 0) return queue.addAfter(all, Math.ceil(leftMs));
       if (isReady(node)) return;
     }
+
     yield* client.delete(refs.volumeAttachments, '', name);
     unwantedSinceMs.delete(name);
   }
@@ -96,11 +101,13 @@ export function startAttachDetachController(context: ControllerContext): void {
     const record = (type: 'Normal' | 'Warning', message: string): void => {
       if (lastMessages.get(name) === message) return;
       lastMessages.set(name, message);
+
       const reason = type === 'Normal' ? 'SuccessfulAttachVolume' : 'FailedAttachVolume';
       for (const pod of users)
         if (pod.status?.phase === 'Pending')
           recorder.event({ ...pod, apiVersion: 'v1', kind: 'Pod' }, type, reason, message);
     };
+
     const subject = `for volume "${volume.metadata.name}"`;
     const own = attachments.get(name);
     if (own !== undefined) {
@@ -112,9 +119,11 @@ export function startAttachDetachController(context: ControllerContext): void {
         );
       return;
     }
+
     const other = known.find(
       ({ spec }) => spec.source?.persistentVolumeName === volume.metadata.name,
     );
+
     if (
       other !== undefined &&
       volume.spec.accessModes?.some((mode) => mode.endsWith('Many')) !== true
@@ -124,8 +133,10 @@ export function startAttachDetachController(context: ControllerContext): void {
         holders === undefined
           ? "exclusively attached to one node and can't be attached to another"
           : `used by pod(s) ${holders.join(', ')}`;
+
       return record('Warning', `Multi-Attach error ${subject} Volume is already ${why}`);
     }
+
     const spec = {
       attacher: csi.driver,
       nodeName: node,

@@ -45,14 +45,18 @@ export function startBootstrapSigner(context: ControllerContext): void {
     const info = maps.get(infoKey);
     const kubeconfig = info?.data?.['kubeconfig'];
     if (info === undefined || kubeconfig === undefined) return;
+
     const wanted: Record<string, string> = {};
     for (const secret of secrets.list('kube-system')) {
       if (!isToken(secret) || field(secret, 'usage-bootstrap-signing') !== 'true') continue;
+
       const expired = expiresMs(secret);
       if (expired !== undefined && expired < context.wallMs()) continue;
+
       const id = field(secret, 'token-id');
       wanted[`${prefix}${id}`] = signClusterInfo(kubeconfig, id, field(secret, 'token-secret'));
     }
+
     const rest = Object.entries(info.data ?? {}).filter(([key]) => !key.startsWith(prefix));
     const data = { ...Object.fromEntries(rest), ...wanted };
     if (
@@ -94,13 +98,16 @@ export function startTokenCleaner(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     const secret = secrets.get(key);
     if (secret === undefined) return;
+
     const expires = expiresMs(secret);
     if (expires === undefined) return;
+
     const leftMs = expires - context.wallMs();
     if (leftMs > 0) {
       queue.addAfter(key, leftMs);
       return;
     }
+
     yield* ignoring(
       isNotFound,
       client.delete(

@@ -19,16 +19,20 @@ export function startCertificateApprover(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     const request = requests.get(key);
     if (request === undefined) return;
+
     const subresource = approvalSubresource(request);
     if (subresource === undefined) return;
+
     const own = subresource === 'selfnodeclient';
     if (!(yield* mayAsk(request, subresource))) {
       context.decided(name, key, 'left', {
         says: 'message',
         message: `recognized csr ${JSON.stringify(key)} as ${subresource} but subject access review was not approved`,
       });
+
       return;
     }
+
     const message = `Auto approving ${own ? 'self ' : ''}kubelet client certificate after SubjectAccessReview.`;
     yield* putStatus(client, request, 'approval', {
       ...request.status,
@@ -62,6 +66,7 @@ export function startCertificateApprover(context: ControllerContext): void {
     const answer = yield* client.raw('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', {
       body: review,
     });
+
     return (
       (answer.body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true
     );

@@ -33,6 +33,7 @@ export function deletionReason(request: SigningRequest, wallMs: number): string 
     )
       return `${type.toLowerCase()} an hour ago`;
   }
+
   const open = (request.status?.conditions ?? []).length === 0;
   return open && olderThan(request.metadata.creationTimestamp, 24 * hourMs)
     ? 'nobody decided for a day'
@@ -43,6 +44,7 @@ export function startCertificateCleaner(context: ControllerContext): void {
   const name = 'certificatesigningrequest-cleaner-controller';
   const client = context.client('certificate-controller');
   const requests = context.informer(refs.signingRequests);
+
   function* sweep(): Task<void> {
     for (const request of requests.list()) {
       const why = deletionReason(request, context.wallMs());
@@ -56,5 +58,6 @@ export function startCertificateCleaner(context: ControllerContext): void {
       }
     }
   }
+
   context.start({ name, periodMs: hourMs, watches: [requests], reconcile: sweep });
 }

@@ -18,6 +18,7 @@ export function approvalSubresource(
   const { spec } = request;
   if (hasCondition(request, 'Approved') || hasCondition(request, 'Denied')) return undefined;
   if (spec.signerName !== kubeletClientSigner) return undefined;
+
   const facts = parseSigningRequest(spec.request);
   if (typeof facts === 'string') return undefined;
   if (kubeletClientProblem(facts, spec.usages ?? []) !== undefined) return undefined;
@@ -39,8 +40,10 @@ const awaitsCertificate = (request: SigningRequest): boolean =>
 export function decideSigning(request: SigningRequest): SigningDecision {
   const rule = signerRules.get(request.spec.signerName);
   if (rule === undefined || !awaitsCertificate(request)) return { action: 'skip' };
+
   const facts = parseSigningRequest(request.spec.request);
   if (typeof facts === 'string') return { action: 'skip' };
+
   const reason = rule(facts, request.spec.usages ?? []);
   return reason === undefined ? { action: 'sign', facts } : { action: 'reject', reason };
 }

@@ -31,6 +31,7 @@ export function startCertificateSigner(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     const request = requests.get(key);
     if (request === undefined) return;
+
     const decision = decideSigning(request);
     if (decision.action === 'skip') return;
     if (decision.action === 'reject') {
@@ -44,6 +45,7 @@ export function startCertificateSigner(context: ControllerContext): void {
       context.decided(name, key, 'failed', { says: 'message', message: decision.reason });
       return;
     }
+
     const { facts } = decision;
     const authority = readAuthority();
     if (authority === undefined) return;
@@ -73,6 +75,7 @@ export function startCertificateSigner(context: ControllerContext): void {
       wallMs + (lifeMs < shortMs ? lifeMs : lifeMs - backdateMs),
       authority.certificate.notAfterMs,
     );
+
     return issueCertificate(
       context.host.random,
       {

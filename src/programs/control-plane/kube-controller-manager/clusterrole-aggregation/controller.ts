@@ -21,6 +21,7 @@ export function startClusterRoleAggregationController(context: ControllerContext
   function* reconcile(name: string): Task<void> {
     const role = roles.get(name);
     if (role?.aggregationRule === undefined) return;
+
     const rules: PolicyRule[] = [];
     const seen = new Set<string>();
     for (const selector of role.aggregationRule.clusterRoleSelectors ?? []) {
@@ -30,6 +31,7 @@ export function startClusterRoleAggregationController(context: ControllerContext
           ({ metadata }) =>
             metadata.name !== name && matchesSelector(toSelector(selector), metadata.labels),
         );
+
       for (const other of matching.sort((left, right) =>
         ascending(left.metadata.name, right.metadata.name),
       )) {
@@ -40,6 +42,7 @@ export function startClusterRoleAggregationController(context: ControllerContext
         }
       }
     }
+
     if (canonicalText(role.rules ?? []) === canonicalText(rules)) return;
     yield* ignoring(
       isNotFound,

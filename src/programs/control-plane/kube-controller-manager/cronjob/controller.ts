@@ -33,6 +33,7 @@ export function startCronJobController(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     let cron = cronJobs.get(key);
     if (cron === undefined || cron.metadata.deletionTimestamp !== undefined) return;
+
     const mine = jobs.byIndex('owner', cron.metadata.uid ?? '');
     yield* cleanUp(cron, mine);
     // A Job missing from status.active may mean that the cached CronJob is stale, so read it again.
@@ -42,6 +43,7 @@ export function startCronJobController(context: ControllerContext): void {
         cron.metadata.namespace ?? '',
         cron.metadata.name,
       );
+
     let status = yield* noteJobs(cron, mine);
     const schedule = parseSchedule(cron.spec.schedule);
     if ('problem' in schedule) {
@@ -51,14 +53,18 @@ export function startCronJobController(context: ControllerContext): void {
         'UnparseableSchedule',
         `unparseable schedule: ${cron.spec.schedule}`,
       );
+
       return yield* write(cron, status);
     }
+
     if (cron.spec.suspend === true) return yield* write(cron, status);
+
     const nowMs = context.wallMs();
     const due = mostRecentDue(cron, schedule, nowMs);
     const next = nextTime(schedule, nowMs, cron.spec.timeZone);
     if (next !== undefined) queue.addAfter(key, next - nowMs + slackMs);
     if (due === undefined) return yield* write(cron, status);
+
     const deadline = cron.spec.startingDeadlineSeconds;
     if (deadline !== undefined && due + deadline * 1000 < nowMs) {
       recorder.event(
@@ -67,8 +73,10 @@ export function startCronJobController(context: ControllerContext): void {
         'MissSchedule',
         `Missed scheduled time to start a job: ${rfc1123(formatTime(due))}`,
       );
+
       return yield* write(cron, status);
     }
+
     const active = status.active ?? [];
     if (cron.spec.concurrencyPolicy === 'Forbid' && active.length > 0) {
       recorder.event(
@@ -77,12 +85,15 @@ export function startCronJobController(context: ControllerContext): void {
         'JobAlreadyActive',
         'Not starting job because prior execution is running and concurrency policy is Forbid',
       );
+
       return yield* write(cron, status);
     }
+
     if (cron.spec.concurrencyPolicy === 'Replace') {
       for (const { name = '' } of active) yield* deleteJob(cron, name);
       status = { ...status, active: [] };
     }
+
     const created = yield* createJob(cron, due);
     if (created !== undefined)
       status = {
@@ -100,6 +111,7 @@ export function startCronJobController(context: ControllerContext): void {
       nowMs;
     const deadline = cron.spec.startingDeadlineSeconds;
     if (deadline !== undefined) fromMs = Math.max(fromMs, nowMs - deadline * 1000);
+
     let found: number | undefined;
     // Missed schedules aren't caught up. Only the latest one runs.
     for (
@@ -117,6 +129,7 @@ export function startCronJobController(context: ControllerContext): void {
         );
       if (steps > 100_000) break;
     }
+
     return found;
   }
 
@@ -141,6 +154,7 @@ export function startCronJobController(context: ControllerContext): void {
       },
       spec: jobTemplate.spec,
     };
+
     try {
       const created = yield* client.create(refs.jobs, namespace, job);
       recorder.event(named(cron), 'Normal', 'SuccessfulCreate', `Created job ${name}`);
@@ -155,6 +169,7 @@ export function startCronJobController(context: ControllerContext): void {
           ? existing
           : undefined;
       }
+
       recorder.event(
         named(cron),
         'Warning',
@@ -179,6 +194,7 @@ export function startCronJobController(context: ControllerContext): void {
           `Saw a job that the controller did not create or forgot: ${job.metadata.name}`,
         );
       if (!isFinished(job)) continue;
+
       // Only a completed Job has a completion time.
       const at = job.status?.completionTime;
       if (at !== undefined && (lastSuccessfulTime === undefined || at > lastSuccessfulTime))
@@ -192,6 +208,7 @@ export function startCronJobController(context: ControllerContext): void {
         `Saw completed job: ${job.metadata.name}, condition: ${at === undefined ? 'Failed' : 'Complete'}`,
       );
     }
+
     for (const { uid, name = '' } of active) {
       if (mine.some(({ metadata }) => metadata.uid === uid)) continue;
       try {
@@ -203,6 +220,7 @@ export function startCronJobController(context: ControllerContext): void {
         active = active.filter((reference) => reference.uid !== uid);
       }
     }
+
     return {
       ...(active.length === 0 ? {} : { active }),
       ...definedFields({ lastScheduleTime: cron.status?.lastScheduleTime, lastSuccessfulTime }),

@@ -90,11 +90,13 @@ export function startDaemonSetController(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(nodes.list().length);
+
     const set = sets.get(key);
     if (set === undefined) {
       expectations.forget(key);
       return;
     }
+
     if (Object.keys(set.spec.selector).length === 0) {
       recorder.event(
         named(set),
@@ -102,9 +104,12 @@ export function startDaemonSetController(context: ControllerContext): void {
         'SelectingAll',
         'This daemon set is selecting all pods. A non-empty selector is required.',
       );
+
       return;
     }
+
     if (set.metadata.deletionTimestamp !== undefined) return;
+
     const reference = ownerRef(set, apiVersion, 'DaemonSet');
     const history = revisions
       .byIndex('owner', set.metadata.uid ?? '')
@@ -135,10 +140,12 @@ export function startDaemonSetController(context: ControllerContext): void {
     let failed: Error | undefined;
     if (expectations.satisfied(key)) {
       failed = yield* manage(key, set, mine, hash, isUpdated);
+
       // Continue the rolling update only when no creation or deletion is pending.
       const isRolling =
         (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate' &&
         !mine.every(isUpdated);
+
       if (failed === undefined && isRolling && expectations.satisfied(key)) {
         const plan = decideUpdate(
           set,
@@ -150,6 +157,7 @@ export function startDaemonSetController(context: ControllerContext): void {
         failed = yield* carryOut(key, set, plan.create, plan.remove, hash);
       }
     }
+
     if (history.length > 0) {
       const live = (revision: ControllerRevision): boolean =>
         revision.metadata.name === current.metadata.name ||
@@ -158,6 +166,7 @@ export function startDaemonSetController(context: ControllerContext): void {
         );
       yield* truncateHistory(client, history, live, set.spec.revisionHistoryLimit ?? 10);
     }
+
     yield* writeStatus(key, set, isUpdated);
     if (failed !== undefined && !isNamespaceTerminating(failed)) throw failed;
   }
@@ -188,6 +197,7 @@ export function startDaemonSetController(context: ControllerContext): void {
         queue.addAfter(key, known.nextMs - nowMs);
         continue;
       }
+
       const afterMs = Math.min(
         known === undefined ? failedBackoffMs : known.afterMs * 2,
         15 * 60_000,
@@ -201,6 +211,7 @@ export function startDaemonSetController(context: ControllerContext): void {
       );
       remove.push(pod);
     }
+
     return yield* carryOut(key, set, plan.create, remove, hash);
   }
 
@@ -220,6 +231,7 @@ export function startDaemonSetController(context: ControllerContext): void {
       removing: removing.length,
     });
     expectations.expectBoth(key, creating.length, removing.map(keyOf));
+
     const reference = ownerRef(set, apiVersion, 'DaemonSet');
     const template = podTemplate(set, hash);
     const made = yield* slowStart(host, 'create pod', creating.length, (index) =>
@@ -230,6 +242,7 @@ export function startDaemonSetController(context: ControllerContext): void {
       ),
     );
     if (made.done < creating.length) expectations.created(key, creating.length - made.done);
+
     function* drop(pod: Pod): Task<void> {
       try {
         yield* control.delete(pod, named(set));
@@ -238,6 +251,7 @@ export function startDaemonSetController(context: ControllerContext): void {
         if (!isNotFound(error)) throw error;
       }
     }
+
     const errors = yield* runConcurrently(host, 'delete pod', removing.map(drop));
     return made.error ?? errors[0];
   }
@@ -270,6 +284,7 @@ export function startDaemonSetController(context: ControllerContext): void {
       );
       if (Number.isFinite(soonest)) queue.addAfter(key, soonest);
     }
+
     if (canonicalText(status) === canonicalText(set.status ?? {})) return;
     yield* client.updateStatus(refs.daemonSets, set.metadata.namespace ?? '', {
       ...named(set),

@@ -23,6 +23,7 @@ export function pinToNode(spec: PodSpec, node: string): PodSpec {
     required === undefined || required.nodeSelectorTerms.length === 0
       ? [{ matchFields: [pin] }]
       : required.nodeSelectorTerms.map((term) => ({ ...term, matchFields: [pin] }));
+
   return merged(spec, {
     affinity: {
       ...spec.affinity,
@@ -54,6 +55,7 @@ function computePlacement(spec: PodSpec, node: Node): Placement {
   if ((spec.nodeName ?? '') !== '' && spec.nodeName !== node.metadata.name) return notOnThisNode;
   if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false)
     return notOnThisNode;
+
   const tolerated = (taint: Taint): boolean =>
     (spec.tolerations ?? []).some((toleration) => toleratesTaint(toleration, taint));
   const untolerated = (node.spec?.taints ?? [])
@@ -83,6 +85,7 @@ export function nodeOf(pod: Pod): string {
     );
     if (pin?.values?.[0] !== undefined) return pin.values[0];
   }
+
   return '';
 }
 
@@ -94,6 +97,7 @@ export function groupByNode(pods: readonly Pod[]): Map<string, Pod[]> {
     if (list === undefined) byNode.set(node, [pod]);
     else list.push(pod);
   }
+
   return byNode;
 }
 
@@ -114,6 +118,7 @@ export function decidePods(
     // Fast path: the node has its one pod, and there is nothing to do.
     if (shouldContinue && here.length === 1 && !here.some(isTerminal) && !here.some(isTerminating))
       continue;
+
     const live = here.filter((pod) => !isTerminating(pod));
     // With surge, a terminating pod does not block its replacement.
     if (shouldRun && (surge ? live : here).length === 0) create.push(name);
@@ -121,8 +126,10 @@ export function decidePods(
       remove.push(...live);
       continue;
     }
+
     failed.push(...live.filter(({ status }) => status?.phase === 'Failed'));
     remove.push(...live.filter(({ status }) => status?.phase === 'Succeeded'));
+
     const running = live.filter((pod) => !isTerminal(pod));
     const isSurging = surge && running.length === 2 && running.filter(isUpdated).length === 1;
     if (isSurging) continue;
@@ -132,6 +139,7 @@ export function decidePods(
     );
     remove.push(...running.slice(1));
   }
+
   const names = new Set(nodes.map(({ metadata }) => metadata.name));
   // Remove unscheduled pods whose node no longer exists.
   for (const [name, pods] of byNode)
@@ -181,8 +189,10 @@ export function decideUpdate(
         if (!available(old)) create.push(node.metadata.name);
         else candidates.push(old);
       }
+
       continue;
     }
+
     if (old === undefined && fresh === undefined) unavailable++;
     else if (fresh !== undefined) {
       if (!available(fresh)) unavailable++;
@@ -194,10 +204,12 @@ export function decideUpdate(
       }
     }
   }
+
   if (surge > 0) {
     const room = Math.max(0, surge - surging - create.length);
     return { remove: done, create: [...create, ...candidates.slice(0, room).map(nodeOf)] };
   }
+
   return {
     remove: [...free, ...candidates.slice(0, Math.max(0, unavailableLimit - unavailable))],
     create: [],
@@ -223,9 +235,11 @@ export function computeStatus(
       if (here.some((pod) => !isTerminal(pod) || isTerminating(pod))) misscheduled++;
       continue;
     }
+
     desired++;
     if (here.length === 0) continue;
     current++;
+
     const oldest = [...here].sort((left, right) =>
       ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''),
     );
@@ -234,8 +248,10 @@ export function computeStatus(
       ready++;
       if (isAvailable(shown, set.spec.minReadySeconds ?? 0, wallMs)) available++;
     }
+
     if (here.some((pod) => isUpdated(pod) && !isTerminating(pod))) updated++;
   }
+
   const unavailable = desired - available;
   return {
     currentNumberScheduled: current,

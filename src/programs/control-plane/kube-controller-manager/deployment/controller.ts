@@ -28,6 +28,7 @@ export function startDeploymentController(context: ControllerContext): void {
   sets.onChange(({ type, object, old }) => {
     const key = keyOfOwner(object);
     if (key !== undefined) queue.add(key);
+
     const before = old === undefined ? undefined : keyOfOwner(old);
     if (before !== undefined && before !== key) queue.add(before);
     if (type !== 'delete' && controllerOf(object) === undefined) {
@@ -40,8 +41,10 @@ export function startDeploymentController(context: ControllerContext): void {
   pods.onChange(({ type, object }) => {
     // The Recreate strategy continues when the last old pod is gone.
     if (type !== 'delete') return;
+
     const owner = controllerOf(object);
     if (owner?.kind !== 'ReplicaSet') return;
+
     const set = sets.get(`${object.metadata.namespace ?? ''}/${owner.name}`);
     const key = set === undefined ? undefined : keyOfOwner(set);
     const deployment = key === undefined ? undefined : deployments.get(key);
@@ -64,8 +67,10 @@ export function startDeploymentController(context: ControllerContext): void {
         'SelectingAll',
         'This deployment is selecting all pods. A non-empty selector is required.',
       );
+
       return;
     }
+
     const reference = ownerRef(deployment, apiVersion, 'Deployment');
     const all = yield* claimObjects<ReplicaSet>({
       client,

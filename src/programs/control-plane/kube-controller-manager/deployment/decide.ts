@@ -125,6 +125,7 @@ export function computeSetAnnotations(
         history === undefined ? oldRevision : [...history.split(','), oldRevision].join(',');
     }
   }
+
   if (replicas) Object.assign(next, replicasAnnotations(deployment));
   return canonicalText(before) === canonicalText(next) ? undefined : next;
 }
@@ -144,6 +145,7 @@ export function computeNewReplicas(
 ): number {
   const wanted = replicasOf(deployment);
   if (!isRollingUpdate(deployment)) return wanted;
+
   const most = wanted + computeFenceposts(deployment).surge;
   const total = sum(all, replicasOf);
   if (total >= most) return current;
@@ -167,35 +169,43 @@ export function decideOldScales(
 ): readonly Scale[] {
   const oldCount = sum(olds, replicasOf);
   if (oldCount === 0) return [];
+
   const { unavailable } = computeFenceposts(deployment);
   const minAvailable = replicasOf(deployment) - unavailable;
   const newUnavailable = newSet === undefined ? 0 : replicasOf(newSet) - availableOf(newSet);
   const maxScaledDown = sum(all, replicasOf) - minAvailable - newUnavailable;
   if (maxScaledDown <= 0) return [];
+
   const sizes = new Map(olds.map((set) => [set, replicasOf(set)]));
   const sorted = [...olds].sort(byCreation);
   // Remove unhealthy replicas first, which does not reduce availability.
   let cleaned = 0;
   for (const set of sorted) {
     if (cleaned >= maxScaledDown) break;
+
     const size = sizes.get(set) ?? 0;
     if (size === 0 || size === availableOf(set)) continue;
+
     const count = Math.min(maxScaledDown - cleaned, size - availableOf(set));
     if (count <= 0) continue;
     sizes.set(set, size - count);
     cleaned += count;
   }
+
   // Then healthy ones, as long as enough stay available.
   const available = sum(all, availableOf);
   let left = available - minAvailable;
   for (const set of sorted) {
     if (left <= 0) break;
+
     const size = sizes.get(set) ?? 0;
     if (size === 0) continue;
+
     const count = Math.min(size, left);
     sizes.set(set, size - count);
     left -= count;
   }
+
   return sorted
     .filter((set) => sizes.get(set) !== replicasOf(set))
     .map((set) => ({ set, replicas: sizes.get(set) ?? 0 }));
@@ -214,6 +224,7 @@ export function decideProportionalScales(
   const allowed = wanted > 0 ? wanted + computeFenceposts(deployment).surge : 0;
   let toAdd = allowed - total;
   if (toAdd === 0) return all.map((set) => ({ set, replicas: replicasOf(set) }));
+
   const sorted = [...all].sort(toAdd > 0 ? bySizeNewer : bySizeOlder);
   let added = 0;
   const sizes = sorted.map((set) => {
@@ -245,12 +256,15 @@ export function decideCleanup(
 ): readonly ReplicaSet[] {
   const limit = deployment.spec.revisionHistoryLimit ?? 2147483647;
   if (limit === 2147483647) return [];
+
   const alive = olds.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const count = alive.length - limit;
   if (count <= 0) return [];
+
   const sorted = [...alive].sort(
     (left, right) => compare(revisionOf(left), revisionOf(right)) || byCreation(left, right),
   );
+
   return sorted
     .slice(0, count)
     .filter(

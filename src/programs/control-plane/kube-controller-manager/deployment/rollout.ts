@@ -92,6 +92,7 @@ export class Rollout {
     const condition = findCondition(deployment.status?.conditions, 'Progressing');
     if (!hasProgressDeadline(deployment) || condition?.reason === 'ProgressDeadlineExceeded')
       return;
+
     const pausedBefore = condition?.reason === 'DeploymentPaused';
     const paused = deployment.spec.paused === true;
     const now = this.dependencies.context.now();
@@ -127,6 +128,7 @@ export class Rollout {
       )
         return true;
     }
+
     return false;
   }
 
@@ -150,16 +152,19 @@ export class Rollout {
         yield* this.scale(only, replicasOf(this.deployment));
       return;
     }
+
     const saturated =
       this.newSet !== undefined &&
       replicasOf(this.newSet) === replicasOf(this.deployment) &&
       Number(this.newSet.metadata.annotations?.[desiredReplicasAnnotation]) ===
         replicasOf(this.deployment) &&
       (this.newSet.status?.availableReplicas ?? 0) === replicasOf(this.deployment);
+
     if (saturated) {
       for (const old of this.oldSets) if (replicasOf(old) > 0) yield* this.scale(old, 0);
       return;
     }
+
     if (!isRollingUpdate(this.deployment)) return;
     for (const { set, replicas } of decideProportionalScales(this.deployment, active))
       yield* this.scale(set, replicas);
@@ -167,17 +172,21 @@ export class Rollout {
 
   *roll(): Task<void> {
     yield* this.findNew(true);
+
     const { newSet } = this;
     if (newSet === undefined) return;
+
     const size = replicasOf(newSet);
     const wanted =
       size > replicasOf(this.deployment)
         ? replicasOf(this.deployment)
         : computeNewReplicas(this.deployment, this.all, size);
+
     if (wanted !== size) {
       yield* this.scale(newSet, wanted);
       return yield* this.rolloutStatus();
     }
+
     const scales = decideOldScales(this.deployment, this.all, newSet, this.oldSets);
     for (const { set, replicas } of scales) yield* this.scale(set, replicas);
     if (scales.length > 0) return yield* this.rolloutStatus();
@@ -187,11 +196,13 @@ export class Rollout {
 
   *recreate(): Task<void> {
     yield* this.findNew(false);
+
     const active = this.oldSets.filter((set) => replicasOf(set) > 0);
     if (active.length > 0) {
       for (const set of active) yield* this.scale(set, 0);
       return yield* this.rolloutStatus();
     }
+
     // Wait until all old pods have stopped.
     const oldPods = this.oldSets.some((set) =>
       this.dependencies.pods
@@ -213,6 +224,7 @@ export class Rollout {
     const revision = maxRevision(olds) + 1n;
     if (existing !== undefined) {
       this.newSet = existing;
+
       const annotations = computeSetAnnotations(this.deployment, existing, revision, false);
       const minReadySeconds = this.deployment.spec.minReadySeconds ?? 0;
       if (annotations !== undefined || (existing.spec.minReadySeconds ?? 0) !== minReadySeconds) {
@@ -229,11 +241,14 @@ export class Rollout {
             spec: { ...spec, ...(minReadySeconds === 0 ? {} : { minReadySeconds }) },
           },
         );
+
         return;
       }
+
       yield* this.noteFound(existing);
       return;
     }
+
     if (create) yield* this.createNew(olds, revision);
   }
 
@@ -256,6 +271,7 @@ export class Rollout {
         ),
       );
     }
+
     if (needsRevision || status !== this.deployment.status)
       yield* this.writeDeployment(revision, status);
   }
@@ -304,11 +320,13 @@ export class Rollout {
         yield* this.failedCreate(name, error);
         throw error;
       }
+
       const other = yield* this.dependencies.client.get<ReplicaSet>(
         refs.replicaSets,
         this.namespace,
         name,
       );
+
       if (
         controllerOf(other)?.uid === deployment.metadata.uid &&
         findNewReplicaSet(deployment, [other]) !== undefined
@@ -326,6 +344,7 @@ export class Rollout {
         throw error;
       }
     }
+
     if (!existed) {
       this.dependencies.context.decided('deployment', keyOf(deployment), 'create', {
         says: 'new-set',
@@ -340,6 +359,7 @@ export class Rollout {
           `Scaled up replica set ${name} from 0 to ${replicas}`,
         );
     }
+
     const created = this.newSet;
     let { status } = this.deployment;
     if (!existed && hasProgressDeadline(deployment))
@@ -353,6 +373,7 @@ export class Rollout {
           this.dependencies.context.now(),
         ),
       );
+
     const newRevision = created.metadata.annotations?.[revisionAnnotation] ?? String(revision);
     if (
       this.deployment.metadata.annotations?.[revisionAnnotation] !== newRevision ||
@@ -363,6 +384,7 @@ export class Rollout {
 
   private *failedCreate(name: string, error: unknown): Task<void> {
     if (!hasProgressDeadline(this.deployment)) return;
+
     const message = `Failed to create new replica set "${name}": ${error instanceof Error ? error.message : String(error)}`;
     const status = setDeploymentCondition(
       this.deployment.status ?? {},
@@ -403,6 +425,7 @@ export class Rollout {
     const annotations = { ...set.metadata.annotations, ...replicasAnnotations(this.deployment) };
     const annotated = canonicalText(annotations) !== canonicalText(set.metadata.annotations ?? {});
     if (from === replicas && !annotated) return;
+
     const updated = yield* this.dependencies.client.update<ReplicaSet>(
       refs.replicaSets,
       this.namespace,
@@ -415,6 +438,7 @@ export class Rollout {
     if (set.metadata.uid === this.newSet?.metadata.uid) this.newSet = updated;
     else this.replaceOld(updated);
     if (from === replicas) return;
+
     const direction = replicas > from ? 'up' : 'down';
     this.dependencies.context.decided('deployment', keyOf(this.deployment), `scale ${direction}`, {
       says: 'scale-set',
@@ -453,12 +477,14 @@ export class Rollout {
       this.dependencies.context.wallMs(),
       this.dependencies.context.now(),
     );
+
     if (canonicalText(status) === canonicalText(this.deployment.status ?? {})) {
       const again = progressCheckInMs(this.deployment, status, this.dependencies.context.wallMs());
       if (again === 0) this.dependencies.queue.addRateLimited(keyOf(this.deployment));
       else if (again !== undefined) this.dependencies.queue.addAfter(keyOf(this.deployment), again);
       return;
     }
+
     yield* this.writeStatus(status);
   }
 

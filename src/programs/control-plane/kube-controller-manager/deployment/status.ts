@@ -42,6 +42,7 @@ function isTimedOut(deployment: Deployment, status: DeploymentStatus, wallMs: nu
   const condition = findCondition(status.conditions, 'Progressing');
   if (condition === undefined || condition.reason === 'NewReplicaSetAvailable') return false;
   if (condition.reason === 'ProgressDeadlineExceeded') return true;
+
   const from = parseTime(condition.lastUpdateTime) ?? wallMs;
   return from + (deployment.spec.progressDeadlineSeconds ?? 600) * 1000 < wallMs;
 }
@@ -57,10 +58,12 @@ export function setDeploymentCondition(
   const old = findCondition(status.conditions, condition.type);
   if (old !== undefined && old.status === condition.status && old.reason === condition.reason)
     return status;
+
   const next =
     old !== undefined && old.status === condition.status && old.lastTransitionTime !== undefined
       ? { ...condition, lastTransitionTime: old.lastTransitionTime }
       : condition;
+
   return {
     ...status,
     conditions: [...(status.conditions ?? []).filter(({ type }) => type !== condition.type), next],
@@ -129,6 +132,7 @@ export function computeStatus(
             now,
           ),
         );
+
   return status;
 }
 
@@ -182,6 +186,7 @@ export function computeRolloutStatus(
       );
     }
   }
+
   const failure = replicaFailure(all, newSet, now);
   if (failure !== undefined) status = setDeploymentCondition(status, failure);
   else
@@ -219,6 +224,7 @@ function replicaFailure(
             }),
       };
   }
+
   return undefined;
 }
 
@@ -232,6 +238,7 @@ export function progressCheckInMs(
   if (!hasProgressDeadline(deployment) || condition === undefined) return undefined;
   if (isComplete(deployment, status) || condition.reason === 'ProgressDeadlineExceeded')
     return undefined;
+
   const from = parseTime(condition.lastUpdateTime) ?? wallMs;
   const after = from + (deployment.spec.progressDeadlineSeconds ?? 600) * 1000 - wallMs;
   return after < 1000 ? 0 : after + 1000;

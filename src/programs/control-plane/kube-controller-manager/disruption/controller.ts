@@ -37,13 +37,16 @@ export function startDisruptionController(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(budgets.get(key)?.status?.expectedPods ?? 0);
+
     const budget = budgets.get(key);
     if (budget === undefined) return;
+
     const covered = pods
       .list(budget.metadata.namespace)
       .filter((pod) => covers(budget, pod) && isActive(pod));
     if (covered.length === 0)
       recorder.event(named(budget), 'Normal', 'NoPods', 'No matching pods found');
+
     const { expected, desired, unmanaged } = expectedPods(budget, covered);
     if (unmanaged.length > 0)
       recorder.event(
@@ -52,6 +55,7 @@ export function startDisruptionController(context: ControllerContext): void {
         'CalculateExpectedPodCountFailed',
         `Failed to calculate the number of expected pods: found no controller ref for pod "${unmanaged[0] ?? ''}"`,
       );
+
     const disrupted: Record<string, string> = {};
     for (const [name, at] of Object.entries(budget.status?.disruptedPods ?? {})) {
       const pod = pods.get(`${budget.metadata.namespace ?? ''}/${name}`);
@@ -69,6 +73,7 @@ export function startDisruptionController(context: ControllerContext): void {
         queue.addAfter(key, atMs + evictionTimeoutMs - context.wallMs() + 1);
       }
     }
+
     const healthy = covered.filter(
       (pod) => isReady(pod) && disrupted[pod.metadata.name] === undefined,
     ).length;
@@ -107,6 +112,7 @@ export function startDisruptionController(context: ControllerContext): void {
     const { minAvailable, maxUnavailable } = budget.spec ?? {};
     if (maxUnavailable === undefined && typeof minAvailable === 'number')
       return { expected: covered.length, desired: minAvailable, unmanaged: [] };
+
     const scales = new Map<string, number>();
     const unmanaged: string[] = [];
     for (const pod of covered) {
@@ -115,9 +121,11 @@ export function startDisruptionController(context: ControllerContext): void {
         unmanaged.push(pod.metadata.name);
         continue;
       }
+
       const scale = scaleOf(pod, owner.kind, owner.name);
       if (scale !== undefined) scales.set(scale.uid, scale.replicas);
     }
+
     const expected = [...scales.values()].reduce((sum, replicas) => sum + replicas, 0);
     if (maxUnavailable !== undefined)
       return {
@@ -148,6 +156,7 @@ export function startDisruptionController(context: ControllerContext): void {
     if (kind === 'ReplicationController')
       return of(replicationControllers.get(`${namespace}/${name}`));
     if (kind !== 'ReplicaSet') return undefined;
+
     const set = replicaSets.get(`${namespace}/${name}`);
     const owner = set === undefined ? undefined : controllerOf(set);
     return owner?.kind === 'Deployment'

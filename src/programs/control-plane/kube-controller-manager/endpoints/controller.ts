@@ -36,6 +36,7 @@ export function startEndpointsController(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(times.podCount(key));
+
     const { namespace, name } = splitKey(key);
     const service = services.get(key);
     const existing = endpoints.get(key);
@@ -46,7 +47,9 @@ export function startEndpointsController(context: ControllerContext): void {
       yield* ignoring(isNotFound, client.delete(refs.endpoints, namespace, name));
       return;
     }
+
     if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
+
     const mine = pods
       .list(namespace)
       .filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
@@ -55,6 +58,7 @@ export function startEndpointsController(context: ControllerContext): void {
     const { [overCapacity]: oldMark, ...annotations }: Record<string, string> =
       existing?.metadata.annotations ?? {};
     if (subsets !== all) annotations[overCapacity] = 'truncated';
+
     const annotate = times.annotate(key, service, mine);
     const labels: Record<string, string> = {
       ...service.metadata.labels,
@@ -69,6 +73,7 @@ export function startEndpointsController(context: ControllerContext): void {
       sameJson(existing.metadata.labels ?? {}, labels)
     )
       return;
+
     const wanted: Endpoints = {
       ...existing,
       apiVersion: 'v1',
@@ -82,6 +87,7 @@ export function startEndpointsController(context: ControllerContext): void {
       },
       subsets,
     };
+
     try {
       if (existing === undefined) yield* client.create(refs.endpoints, namespace, wanted);
       else yield* client.update(refs.endpoints, namespace, wanted);

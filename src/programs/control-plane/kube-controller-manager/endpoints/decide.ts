@@ -36,6 +36,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
       (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)
     )
       continue;
+
     const address: EndpointAddress = {
       ip,
       ...definedFields({ hostname: hostnameFor(pod, service), nodeName: pod.spec.nodeName }),
@@ -46,6 +47,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
         uid: pod.metadata.uid ?? '',
       },
     };
+
     const put = (key: string, ports: EndpointPort[]): void => {
       let group = byPort.get(key);
       if (group === undefined) byPort.set(key, (group = { ports, ready: [], notReady: [] }));
@@ -54,6 +56,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
         : group.notReady
       ).push(address);
     };
+
     if ((service.spec.ports ?? []).length === 0 && service.spec.clusterIP === 'None') put('', []);
     for (const port of service.spec.ports ?? []) {
       const { name, protocol = 'TCP', appProtocol } = port;
@@ -64,6 +67,7 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
         ]);
     }
   }
+
   const groups: Group[] = [];
   for (const group of byPort.values()) {
     const same = groups.find(
@@ -72,8 +76,10 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
     if (same === undefined) groups.push(group);
     else same.ports.push(...group.ports);
   }
+
   const byIp = (left: EndpointAddress, right: EndpointAddress): number =>
     ascending(left.ip, right.ip);
+
   return groups
     .map(({ ports, ready, notReady }) =>
       omitEmpty({
@@ -93,6 +99,7 @@ export function truncateSubsets(subsets: readonly EndpointSubset[]): readonly En
   const ready = subsets.map(({ addresses = [] }) => addresses);
   const notReady = subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses);
   if (countAll(ready) + countAll(notReady) <= capacity) return subsets;
+
   const keptReady = cutTo(capacity, ready);
   const keptNotReady = cutTo(capacity - countAll(keptReady), notReady);
   return subsets

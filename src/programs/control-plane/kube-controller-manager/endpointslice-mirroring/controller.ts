@@ -46,10 +46,12 @@ export function startEndpointSliceMirroringController(context: ControllerContext
       !selectsPods(service) &&
       source.metadata.labels?.[skipMirror] !== 'true' &&
       annotations['control-plane.alpha.kubernetes.io/leader'] === undefined;
+
     if (!mirrors) {
       for (const slice of existing) yield* remove(slice);
       return;
     }
+
     const labels = {
       ...source.metadata.labels,
       [serviceNameLabel]: name,
@@ -72,6 +74,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
         canonicalText(old.metadata.labels ?? {}) === canonicalText(labels)
       )
         continue;
+
       const slice: EndpointSlice = {
         ...old,
         apiVersion: 'discovery.k8s.io/v1',
@@ -98,6 +101,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
         endpoints: wanted,
         ports,
       };
+
       try {
         if (old === undefined) yield* client.create(refs.endpointSlices, namespace, slice);
         else yield* client.update(refs.endpointSlices, namespace, slice);
@@ -105,6 +109,7 @@ export function startEndpointSliceMirroringController(context: ControllerContext
         if (!isNamespaceTerminating(error) && !isAlreadyExists(error)) throw error;
       }
     }
+
     for (const slice of left) yield* remove(slice);
   }
 

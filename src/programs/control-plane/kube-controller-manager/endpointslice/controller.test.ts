@@ -11,17 +11,20 @@ test('a burst of pod changes takes few syncs', () => {
     fake.put('pods', { metadata: { name: `web-${number}`, ...metadata }, spec });
   for (let number = 0; number < 150; number++) putPod(number);
   fake.run(2000);
+
   const ports = [{ port: 80, protocol: 'TCP', targetPort: 80 }];
   fake.put('services', {
     metadata: { name: 'web' },
     spec: { selector: metadata.labels, ipFamilies: ['IPv4'], ports },
   });
   fake.run(2000);
+
   const from = fake.events.length;
   for (let number = 150; number < 210; number++) {
     putPod(number);
     fake.run(2);
   }
+
   const syncs = fake.events
     .slice(from)
     .filter(

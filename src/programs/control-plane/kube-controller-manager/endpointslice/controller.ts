@@ -35,6 +35,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
   watchPods(pods, services, queue);
   slices.onChange(({ type, object, old }) => {
     if (object.metadata.labels?.[sliceManagerLabel] !== manager) return;
+
     const service = `${object.metadata.namespace ?? ''}/${object.metadata.labels[serviceNameLabel] ?? ''}`;
     const ours = written.get(service)?.get(object.metadata.name);
     const version = Number(object.metadata.resourceVersion ?? 0);
@@ -57,6 +58,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(times.podCount(key));
+
     const { namespace } = splitKey(key);
     const service = services.get(key);
     if (service === undefined) {
@@ -64,7 +66,9 @@ export function startEndpointSliceController(context: ControllerContext): void {
       times.forget(key);
       return;
     }
+
     if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
+
     const existing = slices
       .byIndex('service', key)
       .filter(
@@ -78,6 +82,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
       if (cached === undefined || Number(cached.metadata.resourceVersion ?? 0) < version)
         throw new RetryError('EndpointSlice informer cache is out of date');
     }
+
     const labels: Record<string, string> = {
       ...service.metadata.labels,
       [serviceNameLabel]: service.metadata.name,
@@ -85,6 +90,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
     };
     if (service.spec.clusterIP === 'None') labels[headlessLabel] = '';
     else delete labels[headlessLabel];
+
     const mine = pods
       .list(namespace)
       .filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
@@ -113,6 +119,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
         };
         remember(yield* client.create(refs.endpointSlices, namespace, slice));
       }
+
       for (const slice of changes.update) {
         const wanted = {
           ...slice,
@@ -122,6 +129,7 @@ export function startEndpointSliceController(context: ControllerContext): void {
         };
         remember(yield* client.update(refs.endpointSlices, namespace, wanted));
       }
+
       for (const slice of changes.remove) {
         ours.delete(slice.metadata.name);
         yield* client.delete(refs.endpointSlices, namespace, slice.metadata.name);

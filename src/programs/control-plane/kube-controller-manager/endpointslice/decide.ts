@@ -29,6 +29,7 @@ export function computeGroups(
     for (const pod of pods) {
       const address = canBeEndpoint(pod) ? addressOf(pod, addressType) : undefined;
       if (address === undefined) continue;
+
       const ports: EndpointPort[] = [];
       for (const port of service.spec.ports ?? []) {
         const number = findPort(pod, port);
@@ -40,9 +41,11 @@ export function computeGroups(
             protocol: port.protocol ?? 'TCP',
           });
       }
+
       const key = addressType + JSON.stringify(ports);
       let group = groups.get(key);
       if (group === undefined) groups.set(key, (group = { addressType, ports, endpoints: [] }));
+
       const serving = isReady(pod);
       const terminating = isTerminating(pod);
       const nodeName = pod.spec.nodeName ?? '';
@@ -65,6 +68,7 @@ export function computeGroups(
       });
     }
   }
+
   return [...groups.values()];
 }
 
@@ -75,6 +79,7 @@ function hintsFor(
   zone: string | undefined,
 ): Endpoint['hints'] {
   if (spec.trafficDistribution === undefined) return undefined;
+
   const hints = definedFields({
     forNodes:
       spec.trafficDistribution === 'PreferSameNode' && nodeName !== ''
@@ -82,6 +87,7 @@ function hintsFor(
         : undefined,
     forZones: zone ? [{ name: zone }] : undefined,
   });
+
   return Object.keys(hints).length === 0 ? undefined : hints;
 }
 
@@ -115,6 +121,7 @@ export function decideSlices(
     if (wanted.has(key)) byGroup.set(key, [...(byGroup.get(key) ?? []), slice]);
     else remove.push(slice);
   }
+
   for (const [key, group] of wanted)
     reconcileGroup(group, byGroup.get(key) ?? [], labels, create, update, remove);
   if (groups.length === 0) keepPlaceholders(service, existing, labels, create, update, remove);
@@ -126,6 +133,7 @@ export function decideSlices(
       at++;
       continue;
     }
+
     const [made] = create.splice(next, 1);
     remove.splice(at, 1);
     if (made !== undefined)
@@ -136,6 +144,7 @@ export function decideSlices(
         ports: made.ports,
       });
   }
+
   return { create, update, remove };
 }
 
@@ -153,10 +162,12 @@ function keepPlaceholders(
       (slice) =>
         slice.addressType === addressType && slice.metadata.deletionTimestamp === undefined,
     );
+
     if (kept === undefined) {
       create.push({ addressType, ports: [], endpoints: [] });
       continue;
     }
+
     remove.splice(remove.indexOf(kept), 1);
     if (
       (kept.endpoints ?? []).length > 0 ||
@@ -193,12 +204,15 @@ function reconcileGroup(
         changed = true;
         continue;
       }
+
       waiting.delete(key);
+
       const isSame = sameJson(old, now);
       if (!isSame) changed = true;
       // The revisions of a slice share their unchanged endpoints.
       endpoints.push(isSame ? old : now);
     }
+
     if (endpoints.length === 0 && (slice.endpoints ?? []).length > 0 && slices.length > 1)
       remove.push(slice);
     else
@@ -208,12 +222,14 @@ function reconcileGroup(
         changed: changed || !sameJson(slice.metadata.labels ?? {}, labels),
       });
   }
+
   const rest = [...waiting.values()];
   // First fill the slices that are changing anyway, then the fullest slice with room for the rest.
   for (const entry of kept) {
     if (entry.changed)
       entry.endpoints.push(...rest.splice(0, maxEndpointsPerSlice - entry.endpoints.length));
   }
+
   while (rest.length > 0) {
     const sliceWithRoom =
       rest.length >= maxEndpointsPerSlice
@@ -221,6 +237,7 @@ function reconcileGroup(
         : kept
             .filter(({ endpoints }) => endpoints.length + rest.length <= maxEndpointsPerSlice)
             .sort((left, right) => right.endpoints.length - left.endpoints.length)[0];
+
     if (sliceWithRoom === undefined)
       create.push({
         addressType: group.addressType,
@@ -232,6 +249,7 @@ function reconcileGroup(
       sliceWithRoom.changed = true;
     }
   }
+
   for (const { slice, endpoints, changed } of kept)
     if (changed)
       update.push({

@@ -30,6 +30,7 @@ export function startEphemeralVolumeController(context: ControllerContext): void
   function* reconcile(key: string): Task<void> {
     const pod = pods.get(key);
     if (pod === undefined || !isActive(pod)) return;
+
     const namespace = pod.metadata.namespace ?? '';
     for (const [volume, template] of templatesOf(pod)) {
       const claimName = `${pod.metadata.name}-${volume}`;
@@ -45,6 +46,7 @@ export function startEphemeralVolumeController(context: ControllerContext): void
         );
         continue;
       }
+
       const { labels, annotations } = template.metadata ?? {};
       try {
         yield* client.create(refs.claims, namespace, {
@@ -80,6 +82,7 @@ function templatesOf({
         | { readonly volumeClaimTemplate?: PersistentVolumeClaimTemplate }
         | undefined
     )?.volumeClaimTemplate;
+
     return template === undefined ? [] : [[volume.name, template] as const];
   });
 }

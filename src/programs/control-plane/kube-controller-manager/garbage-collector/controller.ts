@@ -44,6 +44,7 @@ export function startGarbageCollector(context: ControllerContext): void {
           const key = `${resource.group}/${resource.resource}`;
           if (monitored.has(key) || resource.resource === 'events') continue;
           if (!['delete', 'list', 'watch'].every((verb) => resource.verbs.includes(verb))) continue;
+
           const ref: ResourceRef = {
             group: resource.group,
             version: resource.version,
@@ -61,6 +62,7 @@ export function startGarbageCollector(context: ControllerContext): void {
               );
           });
         }
+
         // Stop watching custom kinds that are no longer served. Their objects were deleted first.
         const served = new Set(found.map((resource) => `${resource.group}/${resource.resource}`));
         for (const [key, ref] of monitored) {
@@ -71,6 +73,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       } catch (error) {
         if (!isRequestError(error)) throw error;
       }
+
       yield* host.clock.sleep(discoveryPeriodMs);
     }
   }
@@ -79,11 +82,13 @@ export function startGarbageCollector(context: ControllerContext): void {
     const node = graph.get(uid);
     if (node === undefined) return;
     if (node.beingDeleted && !node.deletingDependents) return;
+
     const resource = node.ref ?? (yield* context.kinds.find(node.apiVersion, node.kind));
     if (node.ref !== undefined) yield* context.kinds.find(node.apiVersion, node.kind);
     // The kind's CRD may be newer than the last discovery, so retry.
     if (resource === undefined)
       throw new RetryError(`unable to get REST mapping for ${node.apiVersion}/${node.kind}`);
+
     let latest = yield* read(resource, node);
     if (latest === undefined || latest.metadata.uid !== uid) {
       // The informer will report the deletion, except for a virtual node, which exists only because
@@ -91,12 +96,15 @@ export function startGarbageCollector(context: ControllerContext): void {
       if (node.virtual) graph.forget(uid);
       return;
     }
+
     // Retry until the informer has seen this owner. If it were deleted before its kind is watched,
     // it would stay in the graph forever.
     if (node.virtual) throw new RetryError('not observed yet');
     if (node.deletingDependents) return yield* finishForeground(node, resource, latest);
+
     const owners = latest.metadata.ownerReferences ?? [];
     if (owners.length === 0) return;
+
     const solid: string[] = [];
     const dangling: string[] = [];
     const waiting: string[] = [];
@@ -106,6 +114,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       else if (state === 'waiting') waiting.push(owner.uid);
       else solid.push(owner.uid);
     }
+
     const verdict = decideCollection(
       { solid, dangling, waiting },
       node.dependents.size > 0,
@@ -116,6 +125,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       yield* dropOwners(resource, latest, verdict.uids);
       return;
     }
+
     if (
       verdict.policy === 'Foreground' &&
       waiting.length > 0 &&
@@ -131,10 +141,12 @@ export function startGarbageCollector(context: ControllerContext): void {
       });
       if (latest === undefined) return;
     }
+
     context.decided('garbage-collector', `${node.namespace}/${node.name}`, 'delete', {
       says: 'no-owner',
       kind: node.kind,
     });
+
     try {
       const options = {
         kind: 'DeleteOptions',
@@ -163,17 +175,21 @@ export function startGarbageCollector(context: ControllerContext): void {
     name: string,
   ): Task<'absent' | 'waiting' | 'solid'> {
     if (graph.isAbsent(uid)) return 'absent';
+
     const resource = yield* context.kinds.find(apiVersion, kind);
     if (resource === undefined)
       throw new RetryError(`unable to get REST mapping for ${apiVersion}/${kind}`);
+
     const owner = yield* read(resource, {
       namespace: resource.namespaced ? node.namespace : '',
       name,
     });
+
     if (owner === undefined || owner.metadata.uid !== uid) {
       graph.noteAbsent(uid);
       return 'absent';
     }
+
     return owner.metadata.deletionTimestamp !== undefined &&
       (owner.metadata.finalizers ?? []).includes(foregroundFinalizer)
       ? 'waiting'
@@ -194,6 +210,7 @@ export function startGarbageCollector(context: ControllerContext): void {
   function* attemptToOrphan(uid: string): Task<void> {
     const node = graph.get(uid);
     if (node?.ref === undefined) return;
+
     const { ref } = node;
     const errors = yield* runConcurrently(
       host,
@@ -201,6 +218,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       [...node.dependents].map((dependent) => letGo(dependent, uid)),
     );
     if (errors[0] !== undefined) throw errors[0];
+
     const latest = yield* read(ref, node);
     if (latest !== undefined && latest.metadata.uid === uid)
       yield* removeFinalizer(ref, latest, orphanFinalizer);
@@ -208,9 +226,11 @@ export function startGarbageCollector(context: ControllerContext): void {
 
   function* letGo(dependent: GraphNode, owner: string): Task<void> {
     if (dependent.ref === undefined) return;
+
     const patch = {
       metadata: { ownerReferences: [{ $patch: 'delete', uid: owner }], uid: dependent.uid },
     };
+
     try {
       yield* client.patch(
         dependent.ref,
@@ -223,6 +243,7 @@ export function startGarbageCollector(context: ControllerContext): void {
       if (isNotFound(error)) return;
       // Custom resources don't support strategic merge.
       if (!(error instanceof ApiError) || error.code !== 415) throw error;
+
       const latest = yield* read(dependent.ref, dependent);
       if (latest !== undefined) yield* dropOwners(dependent.ref, latest, [owner]);
     }
@@ -250,6 +271,7 @@ export function startGarbageCollector(context: ControllerContext): void {
   ): Task<void> {
     const finalizers = object.metadata.finalizers ?? [];
     if (!finalizers.includes(finalizer)) return;
+
     const kept = finalizers.filter((other) => other !== finalizer);
     yield* patchMetadata(resource, object, {
       metadata: {

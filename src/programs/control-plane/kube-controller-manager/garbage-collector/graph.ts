@@ -82,6 +82,7 @@ export class OwnerGraph {
       node.ref = ref;
       if (node.owners !== owners) this.changeOwners(node, owners);
     }
+
     this.processTransitions(node, object);
   }
 
@@ -127,6 +128,7 @@ export class OwnerGraph {
         // The owner may not exist, so queue it for a check.
         this.pending.attemptToDelete(owner);
       }
+
       owner.dependents.add(node);
     }
   }
@@ -160,8 +162,10 @@ export class OwnerGraph {
 
   private processTransitions(node: GraphNode, { metadata }: ApiObject): void {
     if (metadata.deletionTimestamp === undefined) return;
+
     const first = !node.beingDeleted;
     node.beingDeleted = true;
+
     const finalizers = metadata.finalizers ?? [];
     if (finalizers.includes(orphanFinalizer)) {
       if (first) this.pending.attemptToOrphan(node);
@@ -195,6 +199,7 @@ export function decideCollection(
     const drop = [...owners.dangling, ...owners.waiting];
     return drop.length === 0 ? { kind: 'keep' } : { kind: 'drop-owners', uids: drop };
   }
+
   if (owners.waiting.length > 0 && hasDependents) return { kind: 'delete', policy: 'Foreground' };
   if (finalizers.includes(orphanFinalizer)) return { kind: 'delete', policy: 'Orphan' };
   if (finalizers.includes(foregroundFinalizer)) return { kind: 'delete', policy: 'Foreground' };

@@ -52,6 +52,7 @@ export function startJobController(context: ControllerContext): void {
         if (isTracked(pod)) queue.add(`orphan:${keyOf(pod)}`);
       return;
     }
+
     if (type === 'update' && old?.metadata.generation === object.metadata.generation)
       queue.addAfter(key, batchMs);
     else queue.add(key);
@@ -72,9 +73,11 @@ export function startJobController(context: ControllerContext): void {
         queue.add(`orphan:${keyOf(object)}`);
       return;
     }
+
     if (type === 'add' && !isTerminating(object)) expectations.created(key);
     if (type === 'delete' || (isTerminating(object) && (old === undefined || !isTerminating(old))))
       expectations.deleted(key, keyOf(object));
+
     const finished = object.status?.phase !== old?.status?.phase;
     if (type === 'add' || type === 'delete' || finished)
       queue.addAfter(key, type === 'update' ? batchMs : 1);
@@ -84,12 +87,15 @@ export function startJobController(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(jobs.get(key)?.status?.active ?? 0);
     if (key.startsWith('orphan:')) return yield* releaseOrphan(key.slice('orphan:'.length));
+
     const job = jobs.get(key);
     if (job === undefined) {
       expectations.forget(key);
       return;
     }
+
     if (isFinished(job) || isManagedElsewhere(job)) return;
+
     const reference = ownerRef(job, apiVersion, 'Job');
     const mine = yield* claimObjects<Pod>({
       client,
@@ -105,6 +111,7 @@ export function startJobController(context: ControllerContext): void {
     let count = countPods(job, mine);
     let startTime = job.status?.startTime;
     if (startTime === undefined && job.spec.suspend !== true) startTime = context.now();
+
     let ending = decideOutcome(
       startTime === undefined ? job : { ...job, status: { ...job.status, startTime } },
       count,
@@ -120,6 +127,7 @@ export function startJobController(context: ControllerContext): void {
       terminating += active - errors.length;
       active = errors.length;
       ready = 0;
+
       const type = ending.type === 'Complete' ? 'SuccessCriteriaMet' : 'FailureTarget';
       // Don't finish yet if pods still exist or aren't in the cache, because they would go
       // uncounted.
@@ -142,6 +150,7 @@ export function startJobController(context: ControllerContext): void {
         terminating += managed.deleted;
         failed = managed.error;
       }
+
       const suspended = findCondition(conditions, 'Suspended');
       if (job.spec.suspend === true && suspended?.status !== 'True') {
         conditions = replace(
@@ -159,6 +168,7 @@ export function startJobController(context: ControllerContext): void {
         startTime = context.now();
       }
     }
+
     yield* tally.track(job, count, { conditions, startTime, active, ready, terminating }, ending);
     if (failed !== undefined && !isNamespaceTerminating(failed)) throw failed;
   }

@@ -39,9 +39,11 @@ function parseIndexes(text: string | undefined): Set<number> {
   const indexes = new Set<number>();
   for (const part of (text ?? '').split(',')) {
     if (part === '') continue;
+
     const [first, last] = part.split('-').map(Number);
     for (let index = first ?? 0; index <= (last ?? first ?? 0); index++) indexes.add(index);
   }
+
   return indexes;
 }
 
@@ -57,6 +59,7 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
     else if (last === first + 1) parts.push(`${first},${last}`);
     else parts.push(`${first}-${last}`);
   }
+
   return parts.join(',');
 }
 
@@ -97,21 +100,25 @@ export function countPods(job: Job, pods: readonly Pod[]): Count {
   ]);
   const onlyFailed =
     job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
+
   for (const pod of pods) {
     if (isTerminating(pod) && !isTerminal(pod)) terminating++;
     if (!isTerminal(pod) && !isTerminating(pod)) {
       active.push(pod);
       if (isReady(pod)) ready++;
     }
+
     if (!isTracked(pod) || uncounted.has(pod.metadata.uid ?? '')) continue;
     if (pod.status?.phase === 'Succeeded') newSucceeded.push(pod);
     // A deleted pod counts as failed if it is replaced immediately.
     else if (pod.status?.phase === 'Failed' || (isTerminating(pod) && !onlyFailed))
       (matchingRule(job, pod)?.action === 'Ignore' ? newIgnored : newFailed).push(pod);
   }
+
   if (isIndexed(job))
     for (const pod of newSucceeded)
       if (indexOf(pod) >= 0 && indexOf(pod) < completions) succeededIndexes.add(indexOf(pod));
+
   const already = job.status?.succeeded ?? 0;
   const waiting = job.status?.uncountedTerminatedPods;
   return {
@@ -147,14 +154,17 @@ function findFailedIndexes(
 ): ReadonlySet<number> {
   const limit = job.spec.backoffLimitPerIndex;
   if (limit === undefined) return new Set();
+
   const failed = parseIndexes(job.status?.failedIndexes);
   for (const pod of pods) {
     const index = indexOf(pod);
     if (pod.status?.phase !== 'Failed' || index < 0 || succeeded.has(index)) continue;
+
     const action = matchingRule(job, pod)?.action;
     if (action === 'FailIndex' || (action !== 'Ignore' && failuresBefore(pod) >= limit))
       failed.add(index);
   }
+
   return failed;
 }
 
@@ -180,6 +190,7 @@ export function failuresOf(
     );
     lastMs = Math.max(lastMs, finishedMs(pod) ?? -Infinity);
   }
+
   return { count, lastMs };
 }
 
@@ -203,6 +214,7 @@ export type JobOutcome = {
 export function decideOutcome(job: Job, count: Count, wallMs: number): JobOutcome | undefined {
   const decided = decidedBefore(job) ?? decideByFailurePolicy(job, count);
   if (decided !== undefined) return decided;
+
   const startedMs = parseTime(job.status?.startTime);
   const deadline = job.spec.activeDeadlineSeconds;
   const limit = job.spec.backoffLimit ?? 6;
@@ -226,13 +238,16 @@ export function decideOutcome(job: Job, count: Count, wallMs: number): JobOutcom
       reason: 'DeadlineExceeded',
       message: 'Job was active longer than specified deadline',
     };
+
   const byIndexes = decideByIndexes(job, count);
   if (byIndexes !== undefined) return byIndexes;
+
   const { completions } = job.spec;
   const done =
     completions === undefined
       ? count.succeeded > 0 && count.active.length === 0
       : count.succeeded >= completions;
+
   return done
     ? {
         type: 'Complete',
@@ -252,6 +267,7 @@ function decidedBefore(job: Job): JobOutcome | undefined {
     if (type === 'SuccessCriteriaMet') return { type: 'Complete', reason, message };
     if (type === 'FailureTarget') return { type: 'Failed', reason, message };
   }
+
   return undefined;
 }
 
@@ -276,12 +292,14 @@ function decideByIndexes(job: Job, count: Count): JobOutcome | undefined {
     if (met >= (rule.succeededCount ?? wanted?.size ?? Infinity))
       return { type: 'Complete', reason: 'SuccessPolicy', message: `Matched rules at index ${at}` };
   }
+
   return undefined;
 }
 
 /** With restartPolicy OnFailure, container restarts count as failures. */
 function restartsBeyond(job: Job, active: readonly Pod[]): boolean {
   if (job.spec.template.spec.restartPolicy !== 'OnFailure') return false;
+
   let restarts = 0;
   for (const { status } of active)
     for (const { restartCount } of [
@@ -317,6 +335,7 @@ function matchingRule(
           rule: index,
         };
     }
+
     for (const wanted of rule.onPodConditions ?? []) {
       const found = findCondition(pod.status?.conditions, wanted.type);
       if (found !== undefined && found.status === (wanted.status ?? 'True'))
@@ -327,6 +346,7 @@ function matchingRule(
         };
     }
   }
+
   return undefined;
 }
 
@@ -340,12 +360,14 @@ function decideByFailurePolicy(job: Job, count: Count): JobOutcome | undefined {
         message: `${match.detail} matching FailJob rule at index ${match.rule}`,
       };
   }
+
   return undefined;
 }
 
 /** How many pods should be active now. */
 export function computeWantedActive(job: Job, count: Count): number {
   if (job.spec.suspend === true) return 0;
+
   const parallelism = job.spec.parallelism ?? 1;
   const { completions } = job.spec;
   if (completions === undefined)
@@ -373,6 +395,7 @@ export function firstIndexes(
     if (!count.succeededIndexes.has(index) && !count.failedIndexes.has(index) && !busy.has(index))
       found.push(index);
   }
+
   return found;
 }
 
@@ -385,8 +408,10 @@ export function backoffLeftMs(pods: readonly Pod[], wallMs: number): number {
       lastSuccess = Math.max(lastSuccess, finishedMs(pod) ?? -Infinity);
     if (pod.status?.phase === 'Failed') finishes.push(finishedMs(pod) ?? wallMs);
   }
+
   const failures = finishes.filter((at) => at > lastSuccess);
   if (failures.length === 0) return 0;
+
   let delayMs = 10_000;
   for (let step = 1; step < failures.length && delayMs < 600_000; step++) delayMs *= 2;
   return Math.max(0, Math.max(...failures) + Math.min(delayMs, 600_000) - wallMs);
@@ -398,5 +423,6 @@ function finishedMs(pod: Pod): number | undefined {
     const at = parseTime(state?.terminated?.finishedAt);
     if (at !== undefined) latest = Math.max(latest ?? 0, at);
   }
+
   return latest ?? parseTime(findCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime);
 }

@@ -65,16 +65,19 @@ export class JobPods {
       const errors = yield* this.removeAll(key, job, sorted.slice(0, surplus));
       return { created: 0, deleted: surplus - errors.length, error: errors[0] };
     }
+
     const replaceWhenFailed =
       job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
     let missing = wanted - count.active.length - (replaceWhenFailed ? count.terminating : 0);
     if (missing <= 0) return { created: 0, deleted: 0, error: undefined };
+
     const isPerIndex = job.spec.backoffLimitPerIndex !== undefined;
     const waitMs = isPerIndex ? 0 : backoffLeftMs(mine, this.context.wallMs());
     if (waitMs > 0) {
       this.queue.addAfter(key, waitMs);
       return { created: 0, deleted: 0, error: undefined };
     }
+
     let indexes = isIndexed(job)
       ? firstIndexes(job, count, mine, isPerIndex ? Infinity : missing)
       : [];
@@ -84,6 +87,7 @@ export class JobPods {
     missing = Math.min(missing, 500);
     this.context.decided('job', key, 'create', { says: 'too-few', count: missing, wanted });
     this.expectations.expectCreations(key, missing);
+
     const reference = ownerRef(job, apiVersion, 'Job');
     const made = yield* slowStart(this.context.host, 'create pod', missing, (at) => {
       const index = indexes[at];
@@ -149,6 +153,7 @@ export class JobPods {
   *removeFinalizer(pod: Pod): Task<void> {
     const finalizers = pod.metadata.finalizers ?? [];
     if (!finalizers.includes(trackingFinalizer)) return;
+
     const patch = {
       metadata: {
         uid: pod.metadata.uid,
@@ -195,6 +200,7 @@ function podTemplate(job: Job, index: number | undefined): PodTemplateSpec {
     trackingFinalizer,
   ];
   if (index === undefined) return { ...template, metadata: { ...template.metadata, finalizers } };
+
   const env = {
     name: 'JOB_COMPLETION_INDEX',
     valueFrom: { fieldRef: { fieldPath: `metadata.labels['${indexAnnotation}']` } },
@@ -205,6 +211,7 @@ function podTemplate(job: Job, index: number | undefined): PodTemplateSpec {
         ? container
         : { ...container, env: [...(container.env ?? []), env] },
     );
+
   return {
     ...template,
     metadata: {

@@ -56,6 +56,7 @@ export class JobTally {
         this.recorder.event(named(job), 'Normal', 'Completed', 'Job completed');
       } else this.recorder.event(named(job), 'Warning', ending.reason, ending.message);
     }
+
     const completedIndexes = formatIndexes(count.succeededIndexes);
     const status: JobStatus = {
       ...definedFields({
@@ -77,6 +78,7 @@ export class JobTally {
       }),
       uncountedTerminatedPods: {},
     };
+
     if (leaving.length > 0) {
       // Record the uids, then remove the finalizers, then add to the counts. That way, a crash in
       // between never counts a pod twice.
@@ -103,6 +105,7 @@ export class JobTally {
       yield* this.write(updated, status);
       return;
     }
+
     if (canonicalText(status) !== canonicalText(job.status ?? {})) yield* this.write(job, status);
   }
 

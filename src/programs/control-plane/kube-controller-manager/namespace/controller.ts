@@ -36,6 +36,7 @@ export function startNamespaceController(context: ControllerContext): void {
   function* reconcile(name: string): Task<void> {
     const cached = namespaces.get(name);
     if (cached?.metadata.deletionTimestamp === undefined) return;
+
     let namespace: Namespace;
     try {
       namespace = yield* client.get<Namespace>(refs.namespaces, '', name);
@@ -43,6 +44,7 @@ export function startNamespaceController(context: ControllerContext): void {
       if (isNotFound(error)) return;
       throw error;
     }
+
     if (namespace.metadata.deletionTimestamp === undefined) return;
     if (namespace.status?.phase !== 'Terminating')
       namespace = yield* client.updateStatus(refs.namespaces, '', {
@@ -68,6 +70,7 @@ export function startNamespaceController(context: ControllerContext): void {
         failures.push(error.message);
       }
     }
+
     namespace = yield* writeConditions(namespace, remains, failures);
     if (failures.length > 0) throw new RetryError(failures.join('; '));
     if (remains.length > 0) {
@@ -76,8 +79,10 @@ export function startNamespaceController(context: ControllerContext): void {
         name,
         (Math.floor(Math.max(...remains.map(({ seconds }) => seconds)) / 2) + 1) * 1000,
       );
+
       return;
     }
+
     const finalizers = (namespace.spec?.finalizers ?? []).filter(
       (finalizer) => finalizer !== 'kubernetes',
     );
@@ -116,8 +121,10 @@ export function startNamespaceController(context: ControllerContext): void {
         );
       }
     }
+
     const left = yield* list(resource, namespace);
     if (left.items.length === 0) return undefined;
+
     const finalizers = left.items.flatMap(({ metadata }) => metadata.finalizers ?? []);
     const grace =
       resource.group === '' && resource.resource === 'pods'

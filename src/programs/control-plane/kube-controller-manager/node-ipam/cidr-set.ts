@@ -27,6 +27,7 @@ export class CidrSet {
       this.next = (index + 1) % this.count;
       return `${formatIpv4(this.base + index * this.pieceSize)}/${this.mask}`;
     }
+
     return undefined;
   }
 
@@ -41,11 +42,13 @@ export class CidrSet {
   private pieces(cidr: string): readonly number[] {
     const range = parseCidr(cidr);
     if (range === undefined) return [];
+
     const first = Math.max(0, Math.floor((range.base - this.base) / this.pieceSize));
     const last = Math.min(
       this.count - 1,
       Math.floor((range.base + range.size - 1 - this.base) / this.pieceSize),
     );
+
     return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => first + index);
   }
 }

@@ -11,6 +11,7 @@ import { notSimulated } from '#api/limits/not-simulated.ts';
 export function startNodeIpamController(context: ControllerContext): void {
   const clusterCidr = context.flags.get('cluster-cidr');
   if (!context.flags.bool('allocate-node-cidrs', false) || clusterCidr === undefined) return;
+
   const mask = context.flags.number('node-cidr-mask-size', 24);
   const whole = parseCidr(clusterCidr);
   const fail = (message: string): void => context.fail('node-ipam-controller', message);
@@ -20,6 +21,7 @@ export function startNodeIpamController(context: ControllerContext): void {
     return fail(
       'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family',
     );
+
   const client = context.client('node-controller');
   const recorder = context.recorder('cidrAllocator', client);
   const nodes = context.informer(refs.nodes);
@@ -27,6 +29,7 @@ export function startNodeIpamController(context: ControllerContext): void {
   const range = new CidrSet(clusterCidr, mask);
   const serviceRange = context.flags.get('service-cluster-ip-range');
   if (serviceRange !== undefined) range.occupy(serviceRange);
+
   /** Allocated, but not yet seen in the cache. */
   const given = new Map<string, string>();
   nodes.onChange(({ type, object }) => {
@@ -41,6 +44,7 @@ export function startNodeIpamController(context: ControllerContext): void {
   function* reconcile(name: string): Task<void> {
     const node = nodes.get(name);
     if (node === undefined || node.spec?.podCIDR !== undefined || given.has(name)) return;
+
     const cidr = range.allocate();
     if (cidr === undefined) {
       recorder.event(
@@ -49,8 +53,10 @@ export function startNodeIpamController(context: ControllerContext): void {
         'CIDRNotAvailable',
         `Node ${name} status is now: CIDRNotAvailable`,
       );
+
       return;
     }
+
     given.set(name, cidr);
     try {
       yield* client.patch(refs.nodes, '', name, strategicPatch, {

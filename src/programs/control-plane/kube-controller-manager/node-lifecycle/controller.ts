@@ -32,6 +32,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
     },
   };
   context.host.trace.emit<ControllerManagerEvent>({ type: 'controller.node-monitor', graceMs });
+
   const client = context.client('node-controller');
   const recorder = context.recorder('node-controller', client);
   const nodes = context.informer(refs.nodes);
@@ -55,12 +56,14 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       return;
     queue.add(name);
   });
+
   const podsNotReady = new PodsNotReady(context, client, recorder, nodes, pods);
 
   /** Adds and removes the NoSchedule taints that mirror the node's conditions. */
   function* reconcileTaints(name: string): Task<void> {
     const node = nodes.get(name);
     if (node === undefined) return;
+
     const { add, remove } = decideNoScheduleTaints(node, context.now());
     if (add.length === 0 && remove.length === 0) return;
     try {
@@ -86,6 +89,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
         `Node ${name} event: Removing Node ${name} from Controller`,
       );
     }
+
     for (const node of all) {
       const { name } = node.metadata;
       if (!known.has(name)) {
@@ -98,8 +102,10 @@ export function startNodeLifecycleController(context: ControllerContext): void {
         );
         eviction.enter(node);
       }
+
       yield* monitorOne(node);
     }
+
     if (!(yield* eviction.updateZones(all))) return;
     // The full disruption is over: give every node a new grace period.
     for (const [name, data] of health)
@@ -115,6 +121,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       context.nowMs(),
     );
     health.set(name, observed);
+
     const ready = findCondition(node.status?.conditions, 'Ready');
     const silentMs = context.nowMs() - observed.probeMs;
     const grace = ready === undefined ? startupGraceMs : graceMs;
@@ -141,6 +148,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
         }
       }
     }
+
     const now = findCondition(current.status?.conditions, 'Ready');
     if (now === undefined) return;
     yield* eviction.consider(current, now.status);
@@ -153,6 +161,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       );
       yield* podsNotReady.markAll(name);
     }
+
     seenReady.set(name, now.status);
   }
 

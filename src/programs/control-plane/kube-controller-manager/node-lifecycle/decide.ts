@@ -26,6 +26,7 @@ export function observeHealth(
   const ready = findCondition(conditions, 'Ready');
   if (before === undefined)
     return { probeMs: nowMs, readyTransitionMs: nowMs, conditions, leaseRenewTime };
+
   const readyBefore = findCondition(before.conditions, 'Ready');
   let { probeMs, readyTransitionMs } = before;
   if ((readyBefore === undefined) !== (ready === undefined)) probeMs = readyTransitionMs = nowMs;
@@ -33,6 +34,7 @@ export function observeHealth(
     probeMs = nowMs;
     if (readyBefore?.lastTransitionTime !== ready.lastTransitionTime) readyTransitionMs = nowMs;
   }
+
   if (
     leaseRenewTime !== undefined &&
     (before.leaseRenewTime === undefined || before.leaseRenewTime < leaseRenewTime)
@@ -74,6 +76,7 @@ export function computeSilentConditions(
       lastHeartbeatTime: node.metadata.creationTimestamp ?? now,
       lastTransitionTime: now,
     }));
+
   return changed || missing.length > 0 ? [...next, ...missing] : undefined;
 }
 
@@ -100,10 +103,12 @@ export function decideNoScheduleTaints(
     .filter(({ type, status }) => findCondition(node.status?.conditions, type)?.status === status)
     .map(({ key }) => key);
   if (node.spec?.unschedulable === true) wanted.push(unschedulable);
+
   const managed = [...conditionTaints.map(({ key }) => key), unschedulable];
   const present = (node.spec?.taints ?? []).filter(
     ({ key, effect }) => effect === 'NoSchedule' && managed.includes(key),
   );
+
   return {
     add: wanted
       .filter((key) => !present.some((taint) => taint.key === key))

@@ -63,18 +63,22 @@ export class NodeEviction {
     const zone = this.zoneFor(node);
     if (ready === 'True') {
       zone.waiting.delete(name);
+
       const stale = evictingTaints(node);
       if (stale.length > 0) {
         this.context.emit({ type: 'controller.node-back', node: name });
         yield* attempt(changeTaints(this.client, name, withTaints([], stale)));
       }
+
       return;
     }
+
     const wanted = ready === 'False' ? notReadyTaint : unreachableTaint;
     const other = ready === 'False' ? unreachableTaint : notReadyTaint;
     const taints = node.spec?.taints ?? [];
     const has = (key: string): boolean =>
       taints.some((taint) => taint.key === key && taint.effect === 'NoExecute');
+
     if (has(other)) yield* attempt(this.swap(name, wanted, other));
     else if (!has(wanted) && !zone.waiting.has(name)) {
       zone.waiting.add(name);
@@ -93,6 +97,7 @@ export class NodeEviction {
       if (list === undefined) byZone.set(zone, [status]);
       else list.push(status);
     }
+
     const states = new Map(
       [...byZone].map(([zone, ready]) => [zone, computeZoneState(ready, limits.threshold)]),
     );
@@ -100,6 +105,7 @@ export class NodeEviction {
       states.size > 0 && [...states.values()].every((state) => state === 'FullDisruption');
     const wasAllFull =
       zones.size > 0 && [...zones.values()].every(({ state }) => state === 'FullDisruption');
+
     if (allFull && !wasAllFull) {
       // No node is ready: the controller itself is probably cut off. Stop evicting and remove the
       // taints.
@@ -109,6 +115,7 @@ export class NodeEviction {
           yield* attempt(changeTaints(this.client, node.metadata.name, withTaints([], stale)));
       }
     }
+
     for (const [name, state] of states) {
       const zone = zones.get(name);
       if (zone === undefined) continue;
@@ -119,6 +126,7 @@ export class NodeEviction {
         ? 0
         : computeEvictionRate(state, byZone.get(name)?.length ?? 0, limits.rates);
     }
+
     return wasAllFull && !allFull;
   }
 
@@ -135,6 +143,7 @@ export class NodeEviction {
           zone.filledMs = nowMs;
           while (zone.waiting.size > 0 && zone.rate > 0 && zone.tokens >= 1 - 1e-9) {
             zone.tokens -= 1;
+
             const [name = ''] = zone.waiting;
             zone.waiting.delete(name);
             yield* this.taint(name);
@@ -148,6 +157,7 @@ export class NodeEviction {
     const node = this.nodes.get(name);
     const ready = findCondition(node?.status?.conditions, 'Ready')?.status;
     if (node === undefined || ready === undefined || ready === 'True') return;
+
     const taint: Taint = {
       key: ready === 'False' ? notReadyTaint : unreachableTaint,
       effect: 'NoExecute',

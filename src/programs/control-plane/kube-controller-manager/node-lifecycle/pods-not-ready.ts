@@ -46,11 +46,13 @@ export class PodsNotReady {
   private *mark(pod: Pod): Task<void> {
     const ready = findCondition(pod.status?.conditions, 'Ready');
     if (ready?.status !== 'True') return;
+
     const conditions = (pod.status?.conditions ?? []).map((condition): Condition =>
       condition.type === 'Ready'
         ? { ...condition, status: 'False', lastTransitionTime: this.context.now() }
         : condition,
     );
+
     try {
       yield* this.client.updateStatus<Pod>(refs.pods, pod.metadata.namespace ?? '', {
         ...pod,
@@ -64,6 +66,7 @@ export class PodsNotReady {
       this.queue.addRateLimited(keyOf(pod));
       return;
     }
+
     this.recorder.event(
       { ...pod, apiVersion: 'v1', kind: 'Pod' },
       'Warning',

@@ -114,6 +114,7 @@ class Binder {
       if (this.known.volumes.get(claim.spec.volumeName ?? '') === undefined)
         return yield* this.lose(claim);
     } else if (claim.metadata.deletionTimestamp !== undefined) return;
+
     const { volumeName = '' } = claim.spec;
     const storageClassName = classNameOf(claim);
     const storageClass = this.known.classes.get(storageClassName);
@@ -123,20 +124,24 @@ class Binder {
         ? findVolume(claim, this.known.volumes.list(), { waits })
         : this.namedVolume(claim, volumeName);
     if (volume !== undefined) return yield* this.bind(volume, claim);
+
     // A default class created later is assigned to the claims that are still pending.
     const assigned =
       volumeName === '' ? defaultClassFor(claim, this.known.classes.list()) : undefined;
+
     if (assigned !== undefined) {
       const withClass = claimNamed({
         ...claim,
         spec: { ...claim.spec, storageClassName: assigned },
       });
+
       return void (yield* this.client.update<PersistentVolumeClaim>(
         refs.claims,
         claim.metadata.namespace ?? '',
         withClass,
       ));
     }
+
     let latest = claim;
     if (volumeName !== '')
       this.context.decided(name, key, 'wait', {
@@ -179,6 +184,7 @@ class Binder {
 
   private *lose(claim: PersistentVolumeClaim): Task<void> {
     if (claim.status?.phase === 'Lost') return;
+
     const lost = claim.spec.volumeName ? 'its' : 'reference to';
     this.recordEvent(
       claim,
@@ -203,8 +209,10 @@ class Binder {
         'FailedBinding',
         `volume "${volumeName}" already bound to a different claim.`,
       );
+
       return undefined;
     }
+
     const mismatch = mismatchOf(volume, claim);
     if (mismatch === undefined) return volume;
     this.recordEvent(
@@ -213,6 +221,7 @@ class Binder {
       'VolumeMismatch',
       `Cannot bind to requested volume "${volumeName}": ${mismatch}`,
     );
+
     return undefined;
   }
 
@@ -254,12 +263,14 @@ class Binder {
         }),
       );
     }
+
     this.recordEvent(
       latest,
       'Normal',
       'ExternalProvisioning',
       `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered.`,
     );
+
     return latest;
   }
 
@@ -291,7 +302,9 @@ class Binder {
         }),
       );
     }
+
     yield* this.writePhase(kept, 'Bound');
+
     let bound = claim;
     if (
       claim.spec.volumeName !== kept.metadata.name ||
@@ -312,6 +325,7 @@ class Binder {
         }),
       );
     }
+
     yield* this.writeClaimStatus(bound, {
       ...bound.status,
       phase: 'Bound',
@@ -342,9 +356,11 @@ class Binder {
   private *syncVolume(volumeName: string): Task<void> {
     const volume = this.known.volumes.get(volumeName);
     if (volume === undefined) return;
+
     const { claimRef } = volume.spec;
     if (claimRef?.uid === undefined || claimRef.uid === '')
       return yield* this.writePhase(volume, 'Available');
+
     const claim = yield* this.claimOf(volume);
     if (claim === undefined) return yield* this.release(volume);
     if (claim.spec.volumeName === volumeName) return yield* this.writePhase(volume, 'Bound');
@@ -377,6 +393,7 @@ class Binder {
         namespace,
         claimName,
       );
+
       return isReservedFor(volume, fresh) ? fresh : undefined;
     } catch (error) {
       if (isNotFound(error)) return undefined;
@@ -388,6 +405,7 @@ class Binder {
     if (volume.status?.phase !== 'Failed') yield* this.writePhase(volume, 'Released');
     if (volume.metadata.deletionTimestamp !== undefined || volume.status?.phase !== 'Released')
       return;
+
     const reclaim = decideReclaim(volume);
     if (reclaim.kind === 'delete')
       yield* this.client.delete(refs.volumes, '', volume.metadata.name);
@@ -403,6 +421,7 @@ class Binder {
     message?: string,
   ): Task<void> {
     if (volume.status?.phase === phase) return;
+
     const { message: _old, ...status } = volume.status ?? {};
     yield* this.client.updateStatus<PersistentVolume>(
       refs.volumes,

@@ -16,6 +16,7 @@ export function decideReclaim({ metadata, spec }: PersistentVolume): Reclaim {
     metadata.annotations?.[provisionedByAnnotation] !== undefined
   )
     return { kind: 'keep' };
+
   const { hostPath } = spec;
   if (hostPath === undefined)
     return {

@@ -31,12 +31,14 @@ export function startPodGcController(context: ControllerContext): void {
       );
       for (const pod of oldest.slice(0, surplus)) yield* collect(pod, undefined);
     }
+
     yield* sweepOrphans(all);
     for (const pod of all)
       if (isTerminating(pod) && (pod.spec.nodeName ?? '') === '') yield* collect(pod, undefined);
     // Force-delete terminating pods on nodes with the out-of-service taint.
     for (const pod of all) {
       if (!isTerminating(pod)) continue;
+
       const node = nodes.get(pod.spec.nodeName ?? '');
       const out =
         node?.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') === true;
@@ -51,6 +53,7 @@ export function startPodGcController(context: ControllerContext): void {
       const node = pod.spec.nodeName ?? '';
       if (node !== '' && nodes.get(node) === undefined) missing.add(node);
     }
+
     for (const name of missingSince.keys()) if (!missing.has(name)) missingSince.delete(name);
     for (const name of missing) {
       const since = missingSince.get(name);
@@ -58,6 +61,7 @@ export function startPodGcController(context: ControllerContext): void {
         missingSince.set(name, context.nowMs());
         continue;
       }
+
       if (context.nowMs() - since < quarantineMs || (yield* exists(name))) continue;
       for (const pod of pods.byIndex('node', name))
         yield* collect(pod, 'PodGC: node no longer exists');
@@ -102,6 +106,7 @@ export function startPodGcController(context: ControllerContext): void {
           { subresource: 'status' },
         );
       }
+
       yield* client.delete(refs.pods, namespace, name, {
         kind: 'DeleteOptions',
         apiVersion: 'v1',

@@ -165,14 +165,17 @@ class PodAutoscaler {
         'FailedGetScale',
         `the HPA controller was unable to get the target's current scale: ${message}`,
       );
+
       return message;
     }
+
     draft.setCondition(
       'AbleToScale',
       true,
       'SucceededGetScale',
       "the HPA controller was able to get the target's current scale",
     );
+
     const current = scale.spec?.replicas ?? 0;
     const key = keyOf(scaler);
     let history = this.histories.get(key);
@@ -188,6 +191,7 @@ class PodAutoscaler {
           nowMs,
         )),
       );
+
     let desired = current;
     let why = '';
     let currentMetrics: readonly MetricStatus[] = [];
@@ -209,7 +213,9 @@ class PodAutoscaler {
         draft.set({ currentReplicas: current, currentMetrics });
         return this.warn(scaler, 'FailedComputeMetricsReplicas', asked.problem);
       }
+
       why = asked.replicas > current ? `${asked.called} above target` : 'All metrics below target';
+
       const { replicas, ableToScale, limited, isLimited } = history.limit(
         scaler.spec,
         current,
@@ -220,6 +226,7 @@ class PodAutoscaler {
       draft.setCondition('ScalingLimited', isLimited, ...limited);
       desired = replicas;
     }
+
     if (desired !== current) {
       try {
         yield* this.client.subresource('PUT', ref, namespace, scaleTargetRef.name, 'scale', {
@@ -241,6 +248,7 @@ class PodAutoscaler {
           `New size: ${desired}; reason: ${why}; error: ${message}`,
         );
       }
+
       const message = `New size: ${desired}; reason: ${why}`;
       draft.setCondition(
         'AbleToScale',
@@ -253,6 +261,7 @@ class PodAutoscaler {
       this.context.decided(name, key, 'scale', { says: 'message', message });
       history.note(current, desired, nowMs);
     }
+
     draft.set({ currentReplicas: current, desiredReplicas: desired, currentMetrics });
     return undefined;
   }
@@ -276,6 +285,7 @@ class PodAutoscaler {
       draft.setCondition('ScalingActive', false, reason, message);
       return { statuses: [], problem: message };
     };
+
     const text = scale.status?.selector ?? '';
     if (text === '') {
       this.warn(scaler, 'SelectorRequired', 'selector is required');
@@ -284,6 +294,7 @@ class PodAutoscaler {
         problem: 'selector is required',
       };
     }
+
     const { selector, problem } = parseSelector(text);
     if (selector === undefined)
       return refuse(
@@ -294,6 +305,7 @@ class PodAutoscaler {
           `couldn't convert selector into a corresponding internal selector object: ${problem}`,
         ),
       );
+
     const pods = this.pods
       .list(scaler.metadata.namespace)
       .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
@@ -309,10 +321,12 @@ class PodAutoscaler {
         statuses.push({ type: '' });
         continue;
       }
+
       statuses.push(measured.status);
       if (most === undefined || measured.proposal.replicas > most.replicas)
         most = { replicas: measured.proposal.replicas, called: measured.called };
     }
+
     const [first] = failed;
     // While some metrics fail, scaling up is allowed but scaling down is not.
     if (first !== undefined && (most === undefined || most.replicas < current)) {
@@ -322,11 +336,13 @@ class PodAutoscaler {
         first.reason,
         `the HPA was unable to compute the replica count: ${first.message}`,
       );
+
       return {
         statuses,
         problem: `invalid metrics (${failed.length} invalid out of ${scaler.spec.metrics?.length ?? 0}), first error is: ${first.what}: ${first.message}`,
       };
     }
+
     const { replicas, called } = most ?? { replicas: current, called: '' };
     draft.setCondition(
       'ScalingActive',
@@ -334,6 +350,7 @@ class PodAutoscaler {
       'ValidMetricFound',
       `the HPA was able to successfully calculate a replica count from ${called}`,
     );
+
     return { statuses, replicas, called };
   }
 
@@ -347,6 +364,7 @@ class PodAutoscaler {
     const { flags } = this.context;
     const source = metric.resource ?? metric.containerResource;
     if (source === undefined) return missingAdapterError(metric);
+
     const container = metric.containerResource?.container ?? '';
     const refuse = (why: string): Measured => ({
       reason: container === '' ? 'FailedGetResourceMetric' : 'FailedGetContainerResourceMetric',
@@ -364,6 +382,7 @@ class PodAutoscaler {
     );
     if (typeof metrics === 'string')
       return refuse(`unable to get metrics for resource ${source.name}: ${metrics}`);
+
     const { scaleUp, scaleDown } = scaler.spec.behavior ?? {};
     const tolerance = (given: string | undefined): number =>
       given === undefined
@@ -389,10 +408,12 @@ class PodAutoscaler {
       ),
     });
     if (typeof proposal === 'string') return refuse(proposal);
+
     const current = {
       averageValue: formatQuantity(quantityFromMilli(proposal.average)),
       ...(proposal.utilization === undefined ? {} : { averageUtilization: proposal.utilization }),
     };
+
     return {
       proposal,
       called:
@@ -430,9 +451,12 @@ class PodAutoscaler {
       const requestHint = /^the server (?:could not find|is currently unable)/.test(text)
         ? ' (get pods.metrics.k8s.io)'
         : '';
+
       return `unable to fetch metrics from resource metrics API: ${text}${requestHint}`;
     }
+
     if (list.items.length === 0) return 'no metrics returned from resource metrics API';
+
     const found = new Map<string, PodMetric>();
     for (const { metadata, timestamp, window, containers } of list.items) {
       const counted = containers.filter((each) => container === '' || each.name === container);
@@ -444,6 +468,7 @@ class PodAutoscaler {
         value: counted.reduce((sum, { usage }) => sum + milliValue(usage[resource]), 0),
       });
     }
+
     return found;
   }
 }

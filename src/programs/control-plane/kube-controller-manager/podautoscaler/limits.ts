@@ -100,14 +100,17 @@ export class ScalingHistory {
       limited,
       isLimited: replicas !== stabilized,
     });
+
     if (stabilized > current || behavior === undefined) {
       const most = Math.min(maxReplicas, fastest);
       if (stabilized > most) return answer(most, maxReplicas > fastest ? tooFast : tooMany);
     }
+
     if (stabilized < current || behavior === undefined) {
       const least = Math.max(minReplicas, slowest);
       if (stabilized < least) return answer(least, minReplicas < slowest ? tooFastDown : tooFew);
     }
+
     return answer(stabilized, within);
   }
 
@@ -135,11 +138,13 @@ export class ScalingHistory {
       if (atMs > nowMs - upMs) lowest = Math.min(lowest, replicas);
       if (atMs > nowMs - downMs) highest = Math.max(highest, replicas);
     }
+
     const longest = Math.max(upMs, downMs);
     this.proposals = [
       ...this.proposals.filter(({ atMs }) => atMs >= nowMs - longest),
       { atMs: nowMs, replicas: wanted },
     ];
+
     return bothWays ? Math.min(Math.max(current, lowest), highest) : highest;
   }
 
@@ -151,11 +156,13 @@ export class ScalingHistory {
     nowMs: number,
   ): number {
     if (selectPolicy === 'Disabled') return current;
+
     const since = (changes: readonly Change[], seconds: number): number =>
       changes.reduce((sum, { atMs, by }) => (atMs > nowMs - seconds * 1000 ? sum + by : sum), 0);
     const allowed = policies.map(({ type, value, periodSeconds }) => {
       const before = current - since(this.ups, periodSeconds) + since(this.downs, periodSeconds);
       if (type === 'Pods') return before + direction * value;
+
       const share = before * (1 + (direction * value) / 100);
       return direction > 0 ? Math.ceil(share) : Math.trunc(share);
     });

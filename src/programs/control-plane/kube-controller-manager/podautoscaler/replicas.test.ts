@@ -57,6 +57,7 @@ function question(states: readonly State[], more: Partial<Question> = {}): Quest
       };
     },
   );
+
   return {
     currentReplicas: states.length,
     pods,

@@ -44,17 +44,22 @@ export type Proposal = AverageUsage & { readonly replicas: number };
 export function proposeReplicas(question: Question): Proposal | string {
   const { currentReplicas, pods, target, isNear } = question;
   if (pods.length === 0) return 'no pods returned by selector while calculating replica count';
+
   const { ready, unready, missing } = groupPods(question);
   if (ready.size === 0) return 'did not receive metrics for targeted pods (pods might be unready)';
+
   const requests = 'utilization' in target ? requestsOf(question) : undefined;
   if (typeof requests === 'string') return requests;
+
   const measured = measure(ready, requests, target);
   if (typeof measured === 'string') return measured;
+
   const { ratio, ...known } = measured;
   const stay = { ...known, replicas: currentReplicas };
   const withUnready = unready.length > 0 && ratio > 1;
   if (!withUnready && missing.length === 0)
     return isNear(ratio) ? stay : { ...known, replicas: Math.ceil(ratio * ready.size) };
+
   // Assume conservative values for pods without metrics: busy when scaling down, idle when scaling
   // up.
   const assumedUsage = new Map(ready);
@@ -68,11 +73,14 @@ export function proposeReplicas(question: Question): Proposal | string {
         );
       else assumedUsage.set(name, target.average);
     }
+
   if (withUnready) for (const name of unready) assumedUsage.set(name, 0);
+
   const again = measure(assumedUsage, requests, target);
   if (typeof again === 'string') return again;
   if (isNear(again.ratio) || (ratio < 1 && again.ratio > 1) || (ratio > 1 && again.ratio < 1))
     return stay;
+
   const replicas = Math.ceil(again.ratio * assumedUsage.size);
   return (again.ratio < 1 && replicas > currentReplicas) ||
     (again.ratio > 1 && replicas < currentReplicas)
@@ -101,6 +109,7 @@ function groupPods(question: Question): Groups {
       unready.push(name);
     else ready.set(name, metric.value);
   }
+
   return { ready, unready, missing };
 }
 
@@ -113,6 +122,7 @@ function isCpuSampleUsable(
   const condition = findCondition(pod.status?.conditions, 'Ready');
   const startedMs = parseTime(pod.status?.startTime);
   if (condition === undefined || startedMs === undefined) return false;
+
   const sinceMs = parseTime(condition.lastTransitionTime) ?? 0;
   if (startedMs + initializationMs > wallMs)
     return condition.status !== 'False' && metric.atMs >= sinceMs + metric.windowMs;
@@ -126,21 +136,26 @@ function requestsOf({ pods, resource, container }: Question): ReadonlyMap<string
     const whole = (
       spec['resources'] as { readonly requests?: Readonly<Record<string, string>> } | undefined
     )?.requests?.[resource];
+
     if (whole !== undefined && container === '') {
       found.set(metadata.name, milliValue(whole));
       continue;
     }
+
     const sidecars = (spec.initContainers ?? []).filter(isSidecar);
     let sum = 0;
     for (const { name, resources } of [...spec.containers, ...sidecars]) {
       if (container !== '' && container !== name) continue;
+
       const request = resources?.requests?.[resource];
       if (request === undefined)
         return `missing request for ${resource} in container ${name} of Pod ${metadata.name}`;
       sum += milliValue(request);
     }
+
     found.set(metadata.name, sum);
   }
+
   return found;
 }
 
@@ -159,9 +174,11 @@ function measure(
     requested += request ?? 0;
     counted++;
   }
+
   const average = Math.trunc(used / counted);
   if ('average' in target) return { average, ratio: average / target.average };
   if (requested === 0) return 'no metrics returned matched known pods';
+
   const utilization = Math.trunc((used * 100) / requested);
   return { average, utilization, ratio: utilization / target.utilization };
 }

@@ -87,18 +87,22 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
       queue.add(key);
       return;
     }
+
     for (const other of others(object, old)) queue.add(other);
     if (type === 'add') {
       if (key !== undefined) {
         expectations.created(key);
         queue.add(key);
       }
+
       return;
     }
+
     if (old !== undefined && isTerminating(object) && !isTerminating(old) && key !== undefined)
       expectations.deleted(key, keyOf(object));
     if (key !== undefined) {
       queue.add(key);
+
       const minReadySeconds = sets.get(key)?.spec.minReadySeconds ?? 0;
       // The pod became ready: sync again after minReadySeconds.
       if (old !== undefined && !isReady(old) && isReady(object) && minReadySeconds > 0)
@@ -111,11 +115,13 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
     // Cap the pause, because a sync creates at most 500 pods and a longer one would slow down a
     // large rollout.
     yield* context.workOn(Math.min(replicas + terminatingReplicas, 5000));
+
     const set = sets.get(key);
     if (set === undefined) {
       expectations.forget(key);
       return;
     }
+
     const needsSync = expectations.satisfied(key);
     const reference = ownerRef(set, flavour.apiVersion, flavour.kind);
     const mine = yield* claimObjects<Pod>({
@@ -136,6 +142,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
         failure = { reason: outcome.reason, message: outcome.error.message };
       }
     }
+
     const minReadySeconds = set.spec.minReadySeconds ?? 0;
     const status = computeStatus({
       pods: mine,
@@ -159,6 +166,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
         const wait = availableInMs(pod, minReadySeconds, context.wallMs());
         if (wait > 0) soonest = Math.min(soonest, wait);
       }
+
       if (Number.isFinite(soonest)) queue.addAfter(key, soonest);
     }
   }
@@ -176,12 +184,14 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
       context.wallMs(),
     );
     if (difference.kind === 'none') return undefined;
+
     const reference = ownerRef(set, flavour.apiVersion, flavour.kind);
     const owner = { ...set, apiVersion: flavour.apiVersion, kind: flavour.kind };
     if (difference.kind === 'create') {
       const { count } = difference;
       context.decided(flavour.controller, key, 'create', { says: 'too-few', count, wanted });
       expectations.expectCreations(key, count);
+
       const { done, error } = yield* slowStart(host, 'create pod', count, () =>
         control.create(set.spec.template, owner, reference),
       );
@@ -189,12 +199,14 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
       if (done < count) expectations.created(key, count - done);
       return error === undefined ? undefined : { reason: 'FailedCreate', error };
     }
+
     context.decided(flavour.controller, key, 'delete', {
       says: 'too-many',
       count: difference.pods.length,
       wanted,
     });
     expectations.expectDeletions(key, difference.pods.map(keyOf));
+
     function* remove(pod: Pod): Task<void> {
       try {
         yield* control.delete(pod, owner);
@@ -203,6 +215,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
         if (!isNotFound(error)) throw error;
       }
     }
+
     const errors = yield* runConcurrently(host, 'delete pod', difference.pods.map(remove));
     return errors[0] === undefined ? undefined : { reason: 'FailedDelete', error: errors[0] };
   }
@@ -221,6 +234,7 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
 
   function* writeStatus(set: ReplicaSet, status: ReplicaSetStatus): Task<ReplicaSet> {
     if (sameStatus(set.status, status)) return set;
+
     const namespace = set.metadata.namespace ?? '';
     let current = set;
     for (let attempt = 0; ; attempt++) {

@@ -35,8 +35,10 @@ export function decideReplicas(
   const difference = active.length - wanted;
   if (difference === 0) return { kind: 'none' };
   if (difference < 0) return { kind: 'create', count: Math.min(-difference, burstReplicas) };
+
   const count = Math.min(difference, burstReplicas);
   if (count === active.length) return { kind: 'delete', pods: active };
+
   const perNode = new Map<string, number>();
   for (const pod of related)
     if (isActive(pod))
@@ -82,6 +84,7 @@ export function computeStatus(input: StatusInput): ReplicaSetStatus {
     ready++;
     if (isAvailable(pod, input.minReadySeconds, input.wallMs)) available++;
   }
+
   const { failure } = input;
   let conditions: readonly Condition[] = input.old?.conditions ?? [];
   // The condition keeps the message of the first failure until a sync succeeds.

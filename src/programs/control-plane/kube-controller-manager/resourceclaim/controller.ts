@@ -84,11 +84,13 @@ export function startResourceClaimController(context: ControllerContext): void {
   function* syncPod(key: string): Task<void> {
     const pod = pods.get(key);
     if (pod === undefined || !isActive(pod)) return;
+
     const { namespace = '', uid } = pod.metadata;
     const resourceClaimStatuses: PodResourceClaimStatus[] = [];
     for (const entry of pod.spec.resourceClaims ?? []) {
       const claimName = claimNameOf(pod, entry);
       if (claimName === null) continue;
+
       const claim = claims.get(`${namespace}/${claimName ?? ''}`);
       if (claim !== undefined && ownershipProblem(pod, entry, claim) === undefined) {
         // Reserve the claim here, because the scheduler never sees a pod that was created with a
@@ -106,7 +108,9 @@ export function startResourceClaimController(context: ControllerContext): void {
           resourceClaimStatuses.push({ name: entry.name, resourceClaimName });
       }
     }
+
     if (resourceClaimStatuses.length === 0) return;
+
     const patch = { metadata: { uid }, status: { resourceClaimStatuses } };
     yield* client.patch(refs.pods, namespace, pod.metadata.name, strategicPatch, patch, {
       subresource: 'status',
@@ -141,13 +145,16 @@ export function startResourceClaimController(context: ControllerContext): void {
         'FailedResourceClaimCreation',
         `PodResourceClaim ${entry}: ${message}`,
       );
+
       return new RetryError(message);
     };
+
     const template = templates.get(`${namespace}/${source}`)?.spec;
     if (template === undefined)
       throw failure(
         `resource claim template "${source}": resourceclaimtemplate.resource.k8s.io "${source}" not found`,
       );
+
     const metadata = {
       name: '',
       generateName: computePrefix(pod.metadata.name, entry),
@@ -155,6 +162,7 @@ export function startResourceClaimController(context: ControllerContext): void {
       annotations: { ...template.metadata?.annotations, [entryAnnotation]: entry },
       ...definedFields({ labels: template.metadata?.labels }),
     };
+
     try {
       const wanted = {
         apiVersion: 'resource.k8s.io/v1',
@@ -170,6 +178,7 @@ export function startResourceClaimController(context: ControllerContext): void {
         kind: 'ResourceClaim',
         name: claim.metadata.name,
       });
+
       return claim;
     } catch (error) {
       throw isRequestError(error)
@@ -183,6 +192,7 @@ export function startResourceClaimController(context: ControllerContext): void {
     consumer: ResourceClaimConsumerReference,
   ): Task<boolean> {
     if (consumer.apiGroup || consumer.resource !== 'pods') return true;
+
     let pod = pods.get(`${namespace}/${consumer.name}`);
     // This informer may lag behind the scheduler's, so only the API server can confirm that a pod
     // is gone.
@@ -194,6 +204,7 @@ export function startResourceClaimController(context: ControllerContext): void {
   function* syncClaim(key: string): Task<void> {
     let claim = claims.get(key);
     if (claim === undefined) return;
+
     const { namespace = '', finalizers = [], deletionTimestamp } = claim.metadata;
     const before = claim.status?.reservedFor ?? [];
     const reservedFor: ResourceClaimConsumerReference[] = [];
@@ -210,6 +221,7 @@ export function startResourceClaimController(context: ControllerContext): void {
         ...claim,
         status: {},
       });
+
       const metadata = {
         ...claim.metadata,
         finalizers: finalizers.filter((each) => each !== claimFinalizer),
@@ -220,6 +232,7 @@ export function startResourceClaimController(context: ControllerContext): void {
         ...claim,
         status: { ...claim.status, reservedFor },
       });
+
     // The garbage collector deletes the generated claims of deleted pods, but a finished pod may
     // remain for a long time.
     const owner = controllerOf(claim);

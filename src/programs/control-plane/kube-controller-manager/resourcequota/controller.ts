@@ -34,6 +34,7 @@ function wasResized(before: Pod, after: Pod): boolean {
       each.resources,
     ]),
   );
+
   return ((after.status?.containerStatuses ?? []) as readonly ContainerStatus[]).some(
     ({ name, resources }) => {
       const had = old.get(name);
@@ -55,8 +56,10 @@ function changesUsage(name: string, old: ApiObject, object: ApiObject): boolean 
       wasResized(before, after)
     );
   }
+
   if (name === 'services') return (old as Service).spec?.type !== (object as Service).spec?.type;
   if (name !== 'persistentvolumeclaims') return false;
+
   const [before, after] = [old as PersistentVolumeClaim, object as PersistentVolumeClaim];
   return (
     before.spec?.volumeAttributesClassName !== after.spec?.volumeAttributesClassName ||
@@ -94,14 +97,17 @@ export function startResourceQuotaController(context: ControllerContext): void {
       if (type === 'delete' || (old !== undefined && changesUsage(name, old, object)))
         for (const quota of quotas.list(object.metadata.namespace)) queue.add(keyOf(quota));
     });
+
     return copy;
   }
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(pods.list(splitKey(key).namespace).length);
+
     const quota = quotas.get(key);
     if (quota === undefined) return;
     queue.addAfter(key, resyncMs);
+
     const hard = quota.spec?.hard ?? {};
     const { namespace } = splitKey(key);
     const used: Record<string, string> = {};
@@ -112,6 +118,7 @@ export function startResourceQuotaController(context: ControllerContext): void {
       yield* copy.waitForSync();
       used[name] = formatQuantity(total(quota, group, resource, copy.list(namespace), name));
     }
+
     const status = { hard, used };
     if (canonicalText(quota.status ?? {}) === canonicalText(status)) return;
     yield* client.updateStatus(refs.resourceQuotas, namespace, {
@@ -136,6 +143,7 @@ export function startResourceQuotaController(context: ControllerContext): void {
         : undefined;
       if (value !== undefined) sum = sum === undefined ? value : addQuantity(sum, value);
     }
+
     return sum ?? zeroQuantity;
   }
 
@@ -157,16 +165,19 @@ export function startResourceQuotaController(context: ControllerContext): void {
             each,
           ]),
         );
+
         for (const name of [...copies.keys()]) {
           const ref = before.get(name);
           if (known.has(name) || ref === undefined) continue;
           copies.delete(name);
           context.forget(ref);
         }
+
         if (known.size !== before.size) for (const quota of quotas.list()) queue.add(keyOf(quota));
       } catch (error) {
         if (!isRequestError(error)) throw error;
       }
+
       yield* context.host.clock.sleep(discoveryPeriodMs);
     }
   }

@@ -31,8 +31,10 @@ export function startRootCaPublisher(context: ControllerContext): void {
       | { readonly status?: { readonly phase?: string } }
       | undefined;
     if (found === undefined || found.status?.phase === 'Terminating') return;
+
     const existing = maps.get(`${namespace}/${name}`);
     if (existing?.data?.['ca.crt'] === authority) return;
+
     const wanted: ConfigMap = {
       apiVersion: 'v1',
       kind: 'ConfigMap',
@@ -47,6 +49,7 @@ export function startRootCaPublisher(context: ControllerContext): void {
       },
       data: { 'ca.crt': authority },
     };
+
     try {
       if (existing === undefined) yield* client.create(refs.configMaps, namespace, wanted);
       else yield* client.update(refs.configMaps, namespace, wanted);

@@ -24,6 +24,7 @@ export function startServiceCidrController(context: ControllerContext): void {
     for (const { metadata } of ranges.list())
       if (metadata.deletionTimestamp !== undefined) queue.add(metadata.name);
   };
+
   ranges.onChange(({ type, object }) => {
     queue.add(object.metadata.name);
     if (type === 'add') leaving();
@@ -37,6 +38,7 @@ export function startServiceCidrController(context: ControllerContext): void {
         (spec.cidrs ?? []).some((each) => holds(parseCidr(each), parseCidr(cidr))),
       )
       .map(({ metadata }) => metadata.name);
+
   /**
    * Whether other ranges cover all its addresses, or no Service uses an address that only this
    * range covers.
@@ -46,6 +48,7 @@ export function startServiceCidrController(context: ControllerContext): void {
     return !addresses.list().some(({ metadata }) => {
       if (metadata.labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io')
         return false;
+
       const holders = holding(`${metadata.name}/${metadata.name.includes(':') ? 128 : 32}`);
       return holders.length === 1 && holders[0] === own;
     });
@@ -67,10 +70,12 @@ export function startServiceCidrController(context: ControllerContext): void {
         ...range,
         metadata: { ...range.metadata, finalizers: next },
       });
+
     if (range.metadata.deletionTimestamp === undefined) {
       const kept = finalizers.includes(finalizer)
         ? range
         : yield* withFinalizers([...finalizers, finalizer]);
+
       return yield* say(kept, {
         type: 'Ready',
         status: 'True',
@@ -78,6 +83,7 @@ export function startServiceCidrController(context: ControllerContext): void {
         message: 'Kubernetes Service CIDR is ready',
       });
     }
+
     if (!isFree(range))
       return yield* say(range, {
         type: 'Ready',
@@ -86,6 +92,7 @@ export function startServiceCidrController(context: ControllerContext): void {
         message:
           'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
       });
+
     const leftMs =
       graceMs - (context.wallMs() - (parseTime(range.metadata.deletionTimestamp) ?? 0));
     if (leftMs > 0) queue.addAfter(range.metadata.name, leftMs);

@@ -21,6 +21,7 @@ describe('token secrets', () => {
       },
     );
     fake.run(3000);
+
     const secret = (name: string, account: string) =>
       fake.put('secrets', {
         metadata: {
@@ -34,6 +35,7 @@ describe('token secrets', () => {
     secret('good', 'robot');
     secret('orphan', 'nobody');
     fake.run(3000);
+
     const { data, metadata } = fake.get('secrets', 'default/good');
     const account = fake.get('serviceaccounts', 'default/robot');
     expect([

@@ -25,6 +25,7 @@ export function startServiceAccountTokenController(context: ControllerContext): 
     file === undefined ? undefined : decodePrivateKey(host.disk.readText(file) ?? '');
   // Without a signing key, the controller doesn't run.
   if (privateKey === undefined) return;
+
   const authority = host.disk.readText(flags.get('root-ca-file') ?? '') ?? '';
   const secrets = context.informer(refs.secrets);
   const accounts = context.informer(refs.serviceAccounts);
@@ -53,6 +54,7 @@ export function startServiceAccountTokenController(context: ControllerContext): 
       secret.metadata.deletionTimestamp !== undefined
     )
       return;
+
     const { namespace } = splitKey(key);
     const name = secret.metadata.annotations?.[serviceAccountNameAnnotation] ?? '';
     const account = yield* liveAccount(namespace, name);

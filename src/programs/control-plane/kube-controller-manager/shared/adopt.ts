@@ -61,7 +61,9 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
     if (matchesSelector(selector, object.metadata.labels) || deleting) claimed.push(object);
     else yield* release(claim, object);
   }
+
   if (deleting) return claimed;
+
   const orphans = informer
     .byIndex('owner', `orphan/${namespace}`)
     .filter(
@@ -69,6 +71,7 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
         metadata.deletionTimestamp === undefined && matchesSelector(selector, metadata.labels),
     );
   if (orphans.length === 0) return claimed;
+
   // The cache may be stale. A deleted or terminating owner must not adopt.
   const fresh = yield* client.get(claim.ownerRef, namespace, owner.metadata.name);
   if (fresh.metadata.uid !== owner.metadata.uid)
@@ -87,6 +90,7 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
         ...(finalizer === undefined ? {} : { finalizers: [finalizer] }),
       },
     };
+
     try {
       claimed.push(
         yield* client.patch<T>(ref, namespace, object.metadata.name, strategicPatch, patch),
@@ -95,6 +99,7 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
       if (!isNotFound(error)) throw error;
     }
   }
+
   return claimed;
 }
 
@@ -103,6 +108,7 @@ function* release<T extends ApiObject>(
   object: T,
 ): Task<void> {
   if (object.metadata.deletionTimestamp !== undefined) return;
+
   const patch = {
     metadata: {
       uid: object.metadata.uid,
@@ -110,6 +116,7 @@ function* release<T extends ApiObject>(
       ...(finalizer === undefined ? {} : { '$deleteFromPrimitiveList/finalizers': [finalizer] }),
     },
   };
+
   try {
     yield* client.patch(
       ref,

@@ -45,5 +45,6 @@ export function* slowStart(
     done += batch - errors.length;
     if (errors.length > 0) return { done, error: errors[0] };
   }
+
   return { done, error: undefined };
 }

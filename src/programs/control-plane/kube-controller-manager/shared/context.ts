@@ -75,6 +75,7 @@ export class ControllerContext {
       );
       this.informers.set(key, informer);
     }
+
     return informer as unknown as RunningInformer<T>;
   }
 
@@ -107,6 +108,7 @@ export class ControllerContext {
         : this.root;
       this.clients.set(account, client);
     }
+
     return client;
   }
 

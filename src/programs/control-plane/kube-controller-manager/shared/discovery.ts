@@ -52,6 +52,7 @@ export function* discover(client: ApiClient, preferredOnly: boolean): Task<reado
       }
     }
   }
+
   return found;
 }
 
@@ -81,6 +82,7 @@ export class KindMap {
       this.askedAtMs = this.nowMs();
       this.note(yield* discover(this.client, false));
     }
+
     return this.byKind.get(`${apiVersion} ${kind}`);
   }
 }

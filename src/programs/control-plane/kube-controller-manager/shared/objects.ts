@@ -23,6 +23,7 @@ export function ownerFinder(
   return (object) => {
     const owner = controllerOf(object);
     if (owner?.kind !== kind) return undefined;
+
     const key = `${object.metadata.namespace ?? ''}/${owner.name}`;
     return owners.get(key)?.metadata.uid === owner.uid ? key : undefined;
   };

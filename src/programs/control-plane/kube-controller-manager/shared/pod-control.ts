@@ -60,6 +60,7 @@ export class PodControl {
       );
       throw error;
     }
+
     this.recorder.event(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
   }
 }

@@ -17,6 +17,7 @@ export function availableInMs(pod: Pod, minReadySeconds: number, wallMs: number)
   const ready = findCondition(pod.status?.conditions, 'Ready');
   if (ready?.status !== 'True') return Infinity;
   if (minReadySeconds === 0) return 0;
+
   const since = parseTime(ready.lastTransitionTime) ?? wallMs;
   return Math.max(0, since + minReadySeconds * 1000 - wallMs);
 }
@@ -41,10 +42,12 @@ export function compareForDeletion(
       (most, { restartCount }) => Math.max(most, restartCount ?? 0),
       0,
     );
+
   for (const rank of [assigned, phase, ready, cost]) {
     const difference = rank(left) - rank(right);
     if (difference !== 0) return difference;
   }
+
   const byPodsOnNode = podsOnSameNode(right) - podsOnSameNode(left);
   if (byPodsOnNode !== 0) return byPodsOnNode;
   if (isReady(left) && isReady(right)) {
@@ -52,8 +55,10 @@ export function compareForDeletion(
       logarithmicAge(readySince(left), wallMs) - logarithmicAge(readySince(right), wallMs);
     if (age !== 0) return age;
   }
+
   const byRestarts = restarts(right) - restarts(left);
   if (byRestarts !== 0) return byRestarts;
+
   const age =
     logarithmicAge(parseTime(left.metadata.creationTimestamp), wallMs) -
     logarithmicAge(parseTime(right.metadata.creationTimestamp), wallMs);
@@ -71,13 +76,16 @@ function readySince(pod: Pod): number | undefined {
  */
 function logarithmicAge(since: number | undefined, wallMs: number): number {
   if (since === undefined) return 0;
+
   let nanoseconds = (wallMs - since) * 1e6;
   if (nanoseconds <= 0) return 0;
+
   let power = 1;
   while (nanoseconds >= 2) {
     nanoseconds /= 2;
     power++;
   }
+
   return power;
 }
 

@@ -20,6 +20,7 @@ export class RateLimit {
   /** Waits for this request's turn. Turns are given in the order of the requests. */
   *take(): Task<void> {
     if (this.perMs <= 0) return;
+
     const nowMs = this.host.clock.nowMs();
     this.tokens = Math.min(this.burst, this.tokens + (nowMs - this.filledMs) * this.perMs);
     this.filledMs = nowMs;

@@ -53,6 +53,7 @@ export function* currentRevision(request: RevisionRequest): Task<ControllerRevis
     .filter((revision) => sameData(revision, template))
     .sort(byRevision)
     .at(-1);
+
   if (same !== undefined) {
     if (same.revision === highest) return same;
     return yield* client.update(refs.controllerRevisions, namespace, {
@@ -62,6 +63,7 @@ export function* currentRevision(request: RevisionRequest): Task<ControllerRevis
       revision: highest + 1,
     });
   }
+
   const hash = computePodTemplateHash(template, request.collisionCount);
   const name = `${owner.metadata.name}-${hash}`;
   const revision: ControllerRevision = {
@@ -77,6 +79,7 @@ export function* currentRevision(request: RevisionRequest): Task<ControllerRevis
     data: templateData(template),
     revision: highest + 1,
   };
+
   try {
     return yield* client.create(refs.controllerRevisions, namespace, revision);
   } catch (error) {

@@ -168,6 +168,7 @@ export class ServiceAccountClient implements ApiClient {
     try {
       const nowMs = this.host.clock.nowMs();
       yield* this.ensureAccount();
+
       const request = {
         apiVersion: 'authentication.k8s.io/v1',
         kind: 'TokenRequest',

@@ -24,12 +24,14 @@ export function findPort(
   const target = port.targetPort ?? port.port;
   if (typeof target === 'number') return target;
   if (/^\d+$/.test(target)) return Number(target);
+
   const sidecars = (pod.spec.initContainers ?? []).filter(isSidecar);
   for (const container of [...pod.spec.containers, ...sidecars]) {
     for (const each of container.ports ?? [])
       if (each.name === target && (each.protocol ?? 'TCP') === (port.protocol ?? 'TCP'))
         return each.containerPort;
   }
+
   return undefined;
 }
 
@@ -37,6 +39,7 @@ export function addressOf(pod: Pod, family: string): string | undefined {
   const addresses =
     pod.status?.podIPs?.map(({ ip }) => ip) ??
     (pod.status?.podIP === undefined ? [] : [pod.status.podIP]);
+
   return addresses.find(
     (address) => address !== '' && address.includes(':') === (family === 'IPv6'),
   );
@@ -60,8 +63,10 @@ export function watchPods(
       if (selectsPods(service) && matchesMap(service.spec.selector, pod.metadata.labels))
         queue.add(keyOf(service));
   };
+
   pods.onChange(({ object, old }) => {
     if (old === undefined) return wake(object);
+
     const labels =
       old.metadata.labels !== object.metadata.labels &&
       !sameJson(old.metadata.labels ?? {}, object.metadata.labels ?? {});
@@ -108,6 +113,7 @@ export class TriggerTimes {
     for (const { metadata, status } of pods)
       now.set(metadata.name, findCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '');
     this.seen.set(key, now);
+
     // Timestamps in the same format can be sorted as strings.
     const [first] =
       before === undefined
@@ -116,6 +122,7 @@ export class TriggerTimes {
             .filter(([name, time]) => time > (before.get(name) ?? ''))
             .map(([, time]) => time)
             .sort();
+
     return ({ [triggerTime]: _old, ...rest } = {}) =>
       first === undefined ? rest : { ...rest, [triggerTime]: first };
   }

@@ -33,6 +33,7 @@ export function* changeTaints(
         metadata: { resourceVersion: node.metadata.resourceVersion },
         spec: { taints: after.length === 0 ? null : after },
       });
+
       return;
     } catch (error) {
       if (!isConflict(error) || attempt >= 4) throw error;

@@ -36,6 +36,7 @@ export function startStatefulSetController(context: ControllerContext): void {
   const queue = context.queue('statefulset');
 
   sets.onChange(({ object }) => queue.add(keyOf(object)));
+
   const ownerKey = ownerFinder('StatefulSet', sets);
   const others = formerAndFutureOwners<StatefulSet, Pod>(sets, ownerKey, (set, pod) =>
     matchesSelector(toSelector(set.spec.selector), pod.metadata.labels),
@@ -48,8 +49,10 @@ export function startStatefulSetController(context: ControllerContext): void {
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(sets.get(key)?.status?.replicas ?? 0);
+
     const set = sets.get(key);
     if (set === undefined || set.metadata.deletionTimestamp !== undefined) return;
+
     const reference = ownerRef(set, apiVersion, 'StatefulSet');
     const history = revisions
       .byIndex('owner', set.metadata.uid ?? '')
@@ -91,6 +94,7 @@ export function startStatefulSetController(context: ControllerContext): void {
         );
       else yield* remove(set, step.pod, step.why);
     }
+
     const live = [...pods.byIndex('owner', set.metadata.uid ?? '')];
     const status = computeStatus(set, live, names, context.wallMs());
     const used = new Set([names.current, names.update, ...live.map(revisionOf)]);
@@ -101,6 +105,7 @@ export function startStatefulSetController(context: ControllerContext): void {
         ({ metadata }) => used.has(metadata.name),
         set.spec.revisionHistoryLimit ?? 10,
       );
+
     const minReadySeconds = set.spec.minReadySeconds ?? 0;
     if (minReadySeconds > 0 && (status.readyReplicas ?? 0) !== status.availableReplicas) {
       const soonest = Math.min(
@@ -110,6 +115,7 @@ export function startStatefulSetController(context: ControllerContext): void {
       );
       if (Number.isFinite(soonest)) queue.addAfter(key, soonest);
     }
+
     if (canonicalText(status) === canonicalText(set.status ?? {})) return;
     yield* client.updateStatus(refs.statefulSets, set.metadata.namespace ?? '', {
       ...named(set),
@@ -158,6 +164,7 @@ export function startStatefulSetController(context: ControllerContext): void {
         ...omitEmpty({ subdomain: set.spec.serviceName }),
       },
     };
+
     try {
       yield* createClaims(set, pod, decideClaimOwner(set, pod, reference));
       yield* client.create(refs.pods, namespace, pod);
@@ -170,6 +177,7 @@ export function startStatefulSetController(context: ControllerContext): void {
         )
           throw new RetryError(`pods "${name}" already exists`);
       }
+
       recorder.event(
         named(set),
         'Warning',
@@ -178,6 +186,7 @@ export function startStatefulSetController(context: ControllerContext): void {
       );
       throw error;
     }
+
     context.decided('statefulset', keyOf(set), 'create', { says: 'create', kind: 'Pod', name });
     recorder.event(
       named(set),
@@ -193,6 +202,7 @@ export function startStatefulSetController(context: ControllerContext): void {
     for (const { metadata } of set.spec.volumeClaimTemplates ?? []) {
       const claim = claims.get(`${namespace}/${metadata.name}-${pod.metadata.name}`);
       if (claim === undefined) continue;
+
       const { ownerReferences = [] } = claim.metadata;
       const others = ownerReferences.filter(
         ({ uid }) => uid !== set.metadata.uid && uid !== pod.metadata.uid,
@@ -238,6 +248,7 @@ export function startStatefulSetController(context: ControllerContext): void {
         if (!isAlreadyExists(error)) throw error;
         continue;
       }
+
       recorder.event(
         named(set),
         'Normal',
@@ -262,6 +273,7 @@ export function startStatefulSetController(context: ControllerContext): void {
       );
       throw error;
     }
+
     recorder.event(
       named(set),
       'Normal',
@@ -288,6 +300,7 @@ function templateOf(set: StatefulSet, revision: ControllerRevision): PodTemplate
     | (PodTemplateSpec & { readonly $patch?: string })
     | undefined;
   if (saved === undefined) return set.spec.template;
+
   const { $patch: _patch, ...template } = saved;
   return template;
 }

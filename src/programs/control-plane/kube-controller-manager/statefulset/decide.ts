@@ -88,7 +88,9 @@ export function decideSteps(
     if (isInRange(set, pod)) byOrdinal.set(ordinal, pod);
     else condemned.push(pod);
   }
+
   condemned.sort((left, right) => ordinalOf(set, right) - ordinalOf(set, left));
+
   const steps: Step[] = [];
   for (let ordinal = start; ordinal < start + replicas; ordinal++) {
     const pod = byOrdinal.get(ordinal);
@@ -102,15 +104,18 @@ export function decideSteps(
     } else continue;
     if (!parallel) return steps;
   }
+
   // Scale down from the highest ordinal, and delete each pod only when all before it are healthy.
   const unhealthy = [...byOrdinal.values(), ...condemned]
     .filter((pod) => !isAvailable(pod, minReadySeconds, wallMs) || isTerminating(pod))
     .sort((left, right) => ordinalOf(set, left) - ordinalOf(set, right))[0];
+
   for (const pod of condemned) {
     if (isTerminating(pod)) {
       if (parallel) continue;
       return steps;
     }
+
     if (
       !parallel &&
       unhealthy !== undefined &&
@@ -122,6 +127,7 @@ export function decideSteps(
     steps.push({ kind: 'delete', pod, why: 'surplus' });
     if (!parallel) return steps;
   }
+
   if (set.spec.updateStrategy?.type === 'OnDelete' || steps.length > 0) return steps;
   return decideUpdate(set, byOrdinal, revisions, wallMs);
 }
@@ -138,6 +144,7 @@ function decideUpdate(
   const { partition = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {};
   const isHealthy = (pod: Pod): boolean =>
     !isTerminating(pod) && isAvailable(pod, set.spec.minReadySeconds ?? 0, wallMs);
+
   for (let ordinal = start + replicas - 1; ordinal >= start + partition; ordinal--) {
     const pod = byOrdinal.get(ordinal);
     if (pod === undefined) return [];
@@ -147,6 +154,7 @@ function decideUpdate(
         : [{ kind: 'delete', pod, why: 'old' }];
     if (!isHealthy(pod)) return [];
   }
+
   return [];
 }
 
@@ -170,10 +178,12 @@ export function computeStatus(
       ready++;
       if (isAvailable(pod, minReadySeconds, wallMs)) available++;
     }
+
     if (isTerminating(pod)) continue;
     if (revisionOf(pod) === revisions.current) current++;
     if (revisionOf(pod) === revisions.update) updated++;
   }
+
   let currentRevision = revisions.current;
   const wanted = set.spec.replicas ?? 1;
   const rolling = (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate';
@@ -188,6 +198,7 @@ export function computeStatus(
     currentRevision = revisions.update;
     current = updated;
   }
+
   const count = (name: string, value: number): object => (value === 0 ? {} : { [name]: value });
   return {
     ...definedFields({ observedGeneration: set.metadata.generation }),

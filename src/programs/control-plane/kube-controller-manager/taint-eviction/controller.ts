@@ -38,6 +38,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
   pods.onChange(({ type, object, old }) => {
     const key = keyOf(object);
     if (type === 'delete') return void cancel(key);
+
     const node = object.spec.nodeName ?? '';
     if (
       node === '' ||
@@ -46,6 +47,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
         old.spec.tolerations === object.spec.tolerations)
     )
       return;
+
     const found = nodes.get(node);
     if (found !== undefined && noExecuteTaints(found).length > 0)
       planEviction(object, noExecuteTaints(found));
@@ -66,18 +68,21 @@ export function startTaintEvictionController(context: ControllerContext): void {
     const stayMs = computeStayMs(taints, pod.spec.tolerations ?? []);
     const before = scheduled.get(key);
     if (stayMs === Infinity) return cancelWithEvent(key);
+
     const nowMs = context.nowMs();
     if (stayMs === 0) {
       cancel(key);
       schedule(key, nowMs, 0);
       return;
     }
+
     if (before !== undefined) {
       // The toleration time counts from the first taint. A later taint can only shorten it.
       if (before.createdMs + stayMs >= before.dueMs) return;
       cancel(key);
       return schedule(key, before.createdMs, Math.max(0, before.createdMs + stayMs - nowMs));
     }
+
     schedule(key, nowMs, stayMs);
   }
 
@@ -113,6 +118,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
       'TaintManagerEviction',
       `Marking for deletion Pod ${key}`,
     );
+
     for (let attempt = 0; attempt < attempts; attempt++) {
       try {
         yield* evict(key);

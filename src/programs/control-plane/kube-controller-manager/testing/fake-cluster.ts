@@ -52,6 +52,7 @@ export class FakeCluster {
     const server: Program = { name: 'fake-apiserver', main: (host) => this.serve(host) };
     this.world = createWorld({ seed, programs: [server, ...programs] });
     this.world.onTrace((event) => void this.events.push(event));
+
     const kubeconfig =
       'apiVersion: v1\nkind: Config\ncurrent-context: a\ncontexts:\n- name: a\n  context:\n    cluster: c\n' +
       '    user: u\nclusters:\n- name: c\n  cluster:\n    server: http://127.0.0.1:8080\nusers:\n- name: u\n  user: {}\n';
@@ -189,6 +190,7 @@ export class FakeCluster {
         generation,
       },
     };
+
     if (
       next.metadata.deletionTimestamp !== undefined &&
       (next.metadata.finalizers ?? []).length === 0 &&
@@ -199,6 +201,7 @@ export class FakeCluster {
       this.notifyWatchers(resource, 'DELETED', next);
       return next;
     }
+
     this.store.set(key, next);
     this.notifyWatchers(resource, old === undefined ? 'ADDED' : 'MODIFIED', next);
     if (resource === 'pods') this.kubelet(key, next);
@@ -222,21 +225,26 @@ export class FakeCluster {
   ): number {
     const old = this.store.get(key);
     if (old === undefined) return 404;
+
     const finalizers = new Set<string>(old.metadata.finalizers ?? []);
     if (policy === 'Foreground') finalizers.add('foregroundDeletion');
     if (policy === 'Orphan') finalizers.add('orphan');
+
     const graceful =
       resource === 'pods' &&
       grace !== 0 &&
       old.spec.nodeName !== undefined &&
       old.status?.phase !== 'Succeeded' &&
       old.status?.phase !== 'Failed';
+
     if (finalizers.size === 0 && !graceful && resource !== 'namespaces') {
       this.store.delete(key);
       this.notifyWatchers(resource, 'DELETED', old);
       return 200;
     }
+
     if (old.metadata.deletionTimestamp !== undefined) return 200;
+
     const metadata = {
       ...old.metadata,
       deletionTimestamp: this.now(),
@@ -256,6 +264,7 @@ export class FakeCluster {
       old,
       false,
     );
+
     return 200;
   }
 
@@ -278,6 +287,7 @@ export class FakeCluster {
       conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: this.now() }],
     });
     yield* host.clock.sleep(this.startMs);
+
     const ip = `10.244.0.${++this.serial}`;
     this.setStatus(key, uid, {
       phase: 'Running',
@@ -290,8 +300,10 @@ export class FakeCluster {
 
   private *stop(host: Host, key: string, uid: string): Task<void> {
     yield* host.clock.sleep(200);
+
     const pod = this.store.get(key);
     if (pod === undefined || pod.metadata.uid !== uid) return;
+
     const { deletionGracePeriodSeconds: _grace, ...metadata } = pod.metadata;
     this.write('pods', key, { ...pod, metadata }, pod, false);
   }
@@ -317,6 +329,7 @@ export class FakeCluster {
 
   private *handle(host: Host, request: HttpRequest): Task<HttpResponse | StreamReply> {
     yield* host.clock.sleep(1);
+
     const token = request.headers['authorization']
       ?.replace('Bearer token-', '')
       .replace(/-controller$/, '');
@@ -345,12 +358,16 @@ export class FakeCluster {
         reason,
         message,
       });
+
     if (parts.length === 1) {
       note('get', '', '', 200);
+
       const isServed = (group: string) =>
         (group === '') === (parts[0] === 'api') && (group !== 'example.com' || this.hasWidgets);
+
       return reply(200, discoveryOf(isServed));
     }
+
     const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
     let namespace = '';
     if (
@@ -362,10 +379,12 @@ export class FakeCluster {
       namespace = rest[1] ?? '';
       rest.splice(0, 2);
     }
+
     const [resource = '', name, subresource] = rest;
     const full = subresource === undefined ? resource : `${resource}/${subresource}`;
     const group = parts[0] === 'api' ? '' : (parts[1] ?? '');
     if (group === 'authorization.k8s.io') return reply(201, { ...body, status: { allowed: true } });
+
     const shown = group === 'events.k8s.io' ? 'events.k8s.io/events' : full;
     const key = name === undefined ? '' : this.key(resource, namespace, name);
     const old = this.store.get(key);
@@ -378,14 +397,17 @@ export class FakeCluster {
         PATCH: 'patch',
         DELETE: name === undefined ? 'deletecollection' : 'delete',
       }[request.method as string] ?? '';
+
     const done = (code: number, value: unknown): HttpResponse => {
       note(verb, shown, name ?? (value as AnyObject)?.metadata?.name ?? '', code);
       return reply(code, value);
     };
+
     const fail = (code: number, reason: string, message = reason): HttpResponse => {
       note(verb, shown, name ?? '', code);
       return refuse(code, reason, message);
     };
+
     if (
       resource === 'serviceaccounts' &&
       verb === 'get' &&
@@ -395,6 +417,7 @@ export class FakeCluster {
       this.put('serviceaccounts', { metadata: { name, namespace } });
       return done(200, this.store.get(key));
     }
+
     if (subresource === 'token')
       return done(201, {
         status: {
@@ -411,6 +434,7 @@ export class FakeCluster {
       });
     if (verb === 'watch') {
       note(verb, shown, '', 200);
+
       const watcher = { resource, namespace, box: host.tasks.mailbox<AnyObject>() };
       this.watchers.add(watcher);
       return {
@@ -424,6 +448,7 @@ export class FakeCluster {
         },
       };
     }
+
     if (verb === 'deletecollection') {
       for (const object of this.list(resource, namespace))
         this.deleteObject(
@@ -434,6 +459,7 @@ export class FakeCluster {
         );
       return done(200, {});
     }
+
     if (subresource === 'binding') {
       if (old === undefined) return fail(404, 'NotFound');
       this.write(
@@ -443,22 +469,28 @@ export class FakeCluster {
         old,
         true,
       );
+
       return done(201, {});
     }
+
     if (subresource === 'finalize') {
       if (body.spec.finalizers.length === 0) {
         this.store.delete(key);
         this.notifyWatchers(resource, 'DELETED', old);
       }
+
       return done(200, body);
     }
+
     if (verb === 'create') {
       const made =
         body.metadata.name || `${body.metadata.generateName}${(++this.serial).toString(36)}`;
+
       if (shown.startsWith('events')) {
         this.recordedEvents.push(`${body.reason}: ${body.message}`);
         return done(201, body);
       }
+
       const target = this.key(resource, namespace, made);
       if (this.store.has(target)) return fail(409, 'AlreadyExists');
       if (
@@ -470,9 +502,11 @@ export class FakeCluster {
           'Forbidden',
           `unable to create new content in namespace ${namespace} because it is being terminated`,
         );
+
       const metadata = { ...body.metadata, name: made, ...omitEmpty({ namespace }) };
       return done(201, this.write(resource, target, { ...body, metadata }, undefined, true));
     }
+
     if (shown === 'events') return done(200, body);
     if (old === undefined) return fail(404, 'NotFound', `${resource} "${name}" not found`);
     if (verb === 'get') return done(200, old);
@@ -488,8 +522,10 @@ export class FakeCluster {
         body?.propagationPolicy ?? 'Background',
         body?.gracePeriodSeconds,
       );
+
       return done(200, old);
     }
+
     const wanted: AnyObject = requestedObject(request, old);
     if (
       wanted.metadata.resourceVersion !== undefined &&
@@ -500,6 +536,7 @@ export class FakeCluster {
         'Conflict',
         `Operation cannot be fulfilled on ${resource} "${name}": the object has been modified`,
       );
+
     const next =
       subresource === 'status'
         ? {
@@ -511,6 +548,7 @@ export class FakeCluster {
             status: wanted.status,
           }
         : { ...wanted, ...(old.status === undefined ? {} : { status: old.status }) };
+
     return done(200, this.write(resource, key, next, old, subresource === undefined));
   }
 }

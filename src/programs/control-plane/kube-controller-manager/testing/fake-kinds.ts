@@ -115,6 +115,7 @@ export function discoveryOf(isServed: (group: string) => boolean): unknown {
         },
       ],
     }));
+
   return { kind: 'APIGroupDiscoveryList', items };
 }
 

@@ -25,9 +25,11 @@ export function startTtlAfterFinishedController(context: ControllerContext): voi
   function* reconcile(key: string): Task<void> {
     const cached = jobs.get(key);
     if (cached === undefined) return;
+
     const left = leftMs(cached, context.wallMs());
     if (left === undefined) return;
     if (left > 0) return queue.addAfter(key, left);
+
     const { namespace, name } = splitKey(key);
     try {
       // The cache may be stale, so check with the API server before deleting.
@@ -53,8 +55,10 @@ function leftMs(job: Job, wallMs: number): number | undefined {
   const ttl = job.spec.ttlSecondsAfterFinished;
   if (ttl === undefined || !isFinished(job) || job.metadata.deletionTimestamp !== undefined)
     return undefined;
+
   const end = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )?.lastTransitionTime;
+
   return (parseTime(end) ?? wallMs) + ttl * 1000 - wallMs;
 }

@@ -21,11 +21,13 @@ export function startValidatingPolicyStatusController(context: ControllerContext
     const policy = policies.get(key);
     const generation = policy?.metadata.generation ?? 0;
     if (policy === undefined || (policy.status?.observedGeneration ?? 0) >= generation) return;
+
     const expressionWarnings = typeCheck(policy);
     const status = {
       observedGeneration: generation,
       typeChecking: expressionWarnings.length === 0 ? {} : { expressionWarnings },
     };
+
     try {
       yield* client.updateStatus<AdmissionPolicy>(refs.validatingPolicies, '', {
         ...policy,
@@ -38,6 +40,7 @@ export function startValidatingPolicyStatusController(context: ControllerContext
       if (!isNotFound(error)) throw error;
       return;
     }
+
     if (expressionWarnings.length > 0)
       context.decided(name, key, 'warned', {
         says: 'message',

@@ -21,6 +21,7 @@ export function startExpandController(context: ControllerContext): void {
   function* reconcile(key: string): Task<void> {
     const claim = claims.get(key);
     if (claim === undefined) return;
+
     const subject = { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' };
     recorder.event(
       subject,

@@ -30,6 +30,7 @@ export function startClaimProtection(context: ControllerContext): void {
       for (const claim of claimsOf(object))
         queue.add(`${object.metadata.namespace ?? ''}/${claim}`);
   });
+
   function* reconcile(key: string): Task<void> {
     const claim = claims.get(key);
     if (
@@ -48,6 +49,7 @@ export function startClaimProtection(context: ControllerContext): void {
       'kubernetes.io/pvc-protection',
     );
   }
+
   context.start({ name, queue, workers: 1, watches: [claims, pods], reconcile });
 }
 
@@ -60,6 +62,7 @@ export function startVolumeProtection(context: ControllerContext): void {
   volumes.onChange(({ object }) => {
     if (object.metadata.deletionTimestamp !== undefined) queue.add(object.metadata.name);
   });
+
   function* reconcile(key: string): Task<void> {
     const volume = volumes.get(key);
     if (volume?.metadata.deletionTimestamp === undefined || volume.status?.phase === 'Bound')
@@ -71,6 +74,7 @@ export function startVolumeProtection(context: ControllerContext): void {
       'kubernetes.io/pv-protection',
     );
   }
+
   context.start({ name, queue, workers: 1, watches: [volumes], reconcile });
 }
 
@@ -92,6 +96,7 @@ function classesOf({
 }: PersistentVolumeClaim | PersistentVolume): readonly (string | undefined)[] {
   const { currentVolumeAttributesClassName: current, modifyVolumeStatus } = (status ??
     {}) as PersistentVolumeClaimStatus;
+
   return [
     spec.volumeAttributesClassName,
     current,
@@ -111,14 +116,17 @@ function protectAttributesClasses(context: ControllerContext): (name: string) =>
     informer.onChange(({ object, old }) => {
       for (const name of classesOf(old ?? object)) if (name) queue.add(name);
     });
+
   function* reconcile(key: string): Task<void> {
     const found = classes.get(key);
     if (found?.metadata.deletionTimestamp === undefined) return;
     if (users.some((informer) => informer.list().some((user) => classesOf(user).includes(key))))
       return;
+
     const whole = { ...found, apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttributesClass' };
     yield* release(client, refs.volumeAttributesClasses, whole, 'kubernetes.io/vac-protection');
   }
+
   context.start({
     name: 'volumeattributesclass-protection',
     queue,
@@ -126,6 +134,7 @@ function protectAttributesClasses(context: ControllerContext): (name: string) =>
     watches: [classes, ...users],
     reconcile,
   });
+
   return (name) => queue.add(name);
 }
 

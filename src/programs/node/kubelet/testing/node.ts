@@ -25,6 +25,7 @@ const web: Program = {
     yield* serveHttp(host, host.network.listen(':80'), function* () {
       return { status: 200, headers: {}, body: host.hostname };
     });
+
     return 0;
   },
 };
@@ -65,6 +66,7 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
   world
     .addMachine({ name: 'm', address: '192.168.1.10', units: [{ program: 'small-api' }] })
     .powerOn();
+
   const files: Record<string, unknown> = {
     '/etc/hosts': '127.0.0.1 localhost\n',
     '/etc/kubernetes/kubelet.conf': kubeconfig,
@@ -99,12 +101,15 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
   });
   world.run(10);
   node.powerOn();
+
   const giveCidr = (): void => {
     world.run(3000);
+
     const object = api.objects.get('nodes//w1');
     if (object !== undefined) api.put('nodes', { ...object, spec: { podCIDR: '10.244.1.0/24' } });
     world.run(9000);
   };
+
   const pod = (name: string): Record<string, any> =>
     api.objects.get(`pods/default/${name}`) as never;
   const create = (name: string, spec: object): void =>
@@ -133,5 +138,6 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
           each['kind'] === 'Event' && (each['involvedObject'] as { name: string }).name === name,
       )
       .map((each) => `${each['reason'] as string}: ${each['message'] as string}`);
+
   return { api, world, node, giveCidr, pod, create, events };
 }

@@ -54,6 +54,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
   let serial = 0;
   const keyOf = (resource: string, namespace: string, name: string): string =>
     `${resource}/${namespace}/${name}`;
+
   const save = (resource: string, object: Json): Stored => {
     const meta = object['metadata'] as Stored['metadata'];
     const key = keyOf(resource, meta.namespace ?? '', meta.name);
@@ -64,18 +65,22 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
     objects.set(key, stored);
     for (const watcher of watchers) {
       if (watcher.resource !== resource) continue;
+
       const was = watcher.seen.has(key);
       if (watcher.matches(stored)) {
         watcher.seen.add(key);
         watcher.box.put({ type: was ? 'MODIFIED' : 'ADDED', object: stored });
       } else if (was) watcher.box.put({ type: 'DELETED', object: stored });
     }
+
     return stored;
   };
+
   const drop = (resource: string, key: string): void => {
     const object = objects.get(key);
     if (object === undefined) return;
     objects.delete(key);
+
     const gone = {
       ...object,
       metadata: { ...object.metadata, resourceVersion: String(++revision) },
@@ -84,6 +89,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       if (watcher.resource === resource && watcher.seen.delete(key))
         watcher.box.put({ type: 'DELETED', object: gone });
   };
+
   const refuse = (code: number, reason: string): HttpResponse => ({
     status: code,
     headers: {},
@@ -101,6 +107,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
   function handle(host: Host, request: HttpRequest): HttpResponse | StreamReply {
     const parts = request.path.split('/').filter((part) => part !== '');
     if (parts.some((part) => unavailable.has(part))) return refuse(503, 'ServiceUnavailable');
+
     const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
     const namespace = rest[0] === 'namespaces' && rest.length > 2 ? (rest[1] ?? '') : '';
     const [resource = '', name = '', subresource = ''] = namespace === '' ? rest : rest.slice(2);
@@ -114,15 +121,18 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
         user: request.headers['user-agent'] ?? '',
         body: request.body,
       });
+
     const key = keyOf(resource, namespace, name);
     const selector = query.get('fieldSelector') ?? '';
     const matches = (object: Stored): boolean => {
       if (namespace !== '' && object.metadata.namespace !== namespace) return false;
+
       const [field, value] = selector.split('=');
       if (field === 'metadata.name') return object.metadata.name === value;
       if (field === 'spec.nodeName') return (object['spec'] as Json)['nodeName'] === value;
       return true;
     };
+
     if (request.method === 'GET' && name === '') {
       const all = [...objects].filter(
         ([each, object]) => each.startsWith(`${resource}/`) && matches(object),
@@ -138,6 +148,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
             items: all.map(([, object]) => object),
           },
         };
+
       const watcher = {
         resource,
         matches,
@@ -159,6 +170,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
         },
       };
     }
+
     const existing = objects.get(key);
     if (request.method === 'GET')
       return existing === undefined
@@ -171,6 +183,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
           headers: {},
           body: { status: { token: `token-${name}`, expirationTimestamp: '2026-01-01T01:00:07Z' } },
         };
+
       const body = request.body as Stored;
       const made = keyOf(resource, namespace, body.metadata.name);
       if (objects.has(made)) return refuse(409, 'AlreadyExists');
@@ -184,6 +197,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
         }),
       };
     }
+
     if (existing === undefined) return refuse(404, 'NotFound');
     if (request.method === 'PUT')
       return { status: 200, headers: {}, body: save(resource, { ...(request.body as Json) }) };
@@ -193,6 +207,7 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
         headers: {},
         body: save(resource, merge(existing, request.body as Json) as Json),
       };
+
     const grace = (request.body as { gracePeriodSeconds?: number } | undefined)?.gracePeriodSeconds;
     if (resource === 'pods' && grace !== 0)
       save(resource, {
@@ -213,12 +228,14 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       const answer = function* (request: HttpRequest): Task<HttpResponse | StreamReply> {
         return handle(host, request);
       };
+
       if (tls !== undefined)
         host.tasks.spawn('secure', serveHttp(host, host.network.listen(':6443'), answer, { tls }));
       yield* serveHttp(host, host.network.listen(':8080'), answer);
       return 0;
     },
   };
+
   return {
     program,
     objects,
@@ -249,9 +266,11 @@ const mergeKeys: Record<string, string> = {
 
 function merge(old: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
+
   const result: Json = { ...(typeof old === 'object' && !Array.isArray(old) ? (old as Json) : {}) };
   for (const [key, value] of Object.entries(patch as Json)) {
     if (key.startsWith('$')) continue;
+
     const mergeKey = mergeKeys[key];
     if (value === null) delete result[key];
     else if (mergeKey !== undefined && Array.isArray(value)) {
@@ -261,6 +280,7 @@ function merge(old: unknown, patch: unknown): unknown {
         if (at < 0) list.push(merge({}, entry) as Json);
         else list[at] = merge(list[at], entry) as Json;
       }
+
       const order = (patch as Json)[`$setElementOrder/${key}`] as Json[] | undefined;
       result[key] =
         order === undefined
@@ -270,5 +290,6 @@ function merge(old: unknown, patch: unknown): unknown {
               .filter((entry) => entry !== undefined);
     } else result[key] = merge(result[key], value);
   }
+
   return result;
 }

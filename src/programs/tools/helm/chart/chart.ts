@@ -64,6 +64,7 @@ export function parseValues(yaml: string, context: string): Dict {
   const { value, problem } = tryParseYaml(yaml);
   if (problem !== undefined)
     throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
+
   const values = fromJson(value ?? {}, 'float64');
   if (isDict(values)) return values;
   throw new HelmError(
@@ -78,12 +79,14 @@ export function parseValues(yaml: string, context: string): Dict {
 export function readMetadata(files: Files): Metadata {
   const yaml = files.get('Chart.yaml');
   if (yaml === undefined) throw new HelmError('Chart.yaml file is missing');
+
   const documents = [yaml, files.get('requirements.yaml') ?? ''].map(tryParseYaml);
   const problem = documents.find((each) => each.problem !== undefined)?.problem;
   if (problem !== undefined)
     throw new HelmError(
       `cannot load Chart.yaml: error converting YAML to JSON: ${problem.message}`,
     );
+
   const withoutNulls = JSON.stringify(
     Object.assign({}, ...documents.map((each) => each.value)),
     (_, value: unknown) => value ?? undefined,
@@ -115,6 +118,7 @@ export function loadChart(files: Files, depth = 0): Chart {
   const problem = findMetadataProblem(metadata);
   if (problem !== undefined) throw new HelmError(`validation: chart.metadata.${problem}`);
   if (depth > maxDepth) throw new HelmError(`subcharts are nested more than ${maxDepth} deep`);
+
   const below = filesBelow(files, 'charts');
   const names = new Set(
     [...below.keys()].map((path) => path.replace(/\/.*/, '')).filter((name) => !/^[._]/.test(name)),
@@ -124,6 +128,7 @@ export function loadChart(files: Files, depth = 0): Chart {
     if (archive === undefined) return loadChart(filesBelow(below, name), depth + 1);
     return name.endsWith('.tgz') ? loadChart(unpack(archive, name), depth + 1) : [];
   });
+
   return {
     metadata,
     files,
@@ -137,11 +142,13 @@ export function readChartFiles(disk: Disk, path: string): Files | undefined {
   const archive = disk.readText(path);
   if (archive !== undefined) return unpack(archive, path);
   if (!disk.exists(path)) return undefined;
+
   const prefix = path.replace(/\/?$/, '/');
   if (!disk.exists(`${prefix}Chart.yaml`))
     throw new HelmError(
       `unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`,
     );
+
   // The shell represents an empty folder with a file named .folder.
   const isIgnored = ignoreRules(
     `${disk.readText(`${prefix}.helmignore`) ?? ''}\ntemplates/.?*\n${folderMarker}`,
@@ -165,6 +172,7 @@ function ignoreRules(rules: string): (path: string) => boolean {
         `${/\/./.test(line) ? '' : '{,**/}'}${glob}${line.endsWith('/') ? '/**' : '{,/**}'}`,
       );
     });
+
   return (path) => matchers.some((matches) => matches(path));
 }
 
@@ -173,6 +181,7 @@ function unpack(archive: string, name: string): Files {
   const entries = tar === undefined ? undefined : readArchive(tar);
   if (entries === undefined)
     throw new HelmError(`file '${name}' does not appear to be a gzipped archive`);
+
   const files = entries
     .filter(({ folder }) => !folder)
     .map((entry) => [cleanPath(entry.name.replace(/^[^/]*\/+/, '')), entry.content] as const);

@@ -24,6 +24,7 @@ function* lintMetadata({ name, apiVersion, version, icon }: Metadata): Iterable<
     const problem = apiVersion === undefined ? 'is required' : `'${apiVersion}' is not valid`;
     yield ['ERROR', 'Chart.yaml', `apiVersion ${problem}. The value must be either "v1" or "v2"`];
   }
+
   if (parseVersion(version) === undefined)
     yield [
       'ERROR',
@@ -38,6 +39,7 @@ const nameRuleOf = (kind: string) => (kind.includes('Role') ? 'path-segment' : '
 function* lintDocument(path: string, text: string): Iterable<Finding> {
   const draft = parseDraft(text, 'unable to parse YAML');
   if (draft === undefined) return;
+
   const [kind, name] = [String(draft.kind), String(draft.metadata?.name ?? '')];
   const [problem] = validateName(nameRuleOf(kind), name);
   if (problem !== undefined)
@@ -65,9 +67,11 @@ export function lint(host: Host, files: Files, given: Dict, namespace: string): 
     findings.push(...lintMetadata(readMetadata(files)));
     if (!files.has('values.yaml')) findings.push(['INFO', 'values.yaml', 'file does not exist']);
     path = 'templates/';
+
     const chart = resolveSubcharts(loadChart(files), given);
     const values = computeValues(chart, given);
     checkSchemas(host, chart, values);
+
     const rendered = render(host, chart, values, {
       release: { name: 'test-release', namespace, revision: 1, isUpgrade: false },
       capabilities: offlineCapabilities,
@@ -85,5 +89,6 @@ export function lint(host: Host, files: Files, given: Dict, namespace: string): 
     if (!(error instanceof HelmError)) throw error;
     findings.push(['ERROR', path, error.message]);
   }
+
   return findings;
 }

@@ -30,6 +30,7 @@ const installOrder =
 function byKind(a: { readonly kind: string }, b: { readonly kind: string }): number {
   const rank = (kind: string): number =>
     installOrder.includes(kind) ? installOrder.indexOf(kind) : installOrder.length;
+
   return rank(a.kind) - rank(b.kind) || ascending(a.kind, b.kind);
 }
 
@@ -96,6 +97,7 @@ export function sortManifests(rendered: Files): {
       }
     }
   }
+
   return { documents: documents.sort(byKind), hooks: hooks.sort(byKind) };
 }
 
@@ -104,6 +106,7 @@ export function crdDocuments(chart: Chart, folder = chart.metadata.name): Docume
   const own = [...chart.files]
     .filter(([path]) => /^crds\/.*\.(ya?ml|json)$/.test(path))
     .map(([path, text]) => ({ path: `${folder}/${path}`, text }));
+
   return [
     ...own,
     ...chart.subcharts.flatMap((each) =>

@@ -56,6 +56,7 @@ export function chartObject({ metadata }: Chart, isRoot: boolean): Dict {
     kubeVersion = '',
     type = '',
   } = metadata;
+
   return dictOf({
     Name: name,
     Version: version,
@@ -99,6 +100,7 @@ export function filesObject(files: Files): Dict {
     func([], () =>
       toYaml(new Map([...files].map(([path, text]) => [baseName(path), encode(text)]))),
     );
+
   return withMethods(new Map<string, Value>(files), {
     Get: get,
     GetBytes: get,

@@ -111,6 +111,7 @@ export function render(host: Host, chart: Chart, values: Dict, options: RenderOp
   files.sort(
     (a, b) => b.path.split('/').length - a.path.split('/').length || ascending(b.path, a.path),
   );
+
   try {
     for (const { path, text } of files) templates.add(path, text);
     const rendered = new Map<string, string>();
@@ -118,6 +119,7 @@ export function render(host: Host, chart: Chart, values: Dict, options: RenderOp
       scope.set('Template', dictOf({ Name: path, BasePath: basePath }));
       rendered.set(path, withoutNoValue(templates.execute(path, scope)));
     }
+
     return rendered;
   } catch (error) {
     if (error instanceof ParseError)
@@ -135,6 +137,7 @@ function helmFunctions(templates: () => Templates, { lookup, onRefusal }: Render
     onRefusal(message);
     return '';
   };
+
   return {
     include: func(['string', 'any'], (name, data) => {
       if (!templates().has(name))
@@ -179,10 +182,12 @@ function explain(error: ExecError): string {
     )
   )
     return error.message;
+
   const steps = chain.map((each) =>
     each instanceof ExecError
       ? `${each.place}\n  ${each.doing}:\n    ${each.problem}`
       : each.message,
   );
+
   return steps.join(':\n');
 }

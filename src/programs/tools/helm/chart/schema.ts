@@ -96,15 +96,19 @@ function findOwnProblem(schema: Schema, value: unknown): string | undefined {
     !(types.includes('integer') && Number.isInteger(value))
   )
     return `got ${typeOf(value)}, want ${types.join(' or ')}`;
+
   const allowed = schema.const === undefined ? schema.enum : [schema.const];
   if (allowed?.some((each) => sameJson(each, value)) === false)
     return `value must be ${allowed.length > 1 ? 'one of ' : ''}${listed(allowed)}`;
+
   const beyond = findBoundProblem(schema, value);
   if (beyond !== undefined) return beyond;
   if (typeof value === 'string' && !matches(pattern, value))
     return `'${value}' does not match pattern '${pattern}'`;
+
   const missing =
     schema.required?.filter((key) => isRecord(value) && !Object.hasOwn(value, key)) ?? [];
+
   return missing.length === 0
     ? undefined
     : `missing ${missing.length > 1 ? 'properties' : 'property'} ${listed(missing)}`;
@@ -118,8 +122,10 @@ function findProblems(
   depth: number,
 ): string[] {
   if (depth > maxDepth) throw new HelmError('values.schema.json refers to itself without end');
+
   const { root, gaps } = walk;
   if (given === undefined || given === null || given === true) return [];
+
   const { success, output: schema, issues } = v.safeParse(keywords, given);
   if (!success || !isRecord(given)) {
     gaps.add(
@@ -127,8 +133,10 @@ function findProblems(
         ? `the schema ${written(given)}`
         : `this form of ${v.getDotPath(issues[0])}`,
     );
+
     return [];
   }
+
   for (const keyword of uncheckedKeywords) if (Object.hasOwn(given, keyword)) gaps.add(keyword);
   const check = (inner: unknown, part = value, at = path): string[] =>
     findProblems(walk, inner, part, at, depth + 1);
@@ -136,15 +144,18 @@ function findProblems(
   const fitting = (choices: readonly unknown[]): number[] =>
     choices.flatMap((choice, at) => (check(choice).length === 0 ? at : []));
   if (schema.anyOf !== undefined && fitting(schema.anyOf).length === 0) own.push("'anyOf' failed");
+
   const chosen = schema.oneOf && fitting(schema.oneOf);
   if (chosen?.length === 0) own.push("'oneOf' failed, none matched");
   // Report multiple matches only if every keyword was checked, because an unchecked one might have
   // distinguished them.
   if (chosen?.[1] !== undefined && gaps.size === 0)
     own.push(`'oneOf' failed, subschemas ${chosen[0]}, ${chosen[1]} matched`);
+
   const steps = schema.$ref?.startsWith('#') ? schema.$ref.split('/').slice(1) : undefined;
   const referred = steps?.reduce((owner, key) => (isRecord(owner) ? owner[key] : undefined), root);
   if (schema.$ref !== undefined && referred === undefined) gaps.add(`$ref: ${schema.$ref}`);
+
   const inner = [referred, ...(schema.allOf ?? [])].flatMap((each) => check(each));
   if (Array.isArray(value))
     inner.push(...value.flatMap((item, at) => check(schema.items, item, `${path}/${at}`)));
@@ -156,6 +167,7 @@ function findProblems(
     if (property === false) own.push(`additional properties '${key}' not allowed`);
     else inner.push(...check(property, item, `${path}/${key}`));
   }
+
   return [...own.map((problem) => `- at '${path}': ${problem}\n`), ...inner];
 }
 
@@ -165,11 +177,13 @@ function report(chart: Chart, values: Dict, gaps: Set<string>): string {
     throw new HelmError(
       `cannot read values.schema.json of ${chart.metadata.name}: ${problem.message}`,
     );
+
   const problems = findProblems({ root: schema, gaps }, schema, toJson(values), '', 0);
   const ofSubcharts = chart.subcharts.map((subchart) => {
     const own = values.get(subchart.metadata.name);
     return isDict(own) ? report(subchart, own, gaps) : '';
   });
+
   return (
     (problems.length === 0 ? '' : `${chart.metadata.name}:\n${problems.join('')}`) +
     ofSubcharts.join('')

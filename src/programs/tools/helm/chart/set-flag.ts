@@ -22,6 +22,7 @@ function withValue(
     const dict = isDict(owner) ? owner : new Map<string, Value>();
     return dict.set(step, withValue(dict.get(step), rest, value));
   }
+
   const list = isList(owner) ? owner : [];
   return Array.from({ length: Math.max(list.length, step + 1) }, (_, at) =>
     at === step ? withValue(list[at], rest, value) : (list[at] ?? null),
@@ -50,10 +51,12 @@ export function applyAssignments(
 ): void {
   const assignment =
     /((?:\\.|[^=,\\])*)(?:=(?:\{((?:\\.|[^}\\])*)\}|((?:\\.|[^,\\])*)))?(?:,|\\?$)/gsy;
+
   for (const [whole, key = '', list, scalar] of line.matchAll(assignment)) {
     if (whole === '') continue;
     if (list === undefined && scalar === undefined)
       throw new HelmError(`failed parsing --${flag} data: key "${key}" has no value`);
+
     const items = list?.split(/(?<!\\),/).map((item) => read(unescaped(item)));
     setValue(values, key, items ?? read(unescaped(scalar ?? '')), flag);
   }

@@ -13,6 +13,7 @@ export function overlay(base: Dict, over: Dict): Dict {
     const below = result.get(key);
     result.set(key, isDict(below) && isDict(value) ? overlay(below, value) : deepCopy(value));
   }
+
   return result;
 }
 
@@ -31,6 +32,7 @@ function withDefaults(given: Dict, defaults: Dict): Dict {
       result.set(key, withDefaults(dictAt(given, key), fallback));
     else if (value === undefined && fallback !== null) result.set(key, deepCopy(fallback));
   }
+
   return result;
 }
 
@@ -44,6 +46,7 @@ export function computeValues(chart: Chart, given: Dict): Dict {
     const { name } = subchart.metadata;
     if (!isNil(values.get(name)) && !isDict(values.get(name)))
       throw new HelmError(`type mismatch on ${name}`);
+
     // In Helm 4.2 a parent's null reaches the subchart only if the user gives that subchart some
     // value.
     const own = given.has(name)
@@ -52,6 +55,7 @@ export function computeValues(chart: Chart, given: Dict): Dict {
     own.set('global', overlay(dictAt(own, 'global'), dictAt(values, 'global')));
     values.set(name, computeValues(subchart, own));
   }
+
   return values;
 }
 
@@ -89,6 +93,7 @@ function withAliases(chart: Chart): Chart {
           metadata: { ...subchart.metadata, name: alias },
         }));
   });
+
   return { ...chart, subcharts };
 }
 
@@ -100,6 +105,7 @@ function withoutDisabled(chart: Chart, values: Dict, tags: Dict): Chart {
     if (dependency !== undefined && !isEnabled(dependency, values, tags)) return [];
     return withoutDisabled(subchart, dictAt(values, subchart.metadata.name), tags);
   });
+
   return withImports({ ...chart, subcharts });
 }
 
@@ -123,6 +129,7 @@ function withImports(chart: Chart): Chart {
         );
     }
   }
+
   return { ...chart, values };
 }
 
@@ -136,6 +143,7 @@ export function resolveSubcharts(chart: Chart, given: Dict): Chart {
     throw new HelmError(
       `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.map(({ name }) => name).join(', ')}`,
     );
+
   const aliased = withAliases(chart);
   const values = computeValues(aliased, given);
   return withoutDisabled(aliased, values, dictAt(values, 'tags'));

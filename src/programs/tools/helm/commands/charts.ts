@@ -29,6 +29,7 @@ function runCreate(helm: Helm, path: string): void {
   helm.line(`Creating ${path}`);
   if (!/^[\w.-]+$/.test(name))
     throw new HelmError('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"');
+
   const files = starterFiles(name);
   for (const file of [...files.keys()].map((each) => absolute(helm.host, `${path}/${each}`)))
     if (helm.host.disk.exists(file))
@@ -58,6 +59,7 @@ function* runTemplate(helm: Helm, first: string, second?: string): Task<void> {
   const { flags } = helm;
   const name = second === undefined ? 'release-name' : first;
   checkReleaseName(name);
+
   const order = orderOf(helm, name, findChart(helm, second ?? first), yield* readValues(helm));
   const rendered = yield* renderOrder(helm.host, order, {
     release: { name, namespace: helm.namespace, revision: 1, isUpgrade: flags.bool('is-upgrade') },
@@ -97,6 +99,7 @@ function* runLint(helm: Helm, ...given: string[]): Task<void> {
   let failures = 0;
   for (const path of paths) {
     helm.line(`==> Linting ${path}`);
+
     const findings = lint(
       helm.host,
       readChartFiles(helm.host.disk, absolute(helm.host, path)) ?? new Map(),
@@ -113,6 +116,7 @@ function* runLint(helm: Helm, ...given: string[]): Task<void> {
       ),
     );
   }
+
   const summary = `${paths.length} chart(s) linted, ${failures} chart(s) failed`;
   if (failures > 0) throw new HelmError(summary);
   helm.line(summary);
@@ -155,6 +159,7 @@ function runPackage(helm: Helm, path: string): void {
   const chart = localChart(helm, path);
   // This fails if a dependency is missing.
   resolveSubcharts(chart, new Map());
+
   const target = absolute(
     helm.host,
     `${helm.flags.string('destination')}/${archiveName(chart.metadata)}`,
@@ -184,6 +189,7 @@ function updateDependencies(helm: Helm, path = '.'): void {
   for (const { name, repository } of wanted)
     if (!repository.startsWith('file://')) helm.line(`Downloading ${name} from repo ${repository}`);
   helm.line('Deleting outdated charts');
+
   const isOutdated = (file: string): boolean =>
     wanted.some(({ name }) => file.replace(/-v?\d[^/]*\.tgz$/, '') === `charts/${name}`);
   for (const file of [...files.keys()].filter(isOutdated))
@@ -199,9 +205,11 @@ function listDependencies(helm: Helm, path = '.'): void {
   const { metadata, subcharts, files } = localChart(helm, path);
   if (metadata.dependencies === undefined)
     return helm.line(`WARNING: no dependencies at ${path}/charts`);
+
   const rows = metadata.dependencies.map(({ name, version = '', repository }) => {
     const found = subcharts.find((each) => each.metadata.name === name)?.metadata;
     if (found === undefined) return { name, version, repository, status: 'missing' };
+
     const form = files.has(`charts/${archiveName(found)}`) ? 'ok' : 'unpacked';
     return {
       name,

@@ -108,6 +108,7 @@ function* runInstall(
         ? 'must either provide a name or specify --generate-name'
         : 'cannot set --generate-name and also specify a name',
     );
+
   const chart = findChart(helm, reference);
   const generated = `${chart.metadata.name}-${Math.floor(helm.host.clock.wallMs() / 1000)}`;
   const order = orderOf(helm, name ?? generated, chart, yield* readValues(helm));
@@ -117,8 +118,10 @@ function* runInstall(
 /** An upgrade reuses the old values only if no new ones are given, unless a flag overrides that. */
 function valuesForUpgrade({ flags }: Helm, current: Release, given: Dict): Dict {
   if (flags.bool('reset-values')) return given;
+
   const reuses =
     flags.bool('reuse-values') || flags.bool('reset-then-reuse-values') || given.size === 0;
+
   return reuses ? overlay(givenValues(current), given) : given;
 }
 
@@ -169,6 +172,7 @@ function* runTest(helm: Helm, name: string): Task<void> {
     const { body = '' } = yield* explained(`unable to get pod logs for ${hook.name}`, request);
     helm.line(`\nPOD LOGS: ${hook.name}\n${String(body)}`);
   }
+
   if (failure !== undefined) throw failure;
 }
 

@@ -38,9 +38,11 @@ export function findChart(helm: Helm, reference: string): Chart {
     throw new HelmError(
       notSimulated('charts at an address', 'Bring the archive as a file, and name that.'),
     );
+
   const files = readChartFiles(helm.host.disk, absolute(helm.host, reference));
   if (files !== undefined) return loadChart(files);
   if (/^[./]/.test(reference)) throw new HelmError(`path "${reference}" not found`);
+
   const [repository = '', name] = reference.split('/');
   if (name === undefined)
     throw new HelmError(
@@ -64,17 +66,20 @@ export function* readValues(helm: Helm): Task<Dict> {
         text += chunk;
     values = overlay(values, parseValues(text, `failed to parse ${path}`));
   }
+
   const setOne = (name: string, line: string, read: (text: string) => Value): void => {
     const [key = '', text] = line.split(/=(.*)/s);
     if (text === undefined)
       throw new HelmError(`failed parsing --${name} data: key "${key}" has no value`);
     setValue(values, key, read(text), name);
   };
+
   for (const line of flags.list('set-json')) {
     if (line.trimStart().startsWith('{'))
       values = overlay(values, parseValues(line, 'failed parsing --set-json data'));
     else setOne('set-json', line, readJson);
   }
+
   for (const line of flags.list('set')) applyAssignments(values, line, 'set', typedValue);
   for (const line of flags.list('set-string')) applyAssignments(values, line, 'set-string', String);
   for (const line of flags.list('set-file'))

@@ -47,12 +47,14 @@ export function describeRelease(release: Release, sections: Sections): string {
     );
   lines.push(`DESCRIPTION: ${info.description}`);
   if (sections.resources) lines.push('RESOURCES:', sections.resources);
+
   const tests = release.hooks?.filter(({ events }) => events.includes('test')) ?? [];
   if (tests.length === 0) lines.push('TEST SUITE: None');
   for (const { name: test, last_run: run } of tests.filter((each) => each.last_run.phase !== '')) {
     lines.push(`TEST SUITE:     ${test}`, `Last Started:   ${shownTime(run.started_at)}`);
     lines.push(`Last Completed: ${shownTime(run.completed_at)}`, `Phase:          ${run.phase}`);
   }
+
   if (sections.hasValues)
     lines.push(
       'USER-SUPPLIED VALUES:',
@@ -73,6 +75,7 @@ interface Table {
 /** The objects of a release and their pods, as `kubectl get` shows them. */
 function* describeResources(cluster: Cluster, release: Release): Task<string> {
   const tables = new Map<string, string[][]>();
+
   function* add(title: string, path: string, query = {}): Task<void> {
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
     const response = yield* ignoring(
@@ -87,8 +90,10 @@ function* describeResources(cluster: Cluster, release: Release): Task<string> {
     ];
     if (rows.length > 0) tables.set(title, [...known, ...rows.map(({ cells }) => shown(cells))]);
   }
+
   for (const { mapping, namespace, name, object } of yield* cluster.resourcesOf(release.manifest)) {
     yield* add(`${mapping.version}/${mapping.kind}`, resourcePath(mapping, namespace, name));
+
     const { spec } = object as {
       readonly spec?: {
         readonly selector?: { readonly matchLabels?: Readonly<Record<string, string>> };
@@ -100,6 +105,7 @@ function* describeResources(cluster: Cluster, release: Release): Task<string> {
     if (mapping.group === 'apps' && labelSelector !== '')
       yield* add('v1/Pod(related)', resourcePath(refs.pods, namespace), { labelSelector });
   }
+
   return [...tables]
     .map(([title, rows]) => `==> ${title}\n${columns(rows, '   ').replace(/ +$/gm, '')}\n`)
     .join('');
@@ -117,6 +123,7 @@ function* runList(helm: Helm): Task<void> {
   const { flags } = helm;
   const filter = compileRegex(flags.string('filter'));
   if ('problem' in filter) throw new HelmError(`error parsing regexp: ${filter.problem}`);
+
   const cluster = yield* helm.connect();
   const revisions = yield* listRevisions(
     cluster,
@@ -155,6 +162,7 @@ function* runHistory(helm: Helm, name: string): Task<void> {
   const cluster = yield* helm.connect();
   const history = yield* listRevisions(cluster, cluster.namespace, name);
   if (history.length === 0) throw new HelmError('release: not found');
+
   const rows = history.slice(-helm.flags.int('max')).map((each) => {
     const { last_deployed: updated, description } = each.info;
     const row = { revision: each.version, updated, description, ...summaryOf(each) };

@@ -88,6 +88,7 @@ function pull(helm: Helm, reference: string): void {
   const destination = flags.string('destination');
   if (!flags.bool('untar'))
     return writeFiles(host, destination, new Map([[archiveName(chart.metadata), pack(chart)]]));
+
   const folder = `${flags.string('untardir') || destination}/${chart.metadata.name}`;
   if (host.disk.exists(absolute(host, folder)))
     throw new HelmError(

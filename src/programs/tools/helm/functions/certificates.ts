@@ -39,6 +39,7 @@ function keyOf(pem: string): string {
 function authorityOf(pair: Value): Authority {
   if (!(pair instanceof Struct) || pair.type !== pairType)
     throw new CallError(`wrong type for value; expected ${pairType}; got ${goType(pair)}`);
+
   const [certificate] = decodeCertificates(pair.fields.get('Cert') as string);
   if (certificate === undefined) throw new CallError('unable to decode certificate');
   return { certificate, privateKey: keyOf(pair.fields.get('Key') as string) };
@@ -64,6 +65,7 @@ function namesOf(addresses: Value, names: Value) {
 
 export function certificateFunctions({ random, clock }: Pick<Host, 'random' | 'clock'>): Funcs {
   const newKey = (): string => encodePrivateKey(random.hex(32));
+
   /** Without `signer`, the certificate is self-signed. */
   function issue(
     commonName: string,
@@ -86,6 +88,7 @@ export function certificateFunctions({ random, clock }: Pick<Host, 'random' | 'c
     const { certificate } = issueCertificate(random, request, signer ?? itself);
     return pairOf(encodeCertificate(certificate), keyPem);
   }
+
   const leaf = ['string', 'any', 'any', 'int'] as const;
   return {
     genPrivateKey: func(['string'], (type) =>

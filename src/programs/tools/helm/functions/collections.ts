@@ -52,11 +52,13 @@ function merge(target: Dict, source: Dict, overwrites: boolean): Dict {
     if (isDict(present) && isDict(value)) merge(present, value, overwrites);
     else if (overwrites || (!isTrue(present) && !isNil(value))) target.set(key, value);
   }
+
   return target;
 }
 
 function dig(args: readonly Value[]): Value {
   if (args.length < 3) throw new CallError('dig needs at least three arguments');
+
   let value = args.at(-1);
   for (const key of args.slice(0, -2).map(show)) {
     if (!isDict(value))
@@ -66,6 +68,7 @@ function dig(args: readonly Value[]): Value {
     if (!value.has(key)) return args.at(-2);
     value = value.get(key);
   }
+
   return value;
 }
 

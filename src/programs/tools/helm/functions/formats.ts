@@ -31,11 +31,13 @@ export const toYaml = (value: Value): string => printYaml(toJson(value)).replace
 function reader(parse: (text: string) => unknown, shape: 'map' | 'list'): Func {
   const failed = (message: string): Value =>
     shape === 'map' ? dictOf({ Error: message }) : [message];
+
   return func(['string'], (text) => {
     try {
       const json = parse(text) ?? (shape === 'map' ? {} : []);
       const value = fromJson(json, 'float64');
       if (shape === 'map' ? isDict(value) : isList(value)) return value;
+
       const context = parse === parseYaml ? 'error unmarshaling JSON: while decoding JSON: ' : '';
       const type = shape === 'map' ? 'map[string]interface {}' : '[]interface {}';
       return failed(
@@ -61,6 +63,7 @@ function adler32(text: string): string {
     a = (a + byte) % 65521;
     b = (b + a) % 65521;
   }
+
   return String(b * 65536 + a);
 }
 
@@ -84,6 +87,7 @@ function semver(text: string): Struct {
     Original: text,
     String: written,
   };
+
   return withMethods(new Struct('*semver.Version', written, fields), {
     Compare: func(['any'], (other) =>
       BigInt(compareVersions(version, versionOf(other instanceof Struct ? other.text : ''))),

@@ -34,6 +34,7 @@ export function* install(
 ): Task<Release> {
   const { name } = order;
   checkReleaseName(name);
+
   const isDry = options.dryRun !== 'none';
   const previous = isDry
     ? undefined
@@ -44,6 +45,7 @@ export function* install(
   )
     throw new HelmError('release name check failed: cannot reuse a name that is still in use');
   if (options.installsCrds && !isDry) yield* installCrds(cluster, order);
+
   const draft = yield* draftRelease(cluster, order, previous, false, options.dryRun !== 'client');
   const wanted = yield* explained(unbuildable, cluster.resourcesOf(draft.manifest));
   if (!options.takesOwnership)
@@ -51,12 +53,14 @@ export function* install(
   if (isDry) return withStatus(draft, 'pending-install', 'Dry run complete');
   if (options.createsNamespace) yield* createNamespace(cluster);
   yield* createRevision(cluster, draft);
+
   const operation = new Operation(cluster, draft, options);
   const failure = yield* failureOf(operation.deploy('install', [], wanted));
   if (failure === undefined) {
     yield* operation.record('deployed', options.description || 'Install complete');
     return operation.release;
   }
+
   yield* operation.record('failed', `Release "${name}" failed: ${failure.message}`);
   if (!options.rollsBack) throw failure;
   yield* uninstall(cluster, name, options, false);
@@ -95,6 +99,7 @@ function findForeignMarks({ metadata }: ApiObject, release: Release): string[] {
           ? `${kind} validation error: missing key "${key}": must be set to "${value}"`
           : `${kind} validation error: key "${key}" must equal "${value}": current value is "${found[key]}"`,
       );
+
   return [
     ...compare('label', labels, metadata.labels),
     ...compare('annotation', annotations, metadata.annotations),
@@ -121,6 +126,7 @@ export function findCurrent(name: string, history: readonly Release[]): Release 
   const last = history.at(-1);
   if (last?.info.status.startsWith('pending'))
     throw new HelmError('another operation (install/upgrade/rollback) is in progress');
+
   const current = history.findLast(({ info }) => info.status === 'deployed') ?? last;
   if (current === undefined || current.info.status.startsWith('uninstall'))
     throw new HelmError(`"${name}" has no deployed releases`);
@@ -150,6 +156,7 @@ export function* upgrade(
     yield* explained('unable to continue with update', checkOwnership(cluster, draft, added));
   if (options.dryRun !== 'none') return withStatus(draft, 'pending-upgrade', 'Dry run complete');
   yield* addRevision(cluster, draft, history, maxHistory);
+
   const operation = new Operation(cluster, draft, options);
   const failure = yield* failureOf(operation.deploy('upgrade', old, wanted));
   if (failure === undefined) {
@@ -157,8 +164,10 @@ export function* upgrade(
     yield* operation.record('deployed', options.description || 'Upgrade complete');
     return operation.release;
   }
+
   yield* operation.record('failed', `Upgrade "${name}" failed: ${failure.message}`);
   if (!options.rollsBack) throw failure;
+
   const good = history.findLast(
     ({ info }) => info.status === 'deployed' || info.status === 'superseded',
   );
@@ -166,6 +175,7 @@ export function* upgrade(
     throw new HelmError(
       `unable to find a previously successful release when attempting to rollback. original upgrade error: ${failure.message}`,
     );
+
   const context = `an error occurred while rolling back the release. original upgrade error: ${failure.message}`;
   yield* explained(context, rollback(cluster, name, good.version, options, maxHistory));
   throw new HelmError(
@@ -197,9 +207,11 @@ export function* rollback(
   const history = yield* listRevisions(cluster, cluster.namespace, name);
   const last = history.at(-1);
   if (last === undefined) throw new HelmError('release: not found');
+
   const version = revision || last.version - 1;
   const target = history.find((each) => each.version === version);
   if (target === undefined) throw new HelmError(`release has no ${version} version`);
+
   const info = { ...target.info, last_deployed: formatNanoTime(cluster.host.clock.wallMs()) };
   const draft = withStatus(
     { ...target, info, version: last.version + 1 },
@@ -211,12 +223,14 @@ export function* rollback(
     yield* cluster.resourcesOf(target.manifest),
   ];
   yield* addRevision(cluster, draft, history, maxHistory);
+
   const operation = new Operation(cluster, draft, options);
   const failure = yield* failureOf(operation.deploy('rollback', old, wanted));
   if (failure !== undefined) {
     yield* operation.record('failed', `Rollback "${name}" failed: ${failure.message}`);
     throw failure;
   }
+
   for (const each of history)
     if (each.info.status === 'deployed')
       yield* updateRevision(cluster, withStatus(each, 'superseded'));
@@ -234,15 +248,18 @@ export function* uninstall(
   const last = history.at(-1);
   if (last === undefined)
     throw new HelmError(`uninstall: Release not loaded: ${name}: release: not found`);
+
   const isInstalled = last.info.status !== 'uninstalled';
   if (!isInstalled && keepsHistory)
     throw new HelmError(`the release named "${name}" is already deleted`);
+
   const resources = isInstalled
     ? yield* explained(
         'unable to build kubernetes objects for delete',
         cluster.resourcesOf(last.manifest),
       )
     : [];
+
   if (isInstalled) {
     const operation = new Operation(
       cluster,
@@ -255,6 +272,7 @@ export function* uninstall(
     yield* operation.runHooks('post-delete');
     yield* operation.record('uninstalled', 'Uninstallation complete');
   }
+
   if (!keepsHistory) for (const each of history) yield* deleteRevision(cluster, each);
   return resources.filter(({ object }) => isKept(object));
 }

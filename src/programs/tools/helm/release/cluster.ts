@@ -63,6 +63,7 @@ export class Cluster {
 
   private *discover(): Task<readonly Mapping[]> {
     if (this.mappings !== undefined) return this.mappings;
+
     const found: Mapping[] = [];
     for (const path of ['/api', '/apis']) {
       const { body } = yield* this.client.raw('GET', path, {
@@ -70,6 +71,7 @@ export class Cluster {
       });
       found.push(...readAggregated(body as GroupDiscoveryList));
     }
+
     return (this.mappings = found);
   }
 
@@ -89,6 +91,7 @@ export class Cluster {
       apiVersionOf(each),
       `${apiVersionOf(each)}/${each.kind}`,
     ]);
+
     return { kubeVersion: this.kubeVersion, apiVersions: [...new Set(names)] };
   }
 
@@ -99,6 +102,7 @@ export class Cluster {
       throw new HelmError(
         `error calling lookup: unable to get apiresource: ${apiVersion}, Kind=${kind}`,
       );
+
     const path = resourcePath(mapping, mapping.namespaced ? namespace : '', name || undefined);
     return (yield* explained(
       'error calling lookup',
@@ -118,6 +122,7 @@ export class Cluster {
         throw new HelmError(
           `error validating "": error validating data: ${apiVersion ? 'kind' : 'apiVersion'} not set`,
         );
+
       const mapping = yield* this.mappingOf(apiVersion, kind);
       if (mapping === undefined)
         throw new HelmError(
@@ -131,6 +136,7 @@ export class Cluster {
         object,
       });
     }
+
     return resources;
   }
 
@@ -162,6 +168,7 @@ export class Cluster {
       });
     } catch (error) {
       if (!isRequestError(error)) throw error;
+
       const what = isConflict(error)
         ? 'conflict occurred while applying'
         : 'server-side apply failed for';

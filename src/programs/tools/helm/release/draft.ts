@@ -55,6 +55,7 @@ function* renderWithLookups(
     } catch (error) {
       if (isLast() || !(error instanceof HelmError)) throw error;
     }
+
     for (const [key, args] of open) answers.set(key, yield* cluster.lookup(...args));
   }
 }
@@ -73,8 +74,10 @@ export function* renderOrder(
     throw new HelmError(
       `chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${options.capabilities.kubeVersion}`,
     );
+
   const attempt = (more?: Partial<RenderOptions>): Files =>
     render(host, chart, computeValues(chart, given), { ...options, ...more });
+
   return cluster === undefined
     ? attempt()
     : yield* renderWithLookups(cluster, (lookup) => attempt({ lookup }));

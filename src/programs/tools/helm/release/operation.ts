@@ -68,6 +68,7 @@ export class Operation {
       revision: this.release.version,
       objects,
     });
+
     const { index } = yield* tasks.race(
       this.deploySteps(verb, old, wanted),
       signals.catchTerminate().wait(),
@@ -97,6 +98,7 @@ export class Operation {
       const live = yield* cluster.read(resource);
       if (live !== undefined && !isKept(live)) yield* cluster.delete(resource);
     }
+
     if (options.waits)
       yield* waitFor(
         cluster,
@@ -130,12 +132,15 @@ export class Operation {
   /** Runs the hooks sequentially, and stops at the first failure. */
   *runHooks(event: string): Task<void> {
     if (!this.options.hasHooks) return;
+
     const succeeded: Hook[] = [];
     let failure: Error | undefined;
     for (const hook of this.hooksOf(event)) {
       yield* this.deleteHook(hook, 'before-hook-creation');
+
       const started_at = this.now();
       failure = yield* failureOf(this.runHook(hook, event));
+
       const last_run = {
         started_at,
         completed_at: this.now(),
@@ -147,12 +152,15 @@ export class Operation {
           each === hook ? { ...hook, last_run } : each,
         ),
       };
+
       if (failure !== undefined) {
         yield* this.deleteHook(hook, 'hook-failed');
         break;
       }
+
       succeeded.unshift(hook);
     }
+
     for (const hook of succeeded) yield* this.deleteHook(hook, 'hook-succeeded');
     if (failure !== undefined) throw failure;
   }

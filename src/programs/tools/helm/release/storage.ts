@@ -59,6 +59,7 @@ export function* listRevisions(
     context,
     client.list<Secret>(refs.secrets, namespace, { query }),
   );
+
   return items.flatMap(readRelease).sort((a, b) => ascending(a.version, b.version));
 }
 
@@ -83,6 +84,7 @@ export function* updateRevision({ client }: Cluster, release: Release): Task<Rel
     'update: failed to update',
     client.update(refs.secrets, release.namespace, secretOf(release)),
   );
+
   return release;
 }
 

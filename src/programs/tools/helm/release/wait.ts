@@ -48,6 +48,7 @@ function shortfall(
 function checkDeployment(deployment: Deployment): Obstacle | undefined {
   if (conditionOf(deployment, 'Progressing')?.reason === 'ProgressDeadlineExceeded')
     return failed('Progress deadline exceeded');
+
   const wanted = deployment.spec?.replicas ?? 1;
   const {
     replicas = 0,
@@ -55,6 +56,7 @@ function checkDeployment(deployment: Deployment): Obstacle | undefined {
     availableReplicas,
     readyReplicas,
   } = deployment.status ?? {};
+
   return (
     shortfall(wanted, { Replicas: replicas, Updated: updatedReplicas }) ??
     (replicas > wanted ? inProgress(`Pending termination: ${replicas - wanted}`) : undefined) ??
@@ -64,6 +66,7 @@ function checkDeployment(deployment: Deployment): Obstacle | undefined {
 
 function checkStatefulSet({ spec, status }: StatefulSet): Obstacle | undefined {
   if (spec?.updateStrategy?.type === 'OnDelete') return undefined;
+
   const wanted = spec?.replicas ?? 1;
   return (
     shortfall(wanted, { Replicas: status?.replicas, Ready: status?.readyReplicas }) ??
@@ -76,12 +79,14 @@ function checkStatefulSet({ spec, status }: StatefulSet): Obstacle | undefined {
 function checkDaemonSet({ status }: DaemonSet): Obstacle | undefined {
   if (status?.observedGeneration === undefined)
     return inProgress('DaemonSet status.observedGeneration not found');
+
   const {
     currentNumberScheduled: Current,
     updatedNumberScheduled: Updated,
     numberAvailable: Available,
     numberReady: Ready,
   } = status;
+
   return shortfall(status.desiredNumberScheduled, { Current, Updated, Available, Ready });
 }
 
@@ -146,6 +151,7 @@ export const goals = {
   /** A Job or Pod hook must finish. A hook of any other kind only has to exist. */
   finished: present((object) => {
     if (object.kind !== 'Pod') return object.kind === 'Job' ? checkJob(object as Job) : undefined;
+
     const phase = (object as Pod).status?.phase;
     if (phase === 'Failed') return failed(`pod ${object.metadata.name} failed`);
     return phase === 'Succeeded' ? undefined : inProgress('Pod in progress');
@@ -168,6 +174,7 @@ export function* waitFor(
     const watch = cluster.watch(job, (object) => lastSeen.set(job, object));
     return cluster.host.tasks.spawn('watch', ignoring(isRequestError, watch));
   });
+
   try {
     yield* poll(cluster, resources, goal, timeoutMs, lastSeen);
   } finally {
@@ -190,7 +197,9 @@ function* poll(
       const obstacle = goal((yield* cluster.read(resource)) ?? lastSeen.get(resource));
       if (obstacle !== undefined) blocked.set(resource, obstacle);
     }
+
     if (blocked.size === 0) return;
+
     const state = goal === goals.gone ? 'still exists' : 'not ready';
     const lines = [...blocked].map(
       ([each, { status, message }]) =>

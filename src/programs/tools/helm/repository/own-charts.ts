@@ -21,6 +21,7 @@ function webServer(metadata: Metadata, image: string, port = 80): Chart {
   const values = (files.get('values.yaml') ?? '')
     .replace('repository: nginx', `repository: ${image}`)
     .replace('port: 80', `port: ${port}`);
+
   return chartOf(metadata, new Map([...files, ['values.yaml', values]]));
 }
 

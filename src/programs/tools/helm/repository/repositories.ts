@@ -25,6 +25,7 @@ const pathOf = ({ host }: Helm): string =>
 export function readRepositories(helm: Helm): readonly Repository[] {
   const text = helm.host.disk.readText(pathOf(helm));
   if (text === undefined) return [{ name: 'terrarium', url: ownUrl }];
+
   const { success, output } = v.safeParse(fileSchema, tryParseYaml(text).value);
   if (!success) throw new HelmError(`failed loading file: ${pathOf(helm)}`);
   return output.repositories;
@@ -59,6 +60,7 @@ export function fetchChart(helm: Helm, url: string, name: string, range: string)
   const versions = ownCharts().filter(({ metadata }) => metadata.name === name);
   const found = versions.find(({ metadata }) => satisfies(metadata.version, range || '*'));
   if (found !== undefined && url === ownUrl) return found;
+
   const own = found ?? versions[0];
   const version = found?.metadata.version ?? /^[~^=]?(v?\d+\.\d+\.\d+)$/.exec(range)?.[1];
   const chart = `the chart ${`${name} ${range}`.trim()} of ${url}`;

@@ -164,6 +164,7 @@ function optional(depth: number, key: string, source = `.Values.${key}`): string
     `  {{- toYaml . | nindent ${depth + 2} }}`,
     '{{- end }}',
   ];
+
   return lines.map((line) => ' '.repeat(depth) + line).join('\n');
 }
 

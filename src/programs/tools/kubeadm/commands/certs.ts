@@ -75,6 +75,7 @@ export function timeLeftText(leftMs: number): string {
   if (seconds < 60) return `${seconds}s`;
   if (seconds < 3600) return `${Math.floor(seconds / 60)}m`;
   if (seconds < 86_400) return `${Math.floor(seconds / 3600)}h`;
+
   const days = Math.floor(seconds / 86_400);
   return days < 365 ? `${days}d` : `${Math.floor(days / 365)}y`;
 }
@@ -83,6 +84,7 @@ function table(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0)),
   );
+
   return rows
     .map(
       (row) =>
@@ -126,6 +128,7 @@ export function* checkExpiration(context: Context): Task<ExitCode> {
   context.host.output.write(
     `\n${table([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED'], ...authorities])}`,
   );
+
   return 0;
 }
 
@@ -152,10 +155,12 @@ export function* renew(context: Context): Task<ExitCode> {
     throw new Failure('missing subcommand; "renew" is not meant to be run on its own');
   if (wanted !== 'all' && !known.some((each) => each.name === wanted))
     throw new Failure(`unknown command "${wanted}" for "kubeadm certs renew"`);
+
   const plan = yield* readPlan(context);
   const signer = loadSigner(context);
   for (const { name, certificate } of known) {
     if (wanted !== 'all' && wanted !== name) continue;
+
     const what = described[name] ?? name;
     if (certificate === undefined) {
       if (wanted !== 'all')
@@ -165,9 +170,11 @@ export function* renew(context: Context): Task<ExitCode> {
       context.print(`MISSING! ${what}`);
       continue;
     }
+
     yield* replace(context, plan, signer, name, certificate);
     context.print(`${what} renewed`);
   }
+
   if (wanted === 'all')
     context.print(
       '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.',

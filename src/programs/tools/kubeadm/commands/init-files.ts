@@ -40,6 +40,7 @@ export function filePhases(context: Context, plan: ClusterPlan): readonly Phase[
       context.phase(group);
       if (context.exists(path)) return context.print(`[${group}] Using existing ${what}`);
       context.print(`[${group}] ${group === 'certs' ? 'Generating' : 'Writing'} ${what}`);
+
       const files = make();
       yield* context.write(files);
       if (Object.keys(files).some((each) => each.startsWith('/var/lib/kubelet/')))
@@ -57,6 +58,7 @@ export function filePhases(context: Context, plan: ClusterPlan): readonly Phase[
       `"${file}" kubeconfig file`,
       make,
     );
+
   return [
     ...authoritySpecs.map((spec) =>
       pair(spec.name, spec.file, () => createAuthority(host.random, spec, host.clock.wallMs())),

@@ -112,10 +112,12 @@ export function* initPhase(context: Context): Task<ExitCode> {
     (phase) =>
       phase.name === name || (name.endsWith('/all') && belongsTo(phase, name.slice(0, -4))),
   );
+
   if (chosen.length === 0) {
     const names = phases.map((phase) => `\n  ${phase.name.replace('/', ' ')}`).join('');
     throw new Failure(`choose one of these phases, or "all" for the parts of one:${names}`);
   }
+
   for (const phase of chosen) yield* phase.run();
   return 0;
 }
@@ -131,6 +133,7 @@ function phasesOf(context: Context, plan: ClusterPlan): readonly Phase[] {
     throw new Failure(
       `bootstrapTokens.token: Invalid value: "${token}": the bootstrap token is invalid`,
     );
+
   const options = { plan, proxyMode: file.proxyMode };
   const kubelet = printYaml({
     ...(parseYaml(kubeletConfigurationText(plan)) as object),
@@ -163,6 +166,7 @@ function phasesOf(context: Context, plan: ClusterPlan): readonly Phase[] {
       context.print(`[addons] Applied essential addon: ${name}`);
     },
   });
+
   return [
     {
       name: 'preflight',
@@ -218,6 +222,7 @@ function* awaitControlPlane(context: Context): Task<void> {
   context.print(
     '[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "/etc/kubernetes/manifests"',
   );
+
   const superAdmin = context.api(`${kubernetesFolder}/super-admin.conf`);
   yield* waitForControlPlane(context, superAdmin, 240_000);
   context.print('[control-plane-check] kube-apiserver is healthy');
@@ -248,6 +253,7 @@ function describeMasterJoin(
   certificateKey: string | undefined,
 ): string {
   if (context.flags.get('control-plane-endpoint') === undefined) return '';
+
   const command = joinCommand(context, plan.endpoint, token, certificateKey);
   return certificateKey === undefined
     ? `To add a control-plane node, copy the authorities and the service account keys to it, and run there as root:\n\n  ${command} --control-plane\n\n`

@@ -51,21 +51,25 @@ export function* join(context: Context): Task<ExitCode> {
   const [endpoint] = context.args;
   if (endpoint === undefined)
     throw new Failure('discovery: Invalid value: "": bootstrapToken or file must be set');
+
   const token = context.flags.get('token') ?? '';
   if (!isToken(token))
     throw new Failure(
       `discovery.tlsBootstrapToken: Invalid value: "${token}": the bootstrap token is invalid`,
     );
+
   const onControlPlane = context.flags.bool('control-plane');
   preflight(
     context,
     onControlPlane ? [fileAvailable(kubeletKubeconfigPath), ...controlPlaneChecks] : workerChecks,
   );
+
   const found = yield* discover(context, endpoint, token);
   const bootstrap = context.apiAt(found.server, { trust: [found.authority] }, token);
   context.print(
     '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
   );
+
   const { plan, kubelet } = yield* readCluster(bootstrap);
   if (onControlPlane) yield* prepareControlPlane(context, plan, bootstrap);
   yield* context.write({
@@ -77,9 +81,11 @@ export function* join(context: Context): Task<ExitCode> {
   context.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
   yield* context.waitFor('error execution phase kubelet-start', maxWaitMs, function* () {
     if (!context.host.disk.exists(kubeletKubeconfigPath)) return undefined;
+
     const node = yield* context
       .api(kubeletKubeconfigPath)
       .get(refs.nodes, '', context.machine.name);
+
     return node;
   });
   context.host.disk.remove(bootstrapKubeconfigPath);
@@ -99,6 +105,7 @@ function* readCluster(
       'kube-system',
       'kubelet-config',
     );
+
     return { plan, kubelet: map.data?.['kubelet'] ?? '' };
   } catch (error) {
     if (!isApiError(error) && !(error instanceof NetworkError)) throw error;
@@ -144,11 +151,13 @@ function* prepareControlPlane(
     throw new Failure(
       `error execution phase control-plane-prepare/certs: failure loading key for CA: couldn't load the private key file ${pkiFolder}/ca.key: please pass --certificate-key or copy the shared certificates`,
     );
+
   const signer = loadSigner(context);
   context.phase('certs');
   context.print(`[certs] Using certificateDir folder "${pkiFolder}"`);
   yield* context.write(machineCertificateFiles(signer, plan, machine));
   context.phase('kubeconfig');
+
   const files: Record<string, string> = {};
   for (const spec of kubeconfigSpecs)
     if (spec.file !== 'super-admin.conf')
@@ -165,6 +174,7 @@ function* prepareControlPlane(
       state: 'existing',
     });
   }
+
   yield* context.write(files);
 }
 
@@ -174,11 +184,13 @@ function* prepareControlPlane(
  */
 function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('etcd-join');
+
   const { machine } = context;
   const peerUrl = `https://${machine.address}:2380`;
   const endpoints = yield* etcdEndpoints(context);
   const etcd = new EtcdMembers(context.host, endpoints);
   context.print('[etcd] Announcing new etcd member joining to the existing etcd cluster');
+
   const members = yield* context.waitFor(
     'error execution phase etcd-join: etcd member add',
     maxWaitMs,
@@ -216,6 +228,7 @@ function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
         if (!(error instanceof Failure)) throw error;
         return undefined;
       }
+
       return true;
     },
     1000,

@@ -17,11 +17,14 @@ export function* reset(context: Context): Task<ExitCode> {
   context.warn(
     "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
   );
+
   if (!context.flags.bool('force')) {
     context.host.output.write('[reset] Are you sure you want to proceed? [y/N]: ');
+
     const answer = ((yield* context.host.input.read()) ?? '').trim().toLowerCase();
     if (answer !== 'y' && answer !== 'yes') throw new Failure('aborted reset operation');
   }
+
   context.phase('preflight');
   context.print('[preflight] Running pre-flight checks');
   if (context.exists(manifestPath('etcd'))) yield* leaveEtcd(context);
@@ -34,6 +37,7 @@ export function* reset(context: Context): Task<ExitCode> {
     context.print(`[reset] Deleting contents of directories: [${folder}]`);
     context.removeFolder(folder);
   }
+
   const files = [
     ...kubeconfigSpecs.map(({ file }) => `${kubernetesFolder}/${file}`),
     kubeletKubeconfigPath,
@@ -48,12 +52,14 @@ The reset process does not perform cleanup of CNI plugin configuration, network 
 For information on how to perform this cleanup manually, please see:
     https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 `);
+
   return 0;
 }
 
 /** Removes this machine's etcd member, which would otherwise count as failed. */
 function* leaveEtcd(context: Context): Task<void> {
   context.phase('remove-etcd-member');
+
   const peerUrl = `https://${context.machine.address}:2380`;
   try {
     const endpoints = yield* etcdEndpoints(context, 5000);
@@ -65,6 +71,7 @@ function* leaveEtcd(context: Context): Task<void> {
       context.print('[reset] Skipping the removal of the etcd member: this is the last one');
       return;
     }
+
     const others = new EtcdMembers(
       context.host,
       endpoints.filter((endpoint) => !endpoint.startsWith(`${context.machine.address}:`)),
@@ -84,6 +91,7 @@ function* removeContainers(context: Context): Task<void> {
   const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, {
     family: 'runtime',
   });
+
   function* call<T>(method: string, body: object): Task<T> {
     const response = yield* runtime.call(
       { method: 'POST', path: `/runtime.v1.RuntimeService/${method}`, body },
@@ -95,11 +103,13 @@ function* removeContainers(context: Context): Task<void> {
       );
     return response.body as T;
   }
+
   try {
     const { items } = yield* call<{ readonly items: readonly PodSandboxStatus[] }>(
       'ListPodSandbox',
       {},
     );
+
     for (const { id } of items) {
       yield* call('StopPodSandbox', { podSandboxId: id });
       yield* call('RemovePodSandbox', { podSandboxId: id });

@@ -27,6 +27,7 @@ export function* version(context: Context): Task<ExitCode> {
       ? kubernetesVersion
       : `kubeadm version: &version.Info{Major:"${major}", Minor:"${minor}", GitVersion:"${kubernetesVersion}", Platform:"linux/amd64"}`,
   );
+
   return 0;
 }
 
@@ -55,6 +56,7 @@ export function* imagesPull(context: Context): Task<ExitCode> {
   yield* pullImages(context, wantedVersion(context), (image) =>
     context.print(`[config/images] Pulled ${image}`),
   );
+
   return 0;
 }
 
@@ -66,6 +68,7 @@ export function* pullImages(
   const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, {
     family: 'runtime',
   });
+
   for (const image of images(version)) {
     const response = yield* runtime.call(
       { method: 'POST', path: '/runtime.v1.ImageService/PullImage', body: { image } },
@@ -77,6 +80,7 @@ export function* pullImages(
       );
     onPulled(image);
   }
+
   runtime.close();
 }
 
@@ -111,6 +115,7 @@ export function* kubeconfigUser(context: Context): Task<ExitCode> {
   const { flags, host } = context;
   const name = flags.get('client-name');
   if (name === undefined) throw new Failure('required flag(s) "client-name" not set');
+
   const output = host.output;
   // Only the kubeconfig goes to standard output, so that it can be redirected.
   const plan = yield* readPlan(quiet(context));
@@ -135,6 +140,7 @@ export function* kubeconfigUser(context: Context): Task<ExitCode> {
       identity,
     }),
   );
+
   return 0;
 }
 

@@ -39,6 +39,7 @@ export function* createToken(
     description,
     groups: [nodeTokenGroup],
   };
+
   try {
     yield* api.create(refs.secrets, 'kube-system', tokenSecret(token));
   } catch (error) {
@@ -57,8 +58,10 @@ export function joinCommand(
   const authority = loadCertificates(context.host, `${pkiFolder}/ca.crt`)[0];
   if (authority === undefined)
     throw new Failure(`failed to load CA certificate ${pkiFolder}/ca.crt`);
+
   const controlPlaneFlags =
     certificateKey === undefined ? '' : ` --control-plane --certificate-key ${certificateKey}`;
+
   return `kubeadm join ${endpoint} --token ${token} --discovery-token-ca-cert-hash ${authorityPin(authority)}${controlPlaneFlags}`;
 }
 
@@ -68,6 +71,7 @@ export function* tokenCreate(context: Context): Task<ExitCode> {
     throw new Failure(
       `the bootstrap token "${text}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     );
+
   const api = context.api();
   yield* createToken(
     context,
@@ -76,19 +80,23 @@ export function* tokenCreate(context: Context): Task<ExitCode> {
     context.flags.durationMs('ttl', dayMs),
     context.flags.get('description') ?? '',
   );
+
   if (!context.flags.bool('print-join-command')) {
     context.print(text);
     return 0;
   }
+
   context.print(
     `${joinCommand(context, (yield* fetchPlan(api)).endpoint, text, context.flags.get('certificate-key'))} `,
   );
+
   return 0;
 }
 
 export function* tokenList(context: Context): Task<ExitCode> {
   const tokens = yield* listTokens(context.api());
   if (tokens.length === 0) return 0;
+
   const nowMs = context.host.clock.wallMs();
   const rows = tokens.map((token) => [
     `${token.id}.${token.secret}`,
@@ -112,6 +120,7 @@ export function* tokenList(context: Context): Task<ExitCode> {
 export function* tokenDelete(context: Context): Task<ExitCode> {
   if (context.args.length === 0)
     throw new Failure('missing argument; \'token delete\' is missing token of form "[a-z0-9]{6}"');
+
   const api = context.api();
   for (const text of context.args) {
     const id = text.split('.')[0] ?? '';
@@ -127,8 +136,10 @@ export function* tokenDelete(context: Context): Task<ExitCode> {
         `failed to delete bootstrap token "${id}": secrets "bootstrap-token-${id}" not found`,
       );
     }
+
     context.print(`bootstrap token "${id}" deleted`);
   }
+
   return 0;
 }
 

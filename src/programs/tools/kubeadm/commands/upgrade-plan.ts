@@ -21,8 +21,10 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
   const api = context.api();
   context.print('[preflight] Running pre-flight checks.');
   yield* readConfiguration(context, api, 'upgrade/config');
+
   const nodes = yield* checkHealth(context, api);
   context.print('[upgrade] Fetching available versions to upgrade to');
+
   const cluster = yield* serverVersion(api);
   const [major, minor] = parseVersion(cluster) ?? [0, 0];
   const [, own] = parseVersion(context.version) ?? [0, 0];
@@ -39,6 +41,7 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
       `[upgrade/versions] FATAL: Specified version to upgrade to "${context.version}" is too high; kubeadm can upgrade only 1 minor version at a time`,
     );
   if (cluster === context.version || own < minor) return 0;
+
   const rows: Row[] = [];
   for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
     rows.push(...rowsOf(component, yield* componentPods(api, component), context.version));
@@ -108,6 +111,7 @@ function table(header: readonly string[], rows: readonly (readonly string[])[]):
   const widths = header.map((_, column) =>
     Math.max(10, ...all.map((row) => (row[column]?.length ?? 0) + 3)),
   );
+
   return all
     .map(
       (row) =>

@@ -32,12 +32,15 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
   const [given] = context.args;
   if (given === undefined)
     throw new Failure('missing one or more required arguments. Required arguments: [version]');
+
   const asked = parseVersion(given);
   if (asked === undefined) throw new Failure(`could not parse "${given}" as version`);
+
   const wanted = `v${asked.join('.')}`;
   const api = context.api();
   const old = yield* readConfiguration(context, api);
   yield* preflightApply(context, api, wanted);
+
   const plan = makePlan({ ...old, kubernetesVersion: wanted });
   context.phase('upgrade control-plane');
   context.print(
@@ -59,10 +62,12 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
 function* preflightApply(context: Context, api: ApiClient, wanted: string): Task<void> {
   context.phase('upgrade preflight');
   context.print('[upgrade/preflight] Running preflight checks');
+
   const nodes = yield* checkHealth(context, api);
   context.print(
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`,
   );
+
   const cluster = yield* serverVersion(api);
   context.print(
     `[upgrade/versions] Cluster version: ${cluster}\n[upgrade/versions] kubeadm version: ${context.version}`,
@@ -77,14 +82,17 @@ function* preflightApply(context: Context, api: ApiClient, wanted: string): Task
     context.flags.bool('force'),
     (text) => context.warn(text),
   );
+
   if (!context.flags.bool('yes') && !context.flags.bool('force')) {
     context.host.output.write('[upgrade] Are you sure you want to proceed? [y/N]: ');
+
     const answer = ((yield* context.host.input.read()) ?? '').trim().toLowerCase();
     if (answer !== 'y' && answer !== 'yes')
       throw new Failure(
         "error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue",
       );
   }
+
   yield* pullForUpgrade(context, wanted);
 }
 
@@ -94,6 +102,7 @@ function* preflightApply(context: Context, api: ApiClient, wanted: string): Task
  */
 function* finishUpgrade(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('upgrade upload-config');
+
   const api = context.api();
   context.print(
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
@@ -129,8 +138,10 @@ export function* upgradeNode(context: Context): Task<ExitCode> {
       '[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.\n' +
         '[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.',
     );
+
     return 0;
   }
+
   yield* pullForUpgrade(context, plan.kubernetesVersion);
   context.print(
     `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${plan.kubernetesVersion}"...`,
@@ -139,6 +150,7 @@ export function* upgradeNode(context: Context): Task<ExitCode> {
   context.print(
     '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!',
   );
+
   const after = context.api();
   context.print(
     '[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!',

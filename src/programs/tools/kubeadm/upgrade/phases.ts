@@ -28,6 +28,7 @@ export function* readConfiguration(
   context.print(
     `[${what}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
   );
+
   return yield* fetchPlan(api);
 }
 
@@ -37,6 +38,7 @@ export function* readConfiguration(
  */
 export function* checkHealth(context: Context, api: ApiClient): Task<readonly NodeFacts[]> {
   context.print('[upgrade] Running cluster health checks');
+
   const nodes = yield* nodeFacts(api);
   const ignored = context.flags.list('ignore-preflight-errors').map((each) => each.toLowerCase());
   const fatal: string[] = [];
@@ -46,6 +48,7 @@ export function* checkHealth(context: Context, api: ApiClient): Task<readonly No
       context.warn(`\t[WARNING ${name}]: ${problem}`);
     else fatal.push(`\t[ERROR ${name}]: ${problem}\n`);
   };
+
   const late = nodes.filter((each) => each.onControlPlane && !each.isReady).map(({ name }) => name);
   check(
     'ControlPlaneNodesReady',
@@ -53,6 +56,7 @@ export function* checkHealth(context: Context, api: ApiClient): Task<readonly No
       ? undefined
       : `there are NotReady control-planes in the cluster: [${late.join(' ')}]`,
   );
+
   const missing = (['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const).filter(
     (each) => !context.exists(manifestPath(each)),
   );
@@ -95,6 +99,7 @@ export function* upgradeKubeletConfig(context: Context, api: ApiClient): Task<vo
     throw new Failure(
       'error execution phase kubelet-config: could not find the kubelet configuration in the ConfigMap "kubelet-config"',
     );
+
   const backup = `${kubernetesFolder}/tmp/kubeadm-kubelet-config-${stamp(context)}/config.yaml`;
   context.print(`[upgrade] Backing up kubelet config file to ${backup}`);
   context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
@@ -134,12 +139,15 @@ export function* upgradeAddons(context: Context, api: ApiClient, version: string
   const behind = (yield* componentPods(api, 'kube-apiserver'))
     .filter((pod) => tagOf(pod) !== version)
     .map((pod) => pod.spec?.nodeName ?? '');
+
   if (behind.length > 0) {
     context.print(
       `[upgrade/addons] skip upgrade addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
     );
+
     return;
   }
+
   for (const { label, ref, name, image } of addons) {
     yield* api.patch(ref, systemNamespace, name, strategicPatch, {
       spec: { template: { spec: { containers: [{ name, image: image(version) }] } } },

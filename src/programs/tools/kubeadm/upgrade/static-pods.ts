@@ -58,6 +58,7 @@ export function* upgradeStaticPods(
   context.print(
     `[upgrade/staticpods] Writing new Static Pod manifests to "${kubernetesFolder}/tmp/kubeadm-upgraded-manifests${context.host.random.below(1_000_000_000)}"`,
   );
+
   const replaced: ControlPlaneComponent[] = [];
   for (const component of controlPlaneComponents) {
     if (component === 'etcd' && (plan.externalEtcd !== undefined || !options.etcd)) continue;
@@ -77,7 +78,9 @@ export function* upgradeStaticPods(
       );
     }
   }
+
   if (!options.renew) return;
+
   const signer = loadSigner(context);
   for (const file of ['admin.conf', 'super-admin.conf'])
     yield* renewCertificate(context, plan, signer, file);
@@ -97,13 +100,16 @@ function* upgradeComponent(
   const old = host.disk.readText(path);
   context.print(`[upgrade/staticpods] Preparing for "${component}" upgrade`);
   if (old === undefined) throw new Failure(`failed to read ${path}: no such file or directory`);
+
   const text = manifestText(component, plan, machine, etcdPlanOf(old, machine));
   if (text === old) {
     context.print(
       `[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`,
     );
+
     return;
   }
+
   if (renew) {
     const signer = loadSigner(context);
     for (const name of certificatesOf[component]) {
@@ -111,6 +117,7 @@ function* upgradeComponent(
       yield* renewCertificate(context, plan, signer, name);
     }
   }
+
   const before = yield* context.waitFor(`failed to get ${component} pod's hash`, timeoutMs, () =>
     mirrorHash(api, component, machine.name),
   );
@@ -131,6 +138,7 @@ function* upgradeComponent(
       return (yield* mirrorHash(api, component, machine.name)) === before ? undefined : true;
     },
   );
+
   const count = yield* context.waitFor(`pods of component ${component}`, timeoutMs, function* () {
     const pods = yield* componentPods(api, component);
     return pods.length > 0 && pods.every((pod) => pod.status?.phase === 'Running')
@@ -150,6 +158,7 @@ function* mirrorHash(
   const pod = yield* api.get(refs.pods, systemNamespace, `${component}-${node}`, {
     timeoutMs: 10_000,
   });
+
   return pod.metadata.annotations?.['kubernetes.io/config.hash'];
 }
 
@@ -193,5 +202,6 @@ function etcdPlanOf(
           .replace(/:\d+$/, ''),
       };
     });
+
   return { initialCluster, state: flag('initial-cluster-state') === 'new' ? 'new' : 'existing' };
 }

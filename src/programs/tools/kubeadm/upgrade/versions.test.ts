@@ -32,6 +32,7 @@ describe('the version skew policy', () => {
     expect(checkSkew('v1.35.0', 'v1.36.2', 'v1.35.0', []).skippable).toEqual([
       'Kubeadm version v1.36.2 can only be used to upgrade to Kubernetes version 1.36',
     ]);
+
     const old = checkSkew('v1.35.0', 'v1.36.2', 'v1.36.2', ['v1.32.0', 'v1.35.0', 'v1.32.0']);
     expect(old.skippable).toEqual([
       'There are kubelets in this cluster that are too old that have these versions [v1.32.0]',
@@ -39,6 +40,7 @@ describe('the version skew policy', () => {
     expect(() => enforceSkew(old, false, () => {})).toThrow(
       'Can be bypassed if you pass the --force flag',
     );
+
     const warned: string[] = [];
     enforceSkew(old, true, (text) => warned.push(text));
     expect(warned).toHaveLength(1);

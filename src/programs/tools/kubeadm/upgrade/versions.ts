@@ -56,6 +56,7 @@ export function* componentPods(api: ApiClient, component: string): Task<readonly
   const { items } = yield* api.list<Pod>(refs.pods, systemNamespace, {
     query: { labelSelector: `component=${component}` },
   });
+
   return [...items].sort((a, b) => ascending(a.spec?.nodeName ?? '', b.spec?.nodeName ?? ''));
 }
 
@@ -98,6 +99,7 @@ export function checkSkew(
     skippable.push(
       `Kubeadm version ${kubeadm} can only be used to upgrade to Kubernetes version ${major}.${own}`,
     );
+
   const old = [...new Set(kubelets)].filter((each) => to > (parseVersion(each)?.[1] ?? to) + 3);
   if (old.length > 0)
     skippable.push(

@@ -49,6 +49,7 @@ export function* fetchTargets<T extends ApiObject = ApiObject>(
       'you must specify resources by --filename when --local is set.\n' +
         "Example resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
+
   const selector = options.selector ?? (flags.has('selector') ? flags.string('selector') : '');
   const fieldSelector = flags.has('field-selector') ? flags.string('field-selector') : '';
   const all = flags.has('all') && flags.bool('all');
@@ -62,6 +63,7 @@ export function* fetchTargets<T extends ApiObject = ApiObject>(
     });
     if (local || options.asGiven === true)
       return { infos: files.infos as Info<T>[], errors: files.errors };
+
     const infos: Info<T>[] = [];
     const errors = [...files.errors];
     for (const info of files.infos) {
@@ -74,10 +76,12 @@ export function* fetchTargets<T extends ApiObject = ApiObject>(
         errors.push(error);
       }
     }
+
     if (infos.length === 0 && errors.length === 0) throw new Error(missingResource);
     if (options.keepGoing !== true) throwAll(errors);
     return { infos, errors };
   }
+
   const wanted = yield* resolveWanted(k, {
     args,
     selector,
@@ -229,10 +233,12 @@ export function* listObjects<T extends ApiObject>(
 /** The text form of a LabelSelector, as Go formats it. */
 export function selectorText(selector: LabelSelector | undefined): string {
   if (selector === undefined || selector === null) return '';
+
   const parts = Object.entries(selector.matchLabels ?? {}).map(([key, value]): [string, string] => [
     key,
     `${key}=${value}`,
   ]);
+
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     const list = `(${[...(values ?? [])].sort().join(',')})`;
     if (operator === 'In') parts.push([key, `${key} in ${list}`]);
@@ -240,6 +246,7 @@ export function selectorText(selector: LabelSelector | undefined): string {
     else if (operator === 'Exists') parts.push([key, key]);
     else parts.push([key, `!${key}`]);
   }
+
   return parts
     .sort(([a], [b]) => compareBytes(a, b))
     .map(([, text]) => text)
@@ -250,6 +257,7 @@ export function selectorText(selector: LabelSelector | undefined): string {
 export function podSpecPath(object: ApiObject): readonly string[] | undefined {
   if (object.kind === 'Pod') return ['spec'];
   if (object.kind === 'CronJob') return ['spec', 'jobTemplate', 'spec', 'template', 'spec'];
+
   const path = ['spec', 'template', 'spec'];
   return atPath(object, path) === undefined ? undefined : path;
 }

@@ -100,6 +100,7 @@ export const applyCommand: Command = {
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
     if (flags.bool('force-conflicts') && !flags.bool('server-side'))
       throw new CommandError('--force-conflicts only works with --server-side');
+
     const dryRun = dryRunOf(k);
     if (dryRun === 'client' && flags.bool('server-side'))
       throw new CommandError(
@@ -124,6 +125,7 @@ export const applyCommand: Command = {
     if (flags.string('subresource') !== '' && !flags.bool('server-side'))
       throw new CommandError('--subresource can only be specified for --server-side');
     if (flags.bool('prune')) yield* pruneKinds(k);
+
     const { infos, errors } = yield* readFiles(k, {
       filenames: flags.list('filename'),
       kustomize: flags.string('kustomize'),
@@ -138,6 +140,7 @@ export const applyCommand: Command = {
       output === '' || output === 'name'
         ? (object, operation) => printer.print(object, operation)
         : (object) => void later.push(object);
+
     for (const info of chosen) {
       try {
         yield* applyOne(k, { ...info, object: k.recorded(info.object) }, say);
@@ -145,9 +148,11 @@ export const applyCommand: Command = {
         errors.push(error);
       }
     }
+
     if (chosen.length === 0 && errors.length === 0)
       throw new InputError('no objects passed to apply');
     throwAll(errors);
+
     // Full objects are printed together at the end, if everything succeeded.
     const [only] = later;
     if (only !== undefined && later.length === 1) printer.print(only, '');
@@ -175,8 +180,10 @@ type PrintOperation = (object: ApiObject, operation: string) => void;
 
 export function bySelector(infos: readonly Info[], selector: string): Info[] {
   if (selector === '') return [...infos];
+
   const parsed = parseSelector(selector);
   if (parsed.selector === undefined) throw new CommandError(parsed.problem);
+
   const wanted = parsed.selector;
   return infos.filter((info) => matchesSelector(wanted, info.object.metadata?.labels));
 }
@@ -188,6 +195,7 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
       `from ${info.object.metadata.generateName}: cannot use generate name with apply`,
     );
   if (flags.bool('server-side')) return yield* serverSide(k, info, say);
+
   const dryRun = dryRunOf(k);
   const suffix = dryRunSuffix(dryRun);
   const query = {
@@ -207,6 +215,7 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
         info.source,
         error,
       );
+
     let created = withLastApplied(info.object);
     if (dryRun !== 'client') {
       try {
@@ -218,24 +227,29 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
         throw addSource('creating', info.source, refused);
       }
     }
+
     return say(named(created, info), `created${suffix}`);
   }
+
   if (live.metadata?.annotations?.[lastAppliedAnnotation] === undefined) {
     k.warn(
       `resource ${info.mapping.resource}/${info.name} is missing the ${lastAppliedAnnotation} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
     );
   }
+
   for (let attempt = 0; ; attempt++) {
     const { type, patch, isEmpty } = computePatch(info, live);
     if (isEmpty) {
       return say(named(live, info), `unchanged${suffix}`);
     }
+
     if (dryRun === 'client') {
       return say(
         named(patchLocally(live, type.includes('strategic') ? 'strategic' : 'merge', patch), info),
         `configured${suffix}`,
       );
     }
+
     try {
       return say(
         named(
@@ -250,6 +264,7 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
         live = yield* k.call('GET', path);
         continue;
       }
+
       if (
         flags.bool('force') &&
         error instanceof ApiError &&
@@ -286,6 +301,7 @@ export function computePatch(info: Info, live: ApiObject, noted = true): ThreeWa
       original = undefined;
     }
   }
+
   const modified = asJson((noted ? withLastApplied : configurationOf)(info.object));
   return createThreeWayPatch(
     original,
@@ -311,6 +327,7 @@ function* recreate(
       propagationPolicy: 'Background',
     },
   });
+
   for (;;) {
     try {
       yield* k.call('GET', path);
@@ -320,6 +337,7 @@ function* recreate(
       throw error;
     }
   }
+
   const collection = k.path(info.mapping, info.namespace);
   let created: ApiObject;
   try {
@@ -337,8 +355,10 @@ function* recreate(
           `Additionally, an error occurred attempting to restore the original object:\n\n${messageOf(second)}`,
       );
     }
+
     throw error;
   }
+
   say(named(created, info), 'configured');
 }
 
@@ -352,6 +372,7 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   ) {
     metadata.annotations = configurationOf(info.object).metadata.annotations;
   }
+
   let applied: ApiObject;
   try {
     applied = yield* k.call(
@@ -385,6 +406,7 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
           'See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts',
       );
     }
+
     if (error instanceof ApiError && error.code === 415)
       throw withMessage(
         error,
@@ -392,6 +414,7 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
       );
     throw error;
   }
+
   say(named(applied, info), `serverside-applied${dryRunSuffix(dryRun)}`);
 }
 
@@ -410,6 +433,7 @@ export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[
       'W',
       'prune.go:71] Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
     );
+
   const names = new Set(
     kept.map((info) => `${kindName(info.mapping)}/${info.namespace}/${info.name}`),
   );
@@ -440,6 +464,7 @@ export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[
       )
         found.push({ ...place, object });
   }
+
   return found;
 }
 
@@ -488,6 +513,7 @@ function* pruneKinds(k: Kubectl): Task<Mapping[]> {
       throw new CommandError(
         `invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`,
       );
+
     const mapping = yield* k.discovery.forKind(
       group === 'core' ? version : `${group}/${version}`,
       kind,
@@ -498,5 +524,6 @@ function* pruneKinds(k: Kubectl): Task<Mapping[]> {
       );
     found.push(mapping);
   }
+
   return found;
 }

@@ -57,17 +57,20 @@ const canI: Command = {
       throw new CommandError(
         "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
       );
+
     const [verb = '', target = ''] = flags.args;
     const isUrl = target.startsWith('/');
     if (!(isUrl ? nonResourceVerbs : knownVerbs).has(verb))
       k.warn(`verb '${verb}' is not a known verb\n\n`);
     if (isUrl && flags.string('subresource') !== '')
       throw new CommandError('--subresource can not be used with NonResourceURL');
+
     const attributes = isUrl
       ? { nonResourceAttributes: { path: target, verb } }
       : { resourceAttributes: yield* resourceAttributesOf(k, verb, target) };
     if (flags.bool('no-headers'))
       throw new CommandError('--no-headers cannot be set without --list specified');
+
     const review: SelfSubjectAccessReview = yield* k.call(
       'POST',
       '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
@@ -114,6 +117,7 @@ function* resolveType(k: Kubectl, type: string): Task<{ group: string; resource:
   } catch (error) {
     if (!(error instanceof NoResourceMatch)) throw error;
     k.warn(`the server doesn't have a resource type '${type}'`);
+
     const [resource = '', ...group] = type.split('.');
     return { group: group.join('.'), resource };
   }
@@ -127,6 +131,7 @@ function* listRules(k: Kubectl): Task<void> {
     throw new CommandError(
       "list option can't be specified with neither quiet, all-namespaces nor subresource options",
     );
+
   const review: SelfSubjectRulesReview = yield* k.call(
     'POST',
     '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews',
@@ -176,8 +181,10 @@ const whoami: Command = {
       k.out(
         k.flags.string('output') === 'json' ? `${goJsonIndent(whole, false)}\n` : printer(whole),
       );
+
       return;
     }
+
     const user = review.status?.userInfo ?? {};
     const writer = new TabWriter(tableOptions);
     writer.write('ATTRIBUTE\tVALUE\n');
@@ -210,11 +217,13 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
     *run(k, flags) {
       if (flags.args.length === 0 && flags.list('filename').length === 0)
         throw new CommandError(`one or more CSRs must be specified as <name> or -f <filename>`);
+
       const printer = new ResultPrinter(k);
       const { infos } = yield* fetchTargets<CertificateSigningRequest>(k, [
         'certificatesigningrequests.certificates.k8s.io',
         ...flags.args,
       ]);
+
       for (const info of infos) {
         const type = name === 'approve' ? 'Approved' : 'Denied';
         const conditions = info.object.status?.conditions ?? [];
@@ -240,6 +249,7 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
             },
           });
         }
+
         printer.print(withKindOf(info.object, answer), pastTense);
       }
     },

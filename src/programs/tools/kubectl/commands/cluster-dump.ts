@@ -38,12 +38,14 @@ export const clusterDumpCommand: Command = {
       throw new CommandError(
         `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: json,yaml`,
       );
+
     let count = 0;
     const write = (name: string, text: string): void => {
       const folder = flags.string('output-directory');
       if (folder === '' || folder === '-') k.out(text);
       else k.host.disk.write(`${absolute(k, folder)}/${name}`, text);
     };
+
     const writeList = (name: string, list: object): void =>
       write(
         `${name}.${output}`,
@@ -67,6 +69,7 @@ export const clusterDumpCommand: Command = {
         );
         if (kind === 'Pod') pods = list.items as readonly Pod[];
       }
+
       for (const pod of pods) {
         let text = '';
         for (const container of [...(pod.spec.initContainers ?? []), ...pod.spec.containers])
@@ -74,6 +77,7 @@ export const clusterDumpCommand: Command = {
         write(`${namespace}/${pod.metadata.name}/logs.txt`, text);
       }
     }
+
     const folder = flags.string('output-directory');
     if (folder !== '' && folder !== '-') k.line(`Cluster info dumped to ${folder}`);
   },
@@ -84,6 +88,7 @@ function* chosenNamespaces(k: Kubectl): Task<readonly string[]> {
     return ((yield* k.call('GET', '/api/v1/namespaces')) as ListOf<Namespace>).items.map(
       (each) => each.metadata.name,
     );
+
   const given = k.flags.list('namespaces');
   return given.length > 0 ? given : [...new Set(['kube-system', k.namespace])];
 }
@@ -96,6 +101,7 @@ function* listOf(k: Kubectl, path: string, apiVersion: string, kind: string): Ta
     readonly metadata: ListMeta;
     readonly items: readonly Pick<ApiObject, 'metadata'>[];
   } = yield* k.call('GET', path);
+
   return {
     kind: `${kind}List`,
     apiVersion,
@@ -125,5 +131,6 @@ function* logOf(k: Kubectl, pod: Pod, container: string): Task<string> {
     if (!(error instanceof ApiError)) throw error;
     text = `Request log error: ${error.message}\n`;
   }
+
   return `==== START ${where} ====\n${text}==== END ${where} ====\n`;
 }

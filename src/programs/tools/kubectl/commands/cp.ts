@@ -29,6 +29,7 @@ function placeOf(text: string): Place {
   if (colon === 0)
     throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
   if (colon < 0) return { namespace: '', pod: '', path: text };
+
   const parts = text.slice(0, colon).split('/');
   if (parts.length > 2)
     throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
@@ -55,6 +56,7 @@ export const cpCommand: Command = {
   ],
   *run(k, flags) {
     if (flags.args.length !== 2) throw new CommandError('source and destination are required');
+
     const source = placeOf(flags.args[0] as string);
     const target = placeOf(flags.args[1] as string);
     if (source.pod !== '' && target.pod !== '')
@@ -84,6 +86,7 @@ function clean(path: string): string {
     if (part !== '..' || parts.length === 0 || parts.at(-1) === '..') parts.push(part);
     else parts.pop();
   }
+
   return (
     `${path.startsWith('/') ? '/' : ''}${(path.startsWith('/') ? parts.filter((part) => part !== '..') : parts).join('/')}` ||
     '.'
@@ -96,6 +99,7 @@ function* upload(k: Kubectl, source: Place, target: Place): Task<void> {
   const isFile = disk.readText(path) !== undefined;
   if (!isFile && !isFolder(disk, path) && !disk.exists(path))
     throw new CommandError(`${source.path} doesn't exist in local filesystem`);
+
   // If the destination is a folder, the copy keeps its name inside it.
   const { exitCode } = yield* execute(k, target, ['test', '-d', target.path]);
   const remote = clean(exitCode === 0 ? `${target.path}/${baseName(path)}` : target.path);
@@ -118,12 +122,14 @@ function entriesOf(
   name: string,
 ): readonly ArchiveEntry[] {
   if (isFile) return [{ name, folder: false, content: disk.readText(path) ?? '' }];
+
   const files = disk.list(path).map((file): ArchiveEntry => {
     const inside = `${name}/${file.slice(path === '/' ? 1 : path.length + 1)}`;
     return baseName(inside) === folderMarker
       ? { name: parentOf(inside), folder: true, content: '' }
       : { name: inside, folder: false, content: disk.readText(file) ?? '' };
   });
+
   return files.length === 0 ? [{ name, folder: true, content: '' }] : files;
 }
 
@@ -132,19 +138,23 @@ function* download(k: Kubectl, source: Place, target: Place): Task<void> {
   // The real kubectl prints tar's errors on standard output.
   k.out(done.err);
   if (done.exitCode !== 0) throw failed(k, { ...done, err: '' });
+
   const entries = readArchive(done.out);
   if (entries === undefined) throw new CommandError('unexpected EOF');
+
   const prefix = clean(source.path.replace(/^\/+/, ''))
     .replace(/^(\.\.\/)+|^\.\.$/, '')
     .replace(/^\.$/, '');
   const destination = clean(absolute(k, target.path));
   for (const { name, folder, content } of entries) {
     if (!name.startsWith(prefix)) throw new CommandError('tar contents corrupted');
+
     const path = clean(`${destination}/${name.slice(prefix.length)}`);
     if (path !== destination && !path.startsWith(destination === '/' ? '/' : `${destination}/`)) {
       k.err(`warning: file ${JSON.stringify(path)} is outside target destination, skipping`);
       continue;
     }
+
     if (folder) makeFolder(k, path);
     else if (isFolder(k.host.disk, path) || path === clean(absolute(k, '.')))
       throw new CommandError(`open ${target.path}: is a directory`);
@@ -183,6 +193,7 @@ function* execute(
     throw new CommandError(
       `cannot exec into a container in a completed pod; current phase is ${pod.status?.phase}`,
     );
+
   const container = chooseContainer(
     k,
     pod,
@@ -203,12 +214,14 @@ function* execute(
       stream.send({ stdin: input });
       stream.send({ eof: true });
     }
+
     for (;;) {
       const frame = yield* receiveFrame(stream);
       if (frame === undefined) {
         if (!stream.open) return { exitCode: 0, out, err };
         continue;
       }
+
       if (frame.stdout !== undefined) out += frame.stdout;
       if (frame.stderr !== undefined) err += frame.stderr;
       if (frame.error !== undefined)

@@ -72,6 +72,7 @@ export const debugCommand: Command = {
     const args = dash < 0 ? [] : flags.args.slice(dash);
     checkFlags(k, args);
     if (names.length === 0 && !filesGiven(k)) throw new CommandError('NAME is required for debug');
+
     const { infos, errors } = yield* fetchTargets(
       k,
       names[0]?.includes('/') === true || filesGiven(k) ? names : ['pods', ...names],
@@ -109,10 +110,12 @@ function checkFlags(k: Kubectl, args: readonly string[]): void {
     if (flags.string('image') === '')
       throw new CommandError('you must specify --image when not using --copy-to.');
   }
+
   if (flags.string('image') !== '' && /\s/.test(flags.string('image')))
     throw new CommandError(
       `invalid image name ${JSON.stringify(flags.string('image'))}: invalid reference format`,
     );
+
   const policy = flags.string('image-pull-policy');
   if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
     throw new CommandError(`invalid image pull policy: ${policy}`);
@@ -175,6 +178,7 @@ function securityOf(profile: string, where: 'pod' | 'copy' | 'node'): SecurityCo
 function customized(k: Kubectl, container: Container): Container {
   const path = k.flags.string('custom');
   if (path === '') return container;
+
   const text = k.host.disk.readText(absolute(k, path));
   if (text === undefined)
     throw new InputError(
@@ -194,6 +198,7 @@ function withProfile(k: Kubectl, container: Container, where: 'pod' | 'copy' | '
 function chooseName(k: Kubectl, pod: Pod): string {
   const given = k.flags.string('container');
   if (given !== '') return given;
+
   const taken = new Set(allContainers(pod).map((each) => each.name));
   let name: string;
   do name = `debugger-${k.host.random.letters(5, safeAlphabet)}`;
@@ -209,6 +214,7 @@ function* debugPod(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     k.line(
       `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
+
   const name = chooseName(k, pod);
   const fresh = {
     ...withProfile(k, containerOf(k, name, args), 'pod'),
@@ -225,6 +231,7 @@ function* debugPod(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     namespace: pod.metadata.namespace ?? '',
     name: pod.metadata.name,
   };
+
   try {
     yield* patchObject(
       k,
@@ -252,6 +259,7 @@ function* debugPod(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
       );
     throw error;
   }
+
   if (isAttached(k)) yield* attach(k, pod.metadata.namespace ?? '', pod.metadata.name, name);
 }
 
@@ -282,6 +290,7 @@ function* debugCopy(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
       name === '*' || container.name === name ? { ...container, image } : container,
     );
   }
+
   let name = flags.string('container');
   const existing = containers.find((container) => container.name === name);
   if (existing !== undefined) {
@@ -302,6 +311,7 @@ function* debugCopy(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     name = chooseName(k, pod);
     containers = [...containers, withProfile(k, containerOf(k, name, args), 'copy')];
   }
+
   const { initContainers, ...others } = spec;
   const copy = {
     apiVersion: 'v1',
@@ -399,12 +409,14 @@ function* attach(k: Kubectl, namespace: string, name: string, container: string)
     365 * 24 * 3600 * 1000,
     (now: Pod | undefined) => {
       if (now === undefined) throw new CommandError('pod deleted while waiting for the container');
+
       const state = statusOf(now);
       if (state?.waiting?.message) k.warn(`container ${container}: ${state.waiting.message}`);
       return state?.running !== undefined || state?.terminated !== undefined ? now : undefined;
     },
     () => new CommandError('timed out waiting for the condition'),
   );
+
   if (statusOf(pod)?.terminated !== undefined) {
     const text: unknown = yield* k.call('GET', k.path(podMapping, namespace, name, 'log'), {
       query: { container },
@@ -412,5 +424,6 @@ function* attach(k: Kubectl, namespace: string, name: string, container: string)
     k.out(typeof text === 'string' ? text : '');
     return;
   }
+
   yield* attachTo(k, pod, container, k.flags.bool('stdin'), k.flags.bool('tty'));
 }

@@ -43,6 +43,7 @@ const cascadePolicies: Readonly<Record<string, string>> = {
 function gracePeriodOf(flags: ParsedFlags): number {
   if (flags.bool('now') && flags.int('grace-period') !== -1)
     throw new CommandError('--now and --grace-period cannot be specified together');
+
   const seconds = flags.bool('now') ? 1 : flags.int('grace-period');
   if (!flags.bool('force')) return seconds === 0 ? 1 : seconds;
   if (seconds > 0)
@@ -97,10 +98,12 @@ export const deleteCommand: Command = {
     if (flags.string('raw') !== '') {
       if (flags.list('filename').length > 0)
         return yield* sendRaw(k, 'DELETE', flags.string('raw'));
+
       const body: unknown = yield* k.call('DELETE', flags.string('raw'));
       k.out(typeof body === 'string' ? body : JSON.stringify(body));
       return;
     }
+
     const selecting =
       flags.bool('all') || flags.string('selector') !== '' || flags.string('field-selector') !== '';
     if (
@@ -108,12 +111,14 @@ export const deleteCommand: Command = {
       (flags.string('selector') !== '' || flags.string('field-selector') !== '')
     )
       throw new CommandError("setting 'all' parameter but found a non empty selector. ");
+
     const grace = gracePeriodOf(flags);
     const cascade = flags.string('cascade');
     if (cascadePolicies[cascade] === undefined)
       throw new CommandError(
         `invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`,
       );
+
     const dryRun = dryRunOf(k);
     const ignoreNotFound = flags.changed('ignore-not-found')
       ? flags.bool('ignore-not-found')
@@ -143,13 +148,16 @@ function* collect(
       throw new CommandError(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       );
+
     const files = yield* readFiles(k, {
       filenames: flags.list('filename'),
       kustomize: flags.string('kustomize'),
       recursive: flags.bool('recursive'),
     });
+
     return { targets: files.infos, errors: files.errors };
   }
+
   const allNamespaces = flags.bool('all-namespaces');
   const options = {
     selector: flags.string('selector'),
@@ -166,6 +174,7 @@ function* collect(
       errors: [],
     };
   if (!selecting) return { targets: [], errors: [] };
+
   const targets: DeleteTarget[] = [];
   const errors: unknown[] = [];
   for (const item of wanted.items) {
@@ -180,6 +189,7 @@ function* collect(
       errors.push(error);
     }
   }
+
   return { targets, errors };
 }
 
@@ -209,6 +219,7 @@ export function* deleteAll(
       printDeleted(k, each, settings);
       continue;
     }
+
     try {
       const answer: Pick<Status, 'details'> & Partial<ApiObject> = yield* k.call(
         'DELETE',
@@ -236,11 +247,13 @@ export function* deleteAll(
       errors.push(addSource('deleting', each.source ?? '', error));
     }
   }
+
   if (targets.length === 0 && errors.length === 0) k.line('No resources found');
   // Wait last, and only for objects that were really deleted.
   if (flags.has('wait') && flags.bool('wait') && settings.dryRun === 'none') {
     const timeoutMs =
       flags.duration('timeout') === 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
+
     for (const each of deleted) {
       try {
         yield* waitForDeletion(k, each.target, each.uid, timeoutMs);
@@ -251,6 +264,7 @@ export function* deleteAll(
       }
     }
   }
+
   throwAll(errors);
 }
 
@@ -259,6 +273,7 @@ function printDeleted(k: Kubectl, target: DeleteTarget, settings: DeleteSettings
     k.line(`${kindName(target.mapping)}/${target.name}`);
     return;
   }
+
   const operation =
     settings.grace === 0 && settings.omitsForce !== true ? 'force deleted' : 'deleted';
   const where = target.mapping.namespaced ? ` from ${target.namespace} namespace` : '';

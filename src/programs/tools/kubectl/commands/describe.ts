@@ -32,6 +32,7 @@ export const describeCommand: Command = {
       throw new CommandError(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       );
+
     const options = {
       selector: flags.string('selector'),
       allNamespaces: flags.bool('all-namespaces'),
@@ -88,6 +89,7 @@ export const describeCommand: Command = {
         }
       } else errors.push(...found.errors);
     }
+
     for (const [index, info] of infos.entries()) {
       const object = withKindOf(typeMetaOf(info.mapping), info.object);
       const kind =
@@ -103,6 +105,7 @@ export const describeCommand: Command = {
       if (byPrefix) k.out(`${text}\n`);
       else k.out(index === 0 ? text : `\n\n${text}`);
     }
+
     if (infos.length === 0 && errors.length === 0)
       k.err(
         options.allNamespaces || infos.some((info) => !info.mapping.namespaced)

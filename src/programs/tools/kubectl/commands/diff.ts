@@ -42,6 +42,7 @@ export const diffCommand: Command = {
       yield* diff(k);
     } catch (error) {
       if (error instanceof SilentExit) throw error;
+
       const { text } = explainError(error);
       k.err(text);
       throw new SilentExit(2);
@@ -65,6 +66,7 @@ function* diff(k: Kubectl): Task<void> {
   if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
   if (flags.bool('force-conflicts') && !flags.bool('server-side'))
     throw new CommandError('--force-conflicts only works with --server-side');
+
   const { infos, errors } = yield* readFiles(k, {
     filenames: flags.list('filename'),
     kustomize: flags.string('kustomize'),
@@ -72,6 +74,7 @@ function* diff(k: Kubectl): Task<void> {
   });
   // kubectl stops at the first error.
   throwAll(errors.slice(0, 1));
+
   const chosen = bySelector(infos, flags.string('selector'));
   const files = new Map<string, Sides>();
   for (const info of chosen) {
@@ -86,12 +89,14 @@ function* diff(k: Kubectl): Task<void> {
       info.mapping.kind === 'Secret' && !flags.bool('show-secrets') ? masked(sides) : sides,
     );
   }
+
   if (flags.bool('prune'))
     for (const { mapping, namespace, object } of yield* findPrunable(k, chosen))
       files.set(fileName(mapping, namespace, object.metadata.name), {
         before: object,
         after: undefined,
       });
+
   const text = (object: unknown): string => (object === undefined ? '' : printYaml(object));
   const names = [...files.keys()].sort();
   if (k.outside.compare !== undefined) {
@@ -111,8 +116,10 @@ function* diff(k: Kubectl): Task<void> {
         status === undefined ? 'executable file not found in $PATH' : `exit status ${status}`;
       throw new CommandError(`failed to run ${programName}: ${cause}`);
     }
+
     return;
   }
+
   const when = `\t${formatTime(k.nowMs()).replace('T', ' ').replace('Z', '.000000000 +0000')}`;
   let found = false;
   for (const name of names) {
@@ -126,6 +133,7 @@ function* diff(k: Kubectl): Task<void> {
       k.out(`diff -u -N /tmp/LIVE-1/${name} /tmp/MERGED-1/${name}\n${difference}`);
     found ||= difference !== '';
   }
+
   if (found) throw new SilentExit(1);
 }
 
@@ -146,6 +154,7 @@ export function masked({ before, after }: Sides): Sides {
       ),
     };
   };
+
   // A secret that doesn't exist yet is written as null.
   return { before: mask(before ?? null, after, 'before'), after: mask(after, before, 'after') };
 }
@@ -160,6 +169,7 @@ function* bothSides(k: Kubectl, info: Info): Task<Sides> {
     } catch (error) {
       if (!(error instanceof ApiError) || error.status.reason !== 'NotFound') throw error;
     }
+
     const last = attempt === 4;
     if (last)
       k.klog(
@@ -204,6 +214,7 @@ function* merged(
       body: info.object,
       query,
     });
+
   const { type, patch, isEmpty } = computePatch(info, live, false);
   if (isEmpty) return live;
   return yield* k.call('PATCH', path, {

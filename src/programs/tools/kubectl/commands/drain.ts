@@ -63,6 +63,7 @@ function* setUnschedulable(
     k.report(`node/${info.name}`, `already ${word}${dryRunSuffix(dryRun)}`);
     return;
   }
+
   if (dryRun !== 'client')
     yield* patchObject(
       k,
@@ -149,6 +150,7 @@ export const drainCommand: Command = {
         failed.set(info.name, error);
       }
     }
+
     if (failed.size === 0) return;
     k.err(['There are pending nodes to be drained:', ...failed.keys()].join('\n '));
     for (const error of failed.values())
@@ -182,13 +184,16 @@ function* selectPodsToEvict(k: Kubectl, node: string): Task<PodsToEvict> {
   const note = (map: Map<string, string[]>, text: string, pod: Pod): void => {
     map.set(text, [...(map.get(text) ?? []), `${pod.metadata.namespace}/${pod.metadata.name}`]);
   };
+
   for (const pod of itemsOf(list, podMapping)) {
     if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) continue;
+
     const verdict = yield* checkPod(k, pod);
     if (verdict.problem !== undefined) note(problems, verdict.problem, pod);
     if (verdict.warning !== undefined) note(warnings, verdict.warning, pod);
     if (verdict.evict === true) evict.push(pod);
   }
+
   const lines = (map: Map<string, string[]>): string[] =>
     [...map]
       .sort((a, b) => ascending(a[0], b[0]))
@@ -204,6 +209,7 @@ function* checkPod(
 ): Task<{ evict?: true; warning?: string; problem?: string }> {
   const { flags } = k;
   if (isTerminal(pod)) return { evict: true };
+
   const controller = pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
   if (controller?.kind === 'DaemonSet') {
     try {
@@ -226,6 +232,7 @@ function* checkPod(
         return { problem: `cannot delete ${error.message}` };
     }
   }
+
   if (
     pod.spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) &&
     !flags.bool('delete-emptydir-data')
@@ -249,8 +256,10 @@ function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
       k.line(`evicting pod ${pod.metadata.namespace}/${pod.metadata.name}${dryRunSuffix(dryRun)}`);
     return;
   }
+
   const deadlineMs =
     flags.duration('timeout') === 0 ? Infinity : k.host.clock.nowMs() + flags.duration('timeout');
+
   try {
     if (flags.bool('disable-eviction')) yield* deletePods(k, evict, deadlineMs, dryRun);
     else yield* evictPods(k, evict, deadlineMs, dryRun);
@@ -275,6 +284,7 @@ function* evictPods(
 ): Task<void> {
   // client-go checks v1 discovery to see whether eviction is supported.
   yield* k.call('GET', '/api/v1');
+
   const handles = pods.map((pod, index) =>
     k.host.tasks.spawn(`evict-${index}`, catchError(evictPod(k, pod, deadlineMs, dryRun))),
   );
@@ -283,6 +293,7 @@ function* evictPods(
     const failure = yield* handle.join();
     if (failure !== undefined && failure !== null) errors.push(failure);
   }
+
   throwAll(errors);
 }
 
@@ -322,6 +333,7 @@ function* evictPod(k: Kubectl, pod: Pod, deadlineMs: number, dryRun: DryRun): Ta
       yield* k.host.clock.sleep(5000);
     }
   }
+
   if (dryRun === 'server') return;
   try {
     yield* waitUntilGone(k, [pod], deadlineMs, 'evicted');
@@ -347,6 +359,7 @@ function* deletePods(
       if (!(error instanceof ApiError) || error.status.reason !== 'NotFound') throw error;
     }
   }
+
   yield* waitUntilGone(k, pods, deadlineMs, 'deleted');
 }
 
@@ -370,8 +383,10 @@ function* waitUntilGone(
       } catch (error) {
         if (!(error instanceof ApiError) || error.status.reason !== 'NotFound') throw error;
       }
+
       k.line(`pod/${name} ${word}`);
     }
+
     if (left.length === 0) return;
     pending = left;
     if (k.host.clock.nowMs() + 1000 > deadlineMs)

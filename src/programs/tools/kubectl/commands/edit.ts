@@ -42,6 +42,7 @@ export function* editText(
   const command = k.host.env['KUBE_EDITOR'] || k.host.env['EDITOR'] || 'vi';
   if (k.outside.edit === undefined)
     throw new CommandError(`unable to launch the editor ${JSON.stringify(command)}`);
+
   // JSON doesn't support comments.
   const shown = text.startsWith('{')
     ? text
@@ -76,6 +77,7 @@ export const editCommand: Command = {
   ],
   *run(k, flags) {
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
+
     const { infos } = yield* fetchTargets(k, flags.args, { selectAll: true });
     const printer = new ResultPrinter(k);
     if (infos.length === 0) throw new CommandError('edit cancelled, no objects found');
@@ -102,12 +104,15 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
       k.err('Edit cancelled, no changes made.');
       return;
     }
+
     if (edited.trim() === '') {
       k.err('Edit cancelled, saved file was empty.');
       return;
     }
+
     text = edited;
     notes = [];
+
     let changed: Json;
     try {
       changed = parseYaml(edited);
@@ -118,6 +123,7 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
       ];
       continue;
     }
+
     const items = isObject(changed) && isList(changed['items']) ? changed['items'] : [];
     for (const object of (single ? [changed] : items).map((each) => asObject(each ?? {}))) {
       const index = single
@@ -130,6 +136,7 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
         originals[index] = withoutManagedFields(yield* save(k, info, original, object, printer));
       } catch (error) {
         if (!(error instanceof ApiError)) throw kept(k, edited, error);
+
         const reopened = refused(
           k,
           `${resourceName(info.mapping)} ${JSON.stringify(info.name)}`,
@@ -140,6 +147,7 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
         notes = [...notes, ...reopened];
       }
     }
+
     if (notes.length === 0) return;
   }
 }
@@ -188,20 +196,25 @@ function refused(
   const { status } = error;
   if (status.reason === 'Invalid') {
     k.err(`error: ${name} is invalid`);
+
     const causes = (status.details?.causes ?? []).map(
       (cause) => `* ${cause.field ?? ''}: ${cause.message ?? ''}`,
     );
+
     return [`${name} was not valid${causes.length > 0 ? ':' : ''}`, ...causes].flatMap((line) =>
       line.split('\n'),
     );
   }
+
   if (status.reason === 'NotFound') {
     k.err(`error: ${name} could not be found on the server`);
     k.line(
       `The edits you made on deleted resources have been saved to ${JSON.stringify(keep(k, text))}`,
     );
+
     return undefined;
   }
+
   k.err(`error: ${name} could not be patched: ${status.message ?? error.message}`);
   k.err(`You can run \`kubectl replace -f ${keep(k, text)}\` to try this update again.`);
   throw new SilentExit(1);
@@ -226,9 +239,11 @@ function* save(
     printer.print(withKindOf(original, info.object), 'skipped');
     return original;
   }
+
   const next = k.recorded(k.flags.bool('save-config') ? withLastApplied(changed) : changed);
   const { kind, patch } = computeChange(info.mapping, original, next);
   if (k.flags.bool('output-patch')) k.line(`Patch: ${goJson(patch)}`);
+
   const answer = yield* patchObject(k, info, kind, patch, {
     manager: k.flags.string('field-manager'),
     subresource: k.flags.string('subresource'),

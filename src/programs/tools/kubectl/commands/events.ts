@@ -42,12 +42,14 @@ export const eventsCommand: Command = {
       if (slash < 0) throw new CommandError('--for must be in resource/name form');
       if (subject.includes('/', slash + 1))
         throw new CommandError('arguments in resource/name form may not have more than one slash');
+
       const { kind, group, version } = yield* k.discovery.find(
         subject.slice(0, slash).toLowerCase(),
       );
       const groupPrefix = group === '' ? '' : `${group}/`;
       fieldSelector = `involvedObject.kind=${kind},involvedObject.apiVersion=${groupPrefix}${version},involvedObject.name=${subject.slice(slash + 1)}`;
     }
+
     const path = k.path(eventMapping, flags.bool('all-namespaces') ? '' : k.namespace);
     const list: ListOf<Event> = yield* k.call('GET', path, {
       query: { fieldSelector, limit: String(flags.int('chunk-size')) },
@@ -68,8 +70,10 @@ export const eventsCommand: Command = {
           ? 'No events found.'
           : `No events found in ${k.namespace} namespace.`,
       );
+
       return;
     }
+
     // kubectl built this list itself, so it has no name to print.
     if (flags.string('output') === 'name') return;
     if (printer !== undefined)
@@ -93,12 +97,15 @@ export const eventsCommand: Command = {
       for (const event of events) writer.write(row(k, event));
       k.out(writer.flush());
     }
+
     if (!flags.bool('watch')) return;
+
     const stream = yield* k.stream('GET', path, {
       fieldSelector,
       watch: 'true',
       resourceVersion: list.metadata?.resourceVersion ?? '0',
     });
+
     for (;;) {
       const event = (yield* stream.receive()) as WatchEvent<Event> | undefined;
       if (event === undefined) return;
@@ -125,6 +132,7 @@ function row(k: Kubectl, event: Event): string {
   const message = String(event.message ?? '')
     .trimEnd()
     .replaceAll('\n', ' ');
+
   return `${namespace}${age}\t${event.type}\t${event.reason}\t${object.kind}/${object.name}\t${message}\n`;
 }
 

@@ -33,6 +33,7 @@ export const execCommand: Command = {
     const target = dash === 0 ? undefined : flags.args[0];
     if (target === undefined && flags.list('filename').length === 0)
       throw new CommandError('pod, type/name or --filename must be specified');
+
     const command = dash < 0 ? flags.args.slice(1) : flags.args.slice(dash);
     if (command.length === 0)
       throw new CommandError('you must specify at least one command for the container');
@@ -40,11 +41,13 @@ export const execCommand: Command = {
       throw new CommandError(
         "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples",
       );
+
     const pod = yield* findPod(k, target as string);
     if (isTerminal(pod))
       throw new CommandError(
         `cannot exec into a container in a completed pod; current phase is ${pod.status?.phase}`,
       );
+
     const container = chooseContainer(k, pod, flags.string('container'), flags.bool('quiet'));
     const tty = terminalOf(k, flags.bool('stdin'), flags.bool('tty'));
     const query = {
@@ -80,6 +83,7 @@ export const attachCommand: Command = {
       throw new CommandError(
         `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${flags.args.length}: [${flags.args.join(' ')}]`,
       );
+
     const pod = yield* findPod(
       k,
       flags.args.length === 2 ? flags.args.join('/') : (flags.args[0] as string),
@@ -106,11 +110,13 @@ export function* attachTo(
     throw new CommandError(
       `cannot attach a container in a completed pod; current phase is ${pod.status?.phase}`,
     );
+
   const isQuiet = k.flags.has('quiet') && k.flags.bool('quiet');
   if (!isQuiet)
     k.err(
       "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.",
     );
+
   const stream = yield* k.stream(
     'POST',
     k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'attach'),
@@ -159,6 +165,7 @@ function* relayStreams(
         if (!stream.open) return 0;
         continue;
       }
+
       if (frame.stdout !== undefined) k.host.output.write(frame.stdout);
       if (frame.stderr !== undefined) k.host.output.error(frame.stderr);
       if (frame.error !== undefined) {
@@ -167,6 +174,7 @@ function* relayStreams(
           text.startsWith('Internal error occurred') ? text : `Internal error occurred: ${text}`,
         );
       }
+
       if (frame.exitCode !== undefined) return Number(frame.exitCode);
     }
   } finally {
@@ -183,6 +191,7 @@ function* feed(k: Kubectl, stream: ApiStream): Task<void> {
       stream.send({ eof: true });
       return;
     }
+
     stream.send({ stdin: chunk });
   }
 }
@@ -204,16 +213,19 @@ export const portForwardCommand: Command = {
         'kubectl port-forward',
         'TYPE/NAME and list of ports are required for port-forward',
       );
+
     const target = flags.args[0] as string;
     const pod = yield* findPod(k, target);
     if (pod.status?.phase !== 'Running')
       throw new CommandError(
         `unable to forward port because pod is not running. Current status=${pod.status?.phase ?? ''}`,
       );
+
     const service: Service | undefined =
       target.includes('/') && /^(svc|service|services)\//.test(target)
         ? yield* k.call('GET', `/api/v1/namespaces/${k.namespace}/services/${target.split('/')[1]}`)
         : undefined;
+
     for (const text of flags.args.slice(1)) {
       const [left = '', right] = text.split(':');
       const remoteText = right ?? left;
@@ -234,10 +246,12 @@ export const portForwardCommand: Command = {
                 .flatMap((each) => each.ports ?? [])
                 .find((each) => each.name === wanted)?.containerPort ?? servicePort.port);
       }
+
       if (!(remote > 0))
         throw new CommandError(
           `Pod '${pod.metadata.name}' does not have a named port '${remoteText}'`,
         );
+
       const local = right === undefined ? Number(left) || remote : Number(left);
       const listener = listen(k, local === 0 ? 30000 + k.host.random.below(2000) : local);
       k.host.trace.emit<KubectlForwarding>({
@@ -250,6 +264,7 @@ export const portForwardCommand: Command = {
       k.line(`Forwarding from 127.0.0.1:${listener.port} -> ${remote}`);
       k.host.tasks.spawn(`forward-${remote}`, acceptAll(k, pod, listener, remote));
     }
+
     // Block until the process is interrupted.
     yield* k.host.tasks.latch().wait();
   },
@@ -298,12 +313,14 @@ function* forward(k: Kubectl, pod: Pod, connection: Connection, remote: number):
     connection.close();
     return;
   }
+
   const back = k.host.tasks.spawn('back', pump(stream, connection));
   for (;;) {
     const message = yield* connection.receive();
     if (message === undefined) break;
     stream.send(message);
   }
+
   stream.close();
   back.cancel();
 }
@@ -316,6 +333,7 @@ function* pump(stream: ApiStream, connection: Connection): Task<void> {
       connection.close();
       return;
     }
+
     connection.send(message);
   }
 }

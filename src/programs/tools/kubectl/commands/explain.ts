@@ -50,6 +50,7 @@ export const explainCommand: Command = {
       throw new CommandError('We accept only this format: explain RESOURCE');
     if (!['plaintext', 'plaintext-openapiv2'].includes(flags.string('output')))
       throw new CommandError(`unrecognized format: ${flags.string('output')}`);
+
     const { type, path } = yield* splitType(k, flags.args[0] as string);
     let mapping: Mapping;
     try {
@@ -60,6 +61,7 @@ export const explainCommand: Command = {
       k.err(error.message);
       throw new SilentExit(1);
     }
+
     if (flags.string('api-version') !== '') {
       const [group, version] = flags.string('api-version').includes('/')
         ? (flags.string('api-version').split('/') as [string, string])
@@ -74,6 +76,7 @@ export const explainCommand: Command = {
         );
       mapping = found;
     }
+
     const folder =
       mapping.group === '' ? `api/${mapping.version}` : `apis/${mapping.group}/${mapping.version}`;
     const root: OpenApiIndex | undefined = yield* k.call('GET', '/openapi/v3', {
@@ -84,6 +87,7 @@ export const explainCommand: Command = {
       throw new CommandError(
         `couldn't find resource for "${mapping.group}/${mapping.version}, Kind=${mapping.kind}"`,
       );
+
     const document: { readonly components?: { readonly schemas?: Schemas } } | undefined =
       yield* k.call('GET', url, {
         query: { timeout: '32s' },
@@ -131,10 +135,12 @@ function resolve(schemas: Schemas, schema: Schema = {}): Schema {
     const ref: string | undefined = current?.$ref ?? current?.allOf?.[0]?.$ref;
     if (ref === undefined) break;
     description ??= current.description;
+
     const next = schemas[ref.replace('#/components/schemas/', '')];
     if (next === undefined) break;
     current = next;
   }
+
   return description === undefined || description === ''
     ? current
     : { ...current, fieldDescription: description };
@@ -159,6 +165,7 @@ function typeOf(schemas: Schemas, schema: Schema | undefined): string {
       return target.type;
     return ref.endsWith('Time') ? target.type : nameOfRef(ref, target);
   }
+
   if (schema?.type === 'array') return `[]${typeOf(schemas, schema.items)}`;
   if (
     schema?.type === 'object' &&
@@ -170,6 +177,7 @@ function typeOf(schemas: Schemas, schema: Schema | undefined): string {
   if (schema?.type === 'object' || schema?.properties !== undefined) return 'Object';
   return schema?.type ?? 'Object';
 }
+
 const nameOfRef = (ref: string, target: Schema | undefined): string =>
   target === undefined ? 'Object' : (ref.split('.').pop() as string);
 
@@ -186,6 +194,7 @@ function fieldsOf(schemas: Schemas, schema: Schema): Schema {
       current = resolve(schemas, current.additionalProperties);
     else break;
   }
+
   return current;
 }
 
@@ -199,6 +208,7 @@ function explain(
 ): string {
   let out = mapping.group === '' ? '' : `GROUP:      ${mapping.group}\n`;
   out += `KIND:       ${mapping.kind}\nVERSION:    ${mapping.version}\n\n`;
+
   let schema = root;
   const walked: string[] = [];
   for (const name of path) {
@@ -208,15 +218,19 @@ function explain(
       k.out(out);
       throw new CommandError(`field "${path.at(-1) ?? name}" does not exist`);
     }
+
     schema = next;
     walked.push(name);
   }
+
   const inner = fieldsOf(schemas, schema);
   if (path.length > 0) {
     const last = walked[walked.length - 1] as string;
     out += `FIELD: ${last} <${typeOf(schemas, schema)}>\n${enumText(resolve(schemas, schema)) || '\n'}\n`;
   }
+
   out += 'DESCRIPTION:\n';
+
   const resolved = resolve(schemas, schema);
   const descriptions = [
     resolved?.fieldDescription ?? schema.description,
@@ -263,15 +277,18 @@ function fieldLines(
           : resolved.enum.map(shown).join(', ');
       out += `${pad}enum: ${enumText}\n`;
     }
+
     if (!recursive) {
       const description = field.description;
       out += `${typeof description === 'string' && description !== '' ? wrap(description, indent + 2) : `${pad}  <no description>`}\n\n`;
       continue;
     }
+
     const inner = fieldsOf(schemas, field);
     if (inner?.properties !== undefined && !seen.has(inner))
       out += fieldLines(schemas, inner, indent + 2, true, new Set([...seen, inner]));
   }
+
   return out;
 }
 
@@ -290,7 +307,9 @@ function wrap(text: string, indent: number): string {
         line = word;
       } else line += gap + word;
     }
+
     lines.push(line);
   }
+
   return lines.map((line) => (line === '' ? '' : pad + line)).join('\n');
 }

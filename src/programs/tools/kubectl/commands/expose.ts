@@ -68,6 +68,7 @@ export const exposeCommand: Command = {
       asGiven: true,
       selector: '',
     });
+
     for (const info of infos) {
       const object = { ...info.object, kind: info.mapping.kind } as Exposable;
       if (
@@ -78,16 +79,19 @@ export const exposeCommand: Command = {
         throw new CommandError(
           `cannot expose a ${object.kind}${info.mapping.group === '' ? '' : `.${info.mapping.group}`}`,
         );
+
       const name =
         flags.string('name') || (info.name.length > 63 ? info.name.slice(0, 63) : info.name);
       const selector = selectorFor(k, object);
       const affinity = flags.string('session-affinity');
       if (!['', 'None', 'ClientIP'].includes(affinity))
         throw new CommandError(`unknown session affinity: ${affinity}`);
+
       const ports = portsOf(object);
       const portText = flags.string('port');
       if (portText === '' && ports.length === 0 && flags.string('cluster-ip') !== 'None')
         throw new CommandError("couldn't find port via --port flag or introspection");
+
       const target = flags.string('target-port');
       const toTarget = (text: string): number | string =>
         /^\d+$/.test(text) ? Number(text) : text;
@@ -139,12 +143,14 @@ export const exposeCommand: Command = {
         },
         status: { loadBalancer: {} },
       });
+
       try {
         yield* createAndPrint(k, serviceRef, service, { operation: 'exposed' });
       } catch (error) {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -160,6 +166,7 @@ function selectorFor(k: Kubectl, object: Exposable): Readonly<Record<string, str
       );
     return object.metadata.labels;
   }
+
   if (object.kind === 'Service' || object.kind === 'ReplicationController') {
     const selector = object.spec?.selector;
     if (selector === undefined)
@@ -168,6 +175,7 @@ function selectorFor(k: Kubectl, object: Exposable): Readonly<Record<string, str
       );
     return selector;
   }
+
   const { matchLabels = {}, matchExpressions = [] } = object.spec?.selector ?? {};
   if (matchExpressions.length > 0)
     throw new CommandError(
@@ -179,6 +187,7 @@ function selectorFor(k: Kubectl, object: Exposable): Readonly<Record<string, str
       `couldn't retrieve selectors via --selector flag or introspection: invalid ${kindName}: no selectors, therefore cannot be exposed`,
     );
   }
+
   return matchLabels;
 }
 
@@ -188,6 +197,7 @@ function portsOf(object: Exposable): { port: number; protocol: string }[] {
       port: each.port,
       protocol: each.protocol ?? 'TCP',
     }));
+
   const spec = object.kind === 'Pod' ? object.spec : object.spec?.template?.spec;
   return (spec?.containers ?? []).flatMap((container) =>
     (container.ports ?? []).map((each) => ({

@@ -62,6 +62,7 @@ export function* fetchTable(
   );
   if (target.name !== '')
     return asTable(k, yield* k.call('GET', path, { headers, query: { includeObject } }));
+
   let whole: Table | undefined;
   let next = '';
   do {
@@ -77,12 +78,14 @@ export function* fetchTable(
     } catch (error) {
       throw explainListError(error, target.mapping, options);
     }
+
     whole =
       whole === undefined
         ? page
         : { ...whole, rows: [...(whole.rows ?? []), ...(page.rows ?? [])] };
     next = page.metadata?.continue ?? '';
   } while (next !== '');
+
   return whole;
 }
 

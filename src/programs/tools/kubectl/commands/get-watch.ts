@@ -43,6 +43,7 @@ export function* watch(
         ? 'watch is only supported on individual resources and resource collections, but a list of resources is found'
         : 'you may only specify a single resource type',
     );
+
   const target = targets[0] as GetTarget;
   if (k.flags.string('sort-by') !== '')
     k.err(
@@ -50,6 +51,7 @@ export function* watch(
         ? 'warning: --watch requested, --sort-by will be ignored for watch events received'
         : 'warning: --watch-only requested, --sort-by will be ignored',
     );
+
   const path = k.path(target.mapping, target.namespace);
   const fieldSelector = target.name === '' ? options.fieldSelector : `metadata.name=${target.name}`;
   const headers: Record<string, string> =
@@ -68,6 +70,7 @@ export function* watch(
   } catch (error) {
     throw target.name === '' ? explainListError(error, target.mapping, options) : error;
   }
+
   // Watch from the version of the list, or of the single object.
   const resourceVersion = listed.metadata?.resourceVersion ?? '0';
   if (!k.flags.bool('watch-only')) {
@@ -78,6 +81,7 @@ export function* watch(
     else
       for (const item of itemsOf(listed as ListOf<ApiObject>, target.mapping)) show(item, 'ADDED');
   }
+
   const watchQuery = { ...query, limit: undefined };
   const endsMs = k.timeoutMs === undefined ? undefined : k.host.clock.nowMs() + k.timeoutMs;
   const stream = yield* k.stream(
@@ -87,6 +91,7 @@ export function* watch(
     undefined,
     headers,
   );
+
   for (;;) {
     const event = (yield* receiveUntil(k, stream, endsMs)) as WatchEvent | undefined;
     // When the server closes a long-running watch, kubectl exits.
@@ -95,6 +100,7 @@ export function* watch(
       stream.close();
       throw new CommandError(String((event.object as Partial<Status>).message ?? 'watch failed'));
     }
+
     if (event.type === 'BOOKMARK') continue;
     show(withKindOf(typeMetaOf(target.mapping), event.object), event.type);
   }
@@ -120,6 +126,7 @@ function eventPrinter(
       else k.out(printer({ type: event, object: withoutManagedFields(object) }));
       return;
     }
+
     const table = asTable(k, object);
     if (table.columnDefinitions?.length) columnDefinitions = table.columnDefinitions;
     writeTable(

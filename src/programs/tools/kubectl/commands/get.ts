@@ -87,6 +87,7 @@ export const getCommand: Command = {
         );
       return yield* raw(k, uri);
     }
+
     if (flags.args.length === 0 && !filesGiven(k)) {
       k.err(
         'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
@@ -95,6 +96,7 @@ export const getCommand: Command = {
         'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).\nSee \'kubectl get -h\' for help and examples',
       );
     }
+
     if (flags.bool('show-labels') && !['', 'wide'].includes(flags.string('output')))
       throw new CommandError(
         `--show-labels option cannot be used with ${flags.string('output')} printer`,
@@ -110,6 +112,7 @@ export const getCommand: Command = {
       !(flags.args[0] as string).includes('/')
     )
       throw new CommandError('subresource cannot be used when bulk resources are specified');
+
     const printer = objectPrinter(k, getFormats);
     const options: ListOptions = {
       selector: flags.string('selector'),
@@ -122,6 +125,7 @@ export const getCommand: Command = {
       throwAll(requests.errors);
       return yield* watch(k, requests.items, options, printer);
     }
+
     const printing = new Get(k, options, printer);
     if (printer !== undefined)
       yield* printing.generic(requests.items, requests.single, requests.errors);
@@ -138,6 +142,7 @@ function* plan(
       throw new CommandError(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       );
+
     const files = yield* filesOf(k, {
       filenames: k.flags.list('filename'),
       kustomize: k.flags.string('kustomize'),
@@ -157,6 +162,7 @@ function* plan(
       single: files.infos.length === 1 && files.errors.length === 0,
     };
   }
+
   const wanted = yield* resolveWanted(k, {
     args: k.flags.args,
     selector: options.selector ?? '',
@@ -164,6 +170,7 @@ function* plan(
     allowEmptySelector: true,
     allNamespaces: options.allNamespaces === true,
   });
+
   return {
     errors: [],
     items: wanted.items.map((item) => ({
@@ -241,6 +248,7 @@ class Get {
         if (!this.isIgnored(error)) errors.push(error);
       }
     }
+
     if (objects.length === 0 && single) throwAll(errors);
     if (
       objects.length === 0 &&
@@ -248,6 +256,7 @@ class Get {
       targets.every((target) => target.name !== '')
     )
       return throwAll(errors);
+
     const print = this.printer as ObjectPrinter;
     const sortField = k.flags.string('sort-by');
     const sorted = sortField === '' ? objects : sortBy(objects, sortField, (object) => object);
@@ -275,6 +284,7 @@ class Get {
         if (!this.isIgnored(error)) errors.push(error);
       }
     }
+
     const versioned = ({ mapping }: { readonly mapping: Mapping }): string =>
       `${mapping.version}/${kindName(mapping)}`;
     const withKind = k.flags.bool('show-kind') || new Set(tables.map(versioned)).size > 1;
@@ -286,9 +296,11 @@ class Get {
       sortField === '' || tables.length < 2
         ? tables
         : sortBy(tables, sortField, (each) => each.table);
+
     for (const each of ordered) {
       const rows = each.table.rows ?? [];
       if (rows.length === 0) continue;
+
       const kind = versioned(each);
       const isNew = kind !== lastKind;
       if (isNew && lastKind !== '') {
@@ -296,6 +308,7 @@ class Get {
         if (!k.flags.bool('no-headers')) k.out('\n');
         writer = new TabWriter(tableOptions);
       }
+
       let table = each.table;
       if (sortField !== '' && rows.length > 1) {
         const sorted = sortedRows(rows, sortField);
@@ -303,6 +316,7 @@ class Get {
         if (sorted === undefined) continue;
         table = { ...table, rows: sorted };
       }
+
       writeTable(
         writer,
         table,
@@ -312,12 +326,14 @@ class Get {
       lastKind = kind;
       written = true;
     }
+
     k.out(writer.flush());
     if (!written && errors.length === 0 && !k.flags.bool('ignore-not-found')) {
       const namespaced =
         targets.every((target) => target.mapping.namespaced) && this.options.allNamespaces !== true;
       k.err(namespaced ? `No resources found in ${k.namespace} namespace.` : 'No resources found');
     }
+
     throwAll(errors);
   }
 }

@@ -37,14 +37,17 @@ export const apiResourcesCommand: Command = {
   *run(k, flags) {
     if (flags.args.length > 0)
       throw usageError('kubectl api-resources', `unexpected arguments: [${flags.args.join(' ')}]`);
+
     const output = flags.string('output');
     if (!['', 'wide', 'name', 'json', 'yaml', 'kyaml'].includes(output))
       throw new CommandError(
         `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: json,kyaml,name,wide,yaml`,
       );
+
     const sort = flags.string('sort-by');
     if (sort !== '' && sort !== 'name' && sort !== 'kind')
       throw new CommandError(`--sort-by accepts only name or kind`);
+
     const resources = yield* k.discovery.resources(!flags.bool('cached'));
     const rows = resources.filter((each, index) => {
       // Only the preferred version of a group's resource is listed.
@@ -65,11 +68,13 @@ export const apiResourcesCommand: Command = {
       if (sort !== 'name' && a.group !== b.group) return ascending(a.group, b.group);
       return ascending(a.resource, b.resource);
     });
+
     if (output === 'name') {
       for (const each of ordered)
         k.line(each.group === '' ? each.resource : `${each.resource}.${each.group}`);
       return;
     }
+
     if (output !== '' && output !== 'wide') {
       const list = {
         kind: 'APIResourceList',
@@ -91,6 +96,7 @@ export const apiResourcesCommand: Command = {
       else k.out(printYaml(list));
       return;
     }
+
     const writer = new TabWriter({ minWidth: 6, padding: 3 });
     if (!flags.bool('no-headers'))
       writer.write(
@@ -105,6 +111,7 @@ export const apiResourcesCommand: Command = {
         `${each.resource}\t${each.shortNames.join(',')}\t${apiVersionOf(each)}\t${each.namespaced}\t${each.kind}${wideCells}\n`,
       );
     }
+
     k.out(writer.flush());
   },
 };
@@ -116,6 +123,7 @@ export const apiVersionsCommand: Command = {
   *run(k, flags) {
     if (flags.args.length > 0)
       throw usageError('kubectl api-versions', `unexpected arguments: [${flags.args.join(' ')}]`);
+
     const versions = new Set((yield* k.discovery.resources(true)).map(apiVersionOf));
     for (const version of [...versions].sort()) k.line(version);
   },
@@ -128,6 +136,7 @@ export const clusterInfoCommand: Command = {
   commands: [clusterDumpCommand],
   *run(k) {
     k.line(`Kubernetes control plane is running at ${k.target.server}`);
+
     const services: ListOf<Service> = yield* k.call(
       'GET',
       '/api/v1/namespaces/kube-system/services',
@@ -135,6 +144,7 @@ export const clusterInfoCommand: Command = {
         query: { labelSelector: 'kubernetes.io/cluster-service=true' },
       },
     );
+
     for (const service of services.items ?? []) {
       const name = service.metadata.labels?.['kubernetes.io/name'] ?? service.metadata.name;
       const port = service.spec.ports?.[0];
@@ -146,6 +156,7 @@ export const clusterInfoCommand: Command = {
         `${name} is running at ${k.target.server}/api/v1/namespaces/${service.metadata.namespace}/services/${service.metadata.name}${suffix}/proxy`,
       );
     }
+
     k.line("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.");
   },
 };
@@ -160,9 +171,11 @@ export const versionCommand: Command = {
   ],
   *run(k, flags) {
     if (flags.args.length > 0) throw new CommandError(`extra arguments: [${flags.args.join(' ')}]`);
+
     const output = flags.string('output');
     if (output !== '' && output !== 'yaml' && output !== 'json')
       throw new CommandError(`--output must be 'yaml' or 'json'`);
+
     let server: { readonly gitVersion: string } | undefined;
     let failure: unknown;
     if (!flags.bool('client')) {
@@ -172,6 +185,7 @@ export const versionCommand: Command = {
         failure = error;
       }
     }
+
     const gitVersion = packageVersion(k.host.disk, 'kubectl');
     const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(gitVersion) ?? [];
     const info = {
@@ -186,6 +200,7 @@ export const versionCommand: Command = {
       kustomizeVersion: 'v5.8.1',
       ...(server === undefined ? {} : { serverVersion: server }),
     };
+
     if (output === 'json') k.line(goJsonIndent(info, false, '  '));
     else if (output === 'yaml') k.out(printYaml(info));
     else {
@@ -193,6 +208,7 @@ export const versionCommand: Command = {
       k.line('Kustomize Version: v5.8.1');
       if (server !== undefined) k.line(`Server Version: ${server.gitVersion}`);
     }
+
     if (failure !== undefined) throw failure;
   },
 };
@@ -246,6 +262,7 @@ export const kustomizeCommand: Command = {
   short: 'Print the objects of a kustomization',
   *run(k, flags) {
     if (flags.args.length > 1) throw new CommandError('specify one path to kustomization.yaml');
+
     const objects = kustomizationOf(k, flags.args[0] ?? '.');
     k.out(objects.map(printYaml).join('---\n'));
   },

@@ -73,6 +73,7 @@ function parseChanges(args: readonly string[], noun: Noun): Changes {
         if (problems.length > 0)
           throw new CommandError(`invalid label value: ${quote(arg)}: ${problems.join(';')}`);
       }
+
       if (removals.includes(key)) throw conflictError(noun, key);
       additions[key] = value;
     } else if (arg.endsWith('-')) removals.push(arg.slice(0, -1));
@@ -80,6 +81,7 @@ function parseChanges(args: readonly string[], noun: Noun): Changes {
     else
       throw new CommandError(`all resources must be specified before annotation changes: ${arg}`);
   }
+
   for (const key of removals) if (Object.hasOwn(additions, key)) throw conflictError(noun, key);
   return { resources, additions, removals };
 }
@@ -92,9 +94,11 @@ function* changeMetadata(k: Kubectl, noun: Noun): Task<void> {
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
+
   const hasNoChanges = Object.keys(additions).length === 0 && removals.length === 0;
   if (hasNoChanges && !flags.bool('list'))
     throw new CommandError(`at least one ${noun} update is required`);
+
   const dryRun = flags.bool('local') ? 'client' : dryRunOf(k);
   const printer = new ResultPrinter(k);
   const { infos, errors } = yield* fetchTargets(k, resources, { keepGoing: true });
@@ -102,6 +106,7 @@ function* changeMetadata(k: Kubectl, noun: Noun): Task<void> {
     try {
       if (flags.bool('list')) list(k, info, noun, infos.length);
       if (hasNoChanges) continue;
+
       const { object, operation } = yield* changeObject(k, info, noun, changes, dryRun);
       const suffix = flags.bool('local') ? '' : dryRunSuffix(dryRun);
       if (!flags.bool('list')) printer.print(withKindOf(info.object, object), operation + suffix);
@@ -109,6 +114,7 @@ function* changeMetadata(k: Kubectl, noun: Noun): Task<void> {
       errors.push(error);
     }
   }
+
   throwAll(errors);
 }
 
@@ -128,6 +134,7 @@ function* changeObject(
   if (noun === 'label')
     for (const key of removals)
       if (!removed.includes(key)) k.line(`label ${quote(key)} not found.`);
+
   const operation =
     noun === 'label'
       ? labelOperation(added.length, removed.length, flags.bool('overwrite'))
@@ -178,6 +185,7 @@ function rejectOverwrites(
 function list(k: Kubectl, { object }: Info, noun: Noun, count: number): void {
   const values = object.metadata[`${noun}s`] ?? {};
   if (count > 1) k.line(`Listing ${noun}s for ${nameOf(object)}:`);
+
   const indent = count > 1 ? ' ' : '';
   for (const key of Object.keys(values).sort()) k.line(`${indent}${key}=${values[key]}`);
 }

@@ -52,12 +52,14 @@ export const viewLastApplied: Command = {
         `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
       );
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
+
     const { infos, errors } = yield* fetchTargets(k, flags.args, { selectAll: true });
     throwAll(errors);
     for (const info of infos) {
       const text: unknown = info.object.metadata?.annotations?.[lastAppliedAnnotation];
       // As in kubectl, an object that was never applied has nothing to show, which isn't an error.
       if (typeof text !== 'string') continue;
+
       const value: unknown = JSON.parse(text);
       k.out(output === 'json' ? `${goJsonIndent(value, true, '  ')}\n` : printYaml(value));
     }
@@ -80,6 +82,7 @@ export const setLastApplied: Command = {
   ],
   *run(k, flags) {
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
+
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* readFiles(k, {
@@ -96,6 +99,7 @@ export const setLastApplied: Command = {
         throw new CommandError(
           `no last-applied-configuration annotation found on resource: ${info.name}, to create the annotation, run the command with --create-annotation`,
         );
+
       const patch = annotationPatch(info.object);
       if (
         live.metadata.annotations?.[lastAppliedAnnotation]?.trim() ===
@@ -104,6 +108,7 @@ export const setLastApplied: Command = {
         k.line(`set-last-applied ${info.name}: no changes required.`);
         continue;
       }
+
       const answer =
         dryRun === 'client'
           ? {
@@ -126,6 +131,7 @@ export const editLastApplied: Command = {
   flags: [...fileFlags, ...outputFlags, fieldManagerFlag('kubectl-client-side-apply')],
   *run(k, flags) {
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
+
     const { infos } = yield* fetchTargets(k, flags.args, { selectAll: true });
     const printer = new ResultPrinter(k);
     for (const info of infos) yield* editOne(k, info, printer);
@@ -140,10 +146,12 @@ function* editOne(k: Kubectl, info: Info, printer: ResultPrinter): Task<void> {
     k.err('Edit cancelled, saved file was empty.');
     return;
   }
+
   if (goJson(value) === goJson(parseYaml(before))) {
     k.err('Edit cancelled, no changes made.');
     return;
   }
+
   const answer = yield* patchObject(k, info, 'merge', annotationPatch(asObject(value)), {
     manager: k.flags.string('field-manager'),
   });

@@ -52,11 +52,13 @@ export const logsCommand: Command = {
     if (flags.args.length > 2) throw usageError('kubectl logs', usage);
     if (flags.args.length >= 1 && selector !== '')
       throw usageError('kubectl logs', 'only a selector (-l) or a POD name is allowed');
+
     const since = flags.string('since-time');
     if (since !== '' && parseTime(since) === undefined)
       throw new CommandError(
         `parsing time ${JSON.stringify(since)} as "2006-01-02T15:04:05Z07:00": cannot parse ${JSON.stringify(since)} as "2006"`,
       );
+
     const container = flags.args[1] ?? flags.string('container');
     const pods = yield* choosePods(k, flags.args[0], selector);
     if (flags.bool('all-containers') && flags.string('container') !== '')
@@ -67,6 +69,7 @@ export const logsCommand: Command = {
       throw new CommandError('at most one of `sinceTime` or `sinceSeconds` may be specified');
     if (flags.int('tail') < -1)
       throw new CommandError('--tail must be greater than or equal to -1');
+
     const sources: { pod: Pod; container: string }[] = [];
     for (const pod of pods) {
       if (flags.bool('all-containers'))
@@ -77,12 +80,14 @@ export const logsCommand: Command = {
           container: container !== '' ? checked(pod, container) : chooseContainer(k, pod, ''),
         });
     }
+
     const prefixed = flags.bool('prefix') || flags.bool('all-pods');
     if (flags.bool('follow') && sources.length > 1) {
       if (sources.length > flags.int('max-log-requests'))
         throw new CommandError(
           `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${flags.int('max-log-requests')}, use --max-log-requests to increase the limit`,
         );
+
       const handles = sources.map((source, index) =>
         k.host.tasks.spawn(
           `logs-${index}`,
@@ -94,9 +99,11 @@ export const logsCommand: Command = {
         const failure = yield* handle.join();
         if (failure !== null && failure !== undefined) errors.push(failure);
       }
+
       if (!flags.bool('ignore-errors')) throwAll(errors);
       return;
     }
+
     for (const source of sources) {
       try {
         yield* printLog(k, source.pod, source.container, prefixed);
@@ -122,16 +129,19 @@ function* choosePods(k: Kubectl, argument: string | undefined, selector: string)
     if (pods.length === 0) k.err(`No resources found in ${k.namespace} namespace.`);
     return pods;
   }
+
   if (k.flags.bool('all-pods') && argument.includes('/')) {
     const mapping = yield* k.discovery.find(argument.split('/')[0] as string);
     const object: ApiObject = yield* k.call(
       'GET',
       k.path(mapping, k.namespace, argument.split('/')[1]),
     );
+
     return yield* listObjects(k, podMapping, k.namespace, {
       labelSelector: selectorOf({ ...object, kind: mapping.kind }, 'cannot get the logs from'),
     });
   }
+
   try {
     return [
       yield* findPod(k, argument, {
@@ -170,10 +180,12 @@ function* printLog(k: Kubectl, pod: Pod, container: string, prefixed: boolean): 
   let open = '';
   const show = (text: string): void => {
     if (prefix === '') return k.out(text);
+
     const lines = (open + text).split('\n');
     open = lines.pop() as string;
     for (const line of lines) k.line(prefix + line);
   };
+
   if (!flags.bool('follow')) {
     const body: unknown = yield* k.call('GET', path, { query });
     show(textOf(body));
@@ -186,12 +198,14 @@ function* printLog(k: Kubectl, pod: Pod, container: string, prefixed: boolean): 
       if (chunk !== undefined) show(textOf(chunk));
     }
   }
+
   if (open !== '') k.line(prefix + open);
 }
 
 export function textOf(body: unknown): string {
   if (body === undefined || body === null) return '';
   if (typeof body === 'string') return body;
+
   const record = body as {
     readonly text?: unknown;
     readonly stdout?: unknown;

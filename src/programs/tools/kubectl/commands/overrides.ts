@@ -11,6 +11,7 @@ import { asJson, asObject } from '../objects.ts';
 export function withOverrides<T extends ApiObject>(k: Kubectl, object: T): T {
   const text = k.flags.string('overrides');
   if (text === '') return object;
+
   let patch: Json;
   try {
     patch = parseYaml(text);
@@ -18,6 +19,7 @@ export function withOverrides<T extends ApiObject>(k: Kubectl, object: T): T {
     if (!(error instanceof YamlError)) throw error;
     throw new CommandError('Invalid JSON Patch');
   }
+
   const type = k.flags.string('override-type');
   const schema = patchSchemaFor(object.apiVersion, object.kind);
   return asObject(

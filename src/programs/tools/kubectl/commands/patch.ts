@@ -59,9 +59,11 @@ export const patchCommand: Command = {
       throw new CommandError(
         'must specify --patch or --patch-file containing the contents of the patch',
       );
+
     const type = flags.string('type');
     if (type !== 'json' && type !== 'merge' && type !== 'strategic')
       throw new CommandError(`--type must be one of [json merge strategic], not "${type}"`);
+
     let text = flags.string('patch');
     if (text === '') {
       const content = k.host.disk.readText(absolute(k, flags.string('patch-file')));
@@ -71,6 +73,7 @@ export const patchCommand: Command = {
         );
       text = content;
     }
+
     let patch: Json;
     try {
       patch = parseYaml(text);
@@ -81,6 +84,7 @@ export const patchCommand: Command = {
       // Send unparsable text unchanged and let the server reject it.
       patch = text;
     }
+
     const dryRun = dryRunOf(k);
     const local = flags.bool('local');
     const printer = new ResultPrinter(k);
@@ -105,16 +109,19 @@ export const patchCommand: Command = {
         })),
       );
     }
+
     for (const info of targets) {
       try {
         const path = k.path(info.mapping, info.namespace, info.name, flags.string('subresource'));
         const before: ApiObject =
           local && info.object !== undefined ? info.object : yield* k.call('GET', path);
+
         if (local || dryRun === 'client') {
           const patched = patchLocally(before, type, patch);
           printer.print(patched, patchOperation(before, patched));
           continue;
         }
+
         const after = yield* patchObject(k, info, type, patch, {
           manager: flags.string('field-manager'),
           dryRun,
@@ -129,6 +136,7 @@ export const patchCommand: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -144,6 +152,7 @@ export function patchLocally(object: ApiObject, type: PatchKind, patch: Json): A
     if ('problem' in result) throw new CommandError(result.problem);
     return asObject(result.value);
   }
+
   const schema = patchSchemaFor(object.apiVersion, object.kind);
   if (schema === undefined)
     throw new CommandError(
@@ -205,6 +214,7 @@ export const replaceCommand: Command = {
     if (!flags.bool('force') && flags.duration('timeout') !== 0)
       throw new CommandError('--timeout must have --force specified');
     if (flags.string('raw') !== '') return yield* sendRaw(k, 'PUT', flags.string('raw'));
+
     const dryRun = dryRunOf(k);
     const validate = validationOf(k);
     const printer = new ResultPrinter(k);
@@ -219,6 +229,7 @@ export const replaceCommand: Command = {
       fieldValidation: fieldValidation(validate),
       dryRun: dryRun === 'server' ? 'All' : undefined,
     };
+
     if (flags.bool('force')) {
       yield* deleteAll(k, infos, [], {
         grace: flags.int('grace-period') < 0 ? 0 : flags.int('grace-period'),
@@ -229,6 +240,7 @@ export const replaceCommand: Command = {
       });
       for (const info of infos) yield* untilGone(k, info);
     }
+
     for (const info of infos) {
       try {
         let object = k.recorded(
@@ -246,11 +258,13 @@ export const replaceCommand: Command = {
             query,
           });
         }
+
         printer.print(withKindOf(info.object, object), `replaced${dryRunSuffix(dryRun)}`);
       } catch (error) {
         errors.push(addSource('replacing', info.source, error));
       }
     }
+
     throwAll(errors);
     if (infos.length === 0) throw new InputError('no objects passed to replace');
   },
@@ -264,6 +278,7 @@ function* untilGone(k: Kubectl, info: Info): Task<void> {
       if ((error as { status?: { reason?: string } }).status?.reason === 'NotFound') return;
       throw error;
     }
+
     yield* k.host.clock.sleep(1000);
   }
 }

@@ -27,15 +27,18 @@ export function* findPod(
 ): Task<Pod> {
   const slash = argument.indexOf('/');
   if (slash < 0) return yield* k.call('GET', k.path(podMapping, k.namespace, argument));
+
   const mapping = yield* k.discovery.find(argument.slice(0, slash));
   const name = argument.slice(slash + 1);
   const object: ApiObject = yield* k.call('GET', k.path(mapping, k.namespace, name));
   if (mapping.kind === 'Pod') return object as Pod;
+
   const selector = selectorOf(object, options.refusal);
   if (selector === undefined)
     throw new CommandError(
       `${options.refusal ?? 'cannot attach to'} *${mapping.version}.${mapping.kind}: selector for *${mapping.version}.${mapping.kind} not implemented`,
     );
+
   const deadlineMs = k.host.clock.nowMs() + options.timeoutMs;
   for (;;) {
     const pods = yield* listObjects<Pod>(k, podMapping, k.namespace, { labelSelector: selector });
@@ -45,6 +48,7 @@ export function* findPod(
         k.err(`Found ${pods.length} pods, using pod/${best.metadata.name}`);
       return best;
     }
+
     if (k.host.clock.nowMs() >= deadlineMs)
       throw new CommandError('timed out waiting for the condition');
     yield* k.host.clock.sleep(1000);
@@ -61,13 +65,16 @@ export function selectorOf(object: ApiObject, refusal = 'cannot attach to'): str
         );
       return undefined;
     }
+
     return Object.keys(selector)
       .sort()
       .map((key) => `${key}=${selector[key]}`)
       .join(',');
   }
+
   const selector = (object as { readonly spec?: { readonly selector?: LabelSelector } }).spec
     ?.selector;
+
   return selector === undefined ? undefined : selectorText(selector);
 }
 
@@ -81,8 +88,10 @@ function comparePods(a: Pod, b: Pod): number {
       (isReady(pod) ? 0 : 1)
     );
   };
+
   const difference = rank(a) - rank(b);
   if (difference !== 0) return difference;
+
   const left = a.metadata.creationTimestamp ?? '';
   const right = b.metadata.creationTimestamp ?? '';
   return ascending(left, right) || (a.metadata.name < b.metadata.name ? -1 : 1);
@@ -110,9 +119,11 @@ export function chooseContainer(k: Kubectl, pod: Pod, wanted: string, quiet = fa
       );
     return wanted;
   }
+
   const annotated = pod.metadata.annotations?.[defaultContainerAnnotation];
   if (annotated !== undefined && allContainers(pod).some((each) => each.name === annotated))
     return annotated;
+
   const first = firstContainerName(pod);
   if (allContainers(pod).length > 1 && !quiet)
     k.err(`Defaulted container ${JSON.stringify(first)} out of: ${containerNames(pod)}`);

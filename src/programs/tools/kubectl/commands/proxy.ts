@@ -77,6 +77,7 @@ function readPlan(k: Kubectl, flags: ParsedFlags): ProxyPlan {
   const unixSocket = flags.string('unix-socket');
   if (unixSocket !== '' && (flags.changed('port') || flags.changed('address')))
     throw new CommandError('cannot set --unix-socket and --port or --address at the same time');
+
   const [acceptHosts, acceptPaths, rejectPaths, rejectMethods] = [
     'accept-hosts',
     'accept-paths',
@@ -112,12 +113,14 @@ function readPlan(k: Kubectl, flags: ParsedFlags): ProxyPlan {
       // longest prefix wins.
       const clean = path.replace(/\/{2,}(?=[^?]*(\?|$))/g, '/');
       if (clean !== path && method !== 'CONNECT') return { to: 'moved', path: clean };
+
       const isFile =
         folder !== '' &&
         path.startsWith(filePrefix) &&
         !(path.startsWith(apiPrefix) && apiPrefix.length > filePrefix.length);
       if (isFile) return { to: 'file', path: path.slice(filePrefix.length - 1) };
       if (!path.startsWith(apiPrefix)) return { to: 'nowhere' };
+
       // Keep a prefix that is part of the API's own paths.
       const inner = apiPrefix.startsWith('/api') ? path : path.slice(apiPrefix.length - 1);
       // Like net.SplitHostPort, including bracket handling.
@@ -145,6 +148,7 @@ function patternsOf(text: string): Matcher {
       throw new CommandError(`Error compiling re: error parsing regexp: ${compiled.problem}`);
     patterns.push(compiled);
   }
+
   return (candidate) => patterns.some((pattern) => pattern.test(candidate));
 }
 
@@ -188,13 +192,16 @@ function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
       },
       body: file,
     };
+
   const below = disk.list(full);
   if (below.length === 0) return plain(404, '404 page not found');
   if (!path.endsWith('/'))
     return { status: 301, headers: { location: `${inside.at(-1) ?? ''}/` }, body: '' };
+
   const index = disk.readText(`${full}/index.html`);
   if (index !== undefined)
     return { status: 200, headers: { 'content-type': types['html'] as string }, body: index };
+
   const names = new Set(
     below
       .map((each) => each.slice(full.length + 1))
@@ -203,6 +210,7 @@ function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
   );
   const escaped = (text: string): string =>
     text.replace(/[&<>"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
+
   return {
     status: 200,
     headers: { 'content-type': types['html'] as string },
@@ -221,6 +229,7 @@ function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
 function* serveInWorld(k: Kubectl, plan: ProxyPlan, serverPath: string): Task<void> {
   const { host } = k;
   if (plan.unixSocket !== '') throw new CommandError('unix sockets are not served here');
+
   const port = plan.port === 0 ? 30_000 + host.random.below(20_000) : plan.port;
   const where = `${plan.address}:${port}`;
   let listener;
@@ -236,6 +245,7 @@ function* serveInWorld(k: Kubectl, plan: ProxyPlan, serverPath: string): Task<vo
         : `listen tcp ${where}: bind: cannot assign requested address`,
     );
   }
+
   k.line(`Starting to serve on ${where}`);
   yield* serveHttp(host, listener, (request) =>
     answer(k, plan, plan.appendServerPath ? serverPath : '', request),
@@ -254,6 +264,7 @@ function* answer(
   const route = plan.route(request.method, request.path, request.headers['host'] ?? plan.address);
   if (route.to === 'file') return plan.file(route.path);
   if (route.to !== 'api') return refusal(route);
+
   const headers = Object.fromEntries(
     Object.entries(request.headers).filter(([name]) => !own.test(name)),
   );
@@ -272,6 +283,7 @@ function* answer(
     if (error instanceof NetworkError) return plain(502, error.message);
     throw error;
   }
+
   if (!stream.open) return stream.response;
   return {
     response: stream.response,

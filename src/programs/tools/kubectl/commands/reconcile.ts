@@ -33,6 +33,7 @@ function ruleCovers(granted: Rule, wanted: Rule): boolean {
       if (mine.length > 0 && (theirs.length === 0 || !covers(mine, theirs))) return false;
     } else if (!covers(mine, theirs)) return false;
   }
+
   return true;
 }
 
@@ -61,6 +62,7 @@ export const reconcileCommand: Command = {
   ],
   *run(k, flags) {
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
+
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* readFiles(k, {
       filenames: flags.list('filename'),
@@ -68,6 +70,7 @@ export const reconcileCommand: Command = {
       recursive: flags.bool('recursive'),
       keepsNamespace: true,
     });
+
     for (const info of infos) {
       try {
         // Other kinds are skipped.
@@ -79,6 +82,7 @@ export const reconcileCommand: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -99,15 +103,18 @@ function* read<T extends ApiObject>(k: Kubectl, info: Info<T>): Task<T | undefin
 function* ensureNamespace(k: Kubectl, name: string): Task<void> {
   // The real command reads its files locally, so it never fills in a namespace.
   if (name === '') throw new CommandError('resource name may not be empty');
+
   const tolerated = (error: unknown, ...reasons: readonly string[]): void => {
     if (!(error instanceof ApiError) || !reasons.includes(error.status.reason ?? '')) throw error;
   };
+
   try {
     yield* k.call('GET', `/api/v1/namespaces/${name}`);
     return;
   } catch (error) {
     tolerated(error, 'NotFound', 'Forbidden');
   }
+
   try {
     yield* k.call('POST', '/api/v1/namespaces', {
       body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
@@ -125,11 +132,13 @@ function* write(
 ): Task<object> {
   const dryRun = dryRunOf(k);
   if (dryRun === 'client') return object;
+
   const query = { dryRun: dryRun === 'server' ? 'All' : undefined };
   if (present === undefined) {
     if (dryRun === 'none' && info.mapping.namespaced) yield* ensureNamespace(k, info.namespace);
     return yield* k.call('POST', k.path(info.mapping, info.namespace), { body: object, query });
   }
+
   return yield* k.call('PUT', k.path(info.mapping, info.namespace, info.name), {
     body: object,
     query,
@@ -208,6 +217,7 @@ function* reconcileBinding(
         preconditions: { uid: present.metadata.uid },
       },
     });
+
   const before: readonly Subject[] = present?.subjects ?? [];
   const missing = wanted.filter(
     (each) => !before.some((other) => subjectKey(other) === subjectKey(each)),

@@ -79,16 +79,20 @@ export const runCommand: Command = {
     const name = flags.args[0];
     if (name === undefined || flags.argsBeforeDash === 0)
       throw usageError('kubectl run', 'NAME is required for run');
+
     const image = flags.string('image');
     if (image === '') throw new CommandError('--image is required');
     if (!reference.test(image))
       throw new CommandError(`Invalid image name "${image}": invalid reference format`);
+
     const port = flags.string('port');
     if (port !== '' && !/^[+-]?\d+$/.test(port))
       throw new CommandError(`strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`);
+
     const restart = flags.string('restart');
     if (!['Always', 'OnFailure', 'Never'].includes(restart))
       throw usageError('kubectl run', `invalid restart policy: ${restart}`);
+
     const interactive = flags.bool('stdin') || flags.bool('tty');
     const attach = flags.changed('attach') ? flags.bool('attach') : interactive;
     if (flags.bool('rm') && !attach)
@@ -101,9 +105,11 @@ export const runCommand: Command = {
       throw new CommandError(
         `--dry-run=${dryRunOf(k)} can't be used with attached containers options (--attach, --stdin, or --tty)`,
       );
+
     const policy = flags.string('image-pull-policy');
     if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
       throw usageError('kubectl run', `invalid image pull policy: ${policy}`);
+
     const object = withOverrides(k, podOf(k, name, image));
     // The Service is created and printed first.
     if (flags.bool('expose')) {
@@ -127,8 +133,10 @@ export const runCommand: Command = {
       if (dryRunOf(k) !== 'none' && ['yaml', 'kyaml'].includes(flags.string('output')))
         k.line(flags.string('output') === 'yaml' ? '---\n---' : '---');
     }
+
     const created = yield* createAndPrintQuietly(k, object, attach);
     if (!attach) return;
+
     let end: ContainerStateTerminated | undefined;
     let failure: unknown;
     try {
@@ -136,6 +144,7 @@ export const runCommand: Command = {
     } catch (error) {
       failure = error;
     }
+
     if (flags.bool('rm'))
       yield* deleteAll(
         k,
@@ -170,7 +179,9 @@ function podOf(
     if (equals < 0) throw new CommandError(`unexpected label spec: ${pair}`);
     labels[pair.slice(0, equals)] = pair.slice(equals + 1);
   }
+
   if (Object.keys(labels).length === 0) labels['run'] = name;
+
   const annotations: Record<string, string> = {};
   for (const pair of flags.list('annotations'))
     annotations[pair.slice(0, pair.indexOf('='))] = pair.slice(pair.indexOf('=') + 1);
@@ -195,6 +206,7 @@ function podOf(
       tty: flags.bool('tty'),
     }),
   };
+
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -238,13 +250,16 @@ function* waitAndAttach(
     (object: Pod | undefined) => {
       if (object === undefined)
         throw new CommandError(`pods ${JSON.stringify(pod.metadata.name)} not found`);
+
       const running = (object.status?.containerStatuses ?? []).some(
         (each) => each.state?.running !== undefined,
       );
+
       return running || ended(object) ? object : undefined;
     },
     late,
   );
+
   if (ended(started)) {
     const log: unknown = yield* k.call(
       'GET',
@@ -262,6 +277,7 @@ function* waitAndAttach(
       k.err(
         `warning: couldn't attach to pod/${subject.name}, falling back to streaming logs: ${messageOf(error)}`,
       );
+
       const log: unknown = yield* k.call(
         'GET',
         k.path(podMapping, subject.namespace, subject.name, 'log'),
@@ -272,9 +288,11 @@ function* waitAndAttach(
       k.out(typeof log === 'string' ? log : '');
     }
   }
+
   if (k.flags.bool('leave-stdin-open')) return undefined;
   if (pod.spec.restartPolicy !== 'Never' && pod.spec.restartPolicy !== 'OnFailure')
     return undefined;
+
   const last: Pod = yield* watchUntil(
     k,
     subject,
@@ -285,5 +303,6 @@ function* waitAndAttach(
     },
     late,
   );
+
   return last.status?.containerStatuses?.[0]?.state?.terminated;
 }

@@ -62,6 +62,7 @@ export const scaleCommand: Command = {
       throw new CommandError(
         'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
       );
+
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* fetchTargets<Scalable>(k, flags.args, { keepGoing: true });
@@ -73,6 +74,7 @@ export const scaleCommand: Command = {
           yield* scaleOne(k, info, replicas, dryRun === 'server');
           yield* recordOn(k, info, dryRun);
         }
+
         const { group } = info.mapping;
         printer.print(
           group === 'apps' || group === ''
@@ -84,6 +86,7 @@ export const scaleCommand: Command = {
         errors.push(error);
       }
     }
+
     if (infos.length === 0 && errors.length === 0)
       throw new CommandError('no objects passed to scale');
     throwAll(errors);
@@ -101,6 +104,7 @@ function* scaleOne(k: Kubectl, info: Info, replicas: number, dryRun: boolean): T
       throw new CommandError(
         `Expected replicas to be ${flags.int('current-replicas')}, was ${current}`,
       );
+
     const version = flags.string('resource-version');
     if (version !== '' && scale.metadata.resourceVersion !== version)
       throw new CommandError(
@@ -114,6 +118,7 @@ function* scaleOne(k: Kubectl, info: Info, replicas: number, dryRun: boolean): T
       body: { spec: { replicas } },
     });
   }
+
   const timeoutMs = flags.duration('timeout');
   if (timeoutMs > 0 && !dryRun) {
     yield* watchUntil(
@@ -170,10 +175,12 @@ export const autoscaleCommand: Command = {
       throw new CommandError(
         `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${flags.int('max')}, min: ${flags.int('min')}`,
       );
+
     const { infos, errors } = yield* fetchTargets<Scalable>(k, flags.args, {
       keepGoing: true,
       asGiven: true,
     });
+
     for (const info of infos) {
       if (
         info.object.spec?.replicas === undefined &&
@@ -184,6 +191,7 @@ export const autoscaleCommand: Command = {
         throw new CommandError(
           `cannot autoscale a ${info.mapping.kind}: could not find scale subresource for ${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource} in discovery information`,
         );
+
       const metrics: MetricSpec[] = [];
       for (const name of ['cpu', 'memory']) {
         const text =
@@ -200,6 +208,7 @@ export const autoscaleCommand: Command = {
           },
         });
       }
+
       const object = {
         apiVersion: 'autoscaling/v2',
         kind: 'HorizontalPodAutoscaler',
@@ -218,6 +227,7 @@ export const autoscaleCommand: Command = {
         },
         status: { currentMetrics: null, desiredReplicas: 0 },
       };
+
       try {
         yield* createAndPrint(
           k,
@@ -240,6 +250,7 @@ export const autoscaleCommand: Command = {
           : error;
       }
     }
+
     throwAll(errors);
   },
 };

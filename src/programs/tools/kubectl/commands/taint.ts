@@ -35,16 +35,19 @@ function parseTaint(text: string): TaintArgument {
     effect = parts[1] as string;
     if (!effects.includes(effect))
       throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
+
     const pair = (parts[0] as string).split('=');
     if (pair.length > 2) throw new CommandError(`invalid taint spec: ${text}`);
     key = pair[0] as string;
     if (pair.length === 2) {
       value = pair[1] as string;
+
       const problems = isValidLabelValue(value);
       if (problems.length > 0)
         throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
     }
   } else throw new CommandError(`invalid taint spec: ${text}`);
+
   const problems = isQualifiedName(key);
   if (problems.length > 0)
     throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
@@ -83,6 +86,7 @@ export const taintCommand: Command = {
     const changes = index < 0 ? [] : flags.args.slice(index);
     if (resources.length < 1)
       throw new CommandError('one or more resources must be specified as <resource> <name>');
+
     const { additions, removals } = parseChanges(changes);
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
@@ -91,6 +95,7 @@ export const taintCommand: Command = {
       throw new CommandError(
         `invalid resource type ${resources[0]}, only node types are supported`,
       );
+
     const { infos, errors } = yield* fetchTargets<Node>(k, resources, { keepGoing: true });
     for (const info of infos) {
       try {
@@ -102,11 +107,13 @@ export const taintCommand: Command = {
           throw new CommandError(
             `node ${info.name} already has a taint(s) with same effect(s) and --overwrite is false`,
           );
+
         const missing = removals.filter((taint) => !current.some((each) => matches(taint, each)));
         if (missing.length > 0)
           throw new CommandError(
             missing.map((taint) => `taint ${quote(taintText(taint))} not found`).join('\n'),
           );
+
         const kept = current.filter(
           (each) => ![...removals, ...additions].some((taint) => matches(taint, each)),
         );
@@ -124,6 +131,7 @@ export const taintCommand: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -152,6 +160,7 @@ function parseChanges(changes: readonly string[]): {
   } catch (error) {
     throw usageError('kubectl taint', (error as Error).message);
   }
+
   const seen = new Set<string>();
   for (const taint of additions) {
     const id = `${taint.key}:${taint.effect}`;
@@ -162,6 +171,7 @@ function parseChanges(changes: readonly string[]): {
       );
     seen.add(id);
   }
+
   if (additions.length === 0 && removals.length === 0)
     throw new CommandError('at least one taint update is required');
   for (const added of additions)

@@ -68,9 +68,11 @@ function readTop(
     throw new CommandError(
       `${use.slice('top '.length)}\nSee 'kubectl ${use.split(' ').slice(0, 2).join(' ')} -h' for help and examples`,
     );
+
   const sort = flags.string('sort-by');
   if (sort !== '' && sort !== 'cpu' && sort !== 'memory')
     throw new CommandError('--sort-by accepts only cpu or memory');
+
   const [name] = flags.args;
   if (name !== undefined && selectors.some((each) => flags.string(each) !== ''))
     throw new CommandError(
@@ -90,6 +92,7 @@ function* explainNoMetrics(k: Kubectl, path: string, query: Query): Task<boolean
         `Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(ageMs)}`,
       );
   }
+
   return true;
 }
 
@@ -132,6 +135,7 @@ const topPods: Command = {
       k.err(all ? 'No resources found\n' : `No resources found in ${k.namespace} namespace.\n`);
       return;
     }
+
     k.out(
       podTable(items, {
         all,
@@ -161,12 +165,14 @@ function podTable(
     writer.write(
       `${all ? 'NAMESPACE\t' : ''}${containers ? 'POD\t' : ''}NAME\tCPU(cores)\tMEMORY(bytes)\t\n`,
     );
+
   const sorted = [...items].sort((a, b) =>
     sort !== undefined
       ? amount(sort, b.containers) - amount(sort, a.containers)
       : (all ? byName(a.metadata.namespace, b.metadata.namespace) : 0) ||
         byName(a.metadata.name, b.metadata.name),
   );
+
   for (const { metadata, containers: used } of sorted) {
     const lead = all ? `${metadata.namespace}\t` : '';
     if (!containers) writer.write(`${lead}${metadata.name}\t${cells(used)}\n`);
@@ -176,6 +182,7 @@ function podTable(
       ))
         writer.write(`${lead}${metadata.name}\t${each.name}\t${cells([each])}\n`);
   }
+
   if (sum) {
     // Without headers the real kubectl omits the columns before the name.
     const before = '\t'.repeat(headers ? Number(all) + Number(containers) : 0);
@@ -183,6 +190,7 @@ function podTable(
       `${before}\t________\t________\t\n${before}\t${cells(items.flatMap((each) => each.containers))}\n`,
     );
   }
+
   return writer.flush();
 }
 
@@ -205,6 +213,7 @@ const topNodes: Command = {
     const query = { labelSelector: flags.string('selector') || undefined };
     const items = yield* metrics<NodeMetrics>(k, where, query);
     if (items.length === 0) throw new CommandError('metrics not available yet');
+
     const nodes = yield* fetchItems<Node>(k, `/api/v1/${where}`, query);
     const room = new Map<string, ResourceList>(
       nodes.map((node) => [
@@ -230,6 +239,7 @@ const topNodes: Command = {
       writer.write(`${item.metadata.name}\t${cpuCell}\t${cpuShare}${memoryCell}\t${memoryShare}\n`);
       room.delete(item.metadata.name);
     }
+
     for (const node of room.keys()) writer.write(`${node}\t${'<unknown>\t'.repeat(4)}\n`);
     k.out(writer.flush());
   },

@@ -37,28 +37,34 @@ export function* watchUntil<T, O extends ApiObject = ApiObject>(
     const list: ListOf<O> = yield* k.call('GET', path, { query: { fieldSelector } });
     const done = isDone(itemsOf(list, subject.mapping)[0]);
     if (done !== undefined) return done;
+
     const stream = yield* k.stream('GET', path, {
       fieldSelector,
       resourceVersion: list.metadata?.resourceVersion ?? '0',
       watch: 'true',
     });
+
     try {
       for (;;) {
         const leftMs = deadlineMs - k.host.clock.nowMs();
         if (leftMs <= 0) throw onTimeout();
+
         const event = (yield* stream.receive(leftMs)) as WatchEvent<O> | undefined;
         if (event === undefined) {
           if (stream.open) throw onTimeout();
           break;
         }
+
         if (event.type === 'ERROR') break;
         if (event.type === 'BOOKMARK') continue;
+
         const result = isDone(event.type === 'DELETED' ? undefined : event.object);
         if (result !== undefined) return result;
       }
     } finally {
       stream.close();
     }
+
     if (k.host.clock.nowMs() >= deadlineMs) throw onTimeout();
   }
 }
@@ -125,10 +131,12 @@ export const waitCommand: Command = {
         throw new CommandError('timed out waiting for the condition');
       yield* k.host.clock.sleep(500);
     }
+
     if (subjects.length === 0) {
       if (checks.some((check) => check.kind === 'delete')) return;
       throw new CommandError('no matching resources found');
     }
+
     for (const subject of subjects) {
       try {
         for (const check of checks) {
@@ -139,6 +147,7 @@ export const waitCommand: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -154,6 +163,7 @@ function* subjectsOf(k: Kubectl): Task<Listed[]> {
       filenames: flags.list('filename'),
       kustomize: flags.string('kustomize'),
     })).infos;
+
   const options = {
     selector: flags.string('selector'),
     fieldSelector: flags.string('field-selector'),
@@ -177,6 +187,7 @@ function* subjectsOf(k: Kubectl): Task<Listed[]> {
           listed: object,
         });
   }
+
   return subjects;
 }
 
@@ -215,6 +226,7 @@ function* waitFor(
         ? `condition not met for ${what}`
         : `timed out waiting for the condition on ${what}`,
     );
+
   if (check.kind === 'delete') {
     const object = yield* fetched(k, subject);
     // A listed object that is already gone meets the condition.
@@ -223,8 +235,10 @@ function* waitFor(
     yield* waitForDeletion(k, subject, object.metadata.uid ?? '', leftMs);
     return object;
   }
+
   // After the deadline, fail even if the condition already holds.
   if (timeoutMs > 0 && leftMs === 0) throw late();
+
   const object = yield* k.call('GET', k.path(subject.mapping, subject.namespace, subject.name));
   if (check.kind === 'create') return object;
   return yield* watchUntil(
@@ -266,23 +280,27 @@ function parseCondition(text: string, absent: boolean): Check {
           (each) => String(each.type).toLowerCase() === name.toLowerCase(),
         );
         if (condition === undefined) return false;
+
         const observed = condition.observedGeneration ?? object.status?.observedGeneration;
         if (observed !== undefined && observed < (object.metadata?.generation ?? 0)) return false;
         return String(condition.status).toLowerCase() === value.toLowerCase();
       },
     };
   }
+
   if (lower.startsWith('jsonpath=')) {
     const match = /^jsonpath=('?\{[\s\S]*\}'?|[^=]*)(?:=([\s\S]*))?$/i.exec(text);
     const expression = (match?.[1] ?? '').replace(/^'|'$/g, '');
     const value = match?.[2]?.replace(/^(["'])([\s\S]*)\1$/, '$2');
     if (expression === '') throw new CommandError('jsonpath expression cannot be empty');
+
     let path: JsonPath;
     try {
       path = new JsonPath(relaxedExpression(expression), true);
     } catch (error) {
       throw new CommandError(messageOf(error));
     }
+
     return {
       kind: 'field',
       met(object) {
@@ -294,5 +312,6 @@ function parseCondition(text: string, absent: boolean): Check {
       },
     };
   }
+
   throw new CommandError(`unrecognized condition: ${absent ? '[]' : `"${text}"`}`);
 }

@@ -44,6 +44,7 @@ export function* describeSecret({ object }: Subject<Secret>): Task<string> {
       w.line(`${key}:\t${decodeUtf8(bytes)}`);
     else w.line(`${key}:\t${bytes.length} bytes`);
   }
+
   return w.text();
 }
 
@@ -54,6 +55,7 @@ export function* describeServiceAccount({
 }: Subject<ServiceAccount>): Task<string> {
   const w = new DescribeWriter();
   head(w, object.metadata);
+
   const names = (object.imagePullSecrets ?? []).map((each) => each.name ?? '');
   w.line(`Image pull secrets:\t${orNone(names.join('\n                   \t'))}`);
   eventsSection(w, events, k.nowMs());

@@ -14,6 +14,7 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   w.line(`Status:\t${status.phase ?? ''}`);
+
   const conditions = status.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Conditions:\n  Type\tStatus\tLastTransitionTime\tReason\tMessage');
@@ -24,6 +25,7 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
         `${each.type}\t${each.status}\t${each.lastTransitionTime ?? ''}\t${each.reason ?? ''}\t${each.message ?? ''}`,
       );
   }
+
   const quotaKind = Kubectl.mapping('', 'v1', 'resourcequotas', 'ResourceQuota');
   const quotas = itemsOf<ResourceQuota>(
     yield* k.call('GET', k.path(quotaKind, metadata.name), { query: { limit: '500' } }),
@@ -40,6 +42,7 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
     w.line('Resource Quotas');
     for (const quota of quotas) {
       w.at(1, `Name:\t${quota.metadata.name}`);
+
       const scopes: string[] = [...(quota.spec?.scopes ?? [])].sort();
       if (scopes.length > 0) w.at(1, `Scopes:\t${scopes.join(', ')}`);
       for (const scope of scopes)
@@ -49,6 +52,7 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
       for (const row of quotaRows(quota)) w.at(1, row);
     }
   }
+
   w.line('');
   if (limits.length === 0) w.line('No LimitRange resource.');
   else {
@@ -58,5 +62,6 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
     w.line(' ----\t--------\t---\t---\t---------------\t-------------\t-----------------------');
     for (const each of limits) for (const row of limitRows(each)) w.line(` ${row}`);
   }
+
   return w.text();
 }

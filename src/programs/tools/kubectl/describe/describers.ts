@@ -85,6 +85,7 @@ export function* eventsFor(k: Kubectl, object: ApiObject): Task<readonly Event[]
   const fields = [`involvedObject.name=${name}`];
   if (namespace !== undefined) fields.push(`involvedObject.namespace=${namespace}`);
   if (object.kind !== undefined) fields.push(`involvedObject.kind=${object.kind}`);
+
   // A node's events use its name as the subject's uid, and a mirror pod's events use the uid that
   // its kubelet assigned.
   const known =
@@ -92,6 +93,7 @@ export function* eventsFor(k: Kubectl, object: ApiObject): Task<readonly Event[]
       ? (object.metadata.annotations?.['kubernetes.io/config.mirror'] ?? uid)
       : uid;
   if (object.kind !== 'Node' && known !== undefined) fields.push(`involvedObject.uid=${known}`);
+
   const mapping: Mapping = eventMapping;
   return itemsOf(
     yield* k.call('GET', k.path(mapping, namespace ?? ''), {

@@ -31,6 +31,7 @@ function fields(w: DescribeWriter, level: number, map: object, path: string): vo
   ][]) {
     const inside = path === '' ? key : `${path}.${key}`;
     if (skipped.has(inside) || value === undefined) continue;
+
     const label = smartLabel(key);
     if (Array.isArray(value)) {
       w.at(level, `${label}:`);
@@ -53,6 +54,7 @@ const acronyms = new Set(['API', 'URL', 'UID', 'GUID']);
  */
 function smartLabel(field: string): string {
   if (/[^A-Za-z-]/.test(field)) return field;
+
   const words: string[] = [];
   for (const word of field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-+/g) ?? []) {
     // Uppercase letters belong to the word that follows them: `URLs`, `HTTPPort`.
@@ -60,6 +62,7 @@ function smartLabel(field: string): string {
       words.push(words.pop() + word + ' ');
     else words.push(word);
   }
+
   return words
     .map((word) => word.trim())
     .map((word) => {

@@ -57,6 +57,7 @@ function endpointsText(slices: readonly EndpointSlice[], portName: string | unde
       }
     }
   }
+
   if (list.length === 0) return slices.length > 0 ? '' : '<none>';
   return list.length > 3
     ? `${list.slice(0, 3).join(',')} + ${list.length - 3} more...`
@@ -71,6 +72,7 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
   }
+
   const w = new DescribeWriter();
   namedLines(w, metadata);
   w.line(
@@ -92,6 +94,7 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
   if ((spec.loadBalancerIP ?? '') !== '')
     w.line(`Desired LoadBalancer IP:\t${spec.loadBalancerIP}`);
   if ((spec.externalName ?? '') !== '') w.line(`External Name:\t${spec.externalName}`);
+
   const ingress = status.loadBalancer?.ingress ?? [];
   if (ingress.length > 0)
     w.line(
@@ -106,6 +109,7 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
     w.line(
       `Port:\t${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}/${port.protocol}`,
     );
+
     const target = port.targetPort ?? port.port;
     w.line(`TargetPort:\t${target}/${port.protocol}`);
     if (port.appProtocol !== undefined) w.line(`AppProtocol:\t${port.appProtocol}`);
@@ -115,6 +119,7 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
       );
     w.line(`Endpoints:\t${endpointsText(slices, port.name)}`);
   }
+
   w.line(`Session Affinity:\t${spec.sessionAffinity ?? ''}`);
   if ((spec.externalTrafficPolicy ?? '') !== '')
     w.line(`External Traffic Policy:\t${spec.externalTrafficPolicy}`);
@@ -140,6 +145,7 @@ export function* describeEndpoints({ k, object, events }: Subject<Endpoints>): T
     w.line(
       `  NotReadyAddresses:\t${orNone((subset.notReadyAddresses ?? []).map((each) => each.ip).join(','))}`,
     );
+
     if (subset.ports?.length) {
       w.line('  Ports:\n    Name\tPort\tProtocol');
       w.at(2, '----\t----\t--------');
@@ -149,8 +155,10 @@ export function* describeEndpoints({ k, object, events }: Subject<Endpoints>): T
           `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}\t${port.protocol}`,
         );
     }
+
     w.line('');
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -164,6 +172,7 @@ export function* describeEndpointSlice({
   const w = new DescribeWriter();
   namedLines(w, metadata);
   w.line(`AddressType:\t${object.addressType}`);
+
   const ports = object.ports ?? [];
   if (ports.length === 0) w.line('Ports: <unset>');
   else {
@@ -175,6 +184,7 @@ export function* describeEndpointSlice({
         `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port ?? '<unset>'}\t${port.protocol}`,
       );
   }
+
   const endpoints = object.endpoints ?? [];
   if (endpoints.length === 0) w.line('Endpoints: <none>');
   else {
@@ -190,6 +200,7 @@ export function* describeEndpointSlice({
       w.at(2, `Zone:\t${endpoint.zone ?? '<unset>'}`);
     }
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -203,6 +214,7 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
       return backend?.resource === undefined
         ? '<none>'
         : `APIGroup: ${backend.resource.apiGroup ?? '<none>'}, Kind: ${backend.resource.kind}, Name: ${backend.resource.name}`;
+
     const port = backend.service.port ?? {};
     const text = `${backend.service.name}:${port.name ?? port.number}`;
     let endpoints = cache.get(text);
@@ -210,8 +222,10 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
       endpoints = yield* backendEndpoints(k, metadata.namespace ?? '', backend.service.name, port);
       cache.set(text, endpoints);
     }
+
     return `${text} (${endpoints})`;
   };
+
   w.line(`Name:\t${metadata.name}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   w.line(`Namespace:\t${metadata.namespace}`);
@@ -231,8 +245,10 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
           : `${tls.secretName} terminates ${(tls.hosts ?? []).join(',')}`,
       );
   }
+
   w.line('Rules:\n  Host\tPath\tBackends');
   w.at(1, '----\t----\t--------');
+
   let count = 0;
   for (const rule of spec.rules ?? []) {
     if (rule.http === undefined) continue;
@@ -241,6 +257,7 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
     for (const path of rule.http.paths)
       w.at(2, `\t${path.path ?? ''} \t${yield* backendText(path.backend)}`);
   }
+
   if (count === 0)
     w.at(
       1,
@@ -280,6 +297,7 @@ export function* describeIngressClass({ k, object, events }: Subject<IngressClas
   labelsMultiline(w, 'Labels', object.metadata.labels);
   annotationsMultiline(w, 'Annotations', object.metadata.annotations);
   w.line(`Controller:\t${object.spec?.controller ?? ''}`);
+
   const parameters = object.spec?.parameters;
   if (parameters !== undefined) {
     w.line('Parameters:');
@@ -287,6 +305,7 @@ export function* describeIngressClass({ k, object, events }: Subject<IngressClas
     w.at(1, `Kind:\t${parameters.kind}`);
     w.at(1, `Name:\t${parameters.name}`);
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -304,6 +323,7 @@ export function* describeNetworkPolicy({ object }: Subject<NetworkPolicy>): Task
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   w.line('Spec:');
+
   const empty = (selector: LabelSelector | undefined): boolean =>
     selector === undefined ||
     (Object.keys(selector.matchLabels ?? {}).length === 0 &&
@@ -312,6 +332,7 @@ export function* describeNetworkPolicy({ object }: Subject<NetworkPolicy>): Task
     ? '<none> (Allowing the specific traffic to all pods in this namespace)'
     : selectorText(spec.podSelector);
   w.at(1, `PodSelector:     ${podSelector}`);
+
   const types: readonly string[] = spec.policyTypes ?? [];
   if (types.includes('Ingress')) {
     w.at(1, 'Allowing ingress traffic:');
@@ -365,6 +386,7 @@ function rules(
         w.at(4, `Except: ${(peer.ipBlock.except ?? []).join(', ')}`);
       }
     }
+
     if (index < list.length - 1) w.at(2, '----------');
   });
 }
@@ -375,6 +397,7 @@ export function* describeServiceCidr({ k, object, events }: Subject<ServiceCIDR>
   labelsMultiline(w, 'Labels', object.metadata.labels);
   annotationsMultiline(w, 'Annotations', object.metadata.annotations);
   w.line(`CIDRs:\t${(object.spec?.cidrs ?? []).join(', ')}`);
+
   const conditions = object.status?.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Status:\nConditions:');
@@ -386,6 +409,7 @@ export function* describeServiceCidr({ k, object, events }: Subject<ServiceCIDR>
         `${each.type}\t${each.status}\t${rfc1123(each.lastTransitionTime)}\t${each.reason ?? ''}\t${each.message ?? ''}`,
       );
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -403,5 +427,6 @@ export function* describeIpAddress({ object }: Subject<IPAddress>): Task<string>
     w.at(1, `Namespace:\t${parent.namespace ?? ''}`);
     w.at(1, `Name:\t${parent.name ?? ''}`);
   }
+
   return w.text();
 }

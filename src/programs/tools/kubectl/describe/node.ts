@@ -30,6 +30,7 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
   const { metadata, spec = {}, status = {} } = object;
   const w = new DescribeWriter();
   w.line(`Name:\t${metadata.name}`);
+
   const roles = Object.keys(metadata.labels ?? {})
     .flatMap((key) => {
       if (key.startsWith('node-role.kubernetes.io/'))
@@ -45,6 +46,7 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
   taintsMultiline(w, 'Taints', spec.taints);
   w.line(`Unschedulable:\t${spec.unschedulable === true}`);
   yield* lease(k, metadata.name, w);
+
   const conditions = status.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage');
@@ -55,10 +57,12 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
         `${each.type} \t${each.status} \t${rfc1123(each.lastHeartbeatTime)} \t${rfc1123(each.lastTransitionTime)} \t${each.reason ?? ''} \t${each.message ?? ''}`,
       );
   }
+
   w.line('Addresses:');
   for (const address of status.addresses ?? []) w.at(1, `${address.type}:\t${address.address}`);
   resourceList(w, 'Capacity', status.capacity);
   resourceList(w, 'Allocatable', status.allocatable);
+
   const info: Partial<NodeSystemInfo> = status.nodeInfo ?? {};
   w.line('System Info:');
   for (const [title, key] of [
@@ -76,6 +80,7 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
   if ((spec.podCIDR ?? '') !== '') w.line(`PodCIDR:\t${spec.podCIDR}`);
   if (spec.podCIDRs?.length) w.line(`PodCIDRs:\t${spec.podCIDRs.join(',')}`);
   if ((spec.providerID ?? '') !== '') w.line(`ProviderID:\t${spec.providerID}`);
+
   const list: ListOf<Pod> = yield* k.call('GET', '/api/v1/pods', {
     query: {
       fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`,
@@ -132,16 +137,19 @@ function pods(
   w.line(`Non-terminated Pods:\t(${list.length} in total)`);
   w.at(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge');
   w.at(1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---');
+
   const cpu = milliValue(allocatable['cpu'] ?? '0');
   const memory = wholeValue(allocatable['memory'] ?? '0');
   let requests: Readonly<Record<string, string>> = {};
   let limits: Readonly<Record<string, string>> = {};
   const text = (value: string | undefined): string =>
     value === undefined ? '0' : canonicalQuantity(value);
+
   for (const pod of list) {
     const own = { requests: podTotal(pod.spec, 'requests'), limits: podTotal(pod.spec, 'limits') };
     requests = addResources(requests, own.requests);
     limits = addResources(limits, own.limits);
+
     const cells = [
       `${text(own.requests['cpu'])} (${percent(milliValue(own.requests['cpu']), cpu)}%)`,
       `${text(own.limits['cpu'])} (${percent(milliValue(own.limits['cpu']), cpu)}%)`,
@@ -153,9 +161,11 @@ function pods(
       `${pod.metadata.namespace}\t${pod.metadata.name}\t\t${cells.join('\t')}\t${since(pod.metadata.creationTimestamp, nowMs)}`,
     );
   }
+
   w.line('Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)');
   w.at(1, 'Resource\tRequests\tLimits');
   w.at(1, '--------\t--------\t------');
+
   const total = (name: string, milli: boolean): void => {
     const room = milli
       ? milliValue(allocatable[name] ?? '0')
@@ -169,9 +179,11 @@ function pods(
       `${name}\t${shown(requests)} (${percent(value(requests), room)}%)\t${shown(limits)} (${percent(value(limits), room)}%)`,
     );
   };
+
   total('cpu', true);
   total('memory', false);
   total('ephemeral-storage', false);
+
   const others = Object.keys(allocatable)
     .filter((name) => name.startsWith('hugepages-'))
     .sort();

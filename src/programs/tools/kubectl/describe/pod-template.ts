@@ -31,6 +31,7 @@ export function describePodTemplate(
 ): void {
   w.line('Pod Template:');
   if (template === undefined) return w.at(1, '<unset>');
+
   const { metadata = {} } = template;
   const spec: Partial<PodSpec> = template.spec ?? {};
   labelsMultiline(w, '  Labels', metadata.labels);
@@ -83,12 +84,14 @@ export function describeContainers(
     w.at(2, `Image:\t${container.image ?? ''}`);
     if (status !== undefined) w.at(2, `Image ID:\t${status.imageID ?? ''}`);
     ports(w, container);
+
     const seccomp = container.securityContext?.seccompProfile;
     if (seccomp !== undefined) {
       w.at(2, `SeccompProfile:\t${seccomp.type}`);
       if (seccomp.type === 'Localhost')
         w.at(3, `LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
     }
+
     list(w, 'Command', container.command);
     list(w, 'Args', container.args);
     if (status !== undefined) {
@@ -97,6 +100,7 @@ export function describeContainers(
       w.at(2, `Ready:\t${status.ready === true ? 'True' : 'False'}`);
       w.at(2, `Restart Count:\t${status.restartCount ?? 0}`);
     }
+
     describeResources(w, container.resources, 2);
     if (container.livenessProbe !== undefined)
       w.at(2, `Liveness:\t${probeText(container.livenessProbe)}`);
@@ -119,6 +123,7 @@ function describeMounts(w: DescribeWriter, container: Container): void {
     const subPathText = (mount.subPath ?? '') === '' ? '' : `,path="${mount.subPath}"`;
     w.at(3, `${mount.mountPath} from ${mount.name} (${access}${subPathText})`);
   }
+
   const devices = container.volumeDevices ?? [];
   if (devices.length > 0) {
     w.at(2, 'Devices:');
@@ -192,6 +197,7 @@ function probeText(probe: Probe): string {
     const { scheme = 'HTTP', host = '', port = '', path = '' } = probe.httpGet;
     return `http-get ${String(scheme).toLowerCase()}://${host}${String(port) === '' ? '' : `:${port}`}${path} ${attributes}`;
   }
+
   if (probe.tcpSocket !== undefined)
     return `tcp-socket ${probe.tcpSocket.host ?? ''}:${probe.tcpSocket.port} ${attributes}`;
   if (probe.grpc !== undefined)
@@ -216,6 +222,7 @@ function environment(
       );
     }
   }
+
   const env = container.env ?? [];
   w.at(2, `Environment:${env.length === 0 ? '\t<none>' : ''}`);
   for (const each of env) {
@@ -256,6 +263,7 @@ function resourceValue(container: Container, ref: ResourceFieldSelector): string
     units(container.resources?.[list === 'limits' ? 'limits' : 'requests']?.[name]) /
       (units(ref.divisor) || units('1')),
   );
+
   return value === 0 && (ref.resource === 'limits.cpu' || ref.resource === 'limits.memory')
     ? 'node allocatable'
     : String(value);
@@ -287,6 +295,7 @@ function otherVolumeLines(volume: Volume): string[] {
       ),
     ];
   if (volume.projected === undefined) return ['<unknown>'];
+
   const lines = ['Type:\tProjected (a volume that contains injected data from multiple sources)'];
   for (const source of volume.projected.sources ?? []) {
     if (source.secret !== undefined)
@@ -303,5 +312,6 @@ function otherVolumeLines(volume: Volume): string[] {
     else if (source.serviceAccountToken !== undefined)
       lines.push(`TokenExpirationSeconds:\t${source.serviceAccountToken.expirationSeconds}`);
   }
+
   return lines;
 }

@@ -44,13 +44,16 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
   } else w.line(`Status:\t${status.phase ?? ''}`);
   if ((status.reason ?? '') !== '') w.line(`Reason:\t${status.reason}`);
   if ((status.message ?? '') !== '') w.line(`Message:\t${status.message}`);
+
   const seccomp = spec.securityContext?.seccompProfile;
   if (seccomp !== undefined) {
     w.line(`SeccompProfile:\t${seccomp.type}`);
     if (seccomp.type === 'Localhost')
       w.line(`LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
   }
+
   w.line(`IP:\t${status.podIP ?? ''}`);
+
   const ips = status.podIPs ?? [];
   w.line(ips.length === 0 ? 'IPs:\t<none>' : 'IPs:');
   for (const each of ips) w.at(1, `IP:\t${each.ip}`);
@@ -62,6 +65,7 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
     w.line('Resources:');
     describeResources(w, spec.resources, 1);
   }
+
   const resolve = (path: string): string => fieldValue(object, path);
   if (spec.initContainers?.length)
     describeContainers(
@@ -82,6 +86,7 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
       '',
       resolve,
     );
+
   const gates = spec.readinessGates ?? [];
   if (gates.length > 0) {
     w.line('Readiness Gates:\n  Type\tStatus');
@@ -91,11 +96,13 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
         `${gate.conditionType} \t${(status.conditions ?? []).find((each) => each.type === gate.conditionType)?.status ?? '<none>'} `,
       );
   }
+
   const conditions = status.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Conditions:\n  Type\tStatus');
     for (const each of conditions) w.at(1, `${each.type} \t${each.status} `);
   }
+
   describeVolumes(w, spec.volumes, '');
   w.line(`QoS Class:\t${orNone(status.qosClass)}`);
   labelsMultiline(w, 'Node-Selectors', spec.nodeSelector);

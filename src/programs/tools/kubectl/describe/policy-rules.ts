@@ -20,6 +20,7 @@ export function atomicRules(rule: Partial<PolicyRule>): PolicyRule[] {
       ),
     ),
   );
+
   return [
     ...resources,
     ...(rule.nonResourceURLs ?? []).flatMap((url: string) =>
@@ -34,6 +35,7 @@ export function ruleLines(rules: readonly PolicyRule[]): string[] {
     string,
     { readonly verbs: string[]; readonly text: string; readonly shown: string }
   >();
+
   for (const {
     verbs: [verb = ''],
     apiGroups: [group = ''] = [],
@@ -50,6 +52,7 @@ export function ruleLines(rules: readonly PolicyRule[]): string[] {
     if (found === undefined) compact.set(id, { verbs: [verb], text, shown });
     else if (!found.verbs.includes(verb)) found.verbs.push(verb);
   }
+
   const key = ({
     verbs,
     text,
@@ -57,6 +60,7 @@ export function ruleLines(rules: readonly PolicyRule[]): string[] {
     readonly verbs: readonly string[];
     readonly text: string;
   }): string => `Verbs:[${verbs.join(' ')}]${text}`;
+
   return [...compact.values()]
     .sort((a, b) => ascending(key(a), key(b)))
     .map(({ verbs, shown }) => `${shown}\t[${verbs.join(' ')}]`);

@@ -80,12 +80,14 @@ export function* describeQuota({ object }: Subject<ResourceQuota>): Task<string>
   const w = new DescribeWriter();
   w.line(`Name:\t${object.metadata.name}`);
   w.line(`Namespace:\t${object.metadata.namespace}`);
+
   const scopes: readonly string[] = object.spec?.scopes ?? [];
   if (scopes.length > 0) {
     w.line(`Scopes:\t${[...scopes].sort().join(', ')}`);
     for (const scope of [...scopes].sort())
       if (scopeHelp[scope] !== undefined) w.line(` * ${scopeHelp[scope]}`);
   }
+
   w.line('Resource\tUsed\tHard');
   w.line('--------\t----\t----');
   for (const row of quotaRows(object)) w.line(row);
@@ -109,6 +111,7 @@ export function limitRows(range: LimitRange): string[] {
         `${limit.type}\t${name}\t${limit.min?.[name] ?? '-'}\t${limit.max?.[name] ?? '-'}\t${limit.defaultRequest?.[name] ?? '-'}\t${limit.default?.[name] ?? '-'}\t${limit.maxLimitRequestRatio?.[name] ?? '-'}`,
       );
   }
+
   return rows;
 }
 
@@ -177,6 +180,7 @@ export function* describeHpa({
   w.line(
     `${spec.scaleTargetRef.kind} pods:\t${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
   );
+
   const conditions = status?.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Conditions:\n  Type\tStatus\tReason\tMessage');
@@ -184,6 +188,7 @@ export function* describeHpa({
     for (const each of conditions)
       w.at(1, `${each.type}\t${each.status}\t${each.reason ?? ''}\t${each.message ?? ''}`);
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -199,6 +204,7 @@ function metricText(metric: MetricSpec, now: Partial<MetricStatus>): string {
   const current = (now.resource ?? now.containerResource ?? now.pods ?? now.object ?? now.external)
     ?.current;
   if (target === undefined) return `<unknown metric type ${quote(metric.type)}>`;
+
   const average = target.averageValue !== undefined;
   const values = average
     ? `\t${current?.averageValue ?? '<unknown>'} / ${target.averageValue}`
@@ -209,16 +215,19 @@ function metricText(metric: MetricSpec, now: Partial<MetricStatus>): string {
   if (external !== undefined) return `${quote(external.metric.name)} ${kind}:${values}`;
   if (object !== undefined)
     return `"${object.metric.name}" on ${object.describedObject.kind}/${object.describedObject.name} ${kind}:${values}`;
+
   const container =
     containerResource === undefined ? '' : ` of container "${containerResource.container}"`;
   const what = `resource ${(resource ?? containerResource)?.name}${container} on pods`;
   if (average) return `${what}:${values}`;
+
   const used =
     current?.averageUtilization === undefined
       ? '<unknown>'
       : `${current.averageUtilization}% (${current.averageValue ?? '0'})`;
   const targetText =
     target.averageUtilization === undefined ? '<auto>' : `${target.averageUtilization}%`;
+
   return `${what}  (as a percentage of request):\t${used} / ${targetText}`;
 }
 
@@ -263,6 +272,7 @@ export function* describeCsr({
   const { metadata, spec, status = {} } = object;
   const request = parseSigningRequest(spec.request);
   if (typeof request === 'string') throw new CommandError(`Error parsing CSR: ${request}`);
+
   const w = new DescribeWriter();
   const hasCondition = (type: string): boolean =>
     (status.conditions ?? []).some((each) => each.type === type);
@@ -274,14 +284,17 @@ export function* describeCsr({
   if ((spec.signerName ?? '') !== '') w.line(`Signer:\t${spec.signerName}`);
   if (spec.expirationSeconds !== undefined)
     w.line(`Requested Duration:\t${humanDuration(spec.expirationSeconds * 1000)}`);
+
   const failedMark = hasCondition('Failed') ? ',Failed' : '';
   const issuedMark = (status.certificate ?? '') === '' ? '' : ',Issued';
   w.line(
     `Status:\t${['Denied', 'Approved'].find(hasCondition) ?? 'Pending'}${failedMark}${issuedMark}`,
   );
+
   const list = (title: string, values: readonly string[]): void => {
     if (values.length > 0) w.line(`\t${title}:\t${values.join('\n\t\t')}`);
   };
+
   const named = (type: string): string[] =>
     request.subject.filter(([oid]) => oid === `2.5.4.${type}`).map(([, text]) => text);
   w.line('Subject:');

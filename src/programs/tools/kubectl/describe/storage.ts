@@ -59,6 +59,7 @@ export function* describePv({ k, object, events }: Subject<PersistentVolume>): T
   w.line(`Access Modes:\t${accessModesText(spec.accessModes)}`);
   if (spec.volumeMode !== undefined) w.line(`VolumeMode:\t${spec.volumeMode}`);
   w.line(`Capacity:\t${spec.capacity?.storage ?? ''}`);
+
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   if (terms.length === 0) w.line('Node Affinity:\t<none>');
   else {
@@ -70,8 +71,10 @@ export function* describePv({ k, object, events }: Subject<PersistentVolume>): T
       terms.map((term) => term.matchExpressions),
     );
   }
+
   w.line(`Message:\t${status.message ?? ''}`);
   w.line('Source:');
+
   const source = volumeSourceLines(spec, true);
   if (source === undefined) w.at(1, '<unknown>');
   else for (const line of source) w.at(2, line);
@@ -95,6 +98,7 @@ export function describeClaim(
     w.line(`Name:\t${metadata.name}`);
     w.line(`Namespace:\t${metadata.namespace}`);
   }
+
   w.line(`StorageClass:\t${spec.storageClassName ?? ''}`);
   if (whole)
     w.line(
@@ -106,6 +110,7 @@ export function describeClaim(
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   if (whole) w.line(`Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]`);
+
   const bound = (spec.volumeName ?? '') !== '';
   w.line(`Capacity:\t${bound ? (status.capacity?.storage ?? '0') : ''}`);
   w.line(`Access Modes:\t${bound ? accessModesText(status.accessModes) : ''}`);
@@ -132,6 +137,7 @@ export function* describePvc({ k, object, events }: Subject<PersistentVolumeClai
   w.write(0, 'Used By:\t');
   if (pods.length === 0) w.line('<none>');
   pods.forEach((pod, index) => w.line(`${index === 0 ? '' : '\t'}${pod.metadata.name}`));
+
   const conditions = status.conditions ?? [];
   if (conditions.length > 0) {
     w.line('Conditions:\n  Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage');
@@ -142,6 +148,7 @@ export function* describePvc({ k, object, events }: Subject<PersistentVolumeClai
         `${each.type} \t${each.status} \t${each.lastProbeTime ?? ''} \t${each.lastTransitionTime ?? ''} \t${each.reason ?? ''} \t${each.message ?? ''}`,
       );
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -156,18 +163,22 @@ export function* describeStorageClass({ k, object, events }: Subject<StorageClas
   w.line(`Annotations:\t${pairsText(annotations)}`);
   w.line(`Provisioner:\t${object.provisioner}`);
   w.line(`Parameters:\t${pairsText(object.parameters)}`);
+
   const expansion = object.allowVolumeExpansion === true ? 'True' : 'False';
   w.line(
     `AllowVolumeExpansion:\t${object.allowVolumeExpansion === undefined ? '<unset>' : expansion}`,
   );
+
   const options: readonly string[] = object.mountOptions ?? [];
   if (options.length === 0) w.line('MountOptions:\t<none>');
   else {
     w.line('MountOptions:');
     for (const option of options) w.at(1, option);
   }
+
   w.line(`ReclaimPolicy:\t${object.reclaimPolicy ?? ''}`);
   w.line(`VolumeBindingMode:\t${object.volumeBindingMode ?? ''}`);
+
   const topologies = object.allowedTopologies ?? [];
   if (topologies.length > 0) {
     w.line('AllowedTopologies:\t');
@@ -177,6 +188,7 @@ export function* describeStorageClass({ k, object, events }: Subject<StorageClas
       topologies.map((term) => term.matchLabelExpressions),
     );
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -202,6 +214,7 @@ export function* describeCsiNode({ k, object, events }: Subject<CSINode>): Task<
   annotationsMultiline(w, 'Annotations', object.metadata.annotations);
   w.line(`CreationTimestamp:\t${rfc1123(object.metadata.creationTimestamp)}`);
   w.line('Spec:');
+
   const drivers = object.spec.drivers ?? null;
   if (drivers !== null) w.at(1, 'Drivers:');
   for (const driver of drivers ?? []) {
@@ -211,9 +224,11 @@ export function* describeCsiNode({ k, object, events }: Subject<CSINode>): Task<
       w.at(3, 'Allocatables:');
       w.at(4, `Count:\t${driver.allocatable.count}`);
     }
+
     if (driver.topologyKeys !== undefined && driver.topologyKeys !== null)
       w.at(3, `Topology Keys:\t[${driver.topologyKeys.join(' ')}]`);
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }

@@ -74,6 +74,7 @@ const member = (value: unknown, name: string): unknown =>
 export function volumeSourceLines(volume: object, persistent = false): string[] | undefined {
   const field = Object.keys(sources).find((each) => member(volume, each) !== undefined);
   if (field === undefined) return undefined;
+
   const source = member(volume, field);
   const [type, ...parts] = (
     ((persistent ? sources[`pv.${field}`] : undefined) ?? sources[field]) as string
@@ -95,6 +96,7 @@ export function volumeSourceLines(volume: object, persistent = false): string[] 
     const text = fieldText(label, value, nothing, reference);
     lines.push(label.endsWith('\t') ? `${label}${text}` : `${label}:\t${text}`);
   }
+
   if (field === 'csi') {
     // Each of its parts is indented too.
     const attributes = member(source, 'volumeAttributes') ?? {};
@@ -105,6 +107,7 @@ export function volumeSourceLines(volume: object, persistent = false): string[] 
       `VolumeAttributes:\t${pairs.length === 0 ? '<none>' : `    ${pairs.join('\n        \t    ')}`}`,
     );
   }
+
   return lines;
 }
 

@@ -80,6 +80,7 @@ export function* describeDeployment({ k, object, events }: Subject<Deployment>):
   );
   w.line(`StrategyType:\t${spec.strategy?.type ?? ''}`);
   w.line(`MinReadySeconds:\t${spec.minReadySeconds ?? 0}`);
+
   const rolling = spec.strategy?.rollingUpdate;
   if (rolling !== undefined)
     w.line(
@@ -87,6 +88,7 @@ export function* describeDeployment({ k, object, events }: Subject<Deployment>):
     );
   describePodTemplate(w, spec.template);
   conditionTable(w, status.conditions);
+
   const sets = (yield* listObjects<ReplicaSet>(k, replicaSetMapping, metadata.namespace ?? '', {
     labelSelector: selectorOr(spec.selector),
     limit: '500',
@@ -104,10 +106,12 @@ export function* describeDeployment({ k, object, events }: Subject<Deployment>):
           `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec.replicas} replicas created)`,
       )
       .join(', ');
+
   if (sets.length > 0) {
     w.line(`OldReplicaSets:\t${orNone(text(old))}`);
     w.line(`NewReplicaSet:\t${orNone(current === undefined ? '' : text([current]))}`);
   }
+
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -118,6 +122,7 @@ function sameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec | undef
     delete labels['pod-template-hash'];
     return canonicalText({ ...template, metadata: { ...template?.metadata, labels } });
   };
+
   return plain(a) === plain(b);
 }
 
@@ -140,6 +145,7 @@ export function* describeReplicaSet({ k, object, events }: Subject<ReplicaSet>):
   w.line(`Selector:\t${selectorOr(spec.selector)}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
+
   const controller = controllerText(metadata);
   if (controller !== undefined) w.line(`Controlled By:\t${controller}`);
   w.line(`Replicas:\t${status?.replicas ?? 0} current / ${spec.replicas ?? 1} desired`);
@@ -182,6 +188,7 @@ export function* describeDaemonSet({ k, object, events }: Subject<DaemonSet>): T
   w.line(`Name:\t${metadata.name}`);
   w.line(`Namespace:\t${metadata.namespace}`);
   w.line(`Selector:\t${selectorOr(spec.selector)}`);
+
   const nodeSelector = spec.template.spec.nodeSelector ?? {};
   w.line(
     `Node-Selector:\t${orNone(
@@ -216,11 +223,13 @@ export function* describeStatefulSet({ k, object, events }: Subject<StatefulSet>
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   w.line(`Replicas:\t${spec.replicas ?? 1} desired | ${status?.replicas ?? 0} total`);
   w.line(`Update Strategy:\t${spec.updateStrategy?.type ?? ''}`);
+
   const rolling = spec.updateStrategy?.rollingUpdate;
   if (rolling !== undefined) {
     if (rolling.partition !== undefined) w.at(1, `Partition:\t${rolling.partition}`);
     if (rolling.maxUnavailable !== undefined) w.at(1, `MaxUnavailable:\t${rolling.maxUnavailable}`);
   }
+
   w.line(podsStatus(counts));
   describePodTemplate(w, spec.template);
   claims(w, spec.volumeClaimTemplates);
@@ -236,6 +245,7 @@ function claims(w: DescribeWriter, templates: readonly PersistentVolumeClaim[] |
     w.at(1, `StorageClass:\t${each.spec.storageClassName ?? ''}`);
     labelsMultiline(w, '  Labels', each.metadata.labels);
     labelsMultiline(w, '  Annotations', each.metadata.annotations);
+
     const storage = each.spec.resources?.requests?.storage;
     w.at(1, `Capacity:\t${storage === undefined ? '<default>' : storage}`);
     w.at(1, `Access Modes:\t[${(each.spec.accessModes ?? []).join(' ')}]`);
@@ -250,6 +260,7 @@ export function* describeJob({ k, object, events }: Subject<Job>): Task<string> 
   if (spec.selector !== undefined) w.line(`Selector:\t${selectorOr(spec.selector)}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
+
   const controller = controllerText(metadata);
   if (controller !== undefined) w.line(`Controlled By:\t${controller}`);
   w.line(`Parallelism:\t${spec.parallelism ?? '<unset>'}`);
@@ -286,6 +297,7 @@ export function* describeCronJob({ k, object, events }: Subject<CronJob>): Task<
   namedLines(w, metadata);
   w.line(`Schedule:\t${spec.schedule}`);
   w.line(`Concurrency Policy:\t${spec.concurrencyPolicy ?? ''}`);
+
   const suspended = spec.suspend === true ? 'True' : 'False';
   w.line(`Suspend:\t${spec.suspend === undefined ? '<unset>' : suspended}`);
   w.line(`Time Zone:\t${spec.timeZone ?? '<unset>'}`);
@@ -294,6 +306,7 @@ export function* describeCronJob({ k, object, events }: Subject<CronJob>): Task<
   w.line(
     `Starting Deadline Seconds:\t${spec.startingDeadlineSeconds === undefined ? '<unset>' : `${spec.startingDeadlineSeconds}s`}`,
   );
+
   const job = spec.jobTemplate.spec;
   if (job.selector !== undefined) w.line(`Selector:\t${selectorOr(job.selector)}`);
   else w.line('Selector:\t<unset>');
@@ -305,6 +318,7 @@ export function* describeCronJob({ k, object, events }: Subject<CronJob>): Task<
   w.line(
     `Last Schedule Time:\t${status.lastScheduleTime === undefined ? '<unset>' : rfc1123(status.lastScheduleTime)}`,
   );
+
   const active = status.active ?? [];
   w.line(
     `Active Jobs:\t${active.length === 0 ? '<none>' : active.map((each) => each.name).join(', ')}`,

@@ -73,6 +73,7 @@ export function annotationsMultiline(
   if (keys.length === 0) return w.line('<none>');
   keys.forEach((key, index) => {
     if (index > 0) w.write(0, '\t');
+
     const value = ((annotations as Record<string, string>)[key] ?? '').replace(/\n$/, '');
     if (value.length + key.length + 2 > longest || value.includes('\n')) {
       w.line(`${key}:`);
@@ -119,6 +120,7 @@ export function taintsMultiline(
 ): void {
   w.write(0, `${title}:\t`);
   if (taints === undefined || taints.length === 0) return w.line('<none>');
+
   const text = (taint: Taint): string =>
     `${taint.key}${(taint.value ?? '') === '' ? '' : `=${taint.value}`}:${taint.effect}`;
   [...taints]

@@ -22,12 +22,15 @@ export function withGenerated(
         `merging from generator ${made.declared}: ${id} exists; can not use behavior: '${behavior}', behavior must be merge or replace`,
       );
     }
+
     return [...resources, made];
   }
+
   if (at < 0)
     throw new InputError(
       `merging from generator ${made.declared}: ${id} does not exist; cannot merge or replace`,
     );
+
   const old = resources[at] as Resource;
   const data =
     behavior === 'merge' ? { ...old.object.data, ...made.object.data } : made.object.data;
@@ -37,6 +40,7 @@ export function withGenerated(
     metadata: { ...old.object.metadata, ...definedFields({ labels: nonEmpty(labels) }) },
     data: data ?? {},
   };
+
   return resources.map((each, index) =>
     index === at ? { ...old, hashed: made.hashed, object } : each,
   );
@@ -53,10 +57,12 @@ export function generate(
   const put = (key: string, value: string): void => {
     set(data, key, kind === 'Secret' ? encodeBase64(value) : value);
   };
+
   for (const literal of generator.literals) {
     const equals = literal.indexOf('=');
     put(literal.slice(0, equals), literal.slice(equals + 1).replace(/^(["'])(.*)\1$/, '$2'));
   }
+
   for (const file of generator.files) {
     const [key, path] = file.includes('=')
       ? (file.split('=') as [string, string])
@@ -68,12 +74,14 @@ export function generate(
       );
     put(key, content);
   }
+
   for (const file of [...generator.envs, ...(generator.env === undefined ? [] : [generator.env])]) {
     for (const line of (read(join(root, file)) ?? '').split('\n')) {
       const equals = line.indexOf('=');
       if (equals > 0 && !line.startsWith('#')) put(line.slice(0, equals), line.slice(equals + 1));
     }
   }
+
   const plain =
     options.disableNameSuffixHash === true || generator.options.disableNameSuffixHash === true;
   const labels = { ...options.labels, ...generator.options.labels };
@@ -88,6 +96,7 @@ export function generate(
   };
   const immutable =
     options.immutable === true || generator.options.immutable === true ? { immutable: true } : {};
+
   return {
     object: {
       apiVersion: 'v1',

@@ -65,6 +65,7 @@ export function decode<Schema extends v.GenericSchema>(
     JSON.parse(JSON.stringify(value), (_, inner: unknown) => inner ?? undefined),
   );
   if (result.success) return result.output;
+
   const [{ input, type, path = [] }] = result.issues;
   const field = [
     'Kustomization',
@@ -96,14 +97,17 @@ export function readKustomization(
         ? `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root}'`
         : noFolder(root),
     );
+
   let parsed: Json;
   try {
     parsed = parseYaml(text);
   } catch (error) {
     throw new InputError(`invalid Kustomization: ${messageOf(error)}`);
   }
+
   if (!isObject(parsed) || Object.keys(parsed).length === 0)
     throw new InputError('kustomization.yaml is empty');
+
   const k = Object.fromEntries(
     Object.entries(parsed).map(([key, value]) => [fieldNamed(key), value]),
   );
@@ -121,6 +125,7 @@ export function readKustomization(
         `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
       );
     }
+
   return decode(kustomization, k);
 }
 
@@ -139,5 +144,6 @@ export function join(folder: string, path: string): string {
     if (part === '..') parts.pop();
     else parts.push(part);
   }
+
   return `/${parts.join('/')}`;
 }

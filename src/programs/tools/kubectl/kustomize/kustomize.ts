@@ -57,10 +57,12 @@ export function buildKustomization(
   const renames = new Map<string, string>();
   const named = resources.map(({ object, hashed }) => {
     if (!hashed) return object;
+
     const name = `${object.metadata.name}-${generatedNameHash({ ...object, metadata: { name: '' } })}`;
     renames.set(`${object.kind}/${object.metadata.name}`, name);
     return { ...object, metadata: { ...object.metadata, name } };
   });
+
   return inLegacyOrder(named.map((object) => renameReferences(object, renames)));
 }
 
@@ -92,6 +94,7 @@ function buildLevel(
   const merges = k.patchesStrategicMerge.map((text): Patch =>
     text.includes('\n') ? { patch: text } : { path: text },
   );
+
   for (const { patch, path = '', target } of [...merges, ...k.patchesJson6902, ...k.patches]) {
     const full = join(root, path);
     const source = patch ?? read(full);
@@ -102,6 +105,7 @@ function buildLevel(
     for (const part of splitDocuments(source))
       resources = applyPatch(resources, parseYaml(part.text), target);
   }
+
   const renames = new Map<string, string>();
   const changed = resources.map((resource) => {
     const object = transform(resource, k);
@@ -116,6 +120,7 @@ function buildLevel(
   // A file has one replacement, or a list of them.
   const readReplacements = (path: string) =>
     [parseYaml(read(join(root, path)) ?? '') ?? {}].flat().map((each) => decode(replacement, each));
+
   return withReplacements(
     moved,
     k.replacements.flatMap((each) =>
@@ -136,11 +141,13 @@ function withMovedSubjects(
     object.subjects === undefined
   )
     return object;
+
   const isHere = (name: string): boolean =>
     name === 'default' ||
     resources.some(
       ({ object: other }) => other.kind === 'ServiceAccount' && other.metadata.name === name,
     );
+
   return {
     ...object,
     subjects: object.subjects.map((each) =>
@@ -159,8 +166,10 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
         `accumulating resources: accumulation err='accumulating resources from '${entry}': evalsymlink failure on '${path}' : lstat ${path}: no such file or directory': ${noFolder(path)}`,
       );
     }
+
     return buildLevel(read, path, warn);
   }
+
   const found: Resource[] = [];
   for (const part of splitDocuments(content)) {
     const value = parseYaml(part.text);
@@ -168,6 +177,7 @@ function accumulate(read: Read, root: string, entry: string, warn: Warn): Resour
     for (const object of (itemsOfList(value) ?? [value]) as readonly Manifest[])
       found.push({ object, hashed: false, declared: String(object.metadata?.name ?? '') });
   }
+
   return found;
 }
 
@@ -176,8 +186,10 @@ function transform(resource: Resource, k: Kustomization): Manifest {
   const metadata = (changes: Partial<ObjectMeta>): void => {
     result = { ...result, metadata: { ...result.metadata, ...changes } };
   };
+
   const template = (changes: (metadata: Partial<ObjectMeta>) => Partial<ObjectMeta>): void => {
     if (result.spec?.template === undefined) return;
+
     const { spec } = result;
     result = {
       ...result,
@@ -187,6 +199,7 @@ function transform(resource: Resource, k: Kustomization): Manifest {
       },
     };
   };
+
   if (k.namespace !== undefined && !clusterKinds.has(result.kind))
     metadata({ namespace: k.namespace });
   if (
@@ -195,6 +208,7 @@ function transform(resource: Resource, k: Kustomization): Manifest {
     result.kind !== 'CustomResourceDefinition'
   )
     metadata({ name: `${k.namePrefix ?? ''}${result.metadata?.name}${k.nameSuffix ?? ''}` });
+
   const labels = { ...k.commonLabels };
   const plainLabels: Record<string, string> = {};
   const templateLabels: Record<string, string> = {};
@@ -202,6 +216,7 @@ function transform(resource: Resource, k: Kustomization): Manifest {
     Object.assign(entry.includeSelectors === true ? labels : plainLabels, entry.pairs ?? {});
     if (entry.includeTemplates === true) Object.assign(templateLabels, entry.pairs ?? {});
   }
+
   if (Object.keys({ ...labels, ...plainLabels }).length > 0)
     metadata({ labels: { ...result.metadata?.labels, ...plainLabels, ...labels } });
   if (Object.keys({ ...labels, ...templateLabels }).length > 0)
@@ -217,10 +232,12 @@ function transform(resource: Resource, k: Kustomization): Manifest {
       };
     result = { ...result, spec };
   }
+
   if (k.commonAnnotations !== undefined) {
     metadata({ annotations: { ...result.metadata?.annotations, ...k.commonAnnotations } });
     template((now) => ({ ...now, annotations: { ...now.annotations, ...k.commonAnnotations } }));
   }
+
   for (const entry of k.replicas)
     if (entry.name === resource.declared && scaled.has(result.kind))
       result = { ...result, spec: { ...result.spec, replicas: entry.count } };
@@ -234,11 +251,14 @@ function withImages(value: Json, key: string, images: readonly Image[]): Json {
       Object.entries(value).map(([name, inner]) => [name, withImages(inner, name, images)]),
     );
   if (key !== 'image' || typeof value !== 'string') return value;
+
   const match = /^(.*?)(?::([^:/@]+))?(@sha256:.*)?$/.exec(value) as RegExpExecArray;
   const image = images.find((each) => each.name === match[1]);
   if (image === undefined) return value;
+
   const name = image.newName ?? match[1] ?? '';
   if (image.digest !== undefined) return `${name}@${image.digest}`;
+
   const tag = image.newTag ?? match[2];
   return tag === undefined ? name : `${name}:${tag}`;
 }

@@ -22,6 +22,7 @@ export function applyPatch(
   target: Selector | undefined,
 ): Resource[] {
   if (patch === null) return [...resources];
+
   const { kind, metadata } = asObject(patch);
   const wanted = target ?? { kind, name: metadata?.name };
   if (target === undefined && !resources.some((each) => matchesTarget(wanted, each)))
@@ -44,6 +45,7 @@ function patched(object: JsonObject, patch: Json): Json {
     if ('problem' in result) throw new InputError(result.problem);
     return result.value;
   }
+
   // The patch's name selects its target; it does not rename it.
   const { metadata, apiVersion: _, kind: __, ...rest } = patch;
   const { name: ___, ...about } = isObject(metadata) ? metadata : {};
@@ -52,6 +54,7 @@ function patched(object: JsonObject, patch: Json): Json {
 
 function matchesWhole(pattern: string | undefined, text: string): boolean {
   if (pattern === undefined) return true;
+
   const regex = compileRegex(`^(?:${pattern})$`);
   if ('problem' in regex) throw new InputError(regex.problem);
   return regex.test(text);
@@ -65,6 +68,7 @@ export function matchesTarget(wanted: Selector, { object, declared }: Resource):
     const selector = text === undefined ? undefined : parseSelector(text).selector;
     return selector === undefined || matchesSelector(selector, values);
   };
+
   return (
     matchesWhole(wanted.kind, object.kind) &&
     matchesWhole(wanted.group, group) &&
@@ -80,11 +84,13 @@ export function matchesTarget(wanted: Selector, { object, declared }: Resource):
 function merge(base: Json | undefined, patch: Json): Json {
   if (isList(patch)) return isList(base) && patch.every(isObject) ? mergeLists(base, patch) : patch;
   if (!isObject(patch)) return patch;
+
   const result: MutableObject = isObject(base) ? { ...base } : {};
   for (const [name, value] of Object.entries(patch)) {
     if (value === null) delete result[name];
     else set(result, name, merge(get(result, name), value));
   }
+
   return result;
 }
 
@@ -93,6 +99,7 @@ function mergeLists(base: readonly Json[], patch: readonly JsonObject[]): Json {
     patch.every((item) => each in item),
   );
   if (key === undefined) return patch;
+
   const isSame = (item: Json, change: JsonObject): boolean =>
     isObject(item) && item[key] === change[key];
   const merged = base.flatMap((item) => {
@@ -100,6 +107,7 @@ function mergeLists(base: readonly Json[], patch: readonly JsonObject[]): Json {
     if (change === undefined) return [item];
     return isDeletion(change) ? [] : [merge(item, change)];
   });
+
   // New items come first.
   return [
     ...patch.filter(

@@ -39,6 +39,7 @@ export const renameReferences = (object: ApiObject, renames: Renames): ApiObject
 function renamed(value: Json, renames: Renames, key: string): Json {
   if (isList(value)) return value.map((item) => renamed(item, renames, key));
   if (!isObject(value)) return value;
+
   const fields = Object.entries(value).map(([name, inner]) => {
     const kind = referencedKind(key, value, name);
     const isReference = kind !== undefined && typeof inner === 'string';
@@ -47,6 +48,7 @@ function renamed(value: Json, renames: Renames, key: string): Json {
       isReference ? (renames.get(`${kind}/${inner}`) ?? inner) : renamed(inner, renames, name),
     ];
   });
+
   return Object.fromEntries(fields);
 }
 
@@ -92,6 +94,7 @@ export function inLegacyOrder(objects: readonly ApiObject[]): ApiObject[] {
       object.metadata?.namespace ?? '',
       object.metadata?.name ?? '',
     ].join('~');
+
   return [...objects].sort((a, b) => rank(a.kind) - rank(b.kind) || ascending(keyOf(a), keyOf(b)));
 }
 

@@ -27,6 +27,7 @@ function readField(object: Json, path: string, { delimiter, index }: FieldOption
     if (isList(at)) return at.find((item, position) => meansItem(part, item, position));
     return isObject(at) ? at[part] : undefined;
   }, object);
+
   return delimiter === undefined || value === undefined
     ? value
     : String(value).split(delimiter)[index];
@@ -40,6 +41,7 @@ function written(now: Field, value: Json, { delimiter, index }: FieldOptions): J
     else pieces[Math.min(index, pieces.length)] = String(value);
     next = pieces.join(delimiter);
   }
+
   // A string field stays a string.
   return typeof now === 'string' && typeof next !== 'object' ? String(next) : next;
 }
@@ -68,6 +70,7 @@ export function withReplacements(
     const from = result.find((each) => matchesTarget(source, each));
     if (from === undefined)
       throw new InputError(`nothing selected by ${id}:${source.fieldPath ?? ''}`);
+
     const value = readField(
       asJson(from.object),
       source.fieldPath ?? 'metadata.name',
@@ -81,13 +84,16 @@ export function withReplacements(
       result = result.map((each) => {
         if (!matchesTarget(select, each) || reject.some((other) => matchesTarget(other, each)))
           return each;
+
         const object = fieldPaths.reduce<Json>(
           (now, path) => replaced(now, partsOf(path), value, options),
           asJson(each.object),
         );
+
         return { ...each, object: asObject(object) };
       });
     }
   }
+
   return result;
 }

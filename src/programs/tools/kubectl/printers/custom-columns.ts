@@ -31,6 +31,7 @@ export function printCustomColumns(spec: string, object: object, noHeaders: bool
       paths.push(part.slice(colon + 1));
     }
   }
+
   const columns = paths.map((path) => {
     try {
       return new JsonPath(relaxedExpression(path), true);
@@ -49,5 +50,6 @@ export function printCustomColumns(spec: string, object: object, noHeaders: bool
     });
     writer.write(cells.join('\t') + '\n');
   }
+
   return writer.flush();
 }

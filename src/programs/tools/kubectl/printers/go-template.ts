@@ -36,6 +36,7 @@ export function compileGoTemplate(
       ? new CommandError(`error parsing template ${text}, ${error.message}`)
       : error;
   }
+
   return (object) => {
     templates.steps = 0;
     return templates.execute('output', fromJson(object, 'int64'));

@@ -53,11 +53,13 @@ export class Parser {
   private parseText(current: ListNode): void {
     const open = this.input.indexOf('{', this.position);
     this.position = open < 0 ? this.input.length : open;
+
     const text = this.consume();
     if (text !== '') current.nodes.push({ type: 'text', text });
     if (open < 0) return;
     this.position++;
     this.consume();
+
     const node: ListNode = { type: 'list', nodes: [] };
     current.nodes.push(node);
     this.parseInside(node);
@@ -71,10 +73,12 @@ export class Parser {
         this.consume();
         return this.parseText(this.root);
       }
+
       if (rest === '[?(') {
         this.parseFilter(current);
         continue;
       }
+
       if (rest.startsWith('..')) {
         if (current.nodes[current.nodes.length - 1]?.type === 'recursive')
           throw new JsonPathError('invalid multiple recursive descent');
@@ -84,6 +88,7 @@ export class Parser {
         if (/[\p{L}\p{N}_]/u.test(this.peek())) this.parseField(current);
         continue;
       }
+
       const c = this.next();
       if (c === '' || c === '\n' || c === '\r') throw new JsonPathError('unclosed action');
       if (c === ' ' || c === '@' || c === '$') this.consume();
@@ -128,6 +133,7 @@ export class Parser {
       else if (terminators.has(c)) break;
       else this.position++;
     }
+
     const name = this.consume();
     current.nodes.push(
       name === '*' ? { type: 'wildcard' } : { type: 'field', name: name.replaceAll('\\', '') },
@@ -139,6 +145,7 @@ export class Parser {
       if (c === '' || c === '\n') throw new JsonPathError('unterminated quoted string');
       if (c === quote && this.input[this.position - 2] !== '\\') break;
     }
+
     const text = this.consume();
     current.nodes.push({ type: 'text', text: unquote(text) });
   }
@@ -148,24 +155,30 @@ export class Parser {
       if (c === '' || c === '\n') throw new JsonPathError('unterminated array');
       if (c === ']') break;
     }
+
     const whole = this.consume();
     let text = whole.slice(1, -1);
     if (text === '*') text = ':';
+
     const parts = text.split(',');
     if (parts.length > 1) {
       current.nodes.push({
         type: 'union',
         nodes: parts.map((part) => parseAction(`[${part.trim()}]`)),
       });
+
       return;
     }
+
     const key = /^'([^']*)'$/.exec(text);
     if (key !== null) {
       current.nodes.push(...parseAction(`.${key[1]}`).nodes);
       return;
     }
+
     const slice = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text);
     if (slice === null) throw new JsonPathError(`invalid array index ${text}`);
+
     const params: (SliceParam | undefined)[] = [];
     for (let i = 0; i < 3; i++) {
       const part = slice[i + 1] ?? '';
@@ -174,11 +187,13 @@ export class Parser {
         params.push(digits === '' ? undefined : { value: Number(digits), derived: false });
       else params.push(i === 1 ? { value: (params[0]?.value ?? 0) + 1, derived: true } : undefined);
     }
+
     current.nodes.push({ type: 'array', params });
   }
   private parseFilter(current: ListNode): void {
     this.position += 3;
     this.consume();
+
     // As in client-go, only the first quoted string may contain a `)`.
     const filter = /^[^"')\n]*(?:(["'])(?:(?!\1)[^\n]|(?<=\\)\1)*(?<!\\)\1[^)\n]*)?\)/.exec(
       this.input.slice(this.position),
@@ -186,6 +201,7 @@ export class Parser {
     if (filter === null) throw new JsonPathError('unterminated filter');
     this.position += filter[0].length;
     if (this.next() !== ']') throw new JsonPathError('unclosed array expect ]');
+
     const text = this.consume().slice(0, -2);
     const match = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);
     if (match === null)
@@ -218,6 +234,7 @@ function unquote(text: string): string {
     "'": "'",
     '"': '"',
   };
+
   return text
     .slice(1, -1)
     .replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|.)/gs, (whole, code: string) => {

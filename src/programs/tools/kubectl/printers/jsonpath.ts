@@ -45,9 +45,11 @@ export class JsonPath {
         this.lastEnd = nodes[i];
         break;
       }
+
       if (this.beginRange > 0) {
         this.beginRange--;
         this.inRange++;
+
         const inside = nodes.slice(i + 1);
         if (results.length > 0)
           for (const value of results) full.push(...this.find([value], inside));
@@ -59,10 +61,13 @@ export class JsonPath {
             break;
           }
         }
+
         continue;
       }
+
       full.push(results);
     }
+
     return full;
   }
 
@@ -106,6 +111,7 @@ export class JsonPath {
       if (isMap(value) && Object.hasOwn(value, name) && value[name] !== undefined)
         found.push(value[name]);
     }
+
     if (found.length === 0 && !this.allowMissingKeys)
       throw new JsonPathError(`${name} is not found`);
     return found;
@@ -123,15 +129,18 @@ export class JsonPath {
           if (leftValues.length > 0) found.push(item);
           continue;
         }
+
         if (leftValues.length === 0) continue;
         if (leftValues.length > 1)
           throw new JsonPathError('can only compare one element at a time');
+
         const rights = this.side([item], node.right, false);
         if (rights.length === 0) continue;
         if (rights.length > 1) throw new JsonPathError('can only compare one element at a time');
         if (compare(leftValues[0], rights[0], node.operator)) found.push(item);
       }
     }
+
     return found;
   }
   private side(values: readonly unknown[], node: ListNode, quiet: boolean): unknown[] {
@@ -174,9 +183,11 @@ function slice(value: unknown, params: readonly (SliceParam | undefined)[]): unk
     };
     throw new JsonPathError(`${goTypes[typeof value] ?? 'string'} is not array or slice`);
   }
+
   const length = value.length;
   let from = params[0]?.value ?? 0;
   if (from < 0) from += length;
+
   let to = params[1]?.value ?? length;
   if (to < 0 || (to === 0 && params[1]?.derived === true)) to += length;
   if (from === to) return [];
@@ -186,8 +197,10 @@ function slice(value: unknown, params: readonly (SliceParam | undefined)[]): unk
     throw new JsonPathError(`array index out of bounds: index ${to - 1}, length ${length}`);
   if (from > to)
     throw new JsonPathError(`starting index ${from} is greater than ending index ${to}`);
+
   const step = params[2]?.value ?? 1;
   if (step <= 0) throw new JsonPathError('step must be > 0');
+
   const found: unknown[] = [];
   for (let i = from; i < to; i += step) found.push(value[i]);
   return found;
@@ -198,6 +211,7 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
     throw new JsonPathError(`unrecognized filter operator ${operator}`);
   if (typeof left !== typeof right || left === null || typeof left === 'object')
     throw new JsonPathError('incompatible types for comparison');
+
   const a = left as string | number | boolean;
   const b = right as string | number | boolean;
   if (operator === '==') return a === b;
@@ -217,6 +231,7 @@ function printResult(value: unknown): string {
 /** Normalizes `.a.b`, `a.b` and `{.a.b}` to `{.a.b}`, for custom-columns and --sort-by. */
 export function relaxedExpression(text: string): string {
   if (text === '') return '';
+
   const match = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text);
   if (match === null)
     throw new JsonPathError(

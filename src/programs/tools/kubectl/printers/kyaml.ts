@@ -8,16 +8,20 @@ export function kyaml(value: unknown, indent: string, sorted = true): string {
       return `[${value.map((item) => kyaml(item, indent, sorted)).join(', ')}]`;
     return `[\n${value.map((item) => `${inner}${kyaml(item, inner, sorted)},\n`).join('')}${indent}]`;
   }
+
   if (value !== null && typeof value === 'object') {
     const map = value as Record<string, unknown>;
     const keys = Object.keys(map).filter((key) => map[key] !== undefined);
     if (sorted) keys.sort();
     if (keys.length === 0) return '{}';
+
     const entries = keys.map(
       (key) => `${inner}${isBare(key) ? key : oneLine(key)}: ${kyaml(map[key], inner, sorted)},\n`,
     );
+
     return `{\n${entries.join('')}${indent}}`;
   }
+
   if (typeof value === 'string')
     return value.includes('\n') ? manyLines(value, inner) : oneLine(value);
   return value === undefined ? 'null' : JSON.stringify(value);
@@ -41,5 +45,6 @@ function manyLines(text: string, indent: string): string {
   const last = lines.pop() as string;
   const written = (line: string): string =>
     `${indent}${/^[^\S\n]/.test(line) ? '\\' : ' '}${oneLine(line).slice(1, -1)}`;
+
   return `"\\\n${lines.map((line) => `${written(line)}\\n\\\n`).join('')}${last === '' ? '' : `${written(last)}\\\n`}${indent}"`;
 }

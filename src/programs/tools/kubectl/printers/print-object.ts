@@ -30,6 +30,7 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
   let template = k.flags.has('template') ? k.flags.string('template') : '';
   if (format === '' && template !== '') format = 'go-template';
   if (format === '' || (format === 'wide' && formats === getFormats)) return undefined;
+
   const equals = format.indexOf('=');
   let kind = equals < 0 ? format : format.slice(0, equals);
   const inline = equals < 0 ? undefined : format.slice(equals + 1);
@@ -39,7 +40,9 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
       `unable to match a printer suitable for the output format ${quote(format)}, allowed formats are: ${formats}`,
     );
   }
+
   if (inline !== undefined) template = inline;
+
   // Templates and paths see managed fields. Only the JSON and YAML printers omit them.
   const clean = (object: object): object =>
     k.flags.has('show-managed-fields') && k.flags.bool('show-managed-fields')
@@ -59,10 +62,12 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
           .map((name) => `${name}\n`)
           .join('');
   }
+
   if (kind.endsWith('file') || kind.endsWith('-file')) {
     const text = k.host.disk.readText(
       template.startsWith('/') ? template : `${k.host.env['PWD'] ?? ''}/${template}`,
     );
+
     if (text === undefined) {
       const sources: Record<string, string> = {
         'jsonpath-file': 'jsonpath',
@@ -72,12 +77,15 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
         `error reading ${sources[kind] ?? '--template'} ${template}, open ${template}: no such file or directory`,
       );
     }
+
     template = text;
     kind = kind.replace(/-?file$/, '');
   }
+
   if (kind === 'custom-columns') {
     if (template === '')
       throw new CommandError('custom-columns format specified but no custom columns given');
+
     let headless = k.flags.has('no-headers') && k.flags.bool('no-headers');
     return (object) => {
       const text = printCustomColumns(template, object, headless);
@@ -85,13 +93,16 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
       return text;
     };
   }
+
   if (template === '') throw new CommandError('template format specified but no template given');
   if (kind === 'jsonpath' || kind === 'jsonpath-as-json')
     return jsonPathPrinter(k, template, kind === 'jsonpath-as-json');
+
   const print = compileGoTemplate(
     template,
     !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'),
   );
+
   return (object) => {
     try {
       return print(object);
@@ -116,6 +127,7 @@ function jsonPathPrinter(k: Kubectl, template: string, asJson: boolean): ObjectP
   } catch (error) {
     throw new CommandError(`error parsing jsonpath ${template}, ${messageOf(error)}`);
   }
+
   if (asJson)
     return (object) =>
       path
@@ -131,6 +143,7 @@ export function withoutManagedFields<T>(object: T): T {
     items === undefined ? object : { ...object, items: items.map(withoutManagedFields) };
   const { managedFields, ...metadata } =
     (object as Partial<ApiObject> | null | undefined)?.metadata ?? {};
+
   return managedFields === undefined ? result : { ...result, metadata };
 }
 

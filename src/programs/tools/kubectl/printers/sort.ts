@@ -16,6 +16,7 @@ export function sortBy<T>(items: readonly T[], field: string, objectOf: (item: T
   } catch (error) {
     throw new CommandError(messageOf(error));
   }
+
   const keyed = items.map((item) => ({ item, key: path.findResults(objectOf(item)).flat()[0] }));
   if (items.length > 0 && keyed.every((each) => each.key === undefined))
     throw new CommandError(
@@ -34,6 +35,7 @@ function isLess(a: unknown, b: unknown): boolean {
   if (typeof a !== typeof b || typeof a === 'object' || typeof a === 'boolean')
     throw new CommandError(`unsortable type: ${goType(fromJson(a, 'int64'))}`);
   if (typeof a === 'number') return a < (b as number);
+
   const [p, q] = [parseQuantity(a as string), parseQuantity(b as string)];
   return typeof p === 'string' || typeof q === 'string'
     ? compareBytes(a as string, b as string) < 0

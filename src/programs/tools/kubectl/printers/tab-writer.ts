@@ -26,6 +26,7 @@ export class TabWriter {
     const text = this.buffer;
     this.buffer = '';
     if (text === '') return '';
+
     const lines = text.split('\n').map((line) => line.split('\t'));
     const out: string[] = lines.map(() => '');
     this.format(lines, out, [], 0, lines.length);
@@ -45,16 +46,19 @@ export class TabWriter {
       if (column >= (lines[index] as readonly string[]).length - 1) continue;
       this.writeLines(lines, out, widths, start, index);
       start = index;
+
       let width = this.options.minWidth;
       for (; index < to; index++) {
         const line = lines[index] as readonly string[];
         if (column >= line.length - 1) break;
         width = Math.max(width, widthOf(line[column] as string) + this.options.padding);
       }
+
       if (this.options.rememberWidths === true) {
         width = Math.max(width, this.remembered[column] ?? 0);
         this.remembered[column] = width;
       }
+
       widths.push(width);
       this.format(lines, out, widths, start, index);
       widths.pop();
@@ -62,6 +66,7 @@ export class TabWriter {
       // The line that ended the block may start the next block of an outer column, but never of
       // this column.
     }
+
     this.writeLines(lines, out, widths, start, to);
   }
 
@@ -76,6 +81,7 @@ export class TabWriter {
       let text = '';
       (lines[index] as readonly string[]).forEach((cell, column) => {
         text += cell;
+
         const width = widths[column];
         if (width !== undefined) text += ' '.repeat(Math.max(0, width - widthOf(cell)));
       });

@@ -45,6 +45,7 @@ export function writeTable(
   const shown = columns
     .map((column, index) => ({ column, index }))
     .filter(({ column }) => style.wide || (column.priority ?? 0) === 0);
+
   if (printHeaders && !style.noHeaders) {
     const headers = shown.map(({ column }) => String(column.name).toUpperCase());
     if (style.withNamespace) headers.unshift('NAMESPACE');
@@ -54,9 +55,11 @@ export function writeTable(
     if (style.showLabels) headers.push('LABELS');
     writer.write(headers.join('\t') + '\n');
   }
+
   const nameIndex = columns.findIndex(
     (column) => column.format === 'name' && column.type === 'string',
   );
+
   for (const row of table.rows ?? []) {
     const cells = shown.map(({ index }) => {
       const text = printCell(row.cells[index]);
@@ -76,6 +79,7 @@ export function writeTable(
 function printCell(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
   if (typeof cell !== 'string') return goValue(cell);
+
   const end = cell.search(/[\f\n\r]/);
   return (end < 0 ? cell : `${cell.slice(0, end)}...`).replaceAll('\t', ' ');
 }

@@ -17,6 +17,7 @@ function runAll(statements: readonly Statement[]): Jump {
     const jump = statement();
     if (jump !== undefined) return jump;
   }
+
   return undefined;
 }
 
@@ -69,19 +70,24 @@ class AwkProgram {
       tokens.next();
       return () => runAll(statements);
     }
+
     const word = tokens.take('if', 'while', 'for');
     if (word === undefined) {
       const statement = this.#simpleStatement();
       if (!this.#isAtEnd()) throw tokens.peek() === '|' ? unsupported('a pipe') : tokens.mistake();
       return statement;
     }
+
     tokens.expect('(');
     if (word === 'for') return tokens.peek(1) === 'in' ? this.#forIn() : this.#for();
+
     const test = this.#expressions.parse();
     tokens.expect(')');
+
     const body = this.#statement();
     if (word === 'while') return () => this.#repeat(() => isTrue(test.get()), body);
     this.#skipSeparators();
+
     const otherwise = tokens.take('else') === undefined ? undefined : this.#statement();
     return () => (isTrue(test.get()) ? body() : otherwise?.());
   }
@@ -93,10 +99,12 @@ class AwkProgram {
   #repeat(goesOn: () => boolean, body: Statement, step?: Expression): Jump {
     for (; goesOn(); step?.get()) {
       this.state.step();
+
       const jump = body();
       if (jump === 'break') break;
       if (jump === 'next' || jump === 'exit') return jump;
     }
+
     return undefined;
   }
 
@@ -115,6 +123,7 @@ class AwkProgram {
     const { tokens, state } = this;
     const [name, , array] = [tokens.next(), tokens.next(), tokens.next()];
     tokens.expect(')');
+
     const body = this.#statement();
     return () => {
       const keys = [...state.array(array).keys()].reverse();
@@ -123,6 +132,7 @@ class AwkProgram {
         state.set(name, keys.pop());
         return true;
       };
+
       return this.#repeat(takeKey, body);
     };
   }
@@ -138,6 +148,7 @@ class AwkProgram {
       return () =>
         void (key === undefined ? state.array(name).clear() : state.array(name).delete(key()));
     }
+
     const expression = word === 'exit' && this.#isAtEnd() ? undefined : this.#expressions.parse();
     return () => {
       const value = expression?.get();
@@ -158,6 +169,7 @@ class AwkProgram {
       args = this.#expressions.enclosed(')');
     } else if (!this.#isAtEnd() && !/^[>|]/.test(tokens.peek()))
       args = this.#expressions.list(true);
+
     const isRedirected = tokens.take('>', '>>') !== undefined;
     if (isRedirected && tokens.next() !== '"/dev/stderr"') throw unsupported('output to a file');
     return this.#printing(word, args, isRedirected);
@@ -169,6 +181,7 @@ class AwkProgram {
       args.length === 0
         ? state.field(0)
         : args.map((arg) => toText(arg.get())).join(toText(state.get('OFS')));
+
     return () => {
       const text = word === 'printf' ? format(args) : line() + toText(state.get('ORS'));
       checkSize((this.#written += text.length));
@@ -198,10 +211,12 @@ export const awk = applet('awk', function* (host, args) {
     const readsInput =
       runAll(program.begin) !== 'exit' && program.rules.length + program.end.length > 0;
     if (state.get('RS') !== '\n') throw unsupported('RS');
+
     const { texts, code } = readsInput ? yield* inputs(host, 'awk', files) : { texts: [], code: 0 };
     const lines = texts.flatMap(({ name, text }) =>
       linesOf(text).map((line, at) => ({ name, line, at })),
     );
+
     for (const { name, line, at } of lines) {
       state.set('FILENAME', name);
       state.set('FNR', at + 1);
@@ -209,6 +224,7 @@ export const awk = applet('awk', function* (host, args) {
       state.setField(0, line);
       if (runAll(program.rules) === 'exit') break;
     }
+
     runAll(program.end);
     return program.exitCode ?? Math.max(code, scripts?.code ?? 0);
   } catch (error) {

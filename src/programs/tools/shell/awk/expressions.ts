@@ -69,6 +69,7 @@ export class Expressions {
   list(isPrinting = false): Expression[] {
     const before = this.#isPrinting;
     this.#isPrinting = isPrinting;
+
     const all = [this.parse()];
     while (this.tokens.take(',') !== undefined) all.push(this.parse());
     this.#isPrinting = before;
@@ -80,9 +81,11 @@ export class Expressions {
     if (this.tokens.take('?') !== undefined) {
       const then = this.parse();
       this.tokens.expect(':');
+
       const otherwise = this.parse();
       return { get: () => (isTrue(left.get()) ? then : otherwise).get() };
     }
+
     const operator = this.tokens.take('=', '+=', '-=', '*=', '/=', '%=');
     return operator === undefined
       ? left
@@ -111,6 +114,7 @@ export class Expressions {
     for (;;) {
       const operator = this.tokens.take(...operators);
       if (operator === undefined) return result;
+
       const [left, right] = [result, operand()];
       result = { get: () => apply(operator, left.get(), right) };
     }
@@ -160,6 +164,7 @@ export class Expressions {
   readonly #unary = (): Expression => {
     const sign = this.tokens.take('!', '-', '+', '++', '--');
     if (sign === undefined) return this.#postfix();
+
     const operand = this.#unary();
     if (sign.length === 2) return this.#assignment(operand, sign.slice(1), { get: () => 1 });
     if (sign === '!') return { get: () => Number(!isTrue(operand.get())) };
@@ -169,8 +174,10 @@ export class Expressions {
   #postfix(): Expression {
     const operand = this.#primary();
     if (this.tokens.peek().startsWith('^')) throw unsupported('^');
+
     const sign = operand.place === undefined ? undefined : this.tokens.take('++', '--');
     if (sign === undefined) return operand;
+
     const change = this.#assignment(operand, sign.slice(1), { get: () => 1 });
     return { get: () => toNumber(change.get()) + (sign === '++' ? -1 : 1) };
   }
@@ -179,6 +186,7 @@ export class Expressions {
     const { tokens, state } = this;
     if (!/^([\w$(]|["/.].)/.test(tokens.peek()) || keywords.has(tokens.peek()))
       throw tokens.mistake();
+
     const word = tokens.next();
     if (missing.has(word)) throw unsupported(word);
     if (/^[\d.]/.test(word)) return { get: () => Number(word) };
@@ -188,8 +196,10 @@ export class Expressions {
           .slice(1, -1)
           .replace(/\\(.)/g, (whole, letter: string) => (letter === '"' ? letter : whole)),
       );
+
       return { get: () => text };
     }
+
     if (word.startsWith('/'))
       return {
         regex: word.slice(1, -1),
@@ -202,17 +212,20 @@ export class Expressions {
       if (inner === undefined || more !== undefined) throw tokens.mistake();
       return inner;
     }
+
     const call = this.#functionNamed(word);
     if (call !== undefined) {
       const args = tokens.take('(') === undefined ? [] : this.enclosed(')');
       return { get: () => call(args) };
     }
+
     if (tokens.peek() === '(' && tokens.isAttached) throw unsupported(`the function ${word}`);
     if (tokens.take('[') === undefined)
       return {
         ...placed(() => ({ get: () => state.get(word), set: (value) => state.set(word, value) })),
         name: word,
       };
+
     const subscript = this.subscript();
     return placed(() => {
       const [array, key] = [state.array(word), subscript()];
@@ -299,6 +312,7 @@ export class Expressions {
             .pattern(sourceOf(pattern))
             .findAll(text, name === 'sub' ? 1 : undefined);
           checkSize(found.length * by.length + text.length * by.split('&').length);
+
           const pieces = found.map(({ start, end }) =>
             by.replace(/\\?&/g, (sign) => (sign === '&' ? text.slice(start, end) : '&')),
           );

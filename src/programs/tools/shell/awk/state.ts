@@ -67,6 +67,7 @@ export class State {
       this.#fields = this.split(text);
       return;
     }
+
     this.#fields[number - 1] = text;
     this.#resize(this.#fields.length);
   }

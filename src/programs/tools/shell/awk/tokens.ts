@@ -21,10 +21,12 @@ export class Tokens {
     for (let at = 0; at < text.length;) {
       const last = this.#all.at(-1) ?? '\n';
       token.lastIndex = regex.lastIndex = at;
+
       // After a value, a slash is division.
       const isValue = /[\w)\]"]$|^\/.*\/$/.test(last) && last !== 'print';
       const [word = ''] = (isValue ? undefined : regex.exec(text)) ?? token.exec(text) ?? [];
       at += word.length;
+
       const isContinued = word === '\n' && /^(&&|\|\||,|\{|\n|else)$/.test(last);
       if (isContinued || /^[ \t#]|^\\\n/.test(word)) this.#spaced.add(this.#all.length);
       else this.#all.push(word);

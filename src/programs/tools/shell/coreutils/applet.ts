@@ -74,10 +74,12 @@ export function* eachLine(host: Host, use: (line: string) => boolean | void): Ta
   for (;;) {
     const chunk = yield* host.input.read();
     if (chunk === undefined) break;
+
     const lines = (rest + chunk).split('\n');
     rest = lines.pop() as string;
     for (const line of lines) if (use(line) === false) return;
   }
+
   if (rest !== '') use(rest);
 }
 
@@ -100,17 +102,20 @@ export function* inputs(
       texts.push({ name: '-', text: yield* readAll(host) });
       continue;
     }
+
     const path = absolutePath(host, operand);
     if (path === '/dev/zero' && deviceBytes === undefined)
       throw new LimitError(
         `/dev/zero: ${notSimulated('reading without end', 'dd and fallocate fill a disk.')}`,
       );
+
     const text = readDevice(host, path, deviceBytes) ?? readFileText(host.disk, path);
     if (text === undefined) {
       host.output.error(`${name}: ${operand}: ${whyUnreadable(host.disk, path)}\n`);
       code = 1;
     } else texts.push({ name: operand, text });
   }
+
   return { texts, code };
 }
 

@@ -52,6 +52,7 @@ function sources(host: Host): readonly string[] {
     .list('/etc/apt/sources.list.d')
     .filter((path) => path.endsWith('.list'))
     .flatMap((path) => (host.disk.readText(path) ?? '').split('\n'));
+
   return lines
     .map((line) => /^deb (?:\[[^\]]*\] )?(https?:\/\/\S+?)\/? /.exec(line)?.[1])
     .filter((each) => each !== undefined);
@@ -71,6 +72,7 @@ function offers(host: Host, name: string): readonly Offer[] {
       sizeBytes: Number(each['Size'] ?? 0),
     })),
   );
+
   return found.filter((each) => each.name === name).sort((a, b) => compare(b.version, a.version));
 }
 
@@ -104,6 +106,7 @@ function installed(host: Host, name: string): Installed {
   const stanza = stanzas(host.disk.readText(packageStatusPath) ?? '').find(
     (each) => each['Package'] === name,
   );
+
   return {
     version: stanza?.['Version'] ?? debianVersion(packageVersion(host.disk, name)),
     held: stanza?.['Status']?.startsWith('hold') === true,
@@ -139,6 +142,7 @@ function* fetch(
 ): Task<{ readonly text: string } | { readonly problem: string; readonly status?: number }> {
   const parsed = parseUrl(url);
   if (parsed === undefined) return { problem: `Malformed URL ${url}` };
+
   let client: HttpClient | undefined;
   try {
     const address = (yield* resolve(host, parsed.host))[0] ?? '';
@@ -146,10 +150,12 @@ function* fetch(
       family: 'image',
       timeoutMs: 30_000,
     });
+
     const response = yield* client.call(
       { method: 'GET', path: parsed.path, headers: { host: parsed.host } },
       { note: `GET ${parsed.path}` },
     );
+
     return response.status === 200
       ? { text: formatBody(response.body) }
       : { problem: `${response.status}  Not Found`, status: response.status };
@@ -181,6 +187,7 @@ function* update(host: Host): Task<ExitCode> {
       host.output.error(`W: Failed to fetch ${source}/InRelease  ${answer.problem}\n`);
     }
   }
+
   yield* host.disk.sync(listFolder);
   host.output.write('Reading package lists... Done\n');
   if (failed)
@@ -197,6 +204,7 @@ function choose(host: Host, word: string): Offer | string {
   if (!known.includes(name))
     return `E: ${notSimulated(`the package ${name}`, `Its repository has ${known.join(', ')}.`)}`;
   if (all.length === 0) return `E: Unable to locate package ${name}`;
+
   const found =
     version === undefined
       ? all[0]
@@ -205,6 +213,7 @@ function choose(host: Host, word: string): Offer | string {
             ? each.version.startsWith(version.slice(0, -1))
             : each.version === version,
         );
+
   return found ?? `E: Version '${version ?? ''}' for '${name}' was not found`;
 }
 
@@ -217,15 +226,18 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
     host.output.error(`${text}\n`);
     return 100;
   };
+
   host.output.write(
     'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n',
   );
+
   const chosen: Offer[] = [];
   for (const word of operands.slice(1)) {
     if (preinstalled.includes(word) || present.has(word)) {
       host.output.write(`${word} is already the newest version.\n`);
       continue;
     }
+
     const offer = choose(host, word);
     if (typeof offer === 'string') return fail(offer);
     if (word.endsWith('*'))
@@ -236,7 +248,9 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
       host.output.write(`${offer.name} is already the newest version (${offer.version}).\n`);
     else chosen.push(offer);
   }
+
   chosen.sort((a, b) => ascending(a.name, b.name));
+
   const held = chosen.filter(({ name }) => installed(host, name).held);
   const down = chosen.filter(
     ({ name, version }) => compare(version, installed(host, name).version) < 0,
@@ -246,6 +260,7 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
     if (list.length > 0)
       host.output.write(`The following ${what}:\n  ${list.map(({ name }) => name).join(' ')}\n`);
   };
+
   tell('held packages will be changed', held);
   tell('packages will be upgraded', up);
   tell('packages will be DOWNGRADED', down);
@@ -262,14 +277,17 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
   host.output.write(
     `Need to get ${megabytes(chosen.reduce((sum, each) => sum + each.sizeBytes, 0))} of archives.\n`,
   );
+
   if (!yes) {
     host.output.write('Do you want to continue? [Y/n] ');
+
     const answer = ((yield* host.input.read()) ?? 'n').trim().toLowerCase();
     if (answer !== '' && answer !== 'y' && answer !== 'yes') {
       host.output.write('Abort.\n');
       return 1;
     }
   }
+
   return yield* unpack(host, chosen, fail);
 }
 
@@ -289,6 +307,7 @@ function* unpack(
     yield* host.clock.sleep((sizeBytes / bandwidth) * 1000);
     host.output.write(`Get:${i + 1} ${source}  ${name} ${version} [${megabytes(sizeBytes)}]\n`);
   }
+
   for (const { name, version } of chosen) {
     const before = installed(host, name);
     const downgradeWarning =
@@ -301,6 +320,7 @@ function* unpack(
     );
     yield* record(host, name, { ...before, version });
   }
+
   for (const { name, version } of chosen)
     host.output.write(`Setting up ${name} (${version}) ...\n`);
   return 0;
@@ -313,6 +333,7 @@ function onMachine(host: Host): boolean {
     'E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\n' +
       'E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?\n',
   );
+
   return false;
 }
 
@@ -332,6 +353,7 @@ function show(host: Host, args: readonly string[]): ExitCode {
 function* aptGet(host: Host, args: readonly string[]): Task<ExitCode> {
   if (osOf(host) === undefined && host.user.uid === 0) return aptInContainer(host, args);
   if (!onMachine(host)) return 100;
+
   const verb = args.find((each) => !each.startsWith('-'));
   if (verb === 'update') return yield* update(host);
   if (verb === 'install') return yield* install(host, args);
@@ -339,26 +361,31 @@ function* aptGet(host: Host, args: readonly string[]): Task<ExitCode> {
   host.output.error(
     `E: ${notSimulated(`apt ${verb ?? ''}`.trim(), 'It knows update, install and show.')}\n`,
   );
+
   return 100;
 }
 
 function* aptMark(host: Host, args: readonly string[]): Task<ExitCode> {
   if (!onMachine(host)) return 100;
+
   const { operands } = readOptions(args, '');
   const [verb, ...names] = operands;
   if (verb === 'showhold') {
     for (const name of known) if (installed(host, name).held) host.output.write(`${name}\n`);
     return 0;
   }
+
   if (verb !== 'hold' && verb !== 'unhold') {
     host.output.error(`E: Invalid operation ${verb ?? ''}\n`);
     return 100;
   }
+
   for (const name of names) {
     if (!known.includes(name)) {
       host.output.error(`E: Unable to locate package ${name}\n`);
       return 100;
     }
+
     const before = installed(host, name);
     const held = verb === 'hold';
     if (before.held === held)
@@ -370,6 +397,7 @@ function* aptMark(host: Host, args: readonly string[]): Task<ExitCode> {
       host.output.write(held ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
     }
   }
+
   return 0;
 }
 
@@ -379,6 +407,7 @@ const aptCache = simple('apt-cache', (host, args) => {
     host.output.error(`E: Invalid operation ${verb ?? ''}\n`);
     return 100;
   }
+
   for (const name of names)
     for (const { version, source } of offers(host, name))
       host.output.write(`${name.padStart(10)} | ${version} | ${source}  Packages\n`);

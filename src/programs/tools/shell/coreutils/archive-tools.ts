@@ -20,6 +20,7 @@ function collect(host: Host, operand: string, base: string): readonly ArchiveEnt
   if (isFile(host.disk, path))
     return [{ name, folder: false, content: readFileText(host.disk, path) ?? '' }];
   if (!isFolder(host.disk, path)) return undefined;
+
   const folders = new Set<string>([name]);
   const files: ArchiveEntry[] = [];
   for (const file of listThroughLinks(host.disk, path)) {
@@ -33,6 +34,7 @@ function collect(host: Host, operand: string, base: string): readonly ArchiveEnt
         content: readFileText(host.disk, file) ?? '',
       });
   }
+
   return [
     ...[...folders].map((each): ArchiveEntry => ({ name: each, folder: true, content: '' })),
     ...files,
@@ -53,15 +55,18 @@ function createArchive(
   compresses: boolean,
 ): number {
   if (operands.length === 0) return fail(host, 'empty archive');
+
   const entries: ArchiveEntry[] = [];
   let code = 0;
   for (const operand of operands) {
     if (operand.startsWith('/') && code === 0)
       host.output.error("tar: removing leading '/' from member names\n");
+
     const found = collect(host, operand, base);
     if (found === undefined) code = fail(host, `${operand}: No such file or directory`);
     else entries.push(...found);
   }
+
   const archive = compresses ? gzip(writeArchive(entries)) : writeArchive(entries);
   if (file === '-') host.output.write(archive);
   else host.disk.write(absolutePath(host, file), archive);
@@ -89,11 +94,13 @@ const tar = applet('tar', function* (host, given) {
     );
   if (flags.has('c')) return createArchive(host, file, base, operands, flags.has('z'));
   if (!flags.has('x') && !flags.has('t')) return fail(host, 'must specify one of -c, -x, -t');
+
   const text =
     file === '-'
       ? yield* readAll(host, maxArchiveMegabytes)
       : readFileText(host.disk, absolutePath(host, file));
   if (text === undefined) return fail(host, `can't open '${file}': No such file or directory`);
+
   const plain = isGzip(text) ? gunzip(text) : text;
   const entries = plain === undefined ? undefined : readArchive(plain);
   if (entries === undefined) return fail(host, 'short read');
@@ -105,6 +112,7 @@ const tar = applet('tar', function* (host, given) {
       continue;
     if (flags.has('t') || flags.has('v')) host.output.write(`${name}${folder ? '/' : ''}\n`);
     if (flags.has('t')) continue;
+
     const path = absolutePath(host, name.replace(/^\/+/, ''), base);
     // Never extract outside the target folder.
     if (base !== '/' && path !== base && !path.startsWith(`${base}/`))
@@ -112,6 +120,7 @@ const tar = applet('tar', function* (host, given) {
     if (!folder) host.disk.write(path, content);
     else if (!isFolder(host.disk, path)) host.disk.write(`${path}/${folderMarker}`, '');
   }
+
   return 0;
 });
 

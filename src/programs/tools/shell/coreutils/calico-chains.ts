@@ -39,6 +39,7 @@ export class CalicoChains {
           filters.find((each) => each.address === address)?.[direction],
         );
       }
+
       this.rules.push(`${dispatch} ${comment('Unknown interface')} -j DROP`);
     }
   }
@@ -73,10 +74,12 @@ export class CalicoChains {
     const side = directions[direction].peer;
     if ('addresses' in peer)
       return `-m set --match-set ${this.addSet('hash:net', [...peer.addresses])} ${side}`;
+
     const except =
       peer.except.length === 0
         ? ''
         : ` -m set ! --match-set ${this.addSet('hash:net', peer.except)} ${side}`;
+
     return `-${side[0]} ${peer.cidr}${except}`;
   }
 
@@ -86,6 +89,7 @@ export class CalicoChains {
       const members = [...port.sockets].map((socket) => socket.replace(':', `,${port.transport}:`));
       return `${protocol} -m set --match-set ${this.addSet('hash:ip,port', members)} dst,dst`;
     }
+
     if (port.first === 0) return protocol;
     return `${protocol} -m multiport --dports ${port.first === port.last ? port.first : `${port.first}:${port.last}`}`;
   }

@@ -15,6 +15,7 @@ const diff = applet('diff', function* (host, args) {
     host.output.error('usage: diff [-q] FILE1 FILE2\n');
     return 2;
   }
+
   const [before, after] = (yield* inputs(host, 'diff', operands)).texts;
   if (before === undefined || after === undefined) return 2;
   if (before.text === after.text) return 0;

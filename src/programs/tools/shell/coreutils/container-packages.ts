@@ -31,11 +31,13 @@ export function aptInContainer(host: Host, args: readonly string[]): ExitCode {
   const [verb, ...names] = readOptions(args, aptOptions).operands;
   output.write('Reading package lists... Done\n');
   if (verb !== 'install') return 0;
+
   const missing = names.find((name) => !present.has(name));
   if (missing !== undefined) {
     output.error(`E: Unable to locate package ${missing}\n${hint}`);
     return 100;
   }
+
   recordInstalled(host, names);
   for (const name of names) output.write(`${name} is already the newest version.\n`);
   output.write('0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n');
@@ -48,6 +50,7 @@ export const apk = simple('apk', (host, args) => {
     output.error('ERROR: Unable to lock database: Permission denied\n');
     return 99;
   }
+
   const [verb, ...names] = readOptions(
     args,
     'no-cache U|update|update-cache q|quiet no-progress t|virtual=',

@@ -38,8 +38,10 @@ export const crictl = applet('crictl', function* (host, args) {
     host.output.error(
       `FATA[0000] validate service connection: ${criSocket}: no such file or directory\n`,
     );
+
     return 1;
   }
+
   const [verb = '', ...rest] = operands;
   const http = new HttpClient(host, criSocket, { family: 'runtime' });
   const ask = runtimeCaller(http);
@@ -78,6 +80,7 @@ function* run(
       host.output.write(
         `Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`,
       );
+
       return 0;
     }
     case 'stats':
@@ -130,6 +133,7 @@ function* run(
         });
         host.output.write(`${id}\n`);
       }
+
       return 0;
     case 'rm':
       return yield* removeContainers(host, ask, ids, options);
@@ -160,6 +164,7 @@ function* listContainers(host: Host, ask: CallRuntime, options: Options): Task<n
     for (const { id } of shown) host.output.write(`${id}\n`);
     return 0;
   }
+
   const rows = shown.map((each) => {
     const pod = sandboxes.find((sandbox) => sandbox.id === each.podSandboxId)?.metadata;
     const state = each.state.replace('CONTAINER_', '');
@@ -179,6 +184,7 @@ function* listContainers(host: Host, ask: CallRuntime, options: Options): Task<n
     ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
     ...rows,
   ]);
+
   return 0;
 }
 
@@ -237,11 +243,13 @@ function* removeImages(
     if (image === undefined) throw new RuntimeError(`no such image ${name}`);
     imagesToRemove.push(image);
   }
+
   for (const { repoTags, repoDigests } of imagesToRemove)
     for (const image of repoTags.length > 0 ? repoTags : repoDigests) {
       yield* ask('ImageService/RemoveImage', { image });
       host.output.write(`Deleted: ${image}\n`);
     }
+
   return 0;
 }
 
@@ -259,9 +267,11 @@ function* removeContainers(
         throw new RuntimeError(`container "${id}" is running, please stop it first`);
       yield* ask('RuntimeService/StopContainer', { containerId, timeoutSeconds: 0 });
     }
+
     yield* ask('RuntimeService/RemoveContainer', { containerId });
     host.output.write(`${id}\n`);
   }
+
   return 0;
 }
 
@@ -287,6 +297,7 @@ function* showLogs(
 function* showStats(host: Host, ask: CallRuntime, prefix: string): Task<number> {
   const { stats: before } = yield* ask('RuntimeService/ListContainerStats', {});
   yield* host.clock.sleep(1000);
+
   const { stats } = yield* ask('RuntimeService/ListContainerStats', {});
   const { containers } = yield* ask('RuntimeService/ListContainers', {});
   const rows = stats.flatMap(({ id, cpuMs, memoryBytes, diskBytes }) => {
@@ -323,6 +334,7 @@ function inspect({ disk }: Host, container: ContainerStatus): object {
     container.startedAtMs,
     container.finishedAtMs,
   ].map(time);
+
   return {
     info: {
       pid: container.pid,

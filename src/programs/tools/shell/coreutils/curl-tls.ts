@@ -40,12 +40,14 @@ export function curlIdentity(
   const trust = decodeCertificates(read(caFile));
   if (caFile !== undefined && trust.length === 0)
     throw new CurlError(77, `error setting certificate file: ${caFile}`);
+
   const inspect = (server: Certificate): void => {
     if (flags.has('v'))
       host.output.error(
         `* Server certificate:\n*  subject: CN=${server.subject.commonName}\n*  issuer: CN=${server.issuer}\n`,
       );
     if (flags.has('k')) return;
+
     const problem = verifyPeer(server, {
       trust,
       wallMs: host.clock.wallMs(),
@@ -59,7 +61,9 @@ export function curlIdentity(
         `SSL: no alternative certificate subject name matches target hostname '${name}'`,
       );
   };
+
   if (certFile === undefined) return { inspect };
+
   const [certificate] = decodeCertificates(read(certFile));
   const privateKey = decodePrivateKey(read(keyFile));
   if (certificate === undefined)

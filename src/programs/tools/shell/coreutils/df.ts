@@ -36,6 +36,7 @@ function fileSystems(disk: Disk): readonly FileSystem[] {
   for (const path of [...folders].sort()) {
     const { sizeBytes, medium } = disk.attributes(path);
     if (sizeBytes === undefined) continue;
+
     const name = medium ?? `/dev/sd${String.fromCharCode(98 + disks++)}`;
     own.push({
       name,
@@ -44,6 +45,7 @@ function fileSystems(disk: Disk): readonly FileSystem[] {
       used: Math.ceil(usedBytes(disk, path) / 1024),
     });
   }
+
   const onRoot = disk
     .list('/')
     .filter((file) => !own.some(({ path }) => file === path || file.startsWith(`${path}/`)));
@@ -85,6 +87,7 @@ export function freeBytes(disk: Disk, path: string): number {
 /** Formats a size as busybox does, such as `39.2G`. */
 function readable(kilobytes: number): string {
   if (kilobytes === 0) return '0';
+
   const units = ['K', 'M', 'G', 'T'];
   let value = kilobytes;
   let unit = 0;
@@ -140,5 +143,6 @@ export const du: Program = simple('du', (host, args) => {
       code = 1;
     }
   }
+
   return code;
 });

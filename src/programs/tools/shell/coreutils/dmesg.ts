@@ -22,6 +22,7 @@ export function kernelLines(
   const later = (disk.readLog(kernelLog) as readonly KernelMessage[]).filter(
     ({ wallMs }) => wallMs >= first.wallMs,
   );
+
   return [first, ...later].map((message) => ({ ...message, unit: '', source: 'kernel', pid: 0 }));
 }
 
@@ -31,6 +32,7 @@ export const dmesg = simple('dmesg', (host, args) => {
     host.output.error('dmesg: read kernel buffer failed: Operation not permitted\n');
     return 1;
   }
+
   const lines = kernelLines(host, os);
   const sinceBoot = (wallMs: number): string =>
     ((wallMs - (lines[0]?.wallMs ?? 0)) / 1000).toFixed(6).padStart(12);

@@ -24,6 +24,7 @@ function allocate(host: Host, file: string, allocatedBytes: number): string | un
   const path = absolutePath(host, file);
   if (path === '/dev/null') return undefined;
   if (isFolder(host.disk, path)) return 'Is a directory';
+
   const room = freeBytes(host.disk, path) + usedBytes(host.disk, path);
   if (host.disk.read(path) === undefined) host.disk.write(path, '');
   host.disk.setAttributes(path, { allocatedBytes: Math.min(allocatedBytes, room) });
@@ -37,6 +38,7 @@ export const fallocate: Program = simple('fallocate', (host, args) => {
     host.output.error('fallocate: usage: fallocate -l LENGTH[K|M|G|T] FILE\n');
     return 1;
   }
+
   const problem = allocate(host, operands[0], bytes);
   if (problem !== undefined) host.output.error(`fallocate: fallocate failed: ${problem}\n`);
   return problem === undefined ? 0 : 1;
@@ -47,6 +49,7 @@ const maxPaddingBytes = 1 << 20;
 
 function resize({ disk }: Host, path: string, bytes: number): string | undefined {
   if (isFolder(disk, path)) return 'Is a directory';
+
   const text = readFileText(disk, path) ?? '';
   const { allocatedBytes } = disk.attributes(path);
   const isShrinking = allocatedBytes !== undefined && bytes <= allocatedBytes;
@@ -64,6 +67,7 @@ export const truncate: Program = simple('truncate', (host, args) => {
     host.output.error('truncate: usage: truncate [-c] -s SIZE[K|M|G|T] FILE...\n');
     return 1;
   }
+
   let code = 0;
   for (const file of operands) {
     const path = absolutePath(host, file);
@@ -73,6 +77,7 @@ export const truncate: Program = simple('truncate', (host, args) => {
     host.output.error(`truncate: ${file}: ${problem}\n`);
     code = 1;
   }
+
   return code;
 });
 
@@ -98,6 +103,7 @@ export const dd: Program = applet('dd', function* (host, args) {
     host.output.write(
       readDevice(host, source, count === Infinity ? undefined : blockBytes * count) ?? '',
     );
+
   const problem = file === undefined ? undefined : allocate(host, file, blockBytes * count);
   if (problem !== undefined) host.output.error(`dd: error writing '${file ?? ''}': ${problem}\n`);
   else if (value('status') !== 'none')

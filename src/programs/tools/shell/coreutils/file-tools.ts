@@ -34,6 +34,7 @@ const cat = applet('cat', function* (host, args) {
       host.output.write(chunk);
     }
   }
+
   const { texts, code } = yield* inputs(host, 'cat', operands);
   let number = 1;
   for (const { text } of texts)
@@ -54,6 +55,7 @@ const pager = (name: string) =>
     const { flags, operands } = readOptions(args, 'N F i R r S X');
     const pages = host.output.isTerminal === true;
     if (pages) host.output.write(pagerStart);
+
     const code = yield* cat.main(host, [...(flags.has('N') ? ['-n'] : []), ...operands]);
     if (pages) host.output.write(pagerEnd);
     return code;
@@ -66,6 +68,7 @@ const ls = simple('ls', (host, args) => {
   const row = (name: string, path: string): string => {
     const folder = !isFile(host.disk, path);
     if (!long) return name + (folder && (flags.has('F') || flags.has('p')) ? '/' : '');
+
     const link = flags.has('L') ? undefined : host.disk.readLink(path);
     const size = link?.length ?? (folder ? 4096 : usedBytes(host.disk, path));
     const { uid = 0, gid = 0 } = link === undefined ? host.disk.attributes(path) : {};
@@ -73,6 +76,7 @@ const ls = simple('ls', (host, args) => {
     const date = formatDate(writtenMs(host, path), '%b %e %H:%M');
     return `${link === undefined ? mode : 'lrwxrwxrwx'}    1 ${ownerText(uid).padEnd(8)} ${ownerText(gid).padEnd(8)} ${String(size).padStart(9)} ${date} ${name}${link === undefined ? '' : ` -> ${link}`}`;
   };
+
   let code = 0;
   const targets = operands.length === 0 ? ['.'] : operands;
   const many = targets.length > 1 || (flags.has('R') && !flags.has('d'));
@@ -81,6 +85,7 @@ const ls = simple('ls', (host, args) => {
     const isShownAsLink =
       host.disk.readLink(path) !== undefined &&
       (long ? !target.endsWith('/') : !exists(host.disk, path));
+
     if (isShownAsLink || isFile(host.disk, path)) host.output.write(`${row(target, path)}\n`);
     else if (isFolder(host.disk, path)) {
       if (many) host.output.write(`${isFirst ? '' : '\n'}${target}:\n`);
@@ -88,12 +93,14 @@ const ls = simple('ls', (host, args) => {
         host.output.write(`${row(target, path)}\n`);
         return;
       }
+
       const names = entriesOf(host.disk, path)
         .map((name) => name.replace(/\/$/, ''))
         .filter((name) => flags.has('a') || flags.has('A') || !name.startsWith('.'));
       if (flags.has('t'))
         names.sort((a, b) => host.disk.ageMs(`${path}/${a}`) - host.disk.ageMs(`${path}/${b}`));
       if (flags.has('r')) names.reverse();
+
       const shown = [...new Set(flags.has('a') ? ['.', '..', ...names] : names)].map((name) =>
         row(name, absolutePath(host, name, path)),
       );
@@ -109,6 +116,7 @@ const ls = simple('ls', (host, args) => {
       code = 1;
     }
   };
+
   targets.forEach((target, index) => list(target, index === 0));
   return code;
 });
@@ -144,9 +152,11 @@ function changeMode(mode: number, change: string): number | undefined {
   for (const part of change.split(',')) {
     const match = /^([ugoa]*)([-+=])([rwx]*)$/.exec(part);
     if (match === null) return undefined;
+
     const [, who = '', how, what = ''] = match;
     const bits =
       (what.includes('r') ? 4 : 0) | (what.includes('w') ? 2 : 0) | (what.includes('x') ? 1 : 0);
+
     for (const [letter, shift] of [
       ['u', 6],
       ['g', 3],
@@ -158,6 +168,7 @@ function changeMode(mode: number, change: string): number | undefined {
       else mode = (mode & ~(7 << shift)) | (bits << shift);
     }
   }
+
   return mode;
 }
 
@@ -181,12 +192,14 @@ const chmod = simple('chmod', (host, args) => {
       for (const each of flags.has('R') ? treeOf(host.disk, path) : [path])
         host.disk.setAttributes(each, { mode: changeMode(modeOf(host, each), change) ?? mode });
   }
+
   return code;
 });
 
 function columns(names: readonly string[]): string {
   const line = names.join('  ');
   if (line.length <= 80) return `${line}\n`;
+
   const width = Math.max(...names.map((name) => name.length)) + 2;
   const perLine = Math.max(1, Math.floor(80 / width));
   const rows = Math.ceil(names.length / perLine);
@@ -219,6 +232,7 @@ const mkdir = simple('mkdir', (host, args) => {
       if (mode !== undefined) host.disk.setAttributes(path, { mode });
     }
   }
+
   return code;
 });
 
@@ -232,6 +246,7 @@ function keepFolder(host: Host, removed: string): void {
 /** Copies one file, whether the disk stores it as a single value or as a log of records. */
 function copyFile(host: Host, from: string, to: string): void {
   if (!host.disk.mayRead(from)) throw new Error(`open ${from}: permission denied`);
+
   const records = host.disk.readLog(from);
   // A file that is overwritten keeps its own mode.
   const { mode } = isFile(host.disk, to) ? {} : host.disk.attributes(from);
@@ -276,6 +291,7 @@ const rm = simple('rm', (host, args) => {
       code = 1;
     }
   }
+
   return code;
 });
 
@@ -295,6 +311,7 @@ const rmdir = simple('rmdir', (host, args) => {
       code = 1;
     }
   }
+
   return code;
 });
 
@@ -326,6 +343,7 @@ function* copy(host: Host, name: string, args: readonly string[], move: boolean)
     host.output.error(`${name}: missing file operand\n`);
     return 1;
   }
+
   const to = absolutePath(host, target);
   const intoFolder = isFolder(host.disk, to) && !isFile(host.disk, to);
   if (
@@ -336,6 +354,7 @@ function* copy(host: Host, name: string, args: readonly string[], move: boolean)
     host.output.error(`${name}: target '${target}' is not a directory\n`);
     return 1;
   }
+
   let code = 0;
   for (const operand of operands.slice(0, -1)) {
     const from = absolutePath(host, operand);
@@ -389,6 +408,7 @@ function* copy(host: Host, name: string, args: readonly string[], move: boolean)
       code = 1;
     }
   }
+
   return code;
 }
 
@@ -402,6 +422,7 @@ const install = applet('install', function* (host, args) {
     host.output.error(`install: invalid mode '${values.get('m')}'\n`);
     return 1;
   }
+
   const paths = operands.map((operand) => absolutePath(host, operand));
   const target = paths.at(-1) ?? '';
   const intoFolder = isFolder(host.disk, target) && !isFile(host.disk, target);
@@ -409,6 +430,7 @@ const install = applet('install', function* (host, args) {
     for (const path of paths.filter((each) => !exists(host.disk, each)))
       host.disk.write(`${path}/${folderMarker}`, '');
   else if ((yield* copy(host, 'install', ['--', ...operands], false)) !== 0) return 1;
+
   const copies = intoFolder
     ? paths.slice(0, -1).map((path) => target + path.slice(path.lastIndexOf('/')))
     : [target];
@@ -428,6 +450,7 @@ const touch = simple('touch', (host, args) => {
     if (!exists(host.disk, path)) host.disk.write(path, '');
     else if (host.disk.readText(path) !== undefined) host.disk.write(path, host.disk.read(path));
   }
+
   return 0;
 });
 
@@ -439,12 +462,14 @@ const tee = applet('tee', function* (host, args) {
       return [path, flags.has('a') ? (contentText(host.disk, path) ?? '') : ''] as [string, string];
     }),
   );
+
   for (;;) {
     const chunk = yield* host.input.read();
     if (chunk === undefined) break;
     host.output.write(chunk);
     for (const [path, text] of contents) contents.set(path, text + chunk);
   }
+
   for (const [path, text] of contents) host.disk.write(path, text);
   return 0;
 });
@@ -463,6 +488,7 @@ const dirname = simple('dirname', (host, args) => {
   host.output.write(`${slash < 0 ? '.' : path.slice(0, slash) || '/'}\n`);
   return 0;
 });
+
 /** `stat -c '%a %u'` */
 function statText(host: Host, path: string, shown: string, format: string): string {
   const { uid = 0, gid = 0 } = host.disk.attributes(path);
@@ -478,6 +504,7 @@ function statText(host: Host, path: string, shown: string, format: string): stri
     s: String(usedBytes(host.disk, path)),
     F: isFile(host.disk, path) ? 'regular file' : 'directory',
   };
+
   return format.replace(/%([a-zA-Z])/g, (whole, letter: string) => values[letter] ?? whole);
 }
 
@@ -499,6 +526,7 @@ const stat = simple('stat', (host, args) => {
       );
     }
   }
+
   return code;
 });
 

@@ -21,6 +21,7 @@ function readAlternatives(words: readonly string[]): readonly (readonly Test[])[
       alternatives.at(-1)?.push((_, type) => type === wanted);
     } else throw refuseOption(word, 'It knows one folder, -L, -name, -type and -o.');
   }
+
   return alternatives;
 }
 
@@ -44,10 +45,12 @@ export const find = simple('find', (host, given) => {
     if (parts.at(-1) !== folderMarker)
       types.set(shown(parts.length), follows || host.disk.readLink(path) === undefined ? 'f' : 'l');
   }
+
   for (const path of [...types.keys()].sort()) {
     const passes = (test: Test): boolean =>
       test(path.slice(path.lastIndexOf('/') + 1), types.get(path) ?? '');
     if (alternatives.some((tests) => tests.every(passes))) host.output.write(`${path}\n`);
   }
+
   return 0;
 });

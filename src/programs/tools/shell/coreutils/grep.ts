@@ -26,18 +26,22 @@ export const grep = applet('grep', function* (host, args) {
     host.output.error(`grep: bad regex '${source}'\n`);
     return 2;
   }
+
   let found = 0;
   const maxMatches = Number(values.get('m') ?? Infinity);
   const show = (line: string, number: number, prefix: string): void => {
     if (flags.has('q') || flags.has('c')) return;
+
     const label = flags.has('n') ? `${prefix}${number}:` : prefix;
     if (flags.has('o') && !invert) {
       for (const { start, end } of pattern.findAll(line))
         if (end > start) host.output.write(`${label}${line.slice(start, end)}\n`);
       return;
     }
+
     host.output.write(`${label}${line}\n`);
   };
+
   const hasContext = ['A', 'B', 'C'].some((letter) => values.has(letter));
   // Read standard input line by line, so that `kubectl get -w | grep` prints as it goes.
   if (files.length === 0 && !hasContext) {
@@ -52,9 +56,11 @@ export const grep = applet('grep', function* (host, args) {
     if (flags.has('c')) host.output.write(`${found}\n`);
     return found > 0 ? 0 : 1;
   }
+
   const paths = flags.has('r') ? files.flatMap((file) => filesBelow(host, file)) : files;
   // Don't fall back to standard input just because the folders are empty.
   if (paths.length === 0 && files.length > 0) return 1;
+
   const { texts, code } = yield* inputs(host, 'grep', paths);
   const after = Number(values.get('A') ?? values.get('C') ?? 0);
   const before = Number(values.get('B') ?? values.get('C') ?? 0);
@@ -81,6 +87,7 @@ export const grep = applet('grep', function* (host, args) {
         show(lines[index] as string, index + 1, prefix);
       });
   }
+
   if (found > 0) return 0;
   return code > 0 ? 2 : 1;
 });
@@ -89,9 +96,11 @@ export const grep = applet('grep', function* (host, args) {
 function filesBelow(host: Host, operand: string): readonly string[] {
   const path = absolutePath(host, operand);
   if (!isFolder(host.disk, path)) return [operand];
+
   const files = listThroughLinks(host.disk, path).filter(
     (file) => !file.endsWith(`/${folderMarker}`),
   );
+
   return files.map(
     (file) => operand.replace(/\/$/, '') + file.slice(path.replace(/\/$/, '').length),
   );
@@ -106,10 +115,12 @@ export function basicToExtended(source: string): string {
   return tokens
     .map((token, at) => {
       if (/^\\[+?|(){}]$/.test(token)) return token.slice(1);
+
       const isPlain =
         /^[+?|(){}]$/.test(token) ||
         (token === '^' && ![undefined, '\n', '\\(', '\\|'].includes(tokens[at - 1])) ||
         (token === '$' && ![undefined, '\n', '\\)', '\\|'].includes(tokens[at + 1]));
+
       return isPlain ? `\\${token}` : token;
     })
     .join('');

@@ -31,6 +31,7 @@ export function parseUrl(text: string): Url | undefined {
       text,
     );
   if (match === null) return undefined;
+
   const secure = match[1] === 'https';
   const decode = (part: string): string => {
     try {
@@ -39,6 +40,7 @@ export function parseUrl(text: string): Url | undefined {
       return part;
     }
   };
+
   const query = (match[5] ?? '')
     .split('&')
     .filter((part) => part !== '')
@@ -105,6 +107,7 @@ function* fetch(
     (yield* host.tasks.timeout(connectMs, resolve(host, url.host.replace(/^\[|\]$/g, ''))))?.[0];
   if (address === undefined)
     throw new CurlError(28, `Resolving timed out after ${Math.round(spentMs())} milliseconds`);
+
   const client = new HttpClient(host, `${address}:${url.port}`, {
     // The simulation has no public CA, so its package repository doesn't use TLS.
     ...(url.secure && url.host !== packageHost ? { tls } : {}),
@@ -117,6 +120,7 @@ function* fetch(
     mayBeInCluster && !isSilent
       ? host.tasks.spawn('hint', hintAtClusterAddress(host, address))
       : undefined;
+
   try {
     const response = yield* client.call(
       {
@@ -195,11 +199,13 @@ function* transfer(
     host.output.error("curl: try 'curl --help' for more information\n");
     return 2;
   }
+
   let url = parseUrl(target);
   if (url === undefined) {
     host.output.error('curl: (3) URL using bad/illegal format or missing URL\n');
     return 3;
   }
+
   const headers: Record<string, string> = {
     'user-agent': values.get('A')?.[0] ?? 'curl/8.16.0',
     accept: '*/*',
@@ -213,6 +219,7 @@ function* transfer(
   const domain = headers['host']?.replace(/:\d+$/, '') ?? url.host;
   const cookies = cookiesFor(host, values.get('b')?.[0], domain);
   if (cookies !== '') headers['cookie'] ??= cookies;
+
   const data = values.get('d')?.join('&');
   const body =
     data?.startsWith('@') === true
@@ -223,6 +230,7 @@ function* transfer(
     (flags.has('I') ? 'HEAD' : bodyMethod)) as HttpRequest['method'];
   if (body !== undefined && headers['content-type'] === undefined)
     headers['content-type'] = 'application/x-www-form-urlencoded';
+
   const connectMs = Number(values.get('connect-timeout')?.[0]) * 1000 || 130_000;
   const totalMs = Number(values.get('m')?.[0]) * 1000 || undefined;
   const silent = flags.has('s') && !flags.has('S');
@@ -232,17 +240,20 @@ function* transfer(
     for (const format of values.get('w') ?? [])
       host.output.write(fillWriteOut(format, target, fetched, host.clock.nowMs() - startedMs));
   };
+
   const fail = (code: number, text: string): number => {
     if (!silent) host.output.error(`curl: (${code}) ${text}\n`);
     writeOut();
     return code;
   };
+
   for (let hops = 0; ; hops++) {
     const prefix: string = `${url.host}:${url.port}:`;
     const address = values
       .get('resolve')
       ?.find((each) => each.startsWith(prefix))
       ?.slice(prefix.length);
+
     try {
       fetched ??= yield* fetch(
         host,
@@ -262,6 +273,7 @@ function* transfer(
         host.output.error(explainUnreachable(host.disk, url.host));
       return code;
     }
+
     const location: string | undefined = fetched.response.headers['location'];
     if (
       !flags.has('L') ||
@@ -279,6 +291,7 @@ function* transfer(
       ) ?? url;
     fetched = undefined;
   }
+
   const { response } = fetched;
   onResponse(response);
   for (const jar of values.get('c') ?? [])
@@ -294,8 +307,10 @@ function* transfer(
     );
   if (flags.has('f') && response.status >= 400)
     return fail(22, `The requested URL returned error: ${response.status}`);
+
   let text = flags.has('I') ? head : (flags.has('i') ? head : '') + formatResponseBody(response);
   if (flags.has('I')) text = head;
+
   const file = flags.has('O') ? url.path.split('/').pop() || 'curl_response' : values.get('o')?.[0];
   if (file === undefined || file === '-') host.output.write(text.replaceAll('\r', ''));
   else if (file !== '/dev/null') host.disk.write(absolutePath(host, file), text);
@@ -322,6 +337,7 @@ function fillWriteOut(
     ],
     ['url_effective', url],
   ]);
+
   return format
     .replace(/%\{(\w+)\}/g, (_, name: string) => variables.get(name) ?? '')
     .replaceAll('\\n', '\n')
@@ -356,6 +372,7 @@ function curlFailure(
   if (error.code === 'ECONNRESET') return fail(56, 'Recv failure: Connection reset by peer');
   if (error.code === 'ETIMEDOUT')
     return fail(28, `Connection timed out after ${elapsedMs} milliseconds`);
+
   const cause = error.code === 'EHOSTUNREACH' ? 'No route to host' : 'Could not connect to server';
   return fail(
     7,
@@ -370,6 +387,7 @@ export const wget = applet('wget', function* (host, args) {
   const options = readOptions(args, wgetOptions);
   const logFile = options.values.get('o');
   if (logFile === undefined) return yield* download(host, options);
+
   let log = '';
   const code = yield* download(
     {
@@ -391,6 +409,7 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
     host.output.error('wget: missing URL\n');
     return 1;
   }
+
   const quiet = flags.has('q');
   const timeoutMs = Number(values.get('T') ?? 900) * 1000;
   const bodyMethod = values.has('post-data') ? 'POST' : 'GET';
@@ -428,6 +447,7 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
     if (isUnreachable(error, url)) host.output.error(explainUnreachable(host.disk, url.host));
     return 1;
   }
+
   const { response } = fetched;
   // busybox indents each line, including the empty one at the end.
   if (flags.has('S'))
@@ -438,12 +458,15 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
     host.output.error(
       `wget: server returned error: HTTP/1.1 ${response.status} ${formatReason(response.status)}\n`,
     );
+
     return 1;
   }
+
   if (flags.has('spider')) {
     if (!quiet) host.output.error('remote file exists\n');
     return 0;
   }
+
   const text = formatResponseBody(response);
   const file = values.get('O') ?? (url.path.split('/').pop() || 'index.html');
   if (file === '-') host.output.write(text);
@@ -455,5 +478,6 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
           `${file.padEnd(20)} 100% |********************************| ${String(text.length).padStart(5)}  0:00:00 ETA\n'${file}' saved\n`,
       );
   }
+
   return 0;
 }

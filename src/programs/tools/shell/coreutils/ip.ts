@@ -18,6 +18,7 @@ const machineOf = (host: Host): OperatingSystem | undefined =>
 export const ip = simple('ip', (host, args) => {
   const unknown = args.find((arg) => /^-(?!(4|br(ief)?|c(olor)?)$)/.test(arg));
   if (unknown !== undefined) throw refuseOption(unknown, 'It knows -4 and -brief.');
+
   const [what = 'addr', verb = '', ...rest] = args.filter(
     (arg) => !arg.startsWith('-') && arg !== 'dev' && arg !== 'name',
   );
@@ -32,6 +33,7 @@ export const ip = simple('ip', (host, args) => {
     host.output.error(`${machine === undefined ? 'ip: ' : ''}RTNETLINK answers: ${problem}\n`);
     return 2;
   }
+
   if ('route'.startsWith(what)) {
     const routes = routesOf(host);
     host.output.write(
@@ -39,14 +41,17 @@ export const ip = simple('ip', (host, args) => {
         ? findRoute(routes, rest[0] ?? '', host.network.address)
         : showRoutes(routes, rest.join(' ')),
     );
+
     return 0;
   }
+
   if ('address'.startsWith(what) || 'link'.startsWith(what)) {
     const [only, type] = rest;
     if (only === 'type' && type !== 'bridge')
       throw refuseOption(`type ${type}`, 'It knows type bridge.');
     // Only flannel creates a bridge.
     if (only === 'type' && !devicesOf(host).some(({ name }) => name === 'cni0')) return 0;
+
     const isBrief = args.some((arg) => /^-br/.test(arg));
     return showDevices(
       host,
@@ -56,6 +61,7 @@ export const ip = simple('ip', (host, args) => {
       isBrief,
     );
   }
+
   throw refuseUse(`ip ${what}`, 'It knows address, link and route.');
 });
 
@@ -107,6 +113,7 @@ export function podLinks({ disk }: Host, os: OperatingSystem): readonly PodLink[
       file.slice(calicoEndpoints.length + 1).replace('_', '.'),
     ]),
   );
+
   return os.podAddresses().map((address) => {
     const isBridged = bridged[address] !== undefined;
     const pod = isBridged ? undefined : pods.get(address);
@@ -163,6 +170,7 @@ function machineRoutes(host: Host, os: OperatingSystem): readonly RouteLine[] {
   const routes = os.routes().map(({ destination, via, owner }): RouteLine => {
     if (owner === 'flannel')
       return [destination, `via ${addressOf(destination)} dev flannel.1`, 'onlink'];
+
     const protocol = `proto ${owner === 'calico' ? 'bird' : 'static'}`;
     return via === undefined
       ? [`blackhole ${destination}`, protocol]
@@ -176,8 +184,10 @@ function machineRoutes(host: Host, os: OperatingSystem): readonly RouteLine[] {
     ['0.0.0.0/0', `via ${address.replace(/\d+$/, '1')} dev eth0`],
     connected(`${address}/24`, 'eth0'),
   );
+
   const rank = ([destination]: RouteLine): number =>
     parseCidr(destination.replace('blackhole ', ''))?.base ?? 0;
+
   return routes.sort((a, b) => rank(a) - rank(b));
 }
 
@@ -197,6 +207,7 @@ function findRoute(routes: readonly RouteLine[], address: string, source: string
   const [best] = routes
     .filter(([destination]) => isInRanges([destination], address))
     .sort((a, b) => length(b) - length(a));
+
   return best === undefined
     ? `Error: any valid prefix is expected rather than "${address}".\n`
     : `${address} ${best[1]} src ${source}\n`;
@@ -244,6 +255,7 @@ export function devicesOf(host: Host): readonly Device[] {
       .map((path) => ({ ...dummy, name: path.slice(virtualDevices.length + 1) })),
   ];
   if (machine === undefined) return devices;
+
   const virtual = clusterIps(
     machine.nat().flatMap(({ mode, services }) => (mode === 'ipvs' ? services : [])),
   );
@@ -253,6 +265,7 @@ export function devicesOf(host: Host): readonly Device[] {
       name: 'kube-ipvs0',
       addresses: virtual.map((address) => `${address}/32`),
     });
+
   const links = podLinks(host, machine);
   const gateway = flannelGateway(host);
   if (gateway !== undefined) {
@@ -265,6 +278,7 @@ export function devicesOf(host: Host): readonly Device[] {
     if (links.some(({ isBridged }) => isBridged))
       devices.push({ ...tunnelled, name: 'cni0', addresses: [gateway] });
   }
+
   return [
     ...devices,
     ...links.map(({ name, isBridged }) => ({
@@ -291,6 +305,7 @@ function showDevices(
       );
       continue;
     }
+
     const queue = `qdisc ${state === 'DOWN' ? 'noop' : 'noqueue'}${master === undefined ? '' : ` master ${master}`}`;
     host.output.write(
       `${devices.indexOf(device) + 1}: ${name}: <${flags}> mtu ${mtu} ${queue} state ${state}\n`,
@@ -298,5 +313,6 @@ function showDevices(
     for (const address of withAddresses ? addresses : [])
       host.output.write(`    inet ${address} scope ${name === 'lo' ? 'host' : 'global'} ${name}\n`);
   }
+
   return shown.length === 0 ? 1 : 0;
 }

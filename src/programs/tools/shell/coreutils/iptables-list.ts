@@ -30,6 +30,7 @@ function formatRule(rule: string): string {
     (text, [from, to]) => text.replace(from, to),
     rule.replace(/^-A \S+/, '').replace(columnOption, ''),
   );
+
   return `${j.trim().padEnd(9)} ${p.padEnd(5)} -- ${s.padEnd(21)}${d.padEnd(21)}${rest}`;
 }
 
@@ -48,6 +49,7 @@ export function listChains(saved: string, only: string | undefined, isNumbered: 
     const rows = ['target     prot opt source               destination', ...rules];
     return `Chain ${chain} (${about})\n${rows.map((row, at) => `${isNumbered ? `${at || 'num'}`.padEnd(5) : ''}${row}\n`).join('')}`;
   };
+
   return chainsOf(saved, only).map(list).join('\n');
 }
 
@@ -56,6 +58,7 @@ export function listCommands(saved: string, only: string | undefined): string {
   const heads = chainsOf(saved, only).map((chain) =>
     isBuiltIn(chain) ? `-P ${chain} ACCEPT\n` : `-N ${chain}\n`,
   );
+
   return [
     ...heads,
     ...saved

@@ -23,6 +23,7 @@ export const journalctl = applet('journalctl', function* (host, args) {
     host.output.error('No journal files were found.\n');
     return 1;
   }
+
   const { flags, values } = readOptions(
     args,
     'u|unit= n|lines= since= f|follow k|dmesg x|catalog e|pager-end l|full b|boot no-pager',
@@ -31,10 +32,12 @@ export const journalctl = applet('journalctl', function* (host, args) {
   const isFollowing = flags.has('f');
   const [, amount, letter] =
     /^-?(\d+) ?([smh])[a-z]*(?: ago)?$/.exec(values.get('since') ?? '') ?? [];
+
   if (values.has('since') && amount === undefined) {
     host.output.error('In Terrarium --since takes a relative time, such as "5 min ago".\n');
     return 1;
   }
+
   const sinceMs = host.clock.wallMs() - (parseDuration(`${amount}${letter}`) ?? Infinity);
   const wanted = (line: JournalLine): boolean =>
     (unit === undefined || line.unit === unit) && line.wallMs >= sinceMs;
@@ -44,9 +47,11 @@ export const journalctl = applet('journalctl', function* (host, args) {
   const lines = read().filter(wanted);
   const shown = lines.slice(-Number(last ?? (isFollowing ? 10 : lines.length)) || lines.length);
   host.output.write(shown.length === 0 ? '-- No entries --\n' : journalText(host, shown));
+
   let newest = read().at(-1);
   while (isFollowing) {
     yield* host.clock.sleep(200);
+
     const journal = read();
     const { wallMs, text } = newest ?? {};
     const fresh = journal.slice(
@@ -55,5 +60,6 @@ export const journalctl = applet('journalctl', function* (host, args) {
     newest = journal.at(-1);
     host.output.write(journalText(host, fresh.filter(wanted)));
   }
+
   return 0;
 });

@@ -29,10 +29,12 @@ const ln = simple('ln', (host, args) => {
     isFolder(disk, goal) &&
     !flags.has('T') &&
     !(flags.has('n') && disk.readLink(goal) !== undefined);
+
   const fail = (subject: string, why: string): number => {
     output.error(`ln: ${subject}: ${why}\n`);
     return 1;
   };
+
   if (operands.length === 0) return fail('missing operand', 'give a target and a name');
   for (const target of operands.slice(0, Math.max(1, operands.length - 1))) {
     const path = isInside
@@ -54,6 +56,7 @@ const ln = simple('ln', (host, args) => {
       disk.write(path, disk.read(absolutePath(host, target)));
     else return fail(target, 'No such file or directory');
   }
+
   return 0;
 });
 
@@ -83,6 +86,7 @@ const realpath = simple('realpath', (host, args) => {
       code = 1;
     } else host.output.write(`${path}\n`);
   }
+
   return code;
 });
 

@@ -25,6 +25,7 @@ const mount = simple('mount', (host, args) => {
         host.output.write(`${line}\n`);
     return 0;
   }
+
   const os = osOf(host);
   const path = absolutePath(host, target);
   if (os === undefined) return fail(host, 'mount: permission denied (are you root?)');
@@ -92,9 +93,11 @@ const nsenter = applet('nsenter', function* (host, args) {
     args.slice(0, at).every((arg) => /^--\w+=\//.test(arg))
   )
     return yield* runCommand(host, args.slice(at));
+
   const unknown = args.slice(0, at < 0 ? undefined : at).find((arg) => !nsenterWord.test(arg));
   if (unknown !== undefined) throw refuseOption(unknown, 'It knows the target and its namespaces.');
   if (os === undefined) return fail(host, 'nsenter: setns(): Operation not permitted');
+
   const target = Number(/\d+/.exec(args.slice(0, at).join(' '))?.[0]);
   if (at < 0 || (target !== 1 && !os.units().some(({ pid }) => pid === target)))
     return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');

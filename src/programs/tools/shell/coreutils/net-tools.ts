@@ -20,12 +20,14 @@ function refuse({ output }: Host, call: string): number {
 export const ifconfig = simple('ifconfig', (host, args) => {
   const [only, change] = readOptions(args, 'a').operands;
   if (change !== undefined) return refuse(host, 'SIOCSIFFLAGS');
+
   const shown = devicesOf(host)
     .map((device) => ({ ...device, name: device.name.replace(/@.*/, '') }))
     .filter(({ name, state }) =>
       only === undefined ? args.includes('-a') || state !== 'DOWN' : name === only,
     )
     .sort((a, b) => ascending(a.name, b.name));
+
   for (const { name, flags, mtu, addresses } of shown) {
     const set = Object.entries(flagBits).filter(([flag]) =>
       flags.replace('LOWER_UP', 'RUNNING').split(',').includes(flag),
@@ -33,11 +35,13 @@ export const ifconfig = simple('ifconfig', (host, args) => {
     host.output.write(
       `${name}: flags=${set.reduce((sum, [, bit]) => sum + bit, 0)}<${set.map(([flag]) => flag).join()}>  mtu ${mtu}\n`,
     );
+
     const [address, bits = '32'] = addresses[0]?.split('/') ?? [];
     host.output.write(
       address === undefined ? '\n' : `        inet ${address}  netmask ${netmaskOf(bits)}\n\n`,
     );
   }
+
   if (shown.length === 0)
     host.output.error(`${only}: error fetching interface information: Device not found\n`);
   return shown.length === 0 ? 1 : 0;
@@ -48,6 +52,7 @@ export const route = simple('route', (host, args) => {
   host.output.write(
     'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n',
   );
+
   for (const [destination, way] of routesOf(host)) {
     const [network = '', bits = '32'] = destination.replace('blackhole ', '').split('/');
     const gateway = /via (\S+)/.exec(way)?.[1];
@@ -62,5 +67,6 @@ export const route = simple('route', (host, args) => {
       `${addresses.map((each) => each.padEnd(16)).join('')}${flags.padEnd(6)}0      0        0 ${device}\n`,
     );
   }
+
   return 0;
 });

@@ -71,20 +71,24 @@ function requireType(type: string, known: readonly string[]): void {
   if (!known.includes(type))
     throw refuseUse(`records of the type ${type}`, `It knows ${known.join(', ')}.`);
 }
+
 const commonTypes = ['A', 'SRV', 'PTR', 'TXT'];
 const allTypes = [...commonTypes, 'AAAA', 'CNAME'];
 
 const nslookup = applet('nslookup', function* (host, args) {
   const unknown = args.find((arg) => /^-(?!(query|querytype|type|q)=)/.test(arg));
   if (unknown !== undefined) throw refuseOption(unknown, 'It knows -type=TYPE.');
+
   const operands = args.filter((arg) => !arg.startsWith('-'));
   const type = (args.find((arg) => arg.startsWith('-'))?.split('=')[1] ?? 'A').toUpperCase();
   requireType(type, commonTypes);
+
   const name = operands[0];
   if (name === undefined) {
     host.output.error('usage: nslookup [HOST] [SERVER]\n');
     return 1;
   }
+
   const server = new AskedServer(host, operands[1]);
   host.output.write(`Server:\t\t${server.name}\nAddress:\t${server.name}:53\n\n`);
   try {
@@ -94,11 +98,13 @@ const nslookup = applet('nslookup', function* (host, args) {
       reverse ? `${reverseName(name)}.` : name,
       wanted,
     );
+
     for (const value of values) {
       if (reverse) host.output.write(`${reverseName(name)}\tname = ${value}\n`);
       else if (wanted === 'A') host.output.write(`Name:\t${fullName}\nAddress: ${value}\n`);
       else host.output.write(`${fullName}\t${wanted === 'SRV' ? 'service' : 'text'} = ${value}\n`);
     }
+
     host.output.write('\n');
     return 0;
   } catch (error) {
@@ -122,6 +128,7 @@ const dig = applet('dig', function* (host, args) {
   );
   if (unknown !== undefined)
     throw refuseOption(unknown, 'It knows +short, +search, +noall, +answer and +tcp.');
+
   const address = options.get('x');
   const given =
     address === undefined
@@ -136,6 +143,7 @@ const dig = applet('dig', function* (host, args) {
       .find((word) => [...allTypes, 'ANY', 'AXFR', 'MX', 'NS', 'SOA'].includes(word.toUpperCase()))
       ?.toUpperCase() ?? 'A';
   requireType(type, allTypes);
+
   const name = words.find((word) => word.toUpperCase() !== type) ?? '';
   const search = args.includes('+search');
   let found = { fullName: name.replace(/\.$/, ''), values: [] as readonly string[] };
@@ -152,6 +160,7 @@ const dig = applet('dig', function* (host, args) {
       return 9;
     }
   }
+
   const { fullName, values } = found;
   const answers = values.map((value) => `${fullName}.\t30\tIN\t${type}\t${value}\n`).join('');
   const sections = [
@@ -173,18 +182,22 @@ const hostCommand = applet('host', function* (host, args) {
     host.output.error('Usage: host [-t type] hostname [server]\n');
     return 1;
   }
+
   const type = isAddress(name) ? 'PTR' : (values.get('t') ?? 'A').toUpperCase();
   requireType(type, allTypes);
+
   const asked = isAddress(name) ? `${reverseName(name)}.` : name;
   const verb =
     { A: 'has address', PTR: 'domain name pointer', TXT: 'descriptive text' }[type] ??
     `has ${type} record`;
+
   try {
     const found = yield* server.ask(asked, type as DnsQuery['type']);
     for (const value of found.values) host.output.write(`${found.fullName} ${verb} ${value}\n`);
     return 0;
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
+
     const status = statusOf(error);
     const codes = { NOERROR: 0, SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5 };
     host.output.write(
@@ -192,6 +205,7 @@ const hostCommand = applet('host', function* (host, args) {
         ? server.unreachableText(error)
         : `Host ${asked} not found: ${codes[status]}(${status})\n`,
     );
+
     return 1;
   }
 });
@@ -208,14 +222,18 @@ const ping = applet('ping', function* (host, args) {
     host.output.error(
       `ping: bad address '${name}'\n${error.isNotFound ? explainNoInternet(name) : ''}`,
     );
+
     return 1;
   }
+
   host.output.write(`PING ${name} (${address}): 56 data bytes\n`);
+
   const count = values.has('c') ? Number(values.get('c')) : Infinity;
   let received = 0;
   let sent = 0;
   for (; sent < count; sent++) {
     if (sent > 0) yield* host.clock.sleep(Number(values.get('i') ?? 1) * 1000);
+
     const startedMs = host.clock.nowMs();
     let alive = true;
     try {
@@ -226,6 +244,7 @@ const ping = applet('ping', function* (host, args) {
     } catch (error) {
       alive = error instanceof NetworkError && error.code === 'ECONNREFUSED';
     }
+
     if (alive) {
       received++;
       host.output.write(
@@ -233,6 +252,7 @@ const ping = applet('ping', function* (host, args) {
       );
     }
   }
+
   const lossPercent = sent === 0 ? 0 : Math.round(((sent - received) / sent) * 100);
   host.output.write(
     `\n--- ${name} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${lossPercent}% packet loss\n`,
@@ -275,8 +295,10 @@ const nc = applet('nc', function* (host, args) {
       if (connection === undefined) return 1;
       yield* receiveAll(host, connection);
     } while (flags.has('k'));
+
     return 0;
   }
+
   const [name = '', port = ''] = operands;
   try {
     const address = (yield* resolve(host, name))[0] as string;
@@ -290,12 +312,14 @@ const nc = applet('nc', function* (host, args) {
       connection.close();
       return 0;
     }
+
     const answered = host.tasks.spawn('nc', receiveAll(host, connection));
     for (;;) {
       const chunk = yield* host.input.read();
       if (chunk === undefined) break;
       connection.send(chunk);
     }
+
     // Wait for the response until the -w timeout or until the peer closes.
     yield* host.tasks.timeout(Number(values.get('w') ?? 1) * 1000, answered.join());
     connection.close();
@@ -323,6 +347,7 @@ const telnet = applet('telnet', function* (host, args) {
   let address = name;
   try {
     address = (yield* resolve(host, name))[0] as string;
+
     const connection = yield* host.network.dial(`${address}:${port}`, {
       family: 'data',
       timeoutMs: 130_000,
@@ -359,6 +384,7 @@ function reasonOf({ code }: NetworkError): string {
     ECONNREFUSED: 'Connection refused',
     ETIMEDOUT: 'Operation timed out',
   };
+
   return reasons[code] ?? 'Host is unreachable';
 }
 

@@ -39,6 +39,7 @@ export const nodeSetupTools: readonly Program[] = [
     const other = readOptions(args, 'a|all v|verbose').operands.find(
       (name) => !loadedModules.includes(name),
     );
+
     return other && notSimulated(`the module ${other}`, 'lsmod lists those that are loaded.');
   }),
   onMachine('lsmod', ({ output }, args) => {

@@ -59,6 +59,7 @@ export const openssl = applet('openssl', function* (host, [name = '', ...args]) 
       throw new OpensslError(
         notSimulated(`openssl ${name}`.trim(), `It knows ${[...commands.keys()].join(', ')}.`),
       );
+
     const [known, run] = command;
     // openssl's long options have a single dash.
     const options = readOptions(
@@ -119,8 +120,10 @@ function* req(host: Host, options: Options): Task<string> {
     const text = flags.has('text')
       ? `Certificate Request:\n    Data:\n        Subject: ${subjectText(request)}\n${alternativeNames(request)}`
       : '';
+
     return flags.has('noout') ? text : text + encodePem('CERTIFICATE REQUEST', request);
   }
+
   const find = (flag: string, pattern: RegExp): string[] =>
     [...(lists.get(flag) ?? []).join().matchAll(pattern)].map(([, value = '']) => value);
   const [commonName] = find('subj', /\/CN=([^/]+)/g);
@@ -128,6 +131,7 @@ function* req(host: Host, options: Options): Task<string> {
     throw new OpensslError(
       notSimulated("openssl's questions about the subject", 'Add -subj "/CN=NAME/O=GROUP".'),
     );
+
   const keyFile = values.get('key');
   const privateKey =
     keyFile === undefined
@@ -138,6 +142,7 @@ function* req(host: Host, options: Options): Task<string> {
       absolutePath(host, values.get('keyout') ?? 'privkey.pem'),
       encodePrivateKey(privateKey),
     );
+
   const names = {
     commonName,
     organizations: find('subj', /\/O=([^/]+)/g),
@@ -160,6 +165,7 @@ function issue(
   const days = values.get('days') ?? '30';
   if (!/^[1-9]\d{0,5}$/.test(days))
     throw new OpensslError(`Non-positive number "${days}" for option -days`);
+
   const notBeforeMs = host.clock.wallMs();
   return issueCertificate(
     host.random,
@@ -174,6 +180,7 @@ function* signRequest(host: Host, options: Options): Task<Certificate> {
   const [certificateFile, keyFile] = [options.values.get('CA'), options.values.get('CAkey')];
   if (certificateFile === undefined || keyFile === undefined)
     throw new OpensslError('We need a private key to sign with, use -CA with -CAkey');
+
   const certificate = load(host, 'CA certificate', certificateFile, decodeCertificate);
   const privateKey = load(host, 'CA private key', keyFile, decodePrivateKey);
   if (publicKeyOf(privateKey) !== certificate.publicKey)
@@ -204,6 +211,7 @@ function* x509(host: Host, options: Options): Task<string> {
     startdate,
     enddate,
   };
+
   return (
     [...flags].map((flag) => parts[flag] ?? '').join('') +
     (flags.has('noout') ? '' : encodeCertificate(certificate))

@@ -6,6 +6,7 @@ import { simple } from './applet.ts';
 
 export const printf = simple('printf', (host, args) => {
   if (args[0] === '-v') throw refuseOption('-v');
+
   const [format = '', ...rest] = args[0] === '--' ? args.slice(1) : args;
   let index = 0;
   let out = '';
@@ -13,6 +14,7 @@ export const printf = simple('printf', (host, args) => {
     out += formatText(format, () => rest[index++] ?? '');
     checkSize(out.length);
   } while (index > 0 && index < rest.length);
+
   host.output.write(out);
   return 0;
 });
@@ -34,6 +36,7 @@ export function formatText(
     ) => {
       if (whole.startsWith('\\')) return unescape(whole);
       if (whole === '%%') return '%';
+
       const size = Number(width === '*' ? nextValue('d') : (width ?? 0));
       const text = formatArgument(verb, nextValue(verb), precision);
       checkSize((length += Math.max(size, text.length)));

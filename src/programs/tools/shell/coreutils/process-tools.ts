@@ -20,10 +20,12 @@ function guessProcesses(host: Host): void {
 const ps = simple('ps', (host, args) => {
   const { proc, output } = host;
   guessProcesses(host);
+
   const other = readOptions(args, 'A a e f u w x').operands.find(
     (word) => !/^[aeuwx]+$/.test(word),
   );
   if (other !== undefined) throw refuseUse(`ps ${other}`, 'Use ps aux and grep.');
+
   const row = (
     pid: unknown,
     parent: unknown,
@@ -48,6 +50,7 @@ const ps = simple('ps', (host, args) => {
       commandLine(each),
     );
   }
+
   return 0;
 });
 
@@ -61,6 +64,7 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
     const before = new Map(proc.processes().map(({ pid, cpuMs }) => [pid, cpuMs]));
     const waitMs = round === 0 ? 500 : Math.max(100, Number(values.get('d')) * 1000 || 5000);
     yield* clock.sleep(waitMs);
+
     const { memoryBytes, usedBytes } = proc.hardware();
     const row = (cells: readonly (string | number)[], command: string): void =>
       output.write(`${cells.map((cell) => `${cell}`.padStart(7)).join(' ')} ${command}\n`);
@@ -69,8 +73,10 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
     );
     output.write(`${round === 0 ? '' : '\n'}Mem: ${used}K used, ${free}K free\n`);
     row(['PID', 'PPID', 'USER', 'STAT', 'RSS', '%MEM', '%CPU'], 'COMMAND');
+
     const share = ({ pid, cpuMs }: VisibleProcess): number =>
       (100 * (cpuMs - (before.get(pid) ?? 0))) / waitMs;
+
     for (const each of [...proc.processes()].sort((a, b) => share(b) - share(a))) {
       const memory = [
         `${Math.round(each.memoryBytes / 2 ** 20)}m`,
@@ -90,6 +96,7 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
       );
     }
   }
+
   return 0;
 });
 
@@ -127,6 +134,7 @@ const pkill = simple('pkill', (host, args) => {
     host,
     args.filter((arg) => !signalOption.test(arg)),
   ).filter((each) => signal === undefined || each.signal(signal));
+
   return reached.length > 0 ? 0 : 1;
 });
 

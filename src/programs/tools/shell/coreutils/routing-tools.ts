@@ -71,6 +71,7 @@ function setsOf(host: Host, os: OperatingSystem): ReadonlyMap<string, IpSet> {
   const members = rulesOf(os, 'ipvs').flatMap(({ kind, address, transport }) =>
     kind ? [] : [address.replace(':', `,${transport}:`)],
   );
+
   return members.length === 0
     ? sets
     : sets.set('KUBE-CLUSTER-IP', { type: 'hash:ip,port', members });
@@ -92,6 +93,7 @@ function trackedText(
   const text = isTcp
     ? `tcp      6 ${seconds} ${state} ${tuples.join(' ')} [ASSURED]`
     : `udp      17 ${seconds} ${tuples.join(' ')}`;
+
   return seconds > 0 ? [`${text} mark=0 use=1\n`] : [];
 }
 
@@ -112,18 +114,22 @@ export const routingTools: readonly Program[] = [
     if (!isList && !flags.has('S'))
       return readOnly('iptables -t nat -L|-S [CHAIN], or iptables-save');
     if (!isTable(table)) return noTable;
+
     const saved = tableText(table, tablesOf(host, os)[table]);
     const text = isList
       ? listChains(saved, operands[0], flags.has('line-numbers'))
       : listCommands(saved, operands[0]);
+
     return text || { error: 'iptables: No chain/target/match by that name.' };
   }),
   rulesTool('ipset', (os, args, host) => {
     const [verb, only] = args.filter((arg) => arg === '-L' || !arg.startsWith('-'));
     if (verb !== 'list' && verb !== '-L') return readOnly('ipset list [NAME]');
+
     const shown = [...setsOf(host, os)].filter(([name]) => name === (only ?? name));
     if (only !== undefined && shown.length === 0)
       return { error: 'ipset: The set with the given name does not exist' };
+
     const lines = shown.map(([name, { type, members }]) => [
       `Name: ${name}`,
       `Type: ${type}`,
@@ -132,21 +138,25 @@ export const routingTools: readonly Program[] = [
       ...members,
       '',
     ]);
+
     return lines.map((each) => each.join('\n')).join('\n');
   }),
   rulesTool('conntrack', (os, args, host) => {
     const { flags, values } = readOptions(args, 'L C p= s= d= dport=');
     if (!flags.has('L') && !flags.has('C'))
       return readOnly('conntrack -L [-p PROTOCOL] [-s IP] [-d IP] [--dport PORT], or -C');
+
     const isWanted = ({ transport, original }: TrackedConnection): boolean => {
       const { ip: d, port } = splitAddress(original[1]);
       const facts = { p: transport, s: splitAddress(original[0]).ip, d, dport: String(port) };
       return Object.entries(facts).every(([option, fact]) => (values.get(option) ?? fact) === fact);
     };
+
     const lines = os
       .connections()
       .filter(isWanted)
       .flatMap((each) => trackedText(each, host.clock.nowMs()));
+
     return flags.has('C') ? `${lines.length}\n` : lines.join('');
   }),
   rulesTool('ipvsadm', (os, args) =>

@@ -36,6 +36,7 @@ const envsubst = applet('envsubst', function* (host, args) {
 const column = applet('column', function* (host, args) {
   const { flags, values, operands } = readOptions(args, 't|table s|separator= o|output-separator=');
   if (!flags.has('t')) throw refuseUse('column without -t');
+
   const separators = values.get('s');
   const cellsOf = (line: string): string[] => {
     if (separators === undefined) return line.trim().split(/\s+/);
@@ -44,6 +45,7 @@ const column = applet('column', function* (host, args) {
       [line],
     );
   };
+
   const { texts, code } = yield* inputs(host, 'column', operands);
   const lines = texts.flatMap(({ text }) => linesOf(text));
   const rows = lines.filter((line) => line.trim() !== '').map(cellsOf);
@@ -56,6 +58,7 @@ const column = applet('column', function* (host, args) {
     );
     host.output.write(`${cells.join(values.get('o') ?? '  ')}\n`);
   }
+
   return code;
 });
 
@@ -65,14 +68,17 @@ const armored = /^-----BEGIN PGP .*\n(?:.+\n)*\n([A-Za-z\d+/\n]+={0,2})\s*^(?:=.
 const gpg = applet('gpg', function* (host, args) {
   const { flags, values, operands } = readOptions(args, 'dearmor|dearmour o|output= yes batch');
   if (!flags.has('dearmor')) throw refuseUse('gpg without --dearmor');
+
   const { texts, code } = yield* inputs(host, 'gpg', operands.slice(0, 1));
   if (code !== 0) return 2;
+
   const body = armored.exec(texts[0]?.text ?? '')?.[1];
   const bytes = body === undefined ? undefined : decodeBase64Bytes(body);
   if (bytes === undefined) {
     host.output.error('gpg: no valid OpenPGP data found.\n');
     return 2;
   }
+
   const file = values.get('o') ?? (operands[0] === undefined ? '-' : `${operands[0]}.gpg`);
   if (file === '-') host.output.write(decodeUtf8(bytes, true));
   else host.disk.write(absolutePath(host, file), decodeUtf8(bytes, true));

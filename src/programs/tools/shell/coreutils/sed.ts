@@ -36,6 +36,7 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
     rest = rest.slice(found.length);
     return found;
   };
+
   const takeUntil = (mark: string, isPattern = true): string => {
     // Inside brackets, the delimiter does not end a pattern.
     const next = isPattern ? /^(\[\^?\]?[^\]\n]*\]|\\?[^])/ : /^\\?[^]/;
@@ -44,8 +45,10 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
       if (piece === '') throw new SedError(`unmatched '${mark}'`);
       text += piece === `\\${mark}` ? mark : piece;
     }
+
     return text;
   };
+
   let lastSource = '';
   const toPattern = (source: string, ignoresCase: boolean): Pattern => {
     lastSource = source || lastSource;
@@ -54,12 +57,14 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
       ignoresCase,
     );
   };
+
   const takeAddress = (): Address | undefined => {
     const mark = take(/^(\/|\\.)/).at(-1);
     return mark === undefined
       ? take(/^(\+?\d+|\$)/) || undefined
       : toPattern(takeUntil(mark), take(/^I/) !== '');
   };
+
   const commands: Command[] = [];
   const open: Command[] = [];
   for (take(/^[\s;]*/); rest !== ''; take(/^[\s;]*/)) {
@@ -93,6 +98,7 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
       fail(notSimulated(`'${take(/^.*/)}' after the command '${letter}'`));
     commands.push(command);
   }
+
   if (open.length > 0) fail("unmatched '{'");
   for (const branch of commands.filter(({ letter }) => /[btT]/.test(letter))) {
     branch.target =
@@ -101,6 +107,7 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
         : commands.findIndex(({ letter, text }) => letter === ':' && text === branch.text);
     if (branch.target < 0) fail(`can't find label for jump to '${branch.text}'`);
   }
+
   return commands;
 }
 
@@ -131,6 +138,7 @@ class Editor {
       this.#space = this.#read();
       if (this.#runScript() && !isQuiet) this.#print(this.#space);
     }
+
     this.output += this.#appended;
   }
 
@@ -159,6 +167,7 @@ class Editor {
     const first = this.#ranges.get(command) ?? this.#number;
     if (!this.#ranges.has(command) && from !== undefined && !this.#isAt(from)) return false;
     if (to === undefined) return true;
+
     const isNumber = typeof to === 'string' && to !== '$';
     const ends = isNumber
       ? this.#number >= Number(to) + (to.startsWith('+') ? first : 0)
@@ -195,6 +204,7 @@ class Editor {
         return true;
       } else this.#edit(command);
     }
+
     return true;
   }
 
@@ -226,6 +236,7 @@ class Editor {
       .findAll(this.#space, options.includes('g') ? undefined : first)
       .slice(first - 1);
     if (found.length === 0) return;
+
     let added = 0;
     const pieces = found.map(({ groups }) => {
       const piece = fillIn(replacement, groups);
@@ -249,6 +260,7 @@ export const sed = applet('sed', function* (host, args) {
   const [script = '', ...files] = lists.has('e')
     ? [(lists.get('e') ?? []).join('\n'), ...operands]
     : operands;
+
   try {
     const commands = parseScript(script, flags.has('E'));
     const edit = (lines: readonly string[]) => new Editor(commands, lines, flags.has('n'));
@@ -258,12 +270,15 @@ export const sed = applet('sed', function* (host, args) {
       host.output.write(
         texts.at(-1)?.text.endsWith('\n') === false ? output.replace(/\n$/, '') : output,
       );
+
       return exitCode || code;
     }
+
     for (const { name, text } of texts) {
       if (suffix !== undefined) host.disk.write(absolutePath(host, name + suffix), text);
       host.disk.write(absolutePath(host, name), edit(linesOf(text)).output);
     }
+
     return code;
   } catch (error) {
     if (!(error instanceof SedError)) throw error;

@@ -47,6 +47,7 @@ const netstat = simple('netstat', (host, args) => {
     `Active Internet connections (${kind})\n` +
       `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${ownerHeading}\n`,
   );
+
   for (const socket of choose(host.network.sockets(), letters)) {
     const { transport, local, remote } = socket;
     const process = ownerOf(host, socket);
@@ -56,6 +57,7 @@ const netstat = simple('netstat', (host, args) => {
       `${transport.padEnd(5)}      0      0 ${numeric(local).padEnd(23)} ${numeric(remote ?? '0.0.0.0:*').padEnd(23)} ${stateCell} ${showsOwners ? owner : ''}\n`,
     );
   }
+
   return 0;
 });
 
@@ -68,8 +70,10 @@ const ss = simple('ss', (host, args) => {
     host.output.error(
       `ss: ${notSimulated(`the filter "${filter}"`, 'Use "sport = :PORT", "dport = :PORT" or grep.')}\n`,
     );
+
     return 1;
   }
+
   const row = (cells: readonly string[]): string =>
     `${(cells[0] ?? '').padEnd(6)}${(cells[1] ?? '').padEnd(10)}${(cells[2] ?? '').padEnd(7)}${(cells[3] ?? '').padEnd(7)}${(cells[4] ?? '').padStart(21)} ${(cells[5] ?? '').padStart(21)} ${cells[6] ?? ''}\n`;
   host.output.write(
@@ -83,12 +87,14 @@ const ss = simple('ss', (host, args) => {
       'Process',
     ]),
   );
+
   // Every socket here is IPv4.
   for (const socket of flags.has('6') && !flags.has('4')
     ? []
     : choose(host.network.sockets(), letters)) {
     const { transport, local, remote } = socket;
     if (side !== undefined && !(side === 's' ? local : remote)?.endsWith(`:${port}`)) continue;
+
     const process = ownerOf(host, socket);
     const owner =
       letters.includes('p') && process !== undefined
@@ -106,6 +112,7 @@ const ss = simple('ss', (host, args) => {
       ]),
     );
   }
+
   return 0;
 });
 

@@ -15,6 +15,7 @@ import { osOf } from '../os-of.ts';
 /** Parses `10`, `0.5`, `2m`, `1h` or `infinity` into milliseconds. */
 function parseSleep(text: string): number | undefined {
   if (text === 'infinity' || text === 'inf') return 1e12;
+
   const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text);
   if (match === null) return undefined;
   return (
@@ -30,6 +31,7 @@ const sleep = applet('sleep', function* (host, args) {
     host.output.error('sleep: missing operand\n');
     return 1;
   }
+
   let total = 0;
   for (const arg of args) {
     const ms = parseSleep(arg);
@@ -37,8 +39,10 @@ const sleep = applet('sleep', function* (host, args) {
       host.output.error(`sleep: invalid number '${arg}'\n`);
       return 1;
     }
+
     total += ms;
   }
+
   yield* host.clock.sleep(total);
   return 0;
 });
@@ -66,6 +70,7 @@ export function formatDate(ms: number, format: string): string {
     I: two(civil.hour % 12 === 0 ? 12 : civil.hour % 12),
     p: civil.hour < 12 ? 'AM' : 'PM',
   };
+
   return format
     .replace(/%F/g, '%Y-%m-%d')
     .replace(/%R/g, '%H:%M')
@@ -86,10 +91,12 @@ const date = simple('date', (host, args) => {
   const [format] = operands;
   if (format?.startsWith('+') === false)
     throw refuseUse('setting the clock with date', "A machine's menu can do that.");
+
   const iso = flags.has('I');
   host.output.write(
     `${formatDate(host.clock.wallMs(), format?.slice(1) ?? (iso ? '%FT%T+00:00' : '%a %b %e %H:%M:%S UTC %Y'))}\n`,
   );
+
   return 0;
 });
 
@@ -125,6 +132,7 @@ const env = applet('env', function* (host, args) {
     if (equals <= 0) return yield* runOther({ ...host, env: environment }, operands.slice(at));
     environment[word.slice(0, equals)] = word.slice(equals + 1);
   }
+
   printEnvironment(host, environment);
   return 0;
 });
@@ -167,6 +175,7 @@ const watch = applet('watch', function* (host, args) {
     host.output.error('usage: watch [-n seconds] command\n');
     return 1;
   }
+
   for (;;) {
     let text = '';
     const shell = new Interpreter(host, 'watch', tables.appletTable());
@@ -180,6 +189,7 @@ const watch = applet('watch', function* (host, args) {
             .join(' '),
       { input: undefined, out: (more) => (text += more), err: (more) => (text += more) },
     );
+
     const dateText = formatDate(host.clock.wallMs(), '%a %b %e %H:%M:%S %Y');
     host.output.write(
       `\x1b[H\x1b[2JEvery ${(everyMs / 1000).toFixed(1)}s: ${words.join(' ')}    ${host.hostname}: ${dateText}\n\n${text}`,
@@ -197,6 +207,7 @@ const timeout = applet('timeout', function* (host, args) {
     host.output.error('usage: timeout SECONDS COMMAND\n');
     return 125;
   }
+
   const code = yield* host.tasks.timeout(limitMs, runOther(host, command));
   return code ?? 124;
 });
@@ -233,6 +244,7 @@ export const systemTools: readonly Program[] = [
       flags.has('system') || flags.has('p')
         ? readSettings(host, operands.length > 0 ? files : [...files, '/etc/sysctl.conf'])
         : operands;
+
     for (const setting of settings) {
       const [key = '', wanted] = setting.split(/\s*=\s*/);
       const name = key.replaceAll('/', '.');
@@ -241,13 +253,16 @@ export const systemTools: readonly Program[] = [
         host.output.error(`sysctl: error setting key '${name}': Read-only file system\n`);
         return 1;
       }
+
       if (wanted !== undefined) host.disk.write(path, `${wanted}\n`);
+
       const value = host.disk.readText(path)?.trim();
       if (value === undefined) {
         host.output.error(`sysctl: error: '${name}' is an unknown key\n`);
         code = 1;
       } else host.output.write(args.includes('-n') ? `${value}\n` : `${name} = ${value}\n`);
     }
+
     return code;
   }),
   simple('expr', (host, args) => {
@@ -263,6 +278,7 @@ export const systemTools: readonly Program[] = [
       host.output.error(isWhole ? 'expr: division by zero\n' : 'expr: non-numeric argument\n');
       return 2;
     }
+
     const order = isWhole ? a - b : ascending(left, right);
     const results: Readonly<Record<string, string | number>> = {
       '+': a + b,
@@ -282,6 +298,7 @@ export const systemTools: readonly Program[] = [
     const found = operator === undefined ? left : results[operator];
     if (found === undefined || args.length > 3)
       throw refuseUse('this expression', 'It knows one operator between two values.');
+
     const result = String(found);
     host.output.write(`${result}\n`);
     return result === '' || result === '0' ? 1 : 0;
@@ -291,6 +308,7 @@ export const systemTools: readonly Program[] = [
     output.write(
       ` ${formatDate(clock.wallMs(), '%H:%M:%S')} up ${Math.floor(clock.nowMs() / 60_000)} min,  load average: 0.00, 0.00, 0.00\n`,
     );
+
     return 0;
   }),
   simple('clear', (host, args) => {
@@ -305,12 +323,14 @@ export const systemTools: readonly Program[] = [
   }),
   simple('printenv', (host, args) => {
     if (args.length === 0) printEnvironment(host, host.env);
+
     let code = 0;
     for (const name of readOptions(args, '').operands) {
       const value = host.env[name];
       if (value === undefined) code = 1;
       else host.output.write(`${value}\n`);
     }
+
     return code;
   }),
   simple('yes', (host, args) => {
@@ -320,11 +340,13 @@ export const systemTools: readonly Program[] = [
   }),
   simple('reboot', (host, args) => {
     readOptions(args, '');
+
     const os = osOf(host);
     if (os === undefined) {
       host.output.error('reboot: Operation not permitted\n');
       return 1;
     }
+
     os.reboot();
     return 0;
   }),

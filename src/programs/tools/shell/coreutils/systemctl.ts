@@ -24,8 +24,10 @@ export const systemctl = simple('systemctl', (host, args) => {
     host.output.error(
       "System has not been booted with systemd as init system (PID 1). Can't operate.\nFailed to connect to bus: Host is down\n",
     );
+
     return 1;
   }
+
   const { operands, flags } = readOptions(
     args,
     'n|lines= t|type= now l|full no-pager q|quiet a|all',
@@ -35,6 +37,7 @@ export const systemctl = simple('systemctl', (host, args) => {
     host.output.error(`${message}\n`);
     return 1;
   };
+
   if (verb === 'edit')
     return fail(
       notSimulated(
@@ -46,9 +49,11 @@ export const systemctl = simple('systemctl', (host, args) => {
   if (verb === 'daemon-reload') return reload(host, os);
   if (verb === 'list-units') return list(host, os.units());
   if (verb === 'list-unit-files') return listFiles(host, os.units());
+
   const isQuiet = flags.has('q');
   if (verb === 'status' || verb === 'is-active' || verb === 'is-enabled')
     return printStatus(host, os, verb, names, isQuiet);
+
   const action = changes.find((each) => each === verb);
   if (action === undefined && verb !== 'cat') return fail(`Unknown command verb '${verb}'.`);
   if (names.length === 0) return fail('Too few arguments.');
@@ -67,6 +72,7 @@ function reload(host: Host, os: OperatingSystem): number {
     if (ignoredDirectives.length > 0)
       host.output.error(`${describeGaps(`${name}.service`, ignoredDirectives)}\n`);
   }
+
   return 0;
 }
 
@@ -89,8 +95,10 @@ function change(
         ? `Failed to ${action} unit: Unit ${name}.service does not exist\n`
         : `Failed to ${action} ${name}.service: ${error.message}\n`,
     );
+
     return !isInstall && error.message.endsWith('not found.') ? 5 : 1;
   }
+
   const link = `/etc/systemd/system/multi-user.target.wants/${name}.service`;
   if (action === 'enable' && !wasEnabled)
     host.output.error(
@@ -125,6 +133,7 @@ function listFiles(host: Host, units: readonly UnitStatus[]): number {
   host.output.write(
     `${'UNIT FILE'.padEnd(32)} STATE    PRESET\n${rows.join('')}\n${units.length} unit files listed.\n`,
   );
+
   return 0;
 }
 
@@ -142,6 +151,7 @@ function list(host: Host, units: readonly UnitStatus[]): number {
       `  ${`${unit.name}.service`.padEnd(26)} loaded ${active.padEnd(10)} ${sub}\n`,
     );
   }
+
   host.output.write(`\n${units.length} loaded units listed.\n`);
   return 0;
 }
@@ -162,19 +172,23 @@ function printStatus(
       if (!isQuiet) host.output.write(`${unit === undefined ? 'not-found' : enablement(unit)}\n`);
       continue;
     }
+
     if (unit?.state !== 'active') code = unit === undefined ? 4 : 3;
     if (verb === 'is-active') {
       if (!isQuiet)
         host.output.write(`${unit === undefined ? 'inactive' : states[unit.state][0]}\n`);
       continue;
     }
+
     if (unit === undefined) {
       host.output.error(`Unit ${name}.service could not be found.\n`);
       continue;
     }
+
     warnIfStale(host, os, name);
     host.output.write(statusText(host, os, unit));
   }
+
   return code;
 }
 
@@ -205,6 +219,7 @@ function statusText(host: Host, os: OperatingSystem, unit: UnitStatus): string {
   ];
   if (exit !== undefined && process === undefined) lines.push(`    Process: ${ended}`);
   if (pid !== undefined) lines.push(`   Main PID: ${pid} (${name})`);
+
   const journal = os.journal().filter((line) => line.unit === name);
   return `${lines.join('\n')}\n${journal.length === 0 ? '' : `\n${journalText(host, journal.slice(-10))}`}`;
 }

@@ -35,6 +35,7 @@ const head = applet('head', function* (host, args) {
         host.output.write(`${line}\n`);
     }
   });
+
   return code;
 });
 
@@ -47,6 +48,7 @@ function* fillMemory({ usage, proc, clock, output }: Host): Task<number> {
   } finally {
     usage.memoryBytes = before;
   }
+
   output.error('Killed\n');
   return 137;
 }
@@ -57,6 +59,7 @@ const tail = applet('tail', function* (host, args) {
     'n|lines= f|follow F',
   );
   if (operands[0] === '/dev/zero') return yield* fillMemory(host);
+
   const wanted = values.get('n') ?? '10';
   const pick = (lines: readonly string[]): readonly string[] =>
     wanted.startsWith('+')
@@ -67,17 +70,22 @@ const tail = applet('tail', function* (host, args) {
     if (operands.length > 1) host.output.write(`${index > 0 ? '\n' : ''}==> ${name} <==\n`);
     for (const line of pick(linesOf(text))) host.output.write(`${line}\n`);
   }
+
   const files = operands.filter((operand) => operand !== '-');
   if (!(flags.has('f') || flags.has('F')) || files.length === 0) return code;
+
   const isRead = (file: string): boolean => texts.some(({ name }) => name === file);
   const followed = files.filter(
     (file) => flags.has('F') || isRead(file) || assumeWritten(host, file),
   );
+
   if (followed.length === 0) {
     host.output.error('tail: no files remaining\n');
     return 1;
   }
+
   let lastShown = texts.at(-1)?.name;
+
   function* follow(file: string): Task<void> {
     const path = absolutePath(host, file);
     let seen = (readFileText(host.disk, path) ?? '').length;
@@ -92,6 +100,7 @@ const tail = applet('tail', function* (host, args) {
       host.output.write(added);
     }
   }
+
   const followers = followed.map((file) => host.tasks.spawn('tail', follow(file)));
   try {
     for (const follower of followers) yield* follower.join();
@@ -124,14 +133,17 @@ const wc = applet('wc', function* (host, args) {
       c: text.length,
       m: text.length,
     };
+
     return (only.length === 0 ? ['l', 'w', 'c'] : only).map((flag) => String(all[flag]));
   };
+
   for (const { name, text } of texts) {
     const cells = count(text);
     host.output.write(
       `${cells.length === 1 ? cells[0] : cells.map((cell) => cell.padStart(7)).join(' ')}${name === '-' ? '' : ` ${name}`}\n`,
     );
   }
+
   return code;
 });
 
@@ -159,6 +171,7 @@ const sort = applet('sort', function* (host, args) {
       const order = numeric
         ? (Number.parseFloat(x) || 0) - (Number.parseFloat(y) || 0) || ascending(a, b)
         : ascending(x, y);
+
       return reverse ? -order : order;
     });
   if (flags.has('u'))
@@ -178,10 +191,12 @@ const uniq = applet('uniq', function* (host, args) {
     if (last?.line === line) last.count++;
     else groups.push({ line, count: 1 });
   }
+
   for (const { line, count } of groups) {
     if ((flags.has('d') && count < 2) || (flags.has('u') && count > 1)) continue;
     host.output.write(`${flags.has('c') ? `${String(count).padStart(7)} ` : ''}${line}\n`);
   }
+
   return code;
 });
 
@@ -206,6 +221,7 @@ const cut = applet('cut', function* (host, args) {
           .join(delimiter)}\n`,
       );
   }
+
   return code;
 });
 
@@ -225,6 +241,7 @@ const tr = applet('tr', function* (host, args) {
       if (!(flags.has('s') && out.endsWith(mapped))) out += mapped;
     }
   }
+
   host.output.write(out);
   return 0;
 });
@@ -237,6 +254,7 @@ function expandSet(text: string): string {
     .replace('[:upper:]', 'A-Z')
     .replace('[:digit:]', '0-9')
     .replace('[:space:]', ' \\t\\n');
+
   return unescape(named).replace(/(.)-(.)/gs, (_, a: string, b: string) => {
     let out = '';
     for (let code = a.charCodeAt(0); code <= b.charCodeAt(0); code++)
@@ -258,6 +276,7 @@ const seq = simple('seq', (host, args) => {
     if (step === 0) break;
     checkSize(out.length * (String(n).length + 1));
   }
+
   if (out.length > 0) host.output.write(out.join(values.get('s') ?? '\n') + '\n');
   return 0;
 });
@@ -281,6 +300,7 @@ const base64 = applet('base64', function* (host, args) {
         host.output.error('base64: invalid input\n');
         return 1;
       }
+
       host.output.write(plain);
     } else {
       const encoded = encodeBase64Bytes(bytesOf(text));
@@ -292,6 +312,7 @@ const base64 = applet('base64', function* (host, args) {
       );
     }
   }
+
   return code;
 });
 
@@ -306,8 +327,10 @@ const xargs = applet('xargs', function* (host, args) {
     host.output.error(
       `xargs: value ${perCall} for -${byLines ? 'L' : 'n'} option should be >= 1\n`,
     );
+
     return 1;
   }
+
   const command = operands.length === 0 ? ['echo'] : operands;
   const text = yield* readAll(host);
   const items = (replace === undefined && !byLines ? text.split(/\s+/) : linesOf(text)).filter(
@@ -329,6 +352,7 @@ const xargs = applet('xargs', function* (host, args) {
         : yield* runProgram(shell, name, rest, streams);
     if (failed !== 0) code = 123;
   };
+
   if (replace !== undefined)
     for (const item of items) yield* call(command.map((word) => word.replaceAll(replace, item)));
   else if (items.length > 0)
@@ -361,6 +385,7 @@ const hexdump = applet('hexdump', function* (host, args) {
       .join('');
     host.output.write(`${hex(at, 8)}  ${`${left}  ${right}`.padEnd(50)}|${printable}|\n`);
   }
+
   if (bytes.length > 0) host.output.write(`${hex(bytes.length, 8)}\n`);
   return code;
 });

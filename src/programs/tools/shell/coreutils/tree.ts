@@ -10,6 +10,7 @@ export const tree = simple('tree', (host, args) => {
   const { flags, values, operands } = readOptions(args, 'a L=');
   const maxDepth = Number(values.get('L') ?? Infinity);
   let [folders, files, code] = [0, 0, 0];
+
   function draw(folder: string, indent: string, depth: number): void {
     const entries =
       depth > maxDepth
@@ -23,6 +24,7 @@ export const tree = simple('tree', (host, args) => {
       else draw(absolutePath(host, name, folder), `${indent}${isLast ? ' ' : '│'}   `, depth + 1);
     }
   }
+
   for (const operand of operands.length === 0 ? ['.'] : operands) {
     const path = absolutePath(host, operand);
     const isReadable = isFolder(host.disk, path);
@@ -30,8 +32,10 @@ export const tree = simple('tree', (host, args) => {
     if (isReadable) draw(path, '', 1);
     else code = 2;
   }
+
   host.output.write(
     `\n${counted(folders, 'directory', 'directories')}, ${counted(files, 'file', 'files')}\n`,
   );
+
   return code;
 });

@@ -15,6 +15,7 @@ function nameOf({ disk }: Host, file: 'passwd' | 'group', id: number): string | 
 
 const whoami = simple('whoami', (host, args) => {
   readOptions(args, '');
+
   const name = nameOf(host, 'passwd', host.user.uid);
   if (name === undefined) host.output.error(`whoami: unknown uid ${host.user.uid}\n`);
   else host.output.write(`${name}\n`);
@@ -24,6 +25,7 @@ const whoami = simple('whoami', (host, args) => {
 const id = simple('id', (host, args) => {
   const { flags, operands } = readOptions(args, 'u|user g|group G|groups n|name');
   if (operands.length > 0) throw refuseUse('id for another user');
+
   const { uid, gid, groups } = host.user;
   const plain = (file: 'passwd' | 'group', number: number): string =>
     (flags.has('n') && nameOf(host, file, number)) || String(number);
@@ -55,9 +57,11 @@ function changeOwner(host: Host, name: 'chown' | 'chgrp', args: readonly string[
       host.output.error(`${name}: ${operand}: Operation not permitted\n`);
       return 1;
     }
+
     for (const each of flags.has('R') ? treeOf(disk, path) : [path])
       disk.setAttributes(each, definedFields({ uid, gid }));
   }
+
   return 0;
 }
 

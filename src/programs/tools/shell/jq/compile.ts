@@ -57,6 +57,7 @@ const forEach = (
       yield* next(item, input, scope);
     }
   };
+
 const pipe = (first: Filter, second: Filter): Filter =>
   forEach(first, (item, _, scope) => second(item, scope));
 const combine = (
@@ -99,6 +100,7 @@ function update(
     if (next === undefined) removed.push(path);
     else value = withPath(value, path, next, scope);
   }
+
   return [{ value: withoutPaths(value, removed, scope) }];
 }
 
@@ -111,20 +113,24 @@ function join(operator: string, left: Filter, right: Filter): Filter {
       yield* left(input, scope);
       yield* right(input, scope);
     };
+
   if (operator === '//')
     return (input, scope) => {
       const found = [...attempt(left)(input, scope)].filter(({ value }) => isTrue(value));
       return found.length > 0 ? found : right(input, scope);
     };
+
   if (operator === '|=')
     return (input, scope) =>
       update(left, input.value, scope, (value) => valuesOf(right({ value }, scope))[0]);
   if (levels[2]?.includes(operator) !== true)
     return combine(left, right, (a, b, scope) => operate(operator, a, b, scope));
+
   const assign = (old: Json, value: Json, scope: Scope): Json => {
     if (operator === '//=') return isTrue(old) ? old : value;
     return operator === '=' ? value : operate(operator.slice(0, -1), old, value, scope);
   };
+
   return forEach(right, ({ value }, input, scope) =>
     update(left, input.value, scope, (old) => assign(old, value, scope)),
   );
@@ -182,6 +188,7 @@ class Compiler {
   #operation(level: number): Filter {
     const operators = levels[level];
     if (operators === undefined) return this.#binding();
+
     let left = this.#operation(level + 1);
     while (operators.includes(this.next))
       left = metered(join(this.#pop(), left, this.#operation(level + 1)));
@@ -191,8 +198,10 @@ class Compiler {
   #binding(): Filter {
     const term = this.#term();
     if (!this.#take('as')) return term;
+
     const name = this.#variable();
     this.need('|');
+
     const body = this.pipeline();
     return forEach(term, ({ value }, input, scope) => body(input, bind(scope, name, value)));
   }
@@ -225,9 +234,11 @@ class Compiler {
       return byKey(this.#take('"') ? this.#text() : this.#refuse());
     if (!this.#take('[')) return undefined;
     if (this.#take(']')) return childrenOf;
+
     const from = this.next === ':' ? constant(null) : this.pipeline();
     if (this.#take(']')) return byKey(from);
     this.need(':');
+
     const to = this.#take(']') ? constant(null) : this.#until(']');
     return byKey(combine(from, to, (start, end) => ({ start, end })));
   }
@@ -235,6 +246,7 @@ class Compiler {
   #primary(): Filter {
     if (!/^([\w$@."([{-])/.test(this.next)) this.#refuse();
     if (/^\s*\."/.test(this.#rest)) return identity;
+
     const token = this.#pop();
     switch (token) {
       case '.':
@@ -260,6 +272,7 @@ class Compiler {
       case 'reduce':
         return this.#reduction();
     }
+
     if (/^\d/.test(token)) return constant(Number(token));
     if (literals.has(token)) return constant(literals.get(token) ?? null);
     return token.startsWith('$') || token === 'env' || token === 'now'
@@ -274,6 +287,7 @@ class Compiler {
       while (this.#take(';'));
       this.need(')');
     }
+
     const found = functions.get(`${name}/${args.length}`);
     if (found === undefined)
       throw new JqSyntaxError(`${name}/${args.length} is not defined in this simulation's jq`);
@@ -285,6 +299,7 @@ class Compiler {
     const [whole, body = '', end] =
       /^((?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*)("|\\\()/.exec(this.#rest) ?? this.#refuse();
     this.#rest = this.#rest.slice(whole.length);
+
     const start = JSON.parse(
       `"${body.replace(/[^ -\uffff]/g, (letter) => JSON.stringify(letter).slice(1, -1))}"`,
     ) as string;
@@ -303,6 +318,7 @@ class Compiler {
       let key = constant(token.replace('$', ''));
       if (token === '"') key = this.#text();
       else if (token === '(') key = this.#until(')');
+
       const short = token.startsWith('$') ? variableNamed(token) : combine(identity, key, member);
       const entry = combine(this.#take(':') ? this.pipeline(1) : short, key, (value, name) => {
         if (typeof name !== 'string')
@@ -312,12 +328,14 @@ class Compiler {
       object = combine(entry, object, (added, before, scope) => operate('+', before, added, scope));
       if (this.next !== '}') this.need(',');
     }
+
     return object;
   }
 
   #condition(): Filter {
     const [test, yes] = [this.#until('then'), this.pipeline()];
     if (this.#take('elif')) return choose(test, yes, this.#condition());
+
     const no = this.#take('else') ? this.pipeline() : identity;
     this.need('end');
     return choose(test, yes, no);
@@ -326,12 +344,15 @@ class Compiler {
   #reduction(): Filter {
     const source = this.#term();
     this.need('as');
+
     const name = this.#variable();
     this.need('(');
+
     const [start, step] = [this.#until(';'), this.#until(')')];
     return forEach(start, (first, input, scope) => {
       const add = (value: Json, each: Json): Json =>
         valuesOf(step({ value }, bind(scope, name, each))).at(-1) ?? null;
+
       return [{ value: valuesOf(source(input, scope)).reduce(add, first.value) }];
     });
   }

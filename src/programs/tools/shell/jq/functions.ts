@@ -33,6 +33,7 @@ export type JqFunction = (...args: Filter[]) => Filter;
 function fail(message: string): never {
   throw new JqError(message);
 }
+
 const text = (value: Json): string =>
   typeof value === 'string' ? value : fail(`${describe(value)} is not a string`);
 const number = (value: Json): number =>
@@ -61,8 +62,10 @@ function contains(a: Json, b: Json): boolean {
 function matches(value: Json, pattern: Json, flags: Json = '', most = 1): readonly Match[] {
   if (typeof value !== 'string')
     fail(`${describe(value)} cannot be matched, as it is not a string`);
+
   const regex = compileRegex((textOf(flags).includes('i') ? '(?i)' : '') + text(pattern));
   if ('problem' in regex) fail(`${text(pattern)} is not a valid regex: ${regex.problem}`);
+
   const found: Match[] = [];
   for (let from = 0; from <= value.length && found.length < most;) {
     const match = regex.find(value, from);
@@ -73,8 +76,10 @@ function matches(value: Json, pattern: Json, flags: Json = '', most = 1): readon
       fail('the text has too many matches for this simulation');
     from = Math.max(match.end, match.start + 1);
   }
+
   return found;
 }
+
 const replace = (value: Json, found: readonly Match[], by: Json): string =>
   found.reduceRight(
     (rest, { start, end }) => rest.slice(0, start) + text(by) + rest.slice(end),
@@ -121,6 +126,7 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
       typeof value === 'string'
         ? value.indexOf(text(wanted))
         : items(value ?? []).findIndex((each) => compare(each, wanted) === 0);
+
     return at < 0 ? null : at;
   },
   'any/0': (value) => items(value).some(isTrue),
@@ -228,8 +234,10 @@ function mapValues(value: Json, apply: Apply): Json {
       .slice(0, 1)
       .map((next) => [key, next] as const),
   );
+
   return isList(value) ? entries.map(([, next]) => next) : Object.fromEntries(entries);
 }
+
 const walk = (value: Json, apply: Apply): Json[] =>
   apply(isList(value) || isMap(value) ? mapValues(value, (part) => walk(part, apply)) : value);
 

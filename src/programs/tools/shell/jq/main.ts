@@ -36,6 +36,7 @@ function parseValues(text: string): Json[] {
       );
     }
   };
+
   let [depth, start] = [0, 0];
   for (const { 0: token, index } of text.matchAll(
     /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s[\]{}"]+/g,
@@ -44,6 +45,7 @@ function parseValues(text: string): Json[] {
     depth += Number(token === '[' || token === '{') - Number(token === ']' || token === '}');
     if (depth <= 0) parse(start, index + token.length);
   }
+
   if (depth > 0) parse(start);
   return values;
 }
@@ -51,6 +53,7 @@ function parseValues(text: string): Json[] {
 function sortKeys(value: Json): Json {
   if (isList(value)) return value.map(sortKeys);
   if (!isMap(value)) return value;
+
   const keys = Object.keys(value).sort();
   return Object.fromEntries(keys.map((key) => [key, sortKeys(member(value, key))]));
 }
@@ -60,6 +63,7 @@ function format(value: Json, flags: ReadonlySet<string>): string {
   const text = isRaw
     ? value
     : JSON.stringify(flags.has('S') ? sortKeys(value) : value, undefined, flags.has('c') ? 0 : 2);
+
   return flags.has('j') ? text : `${text}\n`;
 }
 
@@ -90,6 +94,7 @@ function filterAll(
       output.error(`jq: error (at <stdin>:0): ${error.message}\n`);
       code = 5;
     }
+
   return code;
 }
 
@@ -103,16 +108,20 @@ function* run(host: Host, args: readonly string[]): Task<number> {
   const words = [...args];
   for (let at = 0; at < words.length; at++) {
     if (words[at] !== '--arg' && words[at] !== '--argjson') continue;
+
     const [option, name = '', value = ''] = words.splice(at--, 3);
     variables.set(`$${name}`, option === '--arg' ? value : (parseValues(value)[0] ?? null));
   }
+
   const { flags, operands } = readOptions(words, knownOptions);
   if (flags.has('version')) {
     host.output.write('jq-1.6\n');
     return 0;
   }
+
   const filter = compile(operands[0] ?? '.');
   if (flags.has('n')) return filterAll(host, filter, [null], variables, flags);
+
   const { texts, code } = yield* inputs(host, 'jq: error', operands.slice(1));
   const text = texts.map((each) => each.text).join('');
   const values = flags.has('R') ? linesOf(text) : parseValues(text);

@@ -46,6 +46,7 @@ export const memberCost = 1 / 4;
 export function sizeOf(value: Json, scope: Scope): number {
   if (typeof value === 'string') return 1 + value.length / 8;
   if (typeof value !== 'object' || value === null) return 1;
+
   let size = scope.sizes.get(value);
   if (size === undefined) {
     const members = isList(value) ? value : Object.values(value);
@@ -53,6 +54,7 @@ export function sizeOf(value: Json, scope: Scope): number {
     size = members.reduce((sum: number, each) => sum + sizeOf(each, scope), 1);
     scope.sizes.set(value, size);
   }
+
   return size;
 }
 
@@ -93,9 +95,12 @@ export function compare(a: Json, b: Json): number {
       const order = compare(a[at] as Json, b[at] as Json);
       if (order !== 0) return order;
     }
+
     return a.length - b.length;
   }
+
   if (!isMap(a) || !isMap(b)) return a === b ? 0 : Number((a as number) > (b as number)) * 2 - 1;
+
   const keys = Object.keys(a).sort();
   const valuesIn = (map: Json): Json => keys.map((key) => member(map, key));
   return compare(keys, Object.keys(b).sort()) || compare(valuesIn(a), valuesIn(b));
@@ -147,17 +152,21 @@ export function withPath(
   scope: Scope,
 ): Json {
   if (key === undefined) return next ?? null;
+
   const inner = member(value, key);
   if (next === undefined && (value === null || (rest.length > 0 && inner === null))) return value;
+
   const child = rest.length === 0 ? next : withPath(inner, rest, next, scope);
   if (typeof key === 'string') {
     const { [key]: _, ...others } = (value ?? {}) as Record<string, Json>;
     spend(scope, Object.keys(others).length);
     return child === undefined ? others : { ...(value as object), [key]: child };
   }
+
   const list = (value ?? []) as readonly Json[];
   if (typeof key !== 'number' || key > 100_000)
     throw new JqSyntaxError('assigning to a slice or a large index is not simulated');
+
   const at = key < 0 ? list.length + key : key;
   spend(scope, Math.max(list.length, at) * memberCost);
   if (child === undefined) return list.filter((_, index) => index !== at);
@@ -185,28 +194,34 @@ function workOf(operator: string, a: Json, b: Json, scope: Scope): number {
   if (operator === '-') return sizeOf(a, scope) * sizeOf(b, scope);
   if (verbs[operator] === undefined) return Math.min(sizeOf(a, scope), sizeOf(b, scope));
   if (operator !== '+') return sizeOf(a, scope) + sizeOf(b, scope);
+
   const widthOf = (value: Json): number =>
     isList(value) ? value.length : Object.keys(isMap(value) ? value : {}).length / memberCost;
+
   return widthOf(a) + widthOf(b);
 }
 
 export function operate(operator: string, a: Json, b: Json, scope: Scope): Json {
   spend(scope, workOf(operator, a, b, scope) * memberCost);
+
   const verb = verbs[operator];
   if (verb === undefined) {
     const order = compare(a, b);
     if (operator === '!=') return order !== 0;
     return operator.includes(['<', '=', '>'][Math.sign(order) + 1] as string);
   }
+
   const refuse = (why = ''): never => {
     throw new JqError(`${describe(a)} and ${describe(b)} cannot be ${verb}${why}`);
   };
+
   if (typeof a === 'number' && typeof b === 'number') {
     if (b === 0 && verb === 'divided') refuse(' because the divisor is zero');
     return (
       { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator] ?? Math.trunc(a) % Math.trunc(b)
     );
   }
+
   if (operator === '+' && (a === null || b === null)) return a ?? b;
   if (typeof a === 'string' && typeof b === 'string')
     return { '+': a + b, '/': a.split(b) }[operator] ?? refuse();
@@ -214,8 +229,10 @@ export function operate(operator: string, a: Json, b: Json, scope: Scope): Json 
   if (isList(a) && isList(b) && operator === '-')
     return a.filter((each) => b.every((other) => compare(each, other) !== 0));
   if (!isMap(a) || !isMap(b) || !'+*'.includes(operator)) return refuse();
+
   const merge = (old: Json, next: Json): Json =>
     operator === '*' && isMap(old) && isMap(next) ? operate('*', old, next, scope) : next;
+
   return {
     ...a,
     ...Object.fromEntries(

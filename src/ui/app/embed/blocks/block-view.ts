@@ -125,10 +125,12 @@ export class BlockView {
       output.scrollHeight > 0 && output.scrollHeight - output.scrollTop < output.clientHeight + 8;
     if (output.textContent !== state.output) output.textContent = state.output;
     if (followsEnd) output.scrollTop = output.scrollHeight;
+
     const link =
       state.isInteractive && button(texts.terminal, () => this.actions.openTerminal(), 'link');
     if (state.exitCode === undefined) return this.showStatus(link || texts.running);
     output.dataset['exitCode'] = String(state.exitCode);
+
     const hasFailed = ![0, interrupted].includes(state.exitCode) && !state.isNotSimulated;
     this.result.toggleAttribute('data-failed', hasFailed);
     this.end(this.summarize(state), link && ' ', link);
@@ -141,6 +143,7 @@ export class BlockView {
   /** Resolves with undefined if the reader cancels, or if the block ends in the meantime. */
   ask<Answer>({ content, submit, read, other }: Form<Answer>): Promise<Answer | undefined> {
     this.cancelQuestion?.();
+
     const wasHidden = this.result.hidden;
     const form = element('form', {}, ...content, element('button', { class: 'primary' }, submit));
     return new Promise((resolve) => {
@@ -152,6 +155,7 @@ export class BlockView {
         this.footer.hidden = false;
         resolve(answer);
       };
+
       this.cancelQuestion = close;
       form.append(button(other.label, () => close(other.answer)));
       form.addEventListener('submit', (event) => {

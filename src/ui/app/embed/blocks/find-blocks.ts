@@ -15,9 +15,11 @@ function textOf(node: Node): string {
   if (node instanceof Text) return node.data;
   if (!(node instanceof HTMLElement) || node.matches(`${gutters}, button, style`)) return '';
   if (node.matches('br')) return '\n';
+
   const text = [...node.childNodes].map(textOf).join('');
   // Chroma's line numbers have no class when it writes inline styles.
   if (/^\s*\d+\s*$/.test(text) && node.matches('[style*="user-select"]')) return '';
+
   const isLine = node.matches('div, tr') && node.nextSibling?.nodeValue?.startsWith('\n') !== true;
   return isLine && !text.endsWith('\n') ? `${text}\n` : text;
 }
@@ -38,6 +40,7 @@ function layersOf(pre: Element, root: Element): Element[] {
     layers.push(outer);
     if (wrapperClass.test(outer.className) || outer.matches('pre, figure')) count = layers.length;
   }
+
   return layers.slice(0, count);
 }
 
@@ -45,6 +48,7 @@ function languageOf(layer: Element): string | undefined {
   const named = /\b(?:lang(?:uage)?-|highlight-(?:source-)?|sourceCode )([\w-]+)/.exec(
     layer.className,
   );
+
   return layer.getAttribute('data-lang') ?? layer.getAttribute('data-language') ?? named?.[1];
 }
 
@@ -62,6 +66,7 @@ function readBlock(pre: Element, root: Element): PageBlock {
   const titles = layers.flatMap((layer) =>
     ['title', 'data-title', 'data-filename'].map((name) => layer.getAttribute(name)),
   );
+
   return {
     wrapper,
     text: textOf(pre),

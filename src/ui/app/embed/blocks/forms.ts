@@ -27,6 +27,7 @@ export function editForm(block: Block, texts: Texts): Form<Block> {
     { rows, 'aria-label': texts.edit, spellcheck: 'false', autocapitalize: 'off' },
     text,
   );
+
   return {
     content: [field],
     submit: labelOf(block, texts),
@@ -77,6 +78,7 @@ export function placeholderForm(
     line.append(command.slice(shownTo, at), field);
     shownTo = at + text.length;
   }
+
   line.append(command.slice(shownTo));
   return {
     content: [element('p', {}, texts.fillIn(fields.map(({ text }) => text).join(', '))), line],

@@ -54,6 +54,7 @@ export class Panel {
   /** Starts the cluster if it hasn't already started. The panel stays invisible until `reveal`. */
   load(): void {
     if (this.frame !== undefined) return;
+
     const url = new URL(this.options.frameUrl);
     url.searchParams.set('lang', this.settings.language);
     url.searchParams.set('theme', this.settings.theme);
@@ -62,6 +63,7 @@ export class Panel {
     this.render();
     // Some client-side routers replace the whole body, which would destroy the cluster.
     if (!this.host.isConnected) document.documentElement.append(this.host);
+
     const message = textsByLanguage[this.settings.language].unreachable;
     this.loadTimer = window.setTimeout(
       () => this.receive({ type: 'failed', message }),
@@ -118,6 +120,7 @@ export class Panel {
   private receive(message: FromFrame): void {
     if (message.type === 'ready') {
       clearTimeout(this.loadTimer);
+
       const pending = this.pending ?? [];
       this.pending = undefined;
       for (const each of pending) this.send(each);

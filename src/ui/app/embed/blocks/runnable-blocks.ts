@@ -42,11 +42,13 @@ export class RunnableBlocks implements BlockActions {
 
   constructor(options: BlocksOptions) {
     this.options = options;
+
     const frameUrl = new URL('?embed=blocks', options.pageUrl);
     for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'setup']) {
       const value = options.setting(name);
       if (value !== null) frameUrl.searchParams.set(name, value);
     }
+
     this.panel = new Panel({
       frameUrl,
       styles: this.styles,
@@ -61,6 +63,7 @@ export class RunnableBlocks implements BlockActions {
   /** Adds the buttons, and keeps them up to date during client-side navigation. */
   start(): void {
     this.scan();
+
     let timer: number | undefined;
     new MutationObserver(() => {
       timer ??= window.setTimeout(() => {
@@ -73,6 +76,7 @@ export class RunnableBlocks implements BlockActions {
 
   async run(view: BlockView): Promise<void> {
     this.panel.reveal(view.wrapper);
+
     const earlier = this.above(view).filter(
       ({ runId, isPassedOver, isBusy, wrapper }) =>
         runId === undefined && !isPassedOver && !isBusy && wrapper.clientHeight > 0,
@@ -115,6 +119,7 @@ export class RunnableBlocks implements BlockActions {
     this.views = sources.flatMap(({ wrapper }, at) => {
       const block = blocks[at];
       if (block === undefined) return [];
+
       let view = this.views.find((each) => each.wrapper === wrapper);
       if (view === undefined || JSON.stringify(view.original) !== JSON.stringify(block)) {
         view = new BlockView(wrapper, block, this, this.styles, this.texts);
@@ -122,10 +127,12 @@ export class RunnableBlocks implements BlockActions {
         for (const type of ['pointerenter', 'focusin'])
           view.host.addEventListener(type, () => this.panel.load());
       }
+
       stale.delete(view);
       if (wrapper.nextSibling !== view.host) wrapper.after(view.host);
       return view;
     });
+
     for (const view of stale) {
       // Stop a running block: its Stop button is about to disappear, and the next page may need its
       // port.
@@ -133,6 +140,7 @@ export class RunnableBlocks implements BlockActions {
       view.reset();
       view.host.remove();
     }
+
     this.resizes.disconnect();
     for (const { wrapper, host } of this.views)
       for (const each of [wrapper, host]) this.resizes.observe(each);
@@ -159,10 +167,12 @@ export class RunnableBlocks implements BlockActions {
   /** Resolves to whether all of them passed. */
   private async runEarlier(earlier: readonly BlockView[], target: BlockView): Promise<boolean> {
     if (this.catchUp !== undefined) this.stop(this.catchUp.target);
+
     const catchUp = (this.catchUp = { target });
     for (const view of earlier) {
       if (view.runId !== undefined) continue;
       target.begin(this.texts.waiting);
+
       const hasPassed = await this.execute(view, true);
       if (this.catchUp !== catchUp) return false;
       if (hasPassed) continue;
@@ -170,6 +180,7 @@ export class RunnableBlocks implements BlockActions {
       target.end(this.texts.earlierFailed, ' ', this.linkTo(view));
       return false;
     }
+
     this.catchUp = undefined;
     return true;
   }
@@ -201,7 +212,9 @@ export class RunnableBlocks implements BlockActions {
           isNotSimulated: false,
         });
     }
+
     if (!('id' in message)) return;
+
     const { id } = message;
     const view = this.views.find(({ runId }) => runId === id);
     switch (message.type) {
@@ -230,11 +243,13 @@ export class RunnableBlocks implements BlockActions {
         text: await view.ask(placeholderForm(question.text, question.placeholders, this.texts)),
       };
     }
+
     const { name } = question;
     const files = this.options
       .files?.()
       .filter((file) => name === '' || `${file.name}/`.startsWith(`${name}/`));
     if (files?.length) return { files };
+
     const text = (await this.fetch(name)) ?? (view && (await this.offerBlocks(question, view)));
     return { files: text === undefined ? [] : [{ name, text }] };
   }

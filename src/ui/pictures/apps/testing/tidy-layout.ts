@@ -28,6 +28,7 @@ export function expectTidyLayout(spaces: readonly Space[]): void {
         nodes.flatMap((b) => (a !== b && overlap(a, b) ? `${a.key} ${b.key}` : [])),
       ),
     ).toEqual([]);
+
     // A curve stays within the bounding box of its two points.
     const crossings = wires.flatMap(({ wire, points }) =>
       points.slice(1).flatMap((to, at) => {
@@ -42,6 +43,7 @@ export function expectTidyLayout(spaces: readonly Space[]): void {
           ({ node, badges }) =>
             ![node, ...badges].some(({ ref }) => ref === wire.from || ref === wire.to),
         );
+
         return others.flatMap((node) =>
           overlap(span, node) ? `${wire.id} through ${node.key}` : [],
         );

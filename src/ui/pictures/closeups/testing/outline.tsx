@@ -35,9 +35,11 @@ function marksOf(element: Element): string[] {
 
 function textOf(node: Node): string {
   if (node.nodeType === node.TEXT_NODE) return node.textContent ?? '';
+
   const element = node as Element;
   if (element.tagName === 'WBR') return '';
   if (element.getAttribute('role') === 'img') return ` (${element.getAttribute('aria-label')}) `;
+
   const marks = marksOf(element);
   const inner = [...element.childNodes].map(textOf).join('');
   const edge = blocks.test(element.tagName) ? '\n' : ' ';

@@ -15,6 +15,7 @@ export function memoryStorage(items = new Map<string, string>()): WebStorage {
     setItem: (key: string, text: string) => void items.set(key, text),
     removeItem: (key: string) => void items.delete(key),
   };
+
   return new WebStorage(() => area as Storage);
 }
 
@@ -48,6 +49,7 @@ export class Browser {
       await (rest.at(-1) as () => Promise<void>)();
       if (this.holders.get(name) === tab) this.holders.delete(name);
     };
+
     return this.hasLocks ? ({ request } as LockManager) : undefined;
   }
 
@@ -93,6 +95,7 @@ export class Tab {
 
   constructor(browser: Browser, session: WebStorage) {
     this.session = session;
+
     const showDrafts = (drafts: Drafts): void => void (this.drafts = drafts);
     this.saver = new ClusterSaver({
       // A rejection stays unhandled, which fails the test.
@@ -118,6 +121,7 @@ export class Tab {
     if (typeof opened === 'string') return false;
     this.opened = opened;
     this.run = undefined;
+
     const { run } = opened.place;
     if (opened.crashedLastTime !== true)
       this.play(
@@ -135,6 +139,7 @@ export class Tab {
 
   enter(line: string): void {
     if (this.run === undefined) throw new Error('no cluster runs');
+
     const input = {
       atMs: (this.run.inputs.at(-1)?.atMs ?? 0) + 1000,
       command: { do: 'run', machine: 'laptop', line },

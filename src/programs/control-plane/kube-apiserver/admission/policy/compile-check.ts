@@ -27,6 +27,7 @@ function check(
   compile: (text: string) => Compiled,
 ): void {
   if ((expression ?? '').trim() === '') return;
+
   const problem = compileProblem(compile(expression as string));
   if (problem !== undefined) errors.push(invalid(field, expression, problem));
 }
@@ -69,6 +70,7 @@ export function validatingPolicyProblems(object: StoredObject): readonly FieldEr
   const { spec = {} } = object as AdmissionPolicy;
   const errors: Errors = [];
   checkShared(errors, spec);
+
   const parts = {
     hasParams: spec.paramKind !== undefined,
     variables: compileVariables(spec).types,
@@ -88,6 +90,7 @@ export function validatingPolicyProblems(object: StoredObject): readonly FieldEr
       environment.compileTo(text, string, nullType),
     ),
   );
+
   return errors;
 }
 
@@ -101,6 +104,7 @@ export function mutatingPolicyProblems(object: StoredObject): readonly FieldErro
       compileMutation(spec, mutation),
     );
   });
+
   return errors;
 }
 
@@ -110,5 +114,6 @@ export function webhookProblems(object: StoredObject): readonly FieldError[] {
   (object as WebhookConfiguration).webhooks?.forEach(({ matchConditions }, index) =>
     checkConditions(errors, `webhooks[${index}].matchConditions`, matchConditions, environment),
   );
+
   return errors;
 }

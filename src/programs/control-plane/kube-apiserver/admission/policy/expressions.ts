@@ -37,6 +37,7 @@ export class RequestValues {
       value = this.make(name);
       if (value !== undefined) this.known.set(name, value);
     }
+
     return value;
   };
 
@@ -100,13 +101,16 @@ class LazyVariables implements CelMap {
 
   get(key: CelValue): CelValue | undefined {
     if (typeof key !== 'string') return undefined;
+
     const program = this.programs.get(key);
     if (program === undefined) return undefined;
+
     let result = this.results.get(key);
     if (result === undefined) {
       result = cel().evaluate(program, this.names, this.budget);
       this.results.set(key, result);
     }
+
     if (result.error !== undefined)
       throw new CelError(
         `composited variable ${JSON.stringify(key)} fails to evaluate: ${result.error}`,
@@ -191,23 +195,28 @@ function kindOf(
 
 function optionsJson({ operation, dryRun }: AdmissionRequest): Json {
   if (operation === 'CONNECT') return null;
+
   const kind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' }[
     operation
   ];
+
   return { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun ? { dryRun: ['All'] } : {}) };
 }
 
 function namespaceJson(request: AdmissionRequest, { watchCaches }: AdmissionContext): Json {
   if (request.namespace === '' || (request.group === '' && request.resource === 'namespaces'))
     return null;
+
   const found = watchCaches.get('namespaces', '', request.namespace);
   if (found === undefined) return null;
+
   const {
     managedFields: _fields,
     ownerReferences: _owners,
     finalizers: _finalizers,
     ...metadata
   } = found.metadata;
+
   return {
     metadata: metadata as unknown as Json,
     spec: (found['spec'] ?? {}) as Json,
@@ -238,12 +247,14 @@ export function matchConditions(
   for (let index = 0; index < conditions.length; index++) {
     const program = programs[index];
     if (program === undefined) continue;
+
     const result = cel().evaluate(program, values.get, budget);
     if (budget.left < 0) return { error: outOfBudget };
     if (result.error !== undefined)
       errors.push(evaluationText(conditions[index]?.expression, result.error));
     else if (result.value !== true) matches = false;
   }
+
   if (!matches || errors.length === 0) return { matches };
   return { error: errors.length === 1 ? (errors[0] as string) : `[${errors.join(', ')}]` };
 }

@@ -66,6 +66,7 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
           matchResources(binding.spec.matchResources, current, context) === undefined
         )
           continue;
+
         const key = `${policy.metadata.name}/${binding.metadata.name}`;
         if (
           reinvocation.isSecond &&
@@ -73,11 +74,13 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
             reinvocation.left.get(key) === current.object)
         )
           continue;
+
         const object = yield* applyPolicy(policy, binding, match, current, context);
         reinvocation.left.set(key, object);
         if (object !== current.object) current = { ...current, object };
       }
     }
+
     return current.object === request.object
       ? undefined
       : {
@@ -105,6 +108,7 @@ function* applyPolicy(
   } catch (error) {
     if (!(error instanceof CelError)) throw error;
     if (spec.failurePolicy === 'Ignore') return object;
+
     const text = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${error.message}`;
     const { status } = forbidden(request, nameForErrors(request), text);
     throw new ApiError({
@@ -140,23 +144,28 @@ function compiled(policy: AdmissionPolicy): CompiledMutations {
     };
     compiledPolicies.set(policy, known);
   }
+
   return known;
 }
 
 const objectTypes = new Map<string, CelType>();
+
 /**
  * `Object`, `Object.spec` and so on accept any fields. The result is checked when it is decoded.
  */
 function objectType(name: string): CelType | undefined {
   if (name === 'JSONPatch') return patchType;
   if (name !== 'Object' && !name.startsWith('Object.')) return undefined;
+
   let type = objectTypes.get(name);
   if (type === undefined) {
     type = objectOf(name, () => dyn);
     objectTypes.set(name, type);
   }
+
   return type;
 }
+
 const patchFields: Readonly<Record<string, CelType>> = {
   op: string,
   path: string,
@@ -200,22 +209,26 @@ function* mutate(
   const spec = policy.spec ?? {};
   const parts = compiled(policy);
   yield* prepareMatch(match, request, context);
+
   const conditions = matchConditions(
     spec.matchConditions ?? [],
     parts.conditions,
     new RequestValues(request, context, match, param),
   );
   if (conditions.error !== undefined) throw new CelError(conditions.error);
+
   const own = ownResource(request, context);
   let object = request.object as StoredObject;
   if (!conditions.matches) return object;
   for (const [index, mutation] of (spec.mutations ?? []).entries()) {
     const program = parts.mutations[index];
     if (program === undefined) continue;
+
     // Each mutation sees the result of the previous one.
     const values = new RequestValues({ ...request, object }, context, match, param);
     const budget: Budget = { left: runtimeCostBudget };
     values.addVariables(parts.variables, budget);
+
     const result = cel().evaluate(program, values.get, budget);
     if (budget.left < 0) throw new CelError(outOfBudget);
     if (result.error !== undefined)
@@ -225,18 +238,21 @@ function* mutate(
           result.error,
         ),
       );
+
     const convertedObject = convert(object, own, match.resource) as StoredObject;
     const changed =
       mutation.patchType === 'JSONPatch'
         ? patched(convertedObject, toJson(result.value))
         : merged(convertedObject, toJson(result.value), patchSchemaOf(match.resource.declaration));
     if (sameJson(changed, convertedObject)) continue;
+
     const typed = decodeMutated(changed, request, match.resource);
     if (typeof typed === 'string') throw new CelError(`error applying patch: ${typed}`);
     yield* prepareConversion([typed], match.resource, own);
     object = convert(typed, match.resource, own) as StoredObject;
     yield* prepareConversion([object], own, match.resource);
   }
+
   return object;
 }
 
@@ -260,6 +276,7 @@ function merged(
     throw new CelError(
       `error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomic}`,
     );
+
   const { apiVersion, kind, metadata } = object;
   const whole = {
     ...(configuration as { readonly [key: string]: Json }),
@@ -288,13 +305,16 @@ function atomicPath(
       const found = atomicPath(item, schema?.item(), path);
       if (found !== undefined) return found;
     }
+
     return undefined;
   }
+
   if (typeof value !== 'object' || value === null) return undefined;
   if (schema?.mapType === 'atomic') return path;
   for (const [key, each] of Object.entries(value)) {
     const found = atomicPath(each as Json, schema?.field(key), `${path}.${key}`);
     if (found !== undefined) return found;
   }
+
   return undefined;
 }

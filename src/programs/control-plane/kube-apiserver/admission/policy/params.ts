@@ -18,6 +18,7 @@ export function* collectParams(
   { watchCaches, resources }: AdmissionContext,
 ): Task<readonly (StoredObject | undefined)[] | string> {
   if (kind === undefined || ref === undefined) return [undefined];
+
   const [group, version] =
     kind.apiVersion?.includes('/') === true
       ? (kind.apiVersion.split('/') as [string, string])
@@ -25,14 +26,18 @@ export function* collectParams(
   const resource = resources.findKind(group, version, kind.kind ?? '');
   if (resource === undefined)
     return `failed to find resource referenced by paramKind: '${kind.apiVersion ?? ''}, Kind=${kind.kind ?? ''}'`;
+
   const { declaration } = resource;
   if (!declaration.namespaced && (ref.namespace ?? '') !== '')
     return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
+
   const namespace = declaration.namespaced ? ref.namespace || request.namespace : '';
   if (declaration.namespaced && namespace === '')
     return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
+
   const cache = watchCaches.cache(declaration.storagePrefix);
   yield* cache.waitReady(1000);
+
   const selected =
     ref.selector === undefined
       ? [watchCaches.get(declaration.storagePrefix, namespace, ref.name ?? '')]

@@ -144,6 +144,7 @@ describe('validating policies', () => {
           matchResources: { namespaceSelector: { matchLabels: { strict: 'yes' } } },
         }),
       );
+
       const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', {
         body: deployment('a', 1),
       });
@@ -156,6 +157,7 @@ describe('validating policies', () => {
           metadata: { labels: { strict: 'yes' } },
         },
       );
+
       const failed = yield* createDeployment(client, 'b', 2);
       yield* client.patch(
         admission('validatingadmissionpolicies'),
@@ -166,6 +168,7 @@ describe('validating policies', () => {
           spec: { failurePolicy: 'Ignore' },
         },
       );
+
       return [warned.headers['warning'], failed, yield* createDeployment(client, 'b', 2)];
     });
     expect(result).toEqual([
@@ -192,6 +195,7 @@ describe('validating policies', () => {
         catching(function* () {
           yield* make(client, policy('dear', { matchConstraints: onMaps, ...spec }));
           yield* make(client, binding('dear', 'dear'));
+
           const refused = yield* catching(
             () =>
               client.create(maps, 'default', {
@@ -208,6 +212,7 @@ describe('validating policies', () => {
             ? refused.replace(/^.* denied request: /, '')
             : 'created';
         }, withStatus);
+
       return [
         yield* attempt({ validations: times(10, { expression: dear }) }),
         yield* attempt({ validations: times(11, { expression: dear }) }),
@@ -372,6 +377,7 @@ describe('mutating policies', () => {
       ];
     });
     expect(result).toEqual([{ team: 'a', 'x/y': 'a.b' }, ['c Always', 'side Always']]);
+
     const told = events
       .map(
         (event) =>
@@ -438,6 +444,7 @@ describe('mutating policies', () => {
         metadata: { name: 'l' },
         spec: { limits: [{ type: 'Container', defaultRequest: { cpu: '50m' } }] },
       } as Any);
+
       const onPods = {
         resourceRules: [
           { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
@@ -471,6 +478,7 @@ describe('mutating policies', () => {
         }[];
         volumes: { name: string }[];
       };
+
       return [
         volumes.length,
         containers.map(({ name, resources, volumeMounts }) => [

@@ -54,6 +54,7 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
     for (const policy of watchCaches.cache(policiesPrefix).list('') as readonly AdmissionPolicy[]) {
       const bound = bindings.filter(({ spec }) => spec?.policyName === policy.metadata.name);
       if (bound.length === 0) continue;
+
       const match = matchResources(policy.spec?.matchConstraints, request, context);
       if (match === undefined) continue;
       yield* prepareMatch(match, request, context);
@@ -77,6 +78,7 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
         );
       }
     }
+
     if (denials.length > 0) throw denied(request, denials[0] as Denial);
   },
 };
@@ -110,12 +112,14 @@ function* applyBinding(
     matchResources(binding.spec.matchResources, request, context) === undefined
   )
     return undefined;
+
   const spec = policy.spec ?? {};
   const params = yield* collectParams(spec.paramKind, binding.spec?.paramRef, request, context);
   if (typeof params === 'string')
     return spec.failurePolicy === 'Ignore'
       ? []
       : [{ message: `failed to configure binding: ${params}`, index: 0, denies: true }];
+
   const actions = binding.spec?.validationActions ?? [];
   const all: (Failure & { readonly denies: boolean })[] = [];
   const audited: Failure[] = [];
@@ -130,6 +134,7 @@ function* applyBinding(
       all.push({ ...failure, denies: actions.includes('Deny') });
     }
   }
+
   if (audited.length > 0) {
     const value = audited.map(({ message, index }) => ({
       message,
@@ -143,6 +148,7 @@ function* applyBinding(
       JSON.stringify(value),
     );
   }
+
   return all;
 }
 
@@ -167,6 +173,7 @@ function compiled(policy: AdmissionPolicy): CompiledPolicy {
     known = compilePolicy(policy.spec ?? {});
     compiledPolicies.set(policy, known);
   }
+
   return known;
 }
 
@@ -207,11 +214,13 @@ function evaluateAll(
   budget: Budget,
 ): readonly (Evaluated | undefined)[] | undefined {
   values.addVariables(parts.variables, budget);
+
   const results: (Evaluated | undefined)[] = [];
   for (const program of programs) {
     results.push(program && cel().evaluate(program, values.get, budget));
     if (budget.left < 0) return undefined;
   }
+
   return results;
 }
 
@@ -230,6 +239,7 @@ function validate(
   const conditions = matchConditions(spec.matchConditions ?? [], parts.conditions, values);
   if (conditions.error !== undefined) return onError(conditions.error, 0);
   if (!conditions.matches) return [];
+
   const budget: Budget = { left: runtimeCostBudget };
   const results = evaluateAll(
     parts.validations.map(({ program }) => program),
@@ -238,6 +248,7 @@ function validate(
     budget,
   );
   if (results === undefined) return onError(outOfBudget, 0);
+
   // Messages are evaluated for passing validations too. If that exceeds the budget, all validations
   // fail.
   const messages = evaluateAll(
@@ -261,12 +272,14 @@ function validate(
         index,
       });
   });
+
   return annotate(policy, parts, values, context, failures, onError);
 }
 
 function failureMessage(validation: Validation, made: Evaluated | undefined): string {
   const text = typeof made?.value === 'string' ? made.value.trim() : '';
   if (text !== '' && text.length <= maxMessageBytes && !text.includes('\n')) return text;
+
   const fixed = (validation.message ?? '').trim();
   return fixed === '' ? `failed expression: ${(validation.expression ?? '').trim()}` : fixed;
 }
@@ -287,6 +300,7 @@ function annotate(
     { left: runtimeCostBudget },
   );
   if (results === undefined) return onError(outOfBudget, 0);
+
   const all = [...failures];
   parts.annotations.forEach(({ key }, index) => {
     const result = results[index];
@@ -304,5 +318,6 @@ function annotate(
         result.value.trim().slice(0, maxAnnotationBytes),
       );
   });
+
   return all;
 }

@@ -33,6 +33,7 @@ export function makeReview(
   const version = webhook.admissionReviewVersions?.find((each) => versions.includes(each));
   if (version === undefined)
     throw new WebhookError('webhook does not accept known AdmissionReview versions (v1, v1beta1)');
+
   const uid = randomUuid(context.host.random);
   const own = ownResource(request, context);
   const apiVersion = `admission.k8s.io/${version}`;
@@ -68,11 +69,13 @@ export function readVerdict(
     );
   if (typeof body['response'] !== 'object' || body['response'] === null)
     throw invalid('webhook response was absent');
+
   const response = fieldsOf(body['response']);
   if (response['uid'] !== uid)
     throw invalid(
       `expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(text(response['uid']))}`,
     );
+
   const patch = mutating ? readPatch(response, invalid) : undefined;
   const warnings = Array.isArray(response['warnings'])
     ? response['warnings'].filter((each): each is string => typeof each === 'string')
@@ -82,6 +85,7 @@ export function readVerdict(
       (each): each is [string, string] => typeof each[1] === 'string',
     ),
   );
+
   return {
     allowed: response['allowed'] === true,
     patch,
@@ -105,6 +109,7 @@ function readPatch(
       throw invalid('webhook returned response.patchType but not response.patch');
     return undefined;
   }
+
   if (type !== 'JSONPatch')
     throw invalid(`webhook returned invalid response.patchType of ${JSON.stringify(text(type))}`);
   // In a real response it's base64-encoded JSON, but a simulated program may pass the list itself.

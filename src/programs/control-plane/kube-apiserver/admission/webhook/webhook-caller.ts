@@ -65,6 +65,7 @@ export class WebhookCaller {
       );
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
+
       // ECONNREFUSED on loopback means that the port isn't relayed. The relay listens on each
       // allowed port, and reports a real refusal with a different code.
       const isUnrelayed =
@@ -77,8 +78,10 @@ export class WebhookCaller {
         `failed to call webhook: Post ${JSON.stringify(endpoint.url)}: ${text}${isUnrelayed ? `. ${unrelayedPort}` : ''}`,
       );
     }
+
     if (response.status !== 200)
       throw new WebhookError(`failed to call webhook: ${statusText(response)}`);
+
     const body = asObject(response.body);
     if (body === undefined)
       throw new WebhookError(
@@ -96,6 +99,7 @@ export class WebhookCaller {
       const url = `https://${host}:${port}${path}?timeout=${seconds}s`;
       return { target: this.addressOf(namespace, name, port, url), serverName: host, path, url };
     }
+
     const match = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?(\/.*)?$/.exec(clientConfig?.url ?? '');
     const [, host = '', port = '443', given = '/'] = match ?? [];
     // client-go cleans the path. envtest relies on that: it writes `https://host:port//mutate`.
@@ -103,6 +107,7 @@ export class WebhookCaller {
       .split('/')
       .filter((part) => part !== '')
       .join('/')}`;
+
     return {
       target: `${host}:${port}`,
       serverName: host,
@@ -122,6 +127,7 @@ export class WebhookCaller {
     const fail = (why: string): WebhookError =>
       new WebhookError(`failed to call webhook: Post ${JSON.stringify(url)}: ${why}`);
     if (found === undefined) throw fail(`service ${JSON.stringify(name)} not found`);
+
     const spec = found['spec'] as ServiceSpec;
     if (spec.type === 'ExternalName') return `${spec.externalName ?? ''}:${port}`;
     if ((spec.clusterIP ?? '') === '' || spec.clusterIP === 'None')
@@ -141,6 +147,7 @@ export class WebhookCaller {
           this.clients.delete(old);
           break;
         }
+
       // Without a bundle only the system's CAs are trusted, and the simulation has none.
       const authorities = decodeBase64(caBundle ?? '') ?? '';
       const tls = { trust: decodeCertificates(authorities), authorities };
@@ -152,6 +159,7 @@ export class WebhookCaller {
       });
       this.clients.set(key, client);
     }
+
     return client;
   }
 }
@@ -162,6 +170,7 @@ const unrelayedPort =
 function statusText({ status, body }: HttpResponse): string {
   if (status === 404) return 'the server could not find the requested resource';
   if (status === 503) return 'the server is currently unable to handle the request';
+
   const text = typeof body === 'string' ? body.trim() : '';
   return status >= 500
     ? `an error on the server (${JSON.stringify(text === '' ? 'unknown' : text)}) has prevented the request from succeeding`

@@ -28,6 +28,7 @@ const hook: Program = {
       function* (request) {
         const asked = (request.body as Any)['request'];
         if (request.path === '/slow') yield* host.clock.sleep(3000);
+
         const labels = asked.object?.metadata.labels ?? {};
         const answers: Record<string, object> = {
           '/deny': {
@@ -64,6 +65,7 @@ const hook: Program = {
               response: { uid: 'other', allowed: true },
             },
           };
+
         const answer = answers[request.path];
         return answer === undefined
           ? { status: 404, headers: {}, body: '' }
@@ -79,6 +81,7 @@ const hook: Program = {
       },
       { tls: { own } },
     );
+
     return 0;
   },
 };
@@ -138,9 +141,11 @@ describe('validating webhooks', () => {
           matchConditions: [{ name: 'c', expression: "object.metadata.name != 'exempt'" }],
         }),
       );
+
       const warned = yield* client.raw('POST', '/api/v1/namespaces/default/configmaps', {
         body: map('good'),
       });
+
       return [
         warned.headers['warning'],
         yield* catching(
@@ -156,6 +161,7 @@ describe('validating webhooks', () => {
       '403 Forbidden: admission webhook "deny.hook.example" denied the request: no CREATE of configmaps by kubernetes-admin',
       'exempt',
     ]);
+
     const told = events
       .map((event) => event.data as unknown as { type: string; webhook?: string; answer?: string })
       .filter(({ type }) => type === 'apiserver.webhook');
@@ -170,6 +176,7 @@ describe('validating webhooks', () => {
       const name = `w${Object.keys(more).length}${path.slice(1)}`.replace(/[^a-z0-9]/g, '');
       return run(function* (client) {
         yield* configure(client, 'Validating', name, webhook(path, more));
+
         const answer = yield* catching(() => client.create(maps, 'default', map(name)), withStatus);
         yield* client.delete(
           {
@@ -180,9 +187,11 @@ describe('validating webhooks', () => {
           '',
           name,
         );
+
         return typeof answer === 'string' ? answer : answer.metadata.name;
       });
     };
+
     const failed = '500 InternalError: Internal error occurred: failed calling webhook';
     expect(attempt('/missing')).toBe(
       `${failed} "missing.hook.example": failed to call webhook: the server could not find the requested resource`,
@@ -265,6 +274,7 @@ describe('mutating webhooks', () => {
           clientConfig: { url: 'https://10.0.0.50:8443/label', caBundle },
         }),
       );
+
       const made = yield* client.create<Any>(maps, 'default', map('m', { x: 'y' }));
       return made.metadata.labels;
     });
@@ -277,9 +287,11 @@ describe('mutating webhooks', () => {
     const { run } = world();
     const result = run(function* (client) {
       yield* configure(client, 'Mutating', 'a', webhook('/label'));
+
       const made = yield* client.create<Any>(maps, 'default', map('m'), {
         query: { dryRun: 'All' },
       });
+
       return [
         made.metadata.labels,
         yield* catching(() => client.get(maps, 'default', 'm'), withStatus),

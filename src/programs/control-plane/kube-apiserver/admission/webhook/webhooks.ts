@@ -61,8 +61,10 @@ export const mutatingWebhook: AdmissionPlugin = {
           reinvocation.left.get(hook.key) === current.object)
       )
         continue;
+
       const match = yield* matchWebhook(hook.webhook, current, context);
       if (match === undefined) continue;
+
       const verdict = yield* ask(hook, current, match, context, true);
       const object =
         verdict?.patch === undefined
@@ -80,6 +82,7 @@ export const mutatingWebhook: AdmissionPlugin = {
       if (object !== undefined) reinvocation.left.set(hook.key, object);
       if (object !== current.object) current = { ...current, object };
     }
+
     return current.object === request.object
       ? undefined
       : {
@@ -99,7 +102,9 @@ export const validatingWebhook: AdmissionPlugin = {
       const match = yield* matchWebhook(hook.webhook, request, context);
       if (match !== undefined) asked.push({ hook, match });
     }
+
     if (asked.length === 0) return;
+
     // Call the webhooks in parallel. The first denial wins.
     const answers = context.host.tasks.mailbox<ApiError | undefined>();
     for (const { hook, match } of asked)
@@ -127,6 +132,7 @@ function* matchWebhook(
 ): Task<Match | undefined> {
   const { matchPolicy, namespaceSelector, objectSelector, rules } = webhook;
   if (rules === undefined || rules.length === 0) return undefined;
+
   const match = matchResources(
     {
       ...definedFields({ matchPolicy, namespaceSelector, objectSelector }),
@@ -137,6 +143,7 @@ function* matchWebhook(
   );
   yield* prepareMatch(match, request, context);
   if (match === undefined || (webhook.matchConditions ?? []).length === 0) return match;
+
   const values = new RequestValues(request, context, match);
   const result = matchConditions(webhook.matchConditions ?? [], conditionPrograms(webhook), values);
   if (result.error === undefined) return result.matches ? match : undefined;
@@ -145,6 +152,7 @@ function* matchWebhook(
 }
 
 const compiledConditions = new WeakMap<Webhook, readonly (Program | undefined)[]>();
+
 function conditionPrograms(webhook: Webhook): readonly (Program | undefined)[] {
   let known = compiledConditions.get(webhook);
   if (known === undefined) {
@@ -154,6 +162,7 @@ function conditionPrograms(webhook: Webhook): readonly (Program | undefined)[] {
     );
     compiledConditions.set(webhook, known);
   }
+
   return known;
 }
 
@@ -171,6 +180,7 @@ function* ask(
   const { host } = context;
   if (request.dryRun && webhook.sideEffects !== 'None' && webhook.sideEffects !== 'NoneOnDryRun')
     throw badRequest(`admission webhook ${JSON.stringify(webhook.name)} does not support dry run`);
+
   const from = host.clock.nowMs();
   const traceAnswer = (answer: string): void =>
     void host.trace.emit<ApiserverEvent>({
@@ -198,8 +208,10 @@ function* ask(
     host.output.error(
       `Failed calling webhook, failing open ${webhook.name}: failed calling webhook ${JSON.stringify(webhook.name)}: ${error.message}\n`,
     );
+
     return undefined;
   }
+
   for (const text of verdict.warnings) context.warn(text);
   for (const [key, value] of Object.entries(verdict.annotations))
     context.annotate(`${webhook.name}/${key}`, value);
@@ -238,8 +250,10 @@ function* applyPatch(
   const convertedObject = convert(request.object, own, match.resource);
   if (convertedObject === undefined)
     throw internalError('patch failed: there is no object to patch');
+
   const result = applyJsonPatch(convertedObject as unknown as Json, patch);
   if ('problem' in result) throw internalError(result.problem);
+
   const typed = decodeMutated(result.value as unknown as StoredObject, request, match.resource);
   if (typeof typed === 'string') throw internalError(typed);
   yield* prepareConversion([typed], match.resource, own);

@@ -24,8 +24,10 @@ export const balancedAllocation: Plugin = {
 function balance(node: NodeInfo, milliCpu: number, memory: number): number {
   const { allocatable } = node;
   if (allocatable.milliCpu === 0 || allocatable.memory === 0) return maxNodeScore;
+
   const deviation = Math.abs(
     (Math.min(milliCpu / allocatable.milliCpu, 1) - Math.min(memory / allocatable.memory, 1)) / 2,
   );
+
   return Math.trunc((1 - deviation) * maxNodeScore);
 }

@@ -84,6 +84,7 @@ export class Allocator {
         const choices =
           candidates.get(request) ?? this.candidatesFor(demand.claim, request, offers);
         candidates.set(request, choices);
+
         const count = request.allocationMode === 'All' ? choices.length : (request.count ?? 1);
         const total = count + chosen.filter(({ claim }) => claim === demand.claim).length;
         if (total <= maxDevicesPerClaim) return count > 0 && choose(index, choices, count);
@@ -93,6 +94,7 @@ export class Allocator {
         );
       });
     };
+
     /**
      * Takes `count` of the choices for the request at `index`, such that the later requests can be
      * satisfied too.
@@ -106,6 +108,7 @@ export class Allocator {
         if (choose(index, choices.slice(position + 1), count - 1)) return true;
         chosen.pop();
       }
+
       return false;
     };
 
@@ -144,6 +147,7 @@ export class Allocator {
             0,
         ),
     );
+
     return matching.every(isFree) ? matching.map((offer) => ({ claim, request, offer })) : [];
   }
 
@@ -158,6 +162,7 @@ export class Allocator {
       this.compiled.set(expression, compiled);
       if (compiled.program === undefined)
         throw filterError(`${owner}: selector #${index}: CEL compile error: ${compiled.error}`);
+
       const result = matchDevice(compiled.program, driver, device);
       if (typeof result === 'string')
         throw filterError(`${owner}: selector #${index}: CEL runtime error: ${result}`);
@@ -173,12 +178,14 @@ export class Allocator {
       return false;
     // Admin access doesn't make a device unavailable to others.
     if (request.adminAccess) return true;
+
     const rivals = chosen.filter((other) => !other.request.adminAccess).map((other) => other.offer);
     if (rivals.includes(offer)) return false;
     return offer.consumes.every(({ counter, nanos, limitNanos }) => {
       const shares = rivals
         .flatMap(({ consumes }) => consumes)
         .filter((share) => share.counter === counter);
+
       return (
         shares.reduce(
           (sum, share) => sum + share.nanos,
@@ -210,6 +217,7 @@ export class Allocator {
     const fromClaim = (claim.spec.devices?.config ?? [])
       .filter((entry) => requests.some(({ name }) => appliesTo(entry.requests, name)))
       .map((entry) => ({ source: 'FromClaim' as const, ...entry }));
+
     return definedFields({
       devices: definedFields({
         results: nonEmpty(results),
@@ -227,12 +235,15 @@ function holds(
 ): boolean {
   const isCovered = ({ request }: Choice): boolean => appliesTo(requests, request.name);
   if (!isCovered(choice)) return true;
+
   const valueOf = ({ offer: { driver, device } }: Choice): string | undefined => {
     const found = Object.entries(device.attributes ?? {}).find(
       ([key]) => qualified(key, driver) === (matchAttribute ?? distinctAttribute),
     );
+
     return found && JSON.stringify(found[1]);
   };
+
   const value = valueOf(choice);
   const others = siblings.filter(isCovered).map(valueOf);
   return (
@@ -254,10 +265,12 @@ function computeNodeSelector(
         { matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] },
       ],
     };
+
   const terms = [
     ...new Set(choices.flatMap(({ offer }) => offer.reach.nodeSelector?.nodeSelectorTerms ?? [])),
   ];
   if (terms.length === 0) return undefined;
+
   const matchExpressions = nonEmpty(terms.flatMap((term) => term.matchExpressions ?? []));
   return {
     nodeSelectorTerms: [

@@ -43,6 +43,7 @@ function offersOf(slices: readonly ResourceSlice[]): readonly Offer[] {
     .map(({ spec }) => spec)
     .filter(({ pool }) => (pool.generation ?? 0) === generation);
   if (specs.length !== specs[0]?.pool.resourceSliceCount) return [];
+
   const sets = new Map(
     specs
       .flatMap((spec) => spec.sharedCounters ?? [])
@@ -57,6 +58,7 @@ function offersOf(slices: readonly ResourceSlice[]): readonly Offer[] {
         limitNanos: quantityOf(sets.get(counterSet)?.[name]?.value).nanos,
       })),
     );
+
   return specs.flatMap((spec) =>
     (spec.devices ?? []).map((device) => ({
       id: deviceId(driver, pool.name, device.name),
@@ -85,6 +87,7 @@ export class Inventory {
   on(node: Place): readonly Offer[] {
     const attached =
       this.byNode.get('')?.filter(({ reach }) => selects(reach.nodeSelector, node)) ?? [];
+
     return [...(this.byNode.get(node.name) ?? []), ...attached];
   }
 }

@@ -18,6 +18,7 @@ export const dynamicResources: Plugin = {
   filter: {
     prepare({ pod }, { devices }) {
       if (!pod.spec.resourceClaims?.length) return skip;
+
       const needs = devices?.needs(pod) ?? cannotAllocate;
       return typeof needs === 'string'
         ? { kind: 'refuse', refusal: refusal(needs) }
@@ -50,6 +51,7 @@ export const dynamicResources: Plugin = {
             score +=
               maxAlternatives - alternativesOf(request).findIndex(({ name }) => granted.has(name));
       }
+
       return score;
     },
     normalize: (_needs, scores) => normalizeDefault(scores, false),

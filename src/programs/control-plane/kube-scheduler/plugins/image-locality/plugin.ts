@@ -23,6 +23,7 @@ export const imageLocality: Plugin = {
             nodes: state.nodes,
           });
       }
+
       return images;
     },
     score: (
@@ -31,6 +32,7 @@ export const imageLocality: Plugin = {
       node: NodeInfo,
     ) => {
       if (images.length === 0) return 0;
+
       let sum = 0;
       for (const { bytes, nodes } of images) if (nodes.has(node.name)) sum += bytes;
       const largest = largestPerContainer * pod.images.length;

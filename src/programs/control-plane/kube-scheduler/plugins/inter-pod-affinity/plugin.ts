@@ -35,12 +35,14 @@ export const interPodAffinity: Plugin = {
     prepare: (pod: PodInfo, view: ClusterView): Prepared<FilterState> => {
       const hasOwnTerms = pod.requiredAffinity.length > 0 || pod.requiredAntiAffinity.length > 0;
       if (!hasOwnTerms && view.cache.antiAffinityPods === 0) return skip;
+
       const state: FilterState = {
         view,
         affinity: new Map(),
         antiAffinity: new Map(),
         existing: new Map(),
       };
+
       for (const node of view.cache.nodes()) {
         for (const other of node.withRequiredAntiAffinity)
           countExisting(state, pod, other, node, 1);
@@ -48,6 +50,7 @@ export const interPodAffinity: Plugin = {
         for (const { group, all } of node.groups.values())
           countOwn(state, pod, group.namespace, group.labels, node, all);
       }
+
       return hasOwnTerms || state.existing.size > 0 ? { kind: 'state', state } : skip;
     },
     check: (state: FilterState, pod: PodInfo, node: NodeInfo) => {
@@ -57,10 +60,12 @@ export const interPodAffinity: Plugin = {
         if (value !== undefined && (state.antiAffinity.get(`${topologyKey}\n${value}`) ?? 0) > 0)
           return antiAffinityRefusal;
       }
+
       if (state.existing.size > 0) {
         for (const [key, value] of Object.entries(node.labels))
           if ((state.existing.get(`${key}\n${value}`) ?? 0) > 0) return existingRefusal;
       }
+
       return undefined;
     },
     adjust: (
@@ -100,6 +105,7 @@ export const interPodAffinity: Plugin = {
           if (matches(term, target.namespace, target.labels, view))
             addToDomain(scores, term.topologyKey, node, -weight * count);
       };
+
       for (const node of hasOwnTerms ? view.cache.nodes() : view.cache.nodesWithAffinity()) {
         if (hasOwnTerms)
           for (const { group, all } of node.groups.values()) addPreferences(node, pod, group, all);
@@ -111,6 +117,7 @@ export const interPodAffinity: Plugin = {
           addPreferences(node, other, pod, 1);
         }
       }
+
       return scores.size === 0 ? undefined : scores;
     },
     score: (scores: Counts, _pod: PodInfo, node: NodeInfo) => {
@@ -161,6 +168,7 @@ function matches(
 function addToDomain(counts: Counts, topologyKey: string, node: NodeInfo, by: number): void {
   const value = node.labels[topologyKey];
   if (value === undefined) return;
+
   const key = `${topologyKey}\n${value}`;
   const sum = (counts.get(key) ?? 0) + by;
   counts.set(key, sum);
@@ -194,6 +202,7 @@ function countOwn(
     for (const { topologyKey } of pod.requiredAffinity)
       addToDomain(state.affinity, topologyKey, node, by);
   }
+
   for (const term of pod.requiredAntiAffinity)
     if (matches(term, namespace, labels, state.view))
       addToDomain(state.antiAffinity, term.topologyKey, node, by);
@@ -206,6 +215,7 @@ function satisfiesAffinity(state: FilterState, pod: PodInfo, node: NodeInfo): bo
     if (value === undefined) return false;
     if ((state.affinity.get(`${topologyKey}\n${value}`) ?? 0) <= 0) hasAllNeighbors = false;
   }
+
   if (hasAllNeighbors) return true;
   // The first pod of a group with self-affinity must be allowed to start somewhere.
   for (const count of state.affinity.values()) if (count > 0) return false;

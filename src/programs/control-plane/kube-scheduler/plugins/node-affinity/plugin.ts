@@ -20,6 +20,7 @@ export const nodeAffinity: Plugin = {
   filter: {
     prepare: (pod: PodInfo): Prepared<undefined> => {
       if (pod.nodeMatches === undefined) return skip;
+
       const only = namedNodes(pod);
       if (only?.size === 0)
         return {
@@ -58,6 +59,7 @@ function namedNodes(pod: PodInfo): ReadonlySet<string> | undefined {
     pod.pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
       ?.nodeSelectorTerms;
   if (terms === undefined || terms.length === 0) return undefined;
+
   const names = new Set<string>();
   for (const { matchFields } of terms) {
     const [pin, ...others] = (matchFields ?? []).filter(
@@ -67,5 +69,6 @@ function namedNodes(pod: PodInfo): ReadonlySet<string> | undefined {
     for (const name of pin.values ?? [])
       if (others.every(({ values }) => values?.includes(name))) names.add(name);
   }
+
   return names;
 }

@@ -37,5 +37,6 @@ function clashes(
         return true;
     }
   }
+
   return false;
 }

@@ -24,6 +24,7 @@ export const nodeResourcesFit: Plugin = {
       );
       const weights =
         (node.allocatable.milliCpu > 0 ? 1 : 0) + (node.allocatable.memory > 0 ? 1 : 0);
+
       return weights === 0 ? 0 : Math.trunc((cpu + memory) / weights);
     },
   },
@@ -53,6 +54,7 @@ function missing(pod: PodInfo, node: NodeInfo): Refusal | undefined {
   let reasons: string[] | undefined;
   let unresolvable = false;
   if (node.pods.size + 1 > node.allowedPods) reasons = ['Too many pods'];
+
   const { requests } = pod;
   const { allocatable, requested } = node;
   const need = (name: string, wanted: number, used: number, capacity: number): void => {
@@ -60,6 +62,7 @@ function missing(pod: PodInfo, node: NodeInfo): Refusal | undefined {
     (reasons ??= []).push(`Insufficient ${name}`);
     if (wanted > capacity) unresolvable = true;
   };
+
   if (requests.milliCpu > 0)
     need('cpu', requests.milliCpu, requested.milliCpu, allocatable.milliCpu);
   if (requests.memory > 0) need('memory', requests.memory, requested.memory, allocatable.memory);
@@ -75,5 +78,6 @@ function missing(pod: PodInfo, node: NodeInfo): Refusal | undefined {
       if (wanted > 0)
         need(name, wanted, requested.scalar?.get(name) ?? 0, allocatable.scalar?.get(name) ?? 0);
   }
+
   return reasons === undefined ? undefined : { reasons, unresolvable };
 }

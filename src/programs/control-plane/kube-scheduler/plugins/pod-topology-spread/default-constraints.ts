@@ -11,6 +11,7 @@ const noConstraints: readonly SpreadConstraint[] = [];
 export function defaultConstraints(pod: PodInfo, view: ClusterView): readonly SpreadConstraint[] {
   const matches = sharedSelector(pod, view);
   if (matches === undefined) return noConstraints;
+
   const common = { matches, minDomains: 1, honorAffinity: true, honorTaints: false };
   return [
     merged(common, { topologyKey: 'kubernetes.io/hostname', maxSkew: 3 }),
@@ -26,6 +27,7 @@ function sharedSelector(pod: PodInfo, view: ClusterView): Matcher | undefined {
     if (selector === undefined || Object.keys(selector).length === 0) continue;
     if (compileSelector({ matchLabels: selector })(pod.labels)) addLabels(requirements, selector);
   }
+
   const controller = view.controllerOf(pod.pod);
   if (controller !== undefined) {
     if (controller.kind === 'ReplicationController')
@@ -39,6 +41,7 @@ function sharedSelector(pod: PodInfo, view: ClusterView): Matcher | undefined {
       requirements.push(...(selector.matchExpressions ?? []));
     }
   }
+
   return requirements.length === 0 ? undefined : compileRequirements(requirements);
 }
 

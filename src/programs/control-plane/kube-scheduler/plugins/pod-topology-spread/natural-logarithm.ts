@@ -19,6 +19,7 @@ function compute(whole: number): number {
     m /= 2;
     exponent++;
   }
+
   const t = (m - 1) / (m + 1);
   const square = t * t;
   let sum = 0;

@@ -45,16 +45,19 @@ export const podTopologySpread: Plugin = {
   filter: {
     prepare: (pod: PodInfo, view: ClusterView): Prepared<readonly Domain[]> => {
       if (pod.hardSpread.length === 0) return skip;
+
       const domains = pod.hardSpread.map((constraint): Domain => ({
         constraint,
         selfMatches: constraint.matches(pod.labels),
         counts: new Map(),
         minimum: 0,
       }));
+
       for (const node of view.cache.nodes()) {
         if (!hasAllKeys(node, pod.hardSpread)) continue;
         for (const { constraint, counts } of domains) {
           if (!isEligible(constraint, pod, node)) continue;
+
           const value = node.labels[constraint.topologyKey] ?? '';
           counts.set(
             value,
@@ -62,6 +65,7 @@ export const podTopologySpread: Plugin = {
           );
         }
       }
+
       for (const domain of domains) setMinimum(domain);
       return { kind: 'state', state: domains };
     },
@@ -72,6 +76,7 @@ export const podTopologySpread: Plugin = {
         if ((counts.get(value) ?? 0) + (selfMatches ? 1 : 0) - minimum > constraint.maxSkew)
           return skewRefusal;
       }
+
       return undefined;
     },
     adjust: (
@@ -90,6 +95,7 @@ export const podTopologySpread: Plugin = {
       return domains.map((domain) => {
         if (!domain.constraint.matches(other.labels) || !isEligible(domain.constraint, pod, node))
           return domain;
+
         const value = node.labels[domain.constraint.topologyKey] ?? '';
         const copy = { ...domain, counts: new Map(domain.counts) };
         copy.counts.set(value, (copy.counts.get(value) ?? 0) + sign);
@@ -108,6 +114,7 @@ export const podTopologySpread: Plugin = {
       const own = (pod.pod.spec.topologySpreadConstraints ?? []).length > 0;
       const constraints = own ? pod.softSpread : defaultConstraints(pod, view);
       if (constraints.length === 0) return undefined;
+
       const ignored = new Set<string>();
       const domains = constraints.map((): Map<string, number> => new Map());
       for (const node of feasible) {
@@ -115,10 +122,12 @@ export const podTopologySpread: Plugin = {
           ignored.add(node.name);
           continue;
         }
+
         constraints.forEach(({ topologyKey }, index) => {
           if (topologyKey !== hostname) domains[index]?.set(node.labels[topologyKey] ?? '', 0);
         });
       }
+
       // Skip counting if no feasible node has the label, as in a cluster without zones. Only their
       // labels are looked up.
       if (
@@ -139,6 +148,7 @@ export const podTopologySpread: Plugin = {
           });
         }
       }
+
       return {
         ignored,
         constraints: constraints.map((constraint, index) => {
@@ -146,22 +156,26 @@ export const podTopologySpread: Plugin = {
           // Weight by the number of domains, so that topologies of different sizes are comparable.
           const size =
             constraint.topologyKey === hostname ? feasible.length - ignored.size : counts.size;
+
           return { constraint, counts, weight: naturalLogarithm(size + 2) };
         }),
       };
     },
     score: (state: ScoreState, pod: PodInfo, node: NodeInfo) => {
       if (state.ignored.has(node.name)) return 0;
+
       let score = 0;
       for (const { constraint, weight, counts } of state.constraints) {
         const value = node.labels[constraint.topologyKey];
         if (value === undefined) continue;
+
         const count =
           constraint.topologyKey === hostname
             ? node.countLive(constraint.matches, pod.namespace)
             : (counts.get(value) ?? 0);
         score += count * weight + (constraint.maxSkew - 1);
       }
+
       return Math.round(score);
     },
     normalize: (state: ScoreState, scores: number[], nodes: readonly NodeInfo[]) => {
@@ -172,6 +186,7 @@ export const podTopologySpread: Plugin = {
         min = Math.min(min, scores[index] ?? 0);
         max = Math.max(max, scores[index] ?? 0);
       }
+
       for (let index = 0; index < scores.length; index++) {
         if (state.ignored.has(nodes[index]?.name ?? '')) scores[index] = 0;
         else
@@ -208,6 +223,7 @@ function isEligible(constraint: SpreadConstraint, pod: PodInfo, node: NodeInfo):
     for (const taint of node.taints)
       if (!tolerates(pod.pod.spec.tolerations ?? [], taint)) return false;
   }
+
   return true;
 }
 

@@ -33,6 +33,7 @@ export const volumeRestrictions: Plugin = {
     prepare: ({ pod, namespace }: PodInfo, { volumes, cache }: ClusterView): Prepared<State> => {
       const needs = volumes.needs(pod);
       if (typeof needs !== 'object' || needs.exclusive.length === 0) return skip;
+
       let users = 0;
       for (const node of cache.nodes())
         for (const other of node.pods.values())

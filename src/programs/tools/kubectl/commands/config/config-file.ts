@@ -30,6 +30,7 @@ function outlineOf(document: Fields): KubeconfigOutline {
         pick((entry[inner] ?? {}) as Fields),
       ]),
     );
+
   return {
     'current-context': current(document),
     contexts: byName('context', (fields) => fields),
@@ -70,8 +71,10 @@ export function withEntry(
       if (value === undefined) delete result[key];
       else result[key] = value;
     }
+
     return result;
   };
+
   const exists = entries.some((entry) => entry['name'] === name);
   return {
     ...document,

@@ -25,6 +25,7 @@ import { setContext, setCluster, setCredentials } from './set-entries.ts';
 
 function redact(document: Fields, raw: boolean): Fields {
   if (raw) return document;
+
   const hide = (fields: object): Fields => {
     const result: Record<string, unknown> = { ...fields };
     for (const key of ['client-certificate-data', 'client-key-data', 'certificate-authority-data'])
@@ -33,6 +34,7 @@ function redact(document: Fields, raw: boolean): Fields {
       if (result[key] !== undefined) result[key] = 'REDACTED';
     return result;
   };
+
   return {
     ...document,
     clusters: entriesOf(document, 'clusters').map((each) => ({
@@ -60,9 +62,11 @@ const view: Command = {
   *run(k, flags) {
     if (flags.args.length > 0)
       throw usageError('kubectl config view', `unexpected arguments: [${flags.args.join(' ')}]`);
+
     const file = readKubeconfig(k.host, k.flags, true);
     if (!flags.bool('merge') && !file.explicit)
       throw new CommandError('if merge==false a precise file must be specified');
+
     let document: Fields = file.document;
     if (flags.bool('minify')) {
       const name = flags.string('context') || current(document);
@@ -73,12 +77,14 @@ const view: Command = {
             ? 'current-context must exist in order to minify'
             : `cannot locate context ${name}`,
         );
+
       const only = (list: 'clusters' | 'users', what: 'cluster' | 'user'): Fields[] => {
         const wanted = context[what] ?? '';
         if (wanted !== '' && entryOf(document, list, String(wanted)) === undefined)
           throw new CommandError(`cannot locate ${what} ${String(wanted)}`);
         return entriesOf(document, list).filter((each) => each['name'] === wanted);
       };
+
       document = {
         ...document,
         'current-context': name,
@@ -87,6 +93,7 @@ const view: Command = {
         users: only('users', 'user'),
       };
     }
+
     const shown = canonical(
       flags.bool('flatten') ? flattened(k, file, document) : redact(document, flags.bool('raw')),
     );
@@ -107,6 +114,7 @@ function flattened(k: Kubectl, file: KubeconfigFile, document: Fields): Fields {
         if (path === '') continue;
         if ((fields[`${field}-data`] ?? '') !== '')
           throw new CommandError(`cannot have values for both path and data: ${path}`);
+
         const full = path.startsWith('/')
           ? path
           : folderOf(file, list, String(entry['name'])) + path;
@@ -115,8 +123,10 @@ function flattened(k: Kubectl, file: KubeconfigFile, document: Fields): Fields {
         fields[`${field}-data`] = encodeBase64(content);
         delete fields[field];
       }
+
       return { ...entry, [inner]: fields };
     });
+
   return { ...document, clusters: inline('clusters', 'cluster'), users: inline('users', 'user') };
 }
 
@@ -138,6 +148,7 @@ const useContext: Command = {
   short: 'Switch to another context',
   *run(k, flags) {
     checkArgs(k, useContext, flags.args.length === 1);
+
     const name = flags.args[0] as string;
     const document = read(k);
     if (name === '') throw new CommandError('empty context names are not allowed');
@@ -163,10 +174,12 @@ const getContexts: Command = {
       throw new CommandError(
         `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
       );
+
     const names = (flags.args.length > 0 ? [...flags.args] : namesOf(document, 'contexts')).sort();
     const writer = new TabWriter(tableOptions);
     if (output === '' && !flags.bool('no-headers'))
       writer.write('CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n');
+
     const missing: CommandError[] = [];
     for (const name of names) {
       const context = entryOf(document, 'contexts', name);
@@ -174,12 +187,14 @@ const getContexts: Command = {
         missing.push(new CommandError(`context ${name} not found`));
         continue;
       }
+
       writer.write(
         output === 'name'
           ? `${name}\n`
           : `${name === current(document) ? '*' : ''}\t${name}\t${context['cluster'] ?? ''}\t${context['user'] ?? ''}\t${context['namespace'] ?? ''}\n`,
       );
     }
+
     k.out(writer.flush());
     if (missing.length > 0) throw new ManyErrors(missing);
   },
@@ -215,6 +230,7 @@ function deleter(
         k.out(helpText(deleter(name, list, what, short), k.commandPath));
         throw new SilentExit(0);
       }
+
       const file = readKubeconfig(k.host, k.flags);
       if (entryOf(file.document, list, target) === undefined)
         throw new CommandError(`cannot delete ${what} ${target}, not in ${file.path}`);
@@ -237,8 +253,10 @@ const renameContext: Command = {
   short: 'Rename a context',
   *run(k, flags) {
     checkArgs(k, renameContext, flags.args.length === 2);
+
     const [from = '', to = ''] = flags.args;
     if (to === '') throw new CommandError('You must specify a new non-empty context name');
+
     const document = read(k);
     if (entryOf(document, 'contexts', from) === undefined)
       throw new CommandError(
@@ -271,6 +289,7 @@ const set: Command = {
   ],
   *run(k, flags) {
     checkArgs(k, set, flags.args.length === 2);
+
     const [property = '', value = ''] = flags.args;
     if (value === '') throw new CommandError('you cannot use set to unset a property');
     if (property === '') throw new CommandError('you must specify a property');
@@ -284,6 +303,7 @@ const unset: Command = {
   short: 'Remove one value by its path',
   *run(k, flags) {
     checkArgs(k, unset, flags.args.length === 1);
+
     const [property = ''] = flags.args;
     if (property === '') throw new CommandError('you must specify a property');
     write(k, (before) => withProperty(before, property, undefined, true));

@@ -70,6 +70,7 @@ export function withProperty(
       };
     return changed(document, first, kind as Kind, value, raw);
   }
+
   const list = first as List;
   const known = fields[list];
   // A name may contain dots. It ends where the next part is a field.
@@ -86,16 +87,20 @@ export function withProperty(
       [list]: rest.length === 0 ? [] : entries.filter((each) => each['name'] !== name),
     };
   }
+
   if (at < rest.length - 1)
     throw new CommandError(`unable to parse one or more field values of ${property}`);
+
   const before = entryOf(document, list, name);
   if (before === undefined && value === undefined)
     throw new CommandError(`current map key \`${name}\` is invalid`);
+
   const field = rest[at] as string;
   const entry = {
     name,
     [inner[list]]: changed(before ?? {}, inFile(field), known[field] as Kind, value, raw),
   };
+
   return {
     ...document,
     [list]:
@@ -130,9 +135,11 @@ function parsed(kind: Kind, value: string, raw: boolean): unknown {
     }
     case 'bytes': {
       if (raw) return encodeBase64(value);
+
       // Skip line breaks, as Go does.
       const plain = value.replace(/[\r\n]/g, '');
       if (decodeBase64(plain) !== undefined && plain.length % 4 === 0) return plain;
+
       const at = value.search(/[^A-Za-z0-9+/=\r\n]/);
       throw new CommandError(
         `error decoding input value: illegal base64 data at input byte ${at < 0 ? plain.length - (plain.length % 4) : at}`,

@@ -30,10 +30,12 @@ export const setContext: Command = {
     checkArgs(k, setContext, flags.args.length <= 1);
     if (flags.bool('current') && (flags.args[0] ?? '') !== '')
       throw new CommandError('you cannot specify both a context name and --current');
+
     const name = flags.bool('current') ? current(document) : flags.args[0];
     if (name === undefined || (name === '' && !flags.bool('current')))
       throw new CommandError('you must specify a non-empty context name or --current');
     if (name === '') throw new CommandError('no current context is set');
+
     const existed = entryOf(document, 'contexts', name) !== undefined;
     const changes: Record<string, unknown> = {};
     for (const field of ['cluster', 'user', 'namespace'])
@@ -64,8 +66,10 @@ export const setCluster: Command = {
   ],
   *run(k, flags) {
     checkArgs(k, setCluster, flags.args.length === 1);
+
     const name = flags.args[0] as string;
     if (name === '') throw new CommandError('you must specify a non-empty cluster name');
+
     const insecure = flags.bool('insecure-skip-tls-verify');
     if (insecure && flags.string('certificate-authority') !== '')
       throw new CommandError(
@@ -73,6 +77,7 @@ export const setCluster: Command = {
       );
     if (flags.bool('embed-certs') && existing(k, 'certificate-authority') === '')
       throw new CommandError('you must specify a --certificate-authority to embed');
+
     const changes: Record<string, unknown> = {};
     // A new server clears tls-server-name, unless that is given too.
     if (flags.changed('server')) changes['tls-server-name'] = undefined;
@@ -86,6 +91,7 @@ export const setCluster: Command = {
       if (flags.string('certificate-authority') !== '')
         changes['insecure-skip-tls-verify'] = undefined;
     }
+
     write(k, (before) => withEntry(before, 'clusters', 'cluster', name, changes));
     k.line(`Cluster ${JSON.stringify(name)} set.`);
   },
@@ -104,6 +110,7 @@ function embed(
     changes[field] = undefined;
     return;
   }
+
   // Store the path relative to the kubeconfig if it is under that file's folder.
   const full = absolute(k, path);
   const origin = folderOf(readKubeconfig(k.host, k.flags, true), list, name);
@@ -140,10 +147,12 @@ export const setCredentials: Command = {
       k.out(helpText(setCredentials, k.commandPath));
       throw new CommandError(`unexpected args: [${flags.args.join(' ')}]`);
     }
+
     const name = flags.args[0] as string;
     const providerArgs = pairs(flags.list('auth-provider-arg'), 'auth-provider-arg');
     const env = pairs(flags.list('exec-env'), 'exec-env');
     if (name === '') throw new CommandError('you must specify a non-empty user name');
+
     const basic = flags.string('username') !== '' || flags.string('password') !== '';
     if (flags.string('token') !== '' && basic)
       throw new CommandError(
@@ -163,6 +172,7 @@ export const setCredentials: Command = {
       throw new CommandError(
         'invalid interactive mode type, can be only IfAvailable, Never, Always',
       );
+
     const before = entryOf(read(k), 'users', name) ?? {};
     const changes: Record<string, unknown> = {};
     for (const field of ['token', 'username', 'password'])
@@ -172,6 +182,7 @@ export const setCredentials: Command = {
     // A token replaces username and password, and vice versa.
     if (flags.string('token') !== '') changes['username'] = changes['password'] = undefined;
     if (basic) changes['token'] = undefined;
+
     let provider = before['auth-provider'] as
       | { readonly name: string; readonly config?: Fields }
       | undefined;
@@ -185,6 +196,7 @@ export const setCredentials: Command = {
         config: Object.keys(config).length > 0 ? config : null,
       };
     }
+
     let exec = before['exec'] as ExecPlugin | undefined;
     if (flags.changed('exec-command'))
       exec = {
@@ -202,6 +214,7 @@ export const setCredentials: Command = {
         exec = { ...exec, interactiveMode: flags.string('exec-interactive-mode') };
       if (flags.changed('exec-provide-cluster-info'))
         exec = { ...exec, provideClusterInfo: flags.bool('exec-provide-cluster-info') };
+
       const kept = (exec.env ?? [])
         .filter((each) => !env.gone.includes(each.name))
         .map((each) =>
@@ -215,6 +228,7 @@ export const setCredentials: Command = {
         env: kept.length + added.length > 0 ? [...kept, ...added] : null,
       };
     }
+
     write(k, (document) => withEntry(document, 'users', 'user', name, changes));
     k.line(`User ${JSON.stringify(name)} set.`);
   },
@@ -234,6 +248,7 @@ function pairs(
     else if (equals < 0 && word.endsWith('-') && word !== '-') gone.push(word.slice(0, -1));
     else wrong.push(word);
   }
+
   if (wrong.length > 0) throw new CommandError(`invalid ${what} format: ${wrong.join(', ')}`);
   return { set, gone };
 }

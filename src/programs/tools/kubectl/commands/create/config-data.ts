@@ -46,6 +46,7 @@ function collectData(
       );
     data.set(key, value);
   };
+
   if (
     listOf('from-env-file').length > 0 &&
     (listOf('from-file').length > 0 || listOf('from-literal').length > 0)
@@ -57,6 +58,7 @@ function collectData(
       throw new CommandError(`invalid literal source ${literal}, expected key=value`);
     add(literal.slice(0, equals), literal.slice(equals + 1));
   }
+
   for (const source of listOf('from-file')) addFiles(k, source, defaultKey, add);
   for (const path of listOf('from-env-file')) addEnvFile(k, path, add);
   return Object.fromEntries(data);
@@ -72,6 +74,7 @@ function addFiles(k: Kubectl, source: string, defaultKey: string | undefined, ad
   if (equals === 0) throw new CommandError(`key name for file path ${source.slice(1)} missing`);
   if (equals === source.length - 1)
     throw new CommandError(`file path for key name ${source.slice(0, -1)} missing`);
+
   const path = equals < 0 ? source : source.slice(equals + 1);
   const full = absolute(k, path);
   const content = readFile(k, full);
@@ -80,6 +83,7 @@ function addFiles(k: Kubectl, source: string, defaultKey: string | undefined, ad
       equals < 0 ? (defaultKey ?? (path.split('/').pop() as string)) : source.slice(0, equals),
       content,
     );
+
   const inside = k.host.disk
     .list(full)
     .filter((file) => file.startsWith(`${full}/`) && !file.slice(full.length + 1).includes('/'));
@@ -102,6 +106,7 @@ function addEnvFile(k: Kubectl, path: string, add: AddKey): void {
   for (const raw of content.split('\n')) {
     const line = raw.replace(/^\s+/, '');
     if (line === '' || line.startsWith('#')) continue;
+
     const equals = line.indexOf('=');
     const key = equals < 0 ? line : line.slice(0, equals);
     const problems = isEnvVarName(key);
@@ -206,17 +211,20 @@ const secretTls: Command = {
     const name = oneName(k);
     if (flags.string('key') === '' || flags.string('cert') === '')
       throw new CommandError('key and cert must be specified');
+
     const read = (path: string): string => {
       const text = k.host.disk.readText(absolute(k, path));
       if (text === undefined)
         throw new InputError(`Cannot read file ${path}, open ${path}: no such file or directory`);
       return text;
     };
+
     const [cert, key] = [read(flags.string('cert')), read(flags.string('key'))];
     if (!/-----BEGIN [\w ]*CERTIFICATE-----/.test(cert))
       throw new CommandError('tls: failed to find any PEM data in certificate input');
     if (!/-----BEGIN [\w ]*PRIVATE KEY-----/.test(key))
       throw new CommandError('tls: failed to find any PEM data in key input');
+
     const object = {
       apiVersion: 'v1',
       kind: 'Secret',
@@ -252,6 +260,7 @@ const secretRegistry: Command = {
           encoded(value),
         ]),
       );
+
       return void (yield* createAndPrint(
         k,
         secretRef,
@@ -265,6 +274,7 @@ const secretRegistry: Command = {
         { failure: 'failed to create secret ' },
       ));
     }
+
     if (
       flags.string('docker-server') === '' ||
       flags.string('docker-username') === '' ||
@@ -273,6 +283,7 @@ const secretRegistry: Command = {
       throw new CommandError(
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
       );
+
     const username = flags.string('docker-username');
     const password = flags.string('docker-password');
     const email = flags.string('docker-email');

@@ -95,6 +95,7 @@ export function* createAndPrint<T extends ApiObject>(
       : object;
   if (k.flags.has('save-config') && k.flags.bool('save-config')) body = withTypedLastApplied(body);
   body = k.recorded(body);
+
   let answer = body;
   const validation = k.flags.has('validate') ? fieldValidation(validationOf(k)) : undefined;
   if (dryRun !== 'client') {
@@ -115,10 +116,12 @@ export function* createAndPrint<T extends ApiObject>(
       throw new CommandError(`${settings.failure}${messageOf(error)}`);
     }
   }
+
   printer.print(
     withKindOf(body, answer),
     `${settings.operation ?? 'created'}${dryRunSuffix(dryRun)}`,
   );
+
   return answer;
 }
 

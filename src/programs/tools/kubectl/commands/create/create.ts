@@ -87,6 +87,7 @@ export const createCommand: Command = {
             `--raw and --${other}${other === 'selector' ? ' (-l)' : ''} are mutually exclusive`,
           );
     if (flags.string('raw') !== '') return yield* sendRaw(k, 'POST', flags.string('raw'));
+
     const dryRun = dryRunOf(k);
     const validate = validationOf(k);
     const printer = new ResultPrinter(k);
@@ -101,6 +102,7 @@ export const createCommand: Command = {
       try {
         const wanted = flags.bool('edit') ? yield* editBeforeCreate(k, info.object) : info.object;
         if (wanted === undefined) continue;
+
         let object = k.recorded(flags.bool('save-config') ? withLastApplied(wanted) : wanted);
         if (dryRun !== 'client') {
           object = yield* k.call('POST', k.path(info.mapping, info.namespace), {
@@ -112,11 +114,13 @@ export const createCommand: Command = {
             },
           });
         }
+
         printer.print(withKindOf(info.object, object), `created${dryRunSuffix(dryRun)}`);
       } catch (error) {
         errors.push(addSource('creating', info.source, error));
       }
     }
+
     throwAll(errors);
     if (infos.length === 0) throw new InputError('no objects passed to create');
   },

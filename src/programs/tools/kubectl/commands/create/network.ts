@@ -27,9 +27,11 @@ function parsePorts(k: Kubectl): ServicePort[] {
       throw new CommandError(
         `strconv.ParseUint: parsing "${port}": ${/^\d+$/.test(port) ? 'value out of range' : 'invalid syntax'}`,
       );
+
     const targetPort = /^\d+$/.test(target ?? '') ? Number(target) : (target ?? number);
     if (typeof targetPort === 'number' && (targetPort < 1 || targetPort > 65535))
       throw new CommandError('must be between 1 and 65535, inclusive');
+
     const nodePort = k.flags.has('node-port') ? k.flags.int('node-port') : 0;
     return {
       name: text.replace(':', '-'),
@@ -79,6 +81,7 @@ const clusterIp: Command = {
   ],
   *run(k, flags) {
     oneName(k);
+
     const ip = flags.string('clusterip');
     if (flags.list('tcp').length === 0 && ip !== 'None')
       throw new CommandError('at least one tcp port specifier must be provided');
@@ -159,6 +162,7 @@ export const createIngress: Command = {
       throw new CommandError(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       );
+
     const hosts = new Map<string, HTTPIngressPath[]>();
     const tls: IngressTLS[] = [];
     for (const text of rules) {
@@ -172,6 +176,7 @@ export const createIngress: Command = {
         throw new CommandError(
           `rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
         );
+
       const { host = '', path = '', service = '', port = '' } = match.groups;
       const prefix = path.endsWith('*');
       const list = hosts.get(host) ?? [];
@@ -191,6 +196,7 @@ export const createIngress: Command = {
         );
       }
     }
+
     const annotations: Record<string, string> = {};
     for (const pair of flags.list('annotation')) {
       const equals = pair.indexOf('=');
@@ -198,10 +204,12 @@ export const createIngress: Command = {
         throw new CommandError(`annotation ${pair} is invalid and should be in format key=[value]`);
       annotations[pair.slice(0, equals)] = pair.slice(equals + 1);
     }
+
     const fallback = flags.string('default-backend');
     const [fallbackService = '', fallbackPort] = fallback.split(':');
     if (fallback !== '' && fallbackPort === undefined)
       throw new CommandError('default-backend should be in format servicename:serviceport');
+
     const object = {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',

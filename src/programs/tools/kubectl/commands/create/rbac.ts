@@ -44,8 +44,10 @@ function* rulesOf(k: Kubectl): Task<PolicyRule[]> {
   const { flags } = k;
   let verbs = [...new Set(flags.list('verb'))];
   if (verbs.includes('*')) verbs = ['*'];
+
   const nonResource = flags.has('non-resource-url') ? flags.list('non-resource-url') : [];
   if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
+
   const names = flags.list('resource-name');
   const resources = flags.list('resource');
   if (resources.length === 0 && nonResource.length === 0)
@@ -57,6 +59,7 @@ function* rulesOf(k: Kubectl): Task<PolicyRule[]> {
   if (resources.length > 0)
     for (const verb of verbs)
       if (!known.has(verb)) k.err(`Warning: '${verb}' is not a standard resource verb`);
+
   const byGroup = yield* groupResources(k, resources, verbs);
   const rules: PolicyRule[] = [...byGroup]
     .sort(([a], [b]) => ascending(a, b))
@@ -66,6 +69,7 @@ function* rulesOf(k: Kubectl): Task<PolicyRule[]> {
       resources: list,
       ...omitEmpty({ resourceNames: [...new Set(names)] }),
     }));
+
   return nonResource.length > 0 ? [...rules, nonResourceRule(verbs, nonResource)] : rules;
 }
 
@@ -82,6 +86,7 @@ function* groupResources(
       byGroup.set(type.slice(2), [subresource === undefined ? '*' : `*/${subresource}`]);
       continue;
     }
+
     const mapping = yield* requireMapping(k, type);
     for (const verb of verbs) {
       const allowed = specialVerbs[verb];
@@ -90,11 +95,13 @@ function* groupResources(
           `can not perform '${verb}' on '${mapping.resource}' in group '${mapping.group}'`,
         );
     }
+
     const name =
       subresource === undefined ? mapping.resource : `${mapping.resource}/${subresource}`;
     const list = byGroup.get(mapping.group) ?? [];
     if (!list.includes(name)) byGroup.set(mapping.group, [...list, name]);
   }
+
   return byGroup;
 }
 
@@ -103,6 +110,7 @@ function* requireMapping(k: Kubectl, type: string): Task<Mapping> {
     return yield* k.discovery.find(type);
   } catch (error) {
     if (!(error instanceof NoResourceMatch)) throw error;
+
     // kubectl prints this without the usual prefix, and names the requested group.
     const dot = type.indexOf('.');
     k.err(
@@ -124,6 +132,7 @@ function nonResourceRule(verbs: readonly string[], urls: readonly string[]): Pol
         "nonResourceURL only supports wildcard matches when '*' is at the end",
       );
   }
+
   return { verbs, nonResourceURLs: urls };
 }
 
@@ -177,6 +186,7 @@ export const createClusterRole: Command = {
       throw new CommandError(
         'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
       );
+
     const base = {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'ClusterRole',
@@ -233,6 +243,7 @@ function subjectsOf(k: Kubectl): Subject[] {
       throw new CommandError('serviceaccount must be <namespace>:<name>');
     subjects.push({ kind: 'ServiceAccount', name, namespace });
   }
+
   return subjects;
 }
 
@@ -252,6 +263,7 @@ export const createRoleBinding: Command = {
     const clusterRole = flags.string('clusterrole');
     if ((role === '') === (clusterRole === ''))
       throw new CommandError('exactly one of clusterrole or role must be specified');
+
     const subjects = subjectsOf(k);
     const object = {
       apiVersion: 'rbac.authorization.k8s.io/v1',

@@ -69,10 +69,12 @@ export const createQuota: Command = {
       const [key = '', value, ...more] = pair.split('=');
       if (value === undefined || more.length > 0)
         throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+
       const problem = parseQuantity(value);
       if (typeof problem === 'string') throw new CommandError(problem);
       hard[key] = value;
     }
+
     const scopes = flags
       .string('scopes')
       .split(',')
@@ -165,6 +167,7 @@ export const createPdb: Command = {
     const name = oneName(k);
     const selector = flags.string('selector');
     if (selector === '') throw new CommandError('a selector must be specified');
+
     const min = flags.string('min-available');
     const max = flags.string('max-unavailable');
     if (min === '' && max === '')
@@ -209,6 +212,7 @@ export const createPdb: Command = {
 export function labelSelector(text: string): LabelSelector {
   const parsed = parseSelector(text);
   if (parsed.selector === undefined) throw new CommandError(parsed.problem);
+
   const matchLabels: Record<string, string> = {};
   const matchExpressions: LabelSelectorRequirement[] = [];
   for (const each of parsed.selector) {
@@ -228,6 +232,7 @@ export function labelSelector(text: string): LabelSelector {
       });
     }
   }
+
   return omitEmpty({ matchLabels, matchExpressions });
 }
 
@@ -259,6 +264,7 @@ export const createToken: Command = {
       throw new CommandError('--bound-object-name is required if --bound-object-kind is provided');
     if (flags.duration('duration') < 0)
       throw new CommandError('--duration must be greater than or equal to 0');
+
     const request = {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
@@ -292,8 +298,10 @@ export const createToken: Command = {
       if (!(error instanceof Error)) throw error;
       throw new CommandError(`failed to create token: ${error.message}`);
     }
+
     if (answer.status?.token === undefined || answer.status.token === '')
       throw new CommandError('failed to create token: no token in server response');
+
     const spec = { ...answer.spec, boundObjectRef: answer.spec?.boundObjectRef ?? null };
     if (flags.string('output') !== '') new ResultPrinter(k, true).print({ ...answer, spec }, '');
     else k.line(answer.status.token);

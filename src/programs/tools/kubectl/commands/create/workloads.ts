@@ -61,6 +61,7 @@ export const createDeployment: Command = {
     if (images.length > 1 && command.length > 0)
       throw new CommandError('cannot specify multiple --image options and command');
     if (flags.int('replicas') < 0) throw new CommandError(`--replicas cannot be negative`);
+
     const used = new Set<string>();
     const containers = images.map((image, index) => {
       let container = uniqueContainerName(k, image);
@@ -128,9 +129,11 @@ export const createJob: Command = {
     const from = flags.string('from');
     if ((image === '') === (from === ''))
       throw new CommandError('either --image or --from must be specified');
+
     const command = trailingArgs(k);
     if (command.length > 0 && from !== '')
       throw new CommandError('cannot specify --from and command');
+
     let object: Job;
     if (image !== '') {
       object = {
@@ -155,9 +158,11 @@ export const createJob: Command = {
       const mapping = yield* k.discovery.find(type);
       if (cronName === undefined)
         throw new CommandError('resource(s) were provided, but no name was specified');
+
       const cron: CronJob = yield* k.call('GET', k.path(mapping, k.namespace, cronName));
       if (mapping.kind !== 'CronJob')
         throw new CommandError(`unknown object type *${mapping.version}.${mapping.kind}`);
+
       const template = cron.spec.jobTemplate;
       object = {
         apiVersion: 'batch/v1',
@@ -183,6 +188,7 @@ export const createJob: Command = {
         status: {},
       };
     }
+
     yield* createAndPrint(
       k,
       { group: 'batch', version: 'v1', resource: 'jobs', kind: 'Job', namespaced: true },

@@ -73,6 +73,7 @@ function* revisionsOf(k: Kubectl, { kind, metadata, spec }: Workload): Task<Revi
     const { ownerReferences = [], annotations = {} } = object.metadata;
     if (!ownerReferences.some((owner) => owner.controller === true && owner.uid === metadata.uid))
       continue;
+
     const number =
       'revision' in object ? object.revision : Number(annotations[revisionAnnotation] ?? 0);
     // The data of a ControllerRevision is a patch with the workload's template.
@@ -81,6 +82,7 @@ function* revisionsOf(k: Kubectl, { kind, metadata, spec }: Workload): Task<Revi
     if (number > 0 && template !== undefined)
       found.push({ number, cause: annotations[changeCause] ?? '', object, template });
   }
+
   return found.sort((a, b) => a.number - b.number);
 }
 
@@ -117,15 +119,19 @@ const history: Command = {
   ],
   *run(k, flags) {
     requireTarget(k);
+
     const wanted = flags.int('revision');
     if (wanted < 0)
       throw new CommandError('revision must be a positive integer: ' + String(wanted));
+
     const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
       selectAll: true,
       keepGoing: true,
     });
+
     for (const info of infos) {
       requireKind(info, 'history');
+
       const revisions = yield* revisionsOf(k, info.object);
       const printer = objectPrinter(k);
       if (printer !== undefined && flags.string('output') === '') {
@@ -133,6 +139,7 @@ const history: Command = {
         k.out(printer(info.object));
         continue;
       }
+
       if (printer !== undefined) {
         const chosen =
           wanted === 0 ? revisions : revisions.filter((each) => each.number === wanted);
@@ -140,9 +147,11 @@ const history: Command = {
         for (const each of chosen) k.out(printer(each.object));
         continue;
       }
+
       if (wanted > 0) {
         const chosen = revisions.find((each) => each.number === wanted);
         if (chosen === undefined) throw new CommandError('unable to find the specified revision');
+
         const writer = unaligned();
         let { template } = chosen;
         if (chosen.cause !== '')
@@ -160,12 +169,14 @@ const history: Command = {
         k.line(`${nameOf(info.object)} with revision #${wanted}\n${writer.text()}`);
         continue;
       }
+
       const writer = new DescribeWriter();
       writer.line('REVISION\tCHANGE-CAUSE');
       for (const each of revisions)
         writer.line(`${each.number}\t${each.cause === '' ? '<none>' : each.cause}`);
       k.line(`${nameOf(info.object)} \n${writer.text()}`);
     }
+
     throwAll(errors);
   },
 };
@@ -195,12 +206,14 @@ const undo: Command = {
   ],
   *run(k, flags) {
     requireTarget(k);
+
     const printer = new ResultPrinter(k);
     const dryRun = dryRunOf(k);
     const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
       keepGoing: true,
       selectAll: true,
     });
+
     for (const info of infos) {
       try {
         requireKind(info, 'rollbacker');
@@ -209,12 +222,14 @@ const undo: Command = {
             `resource ${info.mapping.resource}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedAnnotation} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`,
           );
         }
+
         const message = yield* rollBack(k, info, flags.int('to-revision'), dryRun);
         printer.print(info.object, message + dryRunSuffix(dryRun));
       } catch (error) {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -226,10 +241,12 @@ function* rollBack(
   dryRun: 'none' | 'client' | 'server',
 ): Task<string> {
   if (to < 0) throw new CommandError(`unable to find specified revision ${to} in history`);
+
   const object = info.object;
   const revisions = yield* revisionsOf(k, object);
   const chosen =
     to === 0 ? revisions[revisions.length - 2] : revisions.find((each) => each.number === to);
+
   if (chosen === undefined) {
     if (to > 0) throw new CommandError(`unable to find specified revision ${to} in history`);
     if (object.kind === 'Deployment')
@@ -238,6 +255,7 @@ function* rollBack(
       );
     throw new CommandError('no last revision to roll back to');
   }
+
   if ('revision' in chosen.object) {
     const { metadata, spec } = object.spec.template;
     if (goJson([chosen.template.metadata, chosen.template.spec]) === goJson([metadata, spec]))
@@ -249,15 +267,19 @@ function* rollBack(
       });
     return 'rolled back';
   }
+
   if (object.spec.paused === true)
     throw new CommandError(
       `you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`,
     );
+
   const labels = { ...(chosen.template.metadata?.labels ?? {}) };
   delete labels['pod-template-hash'];
+
   const template = { ...chosen.template, metadata: { ...chosen.template.metadata, labels } };
   if (goJson(template) === goJson(object.spec.template))
     return `skipped rollback (current template already matches revision ${chosen.number})`;
+
   const annotations: Record<string, string> = {};
   for (const key of skippedAnnotations)
     if (object.metadata.annotations?.[key] !== undefined)
@@ -269,10 +291,12 @@ function* rollBack(
     describePodTemplate(writer, chosen.template);
     return `Pod Template:\n${writer.text().split('\n').slice(1).join('\n')}`;
   }
+
   const patch = [
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'replace', path: '/metadata/annotations', value: annotations },
   ];
+
   try {
     yield* patchObject(k, info, 'json', patch, { manager: 'kubectl-rollout', dryRun });
   } catch (error) {
@@ -280,6 +304,7 @@ function* rollBack(
       throw new CommandError(`failed restoring revision ${to}: ${error.message}`);
     throw error;
   }
+
   return 'rolled back';
 }
 
@@ -298,6 +323,7 @@ function changeCommand(
     flags: [...targetFlags, fieldManagerFlag('kubectl-rollout')],
     *run(k, flags) {
       requireTarget(k);
+
       const printer = new ResultPrinter(k);
       const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
         keepGoing: true,
@@ -311,6 +337,7 @@ function changeCommand(
             throw new CommandError(
               `${resourceText(info)} ${{ restart: 'restarting', pause: 'pausing', resume: 'resuming' }[name]} is not supported`,
             );
+
           const patch = change(k, info);
           const answer = yield* patchObject(k, info, 'strategic', patch, {
             manager: flags.string('field-manager'),
@@ -320,6 +347,7 @@ function changeCommand(
           errors.push(error);
         }
       }
+
       throwAll(errors);
     },
   };
@@ -360,6 +388,7 @@ const restart = changeCommand(
       throw new CommandError(
         `${resourceText(info)} can't restart paused deployment (run rollout resume first)`,
       );
+
     const now = formatTime(k.nowMs());
     if (
       info.object.spec.template.metadata?.annotations?.['kubectl.kubernetes.io/restartedAt'] === now

@@ -35,6 +35,7 @@ export const rolloutStatus: Command = {
       flags.string('kustomize') === ''
     )
       throw new CommandError('required resource not specified');
+
     const { infos, errors } = yield* fetchTargets(k, flags.args, {
       keepGoing: true,
       selectAll: true,
@@ -42,6 +43,7 @@ export const rolloutStatus: Command = {
     throwAll(errors);
     if (infos.length === 0)
       throw new CommandError(`No resources found in ${k.namespace} namespace.`);
+
     const unknown: CommandError[] = [];
     for (const info of infos) {
       const progress = progressOf(info.object.kind);
@@ -53,6 +55,7 @@ export const rolloutStatus: Command = {
         );
         continue;
       }
+
       const timeoutMs =
         flags.duration('timeout') === 0 ? 365 * 24 * 3600 * 1000 : flags.duration('timeout');
       const revision = flags.int('revision');
@@ -62,6 +65,7 @@ export const rolloutStatus: Command = {
         timeoutMs,
         (object) => {
           if (object === undefined) throw new CommandError('object has been deleted');
+
           const now = progress({ ...object, kind: info.mapping.kind }, revision);
           k.out(now.text);
           return now.done || !flags.bool('watch') ? true : undefined;
@@ -69,6 +73,7 @@ export const rolloutStatus: Command = {
         () => new CommandError('timed out waiting for the condition'),
       );
     }
+
     throwAll(unknown);
   },
 };
@@ -91,11 +96,14 @@ function deploymentProgress(object: Deployment, revision = 0): Progress {
         `desired revision (${revision}) is different from the running revision (${current})`,
       );
   }
+
   if ((metadata.generation ?? 0) > (status.observedGeneration ?? 0))
     return { text: 'Waiting for deployment spec update to be observed...\n', done: false };
+
   const progressing = (status.conditions ?? []).find((each) => each.type === 'Progressing');
   if (progressing?.reason === 'ProgressDeadlineExceeded')
     throw new CommandError(`deployment "${name}" exceeded its progress deadline`);
+
   const updated = status.updatedReplicas ?? 0;
   const total = status.replicas ?? 0;
   const available = status.availableReplicas ?? 0;
@@ -123,6 +131,7 @@ function daemonSetProgress(object: DaemonSet): Progress {
     throw new CommandError('rollout status is only available for RollingUpdate strategy type');
   if ((metadata.generation ?? 0) > (status?.observedGeneration ?? 0))
     return { text: 'Waiting for daemon set spec update to be observed...\n', done: false };
+
   const desired = status?.desiredNumberScheduled ?? 0;
   const updated = status?.updatedNumberScheduled ?? 0;
   const available = status?.numberAvailable ?? 0;
@@ -148,10 +157,12 @@ function statefulSetProgress(object: StatefulSet): Progress {
     (metadata.generation ?? 0) > (status?.observedGeneration ?? 0)
   )
     return { text: 'Waiting for statefulset spec update to be observed...\n', done: false };
+
   const replicas = spec.replicas ?? 1;
   const ready = status?.readyReplicas ?? 0;
   if (ready < replicas)
     return { text: `Waiting for ${replicas - ready} pods to be ready...\n`, done: false };
+
   const updated = status?.updatedReplicas ?? 0;
   const rolling = spec.updateStrategy.rollingUpdate;
   if (rolling !== undefined) {
@@ -165,6 +176,7 @@ function statefulSetProgress(object: StatefulSet): Progress {
       done: true,
     };
   }
+
   if (status?.updateRevision !== status?.currentRevision)
     return {
       text: `waiting for statefulset rolling update to complete ${updated} pods at revision ${status?.updateRevision}...\n`,

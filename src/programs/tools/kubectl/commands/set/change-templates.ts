@@ -45,6 +45,7 @@ export function splitArgs(args: readonly string[]): { resources: string[]; chang
   const index = args.findIndex(
     (arg) => arg.includes('=') || (arg.endsWith('-') && !arg.includes('/')),
   );
+
   return index < 0
     ? { resources: [...args], changes: [] }
     : { resources: args.slice(0, index), changes: args.slice(index) };
@@ -53,6 +54,7 @@ export function splitArgs(args: readonly string[]): { resources: string[]; chang
 /** A copy of the value with a different value at a path. */
 function withAtPath(value: Json | undefined, [key, ...rest]: readonly string[], inner: Json): Json {
   if (key === undefined) return inner;
+
   const fields = isObject(value) ? value : {};
   return { ...fields, [key]: withAtPath(fields[key], rest, inner) };
 }
@@ -107,6 +109,7 @@ export function* changeTemplates(
       const path = podSpecPath(info.object);
       if (path === undefined)
         throw new CommandError(`${info.mapping.resource}/${info.name} has no pod template`);
+
       const spec = change((atPath(info.object, path) ?? {}) as PodSpec, info);
       const changed = asObject(withAtPath(asJson(info.object), path, asJson(spec)));
       const answer = yield* withErrorPrefix(
@@ -122,6 +125,7 @@ export function* changeTemplates(
       errors.push(error);
     }
   }
+
   throwAll(errors);
 }
 

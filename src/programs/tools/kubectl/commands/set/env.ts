@@ -53,6 +53,7 @@ export const env: Command = {
       throw new CommandError(
         'one or more resources must be specified as <resource> <name> or <resource>/<name>',
       );
+
     const additions: EnvVar[] = [];
     const removals: string[] = [];
     for (const change of changes) {
@@ -69,7 +70,9 @@ export const env: Command = {
           `environment variables must be of the form key=value and can only be a single string: ${change}`,
         );
     }
+
     if (flags.string('from') !== '') additions.push(...(yield* importFrom(k)));
+
     const pattern = flags.string('containers');
     if (flags.bool('list')) return yield* listEnv(k, split.resources, pattern);
     yield* changeTemplates(k, split.resources, 'env updated', (spec, info) => {
@@ -88,6 +91,7 @@ export const env: Command = {
               );
           }
       }
+
       return {
         ...spec,
         containers: containers.map((container) =>
@@ -112,6 +116,7 @@ function withEnv(
     const { env: _, ...rest } = container;
     return rest;
   }
+
   return { ...container, env: list };
 }
 
@@ -122,6 +127,7 @@ function* importFrom(k: Kubectl): Task<EnvVar[]> {
   const keys = k.flags.list('keys');
   if (mapping.kind !== 'Secret' && mapping.kind !== 'ConfigMap')
     throw new CommandError('unsupported resource specified in --from');
+
   const ref = mapping.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef';
   return Object.keys(object.data ?? {})
     .sort()
@@ -139,9 +145,11 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
     const path = podSpecPath(info.object);
     const spec =
       path === undefined ? undefined : (atPath(info.object, path) as PodSpec | undefined);
+
     for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
       if (!matches(pattern, container.name)) continue;
       k.line(`# ${info.mapping.kind} ${info.name}, container ${container.name}`);
+
       const unresolved: string[] = [];
       for (const each of container.env ?? []) {
         if (each.valueFrom === undefined) k.line(`${each.name}=${each.value ?? ''}`);
@@ -159,9 +167,11 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
             );
         }
       }
+
       for (const line of unresolved) k.err(line);
     }
   }
+
   throwAll(errors);
 }
 
@@ -177,6 +187,7 @@ function refText(from: EnvVarSource): string {
 function* resolveRef(k: Kubectl, from: EnvVarSource): Task<string> {
   const ref = from.configMapKeyRef ?? from.secretKeyRef;
   if (ref === undefined) return '';
+
   const mapping = yield* k.discovery.find(
     from.configMapKeyRef === undefined ? 'secrets' : 'configmaps',
   );

@@ -42,6 +42,7 @@ const image: Command = {
         'all containers are already specified by *, but saw more than one container_name=container_image pairs',
       );
     if (errors.length > 0 && resources.length < 1) throw new CommandError(missingResource);
+
     const pairs = changes.map((change) => {
       const equals = change.indexOf('=');
       if (equals <= 0)
@@ -50,11 +51,13 @@ const image: Command = {
         );
       return [change.slice(0, equals), change.slice(equals + 1)] as const;
     });
+
     if (errors.length > 0) {
       const { errors: missing } = yield* fetchTargets(k, resources, { keepGoing: true });
       throwAll(missing);
       throw new CommandError(errors[0] as string);
     }
+
     yield* changeTemplates(k, resources, 'image updated', (spec) => {
       let result = spec;
       for (const [name, value] of pairs) {
@@ -62,6 +65,7 @@ const image: Command = {
         const { initContainers, containers = [] } = result;
         if (![...(initContainers ?? []), ...containers].some(isNamed))
           throw new CommandError(`unable to find container named ${quote(name)}`);
+
         const replace = (container: Container): Container =>
           isNamed(container) ? { ...container, image: value } : container;
         result = {
@@ -70,6 +74,7 @@ const image: Command = {
           containers: containers.map(replace),
         };
       }
+
       return result;
     });
   },
@@ -95,6 +100,7 @@ const resources: Command = {
       throw new CommandError(
         'you must specify an update to requests or limits (in the form of --requests/--limits)',
       );
+
     const limits = parseList(flags.string('limits'));
     const requests = parseList(flags.string('requests'));
     const pattern = flags.string('containers');
@@ -106,6 +112,7 @@ const resources: Command = {
         ...spec,
         containers: containers.map((container) => {
           if (!matches(pattern, container.name)) return container;
+
           const merged = (
             name: 'limits' | 'requests',
             list: Record<string, string>,
@@ -113,6 +120,7 @@ const resources: Command = {
             const all = { ...(container.resources?.[name] ?? {}), ...list };
             return Object.keys(all).length === 0 ? {} : { [name]: all };
           };
+
           return {
             ...container,
             resources: {
@@ -133,10 +141,12 @@ function parseList(text: string): Record<string, string> {
     const [name = '', value, ...more] = pair.split('=');
     if (value === undefined || more.length > 0)
       throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+
     const problem = parseQuantity(value);
     if (typeof problem === 'string') throw new CommandError(problem);
     found[name] = value;
   }
+
   return found;
 }
 
@@ -148,6 +158,7 @@ const serviceAccount: Command = {
   flags: [recordFlag, ...shared],
   *run(k, flags) {
     if (flags.args.length === 0) throw new CommandError('serviceaccount is required');
+
     const name = flags.args[flags.args.length - 1] as string;
     yield* changeTemplates(
       k,
@@ -174,6 +185,7 @@ const selector: Command = {
       keepGoing: true,
     });
     if (expression === undefined) throw new CommandError('one selector is required');
+
     const dryRun = dryRunOf(k);
     const here = dryRun === 'client' || flags.bool('local');
     const printer = new ResultPrinter(k);
@@ -182,6 +194,7 @@ const selector: Command = {
       try {
         if (info.mapping.kind !== 'Service')
           throw new CommandError('setting a selector is only supported for Services');
+
         const { matchLabels: selector = {}, matchExpressions = [] } = labelSelector(expression);
         if (matchExpressions.length > 0) {
           const expressionList = matchExpressions
@@ -191,6 +204,7 @@ const selector: Command = {
             `match expression [${expressionList}] not supported on this object`,
           );
         }
+
         const changed = k.recorded({ ...info.object, spec: { ...info.object.spec, selector } });
         const patch = withResourceVersion(
           createStrategicPatch(
@@ -211,6 +225,7 @@ const selector: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
@@ -246,6 +261,7 @@ const subject: Command = {
       throw new CommandError(
         'you must specify at least one value of user, group or serviceaccount',
       );
+
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* fetchTargets<RoleBinding>(k, flags.args, { keepGoing: true });
@@ -255,6 +271,7 @@ const subject: Command = {
           throw new CommandError(
             `${info.mapping.resource}/${info.name} setting subjects is only supported for RoleBinding/ClusterRoleBinding`,
           );
+
         const present = info.object.subjects ?? [];
         const added = wanted.filter(
           (each) =>
@@ -278,6 +295,7 @@ const subject: Command = {
         errors.push(error);
       }
     }
+
     throwAll(errors);
   },
 };
