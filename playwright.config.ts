@@ -2,7 +2,7 @@
 // and what the tags mean.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findChromium, withoutToolbar } from './scripts/chromium.ts';
+import { findChromium, withoutToolbar } from './scripts/testing/chromium.ts';
 
 const chromium = findChromium();
 const port = Number(process.env['E2E_PORT'] ?? 4199);
@@ -21,7 +21,7 @@ export default defineConfig({
   // one.
   timeout: 300_000,
   expect: { timeout: 40_000 },
-  globalSetup: './scripts/chromium.ts',
+  globalSetup: './scripts/testing/chromium.ts',
   grepInvert: isLong ? [] : /@long/,
   // A page keeps two threads busy: its own and the simulation's.
   workers: Math.max(2, Math.floor(availableParallelism() / 2)),

@@ -2,15 +2,15 @@
 // the simulation in a module worker.
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { contentPolicy } from './scripts/content-policy.ts';
-import { deferredPlugin } from './scripts/deferred-plugin.ts';
-import { firstChunks } from './scripts/first-chunks.ts';
-import { collectBundledFiles, writeLicenses } from './scripts/licenses-plugin.ts';
-import { linkPreviews } from './scripts/link-previews.ts';
-import { offlinePlugin } from './scripts/offline-plugin.ts';
-import { precompress } from './scripts/precompress.ts';
-import { sandboxNotice } from './scripts/sandbox-notice.ts';
-import { standaloneScripts } from './scripts/standalone-scripts.ts';
+import { contentPolicy } from './scripts/bundle/content-policy.ts';
+import { deferredPlugin } from './scripts/bundle/deferred-plugin.ts';
+import { firstChunks } from './scripts/bundle/first-chunks.ts';
+import { collectBundledFiles, writeLicenses } from './scripts/bundle/licenses-plugin.ts';
+import { linkPreviews } from './scripts/bundle/link-previews.ts';
+import { offlinePlugin } from './scripts/bundle/offline-plugin.ts';
+import { precompress } from './scripts/bundle/precompress.ts';
+import { sandboxNotice } from './scripts/bundle/sandbox-notice.ts';
+import { standaloneScripts } from './scripts/bundle/standalone-scripts.ts';
 
 /**
  * With this first line, Chromium compiles the page's script as it downloads, rather than function

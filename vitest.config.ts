@@ -2,7 +2,7 @@
 // each.
 import { availableParallelism, totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { findTests, needsOf } from './scripts/sort-tests.ts';
+import { findTests, needsOf } from './scripts/testing/sort-tests.ts';
 
 // The simulation allocates many short-lived objects, so a larger young generation means fewer
 // garbage collections. Child processes inherit this.
@@ -31,14 +31,14 @@ const needing = (need: ReturnType<typeof needsOf>) => others.filter((_, at) => n
  */
 const loadsNatively = process.argv.includes('run') && !process.argv.includes('--coverage');
 const native = {
-  execArgv: ['--enable-source-maps', '--import', './scripts/load-typescript.mjs'],
+  execArgv: ['--enable-source-maps', '--import', './scripts/testing/load-typescript.mjs'],
   server: { deps: { external: [/\/src\/(?!ui\/).*(?<!\.test)\.ts$/] } },
 };
 const inProcess = {
   setupFiles: [
-    'scripts/before-test-file.ts',
-    'scripts/map-stack-traces.ts',
-    ...(process.env['MUTATION_TEST'] === undefined ? [] : ['scripts/select-tests.ts']),
+    'scripts/testing/before-test-file.ts',
+    'scripts/testing/map-stack-traces.ts',
+    ...(process.env['MUTATION_TEST'] === undefined ? [] : ['scripts/testing/select-tests.ts']),
   ],
   ...(loadsNatively ? native : {}),
 };

@@ -43,7 +43,7 @@ function openAndWrite(preset: PresetName): LiveRun {
 /** Like the page, the package is measured as it was last built. */
 export function buildPackageOnce(): void {
   if (!existsSync('build/node/index.js'))
-    execFileSync(process.execPath, ['scripts/build-package.mjs']);
+    execFileSync(process.execPath, ['scripts/bundle/build-package.mjs']);
 }
 
 const packageScript = `

@@ -15,7 +15,7 @@ if (entry === undefined) {
 
 // A fresh clone has no generated sources yet.
 if (!existsSync('src/api/generated/core-v1.ts'))
-  execFileSync(process.execPath, ['scripts/generate-api.mjs'], { stdio: 'ignore' });
+  execFileSync(process.execPath, ['scripts/generate/generate-api.mjs'], { stdio: 'ignore' });
 
 // One output file per entry and process, so that several can run concurrently while the sources
 // change.

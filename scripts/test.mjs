@@ -30,4 +30,4 @@ for (const name of names) {
   run(suites[name], { REPORT: report });
 }
 
-run(`node scripts/summary.mjs ${names.join(' ')}`);
+run(`node scripts/testing/summary.mjs ${names.join(' ')}`);

@@ -4,8 +4,8 @@
 import ts from 'typescript';
 import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import { findDensityProblems } from './density.mjs';
-import { findPageProblems } from './page-rules.mjs';
+import { findDensityProblems } from './lint/density.mjs';
+import { findPageProblems } from './lint/page-rules.mjs';
 
 const config = ts.getParsedCommandLineOfConfigFile(
   'tsconfig.sim.json',

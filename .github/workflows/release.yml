@@ -31,7 +31,7 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
       - name: Every text has its Korean
-        run: node scripts/run.mjs scripts/count-texts.ts --complete
+        run: node scripts/run.mjs scripts/lint/count-texts.ts --complete
       - run: npm pack && tar -czf page.tar.gz --exclude='*.br' --exclude='*.gz' -C dist .
       - run: npm publish ./kube-terrarium-*.tgz
         env:

@@ -7,12 +7,12 @@ import { isInstalled } from '../testing/tools.ts';
 import { meanwhileOf, meanwhileSeconds, type Printed, type Step } from './transcript.ts';
 
 /**
- * `$KUBECTL`, or else the kubectl 1.36 that scripts/get-kubectl fetches. Undefined if neither
- * exists, except in CI, where that throws.
+ * `$KUBECTL`, or else the kubectl 1.36 that scripts/testing/get-kubectl fetches. Undefined if
+ * neither exists, except in CI, where that throws.
  */
 export function findRealKubectl(): string | undefined {
   if (process.env['KUBECTL']) return process.env['KUBECTL'];
-  return isInstalled('scripts/get-kubectl .cache/kubectl')
+  return isInstalled('scripts/testing/get-kubectl .cache/kubectl')
     ? resolve('.cache/kubectl/kubectl')
     : undefined;
 }

@@ -46,7 +46,7 @@ describe.skipIf(real === '')('the real kubectl (skipped where 1.36 cannot be had
 });
 
 describe('bin/kubectl', () => {
-  beforeAll(() => void execFileSync(process.execPath, ['scripts/build-kubectl.mjs']));
+  beforeAll(() => void execFileSync(process.execPath, ['scripts/bundle/build-kubectl.mjs']));
   it.concurrent.for(chosen(/pod-lifecycle|patch-and-edit/))('%s', (path, context) =>
     replay('bin/kubectl', path, context),
   );

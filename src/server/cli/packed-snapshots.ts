@@ -1,5 +1,5 @@
-// The boot snapshots that `scripts/build-package.mjs` puts next to the package's bundle. A command
-// run from source has none, and creates the one that it needs.
+// The boot snapshots that `scripts/bundle/build-package.mjs` puts next to the package's bundle.
+// A command run from source has none, and creates the one that it needs.
 import { existsSync, readFileSync } from 'node:fs';
 import type { SnapshotName } from '#session/snapshot-names.ts';
 

@@ -1,6 +1,6 @@
 // Creates the README's animation with the built page's own export: `node scripts/run.mjs
-// scripts/readme-picture.ts`.
-import { buildOnce, launch, serve } from '../bench/browser.ts';
+// scripts/docs/readme-picture.ts`.
+import { buildOnce, launch, serve } from '../../bench/browser.ts';
 
 buildOnce();
 

@@ -101,5 +101,5 @@ test('docs/limits.md is current', async () => {
   const [byHand] = readFileSync('docs/limits.md', 'utf8').split(marker);
   await expect(
     `${[`${byHand}${marker}`, ...fieldSection(), ...settingSection()].join('\n\n')}\n`,
-  ).toMatchFileSnapshot('../docs/limits.md');
+  ).toMatchFileSnapshot('../../docs/limits.md');
 });

@@ -1,5 +1,5 @@
 // Writes src/api/vendor/time-zones.ts from a compiled IANA database: `node
-// scripts/extract-time-zones.mjs /usr/share/zoneinfo`.
+// scripts/generate/extract-time-zones.mjs /usr/share/zoneinfo`.
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const folder = process.argv[2] ?? '/usr/share/zoneinfo';
@@ -23,7 +23,7 @@ const wrapped = (zones) =>
     .trim();
 writeFileSync(
   'src/api/vendor/time-zones.ts',
-  `// Written by scripts/extract-time-zones.mjs; do not edit.
+  `// Written by scripts/generate/extract-time-zones.mjs; do not edit.
 // Source: the IANA time zone database, ${/version \w+/.exec(index)[0]}. Public domain.
 
 /** The zones by their present rule: \`standard\` or \`standard,summer,start,end\`, each part as in a POSIX TZ string. */

@@ -52,7 +52,10 @@ const docComment = (text, indent) =>
   text ? `${indent}/** ${text.split(/(?<=\.)\s/)[0].replaceAll('*/', '*\\/')} */\n` : '';
 
 /** Every row of the vendored tables is one line of JSON. */
-const vendored = readFileSync(new URL('../src/api/vendor/field-facts.ts', import.meta.url), 'utf8');
+const vendored = readFileSync(
+  new URL('../../src/api/vendor/field-facts.ts', import.meta.url),
+  'utf8',
+);
 const facts = new Map(
   [...vendored.matchAll(/^ {2}"(.*?)": (.*),$/gm)].map(([, key, json]) => [key, JSON.parse(json)]),
 );
@@ -108,7 +111,7 @@ function printInterface({ name, description, fields }) {
  */
 export function printTypes(definitions) {
   const header =
-    "// Written by scripts/generate-api.mjs; do not edit.\nimport type * as _base from '../meta/object.ts';\n";
+    "// Written by scripts/generate/generate-api.mjs; do not edit.\nimport type * as _base from '../meta/object.ts';\n";
   const files = new Map();
   for (const definition of definitions.filter(({ name }) => !handWritten.has(name))) {
     const file = fileOf(packageOf(definition.name));

@@ -50,7 +50,7 @@ const { outputText } = ts.transpileDeclaration(readFileSync(library, 'utf8'), {}
 for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${name}`, outputText);
 
 execFileSync(process.execPath, [
-  ...['scripts/run.mjs', 'scripts/build-snapshots.ts', `${outdir}/starts`],
+  ...['scripts/run.mjs', 'scripts/bundle/build-snapshots.ts', `${outdir}/starts`],
   ...['default-equipped', 'ha-equipped'],
 ]);
 

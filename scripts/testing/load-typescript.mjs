@@ -1,5 +1,5 @@
-// `node --import ./scripts/load-typescript.mjs` lets Node import .ts files, which Node 20 cannot do
-// by itself. The compiled files are cached in .cache/typescript/.
+// `node --import ./scripts/testing/load-typescript.mjs` lets Node import .ts files, which
+// Node 20 cannot do by itself. The compiled files are cached in .cache/typescript/.
 import { transform, version } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { isMainThread } from 'node:worker_threads';
 // Node runs the hook in a separate thread, which imports this file again.
 if (isMainThread) register(import.meta.url);
 
-const folder = fileURLToPath(new URL('../.cache/typescript/', import.meta.url));
+const folder = fileURLToPath(new URL('../../.cache/typescript/', import.meta.url));
 const options = { loader: 'ts', target: 'node20', sourcemap: 'inline' };
 const hashOf = (text) => createHash('sha1').update(text).digest('hex');
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import path from 'node:path';
 import { printTypes } from './api-types.mjs';
 
-const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
+const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..');
 const gen = path.join(root, 'node_modules/@kubernetes/client-node/dist/gen');
 const models = path.join(gen, 'models');
 const output = path.join(root, 'src/api/generated');
@@ -246,12 +246,12 @@ for (const [file, source] of printTypes(typed)) writeFileSync(path.join(output, 
 const literal = (text) => JSON.stringify(text);
 writeFileSync(
   path.join(output, 'structure-text.ts'),
-  '// Written by scripts/generate-api.mjs from @kubernetes/client-node; read by src/api/meta/structure.ts.\n' +
+  '// Written by scripts/generate/generate-api.mjs from @kubernetes/client-node; read by src/api/meta/structure.ts.\n' +
     `export const structureText: string =\n  ${literal(lines.join('\n'))};\n`,
 );
 writeFileSync(
   path.join(output, 'descriptions.ts'),
-  `// Written by scripts/generate-api.mjs: description of every definition ('') and field. Large: import it lazily.\n` +
+  `// Written by scripts/generate/generate-api.mjs: description of every definition ('') and field. Large: import it lazily.\n` +
     'export const descriptions: Readonly<Record<string, Readonly<Record<string, ' +
     `string>>>> = JSON.parse(${literal(JSON.stringify(descriptions))});\n`,
 );

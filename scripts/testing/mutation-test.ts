@@ -207,7 +207,8 @@ async function testMutant(
   const isQuick = (test: string) => needsOf(fileOfTest(test)) === 'nothing';
   const quick = [...new Set([...nearby, ...reaching.map(fileOfTest)])].filter(isQuick);
   // Add texts.test.ts explicitly, because it reads the sources instead of importing them.
-  if (originals.get(mutant.fileName)?.includes('defineText')) quick.push('scripts/texts.test.ts');
+  if (originals.get(mutant.fileName)?.includes('defineText'))
+    quick.push('scripts/lint/texts.test.ts');
 
   const slow = drawSample(
     reaching.filter((test) => !isQuick(test)),

@@ -1,5 +1,5 @@
-// `node scripts/run.mjs scripts/count-texts.ts` lists the texts that have no Korean translation.
-// With `--complete` (used before a release), it fails if there are any.
+// `node scripts/run.mjs scripts/lint/count-texts.ts` lists the texts that have no Korean
+// translation. With `--complete` (used before a release), it fails if there are any.
 import { findTexts, withoutKorean } from './find-texts.ts';
 
 const texts = findTexts();

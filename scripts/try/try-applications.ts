@@ -1,7 +1,7 @@
 // Applies each manifest in a folder to a new default cluster with the usual add-ons, and prints the
 // page's problem list and the result of the drills' first check. Exits with 1 if either is red.
-// `node scripts/run.mjs scripts/try-applications.ts FOLDER [NAME...] [--logs] [--all] [--mistake
-// SEED]`
+// `node scripts/run.mjs scripts/try/try-applications.ts FOLDER [NAME...] [--logs] [--all]
+// [--mistake SEED]`
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -31,7 +31,7 @@ const { values, positionals } = parseArgs({
 const [folder, ...names] = positionals;
 if (folder === undefined) {
   console.error(
-    'usage: node scripts/run.mjs scripts/try-applications.ts FOLDER [NAME...] [--logs] [--all]',
+    'usage: node scripts/run.mjs scripts/try/try-applications.ts FOLDER [NAME...] [--logs] [--all]',
   );
   process.exit(2);
 }

@@ -44,6 +44,6 @@ it('docs/curriculum.md is up to date (npm run update:docs)', async () => {
 The items of both curricula (v1.35) in our own words. ${covered.length} of ${items.length} have a lesson and a task.
 Terrarium is a practice tool. It is not affiliated with the CNCF, the Linux Foundation or their exams, and uses none of their questions.`;
   await expect(`${[head, ...sections].join('\n\n')}\n`).toMatchFileSnapshot(
-    '../docs/curriculum.md',
+    '../../docs/curriculum.md',
   );
 });

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url';
 
 for (const name of ['kubectl', 'etcdutl'])
   await build({
-    entryPoints: [fileURLToPath(new URL(`../bin/${name}.main.ts`, import.meta.url))],
-    outfile: fileURLToPath(new URL(`../dist/${name}.mjs`, import.meta.url)),
+    entryPoints: [fileURLToPath(new URL(`../../bin/${name}.main.ts`, import.meta.url))],
+    outfile: fileURLToPath(new URL(`../../dist/${name}.mjs`, import.meta.url)),
     bundle: true,
     format: 'esm',
     platform: 'node',

@@ -6,7 +6,7 @@ import path from 'node:path';
 const [root, version] = process.argv.slice(2);
 if (version === undefined) {
   console.error(
-    'usage: node scripts/extract-api-facts.mjs <folder with api, apimachinery and apiextensions-apiserver> <their version>',
+    'usage: node scripts/generate/extract-api-facts.mjs <folder with api, apimachinery and apiextensions-apiserver> <their version>',
   );
   process.exit(2);
 }
@@ -179,7 +179,7 @@ function table(name, valueType, rows) {
   return `\nexport const ${name}: Readonly<Record<string, ${valueType}>> = {\n${lines.sort().join('')}};\n`;
 }
 
-const header = `// Written by scripts/extract-api-facts.mjs; do not edit.
+const header = `// Written by scripts/generate/extract-api-facts.mjs; do not edit.
 // Source: k8s.io/api, k8s.io/apimachinery and k8s.io/apiextensions-apiserver ${version}. Copyright The Kubernetes Authors, Apache-2.0.
 `;
 writeFileSync(
