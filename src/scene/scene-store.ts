@@ -178,14 +178,6 @@ export class SceneStore {
     return [...records.values()].filter((record) => record !== undefined);
   }
 
-  /**
-   * Every change so far, oldest first. In a very long run, older timestamps are coarsened or
-   * dropped: see `coarsen`.
-   */
-  history(): readonly Entry[] {
-    return [...this.entries, { atMs: this.pendingMs, changes: this.pending }];
-  }
-
   get size(): number {
     return this.entries.length;
   }

@@ -7,7 +7,6 @@ import type { Grant } from '#scene/apps/access.ts';
 import type { Apps } from '#scene/apps/apps.ts';
 import type { KeyMoment } from '#scene/key-moment.ts';
 import type { KeyEntry } from '#scene/key-store.ts';
-import type { Series } from '#scene/series.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { WhyStep } from '#scene/why.ts';
 import type { OwnCopy } from './own-copy.ts';
@@ -77,7 +76,6 @@ export interface Answers {
   readonly hash: string;
   readonly copy: OwnCopy | undefined;
   readonly landmark: Landmark;
-  readonly series: readonly Series[];
   readonly presets: readonly string[];
   readonly trial: TrialOutcome;
   readonly 'try-repair': RepairOutcome;

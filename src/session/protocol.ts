@@ -304,8 +304,6 @@ export type Query =
   | { readonly query: 'copy' }
   /** The landmark that a link needs for that moment, or for that story step. */
   | { readonly query: 'landmark'; readonly atMs: number; readonly told?: ToldStep | undefined }
-  /** Counts over the whole run: a list of `Series` (scene/series.ts). */
-  | { readonly query: 'series' }
   | { readonly query: 'presets' }
   /**
    * Runs a trial in a separate world. The result takes a while, and the run continues in the

@@ -12,7 +12,6 @@ import { findProblems } from '#scene/diagnosis/find-problems.ts';
 import { parseKey, type Stored } from '#scene/reducers/stored-object.ts';
 import type { KeyEntry } from '#scene/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
-import { computeSeries } from '#scene/series.ts';
 import type { Answer, Answers, LogLine } from './answers.ts';
 import { makeLandmark } from './landmark.ts';
 import type { LiveRun } from './live-run.ts';
@@ -76,7 +75,6 @@ const answerers: Answerers = {
     scene.closeUp(subject, Math.min(atMs, nowMs)),
   'key-moment': ({ scene }, query) => findKeyMoment(scene, query),
   run: (live) => live.run,
-  series: (live) => computeSeries(live.scene.store.history()),
   hash: (live) => live.world.hash,
   copy: copyOwnCluster,
   landmark: (live, { atMs, told }) => makeLandmark(live, atMs, told),

@@ -37,11 +37,6 @@ const dialogs = {
   search: lazy(() =>
     import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog })),
   ),
-  questions: lazy(() =>
-    import('../panels/questions/QuestionsDialog.tsx').then((module) => ({
-      default: module.QuestionsDialog,
-    })),
-  ),
 };
 
 // Created once, so that changing the speed or dialog doesn't re-render the whole page.

@@ -114,7 +114,6 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     softwareMenu(page, 'runtime'),
     opens(page, 'providers', t('title', { ns: 'providers' })),
     opens(page, 'drills', t('break.drills', { ns: 'page' })),
-    opens(page, 'questions', t('ask.title', { ns: 'panels' })),
     opens(page, 'class', t('class.title', { ns: 'panels' })),
     {
       label: t(`top.${otherTheme}`, { ns: 'page' }),
