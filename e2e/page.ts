@@ -217,7 +217,7 @@ export class Terrarium {
     await this.page
       .getByRole('menuitem', { name: this.t(`panels:editor.example.${example}`) })
       .click();
-    await this.press('desk:files.stepByStep');
+    await this.page.locator('[data-explain-file]').click();
   }
   /** Opens an external file in Files. */
   async openFile(name: string, text: string): Promise<void> {
@@ -233,7 +233,7 @@ export class Terrarium {
   /** Applies the given text through Files, which opens its story. */
   async applyText(text: string): Promise<void> {
     await this.openFile('my.yaml', text);
-    await this.press('desk:files.stepByStep');
+    await this.page.locator('[data-explain-file]').click();
   }
   /** The terminal lines printed by programs. */
   output(kind: 'stdout' | 'stderr'): Locator {

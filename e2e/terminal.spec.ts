@@ -95,7 +95,7 @@ test('typing goes on while the layout moves the terminal', async ({ terrarium })
       .locator(within)
       .getByRole('button', { name: terrarium.t(key) })
       .dispatchEvent('click');
-  await click('[data-files]', 'desk:files.stepByStep');
+  await click('[data-files]', 'desk:files.explain');
   await expect(editor).toBeHidden();
   await page.keyboard.type(' two');
   await click('[data-subtitle]', 'page:story.leave');

@@ -83,7 +83,7 @@ test('one script tag makes the blocks of a page runnable', async ({
   });
 
   await test.step('Explain opens the story', async () => {
-    await press(0, 'Explain step by step');
+    await press(0, 'Explain');
     await expect(frame.locator('[data-story]')).toBeVisible();
     await page.getByRole('button', { name: 'Hide' }).click();
   });
@@ -164,7 +164,7 @@ test("hostile blocks and output run no script, and can't reach outside data-base
   }
 
   await expect(page.locator('[data-block-output]').first()).toHaveText(`${markup} link`);
-  await page.getByRole('button', { name: 'Explain step by step' }).nth(1).click();
+  await page.getByRole('button', { name: 'Explain' }).nth(1).click();
 
   const frame = page.frameLocator('terrarium-panel iframe');
   await expect(frame.locator('[data-story]')).toBeVisible();

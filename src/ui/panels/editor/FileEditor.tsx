@@ -116,8 +116,12 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
             <Button onClick={() => page.errors.catch(sendFile(page, file, 'diff'))}>
               {panels('editor.diff')}
             </Button>
-            <Button onClick={() => page.errors.catch(sendFile(page, file, 'tell'))}>
-              {t('files.stepByStep')}
+            <Button
+              onClick={() => page.errors.catch(sendFile(page, file, 'tell'))}
+              title={t('files.explainLong')}
+              data-explain-file
+            >
+              {t('files.explain')}
             </Button>
             <Button kind="primary" onClick={editor.apply} title="Ctrl Enter">
               {panels('editor.apply')}

@@ -73,7 +73,7 @@ function showWhy(page: Page, { subject, atMs }: NonNullable<Problem['why']>): vo
 }
 
 async function endOutage(page: Page, remedy: Offer): Promise<void> {
-  // "Show me why" may have gone back in time, but the fix applies to the present.
+  // Explain may have gone back in time, but the fix applies to the present.
   if (page.apps.state.closeUp !== undefined) page.session.control({ control: 'live' });
   page.apps.showCloseUp(undefined);
   await takeOffer(page, remedy, false);
