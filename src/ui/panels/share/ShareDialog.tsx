@@ -132,7 +132,6 @@ function Ways({ packed, momentMs }: Shared) {
   const warning = isLocal && <p role="note">{say(texts.local({ hostname }))}</p>;
   const link = (
     <>
-      {preview}
       <Copyable
         id="link"
         name={t('share.link')}
@@ -140,6 +139,7 @@ function Ways({ packed, momentMs }: Shared) {
         text={`${page.address.pageUrl}#run=${packed}`}
       />
       {warning}
+      {preview}
     </>
   );
   const embed = (
