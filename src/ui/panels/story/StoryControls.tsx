@@ -1,4 +1,4 @@
-// A story's control bar: its chapters, Back, Play and Next.
+// A story's control bar: its progress, Back, Play and Next.
 import { useEffect, useState, type ReactNode } from 'react';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import type { ShownStory } from '#session/protocol.ts';
@@ -8,6 +8,7 @@ import { useSay } from '../../i18n/say.ts';
 import { takeOffer } from '../../store/actions.ts';
 import { leaveStory, nextStep, previousStep } from '../../store/story-navigation.ts';
 import { usePage, useStory } from '../../store/use-page.ts';
+import { withNewSteps } from './progress.ts';
 import { readingMs } from './reading-time.ts';
 import css from './story-panel.module.css';
 import { beatTitle } from '#scene/story/beats.ts';
@@ -37,7 +38,7 @@ export function StoryControls({ told, place, atEnd }: ControlsProps) {
 
   return (
     <div className={css.controls} data-place={place}>
-      <Beats told={told} />
+      <Progress key={story.root} told={told} />
       <IconButton
         label={t('story.back')}
         disabled={!isAtEnd && story.steps.length < 2}
@@ -65,35 +66,22 @@ export function StoryControls({ told, place, atEnd }: ControlsProps) {
   );
 }
 
-function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
+/** A bar that fills as the story goes on, above the title of the current beat. */
+function Progress({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
   const say = useSay();
-  const now = isAtEnd
-    ? story.beats.length - 1
-    : story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
-  // A story may return to an earlier beat, as in a rollout. The later ones stay done.
-  const furthest = Math.max(now, ...story.steps.map(({ beat }) => story.beats.indexOf(beat)));
-  const stateOf = (at: number) => {
-    if (at !== now) return at <= furthest ? 'done' : 'later';
-    return isAtEnd && story.hasFailed ? 'failed' : 'now';
-  };
+  const [known, setKnown] = useState<readonly number[]>([]);
+  const positions = withNewSteps(known, story);
+  if (positions !== known) setKnown(positions);
 
+  const part = isAtEnd ? 1 : (positions[story.steps.length - 1] ?? 0);
+  const beat = isAtEnd ? story.beats.at(-1) : story.steps.at(-1)?.beat;
   return (
-    <ol className={css.beats}>
-      {story.beats.map((beat, at) => {
-        const title = say(beatTitle(beat));
-        return (
-          <li
-            key={beat}
-            data-state={stateOf(at)}
-            aria-current={stateOf(at) === 'now' ? 'step' : undefined}
-            title={title}
-          >
-            <i />
-            <span>{title}</span>
-          </li>
-        );
-      })}
-    </ol>
+    <div className={css.progress} data-has-failed={isAtEnd && story.hasFailed}>
+      <div aria-hidden="true">
+        <i style={{ scale: `${part} 1` }} />
+      </div>
+      {beat !== undefined && say(beatTitle(beat))}
+    </div>
   );
 }
 
