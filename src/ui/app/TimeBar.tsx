@@ -10,7 +10,7 @@ import { clock, speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
 import { redo, setSpeed, speeds, togglePlay, undo } from '../store/controls.ts';
 import { savedTexts } from '../store/saved/texts.ts';
-import { axisFor, type Axis } from '../panels/timeline/axis.ts';
+import { growingAxisFor, type Axis } from '../panels/timeline/axis.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { Scrubber } from '../panels/timeline/Scrubber.tsx';
 import { useSaved, useStory, useRun, usePage } from '../store/use-page.ts';
@@ -118,7 +118,7 @@ const Track = memo(function Track() {
   const textOf = useMemo(() => memoizeByIdentity(describeMark), [language]);
   const axis = useMemo(
     () =>
-      axisFor(
+      growingAxisFor(
         marks.map(({ atMs }) => atMs),
         endSeconds * 1000,
       ),
@@ -151,7 +151,10 @@ const Track = memo(function Track() {
 });
 
 function Progress({ axis }: { readonly axis: Axis }) {
-  const part = useRun((state) => Math.round(axis.toPart(state.nowMs) * 1000) / 10);
+  // The axis grows once a second. Following the clock in between would make the handle tremble.
+  const part = useRun(
+    ({ past, nowMs }) => Math.round(axis.toPart(past ? nowMs : axis.endMs) * 1000) / 10,
+  );
   return (
     <>
       <span className={line.passed} style={{ width: `${part}%` }} />

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { axisFor, roundEnd } from './axis.ts';
+import { axisFor, growingAxisFor, roundEnd } from './axis.ts';
 
 describe('axis of the timeline', () => {
   test('there and back again', () => {
@@ -22,6 +22,19 @@ describe('axis of the timeline', () => {
     }
 
     expect(axis.toPart(600_000)).toBeLessThanOrEqual(1);
+  });
+  test('on the time bar, the present only moves right, and never far at once', () => {
+    const marks = [61_000, 62_000, 200_000, 900_000];
+    const presentAt = (endMs: number) => growingAxisFor(marks, endMs).toPart(endMs);
+    for (let endMs = 1000; endMs < 2_000_000; endMs += 1000) {
+      const moved = presentAt(endMs) - presentAt(endMs - 1000);
+      expect(moved).toBeGreaterThan(0);
+      expect(moved).toBeLessThan(0.02);
+    }
+
+    const axis = growingAxisFor(marks, 1_000_000);
+    expect(axis.toMs(axis.toPart(61_500))).toBeCloseTo(61_500, 3);
+    expect(axis.toMs(1)).toBe(1_000_000);
   });
   test('ends are rounded up, so that marks stand still', () => {
     expect([9_000, 11_000, 61_000].map(roundEnd)).toEqual([10_000, 20_000, 120_000]);

@@ -95,3 +95,23 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
     },
   };
 }
+
+/** The run's age at which the present is halfway along the time bar. */
+const halfwayMs = 60_000;
+
+/**
+ * The time bar's axis. Instead of rescaling in steps, it shrinks the past a little all the time, so
+ * that the present only moves to the right.
+ */
+export function growingAxisFor(times: readonly number[], endMs: number): Axis {
+  const axis = axisFor(times, endMs);
+  if (endMs === 0) return axis;
+
+  const scale = endMs / (endMs + halfwayMs) / axis.toPart(endMs);
+  return {
+    endMs,
+    folds: axis.folds.map((fold) => ({ ...fold, at: fold.at * scale })),
+    toPart: (ms) => axis.toPart(Math.min(ms, endMs)) * scale,
+    toMs: (part) => axis.toMs(part / scale),
+  };
+}
