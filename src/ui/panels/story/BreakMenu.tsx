@@ -1,6 +1,6 @@
-// The Break menu: faults for the current cluster, followed by scenarios that start their own.
+// The Break menu: one row for each fault. It breaks the current cluster, or a practice cluster.
 import { useState } from 'react';
-import { disasters } from '#scene/story/disasters.ts';
+import { disasters, type Disaster } from '#scene/story/disasters.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { useSay } from '../../i18n/say.ts';
@@ -62,16 +62,25 @@ export function BreakList() {
     page.errors.catch(injectAll(page, commands));
   };
 
+  const otherScenarios = disasters.filter(({ id }) => !faults.some((own) => own.scenario === id));
   return (
     <div className={css.disasters}>
-      <h3>{t('break.here')}</h3>
       <ul>
-        {faults.map((fault) => (
-          <li key={fault.id}>
-            <button type="button" onClick={() => inject(fault)} data-own-fault={fault.id}>
-              <FaultPicture fault={fault} />
-              {say(fault.title)}
-            </button>
+        {faults.map((fault) => {
+          const scenario = disasters.find(({ id }) => id === fault.scenario);
+          return (
+            <li key={fault.id}>
+              <button type="button" onClick={() => inject(fault)} data-own-fault={fault.id}>
+                <FaultPicture fault={fault} />
+                {say(fault.title)}
+              </button>
+              {scenario !== undefined && <ScenarioButton scenario={scenario} />}
+            </li>
+          );
+        })}
+        {otherScenarios.map((scenario) => (
+          <li key={scenario.id}>
+            <ScenarioButton scenario={scenario} hasTitle />
           </li>
         ))}
         <li>
@@ -80,22 +89,31 @@ export function BreakList() {
           </button>
         </li>
       </ul>
-      <p className={css.text}>{t('break.own')}</p>
-      <h3>{t('break.prepared')}</h3>
-      <p className={css.text}>{t('break.text')}</p>
-      <ul>
-        {disasters.map((disaster) => (
-          <li key={disaster.id}>
-            <button
-              type="button"
-              onClick={() => page.errors.catch(startDisaster(page, disaster))}
-              data-disaster={disaster.id}
-            >
-              {say(disaster.title)}
-            </button>
-          </li>
-        ))}
-      </ul>
+      <p>
+        {t('break.text')} {t('break.own')}
+      </p>
     </div>
+  );
+}
+
+interface ScenarioProps {
+  readonly scenario: Disaster;
+  /** Set if the button is alone in its row. */
+  readonly hasTitle?: boolean;
+}
+
+function ScenarioButton({ scenario, hasTitle = false }: ScenarioProps) {
+  const page = usePage();
+  const { t } = useTranslation('page');
+  const title = useSay()(scenario.title);
+  return (
+    <button
+      type="button"
+      aria-label={`${title} ${t('break.practice')}`}
+      onClick={() => page.errors.catch(startDisaster(page, scenario))}
+      data-disaster={scenario.id}
+    >
+      {hasTitle && title} <small>{t('break.practice')}</small>
+    </button>
   );
 }

@@ -24,6 +24,8 @@ export interface OwnFault {
   readonly commands: readonly Command[];
   /** The affected machines, for the thumbnail. */
   readonly machines: readonly string[];
+  /** The id of the scenario that shows the same fault in a practice cluster. */
+  readonly scenario?: string;
 }
 
 const powerOff = (id: OwnFault['id'], machines: readonly string[]): OwnFault => ({
@@ -58,10 +60,15 @@ function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[
   const [leader, scheduler] = [leaderOf(records, 'etcd'), leaderOf(records, 'kube-scheduler')];
   const followers = followersOf(records, 'etcd');
   const faults: OwnFault[] = [];
-  if (leader !== undefined && followers.length === 0) faults.push(powerOff('master', [leader]));
+  if (leader !== undefined && followers.length === 0)
+    faults.push({ ...powerOff('master', [leader]), scenario: 'all-masters-die' });
   if (leader !== undefined && followers.length > 0) {
     const half = followers.slice(0, Math.ceil((followers.length + 1) / 2));
-    faults.push(powerOff('leader', [leader]), cutOff(leader), powerOff('majority', half));
+    faults.push(
+      powerOff('leader', [leader]),
+      { ...cutOff(leader), scenario: 'master-cut-off' },
+      { ...powerOff('majority', half), scenario: 'majority-lost' },
+    );
   }
 
   if (scheduler !== undefined)
@@ -70,6 +77,7 @@ function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[
       title: texts.freeze({ name: shortMachine(scheduler) }),
       commands: [{ do: 'freeze', machine: scheduler, process: 'kube-scheduler' }],
       machines: [scheduler],
+      scenario: 'scheduler-freezes',
     });
   return faults;
 }
@@ -82,5 +90,9 @@ export function ownFaults(records: readonly SceneRecord[]): readonly OwnFault[] 
   if (worker === undefined) return others;
 
   const hasCut = others.some(({ id }) => id === 'cut');
-  return [powerOff('worker', [worker.name]), ...(hasCut ? [] : [cutOff(worker.name)]), ...others];
+  return [
+    { ...powerOff('worker', [worker.name]), scenario: 'worker-dies' },
+    ...(hasCut ? [] : [cutOff(worker.name)]),
+    ...others,
+  ];
 }
