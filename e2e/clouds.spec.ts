@@ -69,7 +69,7 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await terrarium.up();
   await terrarium.toggleAgents();
   await terrarium.element('process:w1-k8s/containerd').click();
-  await expect(page.getByRole('button', { name: terrarium.t('software.runtime') })).toBeVisible();
+  await expect(page.getByRole('button', { name: terrarium.t('page:top.cluster') })).toBeVisible();
   await page.locator('[data-machine="w1-k8s"]').getByText('kube-proxy').click();
   await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
   await terrarium.type('kubectl describe node m-k8s | grep -i taint');
@@ -81,8 +81,9 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await terrarium.type('kubectl create deployment web --image=nginx');
   await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
   await expect(page.locator('[data-watch-story]')).toBeVisible();
-  await terrarium.press('software.proxyMode');
-  await page.getByText(terrarium.t('software.ipvs')).click();
+  await terrarium.press('page:top.cluster');
+  await page.getByLabel(terrarium.t('software.proxyMode')).selectOption('ipvs');
+  await page.locator('[data-start-cluster]').click();
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(0);
   expect(
     await page.locator('[data-watch-story]').count(),

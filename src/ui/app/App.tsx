@@ -29,9 +29,9 @@ const dialogs = {
     import('../panels/drills/DrillsPanel.tsx').then((module) => ({ default: module.DrillsPanel })),
   ),
   help: lazy(() => import('./HelpDialog.tsx').then((module) => ({ default: module.HelpDialog }))),
-  providers: lazy(() =>
-    import('../panels/providers/ProvidersDialog.tsx').then((module) => ({
-      default: module.ProvidersDialog,
+  'new-cluster': lazy(() =>
+    import('../panels/new-cluster/NewClusterDialog.tsx').then((module) => ({
+      default: module.NewClusterDialog,
     })),
   ),
   search: lazy(() =>

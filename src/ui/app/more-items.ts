@@ -1,6 +1,5 @@
 // The items in the top bar's "More" menu: settings, dialogs, and cluster selection.
-import { maxPageNodes, newRun, openingMs } from '#session/opening.ts';
-import { presetNames } from '#actions/run.ts';
+import { openingMs } from '#session/opening.ts';
 import { t } from '../i18n/translate.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
 import { isShop, startEmpty } from '../store/first-visit.ts';
@@ -8,7 +7,7 @@ import { redo } from '../store/controls.ts';
 import { savedTexts } from '../store/saved/texts.ts';
 import { goBack, returnLabelKey } from '../store/saved/open-cluster.ts';
 import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
-import { continueFromCopy, softwareMenu, switchCluster } from '../store/switch-cluster.ts';
+import { continueFromCopy } from '../store/switch-cluster.ts';
 import type { Dialog } from '../store/view-store.ts';
 import type { Page } from '../store/page.ts';
 import { clock } from '../i18n/format.ts';
@@ -65,13 +64,6 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     run?.preset !== 'bare' &&
     page.saver.state.purpose !== 'lesson';
   const otherTheme = theme === 'dark' ? 'light' : 'dark';
-  const presets = presetNames
-    .filter((name) => name !== 'conformance')
-    .map((name) => ({
-      label: t(`preset.${name}`),
-      isChecked: name === run?.preset,
-      run: () => switchCluster(page, newRun(name)),
-    }));
   // List the machines in the menu when the picture can't show them all: on a phone, or while a
   // lesson hides it.
   const listsMachines =
@@ -79,14 +71,6 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
   const machines = [...page.scene.state.machines.values()].map(({ id, name }) => ({
     label: name,
     run: () => page.view.select(id),
-  }));
-  const sizes = [20, 100, 250, maxPageNodes].map((nodes) => ({
-    label: t(nodes === maxPageNodes ? 'size.largest' : 'size.workers', {
-      nodes: nodes.toLocaleString(language),
-    }),
-    isChecked: nodes === run?.nodes,
-    run: () =>
-      switchCluster(page, newRun(run?.preset === 'ha' ? 'ha' : 'default', run?.seed, nodes)),
   }));
 
   return [
@@ -108,11 +92,7 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     },
     listsMachines && { label: t('top.machines', { ns: 'page' }), items: machines },
     isShop(run) && { label: t('top.empty', { ns: 'page' }), run: () => startEmpty(page) },
-    { label: t('top.cluster', { ns: 'page' }), items: presets },
-    { label: t('size.title'), items: sizes },
-    softwareMenu(page, 'proxyMode'),
-    softwareMenu(page, 'runtime'),
-    opens(page, 'providers', t('title', { ns: 'providers' })),
+    opens(page, 'new-cluster', t('top.cluster', { ns: 'page' })),
     opens(page, 'drills', t('break.drills', { ns: 'page' })),
     opens(page, 'class', t('class.title', { ns: 'panels' })),
     {

@@ -1,9 +1,8 @@
 // Replaces the user's cluster with another one, and tells them that the old one is saved.
-import { cloudPresets, proxyModes, runtimeNames, type Run } from '#actions/run.ts';
+import type { Run } from '#actions/run.ts';
 import { loadCopy } from '#session/load-copy.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
 import { t } from '../i18n/translate.ts';
-import type { MenuItems } from '../design/Menu.tsx';
 import { startRun } from './boot.ts';
 import type { Page } from './page.ts';
 
@@ -36,32 +35,4 @@ export function openCopy(page: Page, copy: OwnCopy): void {
 export async function continueFromCopy(page: Page): Promise<void> {
   const copy = await page.session.query({ query: 'copy' });
   if (copy !== undefined) openCopy(page, copy);
-}
-
-const software = { proxyMode: proxyModes, runtime: runtimeNames };
-
-/**
- * A submenu that restarts the current preset with a different kube-proxy mode or container runtime.
- */
-export function softwareMenu(
-  page: Page,
-  field: keyof typeof software,
-): { readonly label: string; readonly items: MenuItems } | false {
-  const { run } = page.run.state;
-  // Managed clusters don't offer this choice, and on bare machines the user runs kubeadm.
-  if (
-    run === undefined ||
-    run.preset === 'bare' ||
-    run.preset === 'conformance' ||
-    cloudPresets.includes(run.preset)
-  )
-    return false;
-
-  const items = software[field].map((value) => ({
-    label: t(`software.${value}`),
-    isChecked: value === (run[field] ?? software[field][0]),
-    run: () => switchCluster(page, { ...run, inputs: [], [field]: value }),
-  }));
-
-  return { label: t(`software.${field}`), items };
 }

@@ -10,7 +10,7 @@ import type { Address } from './address.ts';
 export type SelectableId = string;
 /** The tools. Files opens in place of the card, and the others open below the picture. */
 export type Drawer = 'files' | 'terminal' | 'browser' | 'etcd' | 'time';
-export type Dialog = 'break' | 'class' | 'clusters' | 'drills' | 'help' | 'providers' | 'search';
+export type Dialog = 'break' | 'class' | 'clusters' | 'drills' | 'help' | 'new-cluster' | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
 /** The optional layers of the Machines picture. */

@@ -1,10 +1,10 @@
-// Shown on the kube-proxy and container runtime cards: which one is running, and a menu that starts
-// a cluster with a different one.
+// Shown on the kube-proxy and container runtime cards: which one is running, and a button that
+// starts a cluster with a different one.
 import type { ProcessRecord } from '#scene/records.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { chipProgram } from '../../pictures/machines/layout.ts';
-import { MenuButton } from '../../design/MenuButton.tsx';
-import { softwareMenu } from '../../store/switch-cluster.ts';
+import { Button } from '../../design/Button.tsx';
+import { hasSoftwareChoice } from '../new-cluster/cluster-choices.ts';
 import { useProcessView } from '../../store/use-answer.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from '../panels.module.css';
@@ -21,17 +21,17 @@ export function Software({ process }: { readonly process: ProcessRecord }) {
   );
   if (!isProxy && chipProgram(process) !== 'containerd') return null;
 
-  const menu = softwareMenu(page, isProxy ? 'proxyMode' : 'runtime');
+  const { run } = page.run.state;
   return (
     <>
       <p className={css.about}>
         {isProxy ? rules && t('proxyMode', { mode: rules.mode }) : t('runtimeIs')}
       </p>
-      {menu !== false && (
+      {run !== undefined && hasSoftwareChoice(run.preset) && (
         <div className={css.act}>
-          <MenuButton label={menu.label} items={() => menu.items}>
-            {menu.label}…
-          </MenuButton>
+          <Button onClick={() => page.view.openDialog('new-cluster')}>
+            {t('top.cluster', { ns: 'page' })}
+          </Button>
         </div>
       )}
     </>

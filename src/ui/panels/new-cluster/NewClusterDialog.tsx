@@ -1,5 +1,6 @@
-// One card that compares the managed clouds, other platforms and the installers. The facts and
-// their dates are in i18n/*/providers.json.
+// The dialog that starts another cluster. Its other tabs compare the managed clouds, platforms and
+// installers, whose facts and dates are in i18n/*/providers.json.
+import type { ReactNode } from 'react';
 import { newRun } from '#session/opening.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
@@ -7,7 +8,8 @@ import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { switchCluster } from '../../store/switch-cluster.ts';
 import { usePage } from '../../store/use-page.ts';
-import css from './providers.module.css';
+import { ClusterForm } from './ClusterForm.tsx';
+import css from './new-cluster.module.css';
 
 const clouds = ['eks', 'aks', 'gke'] as const;
 const rows = ['masters', 'price', 'sla', 'network', 'storage', 'upgrades', 'support'] as const;
@@ -19,7 +21,7 @@ const others = [
   ],
 ] as const;
 
-export function ProvidersDialog() {
+export function NewClusterDialog() {
   const page = usePage();
   const { t } = useTranslation('providers');
   const cloudColumns = clouds.map((cloud) => (
@@ -41,32 +43,36 @@ export function ProvidersDialog() {
       </Button>
     </section>
   ));
+  const comparison = (columns: ReactNode) => (
+    <>
+      <p>{t('asOf')}</p>
+      <div className={css.columns}>{columns}</div>
+    </>
+  );
   const tabs = others.map(([title, names]) => ({
     title: t(title),
-    body: (
-      <div className={css.columns}>
-        {names.map((name) => (
-          <p key={name}>
-            <b>{name}</b>
-            {t(name)}
-          </p>
-        ))}
-      </div>
+    body: comparison(
+      names.map((name) => (
+        <p key={name}>
+          <b>{name}</b>
+          {t(name)}
+        </p>
+      )),
     ),
   }));
 
   return (
     <DialogFrame
-      title={t('title')}
+      title={t('top.cluster', { ns: 'page' })}
       closeLabel={t('close')}
       close={() => page.view.closeDialog()}
       focusAfter="[data-more]"
       wide
     >
-      <p>{t('asOf')}</p>
       <DialogTabs
         tabs={[
-          { title: t('clouds'), body: <div className={css.columns}>{cloudColumns}</div> },
+          { title: t('newCluster.settings', { ns: 'ui' }), body: <ClusterForm /> },
+          { title: t('clouds'), body: comparison(cloudColumns) },
           ...tabs,
         ]}
       />

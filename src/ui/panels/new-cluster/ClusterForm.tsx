@@ -1,0 +1,78 @@
+// The form that starts a cluster: its preset, its size and the software on its nodes.
+import { useState } from 'react';
+import { presetNames, proxyModes, runtimeNames } from '#actions/run.ts';
+import { maxPageNodes } from '#session/opening.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { Button } from '../../design/Button.tsx';
+import { Choice, Fields } from '../../design/Field.tsx';
+import { switchCluster } from '../../store/switch-cluster.ts';
+import { usePage } from '../../store/use-page.ts';
+import {
+  choicesOf,
+  hasSoftwareChoice,
+  isResizable,
+  runOf,
+  usualWorkers,
+} from './cluster-choices.ts';
+
+const presets = presetNames.filter((name) => name !== 'conformance');
+const usualSizes = [usualWorkers, 20, 100, 250, maxPageNodes];
+
+export function ClusterForm() {
+  const page = usePage();
+  const { t, language } = useTranslation();
+  const [choices, setChoices] = useState(() => choicesOf(page.run.state.run));
+  // A link can have any number of workers.
+  const sizes = [...new Set([...usualSizes, choices.workers])].toSorted((a, b) => a - b);
+  const sizeText = (nodes: number) =>
+    t(nodes === maxPageNodes ? 'size.largest' : 'size.workers', {
+      nodes: nodes.toLocaleString(language),
+    });
+
+  const start = () => {
+    page.view.closeDialog();
+    switchCluster(page, runOf(choices));
+  };
+
+  return (
+    <>
+      <Fields>
+        <Choice
+          label={t('newCluster.preset')}
+          value={choices.preset}
+          options={presets.map((name) => [name, t(`preset.${name}`)])}
+          onChange={(preset) => setChoices({ ...choices, preset })}
+        />
+        {isResizable(choices.preset) && (
+          <Choice
+            label={t('size.title')}
+            value={choices.workers}
+            options={sizes.map((nodes) => [nodes, sizeText(nodes)])}
+            onChange={(workers) => setChoices({ ...choices, workers })}
+          />
+        )}
+      </Fields>
+      {hasSoftwareChoice(choices.preset) && (
+        <Fields>
+          <Choice
+            label={t('software.proxyMode')}
+            value={choices.proxyMode}
+            options={proxyModes.map((mode) => [mode, t(`software.${mode}`)])}
+            onChange={(proxyMode) => setChoices({ ...choices, proxyMode })}
+          />
+          <Choice
+            label={t('software.runtime')}
+            value={choices.runtime}
+            options={runtimeNames.map((name) => [name, t(`software.${name}`)])}
+            onChange={(runtime) => setChoices({ ...choices, runtime })}
+          />
+        </Fields>
+      )}
+      <div>
+        <Button kind="primary" onClick={start} data-start-cluster>
+          {t('start', { ns: 'providers' })}
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { newRun } from '#session/opening.ts';
+import { choicesOf, runOf } from './cluster-choices.ts';
+
+const unusual = { workers: 20, proxyMode: 'ipvs', runtime: 'cri-o' } as const;
+
+it('unchanged choices start the usual run, with its boot snapshot', () => {
+  expect(runOf(choicesOf(newRun('ha')))).toEqual(newRun('ha'));
+});
+
+it('choices can be combined', () => {
+  const choices = { ...unusual, preset: 'ha' } as const;
+  expect(choicesOf(runOf(choices))).toEqual(choices);
+});
+
+it.each(['eks', 'bare'] as const)('%s ignores the choices that it does not offer', (preset) => {
+  expect(runOf({ ...unusual, preset })).toEqual(newRun(preset));
+});
