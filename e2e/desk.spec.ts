@@ -150,6 +150,36 @@ async function drop(page: Page, ...files: string[]): Promise<void> {
     });
 }
 
+test('a dropped folder is applied as a whole, with its namespace and CRD first', async ({
+  terrarium,
+}, info) => {
+  const files = {
+    'zoo/a-cat.yaml':
+      'apiVersion: zoo.example/v1\nkind: Cat\nmetadata: {name: tom, namespace: zoo}',
+    'zoo/compose.yaml': 'services: {}',
+    'zoo/kinds/cat.yaml': `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: cats.zoo.example}
+spec:
+  group: zoo.example
+  scope: Namespaced
+  names: {kind: Cat, plural: cats}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]`,
+    'zoo/namespace.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: {name: zoo}',
+  };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(info.outputPath(name)), { recursive: true });
+    writeFileSync(info.outputPath(name), text);
+  }
+
+  await terrarium.open();
+  await terrarium.up();
+  await drop(terrarium.page, info.outputPath('zoo'));
+  await terrarium.page.getByRole('button', { name: 'Apply all 3 files' }).click();
+  await expect(terrarium.terminal).toContainText('cat.zoo.example/tom created');
+  await expect(terrarium.output('stderr')).toHaveCount(0);
+});
+
 const projects = {
   ...folder,
   'store/Chart.yaml': 'apiVersion: v2\nname: store\nversion: 0.1.0\n',

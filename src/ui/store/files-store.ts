@@ -28,6 +28,8 @@ export interface FilesState {
   readonly samples: Texts;
   readonly opened: readonly string[];
   readonly chosen: string | undefined;
+  /** The names of the files in the latest upload, which can be applied together. */
+  readonly uploaded: readonly string[];
   /** Where the editor puts its cursor next. */
   readonly reveal: { readonly line: number; readonly column: number } | undefined;
   readonly unappliedEdit: UnappliedEdit | undefined;
@@ -76,6 +78,7 @@ export class FilesStore extends Store<FilesState> {
       samples: {},
       opened: [],
       chosen: undefined,
+      uploaded: [],
       reveal: undefined,
       unappliedEdit: undefined,
     });
@@ -107,6 +110,10 @@ export class FilesStore extends Store<FilesState> {
       reveal: undefined,
     }));
     for (const listener of this.openListeners) listener();
+  }
+
+  noteUploaded(names: readonly string[]): void {
+    this.setState({ uploaded: names });
   }
 
   /** Calls the listener whenever a file is opened, even one that is already open. */

@@ -6,14 +6,15 @@ import { useTranslation } from '../../i18n/translate.ts';
 import { Boundary } from '../../design/Boundary.tsx';
 import { Button } from '../../design/Button.tsx';
 import { nameOf } from '../../store/files-store.ts';
-import { sendFile } from './apply.ts';
+import { applyAll, sendFile } from './apply.ts';
+import { fileSetOf } from './file-set.ts';
 import { isBinary } from './incoming.ts';
 import { useMarks, type OpenFile } from './notes.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { projectOf } from './project.ts';
 import { useForecast, usePlan } from './use-picture.ts';
 import { saveChanged } from '../../store/file-actions.ts';
-import { usePage } from '../../store/use-page.ts';
+import { useFiles, usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 const MonacoEditor = lazy(async () => {
@@ -43,6 +44,12 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
   const { notes, differing } = marks;
   usePlan(marks.objects, file.project?.kind === 'manifest');
   useForecast(file, marks);
+
+  const uploaded = useFiles((state) => state.uploaded);
+  const byName = Object.fromEntries(Object.entries(texts).map(([at, each]) => [nameOf(at), each]));
+  const fileSet =
+    file.project?.kind === 'manifest' ? fileSetOf(nameOf(path), byName, uploaded) : {};
+  const setSize = Object.keys(fileSet).length;
 
   const save = () => page.errors.catch(saveChanged(page, [path]));
   const editor = {
@@ -123,9 +130,22 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
             >
               {t('files.explain')}
             </Button>
-            <Button kind="primary" onClick={editor.apply} title="Ctrl Enter">
+            <Button
+              kind={setSize > 1 ? 'plain' : 'primary'}
+              onClick={editor.apply}
+              title="Ctrl Enter"
+            >
               {panels('editor.apply')}
             </Button>
+            {setSize > 1 && (
+              <Button
+                kind="primary"
+                onClick={() => page.errors.catch(applyAll(page, fileSet))}
+                data-apply-all
+              >
+                {t('files.applyAll', { files: setSize })}
+              </Button>
+            )}
           </>
         )}
       </div>

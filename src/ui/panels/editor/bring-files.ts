@@ -81,8 +81,14 @@ async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Prom
     if (taken.length === 0 || (await saveFiles(page, taken)) === undefined) return;
     for (const { name } of taken) page.drafts.discard(pathOf(name));
     await page.files.refresh();
+    page.files.noteUploaded(files.map(({ name }) => name));
 
-    const names = taken.map(({ name }) => name).toSorted();
+    // A folder's own kustomization comes before those in its subfolders.
+    const depthOf = (name: string) => name.split('/').length;
+    const names = taken
+      .map(({ name }) => name)
+      .toSorted()
+      .toSorted((a, b) => depthOf(a) - depthOf(b));
     const first = [/(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
       .map((pattern) => names.find((name) => pattern.test(name)))
       .find(Boolean);

@@ -33,12 +33,16 @@ export function projectOf(name: string, names: readonly string[]): Project | und
 }
 
 /** `isAtHome`: the shell's working directory is the home folder. */
+export const shellPathOf = (name: string, isAtHome: boolean): string =>
+  `${isAtHome ? '' : '~/'}${shellWord(name.replace(/^(?=-)/, './') || '.')}`;
+
+/** The command that applies or diffs a project. */
 export function commandOf(
   { kind, name }: Project,
   verb: 'apply' | 'diff',
   isAtHome: boolean,
 ): string {
-  const path = `${isAtHome ? '' : '~/'}${shellWord(name.replace(/^(?=-)/, './') || '.')}`;
+  const path = shellPathOf(name, isAtHome);
   if (kind !== 'chart') return `kubectl ${verb} ${kind === 'manifest' ? '-f' : '-k'} ${path}`;
 
   const release = shellWord(name.split('/').at(-1)?.toLowerCase() || 'release');
