@@ -1,7 +1,7 @@
 // Chooses the card's content: a crash, a lesson, a link that is opening, the welcome, or the free
 // play card.
 import { lazy } from 'react';
-import { useTranslation } from '../i18n/translate.ts';
+import { CourseLoading } from '../panels/lesson/CourseLoading.tsx';
 import { isShop, shop } from '../store/first-visit.ts';
 import { PlayCard, useHasPlayCard } from '../panels/story/PlayCard.tsx';
 import { OpeningLink, Welcome } from '../panels/story/Welcome.tsx';
@@ -37,13 +37,12 @@ export function useCardName(): CardName | undefined {
 }
 
 export function Card() {
-  const { t } = useTranslation('page');
   switch (useCardName()) {
     case 'crash':
       return <Problem />;
     case 'lesson':
       return (
-        <Part name="lesson" loading={<p role="status">{t('phase.starting')}</p>}>
+        <Part name="lesson" loading={<CourseLoading />}>
           <LessonPanel />
         </Part>
       );

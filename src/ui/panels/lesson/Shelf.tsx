@@ -4,6 +4,7 @@ import { computeStreak, incidentOfDay } from '#lesson/on-call.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { Course } from './Course.tsx';
+import { CourseLoading } from './CourseLoading.tsx';
 import course from './course.module.css';
 import { ExamShelf } from './ExamShelf.tsx';
 import css from './lesson.module.css';
@@ -23,7 +24,7 @@ export function Shelf() {
   const { t } = useTranslation('lesson');
   const library = useLesson((state) => state.library);
   const shown = useLesson((state) => state.shelf);
-  if (library === undefined) return null;
+  if (library === undefined) return <CourseLoading />;
   return (
     <div
       className={shown === 'course' ? `${css.body} ${course.page}` : css.body}
