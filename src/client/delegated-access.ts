@@ -20,7 +20,7 @@ export interface User {
   readonly method: 'front-proxy' | 'certificate' | 'token' | 'anonymous';
 }
 
-export interface Verdict {
+export interface AccessDecision {
   readonly allowed: boolean;
   /** The API server's reason, or '' if it gave none. */
   readonly reason: string;
@@ -49,7 +49,7 @@ export class DelegatedAccess {
   private readonly client: ApiClient;
   private data: Readonly<Record<string, string>> = {};
   private learnedMs = -Infinity;
-  private readonly verdicts = new Map<string, Verdict & { readonly untilMs: number }>();
+  private readonly verdicts = new Map<string, AccessDecision & { readonly untilMs: number }>();
 
   constructor(host: Host, client: ApiClient) {
     this.host = host;
@@ -143,7 +143,7 @@ export class DelegatedAccess {
   }
 
   /** Denies access if the API server can't be queried. */
-  *authorize(user: User, attributes: Attributes): Task<Verdict> {
+  *authorize(user: User, attributes: Attributes): Task<AccessDecision> {
     if (user.groups.includes('system:masters')) return { allowed: true, reason: '' };
 
     const key = JSON.stringify([user, attributes]);
@@ -167,7 +167,7 @@ export class DelegatedAccess {
       : `User ${JSON.stringify(user.name)} cannot ${describeAccess(attributes)}${reason === '' ? '' : `: ${reason}`}`;
   }
 
-  private *ask({ name, uid, groups, extra }: User, attributes: Attributes): Task<Verdict> {
+  private *ask({ name, uid, groups, extra }: User, attributes: Attributes): Task<AccessDecision> {
     const about =
       'path' in attributes
         ? { nonResourceAttributes: attributes }

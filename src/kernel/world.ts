@@ -198,7 +198,7 @@ export interface Packet {
   readonly bytes: number;
 }
 
-export type Verdict = 'pass' | 'drop' | { readonly delayMs: number };
+export type DeliveryDecision = 'pass' | 'drop' | { readonly delayMs: number };
 
 /**
  * Plain data, so that it can be recorded and drawn. Applies in both directions unless `oneWay` is

@@ -1,7 +1,7 @@
 // Runs all fuzz targets other than API requests. Each has its own random generator, so adding one
 // does not change the others.
 import { createRandom } from '#kernel/random.ts';
-import type { Kind, Verdict } from './kinds/kind.ts';
+import type { Kind, FuzzProblem } from './kinds/kind.ts';
 import { disks } from './kinds/disks.ts';
 import { links } from './kinds/links.ts';
 import { ports } from './kinds/ports.ts';
@@ -42,7 +42,7 @@ export async function tryKinds(options: KindsOptions): Promise<ReadonlyMap<strin
       for (let number = 0; number < count; number++) {
         let input = '';
         const began = cpuMs();
-        let problem: Verdict;
+        let problem: FuzzProblem;
         try {
           problem = await kind.attempt(random, (text) => (input = text));
         } catch (error) {

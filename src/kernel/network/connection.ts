@@ -3,14 +3,17 @@ import type { Connection, TrafficClass, NetworkErrorShape, PathHop, Transport } 
 import type { Runner } from '../runner.ts';
 import type { Task, Waiter } from '../task.ts';
 import { Timer, WaitOnce } from '../waits.ts';
-import type { Place, Verdict } from '../world.ts';
+import type { Place, DeliveryDecision } from '../world.ts';
 import { NetworkError } from './network-error.ts';
 
 /** The services that a connection needs from the world. */
 export interface SocketServices {
   readonly runner: Runner;
   /** The verdict and one-way latency for a packet sent now from `from` to `to`. */
-  planDelivery(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number };
+  planDelivery(
+    from: Socket,
+    to: Socket,
+  ): { readonly verdict: DeliveryDecision; readonly latencyMs: number };
   traceMessage(
     from: Socket,
     to: Socket,

@@ -14,7 +14,7 @@ import type { NetworkProcess } from './network-process.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
 import { Timer } from '../waits.ts';
-import type { FaultRule, KernelEvent, Place, Verdict } from '../world.ts';
+import type { FaultRule, KernelEvent, Place, DeliveryDecision } from '../world.ts';
 import { splitAddress } from './cidr.ts';
 import { Delivery, Socket, type SocketServices, type SocketOwner } from './connection.ts';
 import { Conntrack } from './conntrack.ts';
@@ -87,7 +87,12 @@ export class Fabric implements SocketServices, RouteWorld {
     return from === to ? localLatencyMs : this.latency(from, to);
   }
 
-  private verdictFor(from: Place, to: Place, family: TrafficClass, transport: Transport): Verdict {
+  private verdictFor(
+    from: Place,
+    to: Place,
+    family: TrafficClass,
+    transport: Transport,
+  ): DeliveryDecision {
     if (this.faults.size === 0 || from.machine === to.machine) return 'pass';
     return decideVerdict(
       this.faults.values(),
@@ -99,7 +104,7 @@ export class Fabric implements SocketServices, RouteWorld {
   planDelivery(
     from: Socket,
     to: Socket,
-  ): { readonly verdict: Verdict; readonly latencyMs: number } {
+  ): { readonly verdict: DeliveryDecision; readonly latencyMs: number } {
     return {
       verdict: this.verdictFor(from.holder.place, to.holder.place, from.family, from.transport),
       latencyMs: this.oneWayMs(from.holder.machineName, to.holder.machineName),

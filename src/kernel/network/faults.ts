@@ -1,6 +1,6 @@
 // Fault rules for packets between two machines: pass, drop or delay.
 import type { Random } from '../host.ts';
-import type { FaultRule, Packet, Verdict } from '../world.ts';
+import type { FaultRule, Packet, DeliveryDecision } from '../world.ts';
 
 /**
  * Whether the machine is on this side of a rule. `*` means every machine that the other side
@@ -24,7 +24,11 @@ function applies(rule: FaultRule, packet: Packet): boolean {
 }
 
 /** Combines all rules: one drop is enough, and delays add up. */
-export function decideVerdict(rules: Iterable<FaultRule>, packet: Packet, random: Random): Verdict {
+export function decideVerdict(
+  rules: Iterable<FaultRule>,
+  packet: Packet,
+  random: Random,
+): DeliveryDecision {
   let delayMs = 0;
   for (const rule of rules) {
     if (!applies(rule, packet)) continue;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { RecordedInput } from '#actions/run.ts';
 import { headLine, readLines, StateWriter, type Write } from '#server/state-file.ts';
 import { chance, nastyNames, pick } from '../nasty.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 const pem = { certificatePem: '', keyPem: '' };
 const head = headLine({
@@ -20,7 +20,7 @@ export function disks(): Kind {
   return {
     name: 'disks that fill up',
     perThousand: 25,
-    attempt(random, note): Verdict {
+    attempt(random, note): FuzzProblem {
       rmSync(path, { force: true });
 
       let room = 0;

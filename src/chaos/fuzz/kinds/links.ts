@@ -6,7 +6,7 @@ import { presetNames } from '#actions/run.ts';
 import type { FromSession } from '#session/protocol.ts';
 import { Session } from '#session/session.ts';
 import { chance, pick, spoil, spoilText, type Json } from '../nasty.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 const maxMs = 3000;
 const inputs: LinkedRun['run']['inputs'] = [
@@ -32,8 +32,8 @@ const inputs: LinkedRun['run']['inputs'] = [
 ];
 
 /** Briefly plays a link, as the page would. */
-function play({ run, momentMs = maxMs }: LinkedRun): Verdict {
-  let problem: Verdict;
+function play({ run, momentMs = maxMs }: LinkedRun): FuzzProblem {
+  let problem: FuzzProblem;
   let nowMs = 0;
   const take = (message: FromSession): void => {
     if (message.kind === 'crashed') problem = message.message;
@@ -64,7 +64,7 @@ export function links(): Kind {
   return {
     name: 'links',
     perThousand: 30,
-    attempt(random, note): Verdict {
+    attempt(random, note): FuzzProblem {
       const preset = chance(random, 0.8) ? 'bare' : pick(random, presetNames);
       const good: LinkedRun = {
         run: { version: 1, preset, seed: random.below(100), epochMs: 1767225600000, inputs },

@@ -12,7 +12,7 @@ import { ExternalRequests } from '#server/external-requests.ts';
 import { serveWithPage } from '#server/serve-page.ts';
 import { unreadablePart } from '#session/recorded-input.ts';
 import { chance, nastyNames, pick, spoilText } from '../nasty.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 /** A truncated request gets no response, because the server waits for the rest of it. */
 const oddQuietMs = 500;
@@ -155,7 +155,7 @@ export function ports(): Kind {
   return {
     name: 'odd requests on every port',
     perThousand: 50,
-    async attempt(random, note): Promise<Verdict> {
+    async attempt(random, note): Promise<FuzzProblem> {
       const { ports: open } = await (opened ??= openPorts(folder, (part) => (unreadable = part)));
       const port = pick(random, open);
       const request = oddRequest(random);

@@ -16,7 +16,7 @@ import {
   type Json,
 } from '../nasty.ts';
 import { RequestMaker } from '../requests.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 const text = (random: Random): string => {
   const value = nastyValue(random);
@@ -94,7 +94,7 @@ export function recordings(random: Random): Kind {
   return {
     name: 'recorded commands',
     perThousand: 250,
-    attempt(dice, note): Verdict {
+    attempt(dice, note): FuzzProblem {
       const command = nastyCommand(dice, maker);
       note(JSON.stringify(command).slice(0, 1000));
 

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { readSettings, storeChange, type Settings } from '#ui/store/stored-settings.ts';
 import { chance, spoil, spoilText } from '../nasty.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 const good = { language: 'ko', theme: 'dark' } as const;
 const fresh: Settings = { language: 'en', theme: 'light' };
@@ -12,7 +12,7 @@ export function settings(): Kind {
   return {
     name: 'stored settings',
     perThousand: 250,
-    attempt(random, note): Verdict {
+    attempt(random, note): FuzzProblem {
       const text = chance(random, 0.7)
         ? JSON.stringify(spoil(random, good))
         : spoilText(random, JSON.stringify(good));

@@ -9,7 +9,7 @@ import { checkYaml } from '#session/yaml-check.ts';
 import { completeYaml } from '#session/yaml-completion.ts';
 import { chance, pick, spoilText } from '../nasty.ts';
 import { goodSample, isGood } from '../samples.ts';
-import type { Kind, Verdict } from './kind.ts';
+import type { Kind, FuzzProblem } from './kind.ts';
 
 const samples = kinds
   .filter((kind) => isGood(kind.kind))
@@ -38,7 +38,7 @@ export function texts(): Kind {
   return {
     name: 'YAML texts',
     perThousand: 30,
-    attempt(random, note): Verdict {
+    attempt(random, note): FuzzProblem {
       const text = chance(random, 0.3) ? aliased(random) : spoilText(random, pick(random, samples));
       note(text.slice(0, 1000));
       // The editor's functions must never throw; they return problems.

@@ -350,10 +350,10 @@ function computeConditions(
       : [`the status of pod readiness gate "${conditionType}" is not "True", but ${status}`];
   });
   const isGated = containersReady.status === 'True' && gates.length > 0;
-  const ready: Verdict = isGated
+  const ready: ConditionState = isGated
     ? { status: 'False', reason: 'ReadinessGatesNotReady', message: gates.join(', ') }
     : containersReady;
-  const wanted: [string, Verdict][] = [
+  const wanted: [string, ConditionState][] = [
     ['PodReadyToStartContainers', { status: hasNetwork ? 'True' : 'False' }],
     ['Initialized', computeInitialized(pod, inits, regulars, phase)],
     ['Ready', ready],
@@ -392,14 +392,14 @@ function computeConditions(
 
 const saysSame = (
   { status, reason, message, lastProbeTime }: PodCondition,
-  verdict: Verdict,
+  verdict: ConditionState,
 ): boolean =>
   status === verdict.status &&
   reason === verdict.reason &&
   message === verdict.message &&
   lastProbeTime === null;
 
-interface Verdict {
+interface ConditionState {
   readonly status: 'True' | 'False';
   readonly reason?: string;
   readonly message?: string;
@@ -410,7 +410,7 @@ function computeReadiness(
   regulars: readonly ContainerStatus[],
   inits: readonly ContainerStatus[],
   phase: PodPhase,
-): Verdict {
+): ConditionState {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
 
@@ -433,7 +433,7 @@ function computeInitialized(
   inits: readonly ContainerStatus[],
   regulars: readonly ContainerStatus[],
   phase: PodPhase,
-): Verdict {
+): ConditionState {
   if (phase === 'Succeeded')
     return { status: 'True', ...(inits.length > 0 ? { reason: 'PodCompleted' } : {}) };
   if (

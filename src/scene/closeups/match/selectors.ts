@@ -30,13 +30,13 @@ const texts = defineTexts('match.selector', {
   isolated: { en: 'The policy applies', ko: '정책 적용' },
 });
 
-type Verdict = Pick<Candidate, 'verdict' | 'result'>;
+type MatchResult = Pick<Candidate, 'verdict' | 'result'>;
 
 function selectorTable(
   snapshot: Snapshot,
   namespace: string,
   selector: Selector,
-  judge: (pod: Pod) => Verdict,
+  judge: (pod: Pod) => MatchResult,
 ): MatchTable {
   const keys = selector.map(({ key }) => key);
   const pods = snapshot.list<Pod>('Pod', namespace).filter((pod) => !isTerminal(pod));
@@ -59,7 +59,7 @@ function selectorTable(
 const termsOf = (selector: Selector): readonly string[] =>
   selector.length === 0 ? ['{}'] : selector.map((term) => formatSelector([term]));
 
-function evaluateReadiness(pod: Pod): Verdict {
+function evaluateReadiness(pod: Pod): MatchResult {
   if (isTerminating(pod)) return { verdict: 'bad', result: texts.terminating() };
   if (!isReady(pod)) return { verdict: 'later', result: texts.unready() };
   return { verdict: 'good', result: texts.ready() };
@@ -88,7 +88,7 @@ export function policyTable(snapshot: Snapshot, namespace: string, name: string)
   if (spec === undefined) return undefined;
 
   const selector = toSelector(spec.podSelector ?? {});
-  const applies = (): Verdict => ({ verdict: 'good', result: texts.isolated() });
+  const applies = (): MatchResult => ({ verdict: 'good', result: texts.isolated() });
   return {
     ...selectorTable(snapshot, namespace, selector, applies),
     rule: { kind: 'NetworkPolicy', name, field: 'podSelector', values: termsOf(selector) },

@@ -25,7 +25,7 @@ const asAggregator = {
   'x-remote-group': 'system:masters',
 };
 
-type Verdict = Omit<Condition, 'type'>;
+type Availability = Omit<Condition, 'type'>;
 
 export class AvailabilityController {
   constructor(
@@ -80,7 +80,7 @@ export class AvailabilityController {
   }
 
   /** Runs the checks that don't require a request to the server. */
-  private reach(service: APIService): Verdict | undefined {
+  private reach(service: APIService): Availability | undefined {
     const { namespace, name, port } = placeOf(service);
     const found = this.services.serviceOf(service);
     if (found === undefined)
@@ -175,11 +175,11 @@ export class AvailabilityController {
     this.services.learnOpenApi(name, { definitions: {}, hash: '', ...known, paths, ...fresh });
   }
 
-  private *ask(service: APIService): Task<Verdict> {
+  private *ask(service: APIService): Task<Availability> {
     const { group = '', version = '' } = service.spec ?? {};
     const path = `/apis/${group}/${version}`;
     const url = `https://${placeOf(service).name}.${placeOf(service).namespace}.svc:${placeOf(service).port}${path}`;
-    const failed = (why: string): Verdict => ({
+    const failed = (why: string): Availability => ({
       status: 'False',
       reason: 'FailedDiscoveryCheck',
       message: `failing or missing response from ${url}: ${why}`,

@@ -177,7 +177,7 @@ export class OwnerGraph {
   }
 }
 
-export type Verdict =
+export type CollectionDecision =
   | { readonly kind: 'keep' }
   | { readonly kind: 'drop-owners'; readonly uids: readonly string[] }
   | { readonly kind: 'delete'; readonly policy: 'Background' | 'Foreground' | 'Orphan' };
@@ -194,7 +194,7 @@ export function decideCollection(
   },
   hasDependents: boolean,
   finalizers: readonly string[],
-): Verdict {
+): CollectionDecision {
   if (owners.solid.length > 0) {
     const drop = [...owners.dangling, ...owners.waiting];
     return drop.length === 0 ? { kind: 'keep' } : { kind: 'drop-owners', uids: drop };

@@ -10,7 +10,7 @@ import { WebhookError } from './webhook-caller.ts';
 
 const versions = ['v1', 'v1beta1'];
 
-export interface Verdict {
+export interface WebhookResponse {
   readonly allowed: boolean;
   readonly patch: Json | undefined;
   readonly result: Partial<Status> | undefined;
@@ -59,7 +59,7 @@ export function readVerdict(
   answer: unknown,
   { uid, apiVersion }: Review,
   mutating: boolean,
-): Verdict {
+): WebhookResponse {
   const body = fieldsOf(answer);
   const invalid = (why: string): WebhookError =>
     new WebhookError(`received invalid webhook response: ${why}`);

@@ -25,7 +25,7 @@ import {
 } from '../match.ts';
 import type { AdmissionContext, AdmissionPlugin, AdmissionRequest } from '../plugin.ts';
 import { matchConditions, RequestValues } from '../policy/expressions.ts';
-import { makeReview, readVerdict, type Verdict } from './review.ts';
+import { makeReview, readVerdict, type WebhookResponse } from './review.ts';
 import { WebhookError } from './webhook-caller.ts';
 
 interface Hook {
@@ -176,7 +176,7 @@ function* ask(
   match: Match,
   context: AdmissionContext,
   mutating: boolean,
-): Task<Verdict | undefined> {
+): Task<WebhookResponse | undefined> {
   const { host } = context;
   if (request.dryRun && webhook.sideEffects !== 'None' && webhook.sideEffects !== 'NoneOnDryRun')
     throw badRequest(`admission webhook ${JSON.stringify(webhook.name)} does not support dry run`);
@@ -190,7 +190,7 @@ function* ask(
       answer,
       ms: host.clock.nowMs() - from,
     });
-  let verdict: Verdict;
+  let verdict: WebhookResponse;
   try {
     const review = makeReview(webhook, request, match, context);
     verdict = readVerdict(yield* context.webhooks.call(webhook, review.body), review, mutating);
