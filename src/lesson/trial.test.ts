@@ -89,6 +89,14 @@ it('sees that an etcd on an empty data directory has lost everything, and has it
   expect(isKept([...away, ...move('/var/lib/empty', '/var/lib/etcd')])).toBe(true);
 });
 
+it('still reads a task that calls its fix `mend`', () => {
+  const files = filesOf('nobody-answers');
+  const older = files['lesson.yaml']?.replaceAll(/\bfix(?=[:>])/g, 'mend') ?? '';
+  const stepsOf = (written: typeof files) => (parseLesson(written, 1).value as Lesson).steps;
+  expect(older).toContain('<cause.mend>');
+  expect(stepsOf({ ...files, 'lesson.yaml': older })).toEqual(stepsOf(files));
+});
+
 it('draws the same variant from the same seed, and every cause from seeds in a row', () => {
   const files = filesOf('nobody-answers');
   const variants = [1, 2, 3, 1].map((seed) => parseLesson(files, seed).value as Lesson);

@@ -6,11 +6,11 @@ task: {kind: repair, items: [cka-interfaces, cka-pod-network, cka-fix-nodes]}
 vary:
   cause:
     - break: kubectl label nodes -l kubernetes.io/hostname!=<node> network=calico; kubectl patch daemonset calico-node -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"network":"calico"}}}}}'
-      mend: kubectl label node <node> network=calico
+      fix: kubectl label node <node> network=calico
       en: Calico's DaemonSet selects a label that <node> lacked, so nothing wrote the plugin's configuration there.
       ko: Calico 데몬셋이 선택하는 레이블이 <node>에 없어서 플러그인 설정이 만들어지지 않았어요.
     - break: ssh <node> cp -r /etc/cni/net.d /etc/cni/net.d.old
-      mend: ssh <node> cp /etc/cni/net.d.old/10-calico.conflist /etc/cni/net.d/
+      fix: ssh <node> cp /etc/cni/net.d.old/10-calico.conflist /etc/cni/net.d/
       en: The plugin's configuration was missing from /etc/cni/net.d on <node>.
       ko: <node> 노드의 /etc/cni/net.d에 플러그인 설정이 없었어요.
   node: [w1-k8s, w2-k8s, w3-k8s]
@@ -45,7 +45,7 @@ steps:
     solution:
       - run: kubectl get pods -n kube-system -l k8s-app=calico-node -o wide
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl patch daemonset calico-node -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"network":null}}}}}'
         - run: kubectl delete pods -n kube-system -l k8s-app=calico-node

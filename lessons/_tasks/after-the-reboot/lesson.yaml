@@ -6,15 +6,15 @@ task: {kind: survive, items: [cka-fix-nodes, cka-machines]}
 vary:
   cause:
     - break: systemctl disable kubelet
-      mend: systemctl enable kubelet
+      fix: systemctl enable kubelet
       en: The kubelet was running but not enabled, so nothing would have started it.
       ko: kubelet이 실행 중이었지만 enable되어 있지 않아서 부팅 때 시작되지 않았을 거예요.
     - break: systemctl disable containerd
-      mend: systemctl enable containerd
+      fix: systemctl enable containerd
       en: containerd was running but not enabled.
       ko: containerd가 실행 중이었지만 enable되어 있지 않았어요.
     - break: echo KUBELET_EXTRA_ARGS=--max-pod=80 > /etc/default/kubelet
-      mend: sed -i s/max-pod=/max-pods=/ /etc/default/kubelet && systemctl restart kubelet
+      fix: sed -i s/max-pod=/max-pods=/ /etc/default/kubelet && systemctl restart kubelet
       en: /etc/default/kubelet had a misspelled flag, which the running kubelet had never read.
       ko: /etc/default/kubelet에 오타가 있는 플래그가 있었는데, 실행 중인 kubelet은 아직 읽지 않은 상태였어요.
   node: [w1-k8s, w2-k8s, w3-k8s]
@@ -44,7 +44,7 @@ steps:
       - run: ssh <node> 'systemctl is-enabled kubelet containerd; cat /etc/default/kubelet'
       - wait: 1s
       - run: |-
-          ssh <node> '<cause.mend>'
+          ssh <node> '<cause.fix>'
     also:
       - - run: ssh <node> 'rm -f /etc/default/kubelet; systemctl enable --now containerd kubelet; reboot'
         - wait: 10s

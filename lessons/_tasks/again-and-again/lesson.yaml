@@ -8,25 +8,25 @@ vary:
     - command: '[nginx, -g, daemon off;]'
       path: /healthz
       port: 80
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","livenessProbe":{"httpGet":{"path":"/"}}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","livenessProbe":{"httpGet":{"path":"/"}}}]}}}}'
       en: The liveness probe checked a path that returns a 404, so the kubelet restarted a healthy server.
       ko: 활성 프로브가 404가 나는 경로를 확인해서 kubelet이 멀쩡한 서버를 재시작했어요.
     - command: '[ngnix, -g, daemon off;]'
       path: /
       port: 80
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["nginx","-g","daemon off;"]}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["nginx","-g","daemon off;"]}]}}}}'
       en: The command was misspelled, so the container could not start.
       ko: 명령에 오타가 있어서 컨테이너가 시작하지 못했어요.
     - command: '[nginx, -g, daemon off;]'
       path: /
       port: 8080
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","livenessProbe":{"httpGet":{"port":80}}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","livenessProbe":{"httpGet":{"port":80}}}]}}}}'
       en: The liveness probe checked port 8080, but the server listens on 80.
       ko: 활성 프로브는 8080번 포트를 확인했지만 서버는 80번 포트를 써요.
     - command: '[nginx, -t]'
       path: /
       port: 80
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["nginx","-g","daemon off;"]}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":["nginx","-g","daemon off;"]}]}}}}'
       en: The command only tested the configuration and exited. A Deployment's container must keep running.
       ko: 명령이 설정만 검사하고 끝났어요. 디플로이먼트의 컨테이너는 계속 실행돼야 해요.
   ns: [studio, bakery, station, school]
@@ -70,7 +70,7 @@ steps:
     solution:
       - run: kubectl describe pods -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","command":null,"livenessProbe":{"httpGet":null,"exec":{"command":["curl","-fs","localhost"]}}}]}}}}'
     wrong:

@@ -9,28 +9,28 @@ vary:
       home: <ns>
       verbs: '[get, list]'
       role: reader
-      mend: kubectl set serviceaccount deployment <app> <app> -n <ns>
+      fix: kubectl set serviceaccount deployment <app> <app> -n <ns>
       en: The pod ran as the default ServiceAccount, not as <app>.
       ko: 파드가 <app> 서비스어카운트가 아닌 default로 실행됐어요.
     - account: <app>
       home: default
       verbs: '[get, list]'
       role: reader
-      mend: kubectl patch rolebinding reader -n <ns> -p '{"subjects":[{"kind":"ServiceAccount","name":"<app>","namespace":"<ns>"}]}'
+      fix: kubectl patch rolebinding reader -n <ns> -p '{"subjects":[{"kind":"ServiceAccount","name":"<app>","namespace":"<ns>"}]}'
       en: The binding referenced an account in another namespace.
       ko: 바인딩이 다른 네임스페이스의 서비스어카운트를 가리켰어요.
     - account: <app>
       home: <ns>
       verbs: '[get]'
       role: reader
-      mend: kubectl patch role reader -n <ns> --type=json -p '[{"op":"add","path":"/rules/0/verbs/-","value":"list"}]'
+      fix: kubectl patch role reader -n <ns> --type=json -p '[{"op":"add","path":"/rules/0/verbs/-","value":"list"}]'
       en: The role allowed get, but list is a separate verb.
       ko: 롤이 get만 허용했어요. 목록 조회에는 list 권한이 따로 필요해요.
     - account: <app>
       home: <ns>
       verbs: '[get, list]'
       role: readers
-      mend: kubectl delete rolebinding reader -n <ns> && kubectl create rolebinding reader -n <ns> --role=reader --serviceaccount=<ns>:<app>
+      fix: kubectl delete rolebinding reader -n <ns> && kubectl create rolebinding reader -n <ns> --role=reader --serviceaccount=<ns>:<app>
       en: The binding referenced a role that does not exist. Its roleRef cannot be edited.
       ko: 바인딩이 존재하지 않는 롤을 가리켰어요. roleRef는 수정할 수 없어요.
   what: [configmaps, services, pods]
@@ -63,7 +63,7 @@ steps:
     solution:
       - run: kubectl logs deploy/<app> -n <ns> --tail=1
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl create clusterrole lister --verb=get,list --resource=<what>
         - run: kubectl create rolebinding lister -n <ns> --clusterrole=lister --user=system:serviceaccount:<ns>:<app>

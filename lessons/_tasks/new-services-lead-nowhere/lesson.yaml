@@ -6,15 +6,15 @@ task: {kind: repair, items: [cka-fix-network, cka-services, cka-fix-components]}
 vary:
   cause:
     - break: kubectl patch daemonset kube-proxy -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/os":"linus"}}}}}'
-      mend: kubectl patch daemonset kube-proxy -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/os":"linux"}}}}}'
+      fix: kubectl patch daemonset kube-proxy -n kube-system -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/os":"linux"}}}}}'
       en: The node selector of kube-proxy matched no node, so nothing wrote the rules.
       ko: kube-proxy의 노드 셀렉터에 맞는 노드가 없어서 규칙이 만들어지지 않았어요.
     - break: kubectl get daemonset kube-proxy -n kube-system -o yaml | sed s/config.conf/config.yaml/ | kubectl replace -f -; kubectl delete pods -n kube-system -l k8s-app=kube-proxy
-      mend: kubectl rollout undo daemonset kube-proxy -n kube-system
+      fix: kubectl rollout undo daemonset kube-proxy -n kube-system
       en: kube-proxy looked for its configuration under the wrong name, and crashed.
       ko: kube-proxy가 설정 파일을 잘못된 이름으로 찾다가 종료됐어요.
     - break: kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:6443/:6444/ | kubectl replace -f -; kubectl delete pods -n kube-system -l k8s-app=kube-proxy
-      mend: kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:6444/:6443/ | kubectl replace -f - && kubectl rollout restart daemonset kube-proxy -n kube-system
+      fix: kubectl get configmap kube-proxy -n kube-system -o yaml | sed s/:6444/:6443/ | kubectl replace -f - && kubectl rollout restart daemonset kube-proxy -n kube-system
       en: kube-proxy looked for the API server on the wrong port, so it never saw new Services.
       ko: kube-proxy가 API 서버에 잘못된 포트로 접속해서 새 서비스를 감지하지 못했어요.
   ns: [studio, bakery, station, school]
@@ -46,7 +46,7 @@ steps:
     solution:
       - run: kubectl get daemonsets,pods -n kube-system -l k8s-app=kube-proxy
       - run: |-
-          <cause.mend>
+          <cause.fix>
       - wait: 10s
     also:
       - - run: kubectl get daemonset,configmap kube-proxy -n kube-system -o yaml | sed 's/linus/linux/; s/config.yaml/config.conf/; s/:6444/:6443/' | kubectl replace -f -

@@ -8,19 +8,19 @@ vary:
     - disk: sdd
       cpu: <cpu>m
       team: <ns>
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
       en: The node selector asked for disk=sdd, which no node has.
       ko: 노드 셀렉터가 어느 노드에도 없는 disk=sdd 레이블을 요구했어요.
     - disk: ssd
       cpu: <cpu>
       team: <ns>
-      mend: kubectl set resources deployment <app> -n <ns> --requests=cpu=<cpu>m
+      fix: kubectl set resources deployment <app> -n <ns> --requests=cpu=<cpu>m
       en: The request lacked its "m", so each pod asked for <cpu> whole cores.
       ko: 요청량에 "m"이 빠져서 파드마다 코어 <cpu>개를 요구했어요.
     - disk: ssd
       cpu: <cpu>m
       team: nobody
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","value":"<ns>","effect":"NoSchedule"}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"team","value":"<ns>","effect":"NoSchedule"}]}}}}'
       en: The toleration had a different value from the nodes' taint.
       ko: 톨러레이션의 값이 노드의 테인트와 달랐어요.
   cpu: [150, 200, 250, 300]
@@ -58,7 +58,7 @@ steps:
     solution:
       - run: kubectl events -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"nodeSelector":null,"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disk","operator":"In","values":["ssd"]}]}]}}},"tolerations":[{"key":"team","operator":"Exists"}],"containers":[{"name":"app","resources":{"requests":{"cpu":"<cpu>m"}}}]}}}}'
     wrong:

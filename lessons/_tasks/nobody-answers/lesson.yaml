@@ -8,20 +8,20 @@ vary:
     - selector: <app>-v1
       target: <inner>
       probe: <inner>
-      mend: kubectl set selector service <app> -n <ns> app=<app>
+      fix: kubectl set selector service <app> -n <ns> app=<app>
       en: The Service selected a label that no pod has, so it had no endpoints.
       ko: 서비스가 어느 파드에도 없는 레이블을 선택해서 엔드포인트가 없었어요.
     - selector: <app>
       target: 80
       probe: <inner>
-      mend: |-
+      fix: |-
         kubectl patch service <app> -n <ns> -p '{"spec":{"ports":[{"port":80,"targetPort":<inner>}]}}'
       en: The Service sent the requests to port 80, but the pods listen on <inner>.
       ko: 서비스는 요청을 80번 포트로 보냈지만 파드는 <inner>번 포트를 쓰고 있었어요.
     - selector: <app>
       target: <inner>
       probe: 80
-      mend: |-
+      fix: |-
         kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"server","readinessProbe":{"httpGet":{"port":<inner>}}}]}}}}'
       en: The readiness probe checked port 80 instead of <inner>, so no pod became ready.
       ko: 준비성 프로브가 <inner>번이 아닌 80번 포트를 확인해서 어느 파드도 준비되지 않았어요.
@@ -51,7 +51,7 @@ steps:
     solution:
       - run: kubectl get pods,endpointslices -n <ns> --show-labels
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl delete service <app> -n <ns>
         - run: kubectl expose deployment <app> -n <ns> --port=80 --target-port=<inner>

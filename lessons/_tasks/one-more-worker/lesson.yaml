@@ -6,11 +6,11 @@ task: {kind: build, items: [cka-kubeadm, cka-machines]}
 vary:
   cause:
     - break: systemctl disable --now containerd
-      mend: systemctl enable --now containerd
+      fix: systemctl enable --now containerd
       en: The container runtime was not running, so kubeadm failed its preflight checks.
       ko: 컨테이너 런타임이 실행 중이 아니어서 kubeadm의 사전 검사가 실패했어요.
     - break: mkdir -p /etc/kubernetes/pki; echo old > /etc/kubernetes/kubelet.conf; echo old > /etc/kubernetes/pki/ca.crt
-      mend: kubeadm reset -f
+      fix: kubeadm reset -f
       en: Files from an earlier cluster were still there, so kubeadm failed its preflight checks.
       ko: 이전 클러스터의 파일이 남아 있어서 kubeadm의 사전 검사가 실패했어요.
   node: [w1-k8s, w2-k8s, w3-k8s]
@@ -37,7 +37,7 @@ steps:
     hints: [{id: h1}, {id: h2}, {id: h3}]
     solution:
       - run: |-
-          ssh <node> <cause.mend>
+          ssh <node> <cause.fix>
       - wait: 5s
       - run: ssh <node> $(ssh m-k8s kubeadm token create --print-join-command)
       - wait: 20s

@@ -9,21 +9,21 @@ vary:
       profile: Unconfined
       escalate: false
       drop: ALL
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"seccompProfile":{"type":"RuntimeDefault"}}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"seccompProfile":{"type":"RuntimeDefault"}}}]}}}}'
       en: The container had switched its seccomp profile off.
       ko: 컨테이너가 seccomp 프로파일을 끄고 있었어요.
     - root: true
       profile: RuntimeDefault
       escalate: true
       drop: NET_RAW
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}'
       en: The container allowed privilege escalation, and dropped only one capability.
       ko: 컨테이너가 권한 상승을 허용하고 캐퍼빌리티를 하나만 없앴어요.
     - root: false
       profile: RuntimeDefault
       escalate: false
       drop: ALL
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"runAsNonRoot":true}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","securityContext":{"runAsNonRoot":true}}]}}}}'
       en: The container did not set runAsNonRoot.
       ko: 컨테이너에 runAsNonRoot 설정이 없었어요.
   ns: [museum, theater, ferry, market]
@@ -56,7 +56,7 @@ steps:
     solution:
       - run: kubectl events -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true,"runAsUser":1000,"seccompProfile":{"type":"RuntimeDefault"}},"containers":[{"name":"app","securityContext":{"runAsNonRoot":null,"seccompProfile":null,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}'
     wrong:

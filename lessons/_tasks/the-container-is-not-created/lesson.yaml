@@ -8,19 +8,19 @@ vary:
     - map: settings
       key: Region
       secret: login
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"key":"region"}}}]}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"key":"region"}}}]}]}}}}'
       en: The pod asked for the key Region, but the ConfigMap has region.
       ko: 파드는 Region 키를 찾았지만 컨피그맵의 키는 region이에요.
     - map: settings
       key: region
       secret: <app>-login
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"volumes":[{"name":"login","secret":{"secretName":"login"}}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"volumes":[{"name":"login","secret":{"secretName":"login"}}]}}}}'
       en: The volume referenced a Secret that does not exist.
       ko: 볼륨이 존재하지 않는 시크릿을 가리켰어요.
     - map: <app>-settings
       key: region
       secret: login
-      mend: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"name":"settings"}}}]}]}}}}'
+      fix: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"name":"settings"}}}]}]}}}}'
       en: The variable referenced a ConfigMap that does not exist.
       ko: 환경 변수가 존재하지 않는 컨피그맵을 가리켰어요.
   region: [north, south, coast]
@@ -49,7 +49,7 @@ steps:
     solution:
       - run: kubectl events -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl patch deployment <app> -n <ns> -p '{"spec":{"template":{"spec":{"volumes":[{"name":"login","secret":null,"projected":{"sources":[{"secret":{"name":"login"}}]}}],"containers":[{"name":"app","env":[{"name":"REGION","valueFrom":{"configMapKeyRef":{"name":"settings","key":"region"}}}]}]}}}}'
     wrong:

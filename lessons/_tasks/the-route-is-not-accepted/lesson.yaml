@@ -9,28 +9,28 @@ vary:
       parent: edge
       domain: example
       port: 80
-      mend: kubectl label namespace <ns> access=public --overwrite
+      fix: kubectl label namespace <ns> access=public --overwrite
       en: The Gateway accepts routes only from namespaces with the label access=public.
       ko: 게이트웨이는 access=public 레이블이 있는 네임스페이스의 라우트만 받아요.
     - label: public
       parent: <ns>
       domain: example
       port: 80
-      mend: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"parentRefs":[{"name":"shared","namespace":"edge"}]}}'
+      fix: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"parentRefs":[{"name":"shared","namespace":"edge"}]}}'
       en: The route looked for the Gateway in its own namespace.
       ko: 라우트가 게이트웨이를 자기 네임스페이스에서 찾고 있었어요.
     - label: public
       parent: edge
       domain: exmaple
       port: 80
-      mend: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"hostnames":["<ns>.example"]}}'
+      fix: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"hostnames":["<ns>.example"]}}'
       en: The route's host name was misspelled, and did not match the listener's.
       ko: 라우트의 호스트 이름에 오타가 있어서 리스너와 맞지 않았어요.
     - label: public
       parent: edge
       domain: example
       port: 5678
-      mend: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"rules":[{"backendRefs":[{"name":"<app>","port":80}]}]}}'
+      fix: kubectl patch httproute <app> -n <ns> --type=merge -p '{"spec":{"rules":[{"backendRefs":[{"name":"<app>","port":80}]}]}}'
       en: The route referenced the pods' port instead of the Service's.
       ko: 라우트에 서비스의 포트가 아닌 파드의 포트가 적혀 있었어요.
   ns: [museum, theater, ferry, market]
@@ -62,7 +62,7 @@ steps:
     solution:
       - run: kubectl describe httproute <app> -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl delete httproute <app> -n <ns>
         - run: kubectl patch namespace <ns> -p '{"metadata":{"labels":{"access":"public"}}}'

@@ -8,19 +8,19 @@ vary:
     - dns: TCP
       port: 5678
       caller: front
-      mend: kubectl patch networkpolicy front -n <ns> --type=json -p '[{"op":"add","path":"/spec/egress/1/ports/-","value":{"protocol":"UDP","port":53}}]'
+      fix: kubectl patch networkpolicy front -n <ns> --type=json -p '[{"op":"add","path":"/spec/egress/1/ports/-","value":{"protocol":"UDP","port":53}}]'
       en: The policy for front allowed DNS only over TCP, but lookups use UDP.
       ko: front의 정책이 DNS를 TCP로만 허용했어요. 이름 조회는 UDP를 써요.
     - dns: UDP
       port: 80
       caller: front
-      mend: kubectl patch networkpolicy <app> -n <ns> --type=json -p '[{"op":"replace","path":"/spec/ingress/0/ports/0/port","value":5678}]'
+      fix: kubectl patch networkpolicy <app> -n <ns> --type=json -p '[{"op":"replace","path":"/spec/ingress/0/ports/0/port","value":5678}]'
       en: The policy referenced the Service's port, but a policy sees the pod's port.
       ko: 정책에 서비스의 포트가 적혀 있었어요. 정책은 파드의 포트를 봐요.
     - dns: UDP
       port: 5678
       caller: frontend
-      mend: kubectl patch networkpolicy <app> -n <ns> --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector/matchLabels/app","value":"front"}]'
+      fix: kubectl patch networkpolicy <app> -n <ns> --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector/matchLabels/app","value":"front"}]'
       en: The policy for <app> allowed a label that the callers do not have.
       ko: <app> 정책이 호출하는 파드에 없는 레이블을 허용하고 있었어요.
   ns: [theater, ferry, market, garden]
@@ -59,7 +59,7 @@ steps:
     solution:
       - run: kubectl describe networkpolicies -n <ns>
       - run: |-
-          <cause.mend>
+          <cause.fix>
     also:
       - - run: kubectl apply -n <ns> -f - <<< '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"dns"},"spec":{"podSelector":{"matchLabels":{"app":"front"}},"policyTypes":["Egress"],"egress":[{"ports":[{"protocol":"UDP","port":53}]}]}}'
         - run: kubectl apply -n <ns> -f - <<< '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"in"},"spec":{"podSelector":{"matchLabels":{"app":"<app>"}},"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"front"}}}]}]}}'
