@@ -22,6 +22,8 @@ import { clusterFile, initFile, kubeadmFlags } from '#programs/tools/kubeadm/kno
 const marker = '<!-- `npm run update:docs` writes everything below this line. -->';
 
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
+/** Breaks a paragraph at spaces, so that its source is readable and its diffs are small. */
+const wrap = (text: string): string => text.replaceAll(/(.{1,140})(?: |$)/g, '$1\n').trimEnd();
 const table = (...rows: (readonly (string | number)[])[]): string =>
   rows
     .flatMap((row, index) => [
@@ -79,21 +81,24 @@ const settings: Readonly<Record<string, KnownNames>> = {
 };
 
 function settingSection(): readonly string[] {
-  const rows = Object.entries(settings).map(([name, known]) => {
+  const items = Object.entries(settings).map(([name, known]) => {
     const simulated = [...settingsOf(known)]
       .filter(([, { isSimulated }]) => isSimulated)
       .map(([key]) => key);
 
-    return [name, settingsOf(known).size - simulated.length, simulated.length, code(simulated)];
+    const count = `${simulated.length} of ${settingsOf(known).size}`;
+    return wrap(`**${name}** (${count}): ${code(simulated)}`);
   });
   const { on, off, locked } = featureGates;
   return [
     '## Flags and configuration keys',
-    'An unknown name gets the same error as from the real binary. Most valid names are not simulated, so the table lists the ones that are.',
-    table(['Component or file', 'Not simulated', 'Simulated', 'Simulated names'], ...rows),
+    'An unknown name gets the same error as from the real binary. Most valid names are not simulated, so these lists have the ones that are.',
+    ...items,
     `Feature gates keep their defaults: ${on.length} are on, ${off.length} are off, and ${locked.length} are locked on. Changing one is not simulated.`,
-    `These admission plugins can be turned on: ${code(pluginNames.off)}. These are not simulated: ${code(pluginNames.notSimulated)}.`,
-    `These controllers are not simulated: ${code(missingControllers)}.`,
+    wrap(
+      `These admission plugins can be turned on: ${code(pluginNames.off)}. These are not simulated: ${code(pluginNames.notSimulated)}.`,
+    ),
+    wrap(`These controllers are not simulated: ${code(missingControllers)}.`),
   ];
 }
 
