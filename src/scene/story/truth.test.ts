@@ -123,3 +123,46 @@ it('includes what is typed into an interactive command', () => {
     'CoreDNS resolves `kubernetes.default.svc.cluster.local` to 10.96.0.1.',
   );
 });
+
+it('names only the policies that limit ingress to the called pod', () => {
+  const bench = new Workbench();
+  const policy = (name: string, app: string, rules: string) =>
+    bench.apply(`{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}},
+      spec: {podSelector: {matchLabels: {run: ${app}}}, ${rules}}}`);
+
+  const policyStep = () => {
+    bench.wait(5);
+
+    const story = bench.story(bench.run('kubectl exec client -- curl -s web'));
+    const step = story?.steps.find(({ beat }) => beat === 'policy');
+    return step && say('en', step.sentence);
+  };
+
+  bench.run('kubectl run web --image=nginx --port=80 --expose && kubectl run client --image=nginx');
+  bench.run('kubectl wait --for=condition=Ready pod/web pod/client --timeout=90s');
+  policy('out', 'web', 'policyTypes: [Egress]');
+  policy('other-pod', 'client', 'policyTypes: [Ingress]');
+  expect(policyStep()).toMatch(/^No NetworkPolicy limits the traffic to web/);
+
+  policy('in', 'web', 'ingress: [{}]');
+  expect(policyStep()).toContain('limited by NetworkPolicy in, and a rule');
+});
+
+it('reports a new problem although another object already had the same one', () => {
+  const bench = new Workbench(newRun('single'));
+  const endOf = (line: string) => {
+    const end = bench.story(bench.run(line))?.end;
+    return end && say('en', end.sentence);
+  };
+
+  const names = ['first', 'second'];
+  for (const name of names) endOf(`kubectl run ${name} --image=nginx --port=80 --expose`);
+
+  // Each command writes a pod, which breaks the Service in front of it.
+  const breakIt = (name: string) => endOf(`kubectl label pod ${name} run=other --overwrite`);
+  expect(names.map(breakIt)).toEqual(names.map((name) => `Service ${name} has no endpoints`));
+
+  // A problem that was repaired is new when it comes back.
+  endOf('kubectl label pod first run=first --overwrite');
+  expect(breakIt('first')).toBe('Service first has no endpoints');
+});

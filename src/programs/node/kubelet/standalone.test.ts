@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '#kernel/create-world.ts';
 import type { Program } from '#kernel/host.ts';
+import type { KubeletEvent } from './events.ts';
 import type { TraceEvent, World } from '#kernel/world.ts';
 import { serveHttp } from '#wire/http-server.ts';
 import { containerd } from '../containerd/main.ts';
@@ -167,6 +168,38 @@ describe('a kubelet without an API server', () => {
       state: { running: {} },
     });
   });
+
+  it.each(['liveness', 'startup'])(
+    'counts failed %s probes from zero for each container, and after each restart',
+    (kind) => {
+      // Nothing listens on these ports, so every probe fails.
+      const thresholds = { first: 3, second: 2 };
+      const containers = Object.entries(thresholds).map(
+        ([name, failures]) =>
+          `  - {name: ${name}, image: "registry.k8s.io/pause:3.10.1", ${kind}Probe: {tcpSocket: {port: 81}, periodSeconds: 5, failureThreshold: ${failures}}}\n`,
+      );
+      const { world, events } = createNode({
+        web: pod(
+          'web',
+          `  terminationGracePeriodSeconds: 1\n  containers:\n${containers.join('')}`,
+        ),
+      });
+      world.run(120_000);
+
+      const probes = events.flatMap(({ data }) =>
+        data.type === 'kubelet.probe' ? [data as KubeletEvent & { type: 'kubelet.probe' }] : [],
+      );
+
+      for (const [name, failures] of Object.entries(thresholds)) {
+        // An `x` is the failure that gets the container killed.
+        const marks = probes
+          .filter(({ container }) => container === name)
+          .map(({ changed }) => (changed ? 'x' : '-'));
+        const oneLife = 'x'.padStart(failures, '-');
+        expect(marks.join('').slice(0, 3 * failures)).toBe(oneLife.repeat(3));
+      }
+    },
+  );
 
   it('ends with Succeeded when everything has completed', () => {
     const { world } = createNode({

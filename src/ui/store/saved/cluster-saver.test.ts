@@ -28,7 +28,7 @@ async function cleanUp(): Promise<void> {
 
 afterEach(cleanUp);
 
-describe('the keeper', () => {
+describe('the saver', () => {
   test('neither forgets nor overwrites a record while storage is unreadable', async () => {
     const browser = new Browser();
     const first = await browser.visit();
@@ -56,6 +56,35 @@ describe('the keeper', () => {
     frozen.saver.stopWriting();
     browser.close(frozen);
     expect(await shelved()).toEqual(['old,new']);
+  });
+
+  test('never moves the saved time backward, also after a reload', async () => {
+    const browser = new Browser();
+    const savedMs = async () => (await database.list()).map(({ cluster }) => cluster?.atMs);
+    const first = await browser.visit();
+    first.enter('mine');
+    first.saver.timeMoved(500, undefined);
+    expect(await savedMs()).toEqual([1000]);
+
+    for (const atMs of [9000, 4000]) first.saver.timeMoved(atMs, undefined);
+    expect(await savedMs()).toEqual([9000]);
+
+    // This replay stops at the last input, as if the user had canceled it there.
+    const second = await browser.reload(first);
+    second.saver.timeMoved(2000, undefined);
+    browser.close(second);
+    expect(await savedMs()).toEqual([9000]);
+  });
+
+  test("does not save the previous cluster's time while the next one loads", async () => {
+    const tab = await new Browser().visit();
+    tab.enter('mine');
+
+    const id = tab.saver.sourceRecord ?? '';
+    tab.start(link);
+    await tab.saver.open(id);
+    tab.saver.timeMoved(500_000, undefined);
+    expect((await database.read(id)).cluster?.atMs).toBe(1000);
   });
 
   test('gives no record to a link or a disaster, and one to the first input of the person', async () => {
