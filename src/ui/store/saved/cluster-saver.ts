@@ -5,6 +5,7 @@ import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Drafts } from '../drafts.ts';
 import { Claims } from './claims.ts';
 import { beginsWith } from './future.ts';
+import { nextPlayback, replaying, type Playback } from './playback.ts';
 import {
   savedCluster,
   type SavedAttempt,
@@ -85,26 +86,38 @@ const playingKey = (id = 'practice'): string => `terrarium.playing.${id}`;
 
 const newId = (): string => crypto.getRandomValues(new BigUint64Array(2)).join('-');
 
-/** `page.keeper`. Components read it with `useSaved`. */
+/** What belongs to one stay in one cluster. Switching clusters replaces all of it. */
+interface Visit {
+  number: number;
+  /** The record that the cluster came from, whether or not this tab holds it. */
+  source: string | undefined;
+  name: string;
+  attempt: SavedAttempt | undefined;
+  address: string | undefined;
+  crashedLastTime: boolean;
+  /** How many of the next inputs come from a script. */
+  scriptedInputs: number;
+}
+
+const newVisit = (number: number, target?: ClusterTarget): Visit => ({
+  number,
+  source: typeof target === 'string' ? target : undefined,
+  name: '',
+  attempt: undefined,
+  address: undefined,
+  crashedLastTime: false,
+  scriptedInputs: 0,
+});
+
+/** `page.saver`. Components read it with `useSaved`. */
 export class ClusterSaver extends Store<SaverState> {
   private readonly dependencies: Dependencies;
   private readonly claims: Claims;
   private readonly writer: Writer;
-  /** The record that the displayed cluster came from, whether or not this tab holds it. */
-  private source: string | undefined;
-  private name = '';
-  private attempt: SavedAttempt | undefined;
-  private address: string | undefined;
-  private visit = 0;
-  private shownPlace: RunPosition | undefined;
+  private playback: Playback = { phase: 'none' };
+  private visit = newVisit(0);
   private drafts: Drafts = {};
-  /**
-   * The worker has not reached `place` yet. Until it does, its reports belong to the previous run.
-   */
-  private isAwaited = false;
-  private crashedLastTime = false;
   private isVisible = true;
-  private scriptedInputs = 0;
   /** Incremented on each cluster switch, so a later selection supersedes a slow `open`. */
   private generation = 0;
   /** Without locks, a tab writes only to the records that it created. */
@@ -128,15 +141,15 @@ export class ClusterSaver extends Store<SaverState> {
 
   /** The current run and time, or those that the worker is replaying toward. */
   get place(): RunPosition | undefined {
-    return this.shownPlace;
+    return this.playback.place;
   }
   /** The record that the current cluster was loaded from or saved to. */
   get sourceRecord(): string | undefined {
-    return this.source;
+    return this.visit.source;
   }
   /** Whether the worker has reached `place`. */
   get isPlaceShown(): boolean {
-    return this.shownPlace !== undefined && !this.isAwaited;
+    return this.playback.phase === 'live';
   }
   /** False on a first visit, which therefore doesn't wait for the database. */
   get hasSavedWork(): boolean {
@@ -167,7 +180,7 @@ export class ClusterSaver extends Store<SaverState> {
     const shown = isLost ? undefined : note?.shown;
     const target = shown ?? device.read(lastKey);
     const purpose = shown !== undefined && note?.isPractice === true ? 'practice' : 'own';
-    this.source = typeof target === 'string' ? target : undefined;
+    this.visit.source = typeof target === 'string' ? target : undefined;
     if (isReload) this.ownIds = new Set(note?.ownIds);
     this.setState({
       purpose: note?.isPractice === true ? 'practice' : 'own',
@@ -187,8 +200,8 @@ export class ClusterSaver extends Store<SaverState> {
     }: { readonly address?: string | undefined; readonly attempt?: SavedAttempt | undefined } = {},
   ): void {
     this.switchTo(place, place, purpose);
-    this.address = address;
-    this.attempt = attempt;
+    this.visit.address = address;
+    this.visit.attempt = attempt;
     this.showDrafts({});
     this.saveTabNote();
   }
@@ -228,38 +241,31 @@ export class ClusterSaver extends Store<SaverState> {
 
     const place = { run: cluster.run, atMs: cluster.atMs, landmark: cluster.landmark };
     this.switchTo(target, place, purpose);
-    this.name = cluster.name;
-    this.attempt = cluster.attempt;
+    this.visit.name = cluster.name;
+    this.visit.attempt = cluster.attempt;
     this.setState({ future: cluster.future });
     this.showDrafts(cluster.drafts);
-    this.crashedLastTime =
+    this.visit.crashedLastTime =
       (isHeld || !mayWrite) && this.dependencies.device.read(playingKey(target)) !== undefined;
     if (isHeld) this.setState({ recordId: target });
     if (purpose !== 'lesson') this.dependencies.device.write(lastKey, target);
     this.saveTabNote();
-    return { place, isElsewhere: mayWrite && !isHeld, crashedLastTime: this.crashedLastTime };
+    return { place, isElsewhere: mayWrite && !isHeld, crashedLastTime: this.visit.crashedLastTime };
   }
 
   private switchTo(target: ClusterTarget, place: RunPosition, purpose: ClusterPurpose): void {
     const before = this.state;
     const waiting = before.purpose === 'own' ? undefined : before.returnTo;
     const left =
-      (before.purpose === 'lesson' ? undefined : this.source) ??
-      (before.purpose === 'own' && purpose !== 'own' ? this.shownPlace : undefined);
+      (before.purpose === 'lesson' ? undefined : this.visit.source) ??
+      (before.purpose === 'own' && purpose !== 'own' ? this.place : undefined);
     const returnTo = [waiting, left, before.returnTo].find(
       (each) => each !== undefined && each !== target,
     );
     this.releaseRecord();
     this.generation++;
-    this.source = typeof target === 'string' ? target : undefined;
-    this.name = '';
-    this.attempt = undefined;
-    this.address = undefined;
-    this.visit++;
-    this.shownPlace = place;
-    this.isAwaited = true;
-    this.crashedLastTime = false;
-    this.scriptedInputs = 0;
+    this.visit = newVisit(this.visit.number + 1, target);
+    this.playback = replaying(place);
     this.setState({ purpose, returnTo, future: undefined });
   }
 
@@ -277,9 +283,9 @@ export class ClusterSaver extends Store<SaverState> {
   endLesson(): void {
     if (this.state.purpose !== 'lesson') return;
     this.releaseRecord();
-    this.source = undefined;
-    this.attempt = undefined;
-    this.visit++;
+    this.visit.source = undefined;
+    this.visit.attempt = undefined;
+    this.visit.number++;
     this.setState({ purpose: 'practice', future: undefined });
     this.saveTabNote();
   }
@@ -288,16 +294,15 @@ export class ClusterSaver extends Store<SaverState> {
    * Saves the learner's position with the attempt. Undefined means that the attempt is finished.
    */
   saveStep(step: SavedAttempt['step']): void {
-    if (this.state.purpose !== 'lesson' || this.attempt === undefined) return;
-    this.attempt = { ...this.attempt, step };
+    if (this.state.purpose !== 'lesson' || this.visit.attempt === undefined) return;
+    this.visit.attempt = { ...this.visit.attempt, step };
     this.save();
   }
 
   /** Restarts the same cluster, after a crash or at the beginning of a lesson step. */
   retry(place: RunPosition): void {
     this.keepLeftRun(place.run);
-    this.shownPlace = place;
-    this.isAwaited = true;
+    this.playback = replaying(place);
     this.save();
   }
 
@@ -308,7 +313,7 @@ export class ClusterSaver extends Store<SaverState> {
    * record.
    */
   expectScriptedInputs(inputs: number): void {
-    this.scriptedInputs = inputs;
+    this.visit.scriptedInputs = inputs;
   }
 
   /**
@@ -316,18 +321,21 @@ export class ClusterSaver extends Store<SaverState> {
    * an input in the past. `leftOut` is the number of inputs that it couldn't replay.
    */
   runRestarted(run: Run, atMs: number, leftOut = 0): void {
-    const place = this.shownPlace;
-    if (place === undefined || (this.isAwaited && !isReplayOf(place, run, leftOut))) return;
+    const hasRecord = this.state.recordId !== undefined;
+    const next = nextPlayback(this.playback, { type: 'restarted', run, atMs, leftOut, hasRecord });
+    if (next === undefined) return;
 
-    const wasAwaited = this.isAwaited;
-    this.isAwaited = false;
-    this.crashedLastTime = false;
-    // Stop writing to the record, so that it keeps the inputs that this version can't replay.
-    if (wasAwaited && leftOut > 0) this.releaseRecord();
-    if (!wasAwaited) this.keepLeftRun(run);
-    // A record keeps its saved time, even if the user canceled the replay before reaching it.
-    if (!wasAwaited || this.state.recordId === undefined) this.shownPlace = { run, atMs };
-    if (!wasAwaited) this.save();
+    this.visit.crashedLastTime = false;
+    if (this.playback.phase === 'replaying') {
+      // Stop writing to the record, so that it keeps the inputs that this version can't replay.
+      if (leftOut > 0) this.releaseRecord();
+      this.playback = next;
+    } else {
+      this.keepLeftRun(run);
+      this.playback = next;
+      this.save();
+    }
+
     this.saveTabNote();
   }
 
@@ -336,8 +344,8 @@ export class ClusterSaver extends Store<SaverState> {
    * real kubectl, an existing record isn't written until the next `timeMoved`.
    */
   inputAccepted(input: RecordedInput, isUrgent = true): void {
-    const place = this.shownPlace;
-    if (place === undefined || this.isAwaited) return;
+    const next = nextPlayback(this.playback, { type: 'input', input });
+    if (next === undefined) return;
 
     const { future } = this.state;
     if (future !== undefined) {
@@ -345,14 +353,8 @@ export class ClusterSaver extends Store<SaverState> {
       this.saveBranch(future);
     }
 
-    // Insert by time, because a link may contain inputs that haven't been played yet.
-    const { inputs } = place.run;
-    const index = inputs.findLastIndex(({ atMs }) => atMs <= input.atMs) + 1;
-    this.shownPlace = {
-      run: { ...place.run, inputs: inputs.toSpliced(index, 0, input) },
-      atMs: input.atMs,
-    };
-    if (this.scriptedInputs > 0) this.scriptedInputs--;
+    this.playback = next;
+    if (this.visit.scriptedInputs > 0) this.visit.scriptedInputs--;
     else if (isUrgent || this.state.recordId === undefined) this.saveWork();
   }
 
@@ -365,18 +367,17 @@ export class ClusterSaver extends Store<SaverState> {
 
   /** Call when time has passed or the story position has changed. */
   timeMoved(atMs: number, landmark: RunPosition['landmark']): void {
-    const place = this.shownPlace;
-    // Ignore earlier times, because the picture may lag behind the last input.
-    if (place === undefined || this.isAwaited || atMs < place.atMs) return;
-    if (atMs === place.atMs && JSON.stringify(landmark) === JSON.stringify(place.landmark)) return;
-    this.shownPlace = { run: place.run, atMs, landmark };
+    const next = nextPlayback(this.playback, { type: 'time', atMs, landmark });
+    if (next === undefined) return;
+
+    this.playback = next;
     this.save();
     this.saveTabNote();
   }
 
   /** Makes the next visit ask before replaying this cluster. */
   runCrashed(): void {
-    this.crashedLastTime = true;
+    this.visit.crashedLastTime = true;
   }
 
   /**
@@ -400,7 +401,7 @@ export class ClusterSaver extends Store<SaverState> {
    * old run is kept for Redo, or saved as a branch if the two have diverged.
    */
   private keepLeftRun(next: Run): void {
-    const left = this.state.future ?? this.shownPlace;
+    const left = this.state.future ?? this.place;
     if (left === undefined) return;
 
     const isContained = beginsWith(next, left.run);
@@ -411,39 +412,33 @@ export class ClusterSaver extends Store<SaverState> {
 
   private saveBranch(place: RunPosition): void {
     // Without a record, the inputs came from a link or a story, so there is no work to save.
-    if (this.source === undefined) return;
+    if (this.visit.source === undefined) return;
 
-    const branch = { ...savedCluster(place, {}, this.name), isBranch: true };
+    const branch = { ...savedCluster(place, {}, this.visit.name), isBranch: true };
     this.dependencies.errors.catch(this.add(branch));
     this.dependencies.onBranch?.();
   }
 
   private saveWork(): void {
     const { recordId, purpose } = this.state;
-    if (this.shownPlace === undefined) return;
+    if (this.place === undefined) return;
     if (recordId === undefined) {
       this.markPlaying(false);
-      this.source = newId();
-      this.ownIds.add(this.source);
-      this.claims.add(this.source);
-      this.setState({ recordId: this.source });
+      this.visit.source = newId();
+      this.ownIds.add(this.visit.source);
+      this.claims.add(this.visit.source);
+      this.setState({ recordId: this.visit.source });
       this.saveTabNote();
     }
 
-    if (purpose !== 'lesson') this.dependencies.device.write(lastKey, this.source);
+    if (purpose !== 'lesson') this.dependencies.device.write(lastKey, this.visit.source);
     this.save();
   }
 
   private currentWork(): SavedCluster | undefined {
-    const {
-      shownPlace,
-      drafts,
-      name,
-      attempt,
-      state: { future },
-    } = this;
-
-    return shownPlace && { ...savedCluster(shownPlace, drafts, name), future, attempt };
+    const { place, drafts, visit } = this;
+    const { future } = this.state;
+    return place && { ...savedCluster(place, drafts, visit.name), future, attempt: visit.attempt };
   }
 
   /** Writes the held record. */
@@ -478,7 +473,7 @@ export class ClusterSaver extends Store<SaverState> {
   }
 
   private saveTabNote(): void {
-    if (this.shownPlace === undefined) return;
+    if (this.place === undefined) return;
 
     const { purpose, returnTo } = this.state;
     // No need to store the position of an untouched first visit, which starts over, or of a lesson,
@@ -486,8 +481,8 @@ export class ClusterSaver extends Store<SaverState> {
     const isWorthIt = purpose === 'practice' || (purpose === 'own' && returnTo !== undefined);
     const note: TabNote = {
       shown:
-        (purpose === 'lesson' ? undefined : this.source) ??
-        (isWorthIt ? this.shownPlace : undefined),
+        (purpose === 'lesson' ? undefined : this.visit.source) ??
+        (isWorthIt ? this.place : undefined),
       returnTo,
       isPractice: purpose !== 'own',
       ownIds: [...this.ownIds],
@@ -498,18 +493,19 @@ export class ClusterSaver extends Store<SaverState> {
     );
     this.markPlaying(this.isVisible);
 
-    const named = this.source === undefined ? this.address : `#saved=${this.source}`;
-    const address = purpose === 'lesson' ? this.attempt?.address : named;
-    const target = this.source ?? this.shownPlace;
-    this.setState({ shown: { visit: this.visit, target, purpose, address } });
+    const named =
+      this.visit.source === undefined ? this.visit.address : `#saved=${this.visit.source}`;
+    const address = purpose === 'lesson' ? this.visit.attempt?.address : named;
+    const target = this.visit.source ?? this.place;
+    this.setState({ shown: { visit: this.visit.number, target, purpose, address } });
   }
 
   private markPlaying(isPlaying: boolean): void {
     const { recordId, purpose } = this.state;
-    if (this.shownPlace === undefined || (recordId === undefined && purpose === 'own')) return;
+    if (this.place === undefined || (recordId === undefined && purpose === 'own')) return;
     this.dependencies.device.write(
       playingKey(purpose === 'lesson' ? undefined : recordId),
-      isPlaying || (this.crashedLastTime && recordId !== undefined && purpose !== 'lesson')
+      isPlaying || (this.visit.crashedLastTime && recordId !== undefined && purpose !== 'lesson')
         ? 'yes'
         : undefined,
     );
@@ -531,7 +527,7 @@ export class ClusterSaver extends Store<SaverState> {
     return this.withClaim(id, async () => {
       const { cluster } = await database.read(id);
       const isHeld = id === this.state.recordId;
-      if (isHeld) this.name = name;
+      if (isHeld) this.visit.name = name;
 
       const newest = isHeld ? this.currentWork() : (this.writer.newest(id) ?? cluster);
       if (newest !== undefined) await this.writer.write(id, { ...newest, name });
@@ -557,21 +553,10 @@ export class ClusterSaver extends Store<SaverState> {
 
   /** Removes every reference to this record. */
   private forgetRecord(id: string): void {
-    if (this.source === id) this.source = undefined;
+    if (this.visit.source === id) this.visit.source = undefined;
     if (this.state.returnTo === id) this.setState({ returnTo: undefined });
     if (this.dependencies.device.read(lastKey) === id)
       this.dependencies.device.write(lastKey, undefined);
     this.saveTabNote();
   }
-}
-
-/**
- * Whether the worker's run corresponds to this position, rather than being an earlier run that was
- * still loading.
- */
-function isReplayOf({ run: asked }: RunPosition, run: Run, leftOut: number): boolean {
-  const outline = ({ preset, seed, nodes, proxyMode, runtime }: Run): string =>
-    [preset, seed, nodes, proxyMode, runtime].join();
-
-  return outline(run) === outline(asked) && run.inputs.length + leftOut === asked.inputs.length;
 }
