@@ -45,7 +45,7 @@ const modules = {
   ui: [
     ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'worker'],
     protocol,
-    '^src/session/(page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
+    '^src/session/(connection|page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
     kernelTypes,
     '^src/drill/((assumptions|campaign|drill|outcome|subject|trial)\\.ts$|report/)',
   ],

@@ -8,19 +8,13 @@ import type { SceneRecord } from '#scene/records.ts';
 import type { Answers } from '#session/answers.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import type { Command } from '#actions/command.ts';
-import type {
-  Control,
-  Frame,
-  FromSession,
-  Trial,
-  TrialOutcome,
-  Watched,
-} from '#session/protocol.ts';
+import type { Control, Frame, Trial, TrialOutcome, Watched } from '#session/protocol.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { Run } from '#actions/run.ts';
 import { newRun, openingMs } from '#session/opening.ts';
-import { Session } from '#session/session.ts';
+import type { SessionEvent } from '#session/connection.ts';
+import { LocalSession } from '#session/local-session.ts';
 import { commandOf, setupRun } from '../actions.ts';
 import type { LessonView } from '../lesson-checker.ts';
 import type { Action, Lesson } from '../lesson.ts';
@@ -45,22 +39,15 @@ export class HeadlessPage implements LessonView {
   /** Terminal output, newest last. */
   readonly printed: { readonly id: number; readonly text: string }[] = [];
   private readonly table = new Map<string, SceneRecord>();
-  private readonly session: Session;
+  private readonly local = new LocalSession(
+    { open: openCluster, realMs: () => this.realMs, budgetMs: 1000 },
+    (event) => this.take(event),
+  );
   private unpainted: Frame[] = [];
   private paintedMs = 0;
   private isPlaying = true;
-  private nextId = 1;
   private seed = 0;
   private lesson: Pick<Lesson, 'files'> = { files: {} };
-
-  constructor() {
-    this.session = new Session({
-      open: openCluster,
-      send: (message) => this.take(message),
-      realMs: () => this.realMs,
-      budgetMs: 1000,
-    });
-  }
 
   /** Shows a run at the given time, as after a page reload. */
   start(run: Run, untilMs: number): void {
@@ -71,14 +58,12 @@ export class HeadlessPage implements LessonView {
 
   /** Returns once any replay that it starts has finished. */
   control(control: Control): void {
-    this.session.receive({ kind: 'control', control });
-    while (this.session.busy) this.session.advance();
+    this.local.connection.control(control);
+    this.local.settle();
   }
 
   try(trial: Trial): TrialOutcome {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'trial', trial } });
-    while (this.session.busy) this.session.advance();
-    return this.answer as TrialOutcome;
+    return this.local.query({ query: 'trial', trial }, () => this.local.settle()) as TrialOutcome;
   }
 
   records(): Iterable<SceneRecord> {
@@ -90,34 +75,31 @@ export class HeadlessPage implements LessonView {
   }
 
   closeUp(subject: Subject): CloseUp | undefined {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'close-up', subject } });
-    return this.answer as CloseUp | undefined;
+    return this.local.query({ query: 'close-up', subject });
   }
 
   keyMoment(query: KeyMomentQuery): Answers['key-moment'] {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'key-moment', ...query } });
-    return this.answer as Answers['key-moment'];
+    return this.local.query({ query: 'key-moment', ...query });
   }
 
   command(command: Command): void {
-    this.session.receive({ kind: 'command', id: this.nextId++, command });
+    this.local.connection.command(command, false, (reply) => {
+      if (reply.kind === 'accepted') this.inputs++;
+      else this.refused.push(`${reply.refusal.key} ${JSON.stringify(reply.refusal.params)}`);
+    });
   }
 
   get hash(): string {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'hash' } });
-    return String(this.answer);
+    return String(this.local.query({ query: 'hash' }));
   }
   get run(): Run {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'run' } });
-    return this.answer as Run;
+    return this.local.query({ query: 'run' }) as Run;
   }
   get apps(): Apps {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'apps' } });
-    return this.answer as Apps;
+    return this.local.query({ query: 'apps' }) as Apps;
   }
   get files(): Answers['files'] {
-    this.session.receive({ kind: 'query', id: -1, query: { query: 'files' } });
-    return this.answer as Answers['files'];
+    return this.local.query({ query: 'files' }) as Answers['files'];
   }
   /** The real page also polls about once a second. */
   get problems(): Apps['problems'] {
@@ -126,7 +108,6 @@ export class HeadlessPage implements LessonView {
     return this.diagnosed.problems;
   }
   private diagnosed = { atMs: -Infinity, problems: [] as Apps['problems'] };
-  private answer: unknown;
 
   /** Shows the frames that have arrived, if it is time to paint. */
   private paint(): void {
@@ -140,7 +121,7 @@ export class HeadlessPage implements LessonView {
     }
   }
 
-  private take(message: FromSession): void {
+  private take(message: SessionEvent): void {
     switch (message.kind) {
       case 'restart':
         this.unpainted = [];
@@ -151,19 +132,10 @@ export class HeadlessPage implements LessonView {
         this.nowMs = message.nowMs;
         this.inputs = message.run.inputs.length;
         break;
-      case 'accepted':
-        this.inputs++;
-        break;
       case 'frame':
         this.isPlaying = message.frame.playing;
         this.unpainted.push(message.frame);
         this.paint();
-        break;
-      case 'refused':
-        this.refused.push(`${message.refusal.key} ${JSON.stringify(message.refusal.params)}`);
-        break;
-      case 'answer':
-        this.answer = message.answer;
         break;
       case 'terminal':
         if (message.output.kind === 'edit')
@@ -191,7 +163,7 @@ export class HeadlessPage implements LessonView {
       if (done()) return true;
       if (!this.isPlaying && this.unpainted.length === 0) break;
       this.realMs += turnMs;
-      this.session.advance();
+      this.local.session.advance();
       this.paint();
       if (this.paintedMs === this.realMs) look();
     }

@@ -5,10 +5,12 @@ import { applyDiff } from '#scene/diff.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import type { OpenWorld } from '../open-world.ts';
 import type { Command } from '#actions/command.ts';
-import type { Control, Flight, Frame, FromSession, Query, TerminalOutput } from '../protocol.ts';
+import type { Control, Flight, Frame, Query, TerminalOutput } from '../protocol.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { Run } from '#actions/run.ts';
-import { Session } from '../session.ts';
+import type { CommandReply, SessionEvent } from '../connection.ts';
+import { LocalSession } from '../local-session.ts';
+import type { Session } from '../session.ts';
 
 export class Driver {
   readonly session: Session;
@@ -23,20 +25,17 @@ export class Driver {
   /** Whether the replay differed from the landmark that it was started with. */
   differs: boolean | undefined;
   private realMs = 0;
-  private nextId = 1;
-  private readonly answers = new Map<number, FromSession>();
+  private readonly local: LocalSession;
+  private readonly replies: (CommandReply | undefined)[] = [];
 
   constructor(open: OpenWorld) {
     // The clock is frozen while the session works, so it never runs out of budget and tests don't
     // depend on the machine's speed.
-    this.session = new Session({
-      open,
-      send: (message) => this.take(message),
-      realMs: () => this.realMs,
-    });
+    this.local = new LocalSession({ open, realMs: () => this.realMs }, (event) => this.take(event));
+    this.session = this.local.session;
   }
 
-  private take(message: FromSession): void {
+  private take(message: SessionEvent): void {
     switch (message.kind) {
       case 'frame':
         applyDiff(this.scene, message.frame.diff);
@@ -62,11 +61,6 @@ export class Driver {
       case 'crashed':
         this.crash = message.message;
         break;
-      case 'accepted':
-      case 'refused':
-      case 'answer':
-        this.answers.set(message.id, message);
-        break;
       default:
         break;
     }
@@ -79,7 +73,7 @@ export class Driver {
   }
 
   control(control: Control): void {
-    this.session.receive({ kind: 'control', control });
+    this.local.connection.control(control);
     this.settle();
   }
 
@@ -100,28 +94,24 @@ export class Driver {
     }
   }
 
-  command(command: Command, startsStory = false): FromSession {
-    const answer = this.answers.get(this.post(command, startsStory));
+  command(command: Command, startsStory = false): CommandReply {
+    const answer = this.answerTo(this.post(command, startsStory));
     if (answer === undefined) throw new Error('the command was neither accepted nor refused');
     return answer;
   }
   /** Returns an ID that `answerTo` uses to find the result. */
   post(command: Command, startsStory = false): number {
-    const id = this.nextId++;
-    this.session.receive({ kind: 'command', id, command, startsStory });
+    const id = this.replies.push(undefined) - 1;
+    this.local.connection.command(command, startsStory, (reply) => (this.replies[id] = reply));
     this.settle();
     return id;
   }
-  answerTo(id: number): FromSession | undefined {
-    return this.answers.get(id);
+  answerTo(id: number): CommandReply | undefined {
+    return this.replies[id];
   }
 
   query(query: Query): unknown {
-    const id = this.nextId++;
-    this.session.receive({ kind: 'query', id, query });
-
-    const answer = this.answers.get(id);
-    return answer?.kind === 'answer' ? answer.answer : undefined;
+    return this.local.query(query);
   }
 
   /** The scene as a list of short strings in a fixed order, for comparison. */

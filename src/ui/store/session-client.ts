@@ -16,7 +16,7 @@ import type { NoticeStore } from './notices.ts';
 import type { Presentation } from './presentation.ts';
 import type { Crash, RunStore } from './run-store.ts';
 import type { SceneStore } from './scene-store.ts';
-import { SessionConnection, type SessionEvent } from './session-connection.ts';
+import { SessionConnection, type SessionEvent } from '#session/connection.ts';
 import type { TerminalStore } from './terminal-store.ts';
 import type { ViewStore } from './view-store.ts';
 import type { EventId } from './types.ts';

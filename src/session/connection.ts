@@ -1,8 +1,8 @@
 // The client side of the session protocol. It assigns ids to commands and queries, and matches each
-// reply to its request. It doesn't use any store, so both the page and the figures can use it.
+// reply to its request. The page, the figures and `local-session.ts` all use it.
 import type { Command } from '#actions/command.ts';
-import type { Answer } from '#session/answers.ts';
-import type { Control, FromSession, Query, ToSession } from '#session/protocol.ts';
+import type { Answer } from './answers.ts';
+import type { Control, FromSession, Query, ToSession } from './protocol.ts';
 
 export type CommandReply = Extract<FromSession, { readonly kind: 'accepted' | 'refused' }>;
 /** A message that isn't the reply to a command or a query. */
