@@ -114,9 +114,9 @@ test('an API server that refuses every certificate is not drawn as serving', () 
   const { act, records } = start('default');
   const refuses = () =>
     records().some((each) => each.table === 'process' && each.refusesCertificates === true);
-  act('skew m-k8s 400', 15);
+  act(`{do: skew, machine: m-k8s, ms: ${400 * 86_400_000}}`, 15);
   expect(refuses()).toBe(true);
-  act('skew m-k8s 0', 15);
+  act('{do: skew, machine: m-k8s, ms: 0}', 15);
   expect(refuses()).toBe(false);
 });
 

@@ -22,3 +22,11 @@ for (const name of readdirSync(folder).filter(
     expect(played, 'a story ends with a conclusion').not.toMatch(/^\((over|goes on)\)$/m);
   });
 }
+
+test.each([
+  ['60s kubectl get pod missing', 'failed with exit code 1: 60s kubectl get pod missing'],
+  ['60s {do: reboot}', 'machine'],
+  ['60s {do: reboot, machine: w9-k8s}', 'machine'],
+])('a script stops at the setup line %s', (line, error) => {
+  expect(() => playStory(`default seed 1\n${line}\n61s kubectl get nodes`)).toThrow(error);
+});

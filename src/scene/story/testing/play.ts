@@ -2,6 +2,9 @@
 // languages.
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import * as v from 'valibot';
+import { parse } from 'yaml';
+import { actionSchemas } from '#actions/actions.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun } from '#session/opening.ts';
@@ -20,10 +23,13 @@ const longestMs = 1_200_000;
 const folder = 'src/scene/story/testdata';
 
 /**
- * Parses `cut m3-k8s`, `off w2-k8s`, `freeze m1-k8s/kube-scheduler` or `traffic web.default 10`.
- * Anything else is a command for the laptop's shell.
+ * Parses any action of `actions/kinds/`, written as YAML: `{do: reboot, machine: w1-k8s}`. The most
+ * common ones have a short form: `cut m3-k8s`, `off w2-k8s`, `freeze m1-k8s/kube-scheduler`,
+ * `traffic web.default 10`. Anything else is a command for the laptop's shell.
  */
 export function parseAction(text: string): Command {
+  if (/^\{ ?do:/.test(text)) return v.parse(v.variant('do', actionSchemas), parse(text));
+
   const [verb, what = '', more = ''] = text.split(' ');
   const [machine = '', process = ''] = what.split('/');
   switch (verb) {
@@ -44,14 +50,6 @@ export function parseAction(text: string): Command {
       return { do: verb, machine, process };
     case 'traffic':
       return { do: 'traffic', name: 'client', target: what, ratePerSecond: Number(more) };
-    case 'fill':
-      return { do: 'fill-disk', machine, folder: more, full: true };
-    case 'big-file':
-      return { do: 'big-file', machine, exists: true };
-    case 'limit':
-      return { do: 'limit-pulls', machine, on: true };
-    case 'skew':
-      return { do: 'skew', machine, ms: Number(more) * 86_400_000 };
     default: {
       const file = /^(.*) < (\S+)$/.exec(text);
       if (file === null) return { do: 'run', machine: 'laptop', line: text };
@@ -83,7 +81,7 @@ export function fillIn(live: LiveRun, action: string): string {
 /**
  * The first line specifies the cluster (`ha seed 3`, optionally followed by `equipped`), and the
  * rest are actions (`60s kubectl ...`); `#` starts a comment. Narrates the last line, or the one
- * marked `60s!`.
+ * marked `60s!`. Any other shell command must succeed, unless it's marked `60s?`.
  */
 export function playStory(script: string): string {
   const [cluster = '', ...actions] = script
@@ -97,32 +95,49 @@ export function playStory(script: string): string {
   let root = 0;
   let rootMs = 0;
   let startMs = 0;
-  let linesRun = 0;
+  const shellLines: ShellLine[] = [];
   let isMarked = false;
   for (const line of actions) {
-    const [, at = '', mark = '', action = ''] = /^([\d.]+)s(!?) (.*)$/.exec(line) ?? [];
+    const [, at = '', mark = '', action = ''] = /^([\d.]+)s([!?]?) (.*)$/.exec(line) ?? [];
     if (action === '') throw new Error(`Can't read this line: ${line}`);
     startMs = Number(at) * 1000;
     live.advance(startMs);
 
     const command = parseAction(fillIn(live, action));
-    if (command.do === 'run') linesRun++;
-
     const { event } = live.perform(command);
+    if (command.do === 'run') shellLines.push({ event, line, mayFail: mark === '?' });
     if (!isMarked) [root, rootMs] = [event, startMs];
-    isMarked ||= mark !== '';
+    isMarked ||= mark === '!';
   }
 
   const { scene } = live;
   live.advance(startMs + longestMs, () => scene.story(root)?.isOver !== false);
+  checkSetup(live, shellLines, root);
 
   const story = scene.story(root);
   if (story === undefined) return 'no story\n';
 
   const text = write(story, rootMs, scene);
-  const isBusy = live.linesDone < linesRun;
+  const isBusy = live.linesDone < shellLines.length;
   if (story.end?.next !== undefined && !isBusy) takeOffer(live, story.end.next);
   return text;
+}
+
+interface ShellLine {
+  readonly event: number;
+  readonly line: string;
+  readonly mayFail: boolean;
+}
+
+/** Throws if a line other than the narrated one has failed, because the story would be misleading. */
+function checkSetup(live: LiveRun, lines: readonly ShellLine[], root: number): void {
+  // The laptop's shell runs one line at a time, so the exit codes arrive in the script's order.
+  const exitCodes = live.terminals.outputs.flatMap(({ exitCode }) => exitCode ?? []);
+  for (const [at, { event, line, mayFail }] of lines.entries()) {
+    const exitCode = exitCodes[at] ?? 0;
+    if (exitCode !== 0 && event !== root && !mayFail)
+      throw new Error(`This setup line failed with exit code ${exitCode}: ${line}`);
+  }
 }
 
 /** Performs a story's offer. A shell command must succeed as written. */
