@@ -167,6 +167,7 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]`,
     'zoo/namespace.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: {name: zoo}',
   };
+
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(info.outputPath(name)), { recursive: true });
     writeFileSync(info.outputPath(name), text);

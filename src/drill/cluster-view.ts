@@ -1,5 +1,4 @@
-// A read-only view of a drilled cluster. `DrillCluster` implements it for a running cluster, and
-// the tests for a recording.
+// A read-only view of a drilled cluster. `DrillCluster` adds the operations that change it.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isAlive, isReady, type Application, type Workload } from '#scene/apps/application.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';

@@ -1,6 +1,6 @@
 // Tests that each flawed application fails its drill for the right reason, and that its fixed
-// version passes. `test:cluster` runs the first pair, `test:long` all. blame.test.ts replays
-// recordings of them.
+// version passes. `test:cluster` runs the first pair, `test:long` all. blame.test.ts checks
+// the cause of each.
 import { describe, expect, it } from 'vitest';
 import { ownManifest, publishedManifest, triesPublished } from '#test/testing/applications.ts';
 import { holds, type Report } from './campaign.ts';

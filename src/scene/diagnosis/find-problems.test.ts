@@ -4,15 +4,15 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { Application } from '../apps/application.ts';
 import { answerApps } from '../apps/apps.ts';
 import { Catalog } from '../apps/catalog.ts';
-import { recordedApplication } from '../apps/testing/recorded.ts';
 import { findProblems } from './find-problems.ts';
 import type { Rule } from './problem.ts';
 import { quotaExceeded } from './rules/quota-exceeded.ts';
 import { findDisagreements } from './testing/disagreements.ts';
+import { cluster, crashing, withWeb } from './testing/literal-cluster.ts';
 
 /** A healthy cluster that has only these StatefulSets. Each one's uid is its name. */
 function withWorkloads(...names: string[]): Application {
-  const { observed, nowMs, infrastructure } = recordedApplication('healthy');
+  const { observed, nowMs, infrastructure } = cluster().application();
   const spec = { replicas: 1, template: { spec: { containers: [{ name: 'main' }] } } };
   const catalog = new Catalog(
     names.map((name) => {
@@ -40,10 +40,10 @@ it('lists the worst problem first', () => {
 });
 
 it('would be caught hiding what the map shows', () => {
-  const apps = answerApps(recordedApplication('mistakes'), {});
+  const apps = answerApps(withWeb({ app: crashing() }).application(), {});
   const { health } = answerApps(withWorkloads(), {});
   expect(findDisagreements({ ...apps, problems: [] })).toContain(
-    'Deployment/crash-loop-1/web fails, but the list has no entry',
+    'Deployment/team/web fails, but the list has no entry',
   );
   expect(findDisagreements({ ...apps, health })).toContain(
     `the line doesn't report ${apps.problems[0]?.rule}`,

@@ -1,4 +1,4 @@
-// Tests problems in live clusters: the rules find the same as in the recordings, and a story does
+// Tests problems in live clusters: the rules find each mistake and nothing else, and a story does
 // not end in success while a problem persists.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { newRun } from '#session/opening.ts';
@@ -6,13 +6,10 @@ import { publishedManifest, triesPublished } from '#test/testing/applications.ts
 import type { Story } from '../story/story.ts';
 import { application, mistakes, namespaceOf, type Mistake } from '../apps/testing/mistakes.ts';
 import { describeRules, wordsOf } from '../apps/testing/rule-tests.ts';
-import { runHealthy, situations } from '../apps/testing/situations.ts';
+import { applicationIn, runHealthy } from '../apps/testing/situations.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
 
-describeRules((name) => {
-  const { live } = situations[name]();
-  return live.scene.applicationAt(live.nowMs);
-});
+describeRules(applicationIn);
 
 describe('a mistake in the second application of a file', () => {
   const stories = new Map<Mistake, Story | undefined>();

@@ -1,5 +1,4 @@
-// Tests the problem rules on recorded clusters: mistakes are found and explained using the reader's
-// own values, and healthy applications are not flagged.
+// Tests the list of problem rules: each one has a scenario, and names a lesson that exists.
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { defineTexts } from '#actions/text.ts';
@@ -7,13 +6,11 @@ import { findProblems, rules } from './find-problems.ts';
 import type { Rule } from './problem.ts';
 import { askedErrors, clusterErrors } from './testing/asked-errors.ts';
 import { commonMistakes } from './testing/common-mistakes.ts';
+import { withWeb } from './testing/literal-cluster.ts';
 import { ownApps } from './testing/own-apps.ts';
 import { laterTroubles } from '../apps/testing/later-troubles.ts';
 import { mistakes } from '../apps/testing/mistakes.ts';
-import { recordedApplication } from '../apps/testing/recorded.ts';
-import { describeRules, expectWorded, wordsOf } from '../apps/testing/rule-tests.ts';
-
-describeRules(recordedApplication);
+import { expectWorded, wordsOf } from '../apps/testing/rule-tests.ts';
 
 it('leaves no rule untried', () => {
   const tried = [
@@ -45,16 +42,13 @@ it('takes a rule that has only English, and checks its parameters', () => {
     name: 'one-replica',
     level: 'note',
     find: (app) =>
-      app
-        .workloadsIn('voting-app')
-        .filter(({ name }) => name === 'db')
-        .map((about) => ({
-          about,
-          title: texts.title(),
-          sentence: texts.usual({ name: about.name }),
-        })),
+      app.workloadsIn('team').map((about) => ({
+        about,
+        title: texts.title(),
+        sentence: texts.usual({ name: about.name }),
+      })),
   };
-  const problems = findProblems(recordedApplication('healthy'), 0, [rule]);
+  const problems = findProblems(withWeb().application(), 0, [rule]);
   problems.forEach(expectWorded);
-  expect(problems.map((problem) => wordsOf(problem, 'ko'))).toEqual(['`db` has one pod.']);
+  expect(problems.map((problem) => wordsOf(problem, 'ko'))).toEqual(['`web` has one pod.']);
 });

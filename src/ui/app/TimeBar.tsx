@@ -155,6 +155,7 @@ function Progress({ axis }: { readonly axis: Axis }) {
   const part = useRun(
     ({ past, nowMs }) => Math.round(axis.toPart(past ? nowMs : axis.endMs) * 1000) / 10,
   );
+
   return (
     <>
       <span className={line.passed} style={{ width: `${part}%` }} />

@@ -1,5 +1,4 @@
-// What the rules must find in each situation. rules.test.ts runs these tests on recordings, and
-// problems.test.ts on live clusters.
+// What the rules must find in each situation. problems.test.ts runs these tests.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { say } from '../../story/testing/words.ts';
 import type { Application } from '../application.ts';
@@ -11,7 +10,7 @@ import type { Problem } from '../../diagnosis/problem.ts';
 import { findDisagreements } from '../../diagnosis/testing/disagreements.ts';
 import { laterTroubles } from './later-troubles.ts';
 import { mistakes, namespaceOf } from './mistakes.ts';
-import type { SituationName } from './recorded.ts';
+import type { SituationName } from './situations.ts';
 
 export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string =>
   [...problem.facts, problem.sentence].map((each) => say(language, each)).join('. ');
@@ -46,9 +45,6 @@ export function describeRules(load: (name: SituationName) => Application): void 
   describeSituation('mistakes', () => {
     it.each(mistakes)('$rule finds its mistake, and shows $shows', (mistake) => {
       const namespace = namespaceOf(mistake);
-      const stored = app.catalog.get('Namespace', '', namespace);
-      expect(stored, 'a new mistake needs npm run update:fixtures').toBeDefined();
-
       const found = problemsIn(namespace);
       expect(found.map(({ rule }) => rule)).toContain(mistake.rule);
 

@@ -1,10 +1,9 @@
-// Clusters in which the rules have something to find, or must find nothing. `npm run
-// update:fixtures` records each of them, and problems.test.ts runs them live.
+// Clusters in which the rules have something to find, or must find nothing.
 import { newRun } from '#session/opening.ts';
 import { exampleManifest, ownManifest } from '#test/testing/applications.ts';
+import type { Application } from '../application.ts';
 import { laterTroubles } from './later-troubles.ts';
 import { application, mistakes, namespaceOf } from './mistakes.ts';
-import type { SituationName } from './recorded.ts';
 import { Workbench } from './workbench.ts';
 
 /**
@@ -25,7 +24,7 @@ export function runHealthy(manifests: Readonly<Record<string, string>>): Workben
   return bench;
 }
 
-export const situations: Readonly<Record<SituationName, () => Workbench>> = {
+const situations = {
   mistakes() {
     const bench = new Workbench();
     bench.apply(application('fine'));
@@ -72,3 +71,11 @@ export const situations: Readonly<Record<SituationName, () => Workbench>> = {
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: nginx}]}}}}`,
     }),
 };
+
+export type SituationName = keyof typeof situations;
+
+/** Runs a situation's cluster, and returns its final state. */
+export function applicationIn(name: SituationName): Application {
+  const { live } = situations[name]();
+  return live.scene.applicationAt(live.nowMs);
+}

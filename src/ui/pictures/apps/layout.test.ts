@@ -1,12 +1,12 @@
-// Tests that recorded applications are laid out without overlaps, and that no connection crosses a
+// Tests that running applications are laid out without overlaps, and that no connection crosses a
 // card.
 import { expect, it } from 'vitest';
 import { deriveGraph } from '#scene/apps/derive-graph.ts';
-import { recordedApplication } from '#scene/apps/testing/recorded.ts';
+import { applicationIn } from '#scene/apps/testing/situations.ts';
 import { layOutApps } from './layout.ts';
 import { expectTidyLayout, type } from './testing/tidy-layout.ts';
 
-const { spaces } = deriveGraph(recordedApplication('healthy'));
+const { spaces } = deriveGraph(applicationIn('healthy'));
 
 it('keeps the full card of a single workload within a phone', () => {
   const room = { width: 366, height: 280 };
