@@ -121,9 +121,7 @@ export class TraceReader {
 
         return;
       case 'net.failed': {
-        const backend =
-          data.path.flatMap(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1] ?? []).at(-1) ??
-          data.remote;
+        const backend = data.path.findLast((hop) => hop.backend)?.backend ?? data.remote;
         this.failedCalls.set(id, {
           atMs,
           address: data.remote,
