@@ -5,7 +5,7 @@ import type { Page } from '../page.ts';
 
 const everyMs = 4000;
 
-/** Call once, after `keeper.findLastCluster`. */
+/** Call once, after `saver.findLastCluster`. */
 export function startAutosave(page: Page): void {
   page.session.onRestart((run, { nowMs, leftOut }) => {
     page.saver.runRestarted(run, nowMs, leftOut?.length);
