@@ -229,8 +229,8 @@ test.describe('by hand', () => {
     const { page } = terrarium;
     await terrarium.open('?lesson=labels&step=6');
     await page.locator('[data-step="now-you"]').waitFor();
-    await terrarium.type('kubctl label pods');
-    await expect(page.locator('[data-tutor="tutor.typo"]:visible')).toContainText('kubectl');
+    await terrarium.type('kubctl get pods');
+    await expect(page.locator('[data-tutor-fix]:visible')).toContainText('with kubectl');
     await terrarium.type('kubectl label pods --all owner=ann');
     await terrarium.picture();
     await expect(page.locator('[data-check="only"] [data-seen-in-goal]')).toContainText('bee');

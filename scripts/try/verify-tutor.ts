@@ -1,5 +1,6 @@
 // `npm run tutor -- [ids]` mutates the lessons' solutions into mistakes, and checks what the tutor
-// says. It fails if the tutor says something false, or names fewer than four of five mistakes.
+// says. It fails if the tutor says something false, suggests a fix that doesn't work, or names
+// fewer than four of five mistakes.
 //   --percent N  makes only this share of the mistakes
 //   --seed N     chooses which
 //   --verbose    prints every sentence
@@ -26,10 +27,14 @@ const say = ({ key, text, params }: Sentence): string =>
   text === undefined ? key : formatText(text, params, values.korean ? 'ko' : 'en');
 
 function describe(id: string, { step, mistake, advice, result, errors }: Finding): string {
-  const { remark, deadEnd, shouldWait } = advice;
-  const said = [remark?.sentence, remark?.detail, remark?.suggestion].flatMap((each) =>
-    each ? say(each) : [],
-  );
+  const { remark, fix, detour, deadEnd, shouldWait } = advice;
+  const said = [
+    remark?.sentence,
+    remark?.detail,
+    remark?.suggestion,
+    fix?.sentence,
+    detour,
+  ].flatMap((each) => (each ? say(each) : []));
   const outlook = deadEnd ?? (shouldWait ? 'wait' : undefined);
   return [
     `${result} ${id}/${step}, ${mistake === undefined ? 'solution' : `${mistake.kind} ${mistake.what}`}:`,
@@ -39,7 +44,7 @@ function describe(id: string, { step, mistake, advice, result, errors }: Finding
   ].join(' ');
 }
 
-const counts = { named: 0, vague: 0, missed: 0, harmless: 0, solutions: 0, errors: 0 };
+const counts = { named: 0, vague: 0, missed: 0, harmless: 0, solutions: 0, fixes: 0, errors: 0 };
 for (const id of positionals.length > 0
   ? positionals
   : readOrder().flatMap(({ lessons }) => lessons)) {
@@ -47,6 +52,7 @@ for (const id of positionals.length > 0
   for (const finding of verifyTutor(lesson, Number(values.seed), Number(values.percent))) {
     const isMistake = finding.mistake !== undefined;
     counts[isMistake ? finding.result : 'solutions']++;
+    if (finding.advice.fix !== undefined) counts.fixes++;
     counts.errors += finding.errors.length;
     if (finding.errors.length > 0 || (values.verbose && isMistake))
       console.log(describe(id, finding));

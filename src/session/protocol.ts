@@ -111,8 +111,6 @@ export interface UnknownField {
   readonly parent: string;
   /** The fields that `parent` does have. */
   readonly validNames: readonly string[];
-  /** The one of `validNames` that is spelled almost the same. */
-  readonly meant: string | undefined;
   /** A related path that has a field of this name. */
   readonly home: string | undefined;
 }
@@ -124,6 +122,10 @@ export interface WrongIndent {
   readonly key: string;
   /** The number of spaces to add; negative to remove some. */
   readonly shift: number;
+  /** The line with its correct indentation. */
+  readonly corrected: string;
+  /** Set if the mistake is a dash, which starts a new item in the list with this name. */
+  readonly splitsList: string | undefined;
   /** The key above that it must line up with. */
   readonly under: { readonly key: string; readonly line: number } | undefined;
 }
@@ -362,11 +364,15 @@ export interface Rehearsal {
   readonly watch: Watch;
   readonly fromMs: number;
   /** At `fromMs`, the files in the home folder are restored to their contents at `sinceMs`. */
-  readonly restoresFiles: boolean;
+  readonly restoresFiles?: boolean;
+  /** The trial doesn't end early until a command has started and finished. */
+  readonly awaitsCommand?: boolean;
 }
 /** The result of a `Rehearsal`. */
 export interface Rehearsed {
   readonly memory: GoalMemory;
+  /** The commands that started during the rehearsal. */
+  readonly turns: readonly LearnerCommand[];
   /** The changes from the trial's `sinceMs` to the rehearsal's `fromMs`. */
   readonly changesBefore: readonly NetChange[];
   /** The changes from `sinceMs` to the end of the rehearsal. */

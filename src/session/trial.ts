@@ -69,7 +69,7 @@ export function* runTrial(open: OpenWorld, trial: Trial): Work<TrialOutcome> {
 function* rehearse(
   copy: Copy,
   { sinceMs, untilMs, kinds, tries }: Trial,
-  { watch, fromMs, restoresFiles }: Rehearsal,
+  { watch, fromMs, restoresFiles, awaitsCommand }: Rehearsal,
   files: readonly SavedFile[],
 ): Work<Rehearsed> {
   const { scene } = copy;
@@ -82,10 +82,12 @@ function* rehearse(
   copy.afterEvent = () => goals.update();
 
   const mayEndEarly = tries.length + kinds.length === 0;
-  yield* copy.pass(untilMs, () => mayEndEarly && goals.isMet);
+  const isWaiting = () => awaitsCommand === true && goals.report.turns.at(-1)?.isRunning !== false;
+  yield* copy.pass(untilMs, () => mayEndEarly && goals.isMet && !isWaiting());
   copy.afterEvent = undefined;
   return {
     memory: goals.report.memory,
+    turns: goals.report.turns,
     changesBefore,
     changes: changesSince(scene.keys, sinceMs),
     problems: [...problemsBefore, ...findProblems(scene.applicationAt(copy.nowMs))],

@@ -13,7 +13,7 @@ it.each([
   ['{containers: [{ports: [{port: 80}]}]}', undefined],
   ['{containers: [{ports: [{ports: 80}]}]}', undefined],
 ])('finds where the unknown field of %s is valid', (spec, home) => {
-  expect(findUnknownField(manifest(spec))).toMatchObject({ home, meant: undefined });
+  expect(findUnknownField(manifest(spec))).toMatchObject({ home });
 });
 
 it('uses the schema of the document that has the field', () => {
@@ -21,7 +21,7 @@ it('uses the schema of the document that has the field', () => {
   expect(findUnknownField(`${manifest('{}')}---\n${deployment}`)?.home).toBe('spec.template.spec');
 });
 
-it('corrects a typo, and ignores a manifest that can’t be parsed', () => {
-  expect(findUnknownField(manifest('{containers: [{imagee: a}]}'))?.meant).toBe('image');
+it('lists the valid names, and ignores a manifest that can’t be parsed', () => {
+  expect(findUnknownField(manifest('{containers: [{imagee: a}]}'))?.validNames).toContain('image');
   expect(findUnknownField(`${manifest('{imagee: a}')}---\n{`)).toBeUndefined();
 });

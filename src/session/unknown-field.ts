@@ -60,7 +60,7 @@ export function findUnknownField(manifest: string): UnknownField | undefined {
   const root = object && findKindDefinition(object.apiVersion, object.kind);
   if (root === undefined) return undefined;
 
-  const { field, near } = problem.params;
+  const { field } = problem.params;
   const parent = String(field)
     .replaceAll(/\[\d+]/g, '')
     .split('.');
@@ -72,7 +72,6 @@ export function findUnknownField(manifest: string): UnknownField | undefined {
     name,
     parent: parent.join('.'),
     validNames: [...here.definition.fields.keys()],
-    meant: near === undefined ? undefined : String(near),
     home: findHome(name, parent, places)?.join('.'),
   };
 }

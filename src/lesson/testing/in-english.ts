@@ -1,11 +1,17 @@
 import type { Sentence } from '#actions/text.ts';
 import { formatText } from '#actions/formats.ts';
-import type { Remark } from '../tutor/remark.ts';
+import type { Advice, Remark } from '../tutor/remark.ts';
 
-/** The tutor's sentences as one English text. */
+/** What the card shows for the tutor's remark, in English. */
+export const readAdvice = ({ remark, fix }: Advice): string =>
+  inEnglish(remark && { ...remark, candidates: fix && [fix] });
+
+/** The tutor's sentences as one English text, including a remark's first candidate fix. */
 export function inEnglish(said: Remark | Sentence | readonly Sentence[] | undefined): string {
   const sentences =
-    said && 'sentence' in said ? [said.sentence, said.detail, said.suggestion] : [said];
+    said && 'sentence' in said
+      ? [said.sentence, said.detail, said.suggestion, said.candidates?.[0]?.sentence]
+      : [said];
 
   return sentences
     .flat()

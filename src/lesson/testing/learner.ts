@@ -20,6 +20,8 @@ export class Learner {
   /** The number of trials that the machine has requested. */
   trials = 0;
   private readonly outcomes = new Map<string, TrialOutcome>();
+  /** The trials that wait for `releaseTrials`. Otherwise a trial finishes at once. */
+  private held: (() => void)[] | undefined;
 
   constructor(lesson: Lesson) {
     const { page } = this;
@@ -48,7 +50,8 @@ export class Learner {
           const key = JSON.stringify(trial);
           const outcome = this.outcomes.get(key) ?? page.try(trial);
           if (trial.rehearsal?.fromMs === trial.sinceMs) this.outcomes.set(key, outcome);
-          then(outcome);
+          if (this.held === undefined) then(outcome);
+          else this.held.push(() => then(outcome));
         },
         realMs: () => this.realMs,
         skipsAtFullSpeed: () => true,
@@ -58,6 +61,16 @@ export class Learner {
         onFinish: (attempt) => (this.finished = attempt),
       },
     );
+  }
+
+  holdTrials(): void {
+    this.held = [];
+  }
+
+  releaseTrials(): void {
+    const { held = [] } = this;
+    this.held = undefined;
+    for (const finish of held) finish();
   }
 
   /** Returns the command's virtual time, or undefined if the session rejects it. */

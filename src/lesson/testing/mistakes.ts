@@ -1,5 +1,5 @@
 // Generates beginner mistakes from a solution: a typo, a wrong name, number or namespace, a stray
-// space, a missing line, or a wrong indent.
+// space, a missing line, a wrong indent, a stray dash, or a node's name as the picture shortens it.
 import type { Command } from '#actions/command.ts';
 import { lineOf, type SolutionCommand } from '../tutor/path.ts';
 
@@ -66,6 +66,12 @@ const mutators = {
     replaceOne(text, yamlLine, around, (line) =>
       line.startsWith('  ') ? line.slice(2) : undefined,
     ),
+  dash: (text, around) =>
+    replaceOne(text, /(?<=^ *- \w+: .*\n) +\w+:/gm, around, (key) =>
+      key.replace(/ {2}(?=\w)/, '- '),
+    ),
+  shortName: (text, around) =>
+    replaceOne(text, /\b[mw]\d-k8s\b/g, around, (name) => name.replace('-k8s', '')),
 } satisfies Record<string, Mutator>;
 
 /** Changes the command, or else the manifest that it applies, as if in the editor. */

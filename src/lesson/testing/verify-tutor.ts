@@ -1,11 +1,13 @@
 // Tests the tutor: makes mistakes in a lesson, records the tutor's remarks, and then checks them
-// against the learner's own cluster.
+// against the learner's own cluster, where it also follows every fix that the tutor suggests.
 import { home } from '#actions/home.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
 import type { SavedStep } from '../attempt.ts';
-import { graceMs, longestWaitMs } from '../help.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';
 import { isHarmless, lineOf, movesOf, type SolutionCommand } from '../tutor/path.ts';
-import { noAdvice, type Advice, type Remark } from '../tutor/remark.ts';
+import { settleTimeoutMs } from '../tutor/rehearsal.ts';
+import { noAdvice, type Advice, type Fix, type Remark } from '../tutor/remark.ts';
+import { escapeRegExp } from '../tutor/words.ts';
 import { createDice } from '../variants.ts';
 import { Learner } from './learner.ts';
 import { makeMistakes, type Mistake, type Surroundings } from './mistakes.ts';
@@ -65,7 +67,7 @@ class Attempt {
   /** Waits as long as the solution would, and presses Check. Returns whether the step is done. */
   finish(): boolean {
     const { learner, step } = this;
-    learner.pass(longestWaitMs(step) + graceMs(step), () => this.isOver);
+    learner.pass(settleTimeoutMs(step), () => this.isOver);
     if (learner.machine.state.step?.trial === 'wanted') learner.machine.check();
     return learner.machine.state.step?.done === true;
   }
@@ -82,13 +84,17 @@ function findMisquotes({ sentence }: Remark, { made, learner }: Attempt): readon
 }
 
 /** Whether the remark is about this mistake, and not only about one of its effects. */
-function isNaming({ sentence, detail }: Remark, { kind, changed }: Mistake): boolean {
+function isNaming({ sentence, detail }: Remark, fix: Fix | undefined, mistake: Mistake): boolean {
+  const { kind, changed } = mistake;
   if (sentence.key === namingKeys[kind]) return true;
   // Repeating the whole command quotes the mistake without pointing it out.
   if (sentence.key === 'tutor.ran') return false;
 
   const split = (text: string) => text.toLowerCase().split(/[^a-z\d]+/);
-  const quoted = split(Object.values({ ...detail?.params, ...sentence.params }).join(' '));
+  const said = [sentence, detail, fix?.sentence].flatMap((each) =>
+    Object.values(each?.params ?? {}),
+  );
+  const quoted = split(said.join(' '));
   return split(changed).some((word) => word !== '' && quoted.includes(word));
 }
 
@@ -126,7 +132,7 @@ function tryMistake(
   const errors = remark === undefined ? [] : [...findMisquotes(remark, attempt)];
   const finding = { step: step.id, mistake, advice, errors };
   let result: Finding['result'] = 'missed';
-  if (remark !== undefined) result = isNaming(remark, mistake) ? 'named' : 'vague';
+  if (remark !== undefined) result = isNaming(remark, advice.fix, mistake) ? 'named' : 'vague';
 
   const turns = learner.page.watched?.turns ?? [];
   if (remark !== undefined && deadEnd === undefined && turns.every(isHarmless))
@@ -156,6 +162,43 @@ function tryMistake(
   return { ...finding, result };
 }
 
+/** The line that a learner would type. It comes from the sentence, since that's all they see. */
+function lineToType({ sentence, line }: Fix, typed: string): string {
+  const { word, meant, line: quoted } = sentence.params;
+  if (sentence.key === 'tutor.fix.deleteFirst') return `${quoted} && ${typed}`;
+  if (sentence.key === 'tutor.fix.replace') {
+    const argument = new RegExp(`(?<!\\S)${escapeRegExp(String(word))}(?!\\S)`);
+    return typed.replace(argument, () => String(meant));
+  }
+
+  // An edit has no command to quote, and a here-document is too long for it.
+  return typeof quoted === 'string' && !line.includes('\n') ? quoted : line;
+}
+
+/** Makes the mistake, and follows the tutor's fix on the learner's own cluster. */
+function findFailingFix(learner: Learner, step: LessonStep, mistake: Mistake): readonly string[] {
+  const attempt = new Attempt(learner, step);
+  attempt.play(mistake.moves, () => attempt.advice.remark !== undefined);
+
+  const { fix } = attempt.advice;
+  if (fix === undefined) return ['the same mistake got no fix the second time'];
+
+  const lastTurn = () => learner.page.watched?.turns.at(-1);
+  const countMet = () =>
+    learner.machine.state.step?.checks.filter(({ state }) => state === 'green').length ?? 0;
+  const metBefore = countMet();
+  const line = lineToType(fix, lineOf(lastTurn()?.command) ?? '');
+  learner.perform(
+    { do: 'run', machine: 'laptop', line, ...definedFields({ file: fix.file }) },
+    settleTimeoutMs(step),
+  );
+
+  const succeeded = lastTurn()?.exitCode === 0;
+  if (succeeded && fix.needs === 'success') return [];
+  if (attempt.finish() || (succeeded && countMet() > metBefore)) return [];
+  return [`its fix didn't help: ${line}`];
+}
+
 /** Rewords the commands so that the tutor doesn't recognize them and has to rehearse. */
 function disguise(moves: readonly SolutionCommand[]): readonly SolutionCommand[] {
   return moves.map((move) => {
@@ -168,6 +211,9 @@ function disguise(moves: readonly SolutionCommand[]): readonly SolutionCommand[]
   });
 }
 
+const isCritical = ({ remark, deadEnd, detour }: Advice): boolean =>
+  (remark ?? deadEnd ?? detour) !== undefined;
+
 function trySolution(
   learner: Learner,
   step: LessonStep,
@@ -176,14 +222,14 @@ function trySolution(
   const attempt = new Attempt(learner, step);
   let advice = noAdvice;
   const listen = () => {
-    if ((attempt.advice.remark ?? attempt.advice.deadEnd) !== undefined) ({ advice } = attempt);
+    if (isCritical(attempt.advice)) ({ advice } = attempt);
     return false;
   };
 
   attempt.play(moves, listen);
 
   const errors = attempt.finish() ? [] : ['the solution did not work'];
-  if ((advice.remark ?? advice.deadEnd) !== undefined) errors.push('it spoke about a solution');
+  if (isCritical(advice)) errors.push('it spoke about a solution');
   return { step: step.id, mistake: undefined, advice, result: 'harmless', errors };
 }
 
@@ -205,7 +251,15 @@ export function* verifyTutor(lesson: Lesson, seed: number, percent: number): Ite
       const moves = movesOf(lesson, step, page, page.run.seed);
       const around = surroundingsOf(learner, roll);
       for (const mistake of makeMistakes(moves, around).filter(() => roll(100) < percent)) {
-        yield tryMistake(learner, step, moves, mistake, around);
+        const finding = tryMistake(learner, step, moves, mistake, around);
+        if (finding.advice.fix === undefined) yield finding;
+        else {
+          machine.resume(start);
+          yield {
+            ...finding,
+            errors: [...finding.errors, ...findFailingFix(learner, step, mistake)],
+          };
+        }
 
         const isUntouched = page.watched?.turns.every(isHarmless) === true && moves.length === 1;
         if (!isUntouched || machine.state.step?.done === true) machine.resume(start);

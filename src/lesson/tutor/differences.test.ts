@@ -263,14 +263,14 @@ it.each<[name: string, learner: Attempt, solution: Attempt, visible: string, rem
     label('Pod', 'a b c', 'prod'),
     label('Pod', 'a', 'prod'),
     '',
-    'You also labeled b and c. To remove the label, use `env-`.',
+    'You also labeled b and c. To remove the label, run `kubectl label pod/b pod/c env-`.',
   ],
   [
     'a label on all pods',
     label('Pod', 'a b c', 'prod', '--all'),
     label('Pod', 'a', 'prod'),
     '',
-    '`--all` labeled all three of them. To remove the label, use `env-`.',
+    '`--all` labeled all three of them. To remove the label, run `kubectl label pod/b pod/c env-`.',
   ],
   [
     'deleting another pod',
@@ -315,7 +315,7 @@ it.each([
 });
 
 it.each([
-  ['ngnix', 'nginx', '', 'You typed `ngnix`. Did you mean `nginx`?'],
+  ['ngnix', 'nginx', '', 'You wrote `ngnix`. The step asks for `nginx`.'],
   ['get', 'describe', 'Now describe it.', 'You wrote `get`. The step asks for `describe`.'],
   ['api', 'web', 'Look at `web`.', 'You wrote `api`. The step asks for `web`.'],
   ['api', 'web', 'Look at the web tier.', '(maybe) You wrote `api`.'],

@@ -4,7 +4,7 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { NetChange } from '#scene/goals/changes.ts';
 import { failureTexts, subcommands } from './failures.ts';
-import type { Remark } from './remark.ts';
+import type { Fix, Remark } from './remark.ts';
 import { isSlipOf, mentions, type WordDifference } from './words.ts';
 
 const texts = defineTexts('tutor', {
@@ -48,8 +48,8 @@ const texts = defineTexts('tutor', {
   labelledMore: { en: 'You also labeled {{names, and}}.', ko: '{{names}}에도 레이블을 붙였어요.' },
   deletedMany: { en: 'You deleted {{names, and}}.', ko: '{{names}} 모두 삭제했어요.' },
   removeLabel: {
-    en: 'To remove the label, use `{{key}}-`.',
-    ko: '레이블을 제거하려면 키 뒤에 `-` 기호만 붙이세요: `{{key}}-`',
+    en: 'To remove the label, run `{{line}}`.',
+    ko: '레이블을 제거하려면 실행하세요: `{{line}}`',
   },
   haveItToo: {
     en: { one: '{{names}} has it too', other: '{{names, and}} have it too' },
@@ -285,6 +285,15 @@ function compareObjects(
   return { sentence: did, detail, isCertain: false };
 }
 
+/** Removes a `key=value` label from objects in one namespace. */
+function unlabelFix(objects: readonly NetChange[], label: string): Fix {
+  const references = objects.map(({ kind, name }) => `${kind.toLowerCase()}/${name}`);
+  const namespace = objects[0]?.namespace ?? '';
+  const flag = ['', 'default'].includes(namespace) ? '' : ` -n ${namespace}`;
+  const line = `kubectl label ${references.join(' ')} ${label.replace(/=.*/, '-')}${flag}`;
+  return { sentence: texts.removeLabel({ line }), line, needs: 'progress' };
+}
+
 /** Detects that the learner labeled or deleted objects that the solution doesn't touch. */
 function findSurplus(
   extra: readonly NetChange[],
@@ -292,14 +301,15 @@ function findSurplus(
 ): Difference | undefined {
   const label = theirs.flatMap(labelsOf).find((each) => typed.includes(each)) ?? '';
   const hasLabel = (change: NetChange) => labelsOf(change).includes(label);
-  const surplus = extra.filter(hasLabel).map(({ name }) => name);
+  const labeled = extra.filter(hasLabel);
+  const surplus = labeled.map(({ name }) => name);
   const count = mine.filter(hasLabel).length;
   if (surplus.length > 0 && count > surplus.length)
     return {
       sentence: mentions(typed, '--all')
         ? texts.labelledAll({ count })
         : texts.labelledMore({ names: listed(surplus) }),
-      detail: texts.removeLabel({ key: label.replace(/=.*/, '') }),
+      candidates: [unlabelFix(labeled, label)],
       isCertain: true,
       surplus,
     };
@@ -377,15 +387,16 @@ export const describeSurplus = (names: readonly string[]): Sentence =>
 
 /** Undefined if it would reveal a value that the step's text omits. */
 export function describeWords(
-  { extra, missing }: WordDifference,
+  { extra, missing }: Omit<WordDifference, 'nearest'>,
   visible: string,
 ): Difference | undefined {
   const [word, wanted] = [extra.join(' '), missing.join(' ')];
   if (isSlipOf(word, wanted))
-    return { sentence: failureTexts.typo({ word, meant: wanted }), isCertain: true };
+    return { sentence: texts.wrote({ word }), detail: texts.asksFor({ wanted }), isCertain: true };
   // An extra flag, such as a timeout, isn't evidence of a mistake.
   if (wanted === '' && word.startsWith('-') && !/^(-n|--namespace|--dry-run)\b/.test(word))
     return undefined;
+  if (wanted === '' && word !== '') return { sentence: texts.wrote({ word }), isCertain: false };
   if (word !== '') {
     const isCertain = subcommands.test(wanted)
       ? mentions(visible, wanted)

@@ -33,6 +33,7 @@ function read(line: string, output: string, setting: Setting = {}) {
     wanted: [],
     visible: '',
     printed: '',
+    isUnaided: false,
     vocabulary: vocabularyOf(['--replicas=3 -o yaml web.yaml nginx backend containers']),
     ...setting,
   });
@@ -43,31 +44,22 @@ const unmarshal = (given: string, field: string, type: string) =>
   `json: cannot unmarshal ${given} into Go struct field ${field} of type ${type}`;
 
 const errors: readonly (readonly [output: string, remark: string])[] = [
-  [
-    'bash: $: command not found',
-    'Leave out the `$`. It’s the shell prompt, not part of the command.',
-  ],
+  ['bash: $: command not found', 'The `$` is the shell prompt, not part of the command.'],
   [
     'bash: ㅏㅕㅠㄷㅊ시: command not found',
     'Your keyboard is set to Korean. Switch to English to type commands.',
   ],
-  ['bash: kubctl: command not found', 'You typed `kubctl`. Did you mean `kubectl`?'],
-  ['bash: get: command not found', '`get` is a kubectl subcommand, so start with `kubectl`.'],
+  ['bash: kubctl: command not found', 'The command `kubctl` wasn’t found.'],
+  ['bash: get: command not found', '`get` is a kubectl subcommand, not a program.'],
   ['bash: getent: command not found', 'The command `getent` wasn’t found.'],
   ['bash: forget: command not found', 'The command `forget` wasn’t found.'],
   ['bash: nginx: command not found', 'The command `nginx` wasn’t found.'],
   ['exec: "bash": executable file not found in $PATH', 'The command `bash` wasn’t found.'],
   ['error: unknown command "list" for "kubectl"', '`list` isn’t a valid subcommand.'],
-  [
-    "error: unknown shorthand flag: '0' in -0",
-    'You typed `-0`. Did you mean `-o`? That’s a letter, not a digit.',
-  ],
-  [
-    "error: unknown shorthand flag: '1' in -1",
-    'You typed `-1`. Did you mean `-l`? That’s a letter, not a digit.',
-  ],
+  ["error: unknown shorthand flag: '0' in -0", '`-0` has a digit where a letter belongs.'],
+  ["error: unknown shorthand flag: '1' in -1", '`-1` has a digit where a letter belongs.'],
   ["error: unknown shorthand flag: 'z' in -z", 'This command has no `-z` flag.'],
-  ['error: unknown flag: --replica', 'You typed `--replica`. Did you mean `--replicas`?'],
+  ['error: unknown flag: --replica', 'This command has no `--replica` flag.'],
   ["error: flag needs an argument: 'n' in -n", '`-n` needs a value after it.'],
   ['error: flag needs an argument: --image', '`--image` needs a value after it.'],
   [
@@ -90,9 +82,9 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
   [`error: the server doesn't have a resource type "apps"`, '`apps` isn’t a resource type.'],
   [
     `error: the server doesn't have a resource type "client"`,
-    '`client` isn’t a resource type. Put the resource type before the name: `pod client`.',
+    '`client` isn’t a resource type. The resource type goes before the name.',
   ],
-  ['error: the path "web.yml" does not exist', 'You typed `web.yml`. Did you mean `web.yaml`?'],
+  ['error: the path "web.yml" does not exist', 'There is no file `web.yml`.'],
   ['cat: notes.txt: No such file or directory', 'There is no file `notes.txt`.'],
   ["ls: cannot access 'charts': No such file or directory", 'There is no file `charts`.'],
   [
@@ -116,20 +108,20 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
   ],
   [
     'error: exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
-    'Put `--` between the pod name and the command.',
+    '`kubectl exec` needs `--` between the pod name and the command.',
   ],
   [
     'error: you must specify at least one command for the container',
     'Add the command to run after `--`, on the same line.',
   ],
-  ['error: Unexpected args: [web.yaml]', 'Put `-f` before the file name.'],
+  ['error: Unexpected args: [web.yaml]', 'The file name needs `-f` before it.'],
   [
     "error: 'tier' already has a value (front), and --overwrite is false",
     'The `tier` label already has a value.',
   ],
   [
     'error: invalid label value: "tier=front-": a valid label must be',
-    'To remove a label, write its key followed by a minus sign: `tier-`',
+    'A label’s value can’t end with a minus sign.',
   ],
   [
     'error: at least one label update is required',
@@ -143,10 +135,7 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
     'strict decoding error: unknown field "spec.containers[10].cpu"',
     '`containers` has no field `cpu`.',
   ],
-  [
-    'strict decoding error: unknown field "spec.container"',
-    'You typed `container`. Did you mean `containers`?',
-  ],
+  ['strict decoding error: unknown field "spec.container"', '`spec` has no field `container`.'],
   ['strict decoding error: unknown field "labels"', '`labels` isn’t a valid field here.'],
   ['error validating data: kind not set', 'The manifest is missing `kind`.'],
   ['resource name may not be empty', 'The manifest is missing `name`.'],
@@ -170,11 +159,11 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
   ],
   [
     invalid('spec.selector: Invalid value: {"app":"shop"}: field is immutable'),
-    'You can’t make this change to `spec.selector` on an existing object. Delete the object and recreate it.',
+    'You can’t make this change to `spec.selector` on an existing object.',
   ],
   [
     'The Pod "client" is invalid: spec: Forbidden: pod updates may not change fields',
-    'You can’t make this change to `spec` on an existing object. Delete the object and recreate it.',
+    'You can’t make this change to `spec` on an existing object.',
   ],
   [
     invalid('labels: Invalid value: {}: `selector` does not match template `labels`'),
@@ -190,7 +179,7 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
   ],
   [
     invalid('spec.type: Unsupported value: "Nodeport": supported values: "ClusterIP", "NodePort"'),
-    'You typed `Nodeport`. Did you mean `NodePort`?',
+    'The API server rejected the value of `spec.type`.',
   ],
   [
     invalid('spec.type: Unsupported value: "Public": supported values: "ClusterIP", "NodePort"'),
@@ -228,7 +217,35 @@ const errors: readonly (readonly [output: string, remark: string])[] = [
 ];
 
 it.each(errors)('explains: %s', (output, remark) => {
-  expect(inEnglish(read('command', output))).toBe(remark);
+  const said = read('command', output);
+  expect(inEnglish(said && { ...said, candidates: [] })).toBe(remark);
+});
+
+it.each([
+  ['$ kubectl get pods', 'bash: $: command not found', 'kubectl get pods'],
+  ['kubctl get pods', 'bash: kubctl: command not found', 'kubectl get pods'],
+  ['kubectl get pods -1 a=b', "unknown shorthand flag: '1' in -1", 'kubectl get pods -l a=b'],
+  ['kubectl apply -f web.yml', 'the path "web.yml" does not exist', 'kubectl apply -f web.yaml'],
+  ['kubectl apply web.yaml', 'Unexpected args: [web.yaml]', 'kubectl apply -f web.yaml'],
+  ['kubectl exec client ls', 'Use exec [POD] -- [COMMAND] instead', 'kubectl exec client -- ls'],
+  ['kubectl logs pod client', '(NotFound): pods "pod" not found', 'kubectl logs client'],
+  [
+    'kubectl exec cart -- ls',
+    '(NotFound): pods "cart" not found',
+    'kubectl exec cart -n shop -- ls',
+  ],
+  ['kubectl cordon worker2', '(NotFound): nodes "worker2" not found', 'kubectl cordon worker2-k8s'],
+])('proposes a correction of `%s`', (line, output, corrected) => {
+  expect(read(line, output)?.candidates?.map((fix) => fix.line)).toEqual([corrected]);
+});
+
+it('copies from the solution only in a guided step', () => {
+  const output = 'unable to match a printer suitable for the output format "xml"';
+  const propose = (isUnaided: boolean) =>
+    read('kubectl get pods -o xml', output, { wanted: ['kubectl get pods -o wide'], isUnaided });
+
+  expect(propose(false)?.candidates).toMatchObject([{ line: 'kubectl get pods -o wide' }]);
+  expect(propose(true)?.candidates).toEqual([]);
 });
 
 it.each([
@@ -237,18 +254,18 @@ it.each([
   ['curl: (7) Failed to connect to web port 80', true],
   ['User "jane" cannot list resource "pods"', true],
 ])('the cluster may be to blame for %j: %s', (output, isSymptom) => {
-  expect(read('kubectl exec client -- curl web', output)?.isSymptom).toBe(isSymptom);
+  expect(read('kubectl exec client -- curl web bakend', output)?.isSymptom).toBe(isSymptom);
 });
 
 describe('an object that isn’t found', () => {
   it.each<[line: string, remark: string, wanted?: string]>([
     [
       'pods cart',
-      'The Pod `cart` is in the namespace `shop`, not in `default`. `-n` sets the namespace. Without it, kubectl uses `default`.',
+      'The Pod `cart` is in the namespace `shop`, not in `default`. `-n` sets the namespace. Without it, kubectl uses `default`. Run `kubectl describe pods cart -n shop`.',
     ],
     [
       'pods web',
-      '`web` is a Service, not a Pod. Refer to it as `service/web`.',
+      '`web` is a Service, not a Pod. Replace `pods web` with `service/web`.',
       'kubectl get svc web',
     ],
     [
@@ -258,27 +275,27 @@ describe('an object that isn’t found', () => {
     ['pods web -n shop', 'There is no Pod `web`.'],
     ['pods settings', 'There is no Pod `settings`.'],
     ['configmaps web', 'There is no ConfigMap `web`.'],
-    ['pods shop', 'There is no Pod `shop`. `shop` is a namespace. Choose it with `-n shop`.'],
+    [
+      'pods shop',
+      'There is no Pod `shop`. `shop` is a namespace. Run `kubectl describe pods -n shop`.',
+    ],
     ['pods shop -n shop', 'There is no Pod `shop`.'],
     [
       'pods tier=front',
-      'There is no Pod `tier=front`. To select by label instead of by name, use `-l tier=front`.',
+      'There is no Pod `tier=front`. `tier=front` is a label, not a name. Run `kubectl describe pods -l tier=front`.',
     ],
     [
       'pods front',
-      'There is no Pod `front`. To select by label instead of by name, use `-l tier=front`.',
+      'There is no Pod `front`. `tier=front` is a label, not a name. Replace `front` with `-l tier=front`.',
       'kubectl delete pod -l tier=front',
     ],
     ['pods front', 'There is no Pod `front`.'],
-    [
-      'pods pod',
-      'There is no Pod `pod`. This command takes just the name, without the resource type.',
-    ],
+    ['pods pod', 'There is no Pod `pod`. `pod` was read as a name, not as a resource type.'],
     [
       'pods x2k9p',
-      'There is no Pod `x2k9p`. The picture shortens names. The full name is `web-7d4b9c6f5d-x2k9p`.',
+      'There is no Pod `x2k9p`. The picture shortens names. The full name is `web-7d4b9c6f5d-x2k9p`. Replace `x2k9p` with `web-7d4b9c6f5d-x2k9p`.',
     ],
-    ['pods clinet', 'You typed `clinet`. Did you mean `client`?'],
+    ['pods clinet', 'There is no Pod `clinet`. Replace `clinet` with `client`.'],
     ['nodes worker9', 'There is no Node `worker9`.'],
     ['secrets token', 'There is no secret `token`.'],
   ])('describe %s: %s', (line, remark, wanted = 'ls') => {
@@ -297,7 +314,7 @@ describe('an object that already exists', () => {
   ])('may be deleted if the learner made it%s', (flag, done) => {
     const printed = `deployment.apps/web ${done}`;
     expect(inEnglish(read(`kubectl create -f a.yaml${flag}`, output, { printed }))).toBe(
-      `\`web\` already exists. To recreate it, delete it first: \`kubectl delete deployments web${flag}\``,
+      `\`web\` already exists. Delete it with \`kubectl delete deployments web${flag}\`, then run your command again.`,
     );
   });
 
@@ -310,7 +327,7 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   [
     'k create po web',
     'ls',
-    '`kubectl create` has no `pod` subcommand. Use `kubectl run` to start a single pod.',
+    '`kubectl create` has no `pod` subcommand. `kubectl run` starts a single pod.',
   ],
   [
     'kubectl set image deploy/web nginx:1.27',
@@ -326,7 +343,7 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   [
     'kubectl apply -f base',
     'ls',
-    'A kustomization isn’t a manifest. Apply its directory with `-k` instead of `-f`.',
+    'A kustomization isn’t a manifest, so `-f` can’t apply it. Replace `-f` with `-k`.',
     'error validating "base/kustomization.yaml"',
   ],
   ['kubectl apply -k base', 'ls', '', 'error reading "base/kustomization.yaml"'],
@@ -334,24 +351,24 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   [
     'kubectl get pods —watch',
     'ls',
-    'The command contains `—`. Use plain hyphens and straight quotes.',
+    'The command contains `—`, which isn’t a plain hyphen or a straight quote. Replace `—watch` with `--watch`.',
   ],
-  [
-    'kubectl get pods - A',
-    'kubectl get pods -A',
-    'Check the spaces: you typed `- A` instead of `-A`.',
-  ],
+  ['kubectl get pods - A', 'kubectl get pods -A', 'That command failed. Replace `- A` with `-A`.'],
   [
     'kubectl get pods -l app:web',
     'kubectl get pods -l app=web',
-    'You typed `app:web`. Did you mean `app=web`?',
+    'That command failed. Replace `app:web` with `app=web`.',
   ],
   [
     'kubectl pods get',
     'kubectl get pods',
-    'The arguments are out of order. Try `kubectl get pods`.',
+    'That command failed. Replace `pods get` with `get pods`.',
   ],
-  ['kubectl rolout undo', 'kubectl rollout undo', 'You typed `rolout`. Did you mean `rollout`?'],
+  [
+    'kubectl rolout undo',
+    'kubectl rollout undo',
+    'That command failed. Replace `rolout` with `rollout`.',
+  ],
   [
     'curl backend:80',
     'kubectl exec client -- curl web',
@@ -367,12 +384,12 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   [
     'kubectl run web',
     'kubectl run web --image=nginx',
-    'That’s only part of the command. Type it as one line: `kubectl run web --image=nginx`',
+    'That’s only part of the command. Run `kubectl run web --image=nginx`.',
   ],
   [
     'get pods',
     'kubectl get pods',
-    '`get` is a kubectl subcommand, so start with `kubectl`.',
+    '`get` is a kubectl subcommand, not a program. Run `kubectl get pods`.',
     'bash: get: command not found',
   ],
   [
@@ -384,13 +401,13 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   [
     'kubectl get web',
     'kubectl expose service web --port 80',
-    '`web` isn’t a resource type. Put the resource type before the name: `service web`.',
+    '`web` isn’t a resource type. The resource type goes before the name. Run `kubectl get service web`.',
     `the server doesn't have a resource type "web"`,
   ],
   [
     'kubectl label pod a tier=back',
     'kubectl label node b x=y',
-    'The `tier` label already has a value. Add `--overwrite` to replace it.',
+    'The `tier` label already has a value. Run `kubectl label pod a tier=back --overwrite`.',
     "error: 'tier' already has a value (front)",
   ],
 ])('compares `%s` with the step’s `%s`', (line, wanted, remark, output = '') => {
@@ -398,7 +415,13 @@ it.each<[line: string, wanted: string, remark: string, output?: string]>([
   expect(inEnglish(read(line, output, setting))).toBe(remark);
 });
 
-const indent = { line: 12, key: 'image', under: undefined };
+const indent = {
+  line: 12,
+  key: 'image',
+  under: undefined,
+  corrected: '  image: a',
+  splitsList: undefined,
+};
 
 it.each<[string, Setting, string]>([
   [
@@ -433,7 +456,9 @@ it.each<[string, Setting, string]>([
   ],
   ['of a type without a hint', { wrongType: { field: 'spec', type: 'object' } }, ''],
 ])('explains a field that is %s', (_, setting, remark) => {
-  expect(inEnglish(read('kubectl apply -f a.yaml', '', setting))).toBe(remark);
+  expect(
+    inEnglish(read('kubectl apply -f a.yaml', '', { manifest: '\n'.repeat(12), ...setting })),
+  ).toBe(remark);
 });
 
 it.each<[string, Setting]>([

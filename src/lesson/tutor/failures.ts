@@ -1,55 +1,45 @@
-// Explains in plain language why a command failed. It parses the error, and searches the cluster
-// for the name that the learner may have meant.
+// Explains in plain language why a command failed. The sentences state only what the error and the
+// cluster prove. Any guess at what the learner meant is a candidate fix, to be tested first.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Records } from '#scene/goals/measure.ts';
 import { shortMachine, shortPod } from '#scene/story/names.ts';
 import type { LearnerCommand, UnknownField, WrongIndent } from '#session/protocol.ts';
-import type { Remark } from './remark.ts';
+import { editFix, recreateFix, retypeFix, runFix, slipFixes, spellingFixes } from './fixes.ts';
+import type { Fix, Remark } from './remark.ts';
 import {
-  compareWithout,
   compareWords,
-  findReordered,
   findWhole,
   isSameWord,
-  isSlipOf,
   mentions,
   namespaceOf,
   normalize,
+  replaceWord,
   wordsOf,
 } from './words.ts';
 
 export const failureTexts = defineTexts('tutor', {
-  typo: {
-    en: 'You typed `{{word}}`. Did you mean `{{meant}}`?',
-    ko: '`{{word}}` 대신 이렇게 쓰려던 건가요? `{{meant}}`',
-  },
-  spaces: {
-    en: 'Check the spaces: you typed `{{word}}` instead of `{{meant}}`.',
-    ko: '띄어쓰기가 달라요. 입력한 것: `{{word}}`, 맞는 형태: `{{meant}}`',
-  },
-  order: {
-    en: 'The arguments are out of order. Try `{{line}}`.',
-    ko: '단어는 맞지만 순서가 달라요: `{{line}}`',
-  },
+  failed: { en: 'That command failed.', ko: '명령이 실패했어요.' },
   part: { en: 'That’s only part of the command.', ko: '명령의 일부만 입력했어요.' },
-  oneLine: { en: 'Type it as one line: `{{line}}`', ko: '한 줄로 입력하세요: `{{line}}`' },
   blank: {
     en: '`...` is a blank. Replace it with the missing text.',
     ko: '`...` 부분은 빈칸이에요. 알맞은 내용으로 바꿔 입력하세요.',
   },
   typographic: {
-    en: 'The command contains `{{word}}`. Use plain hyphens and straight quotes.',
-    ko: '`{{word}}` 기호가 들어 있어요. 일반 하이픈과 곧은 따옴표를 사용하세요.',
+    en: 'The command contains `{{word}}`, which isn’t a plain hyphen or a straight quote.',
+    ko: '`{{word}}` 기호가 들어 있어요. 일반 하이픈이나 곧은 따옴표가 아니에요.',
   },
   prompt: {
-    en: 'Leave out the `$`. It’s the shell prompt, not part of the command.',
-    ko: '`$` 기호는 빼고 입력하세요. 명령의 일부가 아니라 셸 프롬프트예요.',
+    en: 'The `$` is the shell prompt, not part of the command.',
+    ko: '`$` 기호는 명령의 일부가 아니라 셸 프롬프트예요.',
   },
   keyboard: {
     en: 'Your keyboard is set to Korean. Switch to English to type commands.',
     ko: '한글로 입력됐어요. 한/영 키를 눌러 영문으로 바꾼 뒤 다시 입력하세요.',
   },
-  letter: { en: 'That’s a letter, not a digit.', ko: '숫자가 아니라 영문자예요.' },
+  letter: {
+    en: '`-{{digit}}` has a digit where a letter belongs.',
+    ko: '`-{{digit}}`에는 영문자가 아니라 숫자가 들어 있어요.',
+  },
   notInPod: {
     en: 'That ran on your laptop, not inside a pod.',
     ko: '파드 안이 아니라 내 노트북에서 실행됐어요.',
@@ -71,8 +61,8 @@ export const failureTexts = defineTexts('tutor', {
     ko: '명령을 찾을 수 없어요: `{{word}}`',
   },
   needsKubectl: {
-    en: '`{{word}}` is a kubectl subcommand, so start with `kubectl`.',
-    ko: '`{{word}}` 명령은 kubectl의 하위 명령이에요. 줄 맨 앞에 `kubectl`을 쓰세요.',
+    en: '`{{word}}` is a kubectl subcommand, not a program.',
+    ko: '`{{word}}` 명령은 프로그램이 아니라 kubectl의 하위 명령이에요.',
   },
   noCommand: { en: '`{{word}}` isn’t a valid subcommand.', ko: '`{{word}}` 명령은 없어요.' },
   noOption: {
@@ -97,16 +87,16 @@ export const failureTexts = defineTexts('tutor', {
     ko: '이런 리소스 타입은 없어요: `{{word}}`',
   },
   kindFirst: {
-    en: 'Put the resource type before the name: `{{kind}} {{word}}`.',
-    ko: '리소스 타입을 먼저 쓰고 이름을 써요: `{{kind}} {{word}}`',
+    en: 'The resource type goes before the name.',
+    ko: '리소스 타입을 먼저 쓰고 이름을 써요.',
   },
   noObject: {
     en: 'There is no {{kind}} `{{word}}`.',
     ko: '이름이 `{{word}}`인 {{kind, kind, 은}} 없어요.',
   },
   nameOnly: {
-    en: 'This command takes just the name, without the resource type.',
-    ko: '이 명령에는 리소스 타입을 빼고 이름만 써요.',
+    en: '`{{word}}` was read as a name, not as a resource type.',
+    ko: '`{{word}}` 부분이 리소스 타입이 아니라 이름으로 읽혔어요.',
   },
   elsewhere: {
     en: 'The {{kind}} `{{word}}` is in the namespace `{{namespace}}`, not in `{{searched}}`.',
@@ -124,24 +114,17 @@ export const failureTexts = defineTexts('tutor', {
     en: '`{{word}}` is a {{other}}, not a {{kind}}.',
     ko: '`{{word}}`의 종류는 {{kind, kind, 이}} 아니라 {{other, kind, 이에요}}.',
   },
-  useKind: {
-    en: 'Refer to it as `{{reference}}`.',
-    ko: '`{{reference}}` 형태로 지정하세요.',
-  },
   podNames: {
     en: 'Its pods have longer names, which `kubectl get pods` lists.',
     ko: '파드의 이름은 더 길어요. `kubectl get pods` 명령으로 확인하세요.',
   },
-  isNamespace: {
-    en: '`{{word}}` is a namespace. Choose it with `-n {{word}}`.',
-    ko: '`{{word}}` 값은 네임스페이스 이름이에요. `-n {{word}}` 옵션으로 고르세요.',
-  },
+  isNamespace: { en: '`{{word}}` is a namespace.', ko: '`{{word}}` 값은 네임스페이스 이름이에요.' },
   byLabel: {
-    en: 'To select by label instead of by name, use `-l {{label}}`.',
-    ko: '이름 대신 레이블로 고르려면 `-l {{label}}` 옵션을 쓰세요.',
+    en: '`{{label}}` is a label, not a name.',
+    ko: '`{{label}}` 값은 이름이 아니라 레이블이에요.',
   },
   createPod: {
-    en: '`kubectl create` has no `pod` subcommand. Use `kubectl run` to start a single pod.',
+    en: '`kubectl create` has no `pod` subcommand. `kubectl run` starts a single pod.',
     ko: '`kubectl create`에는 `pod` 하위 명령이 없어요. 파드 하나는 `kubectl run`으로 만들어요.',
   },
   imageForm: {
@@ -153,8 +136,8 @@ export const failureTexts = defineTexts('tutor', {
     ko: '이 종류의 오브젝트에는 레플리카 수가 없어서 스케일할 수 없어요.',
   },
   needsKustomize: {
-    en: 'A kustomization isn’t a manifest. Apply its directory with `-k` instead of `-f`.',
-    ko: 'kustomization 파일은 매니페스트가 아니에요. `-f` 대신 `-k` 옵션으로 디렉터리를 적용하세요.',
+    en: 'A kustomization isn’t a manifest, so `-f` can’t apply it.',
+    ko: 'kustomization 파일은 매니페스트가 아니라서 `-f` 옵션으로 적용할 수 없어요.',
   },
   selectorMismatch: {
     en: 'The `selector` doesn’t match the labels in the pod `template`. They must agree.',
@@ -170,17 +153,13 @@ export const failureTexts = defineTexts('tutor', {
   },
   serverReason: { en: 'Its reason: `{{reason}}`', ko: '이유: `{{reason}}`' },
   exists: { en: '`{{word}}` already exists.', ko: '`{{word}}` 이름은 이미 사용 중이에요.' },
-  deleteFirst: {
-    en: 'To recreate it, delete it first: `{{line}}`',
-    ko: '새로 만들려면 먼저 지우세요: `{{line}}`',
-  },
   otherName: {
-    en: 'For a second one, choose a different name.',
-    ko: '하나 더 만들려면 다른 이름을 쓰세요.',
+    en: 'A second one needs a different name.',
+    ko: '하나 더 만들려면 이름이 달라야 해요.',
   },
   changeExisting: {
-    en: 'That command only creates new objects. To change one, use `kubectl edit`, `apply` or `replace`.',
-    ko: '이 명령은 새 오브젝트만 만들어요. 이미 있는 것은 `kubectl edit`, `apply`, `replace`로 바꾸세요.',
+    en: 'That command only creates new objects, and can’t change an existing one.',
+    ko: '이 명령은 새 오브젝트만 만들고, 이미 있는 것은 바꾸지 못해요.',
   },
   noLocalImage: {
     en: 'There is no image `{{word}}` on this machine.',
@@ -228,24 +207,20 @@ export const failureTexts = defineTexts('tutor', {
     ko: '`{{word}}`의 {{port}}번 포트에서 응답이 없어요.',
   },
   needsDashes: {
-    en: 'Put `--` between the pod name and the command.',
-    ko: '파드와 그 안에서 실행할 명령 사이에 대시 두 개를 쓰세요: `--`',
+    en: '`kubectl exec` needs `--` between the pod name and the command.',
+    ko: '`kubectl exec`에서는 파드 이름과 명령 사이에 대시 두 개가 필요해요: `--`',
   },
   needsCommand: {
     en: 'Add the command to run after `--`, on the same line.',
     ko: '파드 안에서 실행할 명령이 빠졌어요. 같은 줄의 `--` 뒤에 쓰세요.',
   },
   needsFileOption: {
-    en: 'Put `-f` before the file name.',
+    en: 'The file name needs `-f` before it.',
     ko: '파일 이름 앞에는 `-f` 옵션이 필요해요.',
   },
   hasLabel: {
     en: 'The `{{word}}` label already has a value.',
     ko: '`{{word}}` 레이블에는 이미 값이 있어요.',
-  },
-  overwrite: {
-    en: 'Add `--overwrite` to replace it.',
-    ko: '`--overwrite` 옵션을 붙이면 바꿀 수 있어요.',
   },
   labelForm: {
     en: 'Add the label at the end as `key=value`, with no flag before it.',
@@ -256,16 +231,24 @@ export const failureTexts = defineTexts('tutor', {
     ko: '셀렉터를 읽을 수 없어요. `app=web`처럼 레이블의 실제 키와 값을 쓰세요.',
   },
   labelRemoval: {
-    en: 'To remove a label, write its key followed by a minus sign: `{{key}}-`',
-    ko: '레이블을 제거할 때는 키 뒤에 빼기 기호만 붙여요: `{{key}}-`',
+    en: 'A label’s value can’t end with a minus sign.',
+    ko: '레이블 값은 빼기 기호로 끝날 수 없어요.',
   },
   indent: {
     en: '`{{word}}` on line {{line}} has the wrong indentation.',
     ko: '{{line}}번째 줄 `{{word}}`의 들여쓰기가 틀렸어요.',
   },
+  strayDash: {
+    en: 'The dash on line {{line}} starts a new item in `{{list}}`, so `{{word}}` isn’t part of the item above it.',
+    ko: '{{line}}번째 줄의 대시가 `{{list}}` 목록의 새 항목을 시작해서, `{{word}}` 필드가 위 항목에 속하지 않아요.',
+  },
   lineUp: {
     en: 'Line it up under `{{key}}` on line {{line}}.',
     ko: '{{line}}번째 줄의 `{{key}}`에 맞춰 들여쓰세요.',
+  },
+  removeDash: {
+    en: 'Remove the dash, and line it up under `{{key}}` on line {{line}}.',
+    ko: '대시를 지우고 {{line}}번째 줄의 `{{key}}`에 맞춰 들여쓰세요.',
   },
   moveRight: {
     en: {
@@ -338,7 +321,14 @@ export const failureTexts = defineTexts('tutor', {
     en: 'You can’t make this change to `{{word}}` on an existing object.',
     ko: '이미 만든 뒤에는 `{{word}}` 필드를 이렇게 바꿀 수 없어요.',
   },
-  fixedDetail: { en: 'Delete the object and recreate it.', ko: '삭제한 뒤 다시 만드세요.' },
+  sameName: {
+    en: '`metadata.name` is `{{name}}`, so this manifest updates the existing object with that name.',
+    ko: '`metadata.name` 값이 같아서, 이 매니페스트는 기존 `{{name}}` 오브젝트를 수정해요.',
+  },
+  rename: {
+    en: 'Change `metadata.name` to `{{name}}`.',
+    ko: '`metadata.name` 값을 이렇게 바꾸세요: `{{name}}`',
+  },
   invalid: {
     en: 'The API server rejected the value of `{{word}}`.',
     ko: 'API 서버가 `{{word}}` 값을 거부했어요.',
@@ -372,12 +362,16 @@ export interface FailureContext extends Records {
   readonly vocabulary: ReadonlySet<string>;
   /** What the learner's commands in this step have printed. */
   readonly printed: string;
+  /** The learner is meant to find the solution alone, so a fix must not copy from it. */
+  readonly isUnaided: boolean;
 }
 
-type Reader = (
-  groups: readonly string[],
-  context: FailureContext & { readonly line: string; readonly field: UnknownField | undefined },
-) => Remark;
+interface ReaderContext extends FailureContext {
+  readonly turn: LearnerCommand;
+  readonly line: string;
+}
+
+type Reader = (groups: readonly string[], context: ReaderContext) => Remark;
 
 export const subcommands =
   /^(get|describe|logs|apply|create|delete|scale|label|expose|explain|run|rollout)$/;
@@ -396,27 +390,50 @@ function knownNames(view: Records) {
   });
 }
 
-/** Reports a misspelling of a known word as a typo. Otherwise the remark is `sentence`. */
-function orTypo(word: string, known: Iterable<string>, sentence: Sentence): Remark {
-  const meant = [...known].find((each) => isSlipOf(word, each));
-  return { sentence: meant === undefined ? sentence : texts.typo({ word, meant }) };
-}
-
+/** The error names a word that it doesn't know, which may be a misspelling. */
 const unknown =
   (say: (params: { word: string }) => Sentence): Reader =>
-  ([word = ''], { vocabulary }) =>
-    orTypo(word, vocabulary.has(word) ? [] : vocabulary, say({ word }));
+  ([word = ''], { turn, vocabulary }) => ({
+    sentence: say({ word }),
+    candidates: spellingFixes(turn, word, vocabulary.has(word) ? [] : vocabulary),
+  });
+
+/** The typed line with one word replaced. */
+const replacing = (line: string, word: string, other: string): readonly Fix[] => [
+  retypeFix(line, replaceWord(line, word, other)),
+];
+
+/** A flag must come before a `--`, a pipe or a redirection. */
+const withFlag = (line: string, flag: string): string =>
+  line.replace(/(?= -- | [|>&<]|;|$)/, ` ${flag}`);
+
+const inNamespace = (line: string, namespace: string): Fix =>
+  retypeFix(line, withFlag(line.replace(/ (-n|--namespace)[ =]?[\w-]+/, ''), `-n ${namespace}`));
+
+/** The pod or node that the picture shows under this shortened name. */
+function findFullName(word: string, view: Records, kind: string): string | undefined {
+  const isShownAs = (name: string) =>
+    kind === 'Node'
+      ? shortMachine(name) === word
+      : shortPod(name) !== name && `-${shortPod(name)}`.endsWith(`-${word}`);
+
+  return knownNames(view).find(
+    (each) => each.kind === kind && each.name !== word && isShownAs(each.name),
+  )?.name;
+}
 
 const notFound: Reader = ([resource = '', word = ''], context) => {
+  const { line } = context;
   const elementIds = knownNames(context);
   const ofKind = elementIds.filter((each) => each.resource === resource);
   const kind = ofKind[0]?.kind ?? resource.replace(/s$/, '');
   const namespace = ofKind.find(({ name }) => name === word)?.namespace;
-  const searched = namespaceOf(context.line);
-  if (namespace !== undefined && namespace !== searched)
+  const searched = namespaceOf(line);
+  if (namespace !== undefined && namespace !== '' && namespace !== searched)
     return {
       sentence: texts.elsewhere({ kind, word, namespace, searched }),
       detail: texts.chooseNamespace(),
+      candidates: [inNamespace(line, namespace)],
     };
 
   const namesakes = elementIds.filter((each) => each.name === word && each.namespace === searched);
@@ -424,19 +441,31 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
   const needed = namesakes.find((each) => mentions(lines, each.kind));
   if (needed !== undefined) {
     const reference = `${needed.kind.toLowerCase()}/${word}`;
-    const sentence = texts.otherKind({ word, kind, other: needed.kind });
-    return { sentence, detail: texts.useKind({ reference }) };
+    const typedType = new RegExp(`(?<= )(${resource}|${kind}|po)[ /]`, 'i');
+    return {
+      sentence: texts.otherKind({ word, kind, other: needed.kind }),
+      candidates: [retypeFix(line, replaceWord(line.replace(typedType, ''), word, reference))],
+    };
   }
 
+  const sentence = texts.noObject({ kind, word });
   if (elementIds.some((each) => each.namespace === word) && word !== searched)
-    return { sentence: texts.noObject({ kind, word }), detail: texts.isNamespace({ word }) };
+    return {
+      sentence,
+      detail: texts.isNamespace({ word }),
+      candidates: replacing(line, word, `-n ${word}`),
+    };
 
   const label = ofKind
     .flatMap((each) => Object.entries('labels' in each ? each.labels : {}))
     .find(([key, value]) => word === value || word === `${key}=${value}`)
     ?.join('=');
   if (label !== undefined && (word === label || mentions(lines, '-l')))
-    return { sentence: texts.noObject({ kind, word }), detail: texts.byLabel({ label }) };
+    return {
+      sentence,
+      detail: texts.byLabel({ label }),
+      candidates: replacing(line, word, `-l ${label}`),
+    };
 
   const other = namesakes.find((each) => 'wantedPods' in each && each.wantedPods !== undefined);
   if (other !== undefined && kind === 'Pod')
@@ -445,25 +474,71 @@ const notFound: Reader = ([resource = '', word = ''], context) => {
       detail: texts.podNames(),
     };
   if (isSameWord(word, resource))
-    return { sentence: texts.noObject({ kind, word }), detail: texts.nameOnly() };
+    return {
+      sentence,
+      detail: texts.nameOnly({ word }),
+      candidates: [retypeFix(line, line.replace(` ${word} `, ' '))],
+    };
 
-  const names = ofKind.map(({ name }) => name);
-  const name = names.find((each) => shortPod(each) === word || shortPod(each).endsWith(`-${word}`));
-  if (name !== undefined && name !== shortPod(name) && kind === 'Pod')
-    return { sentence: texts.noObject({ kind, word }), detail: texts.fullName({ name }) };
-  return orTypo(word, names, texts.noObject({ kind, word }));
+  const name = findFullName(word, context, kind);
+  if (name !== undefined)
+    return { sentence, detail: texts.fullName({ name }), candidates: replacing(line, word, name) };
+
+  const names = ofKind.map((each) => each.name);
+  return { sentence, candidates: spellingFixes(context.turn, word, names) };
 };
 
+function deleteLine(resource: string, name: string, typed: string): string {
+  const namespace = namespaceOf(typed);
+  return `kubectl delete ${resource} ${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
+}
+
+/** Gives the manifest's object the new name that the step's text asks for. */
+function renameFixes(name: string, context: ReaderContext): readonly Fix[] {
+  const { turn, visible, wanted } = context;
+  const taken = knownNames(context).map((each) => each.name);
+  const asked = [...visible.matchAll(/(?:named|called) +`([\w-]+)`/g)]
+    .map(([, each = '']) => each)
+    .filter((each) => !taken.includes(each) && mentions(wanted.join(' '), each));
+  const ownName = new RegExp(`(?<=^metadata:\\n(?: .*\\n)*? +name: )${name}$`, 'm');
+
+  return asked.flatMap((each) =>
+    editFix(turn, turn.manifest?.replace(ownName, each) ?? '', texts.rename({ name: each })),
+  );
+}
+
 /** Suggest deleting only what the learner created in this step. */
-const exists: Reader = ([resource = '', word = ''], { printed, wanted, line: typed }) => {
+const exists: Reader = ([resource = '', word = ''], context) => {
+  const { printed, wanted, line } = context;
   const sentence = texts.exists({ word });
   const isOwn = ['created', 'exposed'].some((done) => printed.includes(`/${word} ${done}`));
-  const isSubject = mentions(wanted.join(' '), word);
-  if (!isOwn) return { sentence, detail: isSubject ? texts.changeExisting() : texts.otherName() };
+  if (isOwn)
+    return {
+      sentence,
+      candidates: [recreateFix(line, deleteLine(resource, word, line), 'success')],
+    };
 
-  const namespace = namespaceOf(typed);
-  const line = `kubectl delete ${resource} ${word}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
-  return { sentence, detail: texts.deleteFirst({ line }) };
+  const isSubject = mentions(wanted.join(' '), word);
+  return {
+    sentence,
+    detail: isSubject ? texts.changeExisting() : texts.otherName(),
+    candidates: renameFixes(word, context),
+  };
+};
+
+/** Deleting an object removes this error, but is good advice only if it also meets a goal. */
+const immutable: Reader = ([word = ''], context) => {
+  const { turn, line } = context;
+  const sentence = texts.fixed({ word });
+  const [, kind, name] = /(\w+)(?:\.\S+)? "(\S+)" is invalid/.exec(turn.output) ?? [];
+  if (kind === undefined || name === undefined) return { sentence };
+
+  const renames = renameFixes(name, context);
+  if (renames.length > 0)
+    return { sentence, detail: texts.sameName({ name }), candidates: renames };
+
+  const deletion = deleteLine(kind.toLowerCase(), name, line);
+  return { sentence, candidates: [recreateFix(line, deletion, 'progress')] };
 };
 
 const noFile: Reader = ([word = ''], context) =>
@@ -474,8 +549,13 @@ const noFile: Reader = ([word = ''], context) =>
 const noHost: Reader = ([word = ''], context) => {
   const elementIds = knownNames(context);
   const sentence = texts.noHost({ word });
-  const node = elementIds.find(({ kind, name }) => kind === 'Node' && shortMachine(name) === word);
-  if (node !== undefined) return { sentence, detail: texts.fullName({ name: node.name }) };
+  const name = findFullName(word, context, 'Node');
+  if (name !== undefined)
+    return {
+      sentence,
+      detail: texts.fullName({ name }),
+      candidates: replacing(context.line, word, name),
+    };
 
   const isService = elementIds.some(
     ({ kind, name }) => kind === 'Service' && name === word.split('.')[0],
@@ -484,11 +564,13 @@ const noHost: Reader = ([word = ''], context) => {
     return { sentence, detail: texts.insideOnly() };
 
   const remark = unknown(texts.noHost)([word], context);
-  return { ...remark, isSymptom: remark.sentence.key === sentence.key };
+  return { ...remark, isSymptom: remark.candidates?.length === 0 };
 };
 
-const unsupported: Reader = ([path = '', word = '', supported = '']) =>
-  orTypo(word, wordsOf(supported), texts.invalid({ word: path }));
+const unsupported: Reader = ([path = '', word = '', supported = ''], { turn }) => ({
+  sentence: texts.invalid({ word: path }),
+  candidates: spellingFixes(turn, word, wordsOf(supported)),
+});
 
 const noKind: Reader = ([word = ''], context) => {
   const kinds = knownNames(context).flatMap((each) =>
@@ -496,12 +578,19 @@ const noKind: Reader = ([word = ''], context) => {
   );
   const kind = kinds.find((each) => mentions(context.wanted.join(' '), each)) ?? kinds[0];
   if (kind === undefined) return unknown(texts.noKind)([word], context);
-  return { sentence: texts.noKind({ word }), detail: texts.kindFirst({ kind, word }) };
+  return {
+    sentence: texts.noKind({ word }),
+    detail: texts.kindFirst(),
+    candidates: replacing(context.line, word, `${kind} ${word}`),
+  };
 };
 
 const noProgram: Reader = ([word = ''], context) =>
   subcommands.test(word)
-    ? { sentence: texts.needsKubectl({ word }) }
+    ? {
+        sentence: texts.needsKubectl({ word }),
+        candidates: replacing(context.line, word, `kubectl ${word}`),
+      }
     : unknown(texts.noProgram)([word], context);
 
 const noField = (word: string, parent: string): Sentence =>
@@ -510,22 +599,24 @@ const noField = (word: string, parent: string): Sentence =>
 /** A longer list is harder to read than `kubectl explain`. */
 const maxListedFields = 6;
 
-function describeField({ name: word, parent, validNames, meant, home }: UnknownField): Remark {
+function describeField(field: UnknownField, turn: LearnerCommand): Remark {
+  const { name: word, parent, validNames, home } = field;
   if (home !== undefined) return { sentence: texts.wrongPlace({ word, home }) };
-  if (meant !== undefined) return { sentence: texts.typo({ word, meant }) };
 
   const names = validNames.map((each) => `\`${each}\``).join(', ');
   const isListed = parent !== '' && validNames.length <= maxListedFields;
   return {
     sentence: noField(word, parent),
     detail: isListed ? texts.validFields({ names }) : undefined,
+    candidates: spellingFixes(turn, word, validNames),
   };
 }
 
 /** Without a manifest, as after `kubectl explain` or `edit`, only the error is known. */
 const unknownField: Reader = ([path = ''], context) => {
   const word = lastOf(path);
-  if (context.field?.name === word) return describeField(context.field);
+  const { turn } = context;
+  if (turn.unknownField?.name === word) return describeField(turn.unknownField, turn);
 
   const parent = path.replace(/\.?[^.]*$/, '');
   // The fields that enclose it aren't what the learner meant.
@@ -544,18 +635,26 @@ const saying =
   (say: (params: { word: string }) => Sentence, detail?: Sentence): Reader =>
   ([word = '']) => ({ sentence: say({ word }), detail });
 
+/** Like `saying`, for a mistake that `correct` may remove from the line. */
+const correcting =
+  (say: (params: { word: string }) => Sentence, correct: (line: string) => string): Reader =>
+  ([word = ''], { line }) => ({
+    sentence: say({ word }),
+    candidates: [retypeFix(line, correct(line))],
+  });
+
 /** The first pattern that matches the output wins. */
 const readers: readonly (readonly [RegExp, Reader])[] = [
-  [/\$: command not found/, saying(texts.prompt)],
+  [/\$: command not found/, correcting(texts.prompt, (line) => line.replace(/^\s*\$ /, ''))],
   [/\p{Script=Hangul}\S*: command not found/u, saying(texts.keyboard)],
   [/(\S+): command not found/, noProgram],
   [/exec: "(\S+)": executable file not found/, unknown(texts.noProgram)],
   [/unknown command "([^\s"]+)/, unknown(texts.noCommand)],
   [
     /unknown shorthand flag: '([01])'/,
-    ([digit]) => ({
-      sentence: texts.typo({ word: `-${digit}`, meant: digit === '0' ? '-o' : '-l' }),
-      detail: texts.letter(),
+    ([digit = ''], { line }) => ({
+      sentence: texts.letter({ digit }),
+      candidates: replacing(line, `-${digit}`, digit === '0' ? '-o' : '-l'),
     }),
   ],
   [/unknown (?:shorthand )?flag: (?:'.' in )?(\S+)/, unknown(texts.noOption)],
@@ -596,19 +695,25 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
     /Failed to connect to (\S+) port (\d+)/,
     ([word = '', port = '']) => ({ sentence: texts.noAnswer({ word, port }), isSymptom: true }),
   ],
-  [/Use exec \[POD] -- /, saying(texts.needsDashes)],
+  [
+    /Use exec \[POD] -- /,
+    correcting(texts.needsDashes, (line) => line.replace(/ exec \S+/, '$& --')),
+  ],
   [/must specify at least one command/, saying(texts.needsCommand)],
-  [/Unexpected args: \[\S+\.yaml/, saying(texts.needsFileOption)],
+  [
+    /Unexpected args: \[\S+\.yaml/,
+    correcting(texts.needsFileOption, (line) => line.replace(/\S+\.yaml/, '-f $&')),
+  ],
   [
     /'(\S+)' already has a value/,
-    ([word = ''], { wanted }) => ({
+    ([word = ''], { line }) => ({
       sentence: texts.hasLabel({ word }),
-      detail: mentions(wanted.join(' '), 'label') ? texts.overwrite() : undefined,
+      candidates: [runFix(withFlag(line, '--overwrite'), 'progress')],
     }),
   ],
   [
-    /invalid label value: "([^="]+)=[^"]*-"/,
-    ([key = '']) => ({ sentence: texts.labelRemoval({ key }) }),
+    /invalid label value: "[^="]+=[^"]*-"/,
+    correcting(texts.labelRemoval, (line) => line.replace(/=\S*-(?= |$)/, '-')),
   ],
   [/at least one label update is required/, saying(texts.labelForm)],
   [
@@ -629,7 +734,7 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   ],
   [
     /(\S+): (?:Forbidden: (?:pod )?updates|Invalid value: .*(?:is immutable|cannot change))/,
-    saying(texts.fixed, texts.fixedDetail()),
+    immutable,
   ],
   [/`selector` does not match template `labels`/, saying(texts.selectorMismatch)],
   [/must be less than or equal to \w+ limit/, saying(texts.requestOverLimit, texts.requestRole())],
@@ -675,36 +780,32 @@ const typeHints: Readonly<Record<string, Sentence>> = {
   quantity: texts.needsQuantity(),
 };
 
-function describeIndent({ line, key, shift, under }: WrongIndent): Remark {
+function describeIndent(wrong: WrongIndent, turn: LearnerCommand): Remark {
+  const { line, key: word, shift, under, corrected, splitsList: list } = wrong;
+  const lines = turn.manifest?.split('\n') ?? [];
+  const text = lines.map((each, at) => (at === line - 1 ? corrected : each)).join('\n');
+  if (list !== undefined)
+    return {
+      sentence: texts.strayDash({ word, line, list }),
+      candidates: under && editFix(turn, text, texts.removeDash({ ...under })),
+    };
+
   const move = (shift > 0 ? texts.moveRight : texts.moveLeft)({ count: Math.abs(shift) });
   return {
-    sentence: texts.indent({ word: key, line }),
-    detail: under === undefined ? move : texts.lineUp({ ...under }),
+    sentence: texts.indent({ word, line }),
+    candidates: editFix(turn, text, under === undefined ? move : texts.lineUp({ ...under })),
   };
 }
 
-/**
- * Finds a typing mistake: an unfilled gap, a phone's smart dash, a stray space, or a misspelled
- * word.
- */
-function findSlip(line: string, { wanted }: FailureContext): Remark | undefined {
+/** Finds an unfilled gap, or a phone's smart dashes and quotes. */
+function describeCharacters(line: string): Remark | undefined {
   if (/\.\.\.(\s|$)/.test(line)) return { sentence: texts.blank() };
 
   const [sign] = /[—–“”‘’]/.exec(line) ?? [];
-  if (sign !== undefined) return { sentence: texts.typographic({ word: sign }) };
+  if (sign === undefined) return undefined;
 
-  const spaces = compareWithout(/\s/g, line, wanted);
-  if (spaces !== undefined) return { sentence: texts.spaces(spaces) };
-
-  const signs = compareWithout(/[\s:;,.=-]/g, line, wanted);
-  if (signs !== undefined) return { sentence: texts.typo(signs) };
-
-  const ordered = findReordered(line, wanted);
-  if (ordered !== undefined) return { sentence: texts.order({ line: ordered }) };
-
-  const { extra = [], missing = [] } = compareWords(line, wanted) ?? {};
-  const [word = '', meant = ''] = [extra[0], missing[0]];
-  return isSlipOf(word, meant) ? { sentence: texts.typo({ word, meant }) } : undefined;
+  const plain = line.replaceAll(/[—–]/g, '--').replaceAll(/[“”]/g, '"').replaceAll(/[‘’]/g, "'");
+  return { sentence: texts.typographic({ word: sign }), candidates: [retypeFix(line, plain)] };
 }
 
 /**
@@ -733,7 +834,41 @@ export function describePart(
   const shown = wanted.filter((each) => visible.includes(each));
   const whole = findWhole(line, shown);
   if (whole === undefined) return undefined;
-  return { sentence: texts.part(), detail: texts.oneLine({ line: whole }) };
+  return { sentence: texts.part(), candidates: [runFix(whole, 'success')] };
+}
+
+/** What the command and its error show, with the candidate fixes that are specific to that. */
+function readError(context: ReaderContext): Remark | undefined {
+  const { turn, line } = context;
+  const { command, output, wrongIndent, wrongType } = turn;
+  if (wrongIndent !== undefined) return describeIndent(wrongIndent, turn);
+
+  const impossible = impossibleCommands.find(([form]) => form.test(normalize(line)));
+  if (impossible !== undefined) return { sentence: impossible[1] };
+  if (/kustomization\.yaml"|"Kustomization"/.test(output) && / -f /.test(line)) {
+    const withDirectory = line.replace(' -f ', ' -k ').replace('/kustomization.yaml', '');
+    return { sentence: texts.needsKustomize(), candidates: [retypeFix(line, withDirectory)] };
+  }
+
+  const isOnLaptop = command.do === 'run' && command.machine === 'laptop';
+  // A learner who only forgot `kubectl` is better served by the sentence about that.
+  const isVerb = subcommands.test(wordsOf(line)[0] ?? '');
+  const inLine =
+    describeCharacters(line) ??
+    (isOnLaptop ? describePlace(line, context) : undefined) ??
+    (isVerb ? undefined : describePart(line, context));
+  if (inLine !== undefined) return inLine;
+
+  const detail = wrongType && typeHints[wrongType.type];
+  if (wrongType !== undefined && detail !== undefined)
+    return { sentence: texts.wrongShape({ word: lastOf(wrongType.field) }), detail };
+
+  for (const [pattern, read] of readers) {
+    const match = pattern.exec(output);
+    if (match !== null) return read(match.slice(1), context);
+  }
+
+  return undefined;
 }
 
 /**
@@ -741,36 +876,25 @@ export function describePart(
  * result, as with `grep` or `kubectl auth can-i`.
  */
 export function readFailure(turn: LearnerCommand, context: FailureContext): Remark | undefined {
-  const { command, output, exitCode = 0, wrongIndent, wrongType, unknownField: field } = turn;
+  const { command, exitCode = 0 } = turn;
   const isInterrupted = exitCode > 128;
   if (command.do !== 'run' || exitCode === 0 || isInterrupted) return undefined;
-  if (wrongIndent !== undefined) return describeIndent(wrongIndent);
 
-  const impossible = impossibleCommands.find(([form]) => form.test(normalize(command.line)));
-  if (impossible !== undefined) return { sentence: impossible[1] };
-  if (/kustomization\.yaml"|"Kustomization"/.test(output) && / -f /.test(command.line))
-    return { sentence: texts.needsKustomize() };
+  const { line } = command;
+  const remark = readError({ ...context, turn, line });
+  const slips = slipFixes(line, context.wanted);
+  if (remark === undefined && slips.length === 0) return undefined;
 
-  const slip = findSlip(command.line, context);
-  if (slip !== undefined) return slip;
-
-  const place = command.machine === 'laptop' ? describePlace(command.line, context) : undefined;
-  if (place !== undefined) return place;
-
-  // A learner who only forgot `kubectl` is better served by the sentence about that.
-  const isVerb = subcommands.test(wordsOf(command.line)[0] ?? '');
-  const part = isVerb ? undefined : describePart(command.line, context);
-  if (part !== undefined) return part;
-
-  const detail = wrongType && typeHints[wrongType.type];
-  if (wrongType !== undefined && detail !== undefined)
-    return { sentence: texts.wrongShape({ word: lastOf(wrongType.field) }), detail };
-  for (const [pattern, read] of readers) {
-    const match = pattern.exec(output);
-    if (match !== null) return read(match.slice(1), { ...context, line: command.line, field });
-  }
-
-  return undefined;
+  const mayCopy = !context.isUnaided && !line.includes('\n');
+  const nearest = mayCopy ? compareWords(line, context.wanted)?.nearest : undefined;
+  const fromSolution = nearest === undefined ? [] : [retypeFix(line, nearest)];
+  const candidates = [...slips, ...(remark?.candidates ?? []), ...fromSolution];
+  return {
+    sentence: remark?.sentence ?? texts.failed(),
+    detail: remark?.detail,
+    isSymptom: remark?.isSymptom === true && slips.length === 0,
+    candidates: candidates.filter((fix) => fix.line !== line || fix.file !== undefined),
+  };
 }
 
 /** The words in these texts, plus the kubectl words that every learner uses. */

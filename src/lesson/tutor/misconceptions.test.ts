@@ -29,7 +29,7 @@ it.each([
 
 it('finds a name with its two parts reversed', () => {
   expect(inEnglish(findSwappedPair('curl shop.web', ['curl web.shop']))).toBe(
-    'The two parts of `shop.web` are in the wrong order.',
+    'The two parts of `shop.web` are in the wrong order. Replace `shop.web` with `web.shop`.',
   );
   expect(findSwappedPair('curl web.shop', ['curl web.shop'])).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import type { Records } from '#scene/goals/measure.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import { failureTexts } from './failures.ts';
+import { retypeFix } from './fixes.ts';
 import { lineOf } from './path.ts';
 import type { Remark } from './remark.ts';
 import { commandsOf, mentions, namespaceOf, normalize } from './words.ts';
@@ -60,8 +61,8 @@ const texts = defineTexts('tutor', {
     ko: '`{{word}}`의 앞뒤가 바뀌었어요. 이름을 먼저 쓰고 값을 뒤에 써요.',
   },
   repeatedSelector: {
-    en: 'Only the last `-l` counts. Join the conditions with a comma.',
-    ko: '`-l` 옵션은 마지막 하나만 적용돼요. 조건은 쉼표로 이어 쓰세요.',
+    en: 'Only the last `-l` counts. A comma joins several conditions.',
+    ko: '`-l` 옵션은 마지막 하나만 적용돼요. 여러 조건은 쉼표로 이어요.',
   },
   noServicePort: {
     en: 'The Service `{{name}}` has no port {{port}}. Its `port` is {{ports}}.',
@@ -199,15 +200,19 @@ export function findBypass(
 
 /** `prod=env` for `env=prod`, or `shop.web` for `web.shop`. */
 export function findSwappedPair(line: string, wanted: readonly string[]): Remark | undefined {
-  const pairs = [...line.matchAll(/([\w.:/-]+)=([\w.:/-]+)(?=['"\s,]|$)/g)];
-  const [word] = pairs.find(([, a, b]) => a !== b && mentions(wanted.join(' '), `${b}=${a}`)) ?? [];
-  if (word !== undefined) return { sentence: texts.swapped({ word }) };
+  const pairs = line.matchAll(/([\w.:/-]+)(=)([\w.:/-]+)(?=['"\s,]|$)/g);
+  const names = line.matchAll(/(?<![\w.:-])([\w-]+)([.:])([\w-]+)(?![\w-])/g);
+  for (const [word, left, sign, right] of [...pairs, ...names]) {
+    const swapped = `${right}${sign}${left}`;
+    if (left === right || !mentions(wanted.join(' '), swapped)) continue;
 
-  const names = [...line.matchAll(/(?<![\w.:-])([\w-]+)([.:])([\w-]+)(?![\w-])/g)];
-  const [name] =
-    names.find(([, a, sign, b]) => a !== b && mentions(wanted.join(' '), `${b}${sign}${a}`)) ?? [];
+    return {
+      sentence: (sign === '=' ? texts.swapped : texts.reversed)({ word }),
+      candidates: [retypeFix(line, line.replace(word, swapped))],
+    };
+  }
 
-  return name === undefined ? undefined : { sentence: texts.reversed({ word: name }) };
+  return undefined;
 }
 
 /** A second `-l` replaces the first, although it looks like another condition. */
@@ -218,7 +223,10 @@ export function findRepeatedSelector(line: string): Remark | undefined {
     (each) => /^(kubectl|k) /.test(each) && hasTwo(each.replace(/( -- |\$\()[^]*/, '')),
   );
 
-  return isRepeated ? { sentence: texts.repeatedSelector() } : undefined;
+  if (!isRepeated) return undefined;
+
+  const joined = line.replace(/( (?:-l|--selector)[ =]\S+) (?:-l|--selector)[ =]/, '$1,');
+  return { sentence: texts.repeatedSelector(), candidates: [retypeFix(line, joined, 'progress')] };
 }
 
 /** A request to a port that the Service or the node doesn't have. Such a request may hang. */

@@ -34,6 +34,9 @@ export interface Progress {
 export const lineOf = (command: Command | undefined): string | undefined =>
   command?.do === 'run' ? command.line : undefined;
 
+/** Shortens a command of several lines, for quoting it in a sentence. */
+export const firstLine = (text: string): string => text.replace(/\n[^]*/, ' …');
+
 /** Splits a line at `&&` into separate commands, since a learner may type them separately. */
 export function splitCommand(command: Command): readonly Command[] {
   if (command.do !== 'run') return [command];

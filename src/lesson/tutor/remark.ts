@@ -1,16 +1,30 @@
 // The tutor's remarks, and the step information that it uses to produce them.
+import type { HomeFile } from '#actions/command.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { Inline, Lesson, LessonStep } from '../lesson.ts';
+
+/** A command or an edit that might fix a mistake. */
+export interface Fix {
+  /** What the learner is told to do. */
+  readonly sentence: Sentence;
+  /** The shell line that does it, after `file` is saved. */
+  readonly line: string;
+  readonly file?: HomeFile;
+  /** success: the line must exit with 0. progress: it must also meet a goal that was unmet. */
+  readonly needs: 'success' | 'progress';
+}
 
 /** One sentence about what went wrong. Backticks mark the learner's own words. */
 export interface Remark {
   /** What is down, without periods. A diagnosis's sentence can refer to these. */
   readonly facts?: readonly Sentence[];
   readonly sentence: Sentence;
-  /** What the step asks for instead, or the syntax that undoes the mistake. */
+  /** What the step asks for instead, or the rule that the mistake ran into. */
   readonly detail?: Sentence | undefined;
   /** A pointer to something else to try. */
   readonly suggestion?: Sentence | undefined;
+  /** Untested guesses, most likely first. They're never shown; see `Advice.fix`. */
+  readonly candidates?: readonly Fix[] | undefined;
   /** The command itself may be fine, so a cause found in the cluster takes precedence. */
   readonly isSymptom?: boolean;
 }
@@ -18,6 +32,12 @@ export interface Remark {
 /** All the tutor output that the card shows. */
 export interface Advice {
   readonly remark: Remark | undefined;
+  /** The one of the remark's candidates that worked on a copy of the cluster. */
+  readonly fix?: Fix | undefined;
+  /** The id of a goal that is still unmet, if the tutor has no advice that helps. */
+  readonly unmetGoal?: string | undefined;
+  /** Says which of the learner's changes breaks a later step. */
+  readonly detour?: Sentence | undefined;
   /** The goals will be met if the learner just waits. */
   readonly shouldWait: boolean;
   /** The solution's next command, if the step's text offers it. */

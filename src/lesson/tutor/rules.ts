@@ -9,8 +9,10 @@ import type { Records } from '#scene/goals/measure.ts';
 import type { LearnerCommand } from '#session/protocol.ts';
 import type { LessonView } from '../lesson-checker.ts';
 import { actionsBetween, isReading } from '../on-call.ts';
+import type { Detour } from './detour.ts';
 import { describeWords, isSameObject, type Difference } from './differences.ts';
 import { describePart, describePlace } from './failures.ts';
+import { runFix } from './fixes.ts';
 import { explainFault, faultOf, type FaultContext } from './faults.ts';
 import {
   findBypass,
@@ -22,7 +24,7 @@ import {
   findWrongPort,
 } from './misconceptions.ts';
 import { describeBroken, describeNearMiss, type OpenGoal } from './open-goals.ts';
-import { isHarmless, lineOf, splitCommand, type Progress } from './path.ts';
+import { firstLine, isHarmless, lineOf, splitCommand, type Progress } from './path.ts';
 import type { Remark } from './remark.ts';
 import { suggestMove } from './suggestion.ts';
 import { findUnapplied, findUnbuilt } from './unapplied.ts';
@@ -37,15 +39,10 @@ export const ruleTexts = defineTexts('tutor', {
     en: '`{{name}}` is saved, but you haven’t applied it yet.',
     ko: '`{{name}}` 파일을 저장했지만 아직 적용하지 않았어요.',
   },
-  apply: {
-    en: 'Apply it with `kubectl apply {{flag}}`.',
-    ko: '`kubectl apply {{flag}}` 명령으로 적용하세요.',
-  },
   unbuilt: {
     en: '`{{name}}` changed after you built the image, so the image has the old version.',
     ko: '이미지를 빌드한 뒤에 `{{name}}` 파일을 고쳐서, 이미지에는 이전 내용이 들어 있어요.',
   },
-  rebuild: { en: 'Build it again before you push it.', ko: '푸시하기 전에 다시 빌드하세요.' },
   unchanged: {
     en: 'Nothing changed, because the cluster already matches what you applied.',
     ko: '적용한 내용이 클러스터의 상태와 같아서 바뀐 것이 없어요.',
@@ -59,8 +56,8 @@ export const ruleTexts = defineTexts('tutor', {
     ko: '맞는 명령이지만, 그 앞의 일을 건너뛰었어요.',
   },
   again: {
-    en: '`{{line}}` is right, but you ran it too early. Run it again.',
-    ko: '맞는 명령이지만 너무 일찍 실행했어요. 지금 다시 실행하세요: `{{line}}`',
+    en: 'That command is right, but it ran too early.',
+    ko: '맞는 명령이지만 너무 일찍 실행했어요.',
   },
   ran: { en: 'You ran `{{line}}`.', ko: '이 명령을 실행했어요: `{{line}}`' },
 });
@@ -78,11 +75,14 @@ export interface Review {
   changes?: readonly NetChange[];
   /** The goals that waiting doesn't meet, and the cluster after that wait. */
   open?: { readonly goals: readonly OpenGoal[]; readonly view: Records };
+  /** The ids of those goals. */
+  openAfterWait?: readonly string[];
   difference?: Difference | undefined;
   /** A change that the solution makes and the learner hasn't. */
   missingChange?: Remark | undefined;
   /** The ids of the goals that the solution no longer meets. */
   unreachable?: readonly string[];
+  detour?: Detour | undefined;
 }
 
 export interface Evidence {
@@ -128,13 +128,13 @@ const ifWaitingFails = (...list: readonly Rule[]): readonly Rule[] =>
 const withSuggestion = (...list: readonly Rule[]): readonly Rule[] =>
   list.map((rule) => (evidence) => {
     const remark = rule(evidence);
-    if (remark === undefined || remark.detail !== undefined) return remark;
+    if (remark === undefined || (remark.detail ?? remark.candidates) !== undefined) return remark;
 
     const pointer = findSuggestion(evidence);
     // Don't quote the same value twice.
     const { value } = remark.sentence.params;
     if (value !== undefined && pointer?.sentence.params['current'] === value)
-      return { ...remark, suggestion: pointer.detail };
+      return { ...remark, candidates: pointer.candidates };
     return { ...remark, suggestion: pointer?.sentence };
   });
 
@@ -242,9 +242,7 @@ function wrongFault(evidence: Evidence): Remark | undefined {
 
 function unbuiltEdit({ turns }: Evidence): Remark | undefined {
   const name = findUnbuilt(turns);
-  return name === undefined
-    ? undefined
-    : { sentence: texts.unbuilt({ name }), detail: texts.rebuild() };
+  return name === undefined ? undefined : { sentence: texts.unbuilt({ name }) };
 }
 
 function changeIsOverridden({ progress, wanted, faults, view }: Evidence): Remark | undefined {
@@ -283,7 +281,10 @@ function unappliedEdit({ turns, progress, wanted }: Evidence): Remark | undefine
   // Applying a base's file directly would bypass the overlay.
   const overlay = /-k \S+/.exec(wanted.join(' '))?.[0];
   const flag = directory === undefined ? (overlay ?? `-f ${name}`) : `-k ${directory || '.'}`;
-  return { sentence: texts.unapplied({ name }), detail: texts.apply({ flag }) };
+  return {
+    sentence: texts.unapplied({ name }),
+    candidates: [runFix(`kubectl apply ${flag}`, 'progress')],
+  };
 }
 
 function valueInWrongField({ review: { difference } }: Evidence): Remark | undefined {
@@ -322,7 +323,7 @@ function failedRequest(evidence: Evidence): Remark | undefined {
     ...(hasTried(evidence) || !evidence.isUnaided ? oldProblems : []),
   ].find(({ object }) => object.endsWith(`/${host}`));
 
-  return { sentence: lastCommand.sentence, detail: lastCommand.detail ?? cause?.sentence };
+  return { ...lastCommand, detail: lastCommand.detail ?? cause?.sentence };
 }
 
 function bypassedFile({
@@ -446,7 +447,10 @@ function solutionHadNoEffect({ progress, review, readFailure }: Evidence): Remar
   if (review.unreachable.length > 0) return readFailure(last);
 
   const line = lineOf(early ?? last.command);
-  return line === undefined ? undefined : { sentence: texts.again({ line: firstLine(line) }) };
+  if (line === undefined) return undefined;
+
+  const again = { ...runFix(firstLine(line), 'progress'), line };
+  return { sentence: texts.again(), candidates: [again] };
 }
 
 /** Tells the learner what Undo would revert. */
@@ -468,8 +472,6 @@ function unexplainedFailure(evidence: Evidence): Remark | undefined {
   const sentence = suggestNextMove(evidence);
   return sentence && { sentence };
 }
-
-const firstLine = (text: string): string => text.replace(/\n[^]*/, ' …');
 
 function compareLastCommand({
   progress,

@@ -38,8 +38,8 @@ const texts = defineTexts('tutor.sample', {
     ko: '{{kind, kind}}의 현재 설정은 `{{field}}: {{current}}`인데, 예시 풀이는 이 필드를 건드리지 않아요.',
   },
   explain: {
-    en: 'To see what it does, run `kubectl explain {{path}}`.',
-    ko: '필드 설명을 보려면 실행하세요: `kubectl explain {{path}}`',
+    en: 'To see what it does, run `{{line}}`.',
+    ko: '필드 설명을 보려면 실행하세요: `{{line}}`',
   },
   command: { en: 'The sample solution uses `{{words}}`.', ko: '예시 풀이가 쓰는 것: `{{words}}`' },
   file: {
@@ -107,7 +107,13 @@ function suggestField(
   const about = (sentence: Sentence, path: string): Remark => {
     const documented = `${kind.toLowerCase()}.${path.replace(mapField, '.$1')}`;
     const isDocumented = path.startsWith('spec.') && !path.startsWith('spec.selector.');
-    return { sentence, detail: isDocumented ? texts.explain({ path: documented }) : undefined };
+    if (!isDocumented) return { sentence };
+
+    const line = `kubectl explain ${documented}`;
+    return {
+      sentence,
+      candidates: [{ sentence: texts.explain({ line }), line, needs: 'success' }],
+    };
   };
 
   const open = wanted.flatMap(({ path, value }) => {

@@ -1,24 +1,8 @@
-// A small sample of `npm run tutor`, plus mistakes that we saw a beginner make.
+// Mistakes that we saw a beginner make.
 import { expect, it } from 'vitest';
-import type { Lesson } from '../lesson.ts';
-import { parseLesson } from '../parse-lesson.ts';
-import { filesOf } from '../testing/folders.ts';
-import { inEnglish } from '../testing/in-english.ts';
-import { Learner } from '../testing/learner.ts';
-import { verifyTutor } from '../testing/verify-tutor.ts';
-
-/** Reduces the lesson to one of its steps, which must not depend on the others. */
-function only(id: string, stepId: string): Lesson {
-  const lesson = parseLesson(filesOf(id)).value as Lesson;
-  return { ...lesson, steps: lesson.steps.filter((step) => step.id === stepId) };
-}
-
-function open(id: string, stepId: string): Learner {
-  const learner = new Learner(only(id, stepId));
-  learner.machine.open();
-  learner.awaitStep();
-  return learner;
-}
+import { inEnglish, readAdvice } from '../testing/in-english.ts';
+import type { Learner } from '../testing/learner.ts';
+import { open, reach } from '../testing/open-step.ts';
 
 it('names a typo and a wrong number, and offers to skip only the right wait', () => {
   const learner = open('declare', 'more');
@@ -26,7 +10,7 @@ it('names a typo and a wrong number, and offers to skip only the right wait', ()
   learner.type('kubctl scale deployment web --replicas=5');
   expect(machine.state).toMatchObject({
     canSkip: false,
-    advice: { remark: { sentence: { params: { word: 'kubctl', meant: 'kubectl' } } } },
+    advice: { fix: { sentence: { params: { word: 'kubctl', meant: 'kubectl' } } } },
   });
   learner.type('kubectl scale deployment web --replicas=2');
   expect(machine.state).toMatchObject({
@@ -44,7 +28,8 @@ it('names the pods that are too many, and Undo takes the mistake back', () => {
   learner.type('kubectl label pods --all owner=ann');
   learner.type('kubectl get pods');
   expect(machine.state.advice).toMatchObject({
-    remark: { sentence: { key: 'tutor.labelledAll' }, detail: { params: { key: 'owner' } } },
+    remark: { sentence: { key: 'tutor.labelledAll' } },
+    fix: { line: expect.stringMatching(/^kubectl label( pod\/\w+){3} owner-$/) },
     brokenGoals: { only: { params: { count: 3 } } },
     deadEnd: 'blocked',
   });
@@ -100,7 +85,7 @@ it('says that a command has read the saved file, and not the text in the editor'
   });
   learner.page.unsaved = undefined;
   learner.type('kubectl apply -f mail.yaml');
-  expect(JSON.stringify(learner.machine.state.advice.remark)).toMatch(/indentation.*Line it up/);
+  expect(readAdvice(learner.machine.state.advice)).toMatch(/indentation.*Line it up/);
 });
 
 it('does not take a list of everything for a selection', () => {
@@ -112,14 +97,8 @@ it('does not take a list of everything for a selection', () => {
   expect(learner.machine.state.step?.done).toBe(true);
 });
 
-it('says nothing false about mistakes made out of a solution', () => {
-  const findings = [...verifyTutor(only('first-manifest', 'apply'), 1, 100)];
-  expect(findings.flatMap(({ errors }) => errors)).toEqual([]);
-  expect(findings.filter(({ result }) => result === 'named').length).toBeGreaterThanOrEqual(3);
-});
-
 /** The card's text, in English. */
-const readCard = ({ machine }: Learner): string => inEnglish(machine.state.advice.remark);
+const readCard = ({ machine }: Learner): string => readAdvice(machine.state.advice);
 
 it('names a stray space, half a command and an open gap, and takes none for the right command', () => {
   const learner = open('first-pod', 'run');
@@ -134,13 +113,12 @@ it('names a stray space, half a command and an open gap, and takes none for the 
     learner.type(line);
     return readCard(learner);
   });
-  const part =
-    'That’s only part of the command. Type it as one line: `kubectl run cache --image=redis:7`';
+  const part = 'That’s only part of the command. Run `kubectl run cache --image=redis:7`.';
   expect(answers).toEqual([
-    'Check the spaces: you typed `--image= redis:7` instead of `--image=redis:7`.',
+    'That command failed. Replace `--image= redis:7` with `--image=redis:7`.',
     part,
     part,
-    'The command contains `—`. Use plain hyphens and straight quotes.',
+    'The command contains `—`, which isn’t a plain hyphen or a straight quote. Replace `—image=redis:7` with `--image=redis:7`.',
     '`...` is a blank. Replace it with the missing text.',
     'The `cache` Pod now has `image` set to `redis`. The step asks for `redis:7`.',
   ]);
@@ -155,9 +133,17 @@ it('shows the solution also when the learner has already edited the file', () =>
 
 it.each([
   ['look-around/exec', ['ls /usr/share/nginx/html'], 'That ran on your laptop, not inside a pod.'],
-  ['look-around/namespace', ['kubectl get pods -n kube system'], 'Did you mean `kube-system`?'],
-  ['look-around/wide', ['kubectl get pods -0 wide'], 'Did you mean `-o`? That’s a letter'],
-  ['look-around/logs', ['kubectl logs pod report'], 'just the name, without the resource type'],
+  [
+    'look-around/namespace',
+    ['kubectl get pods -n kube system'],
+    'Replace `kube system` with `kube-system`.',
+  ],
+  ['look-around/wide', ['kubectl get pods -0 wide'], 'Replace `-0` with `-o`.'],
+  [
+    'look-around/logs',
+    ['kubectl logs pod report'],
+    'not as a resource type. Run `kubectl logs report`.',
+  ],
   ['look-around/get', ['ㅏㅕㅠㄷㅊ시 get pods'], 'Your keyboard is set to Korean.'],
   ['first-manifest/generate', ['kubectl apply -f cache.yaml'], 'An earlier command in this step'],
   [
@@ -171,12 +157,13 @@ it.each([
   [
     'first-pod/run',
     ['kubectl run cache --image=redis:6', 'kubectl run cache --image=redis:7'],
-    'delete it first: `kubectl delete pods cache`',
+    'Delete it with `kubectl delete pods cache`',
   ],
-  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'choose a different name'],
+  ['first-pod/now-you', ['kubectl run web --image=httpd:2.4'], 'needs a different name'],
   ['look-around/logs', ['kubectl logs report -n kube-system'], '`default`, not in `kube-system`'],
-  ['first-pod/run', ['kubectl run cache --image=redis;7'], 'Did you mean `--image=redis:7`?'],
-  ['first-pod/where', ['kubectl nodes get'], 'out of order. Try `kubectl get nodes`'],
+  ['look-around/wide', ['kubectl get pods -o node'], 'Replace `node` with `wide`.'],
+  ['look-around/wide', ['kubectl label node w1 disk=ssd'], 'Replace `w1` with `w1-k8s`.'],
+  ['first-pod/where', ['kubectl nodes get'], 'Replace `nodes get` with `get nodes`.'],
   ['look-around/get', ['kubectl get pods -'], 'There is no Pod `-`.'],
   ['labels/select', ['kubectl get pods -l 키=prod'], 'That selector isn’t valid.'],
   ['expose/create', ['curl w1:30080'], 'The full name is `w1-k8s`.'],
@@ -185,7 +172,7 @@ it.each([
     ['kubectl exec deploy/client -- curl -sS api'],
     '`api` couldn’t be resolved. That’s the right command, but you skipped something before it.',
   ],
-  ['labels/now-you', ['kubectl label pod ant owner=ann-'], 'followed by a minus sign: `owner-`'],
+  ['labels/now-you', ['kubectl label pod ant owner=ann-'], 'Replace `owner=ann-` with `owner-`.'],
   ['declare/now-you', ['kubectl create deployment --image=httpd:2.4'], 'exactly one name'],
   ['declare/now-you', ['kubectl apply -f'], '`-f` needs a value'],
   [
@@ -209,7 +196,7 @@ it.each([
       'kubectl apply -f cache.yaml',
       'kubectl run cache --image=redis:7 --dry-run=client -o yaml > cache.yaml',
     ],
-    '`kubectl apply -f cache.yaml` is right, but you ran it too early.',
+    'it ran too early. Run `kubectl apply -f cache.yaml`.',
   ],
   [
     'declare/less',
@@ -223,7 +210,7 @@ it.each([
   ],
   ['declare/less', ['kubectl scale deployment web --replicas=2'], 'without using `web.yaml`'],
   ['declare/more', ['kubectl scale rs -l app=web --replicas=5'], 'managed by the Deployment `web`'],
-  ['labels/now-you', ['kubectl label pods blog owner=ann'], 'use `-l app=blog`'],
+  ['labels/now-you', ['kubectl label pods blog owner=ann'], 'Replace `blog` with `-l app=blog`.'],
   ['labels/label', ['kubectl label pod elk prod=env'], 'The two sides of `prod=env` are swapped.'],
   [
     'namespaces/now-you',
@@ -253,20 +240,6 @@ it('gives the full name of a pod that the picture has shortened', () => {
   learner.type(`kubectl delete pod web-${name.slice(-5)}`);
   expect(readCard(learner)).toContain(`The full name is \`${name}\`.`);
 });
-
-/** The lesson at one of its steps, with the earlier ones solved. */
-function reach(id: string, stepId: string): Learner {
-  const learner = new Learner(parseLesson(filesOf(id)).value as Lesson);
-  learner.machine.open();
-  learner.awaitStep();
-  while (learner.machine.state.step?.step.id !== stepId) {
-    expect(learner.solveStep()).toBe(true);
-    learner.machine.nextStep();
-    learner.awaitStep();
-  }
-
-  return learner;
-}
 
 it('names an unapplied file and a wrong field, also while the right command fails or hangs', () => {
   const learner = reach('expose', 'port');
@@ -328,7 +301,7 @@ it('suggests only valid fields, and doesn’t call an edit of one’s own a skip
   );
   learner.type("sed -i 's/port:/containerPrt:/' blog.yaml");
   learner.type('kubectl apply -f blog.yaml');
-  expect(readCard(learner)).toBe('You typed `containerPrt`. Did you mean `containerPort`?');
+  expect(readCard(learner)).toContain('replace `containerPrt` with `containerPort`.');
 });
 
 it('says where a field belongs if it’s valid elsewhere in the object', () => {

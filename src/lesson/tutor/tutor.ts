@@ -1,20 +1,20 @@
 // The tutor for one step. After each command it gathers evidence for the rules in `rules.ts`. To
-// find out whether waiting or the solution would still meet the goals, it tries both on a copy of
+// find out whether waiting, the solution or its own advice would help, it tries each on a copy of
 // the run (decision 500).
-import type { Command } from '#actions/command.ts';
-import type { Run } from '#actions/run.ts';
 import type { Problem } from '#scene/diagnosis/problem.ts';
 import { isPrintedBy, type GoalMemory } from '#scene/goals/tracker.ts';
-import type { Rehearsed, Trial, TrialOutcome, LearnerCommand } from '#session/protocol.ts';
+import type { LearnerCommand } from '#session/protocol.ts';
 import type { TimedRun } from '../actions.ts';
-import { graceMs, longestWaitMs, longWaitMs } from '../help.ts';
+import { graceMs, isUnassistedStep, longWaitMs } from '../help.ts';
 import type { LessonView, StepState } from '../lesson-checker.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';
 import { nowYou } from '../staging.ts';
-import { isTried, trialOf, verdictOf } from '../trial.ts';
+import { isTried } from '../trial.ts';
+import { findDetour } from './detour.ts';
 import { describeSurplus, describeWords, findDifference } from './differences.ts';
 import { describePart, readFailure, vocabularyOf } from './failures.ts';
 import { faultOf, isSimilarFault, type FaultContext } from './faults.ts';
+import { findWorkingFix } from './fix-tester.ts';
 import { findManagedTarget, subjectOf } from './misconceptions.ts';
 import { findOverlap } from './overlap.ts';
 import {
@@ -25,7 +25,9 @@ import {
   type SolutionCommand,
   type Progress,
 } from './path.ts';
-import { noAdvice, visibleText, type Advice, type Remark } from './remark.ts';
+import { rehearse, Rehearser, settleTimeoutMs, wait, withMoves } from './rehearsal.ts';
+import type { RehearsalResult, Rehearsing, StepInProgress, TrialRunner } from './rehearsal.ts';
+import { noAdvice, visibleText, type Advice, type Fix, type Remark } from './remark.ts';
 import { findRemark, ruleTexts as texts, type Evidence, type Review } from './rules.ts';
 import { suggestChange } from './suggestion.ts';
 import { commandsOf, compareWords, mentions, normalize } from './words.ts';
@@ -38,23 +40,17 @@ export interface Situation {
   readonly now: TimedRun;
 }
 
-export interface TutorDependencies {
+export interface TutorDependencies extends TrialRunner {
   readonly view: LessonView;
-  trial(trial: Trial, then: (outcome: TrialOutcome | undefined) => void): void;
-  /** Called when a rehearsal finishes, since `advice` may have changed. */
-  onNews(): void;
 }
 
-interface Result extends Rehearsed {
-  readonly openGoals: readonly string[];
-  readonly open: NonNullable<Review['open']>;
+/** The test of one remark's candidate fixes. */
+interface FixSearch {
+  readonly key: string;
+  isOver?: boolean;
+  fix?: Fix | undefined;
 }
 
-/** Yields each trial that it needs. */
-type Rehearsing<T> = Generator<Trial, T, TrialOutcome>;
-
-/** The solution is rehearsed in its own terminal, since the learner's may be in use. */
-const rehearsalTerminal = 9;
 /** A command that has run for this long may be waiting for the cluster. */
 const slowCommandMs = 2000;
 
@@ -74,9 +70,12 @@ export class Tutor {
   private readonly visible: string;
   private readonly faults: FaultContext;
   /** The result of running the solution from the step's start. */
-  private reference: Result | undefined;
+  private reference: RehearsalResult | undefined;
   private review: Review = { key: '' };
-  private isRehearsing = false;
+  private fixSearch: FixSearch | undefined;
+  private readonly reviewer: Rehearser;
+  /** Fixes don't wait for a review, which can take several trials. */
+  private readonly fixTester: Rehearser;
   private isPrepared = false;
   private path:
     | { readonly turns: readonly LearnerCommand[]; readonly progress: Progress }
@@ -101,6 +100,8 @@ export class Tutor {
     this.hadDeviated = hasDeviated;
     this.isResumed = dependencies.view.inputs > start.run.inputs.length;
     this.dependencies = dependencies;
+    this.reviewer = new Rehearser(dependencies);
+    this.fixTester = new Rehearser(dependencies);
     this.moves = movesOf(lesson, step, dependencies.view, start.run.seed);
     this.wanted = this.moves.flatMap(({ command }) => lineOf(command) ?? []);
     this.visible = visibleText(lesson, step);
@@ -125,7 +126,7 @@ export class Tutor {
    */
   prepare(): void {
     const isNeeded = this.lesson.task === undefined && this.wanted.length > 0;
-    if (!isNeeded || this.isPrepared || this.isRehearsing) return;
+    if (!isNeeded || this.isPrepared || this.reviewer.isBusy) return;
     this.isPrepared = true;
     this.drive(this.review, this.rehearseSolution());
   }
@@ -138,13 +139,16 @@ export class Tutor {
     const { progress } = this.path;
     this.hasDeviated ||= progress.deviations.length > 0 || progress.hasSkipped;
     if (state.checks.length === 0) this.advice = noAdvice;
-    else if (state.done) this.advice = { ...noAdvice, remark: this.remarkOnResult(progress) };
-    // In a task, only a failed command gets a remark. Anything more would be a hint.
-    else if (this.lesson.task !== undefined)
-      this.advice = { ...noAdvice, remark: this.remarkOnLastTurn(situation, progress) };
-    else {
+    else if (state.done) {
+      this.updateFinalReview(situation, progress);
+      this.advice = this.adviseOnResult(situation, progress);
+    } else if (this.lesson.task === undefined) {
       this.updateReview(situation, progress);
-      this.advice = this.advise(situation, progress);
+      this.advice = this.withTestedFix(this.advise(situation, progress), situation);
+    } else {
+      // In a task, only a failed command gets a remark. Anything more would be a hint.
+      const remark = this.remarkOnLastTurn(situation, progress);
+      this.advice = this.withTestedFix({ ...noAdvice, remark }, situation);
     }
   }
 
@@ -196,18 +200,43 @@ export class Tutor {
     };
 
     const next = lineOf(progress.remaining[0]?.command);
+    const undoneInput = mayUndo && !this.wasUnsolvableAtStart ? culprit?.input : undefined;
     return {
       remark,
+      detour: review.detour?.sentence,
       nextLine: next !== undefined && this.visible.includes(next) ? next : undefined,
       shouldWait: deadEnd === undefined && review.shouldWait === true,
       deadEnd,
-      undoCount:
-        mayUndo && culprit !== undefined && !this.wasUnsolvableAtStart
-          ? situation.now.run.inputs.length - culprit.input
-          : 0,
+      undoCount: countInputsFrom(review.detour?.input ?? undoneInput, situation),
       brokenGoals: Object.fromEntries(
         spoiltIds.map((id) => [id, hasTooMany(id) === true ? surplus : undefined]),
       ),
+    };
+  }
+
+  /** Adds the remark's best candidate once it has been tested, and until then nothing. */
+  private withTestedFix(advice: Advice, situation: Situation): Advice {
+    const { remark, deadEnd, shouldWait } = advice;
+    if (remark === undefined) return advice;
+
+    const { isOver, fix } = this.searchFix(remark.candidates ?? [], situation);
+    const hasAdvice = (fix ?? remark.detail ?? remark.suggestion ?? deadEnd) !== undefined;
+    const namesGoal = isOver && !hasAdvice && !shouldWait && this.lesson.task === undefined;
+    return { ...advice, fix, unmetGoal: namesGoal ? this.openGoals(situation)[0] : undefined };
+  }
+
+  private openGoals({ state }: Situation): readonly string[] {
+    const red = state.checks.filter((check) => check.state === 'red');
+    return this.review.openAfterWait ?? red.map(({ id }) => id);
+  }
+
+  private adviseOnResult(situation: Situation, progress: Progress): Advice {
+    const { detour } = this.review;
+    return {
+      ...noAdvice,
+      remark: this.remarkOnResult(progress),
+      detour: detour?.sentence,
+      undoCount: countInputsFrom(detour?.input, situation),
     };
   }
 
@@ -286,7 +315,8 @@ export class Tutor {
     const vocabulary = vocabularyOf([...wanted, ...Object.entries(lesson.files).flat()]);
     const records = () => dependencies.view.records();
     const printed = turns.map(({ output }) => output).join('');
-    return readFailure(turn, { wanted, visible, vocabulary, printed, records });
+    const isUnaided = isUnassistedStep(lesson, this.step);
+    return readFailure(turn, { wanted, visible, vocabulary, printed, records, isUnaided });
   }
 
   /** What the diagnosis finds now. A problem is new if it occurs neither before nor after the solution. */
@@ -326,7 +356,7 @@ export class Tutor {
     const sinceMs = now.atMs - (last?.atMs ?? this.start.atMs);
     const isRunning = last?.isRunning === true;
     const isOver = remaining.length === 0 && !isRunning;
-    const hasSettled = state.trial !== 'wanted' && sinceMs > this.settleTimeoutMs;
+    const hasSettled = state.trial !== 'wanted' && sinceMs > settleTimeoutMs(this.step);
     const isOverdue = isOver && hasSettled;
     const hasFailed =
       (last?.exitCode ?? 0) !== 0 || (isOver && last !== undefined && awaitsText(state));
@@ -353,28 +383,65 @@ export class Tutor {
     ]);
     if (key === this.review.key) return;
     this.review = { key: '' };
-    if (this.isRehearsing || (isRunning && sinceMs < slowCommandMs)) return;
+    if (this.reviewer.isBusy || (isRunning && sinceMs < slowCommandMs)) return;
 
     const review = { key };
     this.review = review;
     this.drive(review, this.rehearse(review, situation, progress));
   }
 
-  /** The solution meets the goals within this much virtual time after its last command. */
-  private get settleTimeoutMs(): number {
-    return longestWaitMs(this.step) + graceMs(this.step);
+  /** Once the step is done, all that's left to check is whether the next one still works. */
+  private updateFinalReview(situation: Situation, progress: Progress): void {
+    const { last, deviations } = progress;
+    const key = JSON.stringify(['done', last?.id, last?.atMs]);
+    if (key === this.review.key) return;
+    this.review = { key: '' };
+    if (deviations.length === 0 || last?.isRunning === true || this.reviewer.isBusy) return;
+
+    const review = { key };
+    this.review = review;
+    this.drive(review, this.lookAhead(review, situation, progress, []));
   }
 
-  /** Runs a review's trials in sequence, until the learner changes something again. */
-  private drive(review: Review, work: Rehearsing<unknown>, outcome?: TrialOutcome): void {
-    const next = outcome === undefined ? work.next() : work.next(outcome);
-    if (next.done === true || this.review !== review) return;
-    this.isRehearsing = true;
-    this.dependencies.trial(next.value, (result) => {
-      this.isRehearsing = false;
-      if (result !== undefined) this.drive(review, work, result);
-      this.dependencies.onNews();
-    });
+  /** Runs a review's trials, until the learner changes something again. */
+  private drive(review: Review, work: Rehearsing<unknown>): void {
+    this.reviewer.run(work, () => this.review === review);
+  }
+
+  /** Starts testing the candidates, unless that's under way, and returns the result so far. */
+  private searchFix(candidates: readonly Fix[], situation: Situation): Omit<FixSearch, 'key'> {
+    const { turns, memory, now } = situation;
+    const lastTurn = turns.at(-1);
+    if (candidates.length === 0 || lastTurn === undefined) return { isOver: true };
+
+    // A fix is tested again after every command, since that may have changed the cluster.
+    const key = JSON.stringify([lastTurn.id, lastTurn.atMs, candidates]);
+    if (key === this.fixSearch?.key) return this.fixSearch;
+    this.fixSearch = undefined;
+    if (lastTurn.isRunning || this.fixTester.isBusy) return {};
+
+    const search: FixSearch = { key };
+    const openGoals = this.openGoals(situation);
+    const baseline = { ...this.stepInProgress(memory), now, lastTurn, openGoals };
+    const work = function* (): Rehearsing<void> {
+      search.fix = yield* findWorkingFix(candidates, baseline);
+      search.isOver = true;
+    };
+
+    this.fixSearch = search;
+    this.fixTester.run(work(), () => this.fixSearch === search);
+    return search;
+  }
+
+  private *lookAhead(
+    review: Review,
+    { now }: Situation,
+    { deviations }: Progress,
+    rest: readonly SolutionCommand[],
+  ): Rehearsing<void> {
+    const { lesson, step, moves: solution } = this;
+    const { view } = this.dependencies;
+    review.detour = yield* findDetour({ lesson, step, solution, view, now, rest, deviations });
   }
 
   private *rehearse(review: Review, situation: Situation, progress: Progress): Rehearsing<void> {
@@ -382,17 +449,17 @@ export class Tutor {
     const { last, remaining } = progress;
     const isRunning = last?.isRunning === true;
     const hasActed = now.run.inputs.length > this.start.run.inputs.length;
-    let waited: Result | undefined;
+    let waited: RehearsalResult | undefined;
     if (hasActed || remaining.length === 0) {
       // A finished command prints nothing more, so don't wait. The copy still shows what changed.
-      const waitMs = awaitsText(state) && !isRunning ? 0 : this.settleTimeoutMs;
-      waited = yield* this.play(now, memory, [{ command: undefined, waitMs }]);
+      const waitMs = awaitsText(state) && !isRunning ? 0 : settleTimeoutMs(this.step);
+      waited = yield* this.play(now, memory, [wait(waitMs)]);
       review.shouldWait = waited.openGoals.length === 0;
       // Another program may be an editor that the learner is still working in.
       if (review.shouldWait || (isRunning && progress.deviations.includes(last))) return;
     }
 
-    const grace = { command: undefined, waitMs: graceMs(this.step) };
+    const grace = wait(graceMs(this.step));
     const reference = yield* this.rehearseSolution();
     review.waitingFails = true;
     if (waited === undefined) {
@@ -402,6 +469,7 @@ export class Tutor {
 
     review.changes = waited.changesBefore;
     review.open = waited.open;
+    review.openAfterWait = waited.openGoals;
 
     const comparison = {
       mine: waited.changesBefore,
@@ -419,8 +487,9 @@ export class Tutor {
     const lines = this.moves.filter(
       (move) => lineOf(move.command) !== undefined || remaining.includes(move),
     );
-    const waitMs = this.settleTimeoutMs;
-    let { openGoals } = yield* this.play(now, memory, [...lines, { ...grace, waitMs }], true);
+    const waitMs = settleTimeoutMs(this.step);
+    let { openGoals } = yield* this.play(now, memory, [...lines, wait(waitMs)], true);
+    const worksAsIs = openGoals.length === 0;
     if (openGoals.length > 0 && remaining.length > 0 && remaining.length < lines.length)
       ({ openGoals } = yield* this.play(now, memory, [...remaining, grace]));
 
@@ -438,22 +507,24 @@ export class Tutor {
     });
 
     if (openGoals.length > 0 && rest.length > 0 && rest.length < remaining.length) {
-      const result = yield* this.play(now, memory, [...rest, { ...grace, waitMs }]);
+      const result = yield* this.play(now, memory, [...rest, wait(waitMs)]);
       if (result.openGoals.length === 0) openGoals = [];
     }
 
     // The solution may only need the cluster to settle, such as for a deleted pod's replacement.
     if (openGoals.length > 0) {
-      const settled = [{ ...grace, waitMs }, ...lines, { ...grace, waitMs }];
+      const settled = [wait(waitMs), ...lines, wait(waitMs)];
       const result = yield* this.play(now, memory, settled, true);
       if (result.openGoals.length === 0) openGoals = [];
     }
 
     review.unreachable = openGoals;
+    // Done or not, a learner should hear about a detour before they move on.
+    if (worksAsIs) yield* this.lookAhead(review, situation, progress, lines);
   }
 
-  private *rehearseSolution(): Rehearsing<Result> {
-    const grace = { command: undefined, waitMs: graceMs(this.step) };
+  private *rehearseSolution(): Rehearsing<RehearsalResult> {
+    const grace = wait(graceMs(this.step));
     return (this.reference ??= yield* this.play(this.start, undefined, [...this.moves, grace]));
   }
 
@@ -466,46 +537,23 @@ export class Tutor {
   }
 
   /** Performs the moves on a copy of the run, and evaluates the step there. */
-  private *play(
+  private play(
     from: TimedRun,
     memory: GoalMemory | undefined,
     moves: readonly SolutionCommand[],
     restoresFiles = false,
-  ): Rehearsing<Result> {
-    const { lesson, step } = this;
-    const inputs = [...from.run.inputs];
-    let atMs = from.atMs + 1;
-    for (const { command, waitMs } of moves) {
-      if (command !== undefined) inputs.push({ atMs, command: inOwnTerminal(command) });
-      atMs += waitMs;
-    }
+  ): Rehearsing<RehearsalResult> {
+    const options = { fromMs: from.atMs, restoresFiles };
+    return rehearse(this.stepInProgress(memory), withMoves(from, moves), options);
+  }
 
-    const run: Run = { ...from.run, inputs };
-    const goals = step.checks.filter((check) => !isTried(lesson, check));
-    const watch = { key: step.id, goals, pauses: false, memory };
-    const outcome = yield {
-      ...trialOf(step, run, this.start.atMs, atMs),
-      rehearsal: { watch, fromMs: from.atMs, restoresFiles },
-    };
-    const rehearsed = outcome.rehearsed as Rehearsed;
-    const verdict = verdictOf(lesson, step, outcome);
-    const watched = new Map(rehearsed.memory.tracked);
-    const isMet = (id: string) => verdict[id]?.met ?? watched.get(id)?.state === 'green';
-    const unmet = step.checks.filter(({ id }) => !isMet(id));
-    const open = {
-      goals: unmet.map((goal) => ({
-        ...goal,
-        now: (verdict[goal.id] ?? watched.get(goal.id))?.now,
-      })),
-      view: { records: () => outcome.records },
-    };
-
-    return { ...rehearsed, openGoals: unmet.map(({ id }) => id), open };
+  private stepInProgress(memory: GoalMemory | undefined): StepInProgress {
+    return { lesson: this.lesson, step: this.step, startMs: this.start.atMs, memory };
   }
 }
 
-const inOwnTerminal = (command: Command): Command =>
-  command.do === 'run' ? { ...command, terminal: rehearsalTerminal } : command;
+const countInputsFrom = (input: number | undefined, { now }: Situation): number =>
+  input === undefined ? 0 : now.run.inputs.length - input;
 
 /** Whether a goal is still waiting for terminal output, and nothing else blocks it. */
 function awaitsText({ step, checks }: StepState): boolean {

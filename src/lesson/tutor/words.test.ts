@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import {
+  changedArguments,
   commandsOf,
-  compareWithout,
   compareWords,
-  findReordered,
+  findTwin,
   findWhole,
   isSameWord,
   isSlipOf,
@@ -56,7 +56,8 @@ it.each([
   ['kubectl get pods -o wide', undefined],
   ['kubectl get nodes', undefined],
 ])('finds the misplaced space in `%s`', (line, expected) => {
-  expect(compareWithout(/\s/g, line, ['ls', 'kubectl get pods -o wide'])).toEqual(expected);
+  const twin = findTwin(line, ['ls', 'kubectl get pods -o wide']);
+  expect(twin && changedArguments(line, twin)).toEqual(expected);
 });
 
 it.each([
@@ -67,7 +68,7 @@ it.each([
   ['kubectl nodes get -n shop', undefined],
   ['kubectl', undefined],
 ])('puts `%s` in order', (line, expected) => {
-  expect(findReordered(line, ['ls', 'kubectl get pods -n shop'])).toBe(expected);
+  expect(findTwin(line, ['ls', 'kubectl get pods -n shop'])).toBe(expected);
 });
 
 it.each([
@@ -102,7 +103,9 @@ it.each([
   ['pwd', undefined],
 ])('compares `%s` with the nearest command', (line, expected) => {
   const wanted = ['ls', 'kubectl scale deployment web --replicas=3', 'kubectl top nodes'];
-  expect(compareWords(line, wanted)).toEqual(expected);
+  expect(compareWords(line, wanted)).toEqual(
+    expected && { ...expected, nearest: expect.any(String) },
+  );
 });
 
 it.each([

@@ -45,27 +45,43 @@ export const normalize = (line: string): string =>
     .map(canonical)
     .join(' ');
 
-/**
- * If `line` matches one of `wanted` except for the `ignored` characters, returns the arguments that
- * differ, as typed and as expected.
- */
-export function compareWithout(
-  ignored: RegExp,
+/** At most this many arguments are worth quoting instead of the whole line. */
+const maxChanged = 2;
+
+/** The arguments to replace, to turn `typed` into `line`. Undefined if that's not a small swap. */
+export function changedArguments(
+  typed: string,
   line: string,
-  wanted: readonly string[],
 ): { readonly word: string; readonly meant: string } | undefined {
-  const typed = [...argumentsOf(line)];
-  const twin = wanted.find((each) => each.replaceAll(ignored, '') === line.replaceAll(ignored, ''));
-  const meant = [...argumentsOf(twin ?? line)];
-  while (typed.length > 0 && typed[0] === meant[0]) for (const each of [typed, meant]) each.shift();
-  if (typed.length === 0 || meant.length === 0) return undefined;
-  while (typed.length > 1 && meant.length > 1 && typed.at(-1) === meant.at(-1))
-    for (const each of [typed, meant]) each.pop();
-  return { word: typed.join(' '), meant: meant.join(' ') };
+  const [before, after] = [[...argumentsOf(typed)], [...argumentsOf(line)]];
+  while (before.length > 0 && before[0] === after[0])
+    for (const each of [before, after]) each.shift();
+  while (before.length > 0 && before.at(-1) === after.at(-1))
+    for (const each of [before, after]) each.pop();
+
+  const isSmall = [before, after].every(({ length }) => length > 0 && length <= maxChanged);
+  const word = before.join(' ');
+  // The learner must be able to tell which occurrence is meant.
+  const isUnique = ` ${argumentsOf(typed).join(' ')} `.split(` ${word} `).length === 2;
+  return isSmall && isUnique ? { word, meant: after.join(' ') } : undefined;
 }
 
+/** Finds the command that differs from `line` only in spacing, punctuation or word order. */
+export function findTwin(line: string, commands: readonly string[]): string | undefined {
+  const letters = (text: string) => text.replaceAll(/[\s:;,.=-]/g, '');
+  const twin = commands.find((each) => letters(each) === letters(line));
+  if (twin === undefined) return findReordered(line, commands);
+  return argumentsOf(twin).join(' ') === argumentsOf(line).join(' ') ? undefined : twin;
+}
+
+export const escapeRegExp = (text: string): string => text.replaceAll(/\W/g, '\\$&');
+
+/** Replaces `word` wherever it's a whole word. */
+export const replaceWord = (text: string, word: string, other: string): string =>
+  text.replaceAll(new RegExp(`(?<![\\w-])${escapeRegExp(word)}(?![\\w-])`, 'g'), () => other);
+
 /** Finds the command that has the same arguments as `line` in a different order. */
-export function findReordered(line: string, commands: readonly string[]): string | undefined {
+function findReordered(line: string, commands: readonly string[]): string | undefined {
   const sorted = (text: string) => argumentsOf(text).toSorted().join(' ');
   // kubectl accepts its options anywhere, so moving them isn't a mistake.
   const start = (text: string) => argumentsOf(text).slice(0, 2).join(' ');
@@ -101,6 +117,8 @@ function wordsOnlyIn(line: string, other: string): readonly string[] {
 
 /** How a typed line differs from one that is nearly the same. */
 export interface WordDifference {
+  /** The line that it was compared with. */
+  readonly nearest: string;
   readonly extra: readonly string[];
   readonly missing: readonly string[];
 }
@@ -111,7 +129,11 @@ export function compareWords(typed: string, wanted: readonly string[]): WordDiff
   const line = typed.replace(/^(command|env|sudo|time) +/, '');
   const sizeOf = ({ extra, missing }: WordDifference) => extra.length + missing.length;
   const [nearest] = wanted
-    .map((each) => ({ extra: wordsOnlyIn(line, each), missing: wordsOnlyIn(each, line) }))
+    .map((each) => ({
+      nearest: each,
+      extra: wordsOnlyIn(line, each),
+      missing: wordsOnlyIn(each, line),
+    }))
     .sort((a, b) => sizeOf(a) - sizeOf(b));
   if (nearest === undefined || sizeOf(nearest) === 0 || sizeOf(nearest) > 2) return undefined;
   return wordsOf(line).length > nearest.extra.length ? nearest : undefined;
@@ -136,7 +158,7 @@ const numberWords = 'zero one two three four five six seven eight nine ten'.spli
 export function mentions(text: string, value: string): boolean {
   const forms = [value, /^\d+$/.test(value) ? numberWords[Number(value)] : undefined];
   return forms.some((form) => {
-    const escaped = form?.replaceAll(/\W/g, '\\$&');
+    const escaped = form && escapeRegExp(form);
     return Boolean(escaped) && new RegExp(`(?<![\\w-])${escaped}(?![\\w-]|\\.\\w)`, 'i').test(text);
   });
 }

@@ -95,7 +95,10 @@ describe('an imperative command', () => {
 });
 
 it.each([
-  ['prod=env', 'The two sides of `prod=env` are swapped. The name goes first, then the value.'],
+  [
+    'prod=env',
+    'The two sides of `prod=env` are swapped. The name goes first, then the value. Replace `prod=env` with `env=prod`.',
+  ],
   ['env=prod', ''],
   ['web=web', ''],
 ])('checks the sides of %s', (pair, remark) => {

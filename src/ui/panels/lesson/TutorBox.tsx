@@ -28,15 +28,17 @@ const texts = defineTexts('tutorBox', {
     en: 'You switched to another cluster, or undid an earlier step.',
     ko: '다른 클러스터로 전환했거나 앞 단계를 되돌렸어요.',
   },
+  tested: { en: 'Tested on a copy of your cluster', ko: '클러스터 복사본에서 확인했어요' },
+  unmet: { en: 'This goal is still unmet: “{{goal}}”', ko: '아직 남은 목표: “{{goal}}”' },
   undo: { en: 'Undo that', ko: '되돌리기' },
   fixItMyself: { en: 'I’ll fix it', ko: '직접 고치기' },
   putBack: { en: 'Reset the cluster', ko: '클러스터 되돌리기' },
   goBack: { en: 'Back to the lesson’s cluster', ko: '수업 클러스터로 돌아가기' },
 });
 
-/** The text of the first goal that the mistake broke. On a phone, the goals may be out of view. */
-function firstBrokenGoal({ lesson, step, advice }: LessonState, language: string): string {
-  const [id = ''] = Object.keys(advice.brokenGoals);
+/** The text of the goal that is broken or still unmet. On a phone, the goals may be out of view. */
+function goalToQuote({ lesson, step, advice }: LessonState, language: string): string {
+  const [id = advice.unmetGoal ?? ''] = Object.keys(advice.brokenGoals);
   return plainText(lesson && step && proseOf(lesson, language)?.steps[step.step.id]?.texts[id]);
 }
 
@@ -47,17 +49,19 @@ export function TutorBox() {
   const hasLeftLessonRun = useLesson((state) => state.hasLeftLessonRun);
   const isStuck = useLesson((state) => state.isStuck && state.step?.done === false);
   const language = useSettings((settings) => settings.language);
-  const goal = useLesson((state) => firstBrokenGoal(state, language));
+  const goal = useLesson((state) => goalToQuote(state, language));
   // A learner who is fixing a mistake by hand still needs its description, but not the recovery
   // buttons.
   const [fixing, setFixing] = useState('');
-  const { remark, undoCount } = advice;
+  const { remark, fix, undoCount } = advice;
   const deadEnd = isStuck ? 'blocked' : advice.deadEnd;
   const blocked = remark === undefined && undoCount === 0 ? texts.changed() : texts.blocked();
-  const outlook = deadEnd && (deadEnd === 'lost' ? texts.lost({ goal }) : blocked);
+  const deadEndText = deadEnd && (deadEnd === 'lost' ? texts.lost({ goal }) : blocked);
+  const outlook = deadEndText ?? advice.detour;
+  const unmet = advice.unmetGoal === undefined ? undefined : texts.unmet({ goal });
   const [first, ...rest] = hasLeftLessonRun
     ? [texts.elsewhere()]
-    : [remark?.sentence, remark?.detail, remark?.suggestion, outlook].filter(
+    : [remark?.sentence, remark?.detail, remark?.suggestion, unmet, outlook].filter(
         (each) => each !== undefined,
       );
   const facts = (!hasLeftLessonRun && remark?.facts) || [];
@@ -65,7 +69,7 @@ export function TutorBox() {
   const mayUndo = undoCount > 0 && !hasLeftLessonRun && !isStuck;
   // The dead end and its buttons come after the sentence, and may push the box out of view.
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => scrollTo(box.current), [id, deadEnd, mayUndo]);
+  useEffect(() => scrollTo(box.current), [id, deadEnd, mayUndo, fix?.line]);
   if (first === undefined) return null;
 
   const isFixing = id === fixing && deadEnd !== 'lost';
@@ -81,6 +85,12 @@ export function TutorBox() {
             <Marked text={say(sentence)} />
           </p>
         ))}
+      {fix !== undefined && !hasLeftLessonRun && (
+        <p data-tutor-fix>
+          <Marked text={say(fix.sentence)} />{' '}
+          <small className={css.soft}>{say(texts.tested())}</small>
+        </p>
+      )}
       <div>
         {mayUndo && !isFixing && (
           <Button kind="primary" onClick={() => undoMistake(page)} data-undo-mistake>

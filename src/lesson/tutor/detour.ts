@@ -1,0 +1,81 @@
+// Finds a change that doesn't get in the way of this step, but breaks the next one.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { Records } from '#scene/goals/measure.ts';
+import type { LearnerCommand } from '#session/protocol.ts';
+import type { TimedRun } from '../actions.ts';
+import { graceMs } from '../help.ts';
+import type { Lesson, LessonStep } from '../lesson.ts';
+import { firstLine, lineOf, movesOf, type SolutionCommand } from './path.ts';
+import { rehearse, wait, withMoves, type Rehearsing } from './rehearsal.ts';
+
+const texts = defineTexts('tutor.detour', {
+  command: {
+    en: 'After `{{line}}`, the sample solution of a later step no longer works.',
+    ko: '`{{line}}` 명령 때문에 뒤에 나올 단계의 예시 풀이가 통하지 않아요.',
+  },
+  change: {
+    en: 'After one of your changes, the sample solution of a later step no longer works.',
+    ko: '이 단계에서 바꾼 내용 때문에 뒤에 나올 단계의 예시 풀이가 통하지 않아요.',
+  },
+});
+
+/** Each suspect costs a replay of the whole run. */
+const maxSuspects = 3;
+
+export interface Detour {
+  readonly sentence: Sentence;
+  /** The index of the first input to undo. */
+  readonly input: number;
+}
+
+export interface DetourSearch {
+  readonly lesson: Lesson;
+  readonly step: LessonStep;
+  readonly solution: readonly SolutionCommand[];
+  readonly view: Records;
+  readonly now: TimedRun;
+  /** The moves that would finish the step from `now`. */
+  readonly rest: readonly SolutionCommand[];
+  readonly deviations: readonly LearnerCommand[];
+}
+
+/** The next step that has goals, unless the lesson switches to a new cluster before it. */
+function nextStepWithGoals({ steps }: Lesson, step: LessonStep): LessonStep | undefined {
+  const next = steps
+    .slice(steps.indexOf(step) + 1)
+    .find(({ checks, cluster }) => checks.length > 0 || cluster !== undefined);
+
+  return next?.cluster === undefined ? next : undefined;
+}
+
+/** Blames a deviation only if undoing it makes the next step work again. */
+export function* findDetour(search: DetourSearch): Rehearsing<Detour | undefined> {
+  const { lesson, step, solution, view, now, rest, deviations } = search;
+  const next = nextStepWithGoals(lesson, step);
+  if (next === undefined || deviations.length === 0) return undefined;
+
+  // A fault's target, such as the etcd leader, can't be known before that step starts.
+  if (next.solution.some((action) => 'machine' in action && action.machine.startsWith('@')))
+    return undefined;
+
+  const moves = [...movesOf(lesson, next, view, now.run.seed), wait(graceMs(next))];
+  const nextStepWorks = function* (start: TimedRun): Rehearsing<boolean> {
+    const inProgress = { lesson, step: next, startMs: start.atMs };
+    const result = yield* rehearse(inProgress, withMoves(start, moves), { fromMs: start.atMs });
+    return result.openGoals.length === 0;
+  };
+
+  if (yield* nextStepWorks(withMoves(now, rest))) return undefined;
+
+  for (const { input, atMs, command } of deviations.toReversed().slice(0, maxSuspects)) {
+    const undone = { run: { ...now.run, inputs: now.run.inputs.slice(0, input) }, atMs };
+    if (!(yield* nextStepWorks(withMoves(undone, solution)))) continue;
+
+    // The Apply button also saves the file, and the edit is then the likelier cause.
+    const line = 'file' in command ? undefined : lineOf(command);
+    const sentence = line === undefined ? texts.change() : texts.command({ line: firstLine(line) });
+    return { sentence, input };
+  }
+
+  return undefined;
+}

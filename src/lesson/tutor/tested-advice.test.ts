@@ -1,0 +1,98 @@
+// The tutor tries its advice on a copy first. Includes a small sample of `npm run tutor`.
+import { expect, it } from 'vitest';
+import { inEnglish, readAdvice } from '../testing/in-english.ts';
+import type { Learner } from '../testing/learner.ts';
+import { only, open } from '../testing/open-step.ts';
+import { verifyTutor } from '../testing/verify-tutor.ts';
+
+const readCard = ({ machine }: Learner): string => readAdvice(machine.state.advice);
+
+it.each([
+  ['first-manifest', 'apply', 3],
+  ['look-around', 'wide', 1],
+])('every fix for the generated mistakes in %s/%s works', (id, stepId, fewestFixes) => {
+  const findings = [...verifyTutor(only(id, stepId), 1, 100)];
+
+  expect(findings.flatMap(({ errors }) => errors)).toEqual([]);
+  expect(findings.filter(({ advice }) => advice.fix).length).toBeGreaterThanOrEqual(fewestFixes);
+});
+
+it('states what it knows before any trial has finished', () => {
+  const learner = open('look-around', 'wide');
+  learner.holdTrials();
+  learner.type('kubectl get pods -o node');
+  expect(readCard(learner)).toBe('`node` isn’t a valid value for `-o`.');
+
+  // `nodes` is the closer spelling, but fails too.
+  learner.releaseTrials();
+  expect(readCard(learner)).toBe(
+    '`node` isn’t a valid value for `-o`. Replace `node` with `wide`.',
+  );
+});
+
+it('drops a fix that arrives after the learner has moved on', () => {
+  const learner = open('look-around', 'wide');
+  learner.holdTrials();
+  learner.type('kubectl get pods -o node');
+  learner.type('kubectl get potatoes --all-namespaces');
+  learner.releaseTrials();
+
+  expect(readCard(learner)).toBe('`potatoes` isn’t a resource type.');
+});
+
+it('keeps a guess to itself if it fails', () => {
+  const learner = open('first-pod', 'run');
+  // The part before the semicolon has created the pod, so the corrected line would fail.
+  learner.type('kubectl run cache --image=redis;7');
+
+  const { advice } = learner.machine.state;
+  expect(advice.remark?.candidates).toHaveLength(1);
+  expect(advice.fix).toBeUndefined();
+});
+
+it('doesn’t correct a command into one that loses the step, and names the unmet goal', () => {
+  const learner = open('look-around', 'now-you');
+  learner.type('kubectl delete pod mial-1');
+
+  const { advice } = learner.machine.state;
+  expect(advice.remark?.candidates?.[0]?.line).toBe('kubectl delete pod mail-1');
+  expect(advice).toMatchObject({ fix: undefined, unmetGoal: 'read' });
+});
+
+it('says to rename a copied manifest, not to delete the original', () => {
+  const learner = open('first-manifest', 'now-you');
+  learner.type('kubectl apply -f pod.yaml');
+  learner.type("sed -i 's/name: nginx/name: blog/; s/nginx:1.27/httpd:2.4/' pod.yaml");
+  learner.type('kubectl apply -f pod.yaml');
+
+  expect(readCard(learner)).toContain('Change `metadata.name` to `blog`.');
+});
+
+it('blames a stray dash, not the fields that it leaves missing', () => {
+  const learner = open('first-manifest', 'apply');
+  learner.type("sed -i 's/  image:/- image:/' pod.yaml");
+  learner.type('kubectl apply -f pod.yaml');
+
+  expect(readCard(learner)).toMatch(/starts a new item in `containers`.* Remove the dash/);
+});
+
+it('warns about a detour that breaks the next step, and Undo repairs it', () => {
+  const learner = open('on-call', 'nodes', 'image');
+  const { machine } = learner;
+  const warning = 'After `kubectl rollout restart deployment web`, the sample solution of a later';
+  learner.type('kubectl rollout restart deployment web');
+  expect(inEnglish(machine.state.advice.detour)).toContain(warning);
+
+  // The learner's own way of solving this step isn't to blame.
+  learner.type('kubectl uncordon w1-k8s w2-k8s; kubectl taint node w2-k8s repair-');
+  learner.pass(30_000, () => machine.state.step?.done === true);
+  expect(machine.state.step?.done).toBe(true);
+  expect(inEnglish(machine.state.advice.detour)).toContain(warning);
+
+  machine.undoMistake();
+  learner.pass(1000);
+  expect(learner.solveStep()).toBe(true);
+  machine.nextStep();
+  learner.awaitStep();
+  expect(learner.solveStep()).toBe(true);
+});
