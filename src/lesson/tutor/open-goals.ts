@@ -22,6 +22,10 @@ const texts = defineTexts('tutor', {
     en: 'The pod `{{name}}` runs `{{image}}`, so it doesn’t count toward the goal.',
     ko: '`{{name}}` 파드는 `{{image}}` 이미지를 실행해서 목표에 포함되지 않아요.',
   },
+  standIn: {
+    en: '`{{name}}` is running only because Terrarium runs a stand-in for images it doesn’t know, such as `{{image}}`.',
+    ko: 'Terrarium이 모르는 이미지(`{{image}}`)는 대역으로 실행하기 때문에 `{{name}}` 파드가 실행 중으로 보여요.',
+  },
   otherNode: {
     en: 'The pod `{{name}}` is on `{{node}}`, so it doesn’t count toward the goal.',
     ko: '`{{name}}` 파드는 `{{node}}` 노드에 있어서 목표에 포함되지 않아요.',
@@ -86,6 +90,25 @@ export function describeNearMiss({ body, never, now }: OpenGoal, view: Records) 
   }
 
   return undefined;
+}
+
+/** Explains why a pod with a wrong image is running anyway, if it is. */
+export function describeStandIn(image: unknown, view: Records): Sentence | undefined {
+  const records = [...view.records()];
+  const hasStandIn = ({ id }: PodRecord) =>
+    records.some(
+      (each) => each.table === 'process' && each.pod === id && each.program === 'stand-in',
+    );
+  const pod = records
+    .filter((each) => each.table === 'pod')
+    .find(
+      (each) =>
+        each.mark === 'ready' &&
+        each.containers.every((one) => one.image === image) &&
+        hasStandIn(each),
+    );
+
+  return pod && texts.standIn({ name: pod.name, image: String(image) });
 }
 
 const describeUnready = ({ name, mark, status }: PodRecord): Sentence | undefined =>

@@ -23,7 +23,7 @@ import {
   findWrongNamespace,
   findWrongPort,
 } from './misconceptions.ts';
-import { describeBroken, describeNearMiss, type OpenGoal } from './open-goals.ts';
+import { describeBroken, describeNearMiss, describeStandIn, type OpenGoal } from './open-goals.ts';
 import { firstLine, isHarmless, lineOf, splitCommand, type Progress } from './path.ts';
 import type { Remark } from './remark.ts';
 import { suggestMove } from './suggestion.ts';
@@ -356,8 +356,15 @@ function findInChanged(
   return problems.find(({ object }) => changed?.includes(object));
 }
 
-function contradictsInstructions({ review: { difference } }: Evidence): Remark | undefined {
-  return difference?.isCertain ? difference : undefined;
+function contradictsInstructions({ review: { difference }, view }: Evidence): Remark | undefined {
+  if (!difference?.isCertain) return undefined;
+
+  // The map shows such a pod as ready, which would seem to contradict the failed goal.
+  const { field, value } = difference.sentence.params;
+  return {
+    ...difference,
+    suggestion: field === 'image' ? describeStandIn(value, view) : undefined,
+  };
 }
 
 function applyChangedNothing({ progress: { last } }: Evidence): Remark | undefined {

@@ -76,6 +76,14 @@ it('blames a stray dash, not the fields that it leaves missing', () => {
   expect(readCard(learner)).toMatch(/starts a new item in `containers`.* Remove the dash/);
 });
 
+it('explains why a pod with an unknown image looks ready', () => {
+  const learner = open('first-pod', 'run');
+  learner.type('kubectl run cache --image=cache');
+  learner.pass(15_000);
+
+  expect(readCard(learner)).toContain('`cache` is running only because Terrarium runs a stand-in');
+});
+
 it('warns about a detour that breaks the next step, and Undo repairs it', () => {
   const learner = open('on-call', 'nodes', 'image');
   const { machine } = learner;

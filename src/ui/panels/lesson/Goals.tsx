@@ -24,13 +24,18 @@ export function Goals({
 }) {
   const { t } = useTranslation('lesson');
   const current = checks.find((check) => check.state !== 'green')?.id;
-  // A goal that must hold throughout is checked off only at the end.
-  const isMet = (index: number) =>
-    checks[index]?.state === 'green' &&
-    (current === undefined || step.checks[index]?.never === false);
   const say = useSay();
   const spoilt = useLesson((state) => state.advice.brokenGoals);
   const isSpoilt = (id: string) => id in spoilt || verdict?.[id]?.met === false;
+  const hasFailure = checks.some(({ id }) => isSpoilt(id));
+  // A goal that must hold throughout is checked off only at the end. Beside a failed goal, one that
+  // is merely still true would look like a second verdict.
+  const isProvisional = (goal: Goal | undefined) =>
+    goal?.never === true || (goal?.hold === true && hasFailure);
+  const isMet = (index: number) =>
+    checks[index]?.state === 'green' &&
+    (current === undefined || !isProvisional(step.checks[index]));
+
   // A screen reader announces "done" only when the check mark is shown.
   const spokenState = ({ id, state }: StepState['checks'][number], index: number) => {
     if (isSpoilt(id)) return 'red';
