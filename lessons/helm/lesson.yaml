@@ -16,7 +16,7 @@ steps:
     solution: [{run: helm create site && helm show values ./site}, {wait: 10s}]
   - id: install
     picture: apps
-    holds: match
+    follows: match
     lit: [Deployment/blog-site, Service/blog-site]
     checks:
       - {id: ready, ready: {deployment: blog-site, count: 1}}

@@ -51,7 +51,7 @@ steps:
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
   - id: back
     picture: machines
-    holds: election
+    follows: election
     lit: [m*/etcd]
     checks:
       - {id: regained, etcd: {healthy: '>=2', leader: true, agreed: true}}

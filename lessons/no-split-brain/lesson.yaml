@@ -42,7 +42,7 @@ steps:
     solution: [{run: kubectl create configmap color --from-literal=is=blue}, {wait: 30s}]
   - id: heal
     picture: machines
-    holds: election
+    follows: election
     lit: [m*/etcd]
     checks:
       - {id: agreed, etcd: {healthy: 3, agreed: true}}

@@ -28,7 +28,7 @@ steps:
       - {after: 40s, id: h1}
     solution: [{freeze: '@scheduler-leader/kube-scheduler'}, {wait: 40s}]
   - id: thaw
-    holds: lease
+    follows: lease
     lit: [m*/kube-scheduler]
     checks:
       - {id: standby, standby: {process: kube-scheduler, count: 2}}

@@ -33,7 +33,7 @@ steps:
     solution: [{run: kubectl create configmap proof --from-literal=two=three}, {wait: 20s}]
   - id: back
     picture: machines
-    holds: election
+    follows: election
     lit: [m*/etcd]
     checks:
       - {id: three, etcd: {healthy: 3, agreed: true}}

@@ -1,11 +1,12 @@
 // Tests manifest excerpts, and the mistakes that an author can make in a step's staging.
 import { expect, it } from 'vitest';
 import { parseLesson } from './parse-lesson.ts';
-import { excerpt } from './staging.ts';
+import { excerpt, findCloseUp } from './staging.ts';
 import { filesOf } from './testing/folders.ts';
 import { play } from './testing/play.ts';
+import { typed } from './testing/typed.ts';
 import { watchLit } from './testing/unlit.ts';
-import type { Lesson } from './lesson.ts';
+import type { Lesson, LessonStep } from './lesson.ts';
 
 const files = filesOf('declare');
 const changed = (from: string, to: string) =>
@@ -32,6 +33,7 @@ it.each([
   ['picture: loop', 'picture: map', 'one of machines'],
   ['manifest: web.yaml', 'manifest: other.yaml', 'is not in the lesson'],
   ["'selector:'", "'selektor:'", 'no line of web.yaml begins with'],
+  ['holds: loop', 'holds: loop\n    follows: loop', 'either holds a close-up or follows it'],
   ['docs: concepts', 'docs: //elsewhere.example', 'a path below kubernetes.io'],
 ])('refuses %s written as %s', (from, to, message) => {
   expect(changed(from, to).problems[0]?.message).toContain(message);
@@ -49,4 +51,23 @@ it('notices a subject that the picture does not draw', () => {
     'predict: the picture has no Service/web',
     'predict: the picture has no w1-k8s',
   ]);
+});
+
+it.each([
+  ['select', [], ''],
+  ['select', ['kubectl get pods -l prod'], 'prod'],
+  [
+    'select',
+    ['k get po -l a=b', "k get po --selector 'env in (prod)' | cat", 'ls'],
+    'env in (prod)',
+  ],
+  ['select', ['k get po -l a=b', "k get po -l 'env in'"], 'a=b'],
+  ['label', [], 'env=prod'],
+  ['predict', [], ''],
+])('in labels/%s after %j, the close-up tests the selector %j', (id, lines, selector) => {
+  const { steps } = parseLesson(filesOf('labels')).value as Lesson;
+  const step = steps.find((each) => each.id === id) as LessonStep;
+  const watched = { key: id, turns: lines.map((line) => typed(line)) };
+
+  expect(findCloseUp('labels', step, { records: () => [], watched })).toMatchObject({ selector });
 });

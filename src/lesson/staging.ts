@@ -1,5 +1,6 @@
 // What a step shows beside its text: a picture, its highlights, and the relevant lines of a
 // manifest.
+import { parseSelector } from '#api/meta/labels.ts';
 import { refOf } from '#scene/apps/catalog.ts';
 import { elected } from '#scene/closeups/subject.ts';
 import type { Subject } from '#scene/closeups/close-up.ts';
@@ -12,6 +13,7 @@ import {
   type ElementId,
 } from '#scene/story/story.ts';
 import type { Records } from '#scene/goals/measure.ts';
+import type { Watched } from '#session/protocol.ts';
 import type { Reader } from './reader.ts';
 import {
   lessonControls,
@@ -28,6 +30,7 @@ export const nowYou = 'now-you';
 export const stagingWords = [
   'picture',
   'holds',
+  'follows',
   'draws',
   'lit',
   'manifest',
@@ -73,6 +76,10 @@ export function readStaging(step: Reader): Staging {
   if (detail.exists && draws === undefined)
     detail.fail(`one of ${mapDetails.join(', ')} is expected`);
 
+  const followed = readHolds(step.field('follows'));
+  if (followed !== undefined && step.field('holds').exists)
+    step.field('follows').fail('a step either holds a close-up or follows it');
+
   const lit = step.field('lit').alternatives();
   const file = step.field('manifest');
   const introduced = step.field('controls');
@@ -83,7 +90,7 @@ export function readStaging(step: Reader): Staging {
   return {
     controls,
     picture,
-    holds: readHolds(step.field('holds')),
+    holds: followed === undefined ? readHolds(step.field('holds')) : { ...followed, isLive: true },
     draws,
     lit,
     manifest: file.exists
@@ -170,12 +177,40 @@ const subjectKinds = {
   config: ['ConfigMap', 'Secret'],
 };
 
+/** The learner's commands, and the id of the step that they belong to. */
+type Typed = Pick<Watched, 'key' | 'turns'>;
+
+/** The last `-l` of a command line, which is the one that kubectl uses. */
+function selectorIn(line: string): string | undefined {
+  const flags = [...line.matchAll(/ (?:-l|--selector)[ =]?(?:'([^']*)'|"([^"]*)"|([^\s;|&]+))/g)];
+  return flags
+    .at(-1)
+    ?.slice(1)
+    .find((each) => each !== undefined);
+}
+
+/** The learner's latest valid selector. Until there is one, the step's own, unless it's the answer. */
+function selectorToShow(step: LessonStep, watched: Typed | undefined): string {
+  const turns = watched?.key === step.id ? watched.turns : [];
+  const typed = turns
+    .flatMap(({ command }) => (command.do === 'run' ? (selectorIn(command.line) ?? []) : []))
+    .findLast((each) => parseSelector(each).selector !== undefined);
+  if (typed !== undefined) return typed;
+
+  const isAnswer =
+    step.ask !== undefined ||
+    step.solution.some((action) => action.do === 'run' && selectorIn(action.line) !== undefined);
+
+  return isAnswer ? '' : step.staging.lit.filter((each) => each.includes('=')).join();
+}
+
 /** The step's close-up. Undefined for a map, and while its subject does not exist. */
 export function findCloseUp(
   picture: StepPicture,
-  { staging: { lit }, ask }: LessonStep,
-  view: Records,
+  step: LessonStep,
+  view: Records & { readonly watched?: Typed | undefined },
 ): Subject | undefined {
+  const { lit } = step.staging;
   const elementIds = lit.flatMap((subject) => findLit(subject, view));
   const stored = [...view.records()].filter(
     (each) => each.table === 'pod' || each.table === 'object',
@@ -190,11 +225,8 @@ export function findCloseUp(
     case 'sequence':
     case 'terminal':
       return undefined;
-    case 'labels': {
-      // A step that asks a question gets no selector, because that would reveal the answer.
-      const labels = ask === undefined ? lit.filter((each) => each.includes('=')) : [];
-      return { name: 'labels', namespace: 'default', selector: labels.join() };
-    }
+    case 'labels':
+      return { name: 'labels', namespace: 'default', selector: selectorToShow(step, view.watched) };
     case 'inside':
     case 'start':
     case 'choice': {

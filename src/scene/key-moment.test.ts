@@ -18,7 +18,9 @@ function findHeld(about: string, listings: readonly string[]) {
     closeUp: (subject: unknown) => subject as AnnotatedModel,
   };
 
-  return findKeyMoment(scene, { closeUp: 'annotated', about, fromMs: 0 })?.sentence.params['text'];
+  return findKeyMoment(scene, { closeUp: 'annotated', about, fromMs: 0 }, 0)?.sentence.params[
+    'text'
+  ];
 }
 
 it('holds the step that lists the field, at any depth', () => {

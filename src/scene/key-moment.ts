@@ -13,6 +13,8 @@ export interface KeyMomentFilter {
    * `request`, `authenticate` holds the request at that stage.
    */
   readonly about?: string | undefined;
+  /** Draws the close-up as it is now, for a step whose text describes the end result. */
+  readonly isLive?: boolean;
 }
 
 /** Only inputs in this range of virtual time count. */
@@ -27,12 +29,13 @@ export interface KeyMoment {
   readonly line: string;
   readonly sentence: Sentence;
   readonly model: CloseUp;
+  readonly isLive: boolean;
 }
 
 interface Sources {
   readonly moments: { readonly all: readonly Moment[] };
   story(root: EventId): Story | undefined;
-  closeUp(subject: Subject, atMs: number, event: EventId): CloseUp | undefined;
+  closeUp(subject: Subject, atMs: number, event?: EventId): CloseUp | undefined;
 }
 
 const authenticated = defineText('keyMoment.authenticated', {
@@ -53,8 +56,12 @@ function matches(subject: Subject | undefined, { closeUp, about }: KeyMomentFilt
 }
 
 /** Searches the newest input's story first. */
-export function findKeyMoment(scene: Sources, query: KeyMomentQuery): KeyMoment | undefined {
-  const { fromMs, toMs = Infinity } = query;
+export function findKeyMoment(
+  scene: Sources,
+  query: KeyMomentQuery,
+  nowMs: number,
+): KeyMoment | undefined {
+  const { fromMs, toMs = Infinity, isLive = false } = query;
   const inputs = scene.moments.all.filter(
     ({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs && atMs <= toMs,
   );
@@ -69,12 +76,14 @@ export function findKeyMoment(scene: Sources, query: KeyMomentQuery): KeyMoment 
 
     const isAboutUser = step.closeUp.name === 'request' && query.about === 'authenticate';
     const subject = isAboutUser ? { ...step.closeUp, gate: 'authenticate' as const } : step.closeUp;
-    const model = scene.closeUp(subject, step.atMs, step.event);
+    const model = isLive
+      ? scene.closeUp(subject, nowMs)
+      : scene.closeUp(subject, step.atMs, step.event);
     if (model === undefined) continue;
 
     const user = isAboutUser && model.name === 'request' ? model.user?.name : undefined;
     const sentence = user === undefined ? step.sentence : authenticated({ user });
-    return { root, line, sentence, model };
+    return { root, line, sentence, model, isLive };
   }
 
   return undefined;

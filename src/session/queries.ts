@@ -73,7 +73,8 @@ const answerers: Answerers = {
   story: ({ scene }, { root }) => scene.story(root),
   'close-up': ({ scene, nowMs }, { subject }, atMs) =>
     scene.closeUp(subject, Math.min(atMs, nowMs)),
-  'key-moment': ({ scene }, query) => findKeyMoment(scene, query),
+  'key-moment': ({ scene, nowMs }, query, atMs) =>
+    findKeyMoment(scene, query, Math.min(atMs, nowMs)),
   run: (live) => live.run,
   hash: (live) => live.world.hash,
   copy: copyOwnCluster,

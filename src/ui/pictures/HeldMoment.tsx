@@ -13,6 +13,7 @@ import { PageCloseUp } from './PageCloseUp.tsx';
 
 const texts = defineTexts('heldMoment', {
   label: { en: 'Key moment', ko: '핵심 장면' },
+  now: { en: 'Now', ko: '현재' },
   live: { en: 'Back to the live view', ko: '실시간 화면으로 돌아가기' },
   explain: { en: 'Explain', ko: '설명 보기' },
 });
@@ -22,24 +23,20 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export default function HeldMoment({ moment: { root, line, sentence, model }, onClose }: Props) {
+export default function HeldMoment({ moment, onClose }: Props) {
+  const { root, line, sentence, model, isLive } = moment;
   const page = usePage();
   const say = useSay();
+  const label = say(isLive ? texts.now() : texts.label());
   return (
-    <section
-      className={css.held}
-      aria-label={say(texts.label())}
-      tabIndex={0}
-      ref={fitCloseUp}
-      data-key-moment
-    >
+    <section className={css.held} aria-label={label} tabIndex={0} ref={fitCloseUp} data-key-moment>
       <header>
         <IconButton label={say(texts.live())} onClick={onClose} data-leave-close-up>
           <ArrowLeft size={16} />
         </IconButton>
         <p>
           <small>
-            <Pause size={11} fill="currentColor" aria-hidden="true" /> {say(texts.label())}{' '}
+            {!isLive && <Pause size={11} fill="currentColor" aria-hidden="true" />} {label}{' '}
             <code>{line}</code>
           </small>
           <Marked text={say(sentence).replaceAll('**', '')} />

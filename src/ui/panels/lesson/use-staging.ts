@@ -84,6 +84,7 @@ function direct(page: Page, picture: StepPicture, step: LessonStep): () => void 
 
   const stops = [
     page.scene.subscribe(follow),
+    page.run.subscribe((now, before) => now.watched !== before.watched && follow()),
     page.lesson.subscribe((now, before) => now.hasActed !== before.hasActed && follow()),
     page.lesson.subscribe((now, before) => now.step?.done !== before.step?.done && hold()),
     page.story.subscribe(({ highlighted }) => highlighted === undefined && follow()),
