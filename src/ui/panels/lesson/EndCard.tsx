@@ -3,6 +3,7 @@ import type { Lesson, LessonProse } from '#lesson/lesson.ts';
 import { resultOf } from '#lesson/marks.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
+import { CardBody } from './CardBody.tsx';
 import { Debrief } from './Debrief.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
 import css from './lesson.module.css';
@@ -37,12 +38,18 @@ export function EndCard({
   const onward = nextChapter === undefined ? t('nextLesson', { title }) : t('nextChapter');
   return (
     <>
-      <div className={css.body}>
-        <p className={css.finished}>
-          ✓ {t(lesson.incident === undefined ? 'finished' : 'onCall.finished')}
-          {isAlone && !isShared && ` · ${t('doneAlone', { ns: 'practice' })}`}
-        </p>
-        <h2>{prose.title}</h2>
+      <CardBody
+        heading={
+          <>
+            {' '}
+            <p className={css.finished}>
+              ✓ {t(lesson.incident === undefined ? 'finished' : 'onCall.finished')}
+              {isAlone && !isShared && ` · ${t('doneAlone', { ns: 'practice' })}`}
+            </p>
+            <h2>{prose.title}</h2>
+          </>
+        }
+      >
         <div className={css.idea}>
           <Prose blocks={prose.end.blocks} />
         </div>
@@ -85,7 +92,7 @@ export function EndCard({
           count={lesson.incident === undefined ? lesson.steps.length : 0}
         />
         <Terms blocks={prose.end.blocks} texts={Object.values(prose.end.texts)} />
-      </div>
+      </CardBody>
       <footer className={css.footer}>
         <Button onClick={() => leaveLesson(page)} data-all-lessons>
           {t('all')}

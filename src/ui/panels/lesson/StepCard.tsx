@@ -7,6 +7,7 @@ import { nowYou } from '#lesson/staging.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { isWithoutPicture } from '../../store/lesson-state.ts';
+import { CardBody } from './CardBody.tsx';
 import { Task } from './Task.tsx';
 import { AskBox, orderForm } from './AskBox.tsx';
 import { DemoEdits } from './DemoEdits.tsx';
@@ -81,11 +82,19 @@ export function StepCard({
 
   return (
     <>
-      <div className={css.body} key={index} data-step={step?.step.id}>
-        <Bars count={lesson.steps.length} at={index} />
-        <h2 ref={heading} tabIndex={-1}>
-          {prose.title}
-        </h2>
+      <CardBody
+        key={index}
+        data-step={step?.step.id}
+        heading={
+          <>
+            {' '}
+            <Bars count={lesson.steps.length} at={index} />
+            <h2 ref={heading} tabIndex={-1}>
+              {prose.title}
+            </h2>
+          </>
+        }
+      >
         {index === 0 && isForeign && <small className={css.soft}>{t('link.foreign')}</small>}
         {index === 0 && (
           <div className={lesson.incident === undefined ? undefined : css.alert}>
@@ -179,7 +188,7 @@ export function StepCard({
             </button>
           )}
         </p>
-      </div>
+      </CardBody>
       {step !== undefined && <Footer />}
     </>
   );

@@ -3,6 +3,7 @@ import type { Lesson } from '#lesson/lesson.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
+import { CardBody } from './CardBody.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import css from './lesson.module.css';
 import { leaveLesson, restartStep, showHint, startTask } from './lesson-store.ts';
@@ -30,11 +31,15 @@ export function TaskCard(props: TaskProps) {
   const left = step.hints.length - hints;
   return (
     <>
-      <div className={css.body} data-step={isRunning ? step.id : undefined}>
-        <p className={task.head}>
-          <span>{`${t(`kind.${lesson.task?.kind ?? 'build'}`)} · ${t(isHelped ? 'withHelp' : 'onYourOwn')}`}</span>
-          {isRunning && <Elapsed />}
-        </p>
+      <CardBody
+        data-step={isRunning ? step.id : undefined}
+        heading={
+          <p className={task.head}>
+            <span>{`${t(`kind.${lesson.task?.kind ?? 'build'}`)} · ${t(isHelped ? 'withHelp' : 'onYourOwn')}`}</span>
+            {isRunning && <Elapsed />}
+          </p>
+        }
+      >
         <Situation {...props} />
         {isForeign && <small className={css.soft}>{t('lesson:link.foreign')}</small>}
         <TaskGoals {...props} verdict={verdict ?? {}} />
@@ -81,7 +86,7 @@ export function TaskCard(props: TaskProps) {
             />
           )}
         </div>
-      </div>
+      </CardBody>
       <footer className={css.footer}>
         {isRunning && left > 0 && (
           <Button onClick={() => showHint(page)} data-hint>
