@@ -9,6 +9,7 @@ import type {
   LessonFiles,
 } from '#lesson/lesson.ts';
 import { maxSeed } from '#lesson/variants.ts';
+import type { Progress } from './lesson-progress.ts';
 
 export interface Library {
   readonly tracks: readonly Track[];
@@ -94,4 +95,16 @@ export function lessonAfter(library: Library, lesson: Lesson): Lesson | undefine
  */
 export function proseOf({ prose }: Lesson, language: string): LessonProse {
   return prose[language] ?? (Object.values(prose)[0] as LessonProse);
+}
+
+/** The lesson that was left unfinished most recently, or else the next one that isn't done. */
+export function nextLessonId(
+  library: Library,
+  { done, left, last }: Pick<Progress, 'done' | 'left' | 'last'>,
+): string | undefined {
+  const ids = lessonIds(library);
+  if (last in left && ids.includes(last)) return last;
+
+  const open = ids.filter((id) => !done.includes(id));
+  return open.find((id) => ids.indexOf(id) >= ids.indexOf(last)) ?? open[0];
 }

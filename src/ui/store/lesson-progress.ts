@@ -140,3 +140,6 @@ export function readProgress(storage: WebStorage): Progress {
   if (isDamaged) storage.setAside(progressKey);
   return progress;
 }
+
+export const hasBegunCourse = ({ done, left }: Progress): boolean =>
+  done.length + Object.keys(left).length > 0;

@@ -4,7 +4,8 @@ import type { Chapter } from '#lesson/lesson.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { lessonIds, tasksOf, type Library } from '../../store/lesson-library.ts';
+import { nextLessonId, tasksOf, type Library } from '../../store/lesson-library.ts';
+import { hasBegunCourse } from '../../store/lesson-progress.ts';
 import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import { CopyButton } from './CopyButton.tsx';
 import css from './course.module.css';
@@ -17,7 +18,6 @@ import { Standing } from './Standing.tsx';
 const texts = defineTexts('course', {
   begin: { en: 'Start the first lesson', ko: '첫 수업 시작하기' },
   goOn: { en: 'Continue', ko: '이어서 하기' },
-  close: { en: 'Back to the cluster', ko: '클러스터로 돌아가기' },
   chapter: { en: 'Chapter {{number}} · {{track}}', ko: '{{number}}장 · {{track}}' },
   lessons: {
     en: '{{done}} of {{all}} lessons done · {{minutes}} min',
@@ -34,38 +34,27 @@ export function Course({ library }: { readonly library: Library }) {
   const say = useSay();
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
-  const { done, left, last } = useLesson((state) => state.progress);
-  const ids = lessonIds(library);
-  const open = ids.filter((id) => !done.includes(id));
-  // The most recently opened lesson, or else the first unfinished one after it.
-  const next =
-    last in left && ids.includes(last)
-      ? last
-      : (open.find((id) => ids.indexOf(id) >= ids.indexOf(last)) ?? open[0]);
-  const hasBegun = done.length + Object.keys(left).length > 0;
+  const progress = useLesson((state) => state.progress);
+  const next = nextLessonId(library, progress);
+  const hasBegun = hasBegunCourse(progress);
   const chapters = library.tracks.flatMap((track) =>
     track.chapters.map((chapter) => ({ track, chapter })),
   );
 
   return (
     <>
-      <section className={css.next}>
-        {next !== undefined && (
-          <>
-            <Button
-              kind="primary"
-              onClick={() => page.errors.catch(continueLesson(page, next))}
-              data-continue={next}
-            >
-              {say(hasBegun ? texts.goOn() : texts.begin())}
-            </Button>
-            <strong>{library.lessons[next]?.prose[language]?.title}</strong>
-          </>
-        )}
-        <Button onClick={() => page.view.setCard('play')} data-close-course>
-          {say(texts.close())}
-        </Button>
-      </section>
+      {next !== undefined && (
+        <section className={css.next}>
+          <Button
+            kind="primary"
+            onClick={() => page.errors.catch(continueLesson(page, next))}
+            data-continue={next}
+          >
+            {say(hasBegun ? texts.goOn() : texts.begin())}
+          </Button>
+          <strong>{library.lessons[next]?.prose[language]?.title}</strong>
+        </section>
+      )}
       <ol className={css.chapters}>
         {chapters.map(({ track, chapter }, at) => (
           <li key={chapter.id} data-chapter={chapter.id}>

@@ -25,24 +25,31 @@ export function Shelf() {
   const library = useLesson((state) => state.library);
   const shown = useLesson((state) => state.shelf);
   if (library === undefined) return <CourseLoading />;
+
+  // Writing a lesson records the teacher's actions, so the cluster has to stay in view.
+  const isPage = shown !== 'write';
   return (
-    <div
-      className={shown === 'course' ? `${css.body} ${course.page}` : css.body}
-      data-shown-shelf={shown}
-    >
+    <div className={isPage ? `${css.body} ${course.page}` : css.body} data-shown-shelf={shown}>
       <h2 className="visually-hidden">{t(`${shown}.title`)}</h2>
-      <div className={shelf.tabs}>
-        {shelves.map((name) => (
-          <button
-            key={name}
-            type="button"
-            aria-pressed={name === shown}
-            onClick={() => page.lesson.chooseShelf(name)}
-            data-shelf={name}
-          >
-            {t(`${name}.title`)}
-          </button>
-        ))}
+      <div className={course.top}>
+        <div className={shelf.tabs}>
+          {shelves.map((name) => (
+            <button
+              key={name}
+              type="button"
+              aria-pressed={name === shown}
+              onClick={() => page.lesson.chooseShelf(name)}
+              data-shelf={name}
+            >
+              {t(`${name}.title`)}
+            </button>
+          ))}
+        </div>
+        {isPage && (
+          <Button onClick={() => page.view.setCard('play')} data-close-course>
+            {t('course.close')}
+          </Button>
+        )}
       </div>
       {shown === 'course' && <Course library={library} />}
       {shown === 'tasks' && <TaskShelf library={library} />}

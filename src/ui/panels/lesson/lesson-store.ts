@@ -11,7 +11,7 @@ import { isWide } from '../../design/wide.ts';
 import { pathOf } from '../../store/files-store.ts';
 import { database } from '../../store/saved/database.ts';
 import type { SavedAttempt } from '../../store/saved/saved-cluster.ts';
-import { findLesson, randomSeed } from '../../store/lesson-library.ts';
+import { findLesson, nextLessonId, randomSeed } from '../../store/lesson-library.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { leaveStory } from '../../store/story-navigation.ts';
 import { addressOf, lastEntryId, lessonView, startCluster } from './lesson-cluster.ts';
@@ -57,11 +57,10 @@ export async function startLesson(page: Page, id: string, step = 0): Promise<voi
   );
 }
 
-/** Opens the course's first lesson, or the catalog for a learner who has already finished it. */
+/** Opens the first lesson that the learner still has to do, or the catalog if there is none. */
 export async function startFirstLesson(page: Page): Promise<void> {
-  const id = (await page.lesson.loadLibrary()).tracks[0]?.lessons[0];
-  if (id === undefined || page.lesson.state.progress.done.includes(id))
-    page.view.setCard('lessons');
+  const id = nextLessonId(await page.lesson.loadLibrary(), page.lesson.state.progress);
+  if (id === undefined) page.view.setCard('lessons');
   else await continueLesson(page, id);
 }
 

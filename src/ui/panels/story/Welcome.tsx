@@ -3,9 +3,10 @@ import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { useIsWide } from '../../design/wide.ts';
 import { isShop } from '../../store/first-visit.ts';
+import { hasBegunCourse } from '../../store/lesson-progress.ts';
 import type { Page } from '../../store/page.ts';
 import { showWhatApplyDoes } from './first-story.ts';
-import { useRun, usePage, useSettings } from '../../store/use-page.ts';
+import { useLesson, useRun, usePage, useSettings } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 async function startCourse(page: Page): Promise<void> {
@@ -17,6 +18,7 @@ export function Welcome() {
   const page = usePage();
   const { t } = useTranslation('page');
   const isWide = useIsWide();
+  const hasBegun = useLesson(({ progress }) => hasBegunCourse(progress));
   const isKorean = useSettings(({ language }) => language === 'ko');
   const text = useRun(({ run }) => {
     if (!isShop(run)) return 'welcome.textEmpty';
@@ -34,7 +36,7 @@ export function Welcome() {
           onClick={() => page.errors.catch(startCourse(page))}
           data-choice="lessons"
         >
-          {t('welcome.lessons')}
+          {t(hasBegun ? 'welcome.continue' : 'welcome.lessons')}
         </Button>
         <Button
           className={css.choice}
