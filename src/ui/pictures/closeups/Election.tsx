@@ -48,7 +48,7 @@ const texts = defineTexts('election', {
     en: '{{count}} of {{total}} running. A leader needs {{needed, vote|votes}}',
     ko: '{{total}} 중 {{count}} 실행 중. 리더가 되려면 {{needed}}표',
   },
-  logs: { en: 'Latest log entries', ko: '최근 로그 항목' },
+  logs: { en: 'Latest log entries, by index', ko: '최근 로그 항목(인덱스)' },
   unread: { en: 'unreachable', ko: '알 수 없음' },
   behind: { en: '{{count}} behind', ko: '{{count}}개 뒤처짐' },
 });
@@ -285,12 +285,26 @@ const logCells = 5;
  * `behind` is the number of entries missing from the log. It is undefined for a log that can't be
  * read.
  */
-function LogEnd({ behind }: { readonly behind: number | undefined }) {
+function LogEnd({
+  lastIndex,
+  newest,
+}: {
+  readonly lastIndex: number | undefined;
+  readonly newest: number;
+}) {
   const say = useSay();
+  const behind = lastIndex === undefined ? undefined : newest - lastIndex;
   if (behind !== undefined && behind < logCells)
-    return Array.from({ length: logCells }, (_, at) => (
-      <i key={at} data-has={at < logCells - behind} />
-    ));
+    return Array.from({ length: logCells }, (_, at) => {
+      const index = newest - (logCells - 1) + at;
+      const hasEntry = index > 0 && at < logCells - behind;
+      // Only the last two digits of an index fit in a cell.
+      return (
+        <i key={at} data-has={hasEntry}>
+          {hasEntry && String(index).slice(-2)}
+        </i>
+      );
+    });
 
   const text = behind === undefined ? texts.unread() : texts.behind({ count: behind });
   return <span className={parts.faint}>{say(text)}</span>;
@@ -328,7 +342,7 @@ export function Election({ model }: { readonly model: ElectionModel }) {
         {members.map(({ machine, name, lastIndex }) => (
           <p key={machine}>
             <b>{name}</b>
-            <LogEnd behind={lastIndex === undefined ? undefined : newest - lastIndex} />
+            <LogEnd lastIndex={lastIndex} newest={newest} />
           </p>
         ))}
       </div>

@@ -28,6 +28,8 @@ const texts = defineTexts('life', {
   liveness: { en: 'Alive?', ko: '살아 있나?' },
   hangs: { en: 'hangs', ko: '멈춤' },
   probe: { en: '{{kind}} probe', ko: '{{kind}} 프로브' },
+  passed: { en: 'probe passed', ko: '프로브 성공' },
+  failed: { en: 'probe failed', ko: '프로브 실패' },
   results: {
     en: '{{what}}: {{passed}} passed, {{failed}} failed',
     ko: '{{what}}: 성공 {{passed}}번, 실패 {{failed}}번',
@@ -215,6 +217,18 @@ export function Life({ model }: { readonly model: LifeModel }) {
           </Row>
         )}
       </Timeline>
+      {containers.some(({ checks }) => checks.length > 0) && (
+        <ul className={`${parts.legend} ${css.probeKey}`} data-optional>
+          <li>
+            <i />
+            {say(texts.passed())}
+          </li>
+          <li>
+            <i data-tone="bad" />
+            {say(texts.failed())}
+          </li>
+        </ul>
+      )}
       {containers.map((container) => (
         <LastFailure key={container.name} container={container} />
       ))}

@@ -20,6 +20,10 @@ const texts = defineTexts('close-up.rollout', {
   most: { en: { one: 'at most 1 pod', other: 'at most {{count}} pods' }, ko: '최대 {{count}}개' },
   least: { en: 'at least {{count}} ready', ko: '준비된 파드 최소 {{count}}개' },
   before: { en: 'before', ko: '처음' },
+  axes: {
+    en: 'Each block is a pod. Time runs from left to right.',
+    ko: '블록 하나가 파드 하나이고, 시간은 왼쪽에서 오른쪽으로 흘러요.',
+  },
   done: { en: 'Done in {{seconds}} s', ko: '{{seconds}}초 만에 완료' },
   noneLost: { en: 'no requests lost', ko: '실패한 요청 없음' },
   lost: {
@@ -123,6 +127,7 @@ export function Rollout({ model }: { readonly model: RolloutModel }) {
             {say(kindTexts[kind]())}
           </li>
         ))}
+        {isTiled && <li>{say(texts.axes())}</li>}
         {model.skipped > 0 && <li>{say(texts.skipped({ count: model.skipped }))}</li>}
       </ul>
       <p className={css.head}>

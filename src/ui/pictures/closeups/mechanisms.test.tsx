@@ -39,34 +39,34 @@ describe('election', () => {
     ];
     expect(outline({ ...model, members, leader: 'm1-k8s', cuts: [['m3-k8s', 'm1-k8s']] }))
       .toMatchInlineSnapshot(`
-      "[cut] [quiet] [quiet] [quiet] (failed) [quiet] Heartbeat
-      [member=m1-k8s state=running role=leader] m1 term 7 leader
-      [member=m2-k8s state=running role=follower] m2 term 7 follower timer: 0.8 s
-      [member=m3-k8s state=running role=follower] m3 term 7 follower timer: 0.8 s
-      [member=m4-k8s state=running role=learner] m4 term 7 [above] learner
-      With the leader
-      [tone=accent] [filled] m1 [filled] m2 [accent] 2 of 3 is a majority
-      Latest log entries
-      m1 [has] [has] [has] [has] [has]
-      m2 [has] [has] [has]
-      m3 5 behind
-      m4 [has] [has] [has] [has] [has]"
-    `);
+        "[cut] [quiet] [quiet] [quiet] (failed) [quiet] Heartbeat
+        [member=m1-k8s state=running role=leader] m1 term 7 leader
+        [member=m2-k8s state=running role=follower] m2 term 7 follower timer: 0.8 s
+        [member=m3-k8s state=running role=follower] m3 term 7 follower timer: 0.8 s
+        [member=m4-k8s state=running role=learner] m4 term 7 [above] learner
+        With the leader
+        [tone=accent] [filled] m1 [filled] m2 [accent] 2 of 3 is a majority
+        Latest log entries, by index
+        m1 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40
+        m2 [has] 36 [has] 37 [has] 38
+        m3 5 behind
+        m4 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40"
+      `);
   });
 
   it('has no leader', () =>
     expect(outline({ ...model, members: [dead, second, { ...third, state: 'frozen' }] }))
       .toMatchInlineSnapshot(`
-    "[member=m1-k8s state=off role=leader] m1 powered off leader in term 7
-    [member=m2-k8s state=running role=follower] m2 term 7 follower timer: 0.8 s
-    [member=m3-k8s state=frozen role=follower] m3 [above] frozen
-    No leader
-    [tone=accent] 1 of 3 running. A leader needs 2 votes
-    Latest log entries
-    m1 unreachable
-    m2 [has] [has] [has] [has] [has]
-    m3 [has] [has] [has] [has] [has]"
-  `));
+        "[member=m1-k8s state=off role=leader] m1 powered off leader in term 7
+        [member=m2-k8s state=running role=follower] m2 term 7 follower timer: 0.8 s
+        [member=m3-k8s state=frozen role=follower] m3 [above] frozen
+        No leader
+        [tone=accent] 1 of 3 running. A leader needs 2 votes
+        Latest log entries, by index
+        m1 unreachable
+        m2 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40
+        m3 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40"
+      `));
 
   it('loses a pre-vote', () => {
     const ballot = {
@@ -83,10 +83,10 @@ describe('election', () => {
       [member=m3-k8s state=running role=follower] m3 term 7 [above] follower timer: 0.8 s
       Pre-votes for m2
       [tone=accent] [filled] m2 1 of 3; needs 2
-      Latest log entries
+      Latest log entries, by index
       m1 unreachable
-      m2 [has] [has] [has] [has] [has]
-      m3 [has] [has] [has] [has] [has]"
+      m2 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40
+      m3 [has] 36 [has] 37 [has] 38 [has] 39 [has] 40"
     `);
   });
 
@@ -552,21 +552,22 @@ describe('rollout', () => {
   };
   it('stacks the pods of each moment between the limits', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "web web:1 → web:2
-    [label=old: 2, new, ready: 0, old, to be removed: 0, old, not ready: 1, new, starting: 0, new, requested: 0] [height=25%] [kind=oldReady] [height=25%] [kind=oldReady] [height=25%] [kind=oldUnready] before
-    [label=old: 1, new, ready: 0, old, to be removed: 1, old, not ready: 0, new, starting: 1, new, requested: 1] [height=25%] [kind=oldReady] [height=25%] [kind=leaving] [height=25%] [kind=starting] [height=25%] [kind=planned]
-    [label=old: 0, new, ready: 3, old, to be removed: 0, old, not ready: 0, new, starting: 0, new, requested: 0] [height=25%] [kind=ready] [height=25%] [kind=ready] [height=25%] [kind=ready] [accent] now
-    [limit=most bottom=100%] at most 4 pods 3 + maxSurge
-    [bottom=50%] at least 2 ready 3 − maxUnavailable
-    [kind=oldReady] old
-    [kind=ready] new, ready
-    [kind=leaving] old, to be removed
-    [kind=oldUnready] old, not ready
-    [kind=starting] new, starting
-    [kind=planned] new, requested
-    5 earlier changes are not shown
-    [good] Done in 13 s [bad] 7 requests lost"
-  `));
+      "web web:1 → web:2
+      [label=old: 2, new, ready: 0, old, to be removed: 0, old, not ready: 1, new, starting: 0, new, requested: 0] [height=25%] [kind=oldReady] [height=25%] [kind=oldReady] [height=25%] [kind=oldUnready] before
+      [label=old: 1, new, ready: 0, old, to be removed: 1, old, not ready: 0, new, starting: 1, new, requested: 1] [height=25%] [kind=oldReady] [height=25%] [kind=leaving] [height=25%] [kind=starting] [height=25%] [kind=planned]
+      [label=old: 0, new, ready: 3, old, to be removed: 0, old, not ready: 0, new, starting: 0, new, requested: 0] [height=25%] [kind=ready] [height=25%] [kind=ready] [height=25%] [kind=ready] [accent] now
+      [limit=most bottom=100%] at most 4 pods 3 + maxSurge
+      [bottom=50%] at least 2 ready 3 − maxUnavailable
+      [kind=oldReady] old
+      [kind=ready] new, ready
+      [kind=leaving] old, to be removed
+      [kind=oldUnready] old, not ready
+      [kind=starting] new, starting
+      [kind=planned] new, requested
+      Each block is a pod. Time runs from left to right.
+      5 earlier changes are not shown
+      [good] Done in 13 s [bad] 7 requests lost"
+    `));
   it('has no limits with Recreate', () =>
     expect(
       outline({
@@ -584,6 +585,7 @@ describe('rollout', () => {
       [kind=oldReady] old
       [kind=ready] new, ready
       [kind=failing] new, failing
+      Each block is a pod. Time runs from left to right.
       [good] no requests lost"
     `));
 });
@@ -799,6 +801,9 @@ describe('life', () => {
       Memory simulated
       [left=10% width=30% height=34%] [over left=40% width=10% height=75%] [bottom=69%] limit 64Mi
       [tone=bad] [left=50%] exited [tone=accent] [left=60%] now [left=0%] -60 s [left=15%] -45 s [left=30%] -30 s [left=45%] -15 s [left=60%] 0 s [left=75%] 15 s [left=90%] 30 s
+      [optional]
+      probe passed
+      [tone=bad] probe failed
       [failure] app last exited with code 137: OOMKilled"
     `);
   });

@@ -764,30 +764,30 @@ describe('volume', () => {
 
   it('links the pods to a provisioned volume', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "[state=ready] a w1
-    [state=pending] b Pending
-    and 4 more
-    2 earlier pods were deleted. The claim remains.
-    [to=down tone=accent] mounts
-    [state=followed]
-    data Claim
-    requests 1Gi Bound
-    [to=down tone=accent] bound to
-    Volume · Bound 5Gi on node w1 The data is deleted with the claim.
-    [to=right tone=quiet] names
-    [to=left tone=quiet] creates
-    StorageClass local example.com/disk"
-  `));
+      "[state=ready] a w1
+      [state=pending] b Pending
+      and 4 more
+      2 earlier pods were deleted. The claim remains.
+      [to=down tone=accent] mounts
+      [state=followed]
+      data PersistentVolumeClaim
+      requests 1Gi Bound
+      [to=down tone=accent] bound to
+      PersistentVolume · Bound 5Gi on node w1 The data is deleted with the claim.
+      [to=right tone=quiet] names
+      [to=left tone=quiet] creates
+      StorageClass local example.com/disk"
+    `));
   it('waits for a pod', () =>
     expect(outline(pending)).toMatchInlineSnapshot(`
-    "No pod uses it now
-    [state=planned]
-    data Claim
-    requests 1Gi Pending
-    [state=planned] No volume yet
-    [to=right tone=quiet] names
-    StorageClass local example.com/disk [accent] waits until a pod is scheduled"
-  `));
+      "No pod uses it now
+      [state=planned]
+      data PersistentVolumeClaim
+      requests 1Gi Pending
+      [state=planned] No volume yet
+      [to=right tone=quiet] names
+      StorageClass local example.com/disk [accent] waits until a pod is scheduled"
+    `));
   it('names a class that does not exist', () =>
     expect(
       outline({
