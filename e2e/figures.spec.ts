@@ -155,6 +155,14 @@ test('the article has every figure, in both languages', async ({ terrarium }) =>
       await terrarium.page.title(),
     );
 
+    const headings = await terrarium.page
+      .locator('h2')
+      .evaluateAll((all) => all.map(({ id, textContent }) => [`#${id}`, textContent]));
+    const contents = await terrarium.page
+      .locator('.contents a')
+      .evaluateAll((all) => all.map((link) => [link.getAttribute('href'), link.textContent]));
+    expect(contents).toEqual(headings);
+
     const scenes = terrarium.page.locator('terrarium-scene');
     const names = await scenes.evaluateAll((all) => all.map((each) => each.getAttribute('figure')));
     expect(new Set(names)).toEqual(new Set(figureNames));
