@@ -36,7 +36,8 @@ steps:
     follows: election
     lit: [m*/etcd]
     checks:
-      - {id: three, etcd: {healthy: 3, agreed: true}}
+      # The leader takes a few seconds to resend the missed entries.
+      - {id: three, etcd: {healthy: 3, agreed: true}, for: 8s}
     hints:
       - {after: 30s, id: h1}
     solution: [{power-on: '@off'}, {wait: 60s}]
