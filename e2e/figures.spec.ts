@@ -170,3 +170,16 @@ test('the article has every figure, in both languages', async ({ terrarium }) =>
     expect(await terrarium.axe()).toEqual([]);
   }
 });
+
+test('a figure that gains rows doesn’t move the text below it', async ({ terrarium }) => {
+  await terrarium.open('article.html');
+
+  const frame = await frameOf(terrarium.page.locator('terrarium-scene[figure="life"]').first());
+  const height = () => frame.locator('main').evaluate((main) => main.clientHeight);
+  await expect(frame.locator('[data-closeup]')).toBeVisible();
+
+  const before = await height();
+  await frame.locator('[data-button="delete"]').click();
+  await expect(frame.getByText('SIGTERM', { exact: true })).toBeVisible();
+  expect(await height()).toBe(before);
+});

@@ -123,8 +123,15 @@ export function FigureView({ player }: Props) {
   const sentence = typeof caption === 'string' ? caption : say(caption);
   const wake = () => player.wake();
   return (
+    // The frame only grows, so that the article doesn't jump while the figure plays.
     // Hover or focus comes just before the click, which gives the cluster time to start.
-    <main className={css.figure} data-phase={phase} onPointerMove={wake} onFocus={wake}>
+    <main
+      className={css.figure}
+      style={{ minHeight: `max(var(--tallest, 0px), ${figure.reservedHeight ?? 0}px)` }}
+      data-phase={phase}
+      onPointerMove={wake}
+      onFocus={wake}
+    >
       <div ref={picture} className={css.picture}>
         {model === undefined ? (
           <Button kind="primary" onClick={wake}>

@@ -108,6 +108,7 @@ export const access: Figure<'access'> = {
   },
   showsOutput: true,
   speed: 1,
+  reservedHeight: 460,
   restsAfter: 1,
   hint: texts.accessHint(),
   settings: [

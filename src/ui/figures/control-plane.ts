@@ -69,6 +69,7 @@ export const request: Figure<'request'> = {
   setUp: ({ main, others }) => [[send([...others, main], 'create'), 2]],
   subject: () => ({ name: 'request' }),
   speed: 1,
+  reservedHeight: 580,
   restsAfter: 2,
   hint: texts.requestHint(),
   buttons: [
@@ -266,6 +267,7 @@ export const choice: Figure<'choice'> = {
   ],
   subject: (state) => ({ name: 'choice', pod: podKey(newPod(state)) }),
   speed: 1,
+  reservedHeight: 520,
   restsAfter: 5,
   hint: texts.choiceHint(),
   settings: [

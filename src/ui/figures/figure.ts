@@ -76,6 +76,11 @@ export interface Figure<Name extends CloseUpName = CloseUpName> {
   readonly speed: number;
   /** The simulation pauses this many simulated seconds after the reader's last action. */
   readonly restsAfter: number;
+  /**
+   * For a figure that gets taller when it's used: its greatest height in the article's column, in
+   * pixels. It starts at that height, so that the text below it doesn't move.
+   */
+  readonly reservedHeight?: number;
   /** Describes what the reader can do. It's shown until there's another caption to show. */
   readonly hint: Sentence;
   /** The initial selection. */

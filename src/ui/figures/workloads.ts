@@ -120,6 +120,7 @@ export const life: Figure<'life'> = {
   },
   subject: ({ main }) => ({ name: 'life', pod: podKey(main) }),
   speed: 5,
+  reservedHeight: 535,
   restsAfter: 80,
   hint: texts.lifeHint(),
   settings: [
@@ -231,6 +232,7 @@ export const clocks: Figure<'clocks'> = {
   },
   subject: () => ({ name: 'clocks', node: lostNode }),
   speed: 20,
+  reservedHeight: 520,
   restsAfter: 380,
   hint: texts.clocksHint(),
   settings: [
@@ -287,6 +289,7 @@ export const rollout: Figure<'rollout'> = {
   ],
   subject: ({ main }) => ({ name: 'rollout', ref: refTo(main) }),
   speed: 2,
+  reservedHeight: 630,
   restsAfter: 40,
   hint: texts.rolloutHint(),
   settings: [
@@ -369,6 +372,7 @@ export const volume: Figure<'volume'> = {
   setUp: (state) => [[applyAll(state), 25]],
   subject: ({ main }) => ({ name: 'volume', ref: refTo(main) }),
   speed: 2,
+  reservedHeight: 480,
   restsAfter: 30,
   hint: texts.volumeHint(),
   buttons: [
