@@ -78,6 +78,8 @@ interface FetchOptions {
 }
 
 const hintAfterMs = 3000;
+/** Linux gives up on an unanswered connection after about this long (`tcp_syn_retries`). */
+const kernelConnectMs = 130_000;
 
 /**
  * Service and pod addresses aren't reachable from the laptop, so a call hangs for minutes. The real
@@ -231,7 +233,7 @@ function* transfer(
   if (body !== undefined && headers['content-type'] === undefined)
     headers['content-type'] = 'application/x-www-form-urlencoded';
 
-  const connectMs = Number(values.get('connect-timeout')?.[0]) * 1000 || 130_000;
+  const connectMs = Number(values.get('connect-timeout')?.[0]) * 1000 || kernelConnectMs;
   const totalMs = Number(values.get('m')?.[0]) * 1000 || undefined;
   const silent = flags.has('s') && !flags.has('S');
   const startedMs = host.clock.nowMs();
@@ -413,6 +415,7 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
   const quiet = flags.has('q');
   const timeoutMs = Number(values.get('T') ?? 900) * 1000;
   const bodyMethod = values.has('post-data') ? 'POST' : 'GET';
+  const startedMs = host.clock.nowMs();
   let fetched = bodyMethod === 'GET' ? downloaded(host, target) : undefined;
   try {
     const [address] =
@@ -429,16 +432,19 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
         },
         ...(values.has('post-data') ? { body: values.get('post-data') as string } : {}),
       },
-      { connectMs: timeoutMs, totalMs: timeoutMs, address },
+      { connectMs: Math.min(timeoutMs, kernelConnectMs), totalMs: timeoutMs, address },
     );
   } catch (error) {
+    const isOwnTimeout =
+      timeoutMs <= kernelConnectMs || host.clock.nowMs() - startedMs >= timeoutMs;
     if (error instanceof DnsError) host.output.error(`wget: bad address '${url.host}'\n`);
-    else if (error instanceof NetworkError && error.code === 'ETIMEDOUT')
+    else if (error instanceof NetworkError && error.code === 'ETIMEDOUT' && isOwnTimeout)
       host.output.error('wget: download timed out\n');
     else if (error instanceof NetworkError) {
       const reasons: Record<string, string> = {
         ECONNREFUSED: 'Connection refused',
         ECONNRESET: 'Connection reset by peer',
+        ETIMEDOUT: 'Connection timed out',
       };
       host.output.error(
         `wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`,
