@@ -40,3 +40,19 @@ export function findKnownImage(repository: string, tag: string): KnownImage | un
     ? undefined
     : known;
 }
+
+/**
+ * Whether the tag is a version of an official image that's far beyond its newest, such as
+ * `nginx:1.277`. The margins leave room for years of real releases.
+ */
+export function isImplausibleVersion(repository: string, tag: string): boolean {
+  const newest = findKnownImage(repository, tag)?.newest;
+  const version = /^(\d+)(?:\.(\d+))?(?:[.-]|$)/.exec(tag);
+  if (!repository.startsWith('docker.io/library/') || newest === undefined || version === null)
+    return false;
+
+  const [newestMajor = 0, newestMinor = 0] = newest.split('.').map(Number);
+  const [major, minor] = [Number(version[1]), Number(version[2] ?? 0)];
+
+  return major > 3 * newestMajor + 2 || minor > newestMinor + 30;
+}

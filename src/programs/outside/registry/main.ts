@@ -13,6 +13,7 @@ import {
   missingImages,
 } from '#wire/missing-images.ts';
 import { packageFolder, packageHost } from '#images/package-repository.ts';
+import { isImplausibleVersion } from '#images/known/known-images.ts';
 import type { ImageContent } from '#images/image-content.ts';
 import { findOwner, isWrongPassword, rememberLogin, userOf } from './accounts.ts';
 import type { RegistryEvent } from './events.ts';
@@ -170,6 +171,8 @@ function find(
 
   const missing = findMissingImage(`${full}${isDigest ? '@' : ':'}${reference}`, readMissing(host));
   if (missing === undefined) {
+    if (isImplausibleVersion(full, reference)) return 'no such tag';
+
     const image = publicImage(full, reference);
     const isUnpushed =
       image.isStandIn === true && host.disk.read(`${builtFolder}/${full}/${reference}`) === true;
