@@ -24,7 +24,9 @@ import { localPathProvisioner } from '#programs/addons/local-path-provisioner/ma
 import { controller as metallbController } from '#programs/addons/metallb/controller.ts';
 import { speaker as metallbSpeaker } from '#programs/addons/metallb/speaker.ts';
 import { metricsServer } from '#programs/addons/metrics-server/main.ts';
-import { minikube } from '#programs/tools/minikube/main.ts';
+import { k3d, kind } from '#programs/tools/local-cluster/kind-and-k3d.ts';
+import { minikube } from '#programs/tools/local-cluster/minikube.ts';
+import { portRelay } from '#programs/tools/local-cluster/port-relay.ts';
 import { nfsd } from '#programs/node/nfsd/main.ts';
 import { sampleApiserver } from '#programs/addons/sample-apiserver/main.ts';
 import { shellPrograms } from '#programs/tools/shell/programs.ts';
@@ -50,6 +52,8 @@ const tools: ReadonlyMap<string, Program> = new Map(
     hpaExample,
     httpd,
     imageServer,
+    k3d,
+    kind,
     kubeadm,
     localPathProvisioner,
     memberReplacer,
@@ -59,6 +63,7 @@ const tools: ReadonlyMap<string, Program> = new Map(
     minikube,
     nfsd,
     podman,
+    portRelay,
     sampleApiserver,
     standIn,
     traefik,

@@ -10,7 +10,7 @@ const adviceByTools: Readonly<Record<string, string | undefined>> = {
     'Change the manifest by hand: kubectl explain lists the fields of each version.',
   kustomize: 'Use kubectl kustomize.',
   'yum dnf snap dpkg apt-key': 'Machines have apt-get.',
-  'kind k3d k3s microk8s eksctl kops vagrant': 'You already have a cluster.',
+  'k3s microk8s eksctl kops vagrant': 'You already have a cluster.',
   'argocd flux istioctl kompose linkerd skaffold terraform': undefined,
   'brew go gradle java make mvn npm pip pip3 python': undefined,
   lsof: 'Use netstat or ss.',

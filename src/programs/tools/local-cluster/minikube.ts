@@ -1,23 +1,20 @@
 // The minikube commands that tutorials use on an already running cluster. It works through kubectl
 // and ssh, and its machine is the first node.
-import type { Node, Service } from '#api/generated/core-v1.ts';
+import type { Service } from '#api/generated/core-v1.ts';
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import { runAttached } from '#client/attached.ts';
 import { readOptions } from '#client/options.ts';
-import { FlagError } from '#client/scan-flags.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { addons } from './addons.ts';
-
-class MinikubeError extends Error {}
+import { addons } from './minikube-addons.ts';
+import { describeCluster, kubectl, listNodes, report, run, ToolError } from './shared.ts';
 
 /** The options of `minikube start` that only apply when it creates a cluster. */
 const creationOptions = [
   'memory',
   'cpus',
   'disk-size',
-  'nodes',
   'kubernetes-version',
   'container-runtime',
   'network-plugin',
@@ -33,34 +30,11 @@ const alternatives = new Map([
   ['image', 'Any image name can be pulled here, and an unknown image runs as a stand-in.'],
 ]);
 
-/** Returns the program's output. */
-function* run(host: Host, line: string, stdin = ''): Task<string> {
-  const [program = '', ...args] = line.split(' ');
-  const input = host.tasks.mailbox<string>();
-  input.put(stdin);
-  input.close();
-
-  const printed = { stdout: '', stderr: '' };
-  const child = host.spawnChild({
-    program,
-    args,
-    input,
-    onOutput: (stream, text) => (printed[stream] += text),
-  });
-  if ((yield* child.wait()).code !== 0) throw new MinikubeError(printed.stderr.trim());
-  return printed.stdout;
-}
-
-const kubectl = (host: Host, line: string, stdin?: string): Task<string> =>
-  run(host, `kubectl ${line}`, stdin);
-
 function* findMachine(
   host: Host,
 ): Task<{ readonly name: string; readonly ip: string; readonly isReady: boolean }> {
-  const [node] = (
-    JSON.parse(yield* kubectl(host, 'get nodes -o json')) as { readonly items: readonly Node[] }
-  ).items;
-  if (node === undefined) throw new MinikubeError('The cluster has no node.');
+  const [node] = yield* listNodes(host);
+  if (node === undefined) throw new ToolError('The cluster has no node.');
 
   const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
   return {
@@ -71,10 +45,10 @@ function* findMachine(
 }
 
 /**
- * Sets up what courses expect afterward: a cluster and a context named minikube, and the cluster's
+ * Sets up what courses expect afterward: a cluster and a context named after the profile, and the cluster's
  * CA in ~/.minikube.
  */
-function* start(host: Host): Task<string> {
+function* start(host: Host, profile: string, nodes: number): Task<string> {
   const { name, ip } = yield* findMachine(host);
   const folder = `${host.env['HOME'] ?? '/root'}/.minikube`;
   const [server, user] = (yield* kubectl(
@@ -88,11 +62,11 @@ function* start(host: Host): Task<string> {
     );
   yield* kubectl(
     host,
-    `config set-cluster minikube --server=${server} --certificate-authority=${folder}/ca.crt`,
+    `config set-cluster ${profile} --server=${server} --certificate-authority=${folder}/ca.crt`,
   );
-  yield* kubectl(host, `config set-context minikube --cluster=minikube --user=${user}`);
-  yield* kubectl(host, 'config use-context minikube');
-  return `* Terrarium's cluster is already running, and ${name} plays minikube's machine.\n* Done! kubectl is configured to use "minikube" cluster.`;
+  yield* kubectl(host, `config set-context ${profile} --cluster=${profile} --user=${user}`);
+  yield* kubectl(host, `config use-context ${profile}`);
+  return `* ${yield* describeCluster(host, nodes)} ${name} acts as minikube's machine.\n* Done! kubectl is configured to use "${profile}" cluster.`;
 }
 
 function* status(host: Host): Task<string> {
@@ -128,13 +102,13 @@ function* service(host: Host, args: readonly string[]): Task<string> {
     values,
     operands: [name],
   } = readOptions(args, 'n|namespace= url');
-  if (name === undefined) throw new MinikubeError('You must specify a service name');
+  if (name === undefined) throw new ToolError('You must specify a service name');
   if (name === 'list') return yield* listServices(host, values.get('n'));
 
   const namespace = values.get('n') ?? 'default';
   const found = yield* kubectl(host, `get service ${name} -n ${namespace} -o json`);
   const urls = urlsOf(JSON.parse(found) as Service, (yield* findMachine(host)).ip);
-  if (urls.length === 0) throw new MinikubeError(`service ${namespace}/${name} has no node port`);
+  if (urls.length === 0) throw new ToolError(`service ${namespace}/${name} has no node port`);
   return urls.join('\n');
 }
 
@@ -154,7 +128,7 @@ function* changeAddons(host: Host, args: readonly string[]): Task<string> {
 
   const addon = addons.get(name);
   if (addon === undefined || (verb !== 'enable' && verb !== 'disable'))
-    throw new MinikubeError(
+    throw new ToolError(
       notSimulated(
         `minikube addons ${args.join(' ')}`,
         `It can enable and disable ${[...addons.keys()].join(', ')}.`,
@@ -184,7 +158,7 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
   if (command === 'addons') return yield* changeAddons(host, args);
   if (command === 'tunnel') return yield* tunnel(host);
   if (!['ip', 'status', 'start', 'version'].includes(command))
-    throw new MinikubeError(
+    throw new ToolError(
       notSimulated(
         `minikube ${command}`.trim(),
         alternatives.get(command) ??
@@ -192,7 +166,7 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
       ),
     );
 
-  const startOptions = `driver|vm-driver= vm? addons= ${creationOptions.join('= ')}=`;
+  const startOptions = `p|profile= n|nodes= driver|vm-driver= vm? addons= ${creationOptions.join('= ')}=`;
   const { values, lists } = readOptions(args, command === 'start' ? startOptions : '');
   for (const name of creationOptions)
     if (values.has(name)) host.output.error(`! --${name} has no effect on Terrarium's cluster.\n`);
@@ -200,27 +174,20 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
     host.output.write(`${yield* changeAddons(host, ['enable', addon])}\n`);
   if (command === 'version') return 'minikube version: v1.38.1\ncommit: terrarium';
   if (command === 'status') return yield* status(host);
-  return command === 'ip' ? (yield* findMachine(host)).ip : yield* start(host);
+  if (command === 'ip') return (yield* findMachine(host)).ip;
+  return yield* start(host, values.get('p') ?? 'minikube', Number(values.get('n') ?? 1));
 }
 
 export const minikube: Program = {
   name: 'minikube',
   *main(host, [command = '', ...args]) {
     const passed = args[0] === '--' ? args.slice(1) : args;
-    try {
-      if (command === 'kubectl')
-        return yield* runAttached(host, { program: 'kubectl', args: passed });
-      if (command === 'ssh')
-        return yield* runAttached(host, {
-          program: 'ssh',
-          args: [(yield* findMachine(host)).ip, ...passed],
-        });
-      host.output.write(`${yield* answer(host, command, args)}\n`);
-      return 0;
-    } catch (error) {
-      if (!(error instanceof MinikubeError || error instanceof FlagError)) throw error;
-      host.output.error(`${error.message}\n`);
-      return 1;
-    }
+    if (command === 'kubectl')
+      return yield* runAttached(host, { program: 'kubectl', args: passed });
+    if (command !== 'ssh') return yield* report(host, answer(host, command, args));
+
+    // If there's no node, the error ends the process with its message.
+    const { ip } = yield* findMachine(host);
+    return yield* runAttached(host, { program: 'ssh', args: [ip, ...passed] });
   },
 };
