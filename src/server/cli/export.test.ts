@@ -20,6 +20,13 @@ test('a second export replaces the first, and keeps the files of the site', () =
   expect(readFileSync(join(site, 'embed.js'), 'utf8')).toBe('2');
 });
 
+test('it leaves out what a static host never serves', () => {
+  const site = folderWith({});
+  const names = ['embed.js', 'embed.js.br', 'embed.js.gz', 'serve.mjs'];
+  exportPage(folderWith(Object.fromEntries(names.map((name) => [name, '']))), site);
+  expect(readdirSync(site).sort()).toEqual(['.terrarium-export.json', 'embed.js']);
+});
+
 test("it writes nothing if a file isn't ours, or has been edited", () => {
   const build = folderWith({ 'embed.js': '', 'index.html': 'ours' });
   const site = folderWith({ 'index.html': 'theirs' });

@@ -17,6 +17,8 @@ import * as v from 'valibot';
  * Lists the exported files with their hashes, so that the next export can identify which are ours.
  */
 const recordName = '.terrarium-export.json';
+/** Static hosts compress files themselves, and never serve our precompressed copies. */
+const onlyForOurServer = /^\.|^serve\.mjs$|\.(br|gz)$/;
 const usage = `terrarium export DIR   writes the static files into DIR, such as static/terrarium`;
 
 function hashOf(path: string): string | undefined {
@@ -50,7 +52,7 @@ function findOurFiles(target: string): string[] {
 export function exportPage(source: string, target: string): number {
   if (!existsSync(join(source, 'embed.js'))) throw new Error('Build the page first: npm run build');
 
-  const names = listFiles(source).filter((name) => !name.startsWith('.') && name !== 'serve.mjs');
+  const names = listFiles(source).filter((name) => !onlyForOurServer.test(name));
   const hashes = Object.fromEntries(names.map((name) => [name, hashOf(join(source, name))]));
   const ours = findOurFiles(target);
   const conflicts = names.filter((name) => {
