@@ -10,10 +10,14 @@ export interface BlockState {
   readonly exitCode: number | undefined;
   /** Whether the block has opened an editor or a prompt in the terminal. */
   readonly isInteractive: boolean;
+  /** Whether something wasn't simulated. A real failure outranks that. */
   readonly isNotSimulated: boolean;
+  /** The add-ons that were started for this block. */
+  readonly addOns?: readonly string[];
 }
 
 const maxOutputLength = 100_000;
+const maxMessageLength = 4000;
 const clearScreen = '\u001b[2J';
 const terminalCodes =
   /\u001b\[[\d;?]*[A-Za-z]|\u001b\][^\u0007\u001b]*(\u0007|\u001b\\)|[^\P{Cc}\n\t]/gu;
@@ -22,14 +26,32 @@ const interrupted = 130;
 
 export const withoutTerminalCodes = (text: string): string => text.replace(terminalCodes, '');
 
+/**
+ * Whether a command failed because of something that we don't simulate. It's the last message that
+ * counts, because a warning about an unsupported field can come before a real error.
+ */
+function endsWithRefusal(output: string): boolean {
+  const messages = withoutTerminalCodes(output)
+    .split('\n')
+    .filter(
+      (line) => !/^(command terminated with |pod .* (deleted|terminated)|See '|\s*$)/.test(line),
+    );
+  const last = messages.at(-1) ?? '';
+
+  return saysNotSimulated(last) && !last.startsWith('Warning:');
+}
+
 export class BlockRun {
   /** The root event of each command, for its story. */
   readonly events: EventId[] = [];
-  /** The terminals in which its commands are still running. */
-  readonly terminals = new Set<TerminalState>();
+  /** The terminals in which its commands are still running, with the end of each one's output. */
+  readonly terminals = new Map<TerminalState, string>();
   isStopped = false;
   /** The first nonzero exit code. */
   failure: number | undefined;
+  /** The first exit code that an unsupported feature doesn't explain. */
+  private realFailure: number | undefined;
+  private readonly addOns: string[] = [];
   private output = '';
   private isInteractive = false;
   private hasSentAll = false;
@@ -43,9 +65,10 @@ export class BlockRun {
     const hasEnded = this.hasSentAll && this.terminals.size === 0;
     return {
       output: this.output,
-      exitCode: hasEnded ? (this.failure ?? 0) : undefined,
+      exitCode: hasEnded ? (this.realFailure ?? this.failure ?? 0) : undefined,
       isInteractive: this.isInteractive,
-      isNotSimulated: saysNotSimulated(this.output),
+      isNotSimulated: this.realFailure === undefined && saysNotSimulated(this.output),
+      addOns: this.addOns,
     };
   }
 
@@ -57,17 +80,33 @@ export class BlockRun {
 
   /** Collects the terminal's output until its command exits, or until `detach`. */
   attach(terminal: TerminalState): void {
-    this.terminals.add(terminal);
-    terminal.onPrint = (text) => this.print(text);
+    this.terminals.set(terminal, '');
+    terminal.onPrint = (text) => {
+      this.terminals.set(terminal, (this.terminals.get(terminal) + text).slice(-maxMessageLength));
+      this.print(text);
+    };
+
     terminal.onExit = () => this.detach(terminal, terminal.exitCode);
   }
 
   detach(terminal: TerminalState, exitCode: number): void {
-    if (!this.terminals.delete(terminal)) return;
+    const output = this.terminals.get(terminal);
+    if (output === undefined) return;
+
+    this.terminals.delete(terminal);
     terminal.onPrint = terminal.onExit = undefined;
     if (this.isStopped) this.failure ??= interrupted;
-    else if (exitCode !== 0) this.failure ??= exitCode;
+    else if (exitCode !== 0) {
+      this.failure ??= exitCode;
+      if (!endsWithRefusal(output)) this.realFailure ??= exitCode;
+    }
+
     this.setInteractive(terminal.innerPrompt !== undefined);
+  }
+
+  noteAddOn(name: string): void {
+    this.addOns.push(name);
+    this.onChange();
   }
 
   setInteractive(isInteractive: boolean): void {
@@ -77,8 +116,9 @@ export class BlockRun {
 
   /** Called when the cluster rejects a command. */
   fail(message: string): void {
-    for (const terminal of this.terminals) this.detach(terminal, 1);
+    for (const terminal of this.terminals.keys()) this.detach(terminal, 1);
     this.failure ??= 1;
+    this.realFailure ??= 1;
     this.print(`${message}\n`);
   }
 

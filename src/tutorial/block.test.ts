@@ -111,6 +111,32 @@ test('a manifest never takes the name of a file that is already in use', () => {
   });
 });
 
+test('a manifest is a new version of the file that has the same objects', () => {
+  const apply = { text: 'kubectl apply -f other.yaml -f ns.yaml' };
+  const other = { text: manifest.replace('shop', 'other'), caption: 'other.yaml' };
+  const second = { text: `${manifest}  labels: {a: b}` };
+  const blocks = parseBlocks([{ text: manifest, caption: 'ns.yaml' }, other, apply, second, apply]);
+  expect(blocks[3]).toMatchObject({ kind: 'file', name: 'ns.yaml' });
+});
+
+test.each([manifest, 'replicaCount: 2\n'])('saving %j replaces the editor before it', (text) =>
+  expect(parseBlocks([{ text: 'mkdir a\nvi a.yaml' }, { text, language: 'yaml' }])).toEqual([
+    { kind: 'shell', commands: ['mkdir a'] },
+    { kind: 'file', name: 'a.yaml', text },
+  ]),
+);
+
+test.each([
+  ['vi a.yaml', 'spec:\n  replicas: 2'],
+  ['vi /etc/hosts', '10.0.0.1 web'],
+  ['helm show values x > a.yaml\nvi a.yaml', 'replicaCount: 2'],
+])('%j keeps its editor before a part of the file', (commands, text) =>
+  expect(parseBlocks([{ text: commands }, { text, language: 'yaml' }])).toEqual([
+    { kind: 'shell', commands: commands.split('\n') },
+    undefined,
+  ]),
+);
+
 test('a manifest may start with a stray space', () =>
   expect(parseBlocks([{ text: ` ${manifest}` }])).toEqual([{ kind: 'manifest', text: manifest }]));
 
@@ -133,7 +159,9 @@ test('Markdown gives each block its line, language, caption and marks', () => {
 test.each([
   ['kubectl apply -f a.yaml --filename=./b/ -f - -f https://x.io/c.yaml', ['a.yaml', 'b/']],
   ['kubectl create cm a --from-file=key=app.conf', ['app.conf']],
-  ['kubectl logs -f web; rm -f a.yaml', []],
+  ['kubectl logs -f web; kubectl exec web -- cat a.conf', []],
+  ['chmod +x bin/go && ./bin/go', ['bin/go']],
+  ['cd bin && sed -i s/a/b/ a.yaml', ['bin', 'bin/a.yaml']],
   ['echo > a.yaml && kubectl apply -f a.yaml', []],
 ])('%s reads %j', (command, paths) => expect(inputPaths(command)).toEqual(paths));
 

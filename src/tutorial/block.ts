@@ -18,13 +18,21 @@ export interface BlockSource {
 export type Block =
   | { readonly kind: 'shell'; readonly commands: readonly string[] }
   | { readonly kind: 'manifest'; readonly text: string }
-  | { readonly kind: 'file'; readonly name: string; readonly text: string };
+  | {
+      readonly kind: 'file';
+      readonly name: string;
+      readonly text: string;
+      /** Whether the reader has changed the text. */
+      readonly isEdited?: boolean;
+    };
 
 const shellLanguage = /^(sh|bash|zsh|shell|shellscript)$/;
 const outputLanguage = /^(output|log|diff|mermaid)$/;
-const windowsLanguage = /^(powershell|pwsh|ps1|cmd|bat)$/;
+export const windowsLanguage = /^(powershell|pwsh|ps1|cmd|bat)$/;
 /** Without variables, pipes, escapes or continuations, a line means the same in every shell. */
-const portableLine = /^\s*(#.*|(kubectl|helm|minikube) [^$`^|%\\]*)?$/;
+const portableLine = /^\s*(#.*|(kubectl|helm|minikube|kind|k3d|docker|curl|cd) [^$`^|%\\]*)?$/;
+/** A command after which the reader is meant to type or paste the file's contents. */
+const opensFile = /^(?:sudo )?(?:vim? |nano |code |cat *> *)(?:\.\/)?([\w./~-]+)$/;
 /** Authors and automatic highlighters also label commands with these languages. */
 const looseLanguage =
   /^(|text|txt|plain(text)?|none|fallback|console|terminal|\w+-?session|ya?ml)$/;
@@ -73,6 +81,18 @@ export function isManifest(text: string): boolean {
   return keys.every((key) => key.test(text));
 }
 
+export const documentsOf = (yaml: string): string[] =>
+  yaml.split(/^---.*/m).flatMap((document) => document.trim() || []);
+
+/** The kind and name of a YAML document's object, such as `ConfigMap color`. */
+export function objectIn(document: string): string | undefined {
+  const kind = /^kind: *(\w+)/m.exec(document)?.[1];
+  const name = /^metadata:(?:\n( +)(?:.*\n+\1)*?| *\{ *)name: *["']?([\w.-]+)/m.exec(document)?.[2];
+  return kind && name && `${kind} ${name}`;
+}
+
+const objectsIn = (yaml: string): string => documentsOf(yaml).map(objectIn).join();
+
 /** Whether the text is an excerpt, or an object as the API server prints it. */
 function isIllustration(text: string): boolean {
   const ellipsis = /(^ *(- |# *)?|: )[[(]?(\.{3,}|…)[\])]?,? *$/m;
@@ -84,8 +104,10 @@ export function parseBlock(source: BlockSource): Block | undefined {
   const language = source.language?.toLowerCase() ?? '';
   if (source.isSkipped === true || outputLanguage.test(language)) return undefined;
 
-  const text = normalize(source.text);
   const isWindows = windowsLanguage.test(language);
+  let text = normalize(source.text);
+  // Join continued lines, and drop the `.exe` of a program's name.
+  if (isWindows) text = text.replace(/ [`^]\n */g, ' ').replace(/^(\w+)\.exe /gm, '$1 ');
   if (isWindows && !text.split('\n').every((line) => portableLine.test(line))) return undefined;
 
   const comment = /^(?:#!.*\n)?(?:---\n)?(?:#|\/\/) *(?:[\w ]+: *)?(\S+) *\n/.exec(text)?.[1];
@@ -130,32 +152,86 @@ function localName(path: string, commands: readonly string[]): string {
   return words.includes(name) ? name : path;
 }
 
+/** The name that the next command gives to an unnamed script or manifest, if we can be sure of it. */
+function nameFromNextBlock(
+  block: Block,
+  text: string,
+  next: readonly string[],
+  above: readonly (Block | undefined)[],
+): string | undefined {
+  if (text.startsWith('#!')) return /chmod \S+ (?:\.\/)?([\w./-]+)/.exec(next[0] ?? '')?.[1];
+  if (block.kind !== 'manifest') return undefined;
+
+  // A new version of a file has the same objects as the previous one.
+  const applied = next.flatMap(manifestArguments);
+  const previous = above.findLast(
+    (each) =>
+      each?.kind === 'file' &&
+      applied.includes(each.name) &&
+      objectsIn(each.text) === objectsIn(text),
+  );
+  if (previous?.kind === 'file') return previous.name;
+
+  // Otherwise, the file must be one that the page hasn't mentioned yet.
+  const paths = manifestArguments(next[0] ?? '');
+  const name = onlyFileIn(paths.map((path) => path.replace(/^https?:.*\//, '')).join(' '));
+  return name === undefined || mentions(above, name) ? undefined : name;
+}
+
+const commandsOf = (block: Block | undefined) => (block?.kind === 'shell' ? block.commands : []);
+
+export const allCommands = (blocks: readonly (Block | undefined)[]): string[] =>
+  blocks.flatMap(commandsOf);
+
+const mentions = (blocks: readonly (Block | undefined)[], name: string): boolean =>
+  blocks.some((block) =>
+    (block?.kind === 'file' ? block.name : commandsOf(block).join()).includes(name),
+  );
+
 /**
- * Parses the blocks of one page. An unnamed manifest or script takes its name from the next
- * command, if that command reads a file that the page hasn't mentioned yet.
+ * Whether a block that isn't a manifest can be a whole new file, such as Helm values. Files outside
+ * the working directory usually exist already, and so do those that an excerpt comes from.
  */
+const isNewFile = (name: string, source: BlockSource, above: readonly (Block | undefined)[]) =>
+  !source.isSkipped &&
+  !isIllustration(source.text) &&
+  !/^( |spec:|metadata:|containers:)/.test(source.text) &&
+  !/^[~/]/.test(name) &&
+  !mentions(above, name);
+
+/** Parses the blocks of one page, and works out which of them are versions of which file. */
 export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined)[] {
   const blocks = sources.map(parseBlock);
-  const commands = blocks.flatMap((block) => (block?.kind === 'shell' ? block.commands : []));
-  let earlier = '';
-  return blocks.map((block, at) => {
-    if (block?.kind === 'file') earlier += ` ${block.name}`;
-    if (block?.kind === 'shell') earlier += ` ${block.commands.join(' ')}`;
-    if (block?.kind === 'file') return { ...block, name: localName(block.name, commands) };
+  const commands = allCommands(blocks);
 
-    const next = blocks[at + 1];
-    const script = normalize(sources[at]?.text ?? '');
-    if (block !== undefined && script.startsWith('#!') && next?.kind === 'shell') {
-      const name = /chmod \S+ (?:\.\/)?([\w./-]+)/.exec(next.commands[0] ?? '')?.[1];
-      if (name !== undefined) return { kind: 'file', name, text: script };
+  for (const [at, source] of sources.entries()) {
+    const block = blocks[at];
+    const text = normalize(source.text);
+    const before = commandsOf(blocks[at - 1]);
+    const opened = opensFile.exec(before.at(-1) ?? '')?.[1];
+    const withoutEditor: Block | undefined =
+      before.length > 1 ? { kind: 'shell', commands: before.slice(0, -1) } : undefined;
+
+    // After `vi NAME`, a block is the whole file, unless it's a part to change in an existing one.
+    const isContents =
+      opened !== undefined &&
+      (block === undefined
+        ? isNewFile(opened, source, [...blocks.slice(0, at - 1), withoutEditor])
+        : block.kind !== 'shell' || text.startsWith('#!'));
+
+    if (isContents) {
+      // Saving the file replaces the editor.
+      blocks[at - 1] = withoutEditor;
+      blocks[at] = { kind: 'file', name: opened, text };
+    } else if (block?.kind === 'file') {
+      blocks[at] = { ...block, name: localName(block.name, commands) };
+    } else if (block !== undefined) {
+      const name = nameFromNextBlock(block, text, commandsOf(blocks[at + 1]), blocks.slice(0, at));
+      if (name !== undefined) blocks[at] = { kind: 'file', name, text };
     }
+  }
 
-    if (block?.kind !== 'manifest' || next?.kind !== 'shell') return block;
-
-    const paths = manifestArguments(next.commands[0] ?? '');
-    const name = onlyFileIn(paths.map((path) => path.replace(/^https?:.*\//, '')).join(' '));
-    return name === undefined || earlier.includes(name) ? block : { ...block, kind: 'file', name };
-  });
+  return blocks;
 }
 
 /**

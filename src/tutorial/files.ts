@@ -2,20 +2,55 @@
 import { home, isHomeName } from '#actions/home.ts';
 import { commandLine, manifestArguments } from './commands.ts';
 
-const otherInputs =
-  /(?:--from-(?:env-)?file[ =](?:[\w.-]+=)?|(?:^|[;&|(] *)(?:cat|cd|source|bash|sh|kubectl kustomize) +|(?<!<)< +|(?:^|helm .* )(?=\.\/))([\w.~][\w./-]*)(?=[\s;)]|$)/g;
+/** Programs whose operands are files or folders. */
+const fileTools =
+  /^(cat|cd|source|\.|(ba)?sh|ls|tree|chmod|cp|mv|rm|diff|head|tail|less|more|wc|base64|vim?|nano)$/;
+const fileFlags = /(?:--from-(?:env-)?file[ =](?:[\w.-]+=)?|(?<!<)< +|kubectl kustomize +)(\S+)/g;
+/** A word that is a path, whichever program gets it. */
+const obviousPath =
+  /^\.\.?\/|\w\.(ya?ml|json|conf|properties|env|txt|html|toml|ini|sh|crt|key|pem)$/;
 
-/** The paths that the command reads but doesn't write, exactly as they appear in it. */
+/** The paths that one program of a pipeline or a list may read. */
+function operandsOf(part: string): string[] {
+  const [program = '', ...words] = part
+    .replace(/^\s*(sudo +)?/, '')
+    .trim()
+    .split(/\s+/);
+  const flagged = [...part.matchAll(fileFlags)].map(([, path = '']) => path);
+  if (/^(echo|printf|touch|mkdir)$/.test(program)) return flagged;
+
+  // The words after `--` are a command for a container.
+  const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+  const operands = own.filter((word) => !/^[-+<>]|^\d+$/.test(word));
+  if (operands.length === 0 && /^(ls|tree)$/.test(program)) return ['.'];
+
+  const paths = fileTools.test(program)
+    ? operands
+    : [program, ...operands].filter((word) => obviousPath.test(word));
+
+  return [...manifestArguments(part), ...flagged, ...paths];
+}
+
+/** The paths that the command reads but doesn't write, relative to the directory where it starts. */
 export function inputPaths(command: string): string[] {
-  const line = commandLine(command);
-  const others = [...line.matchAll(otherInputs)].map(([, path = '']) => path);
-  const written = [...line.matchAll(/(?:> *|tee | -[oO] )(?:\.\/)?([\w./-]+)/g)].map(
+  const line = commandLine(command).replace(/(^|\s)# .*|<<.*?\w+['"]?/gm, '');
+  const written = [...line.matchAll(/(?:> *|tee | -[oO] | -(?:key)?out )(?:\.\/)?([\w./-]+)/g)].map(
     ([, path]) => path,
   );
 
-  return [...new Set([...manifestArguments(command), ...others])].filter(
-    (path) => !/[:$*]/.test(path) && !written.includes(path),
-  );
+  const paths: string[] = [];
+  let directory = '';
+  for (const part of line.split(/[|;&\n()]/)) {
+    const own = operandsOf(part)
+      // A pattern needs the whole folder.
+      .map((path) => path.replace(/[^/]*\*.*/, '.').replace(/^\.\/(?=.)/, ''))
+      .filter((path) => /^[\w.~/][\w./-]*$/.test(path) && !written.includes(path))
+      .map((path) => (/^[~/]/.test(path) ? path : directory + path));
+    paths.push(...own);
+    if (/^\s*cd /.test(part) && own[0] !== undefined) directory = `${own[0]}/`;
+  }
+
+  return [...new Set(paths)];
 }
 
 /**

@@ -117,11 +117,35 @@ function findUnsetNames(command: string, variables: readonly string[]): string[]
   );
 }
 
-/** `variables` are the names that are set in the shell, if they are known. */
+/** Rotates identical lists of choices, so that each placeholder defaults to a different object. */
+function spreadChoices(placeholders: readonly Placeholder[]): Placeholder[] {
+  return placeholders.map(({ text, choices }, at) => {
+    const rivals = placeholders
+      .slice(0, at)
+      .filter((each) => each.choices.join() === choices.join());
+    return { text, choices: [...choices.slice(rivals.length), ...choices.slice(0, rivals.length)] };
+  });
+}
+
+/**
+ * A generated name stands for one object throughout the page. So the object that it was given before
+ * comes first, and those that other names stand for come last.
+ */
+function recallChoices({ text, choices }: Placeholder, chosen: ReadonlyMap<string, string>) {
+  const taken = new Set(chosen.values());
+  const rank = (choice: string) => (choice === chosen.get(text) ? -1 : Number(taken.has(choice)));
+  return { text, choices: choices.toSorted((a, b) => rank(a) - rank(b)) };
+}
+
+/**
+ * `variables` are the names that are set in the shell, if they are known. `chosen` has the values of
+ * earlier placeholders.
+ */
 export function findPlaceholders(
   command: string,
   objects: readonly ApiObject[],
   variables?: readonly string[],
+  chosen: ReadonlyMap<string, string> = new Map(),
 ): Placeholder[] {
   const reachable = objectsInReach(command, objects);
   const isLiteral = (text: string) =>
@@ -131,11 +155,17 @@ export function findPlaceholders(
   const line = commandLine(command).replace(/(^|\s)# .*/gm, '');
   // Don't check a manifest's addresses, because they may exist only after it's applied.
   const addresses = /^kind:/m.test(line) ? [] : findForeignAddresses(line, reachable, objects);
-  return [...texts]
+  const names = findForeignNames(line, reachable).map((each) => recallChoices(each, chosen));
+  const markedOnes = [...texts]
     .filter((text) => !isLiteral(text))
     .map((text): Placeholder => ({
       text,
       choices: [...new Set(suggest(text, command, reachable))],
-    }))
-    .concat(findForeignNames(line, reachable), findForeignNodes(line, reachable), addresses);
+    }));
+
+  return [
+    ...spreadChoices([...markedOnes, ...names]),
+    ...findForeignNodes(line, reachable),
+    ...addresses,
+  ];
 }

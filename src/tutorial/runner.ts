@@ -1,40 +1,20 @@
 // Runs blocks in a cluster's terminal, one command at a time. The page and `terrarium check` share it.
-import type { Command, HomeFile, TerminalPlace } from '#actions/command.ts';
+import type { Command } from '#actions/command.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
-import type { EventId } from '#kernel/host.ts';
-import type { Answer } from '#session/answers.ts';
-import type { Query, TerminalOutput } from '#session/protocol.ts';
 import type { BlockRun } from './block-run.ts';
 import type { Block } from './block.ts';
 import { claimsOf } from './claims.ts';
-import { commandLine, manifestArguments } from './commands.ts';
-import { homeName, inputPaths } from './files.ts';
-import { addOnKinds, findMissingAddOns } from './missing-add-ons.ts';
-import { findPlaceholders, suggestedKinds, type Placeholder } from './placeholders.ts';
+import { commandLine } from './commands.ts';
+import type { Cluster, Reader } from './context.ts';
+import { homeName } from './files.ts';
+import { fillIn } from './fill-in.ts';
+import { LabCluster } from './lab-cluster.ts';
+import { findLocalhostPorts } from './localhost-ports.ts';
+import { PageFiles } from './page-files.ts';
+import { findPlaceholders, suggestedKinds } from './placeholders.ts';
 import { TerminalState } from './terminal-state.ts';
-
-export interface Cluster {
-  /** Measures how long the runner has waited. */
-  nowMs(): number;
-  /** Advances simulated time slightly. */
-  tick(): Promise<void>;
-  send(command: Command): Promise<EventId>;
-  query<Q extends Query>(query: Q): Promise<Answer<Q> | undefined>;
-  onOutput(listener: (output: TerminalOutput) => void): void;
-}
-
-/** Supplies whatever a block is missing. */
-export interface Reader {
-  /** The text with its placeholders replaced. Undefined stops the block. */
-  fillIn(text: string, placeholders: readonly Placeholder[]): Promise<string | undefined>;
-  /** The author's file with this name, or the files in that folder. */
-  findFiles(name: string, isManifest: boolean): Promise<readonly HomeFile[]>;
-  download(url: string, place: TerminalPlace): Promise<string | undefined>;
-  /** Polled while a command runs. Returning true interrupts it and stops the block. */
-  givesUp?(waitedMs: number, isEditing: boolean): boolean;
-}
 
 /** Commands that run until they are interrupted. */
 const streaming =
@@ -44,7 +24,10 @@ const needsRunningPod = /\b(exec|logs|attach|cp|port-forward|curl|wget)\b/;
  * Commands that run on the laptop even if a pod's shell is open. Tutorials often mention exiting
  * that shell only in prose, or say "in another terminal".
  */
-const laptopOnly = /(^|\$\()(kubectl|k|helm|minikube) /;
+const laptopOnly = /(^|\$\()(kubectl|k|helm|minikube|kind|k3d) /;
+/** Commands that may connect to localhost. A script can contain anything. */
+const mayConnect = /\b(curl|wget|nc|telnet)\b|\.sh\b/;
+const addOnCheckMs = 2000;
 const streamStartMs = 2000;
 const maxSettleMs = 90_000;
 
@@ -62,16 +45,22 @@ function isChanging({ metadata, spec, status }: Pod): boolean {
 }
 
 export class Runner {
-  private readonly cluster: Cluster;
+  readonly cluster: Cluster;
   /** The terminal that holds the tutorial's variables and working directory. */
   private current = new TerminalState(1);
   private readonly terminals = new Map([[1, this.current]]);
   /** The resources that each terminal's latest command holds while it runs. */
   private readonly claims = new Map<TerminalState, readonly string[]>();
   private readonly reportedGaps = new Set<string>();
+  /** The value that the reader last chose for each placeholder. */
+  private readonly chosen = new Map<string, string>();
+  private readonly files: PageFiles;
+  /** Undefined in a plain cluster. */
+  private lab: LabCluster | undefined;
 
   constructor(cluster: Cluster) {
     this.cluster = cluster;
+    this.files = new PageFiles(cluster);
     cluster.onOutput((output) => {
       if (output.machine === 'laptop') this.terminal(output.terminal ?? 1).update(output);
     });
@@ -82,6 +71,11 @@ export class Runner {
     return this.current.innerPrompt !== undefined;
   }
 
+  /** From now on, add-ons start when they're needed, and Services answer on localhost. */
+  actAsLabCluster(): void {
+    this.lab = new LabCluster(this.cluster, () => this.openTerminal());
+  }
+
   /** Resolves when the next block may start. A streaming command keeps reporting to `run`. */
   async run(block: Block, run: BlockRun, reader: Reader): Promise<void> {
     await this.runParts(block, run, reader).catch((error: Error) => run.fail(error.message));
@@ -89,17 +83,12 @@ export class Runner {
     run.finish();
   }
 
-  /**
-   * Warns once that the output may differ from the tutorial's, because an add-on is missing or a
-   * pod's unsimulated code was treated as successful.
-   */
+  /** Warns once that a pod's unsimulated code was treated as successful. */
   async reportGaps(run: BlockRun): Promise<void> {
     const skipped = (await this.cluster.query({ query: 'skipped-steps' })) ?? [];
-    const objects = (await this.cluster.query({ query: 'objects', kinds: addOnKinds })) ?? [];
     const notes = skipped
       .map(({ container, step }) => `"${step}" in container ${container}`)
-      .map((what) => `${notSimulated(what, 'It was assumed to succeed.')}\n`)
-      .concat(findMissingAddOns(objects, run.state.output));
+      .map((what) => `${notSimulated(what, 'It was assumed to succeed.')}\n`);
 
     for (const note of notes) {
       if (!this.reportedGaps.has(note)) run.print(note);
@@ -110,8 +99,7 @@ export class Runner {
   private async runParts(block: Block, run: BlockRun, reader: Reader): Promise<void> {
     const texts = block.kind === 'shell' ? block.commands : [block.text];
     for (const [at, original] of texts.entries()) {
-      // Wait for new pods to start, as they did while the author typed the commands one by one.
-      if (at > 0 && needsRunningPod.test(commandLine(original))) await this.settle(run);
+      if (at > 0) await this.pauseBefore(original, run);
 
       const text = run.isStopped ? undefined : await this.fillIn(original, reader);
       if (text === undefined || run.isStopped) {
@@ -119,16 +107,20 @@ export class Runner {
         break;
       }
 
-      if (block.kind === 'file') await this.save(block.name, text, run, reader);
-      else if (block.kind === 'manifest')
-        await this.execute('kubectl apply -f -', run, reader, text);
+      if (block.kind === 'file') await this.save({ ...block, text }, run, reader);
+      else if (block.kind === 'manifest') await this.apply(text, run, reader);
       else await this.execute(text, run, reader);
     }
   }
 
+  /** Waits for new pods to start, as they did while the author typed a block's commands one by one. */
+  async pauseBefore(command: string, run: BlockRun): Promise<void> {
+    if (needsRunningPod.test(commandLine(command))) await this.settle(run);
+  }
+
   async stop(run: BlockRun): Promise<void> {
     run.isStopped = true;
-    for (const { place } of run.terminals)
+    for (const { place } of run.terminals.keys())
       await this.cluster.send({ do: 'interrupt', ...place, isForced: true });
   }
 
@@ -156,40 +148,49 @@ export class Runner {
     return terminal;
   }
 
+  private openTerminal(): TerminalState {
+    return this.terminal(Math.max(...this.terminals.keys()) + 1);
+  }
+
   private async fillIn(text: string, reader: Reader): Promise<string | undefined> {
-    const objects = await this.cluster.query({ query: 'objects', kinds: suggestedKinds });
+    const objects = (await this.cluster.query({ query: 'objects', kinds: suggestedKinds })) ?? [];
     const variables = await this.cluster.query({ query: 'shell-variables', ...this.current.place });
     // A shell in a pod has its own variables.
     const isInner = this.isAtInnerPrompt && !laptopOnly.test(text);
+
+    const answersOnLocalhost = (address: string) => {
+      const port = Number(/^(?:localhost|127\.0\.0\.1):(\d+)$/.exec(address)?.[1]);
+      const isForwarded = this.lab !== undefined && findLocalhostPorts(objects).has(port);
+      return isForwarded || this.holderOf(`port ${port}`) !== undefined;
+    };
+
     const placeholders = findPlaceholders(
       text,
-      objects ?? [],
+      objects,
       isInner ? undefined : (variables ?? []),
-    ).filter((each) => this.holderOf(each.text.replace(/.*:/, 'port ')) === undefined);
+      this.chosen,
+    ).filter((each) => !answersOnLocalhost(each.text));
+    if (placeholders.length === 0) return text;
 
-    return placeholders.length === 0 ? text : reader.fillIn(text, placeholders);
+    const values = await reader.chooseValues(text, placeholders);
+    if (values === undefined) return undefined;
+
+    for (const [placeholder, value] of values) this.chosen.set(placeholder, value);
+    return values.size === 0 ? text : fillIn(text, values);
   }
 
-  private async save(path: string, text: string, run: BlockRun, reader: Reader): Promise<void> {
+  private async save(block: Block & { kind: 'file' }, run: BlockRun, reader: Reader) {
+    const { name: path, text, isEdited = false } = block;
     const name = homeName(path, this.current.directory);
-    if (name) await this.cluster.send({ do: 'save', machine: 'laptop', files: [{ name, text }] });
-    else await this.execute(`mkdir -p "$(dirname ${path})" && cat > ${path}`, run, reader, text);
+    if (!name)
+      return this.execute(`mkdir -p "$(dirname ${path})" && cat > ${path}`, run, reader, text);
+
+    if (!(await this.files.save({ name, text }, isEdited, reader))) run.isStopped = true;
   }
 
-  private async supplyFiles(command: string, reader: Reader): Promise<void> {
-    for (const path of inputPaths(command)) {
-      const name = homeName(path, this.current.directory);
-      if (name === undefined) continue;
-
-      const present = (await this.cluster.query({ query: 'files' })) ?? {};
-      const names = new Set(Object.keys(present).map((each) => homeName(each, '~')));
-      if (names.has(name)) continue;
-
-      const isManifest = /\.(ya?ml|json)$/.test(name) && manifestArguments(command).includes(path);
-      const found = await reader.findFiles(name, isManifest);
-      const files = found.filter((file) => !names.has(file.name));
-      if (files.length > 0) await this.cluster.send({ do: 'save', machine: 'laptop', files });
-    }
+  private async apply(manifest: string, run: BlockRun, reader: Reader): Promise<void> {
+    await this.execute('kubectl apply -f -', run, reader, manifest);
+    if (run.failure === undefined) await this.files.noteApplied(manifest);
   }
 
   private holderOf(claim: string): TerminalState | undefined {
@@ -221,14 +222,13 @@ export class Runner {
     stdin?: string,
   ): Promise<void> {
     const isInner = this.isAtInnerPrompt && stdin === undefined && !laptopOnly.test(line);
-    if (!isInner) await this.supplyFiles(line, reader);
-
     const claims = claimsOf(line);
+    if (!isInner) await this.prepare(line, claims, run, reader);
     for (const claim of claims) await this.release(claim, run);
     if (run.isStopped) return;
 
     const copyOf = this.current.isBusy && !isInner ? this.current.number : undefined;
-    if (copyOf !== undefined) this.current = this.terminal(Math.max(...this.terminals.keys()) + 1);
+    if (copyOf !== undefined) this.current = this.openTerminal();
 
     const terminal = this.current;
     // Print the inner prompt, to show the reader that this command doesn't run on the laptop.
@@ -242,6 +242,17 @@ export class Runner {
       : { do: 'run', ...terminal.place, line, mayFetch: true, ...definedFields({ stdin, copyOf }) };
     run.events.push(await this.cluster.send(command));
     await this.follow(line, terminal, run, reader);
+    await this.lab?.startAddOns(run, reader);
+  }
+
+  /** Provides the files, add-ons and ports that a command on the laptop expects. */
+  private async prepare(line: string, claims: readonly string[], run: BlockRun, reader: Reader) {
+    await this.files.supply(line, this.current.directory, reader);
+    await this.lab?.startAddOns(run, reader, commandLine(line));
+
+    if (claims.some((claim) => claim.startsWith('port '))) await this.lab?.releasePorts();
+    else if (mayConnect.test(commandLine(line)))
+      await this.lab?.forwardPorts((port) => this.holderOf(`port ${port}`) !== undefined);
   }
 
   /** Waits until the command exits, shows a prompt, or starts streaming. */
@@ -250,6 +261,7 @@ export class Runner {
     const { place } = terminal;
     const startMs = cluster.nowMs();
     const isStreaming = streaming.test(commandLine(line));
+    let checkedMs = 0;
     while (run.terminals.has(terminal)) {
       const waitedMs = cluster.nowMs() - startMs;
       const url = terminal.wantedUrl;
@@ -271,6 +283,10 @@ export class Runner {
         return this.stop(run);
       } else if (terminal.isEditing && !run.state.isInteractive) {
         run.setInteractive(true);
+      } else if (waitedMs >= checkedMs + addOnCheckMs) {
+        // `helm install --wait` waits for objects that it has only just created.
+        checkedMs = waitedMs;
+        await this.lab?.startAddOns(run, reader);
       }
 
       await cluster.tick();

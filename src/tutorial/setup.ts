@@ -3,17 +3,25 @@ import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import { BlockRun } from './block-run.ts';
 import type { Block } from './block.ts';
 import { splitScript } from './commands.ts';
-import type { Reader, Runner } from './runner.ts';
+import type { Reader } from './context.ts';
+import type { Runner } from './runner.ts';
 
 export interface Setup {
-  /** Names, separated by spaces or commas. */
+  /** The add-ons to start up front, separated by spaces or commas. With `none`, no others start. */
   readonly addOns: string;
+  /** Images that fail to pull, separated in the same way. */
+  readonly missingImages: string;
   readonly script: string;
 }
 
+const plain = 'none';
+const wordsOf = (list: string): string[] => list.match(/[^\s,]+/g) ?? [];
+
 function addOnBlocks(name: string): Block[] {
   if (!Object.hasOwn(addOns, name))
-    throw new Error(`add-ons: "${name}" isn't one of ${Object.keys(addOns).join(', ')}.`);
+    throw new Error(
+      `add-ons: "${name}" isn't one of ${[...Object.keys(addOns), plain].join(', ')}.`,
+    );
 
   const { kinds, manifest } = addOns[name as AddOn];
   return [kinds, manifest].flatMap((text) =>
@@ -23,12 +31,17 @@ function addOnBlocks(name: string): Block[] {
 
 /** @throws if an add-on is unknown or a command fails. */
 export async function setUp(runner: Runner, setup: Setup, reader: Reader): Promise<void> {
-  const blocks = (setup.addOns.match(/[^\s,]+/g) ?? []).flatMap(addOnBlocks);
+  const names = wordsOf(setup.addOns);
+  if (!names.includes(plain)) runner.actAsLabCluster();
+  for (const image of wordsOf(setup.missingImages))
+    await runner.cluster.send({ do: 'missing-image', image });
+
+  const blocks = names.filter((name) => name !== plain).flatMap(addOnBlocks);
   const commands = splitScript(setup.script);
   if (commands.length > 0) blocks.push({ kind: 'shell', commands });
   for (const block of blocks) {
     const run = new BlockRun();
-    await runner.run(block, run, { ...reader, fillIn: async (text) => text });
+    await runner.run(block, run, { ...reader, chooseValues: async () => new Map() });
     if (run.failure !== undefined) throw new Error(`setup failed: ${run.state.output.trim()}`);
     await runner.settle();
   }

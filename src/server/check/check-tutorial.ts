@@ -1,4 +1,4 @@
-// Runs the blocks of a Markdown tutorial in a simulated cluster, and checks each one.
+// Runs the blocks of a Markdown tutorial in a simulated cluster, and checks each command.
 import type { Run } from '#actions/run.ts';
 import type { Answer } from '#session/answers.ts';
 import { LiveRun } from '#session/live-run.ts';
@@ -7,19 +7,26 @@ import { openingMs } from '#session/opening.ts';
 import type { Query, TerminalOutput } from '#session/protocol.ts';
 import { answer, type Question } from '#session/queries.ts';
 import { BlockRun } from '#tutorial/block-run.ts';
-import { candidatesFor, parseBlocks, type Block } from '#tutorial/block.ts';
-import { fillIn } from '#tutorial/fill-in.ts';
-import { findMarkdownBlocks, markdownParser, type MarkdownBlock } from '#tutorial/markdown.ts';
-import { Runner, type Cluster, type Reader } from '#tutorial/runner.ts';
+import { allCommands, candidatesFor, parseBlocks, type Block } from '#tutorial/block.ts';
+import type { Cluster, Reader } from '#tutorial/context.ts';
+import {
+  findMarkdownBlocks,
+  markdownParser,
+  unwrapMkDocs,
+  type MarkdownBlock,
+} from '#tutorial/markdown.ts';
+import { Runner } from '#tutorial/runner.ts';
 import { setUp, type Setup } from '#tutorial/setup.ts';
+import { splitIntoSteps, type Step } from './steps.ts';
 
-export const verdicts = ['passed', 'failed', 'not simulated', 'needs input'] as const;
+export const verdicts = ['passed', 'failed', 'not simulated', 'needs input', 'skipped'] as const;
+export type StepVerdict = (typeof verdicts)[number];
 
-export interface BlockResult {
+export interface StepResult {
   readonly line: number;
-  readonly block: Block;
-  readonly verdict: (typeof verdicts)[number];
-  /** What was substituted, what is missing, or why the block was interrupted. */
+  readonly title: string;
+  readonly verdict: StepVerdict;
+  /** What was substituted, what is missing, or why the step was interrupted or skipped. */
   readonly notes: readonly string[];
   readonly output: string;
 }
@@ -31,7 +38,7 @@ export interface CheckOptions extends Pick<Reader, 'findFiles'> {
   readonly values: ReadonlyMap<string, string>;
   /**
    * Fills in a placeholder with the first matching live object, and does the same for a missing
-   * file.
+   * or outdated file.
    */
   readonly picksFirst: boolean;
   /** Simulated time between two blocks, after the pods have settled. */
@@ -69,16 +76,19 @@ function startCluster(run: Run): Cluster {
   };
 }
 
-/** Simulates the reader for one block, and records what it did. */
+/** Simulates the reader for one step, and records what it did. */
 class ScriptedReader implements Reader {
   readonly notes: string[] = [];
   needsInput = false;
+  readonly pageCommands: readonly string[];
   private readonly options: CheckOptions;
   private readonly above: readonly (Block | undefined)[];
 
-  constructor(options: CheckOptions, above: readonly (Block | undefined)[] = []) {
+  /** `at` is the index of the block that it reads. */
+  constructor(options: CheckOptions, blocks: readonly (Block | undefined)[], at: number) {
     this.options = options;
-    this.above = above;
+    this.pageCommands = allCommands(blocks);
+    this.above = blocks.slice(0, at);
   }
 
   readonly findFiles: Reader['findFiles'] = async (name, isManifest) => {
@@ -89,7 +99,7 @@ class ScriptedReader implements Reader {
     return [{ name, text }];
   };
 
-  readonly fillIn: Reader['fillIn'] = async (original, placeholders) => {
+  readonly chooseValues: Reader['chooseValues'] = async (_, placeholders) => {
     const values = new Map<string, string>();
     for (const { text, choices } of placeholders) {
       const value = this.options.picksFirst ? choices[0] : undefined;
@@ -98,7 +108,16 @@ class ScriptedReader implements Reader {
       values.set(text, value);
     }
 
-    return fillIn(original, values);
+    return values;
+  };
+
+  readonly confirmReplace: Reader['confirmReplace'] = async (name, doubt) => {
+    // There's no reader here, so any edits came from the tutorial's own commands.
+    if (doubt === 'edited') return true;
+
+    if (this.options.picksFirst) this.notes.push(`updated ${name} with the manifest above`);
+    else this.lack(`${name} is older than a manifest above. Name the file above that manifest`);
+    return this.options.picksFirst;
   };
 
   readonly download = async (url: string) =>
@@ -117,45 +136,86 @@ class ScriptedReader implements Reader {
   }
 }
 
-function judge(
-  source: MarkdownBlock,
-  run: BlockRun,
-  reader: ScriptedReader,
-): BlockResult['verdict'] {
+interface Attempt {
+  readonly step: Step;
+  readonly run: BlockRun;
+  readonly reader: ScriptedReader;
+}
+
+function verdictOf({ step, run, reader }: Attempt): StepVerdict {
+  if (step.block === undefined) return 'skipped';
   if (reader.needsInput) return 'needs input';
   if (run.state.isNotSimulated) return 'not simulated';
+  return run.failure === undefined ? 'passed' : 'failed';
+}
 
-  const hasFailed = run.failure !== undefined;
-  if (source.expectsFailure)
-    reader.notes.push(hasFailed ? 'failed as expected' : 'should have failed');
-  return hasFailed === source.expectsFailure ? 'passed' : 'failed';
+function resultOf(attempt: Attempt): StepResult {
+  const { step, run, reader } = attempt;
+  const { output, addOns = [] } = run.state;
+  const notes = [...step.notes, ...reader.notes, ...addOns.map((name) => `started ${name}`)];
+
+  return { line: step.line, title: step.title, verdict: verdictOf(attempt), notes, output };
+}
+
+/** In a block that is marked `expect-failure`, at least one command must fail. */
+function expectFailure(results: readonly StepResult[]): StepResult[] {
+  const last = results.findLast(({ verdict }) => verdict !== 'skipped');
+  const allPassed = results.every(({ verdict }) => verdict === 'passed' || verdict === 'skipped');
+
+  return results.map((result): StepResult => {
+    if (result.verdict === 'failed')
+      return { ...result, verdict: 'passed', notes: [...result.notes, 'failed as expected'] };
+    if (allPassed && result === last)
+      return { ...result, verdict: 'failed', notes: [...result.notes, 'should have failed'] };
+    return result;
+  });
+}
+
+/** Each step has its own run, so that one step's trouble can't hide the result of another. */
+async function runSteps(runner: Runner, attempts: readonly Attempt[], pauseMs: number) {
+  let previous: BlockRun | undefined;
+  for (const { step, run, reader } of attempts) {
+    if (step.block === undefined) continue;
+
+    if (previous !== undefined) await runner.pauseBefore(allCommands([step.block]).join(), run);
+    await runner.run(step.block, run, reader);
+    previous = run;
+  }
+
+  if (previous === undefined) return;
+
+  await runner.settle();
+  await runner.wait(pauseMs);
+  await runner.reportGaps(previous);
+}
+
+function readSources(markdown: string, values: CheckOptions['values']): MarkdownBlock[] {
+  return findMarkdownBlocks(markdownParser().parse(unwrapMkDocs(markdown))).map((source) => {
+    let { text } = source;
+    for (const [name, value] of values) text = text.replaceAll(name, () => value);
+    return { ...source, text };
+  });
 }
 
 /** @throws if the setup fails. */
 export async function* checkTutorial(
   markdown: string,
   options: CheckOptions,
-): AsyncGenerator<BlockResult> {
-  const sources = findMarkdownBlocks(markdownParser().parse(markdown)).map((source) => {
-    let { text } = source;
-    for (const [name, value] of options.values) text = text.replaceAll(name, () => value);
-    return { ...source, text };
-  });
+): AsyncGenerator<StepResult> {
+  const sources = readSources(markdown, options.values);
   const blocks = parseBlocks(sources);
   const runner = new Runner(startCluster(options.run));
-  await setUp(runner, options.setup, new ScriptedReader(options));
+  await setUp(runner, options.setup, new ScriptedReader(options, blocks, 0));
+
   for (const [at, source] of sources.entries()) {
-    const block = blocks[at];
-    if (block === undefined) continue;
+    const attempts = splitIntoSteps(source, blocks[at]).map((step) => ({
+      step,
+      run: new BlockRun(),
+      reader: new ScriptedReader(options, blocks, at),
+    }));
+    await runSteps(runner, attempts, options.pauseMs);
 
-    const run = new BlockRun();
-    const reader = new ScriptedReader(options, blocks.slice(0, at));
-    await runner.run(block, run, reader);
-    await runner.settle();
-    await runner.wait(options.pauseMs);
-    await runner.reportGaps(run);
-
-    const verdict = judge(source, run, reader);
-    yield { line: source.line, block, verdict, notes: reader.notes, output: run.state.output };
+    const results = attempts.map(resultOf);
+    yield* source.expectsFailure ? expectFailure(results) : results;
   }
 }

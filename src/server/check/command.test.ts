@@ -1,8 +1,8 @@
-// `terrarium check` runs a tutorial as a reader would, and reports each block with its line number.
+// `terrarium check` runs a tutorial as a reader would, and reports each command with its line number.
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { readAuthorFiles } from './author-files.ts';
 import { check } from './command.ts';
 
@@ -15,15 +15,21 @@ async function run(...args: string[]) {
   return { code: await check(['--pause=0', ...args], { log: print, error: print }), lines };
 }
 
-function post(...blocks: string[]): string {
+const fence = (text: string, language = 'sh') => `~~~${language}\n${text}\n~~~\n`;
+
+function markdown(...parts: string[]): string {
   const path = join(folder, 'post.md');
-  writeFileSync(path, blocks.map((block) => `~~~sh\n${block}\n~~~\n`).join(''));
+  writeFileSync(path, parts.join(''));
   return path;
 }
 
+const post = (...blocks: string[]): string => markdown(...blocks.map((block) => fence(block)));
+const headings = (lines: readonly string[]) =>
+  lines.slice(0, -1).map((line) => line.split('\n')[0]);
+
 test('our example tutorial passes', async () => {
-  const { code, lines } = await run('public/first-deployment.md', '--pick-first', '--strict');
-  expect(lines.at(-1)).toBe('\npassed: 10, failed: 0, not simulated: 0, needs input: 0');
+  const { code, lines } = await run('public/first-deployment.markdown', '--pick-first', '--strict');
+  expect(lines.at(-1)).toMatch(/passed: \d\d, failed: 0, not simulated: 0, needs input: 0/);
   expect(code).toBe(0);
 });
 
@@ -38,16 +44,243 @@ test('each verdict comes with its line, and a failure exits with 1', async () =>
     'true',
   );
   const { code, lines } = await run(path, '--set', '<a>=1');
-  expect(lines.slice(0, -1).map((line) => line.split('\n')[0])).toEqual([
-    ':1: passed: echo 1',
-    ':4: needs input: echo <b>',
-    ':7: not simulated: terraform apply',
-    ':10: needs input: vi a',
-    ':13: failed: echo "open …',
-    ':16: failed: false …',
-    ':20: passed: true',
+  expect(headings(lines)).toEqual([
+    ':2: passed: echo 1',
+    ':5: needs input: echo <b>',
+    ':8: not simulated: terraform apply',
+    ':11: needs input: vi a',
+    ':14: failed: echo "open',
+    ':17: failed: false',
+    ':18: passed: true',
+    ':21: passed: true',
   ]);
   expect(code).toBe(1);
+});
+
+test.each([
+  'terraform apply\nkubectl get deployment typo',
+  'kubectl get deployment typo\nterraform apply',
+  'terraform apply; kubectl get deployment typo',
+  'echo <name>\nkubectl get deployment typo',
+])('a real failure exits with 1 in %j', async (block) =>
+  expect((await run(post(block))).code).toBe(1),
+);
+
+test('a block that is expected to fail must fail', async () => {
+  const mark = '<!-- terrarium: expect-failure -->\n';
+  const { lines } = await run(markdown(mark, fence('false\ntrue'), mark, fence('true')));
+  expect(headings(lines)).toEqual([':3: passed: false', ':4: passed: true', ':8: failed: true']);
+});
+
+test("it says what it skipped and why, and runs what's inside an admonition or a first tab", async () => {
+  const indented = (text: string) => fence(text).replace(/^(?=.)/gm, '    ');
+  const { code, lines } = await run(
+    markdown(
+      `!!! note\n${indented('echo note')}\n`,
+      `=== "a"\n\n${indented('echo a')}\n=== "b"\n\n${indented('echo b')}\nText.\n`,
+      fence(
+        'kubectl get `\n  ns default\ncurl.exe -sk https://192.168.1.10:6443/livez',
+        'powershell',
+      ),
+      fence('kubectl logs $Env:POD', 'powershell'),
+      fence('$ echo a\nprinted', 'console'),
+      fence('rm -r /', 'sh no-run'),
+      '<pre>echo html</pre>\n',
+    ),
+    '--strict',
+  );
+  expect(lines.slice(0, -1)).toEqual([
+    ':3: passed: echo note',
+    ':9: passed: echo a',
+    expect.stringMatching(/^:14: skipped: .*\n.*second tab/),
+    ':20: passed: kubectl get ns default',
+    expect.stringMatching(/^:22: passed: curl -sk/),
+    expect.stringMatching(/^:24: skipped: kubectl logs.*\n.*Windows syntax/),
+    ':28: passed: echo a',
+    expect.stringMatching(/^:29: skipped: printed\n.*sample output/),
+    expect.stringMatching(/^:31: skipped: rm.*\n.*no-run/),
+    expect.stringMatching(/^:34: skipped: .*\n.*raw HTML/),
+  ]);
+  expect(code).toBe(0);
+});
+
+test("--format github annotates lines, and a command's output can't forge an annotation", async () => {
+  const path = post('true\nman ls\nprintf "5%%\\n::error::x\\n"; false');
+  const { lines } = await run(path, '--format=github');
+  expect(lines.join('\n').match(/^\s*::.*/gm)).toEqual([
+    expect.stringMatching(/^::warning file=,line=3,title=not simulated::man ls%0A/),
+    expect.stringMatching(/^::error file=,line=4,title=failed::.*%0A\| 5%25%0A\| ::error::x$/),
+  ]);
+});
+
+describe('files follow the page', () => {
+  const configMap = (name: string, value: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  value: ${value}`;
+  const applyAndRead = fence(
+    'kubectl apply -f color.yaml\nkubectl get cm -o jsonpath={..data.value}',
+  );
+
+  test('a second version replaces the first', async () => {
+    const path = markdown(
+      ...['old', 'new'].flatMap((value) => [
+        fence(configMap('color', value), 'yaml'),
+        applyAndRead,
+      ]),
+    );
+    const { lines } = await run(path, '--verbose', '--strict');
+    expect(lines[3]).toMatch(/passed: save color.yaml/);
+    expect(lines[5]).toMatch(/\| new$/);
+  });
+
+  test('applying a file never silently undoes a later version of one of its objects', async () => {
+    const path = markdown(
+      fence(
+        `cat > color.yaml <<EOF\n${configMap('a', 'old')}\n---\n${configMap('b', 'kept')}\nEOF`,
+      ),
+      applyAndRead,
+      fence(configMap('a', 'new'), 'yaml'),
+      applyAndRead,
+    );
+    expect((await run(path)).lines[4]).toMatch(/needs input.*\n.*color.yaml is older/);
+    expect((await run(path, '--verbose', '--pick-first')).lines[5]).toMatch(/\| new kept$/);
+  });
+
+  test("every command sees the author's files, until one is deleted", async () => {
+    mkdirSync(join(folder, 'bin'));
+    for (const name of ['go.sh', 'other.txt'])
+      writeFileSync(join(folder, 'bin', name), 'echo ran\n');
+
+    const path = post('chmod +x bin/go.sh\n./bin/go.sh\nls bin\nrm bin/go.sh\ncat bin/go.sh');
+    const { lines } = await run(path, '--verbose');
+    expect(lines.slice(0, -1)).toEqual([
+      ':2: passed: chmod +x bin/go.sh',
+      ':3: passed: ./bin/go.sh\n    | ran',
+      expect.stringMatching(/go.sh[^]*other.txt/),
+      ':5: passed: rm bin/go.sh',
+      expect.stringMatching(/^:6: failed/),
+    ]);
+  });
+});
+
+describe('the cluster that labs assume', () => {
+  const web = 'kubectl create deployment web --image=nginx --replicas=2';
+  const claim = `kubectl apply -f - <<EOF
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+EOF`;
+
+  async function lastOutput(...args: string[]): Promise<string | undefined> {
+    const { code, lines } = await run(...args, '--strict', '--verbose');
+    expect(code, lines.join('\n')).toBe(0);
+    return lines.at(-2);
+  }
+
+  test.each([
+    ['kind create cluster --name lab', 'kind-lab', '4 nodes instead of 1.'],
+    ['k3d cluster create lab --agents 3', 'k3d-lab', '4 nodes.'],
+    ['minikube start --nodes 2 -p lab', 'lab', '4 nodes instead of 2.'],
+  ])('%s creates its context', async (line, context, size) => {
+    const output = await lastOutput(post(`${line} && kubectl get nodes --context ${context}`));
+    expect(output).toMatch(/simulated by Terrarium[^]*w1-k8s/);
+    expect(output).toContain(size);
+  });
+
+  test('a second cluster, and settings of the first, are reported as not simulated', async () => {
+    const config = 'networking: {disableDefaultCNI: true}';
+    const { lines } = await run(
+      post(
+        `echo '${config}' > c.yaml\nkind create cluster --config c.yaml\nkind create cluster -n b`,
+      ),
+    );
+    expect(lines[1]).toMatch(/not simulated[^]*kind's networking/);
+    expect(lines[2]).toMatch(/not simulated[^]*a second cluster/);
+  });
+
+  test('a claim gets a volume of class standard', async () => {
+    const spec = { volumes: [{ name: 'a', persistentVolumeClaim: { claimName: 'a' } }] };
+    const pod = `kubectl run a --image=nginx --overrides='${JSON.stringify({ spec })}'`;
+    expect(await lastOutput(post(claim, pod, 'kubectl get pvc'))).toMatch(/Bound .* standard/);
+  });
+
+  test("a claim binds to the tutorial's own volume", async () => {
+    const volume = `kubectl apply -f - <<EOF
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: mine}, spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /a}}}
+EOF`;
+    expect(await lastOutput(post(volume, claim, 'kubectl get pvc'))).toMatch(/Bound +mine/);
+  });
+
+  test('the first kubectl top has figures', async () =>
+    expect(await lastOutput(post(web, 'kubectl top pods'))).toMatch(/web-\S+ +\d+m/));
+
+  test('a LoadBalancer answers on localhost, and gives way to a port-forward', async () => {
+    const path = post(
+      `${web}\nkubectl expose deployment web --type=LoadBalancer --port=8080 --target-port=80`,
+      'curl -sf localhost:8080',
+      'kubectl port-forward service/web 8080',
+      'curl -sf localhost:8080',
+    );
+    expect(await lastOutput(path)).toContain('Welcome to nginx');
+  });
+
+  test('an Ingress and a node port answer on localhost, and on published ports', async () => {
+    const path = post(
+      'k3d cluster create -p 8081:80@loadbalancer',
+      `${web}\nkubectl create service nodeport web --tcp=80 --node-port=30080`,
+      'kubectl create ingress web --rule="web.example/*=web:80"',
+      'curl -sf localhost:30080\ncurl -sf -H "Host: web.example" localhost',
+      'curl -sf -H "Host: web.example" localhost:8081',
+    );
+    expect(await lastOutput(path)).toContain('Welcome to nginx');
+  });
+
+  test('an add-on is left to a page that installs it, and a plain cluster gets none', async () => {
+    const ownInstall = post('kubectl top nodes', 'minikube addons enable metrics-server');
+    expect((await run(ownInstall)).lines[0]).toContain('Metrics API not available');
+    expect((await run(post('kubectl get sc standard'), '--add-ons=none')).code).toBe(1);
+  });
+});
+
+test('a mistyped version is missing, and so is an image that the author declares missing', async () => {
+  const images = ['nginx:1.277', 'nginx:1.99.9', 'shop:2', 'nginx:1.31', 'shop:1'];
+  const { lines } = await run(
+    post(
+      images.map((image, at) => `kubectl run p${at} --image=${image}`).join('\n'),
+      'kubectl get pods',
+    ),
+    '--missing-image=shop:2',
+    '--verbose',
+  );
+  expect(lines.at(-2)?.match(/p\d(?= .*(ErrImagePull|ImagePullBackOff))/g)).toEqual([
+    'p0',
+    'p1',
+    'p2',
+  ]);
+});
+
+test('different placeholders get different pods, and keep them', async () => {
+  const { lines } = await run(
+    post(
+      'kubectl create deployment web --image=nginx --replicas=3',
+      'kubectl get pod web-xxxx web-yyyy\nkubectl get pod web-xxxxx\nkubectl get pod web-yyyy',
+    ),
+    '--pick-first',
+  );
+  const [first, second, third, again] = lines.join().match(/(?<=used )\S+/g) ?? [];
+  expect(new Set([first, second, third]).size).toBe(3);
+  expect(again).toBe(second);
+});
+
+test('wget times out on a dropped connection, as curl does', async () => {
+  const policy = `kubectl apply -f - <<EOF
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}
+EOF`;
+  const { lines } = await run(
+    post(
+      `kubectl run web --image=nginx --port=80 --expose\nkubectl run box --image=busybox -- sleep 9999\n${policy}`,
+      'kubectl exec box -- wget -O- web\nkubectl exec box -- wget -T 2 -O- web',
+    ),
+  );
+  expect(lines[3]).toMatch(/failed[^]*can't connect to remote host .*: Connection timed out/);
+  expect(lines[4]).toMatch(/failed[^]*wget: download timed out/);
 });
 
 test('blocks share their shell across a streaming command, and follow a shell into a pod', async () => {
@@ -64,10 +297,10 @@ test('blocks share their shell across a streaming command, and follow a shell in
     'kubectl get pods -o name',
   );
   const { lines } = await run(path, '--verbose');
-  expect(lines[2]).toBe(':7: passed: show\n    | 1 /root/app hello');
-  expect(lines[4]).toMatch(/passed[^]*\| box\n/);
-  expect(lines[5]).toMatch(/^:17: failed/);
-  expect(lines[6]).toMatch(/passed.*\n +\| pod\/box$/);
+  expect(lines[2]).toBe(':8: passed: show\n    | 1 /root/app hello');
+  expect(lines[5]).toMatch(/passed[^]*\| box\n/);
+  expect(lines[6]).toMatch(/^:18: failed/);
+  expect(lines[7]).toMatch(/passed.*\n +\| pod\/box$/);
 });
 
 test('a command ends the earlier one that holds its port or its temporary pod', async () => {
@@ -84,43 +317,19 @@ test('a command ends the earlier one that holds its port or its temporary pod', 
 test('code that a pod skips is reported once, as not simulated', async () => {
   const job = `kubectl create job a --image=python -- python3 -c 'assert 1 == 2'`;
   const { lines } = await run(post(job, 'true'), '--pause=30');
-  expect(lines[0]).toMatch(/^:1: not simulated[^]*"python3 -c …" in container a/);
-  expect(lines[1]).toBe(':4: passed: true');
-});
-
-test('a missing add-on is named once, with a command that fixes it', async () => {
-  const claim = `kubectl apply -f - <<EOF
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-EOF`;
-  const { lines } = await run(
-    post(
-      'kubectl create service loadbalancer a --tcp=80',
-      claim,
-      'kubectl top nodes',
-      'kubectl create ingress a --rule=/=a:80',
-      'minikube tunnel',
-      'sleep 10; kubectl get service a',
-    ),
-    '--verbose',
-  );
-  expect(lines.slice(0, 5).map((line) => line.match(/(?<=addons enable )\S+/g))).toEqual([
-    ['metallb'],
-    ['storage-provisioner'],
-    ['metrics-server'],
-    ['ingress'],
-    null,
-  ]);
-  expect(lines[5]).toMatch(/LoadBalancer +\S+ +192\.168\./);
+  expect(lines[0]).toMatch(/^:2: not simulated[^]*"python3 -c …" in container a/);
+  expect(lines[1]).toBe(':5: passed: true');
 });
 
 test("an address in the simulation's own networks is never downloaded", async () => {
   const { lines } = await run(post('curl -sk https://192.168.1.10:6443/livez'), '--verbose');
-  expect(lines[0]).toMatch(/^:1: passed.*\n +\| ok$/);
+  expect(lines[0]).toMatch(/^:2: passed.*\n +\| ok$/);
 });
 
 test.each([
   ['--preset=gek', /--preset must be one of/],
   ['--nodes=-4', /--nodes must be a whole number/],
+  ['--format=xml', /--format must be/],
   ['--set=a', /expected TEXT=VALUE/],
   ['missing.md', /no such file/],
 ])('%s is bad input', async (argument, message) =>

@@ -4,15 +4,17 @@ import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { presetNames } from '#actions/run.ts';
 import { maxPageNodes, newRun } from '#session/opening.ts';
-import type { Block } from '#tutorial/block.ts';
 import { readAuthorFiles } from './author-files.ts';
-import { checkTutorial, verdicts, type BlockResult, type CheckOptions } from './check-tutorial.ts';
+import { checkTutorial, verdicts, type CheckOptions, type StepVerdict } from './check-tutorial.ts';
+import { formatAnnotation, formatText, isFailure } from './report.ts';
 
 const usage = `terrarium check FILE.md...   runs the code blocks of each file in a new cluster
 
   --preset NAME      the cluster (default)
   --nodes N          the number of nodes, instead of the preset's
-  --add-ons LIST     any of ingress, metrics, storage, load-balancer
+  --add-ons LIST     starts ingress, metrics, storage or load-balancer before they're needed;
+                     none gives a plain cluster
+  --missing-image NAME  makes an image fail to pull; repeatable
   --setup COMMANDS   runs before the first block
   --files DIR        where the files that the text mentions are (next to FILE.md)
   --base URL         reads URLs that start with this from that folder; repeatable
@@ -20,15 +22,18 @@ const usage = `terrarium check FILE.md...   runs the code blocks of each file in
   --set TEXT=VALUE   replaces a placeholder, as in --set '<name>=web'; repeatable
   --pick-first       fills other placeholders with the first live object that fits
   --pause SECONDS    simulated time between blocks, after the pods have settled (5)
-  --strict           also fails on blocks that aren't simulated or need input
-  --verbose          prints the output of every block
+  --strict           also fails on commands that aren't simulated or need input
+  --verbose          prints the output of every command
+  --format github    also prints annotations for GitHub Actions
 
-Exits with 1 if a block fails, and with 2 on bad input.`;
+Exits with 1 if a command fails, and with 2 on bad input.`;
 
 const options = {
   preset: { type: 'string', default: 'default' },
   nodes: { type: 'string' },
   'add-ons': { type: 'string', default: '' },
+  'missing-image': { type: 'string', multiple: true },
+  format: { type: 'string', default: 'text' },
   setup: { type: 'string', default: '' },
   files: { type: 'string' },
   base: { type: 'string', multiple: true },
@@ -77,27 +82,17 @@ function optionsFor(path: string, flags: Flags): CheckOptions {
   const folder = flags.files ?? dirname(path);
   return {
     run: newRun(preset, 1, nodes),
-    setup: { addOns: flags['add-ons'], script: flags.setup },
+    setup: {
+      addOns: flags['add-ons'],
+      missingImages: flags['missing-image']?.join() ?? '',
+      script: flags.setup,
+    },
     values: new Map(flags.set?.map(readPair)),
     picksFirst: flags['pick-first'],
     pauseMs: 1000 * readInteger('pause', flags.pause, 0, 3600),
     findFiles: async (name) => readAuthorFiles(folder, name),
     download: (url) => download(url, folder, flags),
   };
-}
-
-function titleOf(block: Block): string {
-  if (block.kind === 'file') return `save ${block.name}`;
-  if (block.kind === 'manifest') return 'apply the manifest';
-  return block.commands.join('\n').replace(/\n[^]*/, ' …');
-}
-
-function format(path: string, result: BlockResult, isVerbose: boolean): string {
-  const { line, verdict, block, notes } = result;
-  const output = result.output.split('\n').filter((each) => each !== '');
-  const ending = verdict === 'passed' ? [] : output.slice(-10);
-  const details = [...notes, ...(isVerbose ? output : ending).map((each) => `| ${each}`)];
-  return [`${path}:${line}: ${verdict}: ${titleOf(block)}`, ...details].join('\n    ');
 }
 
 /** Returns the exit code. */
@@ -113,25 +108,30 @@ export async function check(
     }
 
     if (paths.length === 0) throw new Error(usage);
+    if (!['text', 'github'].includes(flags.format))
+      throw new Error('--format must be text or github.');
 
-    const seen: BlockResult['verdict'][] = [];
+    const seen: StepVerdict[] = [];
     for (const path of paths) {
       for await (const result of checkTutorial(
         readFileSync(path, 'utf8'),
         optionsFor(path, flags),
       )) {
         seen.push(result.verdict);
-        io.log(format(path, result, flags.verbose));
+        io.log(formatText(path, result, flags.verbose));
+
+        const annotation = formatAnnotation(path, result, flags.strict);
+        if (flags.format === 'github' && annotation !== undefined) io.log(annotation);
       }
     }
 
-    if (seen.length === 0) throw new Error('No runnable code blocks found.');
+    if (seen.every((verdict) => verdict === 'skipped'))
+      throw new Error('No runnable code blocks found.');
 
     const count = (verdict: string) => seen.filter((each) => each === verdict).length;
     io.log(`\n${verdicts.map((verdict) => `${verdict}: ${count(verdict)}`).join(', ')}`);
 
-    const failures = flags.strict ? seen.length - count('passed') : count('failed');
-    return failures > 0 ? 1 : 0;
+    return seen.some((verdict) => isFailure(verdict, flags.strict)) ? 1 : 0;
   } catch (error) {
     io.error((error as Error).message);
     return 2;

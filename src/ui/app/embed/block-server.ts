@@ -2,7 +2,8 @@
 // results.
 import type { EventId } from '#kernel/host.ts';
 import { BlockRun } from '#tutorial/block-run.ts';
-import { Runner, type Cluster, type Reader } from '#tutorial/runner.ts';
+import type { Cluster, Reader } from '#tutorial/context.ts';
+import { Runner } from '#tutorial/runner.ts';
 import { setUp } from '#tutorial/setup.ts';
 import { Fetcher } from '../../panels/terminal/fetch-addresses.ts';
 import { messageOf } from '../../store/errors.ts';
@@ -13,6 +14,7 @@ import type { FromFrame, Question, Reply, ToFrame } from './blocks/messages.ts';
 import { EmbedStore } from './embed-store.ts';
 
 const tickMs = 25;
+const fastSpeed = 20;
 /** A block waits this long for the previous one, and then runs in its own terminal. */
 const queueMs = 3000;
 
@@ -25,14 +27,16 @@ function clusterOf(page: Page): Cluster {
     // being painted.
     nowMs: () => performance.now(),
     tick: () => sleep(tickMs),
-    async send(command) {
+    async send(command, options) {
       // Leave the story first. It shows the past, where a command would fork the run.
       leaveStory(page);
-      if (command.do === 'run') page.terminal.choose(idOf(command));
+      if (command.do === 'run' && !options?.isBackground) page.terminal.choose(idOf(command));
       return (await page.session.command(command)).event;
     },
     query: (query) => page.session.query(query),
     onOutput: (listener) => page.session.onOutput(listener),
+    setFastForward: (isOn) =>
+      page.session.control({ control: 'speed', speed: isOn ? fastSpeed : 1 }),
   };
 }
 
@@ -76,8 +80,12 @@ export class BlockServer {
     if (embed.state.problem !== undefined) throw new Error(embed.state.problem);
 
     const query = new URLSearchParams(this.page.address.search);
-    const setup = { addOns: query.get('add-ons') ?? '', script: query.get('setup') ?? '' };
-    await setUp(this.runner, setup, this.readerOf(0));
+    const setup = {
+      addOns: query.get('add-ons') ?? '',
+      missingImages: query.get('missing-images') ?? '',
+      script: query.get('setup') ?? '',
+    };
+    await setUp(this.runner, setup, this.readerOf(0, []));
   }
 
   private async receive(message: ToFrame): Promise<void> {
@@ -119,13 +127,13 @@ export class BlockServer {
   }
 
   private async run(
-    { id, block, settles }: ToFrame & { type: 'run' },
+    { id, block, settles, pageCommands }: ToFrame & { type: 'run' },
     run: BlockRun,
   ): Promise<void> {
     const { page, runner } = this;
     leaveStory(page);
     post({ type: 'state', id, state: run.state });
-    await runner.run(block, run, this.readerOf(id));
+    await runner.run(block, run, this.readerOf(id, pageCommands));
     await this.offerStory(id, run);
     if (settles) await runner.settle(run);
     // An unsupported command, such as `docker build`, doesn't count as a failure, so later blocks
@@ -147,7 +155,7 @@ export class BlockServer {
     }
   }
 
-  private readerOf(id: number): Reader {
+  private readerOf(id: number, pageCommands: readonly string[]): Reader {
     const ask = (question: Question) =>
       new Promise<Reply>((resolve) => {
         this.questions.set(id, resolve);
@@ -155,8 +163,11 @@ export class BlockServer {
       });
 
     return {
-      fillIn: async (text, placeholders) =>
-        (await ask({ wants: 'values', text, placeholders })).text,
+      pageCommands,
+      chooseValues: async (text, placeholders) =>
+        (await ask({ wants: 'values', text, placeholders })).values,
+      confirmReplace: async (name, doubt) =>
+        (await ask({ wants: 'replace', name, doubt })).isConfirmed === true,
       findFiles: async (name, isManifest) =>
         (await ask({ wants: 'files', name, isManifest })).files ?? [],
       download: async (url, place) =>

@@ -128,12 +128,13 @@ export class BlockView {
 
     const link =
       state.isInteractive && button(texts.terminal, () => this.actions.openTerminal(), 'link');
-    if (state.exitCode === undefined) return this.showStatus(link || texts.running);
+    const added = !!state.addOns?.length && `${texts.addOns(state.addOns.join(', '))} `;
+    if (state.exitCode === undefined) return this.showStatus(added, link || texts.running);
     output.dataset['exitCode'] = String(state.exitCode);
 
     const hasFailed = ![0, interrupted].includes(state.exitCode) && !state.isNotSimulated;
     this.result.toggleAttribute('data-failed', hasFailed);
-    this.end(this.summarize(state), link && ' ', link);
+    this.end(added, this.summarize(state), link && ' ', link);
   }
 
   offerStory(): void {

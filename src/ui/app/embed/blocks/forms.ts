@@ -1,7 +1,8 @@
 // The prompts that appear under a block.
-import type { Block } from '#tutorial/block.ts';
+import { objectIn, type Block } from '#tutorial/block.ts';
 import { splitScript } from '#tutorial/commands.ts';
-import { fillIn, patternOf } from '#tutorial/fill-in.ts';
+import type { Doubt } from '#tutorial/context.ts';
+import { patternOf } from '#tutorial/fill-in.ts';
 import type { Placeholder } from '#tutorial/placeholders.ts';
 import { element, type Child } from './dom.ts';
 import type { Texts } from './texts.ts';
@@ -34,7 +35,7 @@ export function editForm(block: Block, texts: Texts): Form<Block> {
     read: () =>
       block.kind === 'shell'
         ? { ...block, commands: splitScript(field.value) }
-        : { ...block, text: field.value },
+        : { ...block, text: field.value, ...(field.value !== text && { isEdited: true }) },
     other: { label: texts.cancel },
   };
 }
@@ -48,6 +49,15 @@ export function earlierForm(count: number, texts: Texts): Form<'all' | 'one'> {
   };
 }
 
+export function replaceForm(name: string, doubt: Doubt, texts: Texts): Form<boolean> {
+  return {
+    content: [element('p', {}, doubt === 'edited' ? texts.hasEdits(name) : texts.outdated(name))],
+    submit: texts.replace,
+    read: () => true,
+    other: { label: texts.keep },
+  };
+}
+
 const select = (label: string, choices: readonly string[]) =>
   element('select', { 'aria-label': label }, ...choices.map((each) => element('option', {}, each)));
 
@@ -56,7 +66,7 @@ export function placeholderForm(
   command: string,
   placeholders: readonly Placeholder[],
   texts: Texts,
-): Form<string> {
+): Form<Map<string, string>> {
   const fields = placeholders
     .map(({ text, choices }) => ({
       text,
@@ -83,7 +93,7 @@ export function placeholderForm(
   return {
     content: [element('p', {}, texts.fillIn(fields.map(({ text }) => text).join(', '))), line],
     submit: texts.run,
-    read: () => fillIn(command, new Map(fields.map(({ text, field }) => [text, field.value]))),
+    read: () => new Map(fields.map(({ text, field }) => [text, field.value])),
     other: { label: texts.cancel },
   };
 }
@@ -94,9 +104,10 @@ export function missingFileForm(
   candidates: readonly string[],
   texts: Texts,
 ): Form<string | undefined> {
-  const describe = (text: string) =>
-    /^kind: *(\w+)[^]*?\bname: *([\w.-]+)/m.exec(text)?.slice(1).join(' ') ?? name;
-  const field = select(name, candidates.map(describe));
+  const field = select(
+    name,
+    candidates.map((text) => objectIn(text) ?? name),
+  );
   return {
     content: [element('p', {}, texts.missing(name)), field],
     submit: texts.save(name),

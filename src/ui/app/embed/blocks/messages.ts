@@ -3,6 +3,7 @@
 import type { HomeFile } from '#actions/command.ts';
 import type { BlockState } from '#tutorial/block-run.ts';
 import type { Block } from '#tutorial/block.ts';
+import type { Doubt } from '#tutorial/context.ts';
 import type { Placeholder } from '#tutorial/placeholders.ts';
 import type { Settings } from '../../../store/stored-settings.ts';
 
@@ -13,17 +14,26 @@ export type Question =
       readonly placeholders: readonly Placeholder[];
     }
   | { readonly wants: 'files'; readonly name: string; readonly isManifest: boolean }
+  | { readonly wants: 'replace'; readonly name: string; readonly doubt: Doubt }
   | { readonly wants: 'download'; readonly url: string };
 
 export interface Reply {
   readonly text?: string | undefined;
   readonly files?: readonly HomeFile[];
+  readonly values?: ReadonlyMap<string, string> | undefined;
+  readonly isConfirmed?: boolean | undefined;
 }
 
 /** `id` identifies one run of one block. The author's setup commands have id 0. */
 export type ToFrame =
   /** With `settles`, `released` is sent only after the pods have settled. */
-  | { readonly type: 'run'; readonly id: number; readonly block: Block; readonly settles: boolean }
+  | {
+      readonly type: 'run';
+      readonly id: number;
+      readonly block: Block;
+      readonly settles: boolean;
+      readonly pageCommands: readonly string[];
+    }
   | { readonly type: 'stop' | 'explain'; readonly id: number }
   | { readonly type: 'reply'; readonly id: number; readonly reply: Reply }
   | { readonly type: 'appearance'; readonly settings: Settings }

@@ -1,11 +1,11 @@
 // Makes the code blocks of a page runnable. They all share one cluster (docs/tutorials.md).
 import type { HomeFile } from '#actions/command.ts';
-import { candidatesFor, parseBlocks } from '#tutorial/block.ts';
+import { allCommands, candidatesFor, parseBlocks } from '#tutorial/block.ts';
 import { fetchBelow, languageAround, themeAround, watchAppearance } from '../host-page.ts';
 import { BlockView, type BlockActions } from './block-view.ts';
 import { button } from './dom.ts';
 import { findPageBlocks, type PageBlock } from './find-blocks.ts';
-import { earlierForm, missingFileForm, placeholderForm } from './forms.ts';
+import { earlierForm, missingFileForm, placeholderForm, replaceForm } from './forms.ts';
 import type { FromFrame, Question, Reply } from './messages.ts';
 import { Panel } from './panel.ts';
 import { createStyles } from './styles.ts';
@@ -15,7 +15,7 @@ export interface BlocksOptions {
   /** A CSS selector for the content. */
   readonly selector: string;
   readonly pageUrl: URL;
-  /** Reads `preset`, `nodes`, `seed`, `add-ons` and `setup`. */
+  /** Reads `preset`, `nodes`, `seed`, `add-ons`, `missing-images` and `setup`. */
   readonly setting: (name: string) => string | null;
   /** The folder of the author's files, which we may fetch without asking. */
   readonly baseUrl: () => URL | undefined;
@@ -26,6 +26,10 @@ export interface BlocksOptions {
 }
 
 const rescanMs = 100;
+
+/** False in an inactive tab, or in a solution that the reader hasn't opened. */
+const isShown = (wrapper: Element): boolean =>
+  wrapper.clientHeight > 0 && wrapper.closest('details:not([open])') === null;
 
 export class RunnableBlocks implements BlockActions {
   private readonly options: BlocksOptions;
@@ -44,7 +48,7 @@ export class RunnableBlocks implements BlockActions {
     this.options = options;
 
     const frameUrl = new URL('?embed=blocks', options.pageUrl);
-    for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'setup']) {
+    for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'missing-images', 'setup']) {
       const value = options.setting(name);
       if (value !== null) frameUrl.searchParams.set(name, value);
     }
@@ -79,7 +83,7 @@ export class RunnableBlocks implements BlockActions {
 
     const earlier = this.above(view).filter(
       ({ runId, isPassedOver, isBusy, wrapper }) =>
-        runId === undefined && !isPassedOver && !isBusy && wrapper.clientHeight > 0,
+        runId === undefined && !isPassedOver && !isBusy && isShown(wrapper),
     );
     const choice =
       earlier.length === 0 ? 'one' : await view.ask(earlierForm(earlier.length, this.texts));
@@ -189,7 +193,9 @@ export class RunnableBlocks implements BlockActions {
     const id = (view.runId = ++this.lastRunId);
     view.begin(this.panel.isReady ? this.texts.running : this.texts.starting);
     this.panel.load();
-    this.panel.send({ type: 'run', id, block: view.block, settles });
+
+    const pageCommands = allCommands(this.views.map(({ block }) => block));
+    this.panel.send({ type: 'run', id, block: view.block, settles, pageCommands });
     return new Promise((resolve) => this.releases.set(id, resolve));
   }
 
@@ -236,12 +242,17 @@ export class RunnableBlocks implements BlockActions {
 
   private async answer(question: Question, view: BlockView | undefined): Promise<Reply> {
     if (question.wants === 'download') return { text: await this.fetch(question.url) };
-    if (question.wants === 'values') {
+    if (question.wants !== 'files') {
       if (view === undefined) return {};
+
       this.pointTo(view);
-      return {
-        text: await view.ask(placeholderForm(question.text, question.placeholders, this.texts)),
-      };
+      return question.wants === 'values'
+        ? {
+            values: await view.ask(
+              placeholderForm(question.text, question.placeholders, this.texts),
+            ),
+          }
+        : { isConfirmed: await view.ask(replaceForm(question.name, question.doubt, this.texts)) };
     }
 
     const { name } = question;

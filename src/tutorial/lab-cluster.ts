@@ -1,0 +1,103 @@
+// Makes the cluster behave like the local ones that labs assume. Each add-on starts when it's first
+// needed, which keeps the first command fast, and Services answer on localhost.
+import { definedFields } from '#api/meta/defined-fields.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import type { BlockRun } from './block-run.ts';
+import type { Cluster, Reader } from './context.ts';
+import { findLocalhostPorts } from './localhost-ports.ts';
+import { addOnKinds, findNeededAddOns, type LabAddOn } from './needed-add-ons.ts';
+import type { TerminalState } from './terminal-state.ts';
+
+const background = { isBackground: true } as const;
+/** How long the relay takes to open its ports, or to close them. */
+const relayMs = 100;
+
+export class LabCluster {
+  private readonly cluster: Cluster;
+  private readonly openTerminal: () => TerminalState;
+  private installer: TerminalState | undefined;
+  /** An add-on is started only once, so that a tutorial can delete it. */
+  private readonly started = new Set<LabAddOn>();
+  /** Installations share a terminal, so each waits for the previous one. */
+  private installing: Promise<void> = Promise.resolve();
+  private relay: TerminalState | undefined;
+  private relayArguments = '';
+
+  constructor(cluster: Cluster, openTerminal: () => TerminalState) {
+    this.cluster = cluster;
+    this.openTerminal = openTerminal;
+  }
+
+  /** Resolves when the add-ons that the objects or `nextCommand` need are ready. */
+  async startAddOns(run: BlockRun, reader: Reader, nextCommand = ''): Promise<void> {
+    for (const addOn of findNeededAddOns(await this.objects(), nextCommand, reader.pageCommands)) {
+      if (this.started.has(addOn)) continue;
+
+      this.started.add(addOn);
+      run.noteAddOn(addOn.name);
+      this.installing = this.installing
+        .then(() => this.install(addOn))
+        .catch((error: Error) => run.fail(error.message));
+    }
+
+    await this.installing;
+  }
+
+  /** Forwards localhost's ports to the current Services, except for the ports that `isTaken`. */
+  async forwardPorts(isTaken: (port: number) => boolean): Promise<void> {
+    const wanted = [...findLocalhostPorts(await this.objects())]
+      .filter(([port]) => !isTaken(port))
+      .map(([port, target]) => `${port}=${target}`)
+      .join(' ');
+    if (wanted === this.relayArguments) return;
+
+    await this.releasePorts();
+    if (wanted === '') return;
+
+    this.relay ??= this.openTerminal();
+    this.relayArguments = wanted;
+    await this.start(this.relay, `port-relay ${wanted}`);
+    await this.pause();
+  }
+
+  /** Frees localhost's ports, for a command that opens one itself. */
+  async releasePorts(): Promise<void> {
+    if (this.relay === undefined || this.relayArguments === '') return;
+
+    this.relayArguments = '';
+    await this.cluster.send({ do: 'interrupt', ...this.relay.place }, background);
+    await this.pause();
+  }
+
+  private async objects(): Promise<readonly ApiObject[]> {
+    return (await this.cluster.query({ query: 'objects', kinds: addOnKinds })) ?? [];
+  }
+
+  private async start(terminal: TerminalState, line: string, stdin?: string): Promise<void> {
+    terminal.markBusy();
+    await this.cluster.send(
+      { do: 'run', ...terminal.place, line, ...definedFields({ stdin }) },
+      background,
+    );
+  }
+
+  private async pause(): Promise<void> {
+    const untilMs = this.cluster.nowMs() + relayMs;
+    while (this.cluster.nowMs() < untilMs) await this.cluster.tick();
+  }
+
+  /** @throws if the add-on doesn't become ready. */
+  private async install({ name, line, stdin }: LabAddOn): Promise<void> {
+    const terminal = (this.installer ??= this.openTerminal());
+    let output = '';
+    terminal.onPrint = (text) => (output += text);
+
+    await this.start(terminal, line, stdin);
+    this.cluster.setFastForward?.(true);
+    while (terminal.isBusy) await this.cluster.tick();
+    this.cluster.setFastForward?.(false);
+
+    if (terminal.exitCode !== 0)
+      throw new Error(`Terrarium couldn't start ${name}: ${output.trim().split('\n').at(-1)}`);
+  }
+}

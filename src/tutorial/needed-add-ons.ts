@@ -1,0 +1,146 @@
+// The add-ons that a tutorial takes for granted because kind or minikube has them: how to tell that
+// one is needed, and how to start it.
+import type { StatefulSet } from '#api/generated/apps-v1.ts';
+import type {
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Service,
+} from '#api/generated/core-v1.ts';
+import { storage } from '#api/add-ons/storage.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { namesOf, ofKind } from './foreign-values.ts';
+
+export interface LabAddOn {
+  /** Its name for the reader. */
+  readonly name: string;
+  /** A command that installs it. If the page has one, the add-on is left to the page. */
+  readonly installedBy: RegExp;
+  /** A command that needs it, whatever the cluster's objects are. */
+  readonly usedBy?: RegExp;
+  isPresent(objects: readonly ApiObject[]): boolean;
+  /** Whether an object is waiting for it. */
+  isAwaited(objects: readonly ApiObject[]): boolean;
+  /** A shell command that exits when the add-on works. */
+  readonly line: string;
+  readonly stdin?: string;
+}
+
+/** The kinds of object that `findNeededAddOns` needs. */
+export const addOnKinds = [
+  'Deployment',
+  'HorizontalPodAutoscaler',
+  'Ingress',
+  'IngressClass',
+  'Node',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'Service',
+  'StatefulSet',
+  'StorageClass',
+];
+
+const defaultClassAnnotation = 'storageclass.kubernetes.io/is-default-class';
+
+/** kind's default class is `standard`. k3d calls the same class `local-path`. */
+const standardStorage = `${storage.replace(`${defaultClassAnnotation}: "true"`, `${defaultClassAnnotation}: "false"`)}---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: standard
+  annotations:
+    ${defaultClassAnnotation}: "true"
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+`;
+
+const has = (objects: readonly ApiObject[], kind: string) => ofKind(objects, kind).length > 0;
+
+const runs = (objects: readonly ApiObject[], name: string) =>
+  ofKind(objects, 'Deployment').some(({ metadata }) =>
+    `${metadata.namespace}/${metadata.name}`.includes(name),
+  );
+
+const rolledOut = (namespace: string, workload: string) =>
+  `kubectl rollout status -n ${namespace} ${workload} --timeout=90s`;
+
+function waitsForStorage(objects: readonly ApiObject[]): boolean {
+  const pending = ofKind<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').filter(
+    ({ status }) => status?.phase === 'Pending',
+  );
+  // A StatefulSet's claims appear only after the command that created it has exited.
+  const templates = ofKind<StatefulSet>(objects, 'StatefulSet').flatMap(
+    ({ spec }) => spec?.volumeClaimTemplates ?? [],
+  );
+  const wanted = [...pending, ...templates].map(({ spec }) => spec?.storageClassName);
+
+  const classes = ofKind(objects, 'StorageClass');
+  if (wanted.includes('standard')) return true;
+  if (wanted.includes('local-path') && !namesOf(classes).includes('local-path')) return true;
+
+  // A default class would take the claim away from a volume that the tutorial created for it.
+  const hasOwnVolume = ofKind<PersistentVolume>(objects, 'PersistentVolume').some(
+    ({ spec }) => spec?.claimRef === undefined && !spec?.storageClassName,
+  );
+  const hasDefault = classes.some(
+    ({ metadata }) => metadata.annotations?.[defaultClassAnnotation] === 'true',
+  );
+
+  return wanted.includes(undefined) && !hasDefault && !hasOwnVolume;
+}
+
+const labAddOns: readonly LabAddOn[] = [
+  {
+    name: 'local-path-provisioner',
+    installedBy: /\b(apply|create|install) .*local-path-(storage|provisioner)/,
+    usedBy: /\b(get|describe|patch) (\S+,)?(sc|storageclass(es)?)\b/i,
+    isPresent: (objects) => namesOf(ofKind(objects, 'StorageClass')).includes('standard'),
+    isAwaited: waitsForStorage,
+    // An existing claim gets the default class at the volume binder's next resync.
+    line: `kubectl apply -f - && ${rolledOut('local-path-storage', 'deployment/local-path-provisioner')} && sleep 15`,
+    stdin: standardStorage,
+  },
+  {
+    name: 'metrics-server',
+    installedBy: /\b(apply|create|install|enable) .*metrics-server/,
+    usedBy: /\b(kubectl|k) (.* )?top |metrics\.k8s\.io|\b(get|describe) .*metrics-server/,
+    isPresent: (objects) => runs(objects, 'metrics-server'),
+    isAwaited: (objects) => has(objects, 'HorizontalPodAutoscaler'),
+    // Pods have metrics only after the second scrape.
+    line: `minikube addons enable metrics-server && ${rolledOut('kube-system', 'deployment/metrics-server')} && sleep 15`,
+  },
+  {
+    name: 'MetalLB',
+    installedBy: /\b(apply|create|install|enable) .*metallb/,
+    isPresent: (objects) => runs(objects, 'metallb'),
+    isAwaited: (objects) =>
+      ofKind<Service>(objects, 'Service').some(({ spec }) => spec?.type === 'LoadBalancer'),
+    line: `minikube addons enable metallb && ${rolledOut('metallb-system', 'daemonset/speaker')} && sleep 3`,
+  },
+  {
+    name: 'ingress-nginx',
+    installedBy: /\b(apply|create|install) .*(ingress-nginx|nginx-ingress|traefik)|enable ingress/,
+    usedBy: /\bget ingressclass|\b(get|wait) .*(-n|--namespace)[ =]ingress-nginx/,
+    isPresent: (objects) => has(objects, 'IngressClass'),
+    isAwaited: (objects) => has(objects, 'Ingress'),
+    line: `minikube addons enable ingress && ${rolledOut('ingress-nginx', 'deployment/ingress-nginx-controller')} && sleep 3`,
+  },
+];
+
+/** The missing add-ons that the objects or the next command need. */
+export function findNeededAddOns(
+  objects: readonly ApiObject[],
+  nextCommand: string,
+  pageCommands: readonly string[],
+): LabAddOn[] {
+  const nodes = ofKind<Node>(objects, 'Node');
+  // A cloud has its own add-ons, and bare machines have no cluster yet.
+  if (nodes.length === 0 || nodes.some(({ spec }) => spec?.providerID !== undefined)) return [];
+
+  return labAddOns.filter(
+    (addOn) =>
+      (addOn.usedBy?.test(nextCommand) === true || addOn.isAwaited(objects)) &&
+      !addOn.isPresent(objects) &&
+      !pageCommands.some((command) => addOn.installedBy.test(command.replaceAll('\\\n', ' '))),
+  );
+}

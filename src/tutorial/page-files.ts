@@ -1,0 +1,97 @@
+// Keeps the laptop's files in step with the page: supplies the author's files when a command first
+// uses them, and saves each new version. It asks before it replaces anything that it didn't write.
+import type { HomeFile } from '#actions/command.ts';
+import { documentsOf, objectIn } from './block.ts';
+import { commandLine, manifestArguments } from './commands.ts';
+import type { Cluster, Reader } from './context.ts';
+import { homeName, inputPaths } from './files.ts';
+
+export class PageFiles {
+  private readonly cluster: Cluster;
+  /** The author's text that was last written to each file. */
+  private readonly written = new Map<string, string>();
+  /** For each file, the manifests that the Apply button has sent since it was written. */
+  private readonly appliedSince = new Map<string, readonly string[]>();
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns false if the reader chooses to keep the existing file. */
+  async save(file: HomeFile, isEdited: boolean, reader: Reader): Promise<boolean> {
+    const existing = (await this.read()).get(file.name);
+    const losesNothing = [undefined, '', file.text, this.written.get(file.name)].includes(existing);
+    if (!losesNothing && !(await reader.confirmReplace(file.name, 'edited'))) return false;
+
+    await this.write([file]);
+    if (isEdited) this.written.delete(file.name);
+    return true;
+  }
+
+  async noteApplied(manifest: string): Promise<void> {
+    for (const name of (await this.read()).keys())
+      this.appliedSince.set(name, [...(this.appliedSince.get(name) ?? []), manifest]);
+  }
+
+  /** Prepares the files that the command reads. */
+  async supply(command: string, directory: string, reader: Reader): Promise<void> {
+    const manifests = manifestArguments(command);
+    const applies = / (apply|replace) /.test(commandLine(command));
+
+    for (const path of inputPaths(command)) {
+      const name = homeName(path, directory);
+      if (name === undefined) continue;
+
+      const present = await this.read();
+      const text = present.get(name);
+      const isManifest =
+        /\.(ya?ml|json)$/.test(name) && manifests.some((each) => path.endsWith(each));
+
+      if (text !== undefined) {
+        if (isManifest && applies) await this.offerUpdate({ name, text }, reader);
+        continue;
+      }
+
+      // A file that was written before and is missing now has been deleted on purpose.
+      const isNew = (each: string) => !present.has(each) && !this.written.has(each);
+      if (!isNew(name)) continue;
+
+      const found = await reader.findFiles(name, isManifest);
+      await this.write(found.filter((file) => isNew(file.name)));
+    }
+  }
+
+  /** Applying an outdated file would undo a later block, which is rarely what the author meant. */
+  private async offerUpdate({ name, text }: HomeFile, reader: Reader): Promise<void> {
+    const applied = (this.appliedSince.get(name) ?? []).flatMap(documentsOf);
+    this.appliedSince.delete(name);
+
+    const documents = documentsOf(text);
+    const updated = documents.map((document) => {
+      const object = objectIn(document);
+      return (object && applied.findLast((each) => objectIn(each) === object)) ?? document;
+    });
+    if (updated.every((document, at) => document === documents[at])) return;
+
+    if (await reader.confirmReplace(name, 'outdated'))
+      await this.write([{ name, text: `${updated.join('\n---\n')}\n` }]);
+  }
+
+  /** The text of each file, by its name in the home folder. */
+  private async read(): Promise<Map<string, string>> {
+    const files = new Map<string, string>();
+    for (const [path, text] of Object.entries((await this.cluster.query({ query: 'files' })) ?? {}))
+      files.set(homeName(path, '~') ?? path, text);
+    return files;
+  }
+
+  private async write(files: readonly HomeFile[]): Promise<void> {
+    if (files.length === 0) return;
+
+    await this.cluster.send({ do: 'save', machine: 'laptop', files });
+    for (const { name, text } of files) {
+      this.written.set(name, text);
+      this.appliedSince.delete(name);
+    }
+  }
+}
