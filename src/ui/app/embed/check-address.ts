@@ -45,3 +45,15 @@ export function findAddressProblem(address: Address): string | undefined {
   if (second !== undefined && first !== 'yaml') return `${first} can't be combined with ${second}.`;
   return undefined;
 }
+
+/** @throws if the `moment` link can't be read. The full page would start a new cluster instead. */
+export async function checkMoment({ hash }: Address): Promise<void> {
+  if (!hash.startsWith('#run=')) return;
+
+  const [{ decodeLink, trimLink }, { problemText }] = await Promise.all([
+    import('#session/link.ts'),
+    import('../../store/read-run.ts'),
+  ]);
+  const { value, problems } = decodeLink(trimLink(hash.slice('#run='.length)));
+  if (value === undefined) throw new Error(`moment: ${problems.map(problemText).join(' ')}`);
+}

@@ -7,7 +7,7 @@ import { Store } from '../../store/store.ts';
 import type { Page } from '../../store/page.ts';
 import { messageOf } from '../../store/errors.ts';
 import { runThenTell } from '../../store/run-then-explain.ts';
-import { findAddressProblem } from './check-address.ts';
+import { checkMoment, findAddressProblem } from './check-address.ts';
 
 export interface EmbedState {
   readonly phase: 'poster' | 'starting' | 'running';
@@ -59,6 +59,7 @@ export class EmbedStore extends Store<EmbedState> {
       this.setState({ phase: 'starting' });
 
       const before = this.page.run.state.run;
+      await checkMoment(this.page.address);
       await openAddress(this.page, await openingRun(this.page));
       await this.page.run.waitFor(({ run, isRecorded }) => run !== before && !isRecorded);
       this.setState({ phase: 'running' });

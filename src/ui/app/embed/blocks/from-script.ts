@@ -3,17 +3,43 @@ import { RunnableBlocks } from './runnable-blocks.ts';
 
 /** React and Vue hydrate the server's HTML soon after load, and expect it to be unchanged. */
 const hydrationMs = 300;
+const invalid = "isn't a CSS selector";
+
+/** Why the selector can't give this page any buttons, if it can't. */
+function findSelectorProblem(selector: string): string | undefined {
+  try {
+    // A site's template also has pages without an article, but those rarely have code.
+    const isMissed = document.querySelector(selector) === null && document.querySelector('pre');
+    return isMissed ? 'matches nothing on this page' : undefined;
+  } catch {
+    return invalid;
+  }
+}
 
 export function startFromScript(script: Element, pageUrl: URL): void {
   const setting = (name: string) => script.getAttribute(`data-${name}`);
   const base = setting('base');
+  const selector = setting('run-blocks') || 'body';
   const blocks = new RunnableBlocks({
-    selector: setting('run-blocks') || 'body',
+    selector,
     pageUrl,
     setting,
     baseUrl: () => (base ? new URL(base.replace(/\/?$/, '/'), location.href) : undefined),
   });
-  const startSoon = () => setTimeout(() => blocks.start(), hydrationMs);
+
+  function start(): void {
+    const problem = findSelectorProblem(selector);
+    if (problem !== undefined) {
+      const message = `data-run-blocks: "${selector}" ${problem}.`;
+      console.error(`Terrarium: ${message}`);
+      script.dispatchEvent(new CustomEvent('error', { detail: { event: 'error', message } }));
+    }
+
+    // The content may still arrive through client-side navigation.
+    if (problem !== invalid) blocks.start();
+  }
+
+  const startSoon = () => setTimeout(start, hydrationMs);
   if (document.readyState === 'complete') startSoon();
   else addEventListener('load', startSoon, { once: true });
 }
