@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
 import { packLesson } from '#lesson/pack.ts';
 import type { TerrariumScene } from '#ui/app/embed/element.ts';
 import { expect, test as base } from './page.ts';
@@ -114,6 +115,103 @@ test('one script tag makes the blocks of a page runnable', async ({
   });
 });
 
+const openMarkdown = (page: Page, markdown: string) =>
+  page.goto(`/?tutorial#markdown=${encodeURIComponent(markdown)}`);
+
+test("a block asks before it replaces the reader's edits, and starts the add-on that it needs", async ({
+  terrarium: { page },
+  openPost,
+}) => {
+  const file = (value: string) => `<pre>${configMap('color')}data: {value: ${value}}</pre>`;
+  const apply = '<pre>kubectl apply -f color.yaml -o jsonpath={.data.value}</pre>';
+  await openPost(`${file('old')}${apply}${file('new')}${apply}<pre>kubectl top nodes</pre>`);
+
+  const block = (at: number) => page.locator('terrarium-block').nth(at);
+  const press = (at: number, name: string) =>
+    block(at).getByRole('button', { name, exact: true }).last().click();
+
+  const outputOf = async (at: number) => {
+    await block(at).locator('[data-run-block]').click();
+    return block(at).locator('[data-exit-code]');
+  };
+
+  await press(0, 'Edit');
+  await block(0)
+    .getByRole('textbox')
+    .fill(`${configMap('color')}data: {value: mine}`);
+  await press(0, 'Save as color.yaml');
+  await expect(await outputOf(1)).toHaveText('mine');
+
+  await press(2, 'Save as color.yaml');
+  await press(2, 'Keep the file');
+  await expect(block(2).getByRole('status')).toHaveText('Stopped');
+  await expect(await outputOf(3)).toHaveText('mine');
+
+  await press(2, 'Save as color.yaml');
+  await press(2, 'Update the file');
+  await expect(block(2).getByRole('status')).toHaveText('Saved color.yaml');
+  await expect(await outputOf(3)).toHaveText('new');
+
+  await expect(await outputOf(4)).toContainText(/w1-k8s +\d+m/);
+  await expect(block(4).getByRole('status')).toContainText('Added metrics-server');
+});
+
+test('a README renders as it does on GitHub', async ({ terrarium: { page, foreign } }) => {
+  await page.route('https://example.com/*', (route) => route.fulfill({ path: 'public/icon.png' }));
+  await openMarkdown(
+    page,
+    [
+      '[Step 2](#step-2)',
+      '![diagram](https://example.com/diagram.png)',
+      '> [!WARNING]\n> Careful.',
+      '<details><summary>Solution</summary>\n\n~~~sh\nkubectl create ns solved\n~~~\n\n</details>',
+      '~~~sh\nkubectl get ns -o name\n~~~',
+      'Text.\n\n'.repeat(60),
+      '## Step 2',
+    ].join('\n\n'),
+  );
+  await expect(page.locator('.markdown-alert-warning')).toHaveText(/^\s*WARNING\s*Careful.\s*$/);
+
+  expect(foreign).toEqual([]);
+  await page.getByRole('button', { name: 'Load images from example.com' }).click();
+  await expect(page.getByAltText('diagram')).toHaveJSProperty('naturalWidth', 512);
+  expect(foreign.splice(0)).toEqual(['https://example.com/diagram.png']);
+
+  // A closed solution is neither shown nor run as an earlier block.
+  await expect(page.getByText('create ns solved')).toBeHidden();
+  await page.locator('[data-run-block]').last().click();
+  await expect(page.locator('[data-exit-code="0"]')).toContainText('namespace/default');
+  await page.getByText('Solution').click();
+  await page.locator('[data-run-block]').first().click();
+  await expect(page.getByText('namespace/solved created')).toBeVisible();
+
+  await page.getByRole('link', { name: 'Step 2' }).click();
+  await expect(page.getByRole('heading', { name: 'Step 2' })).toBeInViewport();
+});
+
+test('a broken link and unrenderable Markdown each show an error', async ({ page }) => {
+  await openMarkdown(page, '[next](100%.md)');
+  await page.getByRole('button', { name: 'next' }).click();
+  await expect(page.getByRole('alert')).toContainText('100%.md');
+
+  await page.goto('about:blank');
+  await openMarkdown(page, `${'>'.repeat(20_000)} deep`);
+  await expect(page.getByRole('alert')).toContainText('nested too deeply');
+});
+
+for (const [selector, problem] of [
+  ['artcle', 'matches nothing'],
+  ['article[', "isn't a CSS selector"],
+] as const)
+  test(`the selector ${selector} is reported`, async ({ page, baseURL }) => {
+    const logged = page.waitForEvent('console', (message) => message.text().includes(problem));
+    await page.setContent(`<article><pre>ls</pre></article>
+      <script src="${baseURL}/embed.js" data-run-blocks="${selector}" defer
+        onerror="document.title = event.detail.message"></script>`);
+    await logged;
+    await expect(page).toHaveTitle(new RegExp(problem));
+  });
+
 test('hostile Markdown runs no script and makes no request', async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open('?tutorial=https://example.com/a.md');
@@ -122,6 +220,10 @@ test('hostile Markdown runs no script and makes no request', async ({ terrarium 
   const markdown = [
     '<script>throw new Error("ran")</script>',
     '<img src="https://example.com/a" onerror="throw 1"><iframe src="https://example.com"></iframe>',
+    '<details open ontoggle="throw 1"><summary style="position: fixed">a</summary></details>',
+    '<picture><source srcset="https://example.com/c"><img srcset="https://example.com/d"></picture>',
+    '<a id="root" href="javascript:alert(1)">c</a><svg onload="throw 1"></svg><base href="//example.com">',
+    '<style>@import "https://example.com/e";</style><form action="https://example.com"></form>',
     '![a](https://example.com/b.png) [b](javascript:alert(1))',
     '~~~sh\nkubectl apply -f given.yaml\n~~~',
   ].join('\n\n');
@@ -136,7 +238,10 @@ test('hostile Markdown runs no script and makes no request', async ({ terrarium 
   );
   await page.locator('[data-run-block]').click();
   await expect(page.locator('[data-exit-code="0"]')).toHaveText('configmap/given created');
-  await expect(page.locator('article :is(script, img, iframe, [href^=javascript])')).toHaveCount(0);
+
+  const elements = 'script, img, source, iframe, svg, base, style, form';
+  const attributes = '[href^=javascript], [ontoggle], summary[style], #root';
+  await expect(page.locator(`article :is(${elements}, ${attributes})`)).toHaveCount(0);
   expect(terrarium.foreign).toEqual([]);
 });
 
@@ -203,6 +308,8 @@ test('a scene runs the blocks that it wraps, and reports bad input', async ({
       );
     }, attribute);
   expect(await errorAfter('yaml', 'a: [')).toMatch(/^yaml, line/);
+  expect(await errorAfter('moment', 'damaged')).toMatch(/^moment: /);
+  await expect(frame.getByText(/^moment: /)).toBeVisible();
   expect(await errorAfter('preset', 'gek')).toMatch(/^preset: "gek"/);
   await expect(frame.getByText('"gek"')).toBeVisible();
   expect(await errorAfter('src', '/nowhere.yaml')).toMatch(/^src: /);
@@ -230,7 +337,6 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
   expect(await scene.getAttribute('yaml')).toContain('<b>"&');
 
   const frame = scene.frameLocator('iframe');
-  await frame.getByRole('button').first().click();
   await expect(frame.locator('[data-closeup]')).toContainText('greeter', { timeout: 60_000 });
   await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(2);
 });

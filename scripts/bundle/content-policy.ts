@@ -13,8 +13,9 @@ function policyFor(html: string): string {
     `script-src 'self' ${hashes.join(' ')}`,
     // Monaco and React Flow use inline styles.
     "style-src 'self' 'unsafe-inline'",
-    // Share renders the picture through an SVG with embedded fonts.
-    "img-src 'self' data: blob:",
+    // Share renders the picture through an SVG with embedded fonts. A tutorial shows images from
+    // the hosts that its reader has approved.
+    "img-src 'self' data: blob: https:",
     "font-src 'self' data:",
     "media-src 'self' blob:",
     // For `kubectl apply -f https://...`, and for the API proxy in browsers where 'self' excludes

@@ -1,11 +1,12 @@
-// Renders untrusted Markdown. Its HTML is dropped and its images become links, so it loads nothing.
-import { memo, type ReactNode } from 'react';
+// Renders untrusted Markdown. Its HTML is sanitized, and an image loads only from an approved host.
+import { memo, type ComponentProps, type MouseEvent } from 'react';
 import Markdown, { type Components } from 'react-markdown';
-import remarkFrontmatter from 'remark-frontmatter';
-import remarkGfm from 'remark-gfm';
-import { findMarkdownBlocks, markdownParser } from '#tutorial/markdown.ts';
+import { findMarkdownBlocks, markdownParser, unwrapMkDocs } from '#tutorial/markdown.ts';
 import { say } from '../../i18n/say.ts';
-import { isMarkdown, type Tutorial } from './source.ts';
+import { sourceOf } from '../../panels/terminal/addresses.ts';
+import { useStoreState } from '../../store/store.ts';
+import { githubMarkdown, idPrefix } from './github-markdown.ts';
+import { decodeUrlPart, isMarkdown, type Tutorial } from './source.ts';
 import { texts } from './texts.ts';
 import type { TutorialStore } from './tutorial-store.ts';
 
@@ -14,21 +15,38 @@ interface Props {
   readonly store: TutorialStore;
 }
 
-function Link({
-  href,
-  tutorial,
-  store,
-  children,
-}: Props & { readonly href: string | undefined; readonly children: ReactNode }) {
+function resolve(href: string | undefined, tutorial: Tutorial): URL | undefined {
   const base = tutorial.url ?? new URL(`file:///${tutorial.name}`);
-  if (!href || href.startsWith('#') || !URL.canParse(href, base)) return children;
+  return href && URL.canParse(href, base) ? new URL(href, base) : undefined;
+}
 
-  const url = new URL(href, base);
+/** Scrolls without navigating, because the page's own fragment may hold the tutorial. */
+function jumpToAnchor(event: MouseEvent<HTMLAnchorElement>): void {
+  event.preventDefault();
+
+  const name = decodeUrlPart(event.currentTarget.hash.slice(1));
+  const target =
+    document.getElementById(idPrefix + name) ??
+    document.getElementById(idPrefix + name.toLowerCase());
+  target?.scrollIntoView();
+}
+
+function Link({ tutorial, store, anchor }: Props & { readonly anchor: ComponentProps<'a'> }) {
+  const { href, id, children } = anchor;
+  if (href?.startsWith('#'))
+    return (
+      <a id={id} href={href} onClick={jumpToAnchor}>
+        {children}
+      </a>
+    );
+
+  const url = resolve(href, tutorial);
+  const isOnSameHost = url?.host === (tutorial.url?.host ?? '');
   // Another chapter opens in place, so that it shares the cluster.
-  if (url.host === base.host && isMarkdown(url.pathname)) {
+  if (url !== undefined && isOnSameHost && isMarkdown(url.pathname)) {
     const open = () =>
       tutorial.url === undefined
-        ? store.openChapter(decodeURIComponent(url.pathname.slice(1)))
+        ? store.openChapter(decodeUrlPart(url.pathname.slice(1)))
         : store.openUrl(url.href).catch(reportError);
 
     return (
@@ -38,7 +56,9 @@ function Link({
     );
   }
 
-  if (!/^https?:$/.test(url.protocol)) return children;
+  // `<a name="x">` is only a target for other links.
+  if (url === undefined || !/^https?:$/.test(url.protocol))
+    return <span id={id ?? (anchor as { name?: string }).name}>{children}</span>;
   return (
     <a href={url.href} target="_blank" rel="noreferrer">
       {children}
@@ -46,26 +66,45 @@ function Link({
   );
 }
 
+function Image({ tutorial, store, image }: Props & { readonly image: ComponentProps<'img'> }) {
+  const { src, alt = '', width, height } = image;
+  const allowedOrigins = useStoreState(store, (state) => state.allowedOrigins);
+  const label = say(texts.image({ name: alt || src || '' }));
+
+  const named = resolve(src, tutorial);
+  const url = named?.origin === location.origin ? named : named && sourceOf(named.href);
+  if (url === undefined) return label;
+  if (allowedOrigins.includes(url.origin))
+    return (
+      <img src={url.href} alt={alt} width={width} height={height} referrerPolicy="no-referrer" />
+    );
+
+  const allow = (event: MouseEvent) => {
+    // The image may be inside a link.
+    event.preventDefault();
+    event.stopPropagation();
+    store.allow(url.origin);
+  };
+
+  return (
+    <button type="button" data-blocked-image onClick={allow}>
+      {label} · {say(texts.loadImages({ host: url.host }))}
+    </button>
+  );
+}
+
 export const Article = memo(function Article(props: Props) {
-  const { markdown } = props.tutorial;
+  const markdown = unwrapMkDocs(props.tutorial.markdown);
   const blocks = findMarkdownBlocks(markdownParser().parse(markdown));
   const components: Components = {
-    a: ({ href, children }) => (
-      <Link {...props} href={href}>
-        {children}
-      </Link>
-    ),
-    img: ({ src, alt }) => (
-      <Link {...props} href={src}>
-        {say(texts.image({ name: alt || src || '' }))}
-      </Link>
-    ),
+    a: (anchor) => <Link {...props} anchor={anchor} />,
+    img: (image) => <Image {...props} image={image} />,
     pre({ node, children }) {
       const block = blocks.find(({ line }) => line === node?.position?.start.line);
       return (
         <pre
           data-title={block?.caption}
-          className={block?.isSkipped ? 'no-run' : undefined}
+          className={block?.isSkipped && !block.isHtml ? 'no-run' : undefined}
           tabIndex={0}
         >
           {children}
@@ -76,7 +115,7 @@ export const Article = memo(function Article(props: Props) {
 
   return (
     <article>
-      <Markdown remarkPlugins={[remarkFrontmatter, remarkGfm]} components={components} skipHtml>
+      <Markdown {...githubMarkdown} components={components}>
         {markdown}
       </Markdown>
     </article>

@@ -1,5 +1,6 @@
 // The page for `?tutorial=`: the Markdown on the left, with room for the cluster's panel beside it.
 import { useState } from 'react';
+import { Boundary } from '../../design/Boundary.tsx';
 import { Button } from '../../design/Button.tsx';
 import { say } from '../../i18n/say.ts';
 import { useStoreState } from '../../store/store.ts';
@@ -31,7 +32,7 @@ function Chooser({ store }: Props) {
       <Button kind="primary" type="submit">
         {say(texts.open())}
       </Button>
-      <Button onClick={() => open('first-deployment.md')}>{say(texts.example())}</Button>
+      <Button onClick={() => open('first-deployment.markdown')}>{say(texts.example())}</Button>
       {host !== undefined && host !== location.host && <p>{say(texts.consent({ host }))}</p>}
     </form>
   );
@@ -64,7 +65,9 @@ export function TutorialPage({ store }: Props) {
         {tutorial === undefined ? (
           <Chooser store={store} />
         ) : (
-          <Article tutorial={tutorial} store={store} />
+          <Boundary fallback={() => <p role="alert">{say(texts.notRendered())}</p>}>
+            <Article tutorial={tutorial} store={store} />
+          </Boundary>
         )}
       </main>
     </div>

@@ -12,6 +12,15 @@ export interface Tutorial {
 
 export const isMarkdown = (name: string): boolean => /\.(md|markdown)$/i.test(name);
 
+/** Returns text with a broken `%` escape as it is, because the sign may be part of the name. */
+export function decodeUrlPart(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
 /** The URL of the raw Markdown. Undefined unless it's on this site or on a public https site. */
 export function tutorialUrl(typed: string, pageUrl: string): URL | undefined {
   if (!URL.canParse(typed, pageUrl)) return undefined;

@@ -8,14 +8,23 @@ export const texts = defineTexts('tutorial', {
     ko: '마크다운 파일이나 GitHub 저장소의 URL을 입력하거나, 파일 또는 폴더를 여기에 끌어다 놓으세요. 명령은 이 탭의 시뮬레이션 클러스터에서 실행돼요.',
   },
   consent: {
-    en: 'Opening it downloads the tutorial, and the files next to it that its commands use, from {{host}}.',
-    ko: '열면 {{host}}에서 튜토리얼과 명령에 필요한 파일을 내려받아요.',
+    en: 'Opening it downloads the tutorial, its images, and the files next to it that its commands use, from {{host}}.',
+    ko: '열면 {{host}}에서 튜토리얼과 이미지, 명령에 필요한 파일을 내려받아요.',
   },
   url: { en: 'Tutorial URL', ko: '튜토리얼 URL' },
   open: { en: 'Open', ko: '열기' },
   example: { en: 'Try the example', ko: '예제 열기' },
   chapter: { en: 'Chapter', ko: '문서' },
   image: { en: 'Image: {{name}}', ko: '이미지: {{name}}' },
+  loadImages: { en: 'Load images from {{host}}', ko: '{{host}}의 이미지 불러오기' },
+  noChapter: {
+    en: "The link points to {{name}}, which isn't among the files that you opened.",
+    ko: '링크가 가리키는 {{name}} 파일이 열어 둔 파일 중에 없어요.',
+  },
+  notRendered: {
+    en: "This Markdown couldn't be displayed. It may be nested too deeply.",
+    ko: '이 마크다운을 표시하지 못했어요. 중첩이 너무 깊은 문서일 수 있어요.',
+  },
   badUrl: { en: 'Enter a public https:// URL.', ko: '공개된 https:// URL을 입력해 주세요.' },
   failed: {
     en: "Couldn't load {{url}}. It must be a Markdown file that other sites are allowed to read (CORS).",

@@ -10,20 +10,28 @@ interface TutorialState {
   readonly tutorial: Tutorial | undefined;
   readonly files: readonly HomeFile[];
   readonly problem: Sentence | undefined;
+  /**
+   * Origins that the reader has approved. Opening a link must not contact another site without
+   * consent.
+   */
+  readonly allowedOrigins: readonly string[];
 }
 
 export const addressedTutorial = (): string =>
   new URLSearchParams(location.search).get('tutorial') ?? '';
 
 export class TutorialStore extends Store<TutorialState> {
-  /**
-   * Origins that the reader has approved. Opening a link must not contact another site without
-   * consent.
-   */
-  private readonly allowedOrigins = new Set([location.origin]);
-
   constructor() {
-    super({ tutorial: undefined, files: [], problem: undefined });
+    super({
+      tutorial: undefined,
+      files: [],
+      problem: undefined,
+      allowedOrigins: [location.origin],
+    });
+  }
+
+  allow(origin: string): void {
+    this.setState({ allowedOrigins: [...this.state.allowedOrigins, origin] });
   }
 
   /** Shows the tutorial in the page's URL, unless that requires the reader's consent. */
@@ -31,7 +39,8 @@ export class TutorialStore extends Store<TutorialState> {
     const typed = addressedTutorial();
     const url = typed === '' ? undefined : tutorialUrl(typed, location.href);
     if (url?.href === this.state.tutorial?.url?.href) return;
-    if (url !== undefined && this.allowedOrigins.has(url.origin)) await this.download(url);
+    if (url !== undefined && this.state.allowedOrigins.includes(url.origin))
+      await this.download(url);
     else this.show(undefined);
   }
 
@@ -39,7 +48,7 @@ export class TutorialStore extends Store<TutorialState> {
   async openUrl(typed: string): Promise<void> {
     const url = tutorialUrl(typed, location.href);
     if (url === undefined) return this.setState({ problem: texts.badUrl() });
-    this.allowedOrigins.add(url.origin);
+    this.allow(url.origin);
 
     const address = new URL(location.href);
     address.searchParams.set('tutorial', typed);
@@ -59,7 +68,7 @@ export class TutorialStore extends Store<TutorialState> {
 
   openChapter(name: string): void {
     const file = this.state.files.find((each) => each.name === name);
-    if (file === undefined) this.setState({ problem: texts.noMarkdown() });
+    if (file === undefined) this.setState({ problem: texts.noChapter({ name }) });
     else this.show({ name, markdown: file.text });
   }
 
