@@ -107,7 +107,7 @@ test('at most two figures simulate, and one that was stopped goes on where it wa
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
-test("an author's own attributes start from a poster, and wrong ones are explained", async ({
+test("an author's own attributes are drawn without a click, and wrong ones are explained", async ({
   terrarium,
   baseURL,
 }) => {
@@ -127,13 +127,38 @@ test("an author's own attributes start from a poster, and wrong ones are explain
   const scenes = page.locator('terrarium-scene');
   for (const [at, text] of ['e7', 'wait-for-the-database'].entries()) {
     const frame = await frameOf(scenes.nth(at));
-    await frame.getByRole('button', { name: 'Start this figure' }).dispatchEvent('click');
     await expect(frame.locator('[data-closeup]')).toContainText(text);
     await expectLegible(frame, [smallTexts, findIllegible], text);
   }
 
   const wrong = await frameOf(scenes.nth(2));
   await expect(wrong.getByRole('alert')).toHaveText(/members="8" is not one of 1, 2/);
+});
+
+test('a customized figure draws itself in view, in reserved space, and then uses no worker', async ({
+  terrarium: { page },
+  baseURL,
+}) => {
+  await openPage(
+    page,
+    baseURL,
+    `<div style="height: 120vh"></div><terrarium-scene figure="loop" replicas="2"></terrarium-scene>`,
+  );
+
+  const scene = page.locator('terrarium-scene');
+  const frame = scene.frameLocator('iframe');
+  const heightOf = (part: Locator) => part.evaluate((element) => element.clientHeight);
+  await expect(frame.locator('[data-spacer] [data-closeup]')).toBeAttached();
+  await expect
+    .poll(async () => (await heightOf(scene)) - (await heightOf(frame.locator('main'))))
+    .toBe(0);
+  expect(page.workers()).toEqual([]);
+
+  const reserved = await heightOf(scene);
+  await scene.scrollIntoViewIfNeeded();
+  await expect(frame.locator('[data-pod][data-state="ready"]:visible')).toHaveCount(2);
+  await expect.poll(() => page.workers().length).toBe(0);
+  expect(await heightOf(scene)).toBe(reserved);
 });
 
 test('a frame whose sandbox is too strict says what to add', async ({ page, baseURL }) => {

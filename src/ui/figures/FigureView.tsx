@@ -14,7 +14,6 @@ import type { FigurePlayer } from './figure-player.ts';
 import css from './figure.module.css';
 
 const texts = defineTexts('figure', {
-  start: { en: 'Start this figure', ko: '그림 시작하기' },
   starting: { en: 'The cluster is starting…', ko: '클러스터를 시작하고 있어요…' },
   reset: { en: 'Reset', ko: '처음으로' },
   save: { en: 'Save as an image', ko: '이미지로 저장' },
@@ -108,7 +107,11 @@ function hostOf(player: FigurePlayer, selection: string): CloseUpHost {
   return host;
 }
 
-export function FigureView({ player }: Props) {
+/** `defaultModel` reserves the space for a customized figure until its own picture is ready. */
+export function FigureView({
+  player,
+  defaultModel,
+}: Props & { readonly defaultModel: CloseUp | undefined }) {
   const say = useSay();
   const { figure } = player;
   const state = useStore(player.store);
@@ -134,9 +137,9 @@ export function FigureView({ player }: Props) {
     >
       <div ref={picture} className={css.picture}>
         {model === undefined ? (
-          <Button kind="primary" onClick={wake}>
-            {say(phase === 'stopped' ? texts.start() : texts.starting())}
-          </Button>
+          <div className={css.spacer} data-spacer>
+            {defaultModel && <CloseUpView model={defaultModel} host={host} />}
+          </div>
         ) : (
           <CloseUpView model={model} host={host} />
         )}
@@ -147,7 +150,7 @@ export function FigureView({ player }: Props) {
             <Marked text={say(description)} />
           </span>
         )}
-        <Marked text={isAwaited ? say(texts.starting()) : sentence} />
+        <Marked text={isAwaited || model === undefined ? say(texts.starting()) : sentence} />
       </p>
       <div className={css.controls}>
         {figure.settings?.map((setting) => (

@@ -22,9 +22,11 @@ function afterReading(next: () => void): () => void {
   return () => clearTimeout(timer);
 }
 
+const recordedModels = recorded as unknown as Record<string, CloseUp>;
+const attributes = Object.fromEntries(new URLSearchParams(location.search));
+const name = attributes['figure'] ?? '';
+
 async function openPlayer(): Promise<FigurePlayer> {
-  const attributes = Object.fromEntries(new URLSearchParams(location.search));
-  const name = attributes['figure'] ?? '';
   const figure = figureNamed(name);
   const yaml = new URLSearchParams(location.hash.slice(1)).get('yaml');
   const objects = yaml === null ? undefined : (await import('./own-objects.ts')).parseObjects(yaml);
@@ -33,7 +35,7 @@ async function openPlayer(): Promise<FigurePlayer> {
   return new FigurePlayer({
     figure,
     state,
-    recorded: isRecorded ? (recorded as unknown as Record<string, CloseUp>)[name] : undefined,
+    recorded: isRecorded ? recordedModels[name] : undefined,
     openPort: workerPort,
     afterReading,
   });
@@ -42,12 +44,21 @@ async function openPlayer(): Promise<FigurePlayer> {
 /** Reports the figure's height to the article. At a given width, it only grows. */
 function reportHeight(root: HTMLElement): void {
   let last = { width: 0, height: 0 };
-  new ResizeObserver(() => {
+
+  function report(): void {
+    // An empty frame would give up the space that the article has reserved.
+    if (!root.hasChildNodes()) return;
+
     if (root.offsetWidth !== last.width) root.style.removeProperty('--tallest');
     last = { width: root.offsetWidth, height: root.offsetHeight };
     root.style.setProperty('--tallest', `${last.height}px`);
     post({ event: 'size', height: last.height });
-  }).observe(root);
+  }
+
+  new ResizeObserver(report).observe(root);
+  // Browsers don't report resizes in an off-screen frame, but the height must be right before the
+  // reader gets there.
+  new MutationObserver(report).observe(root, { childList: true });
 }
 
 async function show(root: HTMLElement): Promise<void> {
@@ -76,7 +87,7 @@ async function show(root: HTMLElement): Promise<void> {
     player.store.subscribe(({ problem }, before) => {
       if (problem !== undefined && before.problem === undefined) fail(problem);
     });
-    view.render(<FigureView player={player} />);
+    view.render(<FigureView player={player} defaultModel={recordedModels[name]} />);
     post({ event: 'ready' });
     // System fonts are used until these load, or if loading fails.
     await import('../design/fonts.ts').catch(() => undefined);
