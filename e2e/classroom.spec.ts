@@ -3,8 +3,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import sirv from 'sirv';
 import { expect, onlyOn, Terrarium, test } from './page.ts';
 
 onlyOn('desktop-en');
@@ -54,6 +57,36 @@ test("once saved, a teacher's link opens offline, and a handed-in file is listed
     .setInputFiles([await download.path(), 'public/icon.png']);
   await expect(page.getByRole('row', { name: '민지 <b>' })).toBeVisible();
   await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
+});
+
+test('a download that is cut short shows its progress, and resumes by itself', async ({
+  terrarium,
+}) => {
+  const { page } = terrarium;
+  const serve = sirv('dist');
+  const downloads: string[] = [];
+  let cutOff: (() => void) | undefined;
+  const server = createServer((request, response) => {
+    const isDownload = request.headers.referer?.endsWith('/sw.js') === true;
+    if (isDownload && downloads.push(request.url ?? '') === 50)
+      cutOff = () => response.writeHead(503).end();
+    else serve(request, response);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  try {
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?preset=single`);
+    await openDialog(terrarium);
+    await page.locator('[data-offline] button').click();
+    await expect(page.getByText(/Files saved: [1-9]\d/)).toBeVisible();
+    await expect.poll(() => cutOff).toBeDefined();
+    cutOff?.();
+
+    await expect(page.locator('[data-offline="true"]')).toBeVisible({ timeout: 90_000 });
+    expect(downloads.filter((url) => url === downloads[20])).toHaveLength(1);
+  } finally {
+    server.close().closeAllConnections();
+  }
 });
 
 test('an update that is accepted in another tab loses no typed text @long', async ({

@@ -4,13 +4,21 @@ import { Store } from './store.ts';
 
 export type OfflineStatus = 'unsupported' | 'unsaved' | 'saving' | 'saved' | 'failed';
 
+interface OfflineState {
+  readonly status: OfflineStatus;
+  /** The progress of the download. */
+  readonly savedFiles: number;
+}
+
+const progressMs = 500;
+
 /** `page.part(OfflineCopy)`. */
-export class OfflineCopy extends Store<{ readonly status: OfflineStatus }> {
+export class OfflineCopy extends Store<OfflineState> {
   private readonly page: Page;
 
   constructor(page: Page) {
     const isSupported = hasServiceWorkers() && !import.meta.env.DEV && !page.address.isPinned;
-    super({ status: isSupported ? 'unsaved' : 'unsupported' });
+    super({ status: isSupported ? 'unsaved' : 'unsupported', savedFiles: 0 });
     this.page = page;
   }
 
@@ -23,13 +31,42 @@ export class OfflineCopy extends Store<{ readonly status: OfflineStatus }> {
   /** Starts the download. Never rejects: `status` has the outcome. */
   async save(): Promise<void> {
     this.setState({ status: 'saving' });
+
+    const timer = setInterval(() => this.page.errors.catch(this.countFiles()), progressMs);
     try {
-      await this.register();
+      await this.download();
       this.setState({ status: 'saved' });
     } catch {
       // A failed update leaves the earlier copy in place.
       this.setState({ status: navigator.serviceWorker.controller === null ? 'failed' : 'saved' });
+    } finally {
+      clearInterval(timer);
     }
+  }
+
+  /**
+   * A browser may stop a service worker that takes too long to install. The files that it saved stay
+   * in the cache, so another attempt resumes from there, for as long as each one makes progress.
+   */
+  private async download(): Promise<void> {
+    for (;;) {
+      const before = await this.countFiles();
+      try {
+        return await this.register();
+      } catch (error) {
+        if ((await this.countFiles()) <= before) throw error;
+      }
+    }
+  }
+
+  private async countFiles(): Promise<number> {
+    // Workbox names its cache after the service worker's scope.
+    const scope = new URL('./', location.href).href;
+    const name = (await caches.keys()).find((each) => each.endsWith(scope));
+    const savedFiles = name === undefined ? 0 : (await (await caches.open(name)).keys()).length;
+
+    this.setState({ savedFiles });
+    return savedFiles;
   }
 
   private async register(): Promise<void> {

@@ -17,6 +17,7 @@ const texts = defineTexts('offline', {
     en: 'Downloading… You can keep working.',
     ko: '내려받는 중이에요. 계속 작업해도 돼요.',
   },
+  progress: { en: 'Files saved: {{savedFiles}}', ko: '저장한 파일: {{savedFiles}}개' },
   saved: {
     en: 'Terrarium is saved on this device and works offline.',
     ko: '이 기기에 저장돼서 오프라인에서도 쓸 수 있어요.',
@@ -35,10 +36,11 @@ export function OfflineChoice() {
   const page = usePage();
   const say = useSay();
   const copy = page.part(OfflineCopy);
-  const status = useStoreState(copy, (state) => state.status);
+  const { status, savedFiles } = useStoreState(copy, (state) => state);
   return (
     <div className={css.offline} data-offline={status === 'saved'}>
       <p aria-live="polite">{say(texts[status]())}</p>
+      {status === 'saving' && <p>{say(texts.progress({ savedFiles }))}</p>}
       {(status === 'unsaved' || status === 'failed') && (
         <Button onClick={() => page.errors.catch(copy.save())}>{say(texts.save())}</Button>
       )}
