@@ -1,0 +1,25 @@
+# Copy this file to .github/workflows/ in your site's repository.
+# Set the repository variable TERRARIUM_REPOSITORY to the OWNER/NAME that you cloned Terrarium from.
+name: Check tutorials
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/checkout@v4
+        with:
+          repository: ${{ vars.TERRARIUM_REPOSITORY }}
+          path: .terrarium
+      - uses: actions/setup-node@v4
+        with: { node-version: 'lts/*' }
+      - name: Build the terrarium command
+        working-directory: .terrarium
+        run: npm ci && npm run prepack
+      # Change the pattern to match your posts.
+      - run: node .terrarium/build/node/terrarium.js check --pick-first --format github content/posts/*.md
