@@ -1,5 +1,6 @@
 // Determines which of the author's files a command reads.
 import { home, isHomeName } from '#actions/home.ts';
+import { tryParseYaml } from '#api/yaml/parse-yaml.ts';
 import { commandLine, manifestArguments } from './commands.ts';
 
 /** Programs whose operands are files or folders. */
@@ -9,6 +10,8 @@ const fileFlags = /(?:--from-(?:env-)?file[ =](?:[\w.-]+=)?|(?<!<)< +|kubectl ku
 /** A word that is a path, whichever program gets it. */
 const obviousPath =
   /^\.\.?\/|\w\.(ya?ml|json|conf|properties|env|txt|html|toml|ini|sh|crt|key|pem)$/;
+
+const pathKeys = /^(resources|bases|components|patchesStrategicMerge|path|files|envs)$/;
 
 /** The paths that one program of a pipeline or a list may read. */
 function operandsOf(part: string): string[] {
@@ -24,9 +27,12 @@ function operandsOf(part: string): string[] {
   const operands = own.filter((word) => !/^[-+<>]|^\d+$/.test(word));
   if (operands.length === 0 && /^(ls|tree)$/.test(program)) return ['.'];
 
-  const paths = fileTools.test(program)
-    ? operands
-    : [program, ...operands].filter((word) => obviousPath.test(word));
+  // A Helm chart is a folder, whose name looks like any other word.
+  const readsChart = program === 'helm' && /^(install|upgrade|template|lint)$/.test(words[0] ?? '');
+  const paths =
+    fileTools.test(program) || readsChart
+      ? operands
+      : [program, ...operands].filter((word) => obviousPath.test(word));
 
   return [...manifestArguments(part), ...flagged, ...paths];
 }
@@ -47,10 +53,26 @@ export function inputPaths(command: string): string[] {
       .filter((path) => /^[\w.~/][\w./-]*$/.test(path) && !written.includes(path))
       .map((path) => (/^[~/]/.test(path) ? path : directory + path));
     paths.push(...own);
-    if (/^\s*cd /.test(part) && own[0] !== undefined) directory = `${own[0]}/`;
+    // A `cd` whose errors are redirected may well fail, as in `forgiveCd`.
+    if (/^\s*cd [^>]*$/.test(part) && own[0] !== undefined) directory = `${own[0]}/`;
   }
 
   return [...new Set(paths)];
+}
+
+/** The local paths that a kustomization refers to, relative to its folder. */
+export function kustomizationInputs(text: string): string[] {
+  const paths: string[] = [];
+  const collect = (value: unknown, key: string): void => {
+    if (Array.isArray(value)) for (const item of value) collect(item, key);
+    else if (typeof value === 'object' && value !== null)
+      for (const [name, item] of Object.entries(value)) collect(item, name);
+    else if (typeof value === 'string' && pathKeys.test(key)) paths.push(value.replace(/^.*=/, ''));
+  };
+
+  collect(tryParseYaml(text).value, '');
+
+  return paths.filter((path) => /^[\w.][\w./-]*$/.test(path));
 }
 
 /**
@@ -66,4 +88,16 @@ export function homeName(path: string, directory: string): string | undefined {
 
   const name = parts.slice(1).join('/');
   return `/${parts[0]}` === home && (name === '' || isHomeName(name)) ? name : undefined;
+}
+
+/**
+ * A lab often starts with a `cd` from the root of its repository into its own folder. Here, that
+ * folder's files are in the working directory already, so the command must not fail.
+ */
+export function forgiveCd(command: string, folderName: string | undefined): string {
+  const [cd, path] = /^cd +([\w.~/-]+)(?= *(?:$|&&|;| #))/.exec(command) ?? [];
+  if (cd === undefined || path?.replace(/\/$/, '').split('/').at(-1) !== folderName) return command;
+
+  const note = `Terrarium: the files of ${folderName} are in this directory.`;
+  return `${cd} 2>/dev/null || echo "${note}"${command.slice(cd.length)}`;
 }

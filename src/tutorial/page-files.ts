@@ -4,7 +4,7 @@ import type { HomeFile } from '#actions/command.ts';
 import { documentsOf, objectIn } from './block.ts';
 import { commandLine, manifestArguments } from './commands.ts';
 import type { Cluster, Reader } from './context.ts';
-import { homeName, inputPaths } from './files.ts';
+import { homeName, inputPaths, kustomizationInputs } from './files.ts';
 
 export class PageFiles {
   private readonly cluster: Cluster;
@@ -37,27 +37,47 @@ export class PageFiles {
   async supply(command: string, directory: string, reader: Reader): Promise<void> {
     const manifests = manifestArguments(command);
     const applies = / (apply|replace) /.test(commandLine(command));
+    const kustomizes = / -k\b| kustomize /.test(commandLine(command));
 
     for (const path of inputPaths(command)) {
       const name = homeName(path, directory);
       if (name === undefined) continue;
 
-      const present = await this.read();
-      const text = present.get(name);
       const isManifest =
         /\.(ya?ml|json)$/.test(name) && manifests.some((each) => path.endsWith(each));
+      const text = await this.load(name, isManifest, reader);
+      if (text === undefined) {
+        if (kustomizes) await this.loadKustomization(name, reader);
+      } else if (isManifest && applies) await this.offerUpdate({ name, text }, reader);
+    }
+  }
 
-      if (text !== undefined) {
-        if (isManifest && applies) await this.offerUpdate({ name, text }, reader);
-        continue;
+  /** Fetches the author's file or folder if it's missing. Returns a file's text. */
+  private async load(name: string, isManifest: boolean, reader: Reader) {
+    const present = await this.read();
+    // A file that was written before and is missing now has been deleted on purpose.
+    const isNew = (each: string) => !present.has(each) && !this.written.has(each);
+    if (!isNew(name)) return present.get(name);
+
+    const found = await reader.findFiles(name, isManifest);
+    await this.write(found.filter((file) => isNew(file.name)));
+    return found.find((file) => file.name === name)?.text;
+  }
+
+  /** An overlay refers to files outside its folder, and a web server can't list a folder. */
+  private async loadKustomization(first: string, reader: Reader): Promise<void> {
+    const folders = new Set([first]);
+    for (const folder of folders) {
+      const text = await this.load(
+        `${folder}/kustomization.yaml`.replace(/^\//, ''),
+        false,
+        reader,
+      );
+      for (const path of kustomizationInputs(text ?? '')) {
+        const name = homeName(path, `~/${folder}`);
+        if (name !== undefined && (await this.load(name, false, reader)) === undefined)
+          folders.add(name);
       }
-
-      // A file that was written before and is missing now has been deleted on purpose.
-      const isNew = (each: string) => !present.has(each) && !this.written.has(each);
-      if (!isNew(name)) continue;
-
-      const found = await reader.findFiles(name, isManifest);
-      await this.write(found.filter((file) => isNew(file.name)));
     }
   }
 

@@ -27,6 +27,7 @@ const objects = [
 test.each([
   ['kubectl logs <pod-name>', '<pod-name>', [web]],
   ['kubectl logs -n kube-system <name of the pod>', '<name of the pod>', ['etcd']],
+  ['kubectl logs -f <name>', '<name>', [web]],
   ['kubectl describe node <name>', '<name>', ['w1']],
   ['kubectl drain --ignore-daemonsets <node name>', '<node name>', ['w1']],
   ['kubectl get all --namespace <name>', '<name>', ['default']],

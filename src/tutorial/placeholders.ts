@@ -71,8 +71,10 @@ function suggest(text: string, command: string, objects: readonly ApiObject[]): 
       : addresses.external;
   }
 
+  // The word before it often names its kind, as in `logs -f <name>`.
   const previous =
     before
+      .replace(/ -(f|i|t|it|ti) +$/, (flag) => (/\b(logs|exec) /.test(before) ? '' : flag))
       .trim()
       .split(/[\s>]+/)
       .at(-1) ?? '';
@@ -123,6 +125,7 @@ function spreadChoices(placeholders: readonly Placeholder[]): Placeholder[] {
     const rivals = placeholders
       .slice(0, at)
       .filter((each) => each.choices.join() === choices.join());
+
     return { text, choices: [...choices.slice(rivals.length), ...choices.slice(0, rivals.length)] };
   });
 }

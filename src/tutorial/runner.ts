@@ -8,7 +8,7 @@ import type { Block } from './block.ts';
 import { claimsOf } from './claims.ts';
 import { commandLine } from './commands.ts';
 import type { Cluster, Reader } from './context.ts';
-import { homeName } from './files.ts';
+import { forgiveCd, homeName } from './files.ts';
 import { fillIn } from './fill-in.ts';
 import { LabCluster } from './lab-cluster.ts';
 import { findLocalhostPorts } from './localhost-ports.ts';
@@ -109,7 +109,12 @@ export class Runner {
 
       if (block.kind === 'file') await this.save({ ...block, text }, run, reader);
       else if (block.kind === 'manifest') await this.apply(text, run, reader);
-      else await this.execute(text, run, reader);
+      else
+        await this.execute(
+          this.isAtInnerPrompt ? text : forgiveCd(text, reader.folderName),
+          run,
+          reader,
+        );
     }
   }
 

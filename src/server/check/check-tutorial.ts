@@ -31,7 +31,7 @@ export interface StepResult {
   readonly output: string;
 }
 
-export interface CheckOptions extends Pick<Reader, 'findFiles'> {
+export interface CheckOptions extends Pick<Reader, 'findFiles' | 'folderName'> {
   readonly run: Run;
   readonly setup: Setup;
   /** Text to replace in every block, such as `<pod-name>`. */
@@ -81,6 +81,7 @@ class ScriptedReader implements Reader {
   readonly notes: string[] = [];
   needsInput = false;
   readonly pageCommands: readonly string[];
+  readonly folderName: string | undefined;
   private readonly options: CheckOptions;
   private readonly above: readonly (Block | undefined)[];
 
@@ -88,6 +89,7 @@ class ScriptedReader implements Reader {
   constructor(options: CheckOptions, blocks: readonly (Block | undefined)[], at: number) {
     this.options = options;
     this.pageCommands = allCommands(blocks);
+    this.folderName = options.folderName;
     this.above = blocks.slice(0, at);
   }
 

@@ -1,7 +1,7 @@
 // `terrarium check` runs a tutorial as a reader would, and reports each command with its line number.
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readAuthorFiles } from './author-files.ts';
 import { check } from './command.ts';
@@ -143,6 +143,34 @@ describe('files follow the page', () => {
     );
     expect((await run(path)).lines[4]).toMatch(/needs input.*\n.*color.yaml is older/);
     expect((await run(path, '--verbose', '--pick-first')).lines[5]).toMatch(/\| new kept$/);
+  });
+
+  test("a chart and an overlay's base are loaded, after a cd into the lab's own folder", async () => {
+    const files = {
+      'chart/Chart.yaml': 'apiVersion: v2\nname: chart\nversion: 1.0.0',
+      'chart/templates/a.yaml': configMap('chart', 'a'),
+      'base/kustomization.yaml': 'resources: [a.yaml]',
+      'base/a.yaml': configMap('base', 'a'),
+      'overlays/dev/kustomization.yaml': 'resources: [../../base]\nnamePrefix: dev-',
+    };
+
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text);
+    }
+
+    const { lines } = await run(
+      post(
+        `cd labs/${basename(folder)} && helm install a chart`,
+        'kubectl apply -k overlays/dev\nkubectl get cm chart dev-base\ncd labs/other',
+      ),
+    );
+    expect(headings(lines).map((line) => line?.split(': ')[1])).toEqual([
+      'passed',
+      'passed',
+      'passed',
+      'failed',
+    ]);
   });
 
   test("every command sees the author's files, until one is deleted", async () => {

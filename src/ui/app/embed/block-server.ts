@@ -10,7 +10,7 @@ import { messageOf } from '../../store/errors.ts';
 import type { Page } from '../../store/page.ts';
 import { leaveStory, retell } from '../../store/story-navigation.ts';
 import { idOf } from '../../store/terminal-store.ts';
-import type { FromFrame, Question, Reply, ToFrame } from './blocks/messages.ts';
+import type { FromFrame, PageFacts, Question, Reply, ToFrame } from './blocks/messages.ts';
 import { EmbedStore } from './embed-store.ts';
 
 const tickMs = 25;
@@ -85,7 +85,7 @@ export class BlockServer {
       missingImages: query.get('missing-images') ?? '',
       script: query.get('setup') ?? '',
     };
-    await setUp(this.runner, setup, this.readerOf(0, []));
+    await setUp(this.runner, setup, this.readerOf(0, { pageCommands: [], folderName: undefined }));
   }
 
   private async receive(message: ToFrame): Promise<void> {
@@ -127,13 +127,13 @@ export class BlockServer {
   }
 
   private async run(
-    { id, block, settles, pageCommands }: ToFrame & { type: 'run' },
+    { id, block, settles, about }: ToFrame & { type: 'run' },
     run: BlockRun,
   ): Promise<void> {
     const { page, runner } = this;
     leaveStory(page);
     post({ type: 'state', id, state: run.state });
-    await runner.run(block, run, this.readerOf(id, pageCommands));
+    await runner.run(block, run, this.readerOf(id, about));
     await this.offerStory(id, run);
     if (settles) await runner.settle(run);
     // An unsupported command, such as `docker build`, doesn't count as a failure, so later blocks
@@ -155,7 +155,7 @@ export class BlockServer {
     }
   }
 
-  private readerOf(id: number, pageCommands: readonly string[]): Reader {
+  private readerOf(id: number, about: PageFacts): Reader {
     const ask = (question: Question) =>
       new Promise<Reply>((resolve) => {
         this.questions.set(id, resolve);
@@ -163,7 +163,7 @@ export class BlockServer {
       });
 
     return {
-      pageCommands,
+      ...about,
       chooseValues: async (text, placeholders) =>
         (await ask({ wants: 'values', text, placeholders })).values,
       confirmReplace: async (name, doubt) =>

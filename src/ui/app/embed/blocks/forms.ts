@@ -108,6 +108,7 @@ export function missingFileForm(
     name,
     candidates.map((text) => objectIn(text) ?? name),
   );
+
   return {
     content: [element('p', {}, texts.missing(name)), field],
     submit: texts.save(name),

@@ -3,7 +3,7 @@
 import type { HomeFile } from '#actions/command.ts';
 import type { BlockState } from '#tutorial/block-run.ts';
 import type { Block } from '#tutorial/block.ts';
-import type { Doubt } from '#tutorial/context.ts';
+import type { Doubt, Reader } from '#tutorial/context.ts';
 import type { Placeholder } from '#tutorial/placeholders.ts';
 import type { Settings } from '../../../store/stored-settings.ts';
 
@@ -16,6 +16,8 @@ export type Question =
   | { readonly wants: 'files'; readonly name: string; readonly isManifest: boolean }
   | { readonly wants: 'replace'; readonly name: string; readonly doubt: Doubt }
   | { readonly wants: 'download'; readonly url: string };
+
+export type PageFacts = Pick<Reader, 'pageCommands' | 'folderName'>;
 
 export interface Reply {
   readonly text?: string | undefined;
@@ -32,7 +34,7 @@ export type ToFrame =
       readonly id: number;
       readonly block: Block;
       readonly settles: boolean;
-      readonly pageCommands: readonly string[];
+      readonly about: PageFacts;
     }
   | { readonly type: 'stop' | 'explain'; readonly id: number }
   | { readonly type: 'reply'; readonly id: number; readonly reply: Reply }

@@ -194,8 +194,11 @@ export class RunnableBlocks implements BlockActions {
     view.begin(this.panel.isReady ? this.texts.running : this.texts.starting);
     this.panel.load();
 
-    const pageCommands = allCommands(this.views.map(({ block }) => block));
-    this.panel.send({ type: 'run', id, block: view.block, settles, pageCommands });
+    const about = {
+      pageCommands: allCommands(this.views.map(({ block }) => block)),
+      folderName: this.options.baseUrl()?.pathname.split('/').at(-2),
+    };
+    this.panel.send({ type: 'run', id, block: view.block, settles, about });
     return new Promise((resolve) => this.releases.set(id, resolve));
   }
 
