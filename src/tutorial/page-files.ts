@@ -73,6 +73,7 @@ export class PageFiles {
         false,
         reader,
       );
+
       for (const path of kustomizationInputs(text ?? '')) {
         const name = homeName(path, `~/${folder}`);
         if (name !== undefined && (await this.load(name, false, reader)) === undefined)
