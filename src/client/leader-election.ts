@@ -5,6 +5,7 @@ import { formatMicroTime } from '#api/meta/time.ts';
 import type { Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
+import { endWait, startWait, type WaitKey } from '#wire/waits.ts';
 import { ApiError, isNotFound, isRequestError } from './api-error.ts';
 import type { ApiClient } from './contract.ts';
 import type { ClientEvent } from './events.ts';
@@ -97,6 +98,7 @@ class Elector {
     }
 
     const { lease, namespace, identity } = this.options;
+    endWait(this.host, this.waitKey, 'expired');
     this.host.trace.emit<ClientEvent>({
       type: 'lease.acquired',
       lease: `${namespace}/${lease}`,
@@ -243,6 +245,7 @@ class Elector {
         this.observedMs + heldMs > this.host.clock.nowMs()
       ) {
         this.reportHolder(holder);
+        this.reportWait(heldMs);
         return false;
       }
 
@@ -265,6 +268,7 @@ class Elector {
       return true;
     } catch (error) {
       if (!isRequestError(error)) throw error;
+      endWait(this.host, this.waitKey, 'canceled');
       this.log(`error retrieving or updating resource lock ${namespace}/${lease}`, error);
       return false;
     }
@@ -274,6 +278,17 @@ class Elector {
     this.observed = lease;
     this.observedMs = this.host.clock.nowMs();
     this.reportedHolder = lease.spec.holderIdentity ?? '';
+  }
+
+  private get waitKey(): WaitKey {
+    return { reason: 'lease', subject: `${this.options.namespace}/${this.options.lease}` };
+  }
+
+  private reportWait(heldMs: number): void {
+    const sinceMs = this.observedMs;
+    // The holder renews once per retry period, and its request takes a little time too.
+    const isRoutine = this.host.clock.nowMs() - sinceMs < 1.25 * this.retryPeriodMs;
+    startWait(this.host, { ...this.waitKey, sinceMs, untilMs: sinceMs + heldMs, isRoutine });
   }
 
   private reportHolder(holder: string): void {

@@ -54,6 +54,7 @@ export class SimWorld implements World, KernelWorld {
   private readonly history = new HistoryHash();
   private readonly typeHashes = new Map<string, number>();
   private readonly awaitedEvents = new Map<string, readonly (() => void)[]>();
+  private reportSink: ((report: TraceEvent) => void) | undefined;
   private sink: ((event: TraceEvent) => void) | undefined;
   private lastEvent = 0;
   private lastProcess = 0;
@@ -204,6 +205,15 @@ export class SimWorld implements World, KernelWorld {
 
   onTrace(sink: (event: TraceEvent) => void): void {
     this.sink = sink;
+  }
+
+  onReport(sink: (report: TraceEvent) => void): void {
+    this.reportSink = sink;
+  }
+
+  report({ machine, process }: Place, data: TraceData | KernelEvent): void {
+    const { lastEvent: id, queue, runner } = this;
+    this.reportSink?.({ id, atMs: queue.nowMs, machine, process, cause: runner.cause, data });
   }
 
   countEvent(kind: number): number {

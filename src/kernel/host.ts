@@ -185,6 +185,11 @@ export interface Trace {
    */
   emit<E extends TraceData>(event: E): EventId;
   /**
+   * Tells an observer about this process's state, such as a running timer. Unlike an event, a
+   * report gets no id and causes nothing, so adding one never changes a run's history.
+   */
+  report<E extends TraceData>(report: E): void;
+  /**
    * The event that the running task is acting on. It propagates automatically through messages,
    * timers, mailboxes and spawns.
    */

@@ -262,6 +262,8 @@ export interface World {
    * assigned, so the history is the same.
    */
   onTrace(sink: (event: TraceEvent) => void): void;
+  /** Sets the single sink for reports (see `Trace.report`). A report's id is that of the latest event. */
+  onReport(sink: (report: TraceEvent) => void): void;
   /**
    * Sets the one-way latency between machines in ms. The default is 0.25 within a zone, 2 between
    * zones, and 0.02 on the same machine.

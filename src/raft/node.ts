@@ -301,6 +301,12 @@ export class RaftNode {
   get electionTimeout(): number {
     return this.raft.electionTimeout;
   }
+  /** The ticks since and until an election. Undefined for a leader or a learner, which start none. */
+  get electionTimer(): { readonly elapsed: number; readonly left: number } | undefined {
+    const { role, isPromotable, electionElapsed: elapsed, electionTimeout } = this.raft;
+    if (role === 'leader' || !isPromotable) return undefined;
+    return { elapsed, left: electionTimeout - elapsed };
+  }
   get term(): number {
     return this.raft.term;
   }

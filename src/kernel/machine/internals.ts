@@ -32,6 +32,7 @@ export interface KernelWorld {
   program(name: string): Program | undefined;
   nextProcessId(): number;
   emit(place: Place, data: TraceData | KernelEvent): number;
+  report(place: Place, data: TraceData): void;
   onFirstEvent(type: string, action: () => void): void;
   announce(address: string, machine: KernelMachine, holder: unknown): void;
   withdraw(holder: unknown, address?: string): void;

@@ -180,6 +180,9 @@ class ProcessTrace extends Part implements Trace {
   emit(event: TraceData): number {
     return this.process.machine.world.emit(this.process.place, event);
   }
+  report(report: TraceData): void {
+    this.process.machine.world.report(this.process.place, report);
+  }
   get cause(): number {
     return this.process.runner.cause;
   }

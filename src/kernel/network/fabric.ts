@@ -52,6 +52,7 @@ export interface FabricWorld {
   readonly random: Random;
   machineByAddress(address: string): RoutedMachine | undefined;
   emit(place: Place, event: KernelEvent): number;
+  report(place: Place, event: KernelEvent): void;
   readonly tracing: boolean;
   countEvent(kind: number): number;
 }
@@ -342,35 +343,34 @@ export class Fabric implements SocketServices, RouteWorld {
           deadline - this.nowMs,
         );
         const isDropped = found.kind !== 'reached' && found.dropped !== undefined;
-        if (wanted === 'data' && attempt === 0 && !isDropped)
-          this.traceFailure('net.unanswered', process, address, found, 'ETIMEDOUT');
+        if (attempt === 0 && !isDropped)
+          this.traceFailure('net.unanswered', wanted, process, address, found, 'ETIMEDOUT');
         if (waitMs > 0) yield* this.runner.sleep(waitMs);
         if (this.nowMs >= deadline)
           throw new NetworkError('ETIMEDOUT', `dial ${transport} ${address}: i/o timeout`);
       } catch (error) {
-        if (wanted === 'data' && error instanceof NetworkError)
-          this.traceFailure('net.failed', process, address, found, error.code);
+        if (error instanceof NetworkError)
+          this.traceFailure('net.failed', wanted, process, address, found, error.code);
         throw error;
       }
     }
   }
 
+  /** An application's failed dial is an event. A DNS query's is a report, and others are neither. */
   private traceFailure(
     type: 'net.failed' | 'net.unanswered',
+    family: TrafficClass,
     process: NetworkProcess,
     remote: string,
     found: RouteResult,
     code: string,
   ): void {
+    if (family !== 'data' && family !== 'dns') return;
+
     const target = found.kind === 'reached' ? `${found.ip}:${found.port}` : '';
-    this.world.emit(process.place, {
-      type,
-      source: addressOf(process),
-      remote,
-      target,
-      path: found.hops,
-      code,
-    });
+    const failure = { type, source: addressOf(process), remote, target, path: found.hops, code };
+    if (family === 'data') this.world.emit(process.place, failure);
+    else this.world.report(process.place, failure);
   }
 
   /** Performs the handshake over a known route. Returns undefined if it is lost. */

@@ -6,6 +6,7 @@ import { IdMap } from '#kernel/id-map.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Entry, RaftMessage, Ready, ReadState, Snapshot, SoftState } from '#raft/message.ts';
 import type { RaftNode } from '#raft/node.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import type { EtcdEvent } from './events.ts';
 import type { Peers } from './peers.ts';
 import type { MemberChange, Proposal } from './request.ts';
@@ -33,6 +34,9 @@ export interface RaftDriverOptions {
   readonly tracedIndex: number;
 }
 
+/** The leader sends a heartbeat at every tick, so this many ticks without one are unusual. */
+const lateTicks = 3;
+
 export class RaftDriver {
   private readonly work: Mailbox<Ready>;
   private busy = false;
@@ -52,6 +56,7 @@ export class RaftDriver {
   /** When the current disk write began. */
   private busySinceMs = 0;
   private warned = false;
+  private isAwaitingElection = false;
   /** Called when a slow disk delayed the leader's heartbeat. */
   onLateHeartbeat: (tookMs: number) => void = () => undefined;
 
@@ -93,10 +98,28 @@ export class RaftDriver {
         this.onLateHeartbeat(host.clock.nowMs() - this.busySinceMs);
       }
 
+      const isLastTick = this.node.electionTimer?.left === 1;
       this.node.tick();
+      this.reportElectionTimer(tickMs, isLastTick);
       this.pump();
       yield* host.clock.sleep(tickMs);
     }
+  }
+
+  private reportElectionTimer(tickMs: number, hasExpired: boolean): void {
+    const timer = this.node.electionTimer;
+    const isLate = timer !== undefined && timer.elapsed >= lateTicks;
+    if (isLate === this.isAwaitingElection) return;
+    this.isAwaitingElection = isLate;
+
+    const key = { reason: 'election', subject: this.peers.self } as const;
+    const nowMs = this.host.clock.nowMs();
+    if (!isLate) return endWait(this.host, key, hasExpired ? 'expired' : 'canceled');
+    startWait(this.host, {
+      ...key,
+      sinceMs: nowMs - timer.elapsed * tickMs,
+      untilMs: nowMs + timer.left * tickMs,
+    });
   }
 
   step(m: RaftMessage): void {

@@ -6,6 +6,7 @@ import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerStatus, ImageRecord } from '#wire/cri.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import { createBackoff, backoffText } from './backoff.ts';
 import { computeExpectedProgram } from './expected-program.ts';
 import {
@@ -111,12 +112,22 @@ export class ContainerStarter {
     const key = `${container.name}_${container.image ?? ''}`;
     const nowMs = this.#host.clock.wallMs();
     const leftMs = this.#crashes.remaining(key, previous.finishedAtMs, nowMs);
+    const wait = {
+      reason: 'restart-backoff',
+      subject: podKey(pod),
+      container: container.name,
+    } as const;
+
     if (leftMs <= 0) {
+      endWait(this.#host, wait, 'expired');
       this.#crashes.next(key, nowMs);
       return false;
     }
 
     const delayMs = this.#crashes.delay(key);
+    const untilMs = this.#host.clock.nowMs() + leftMs;
+    startWait(this.#host, { ...wait, sinceMs: untilMs - delayMs, untilMs });
+
     const fullName = `${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${uid})`;
     this.#kubelet.record(
       pod,

@@ -7,6 +7,7 @@ import { formatDuration } from '#api/meta/time.ts';
 import { decodeBase64 } from '#api/meta/base64.ts';
 import type { ImageRecord, PullImageRequest } from '#wire/cri.ts';
 import { parseImageName } from '#wire/image-name.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import { createBackoff } from './backoff.ts';
 import type { KubeletEvent } from './events.ts';
 import type { KubeletContext } from './context.ts';
@@ -75,8 +76,9 @@ export class Images {
   /** Returns undefined once the image is present. A problem is also recorded as an event. */
   *ensure(pod: Pod, container: Container): Task<ImageProblem | undefined> {
     const problem = yield* this.#findProblem(pod, container);
-    if (problem !== undefined)
-      this.#kubelet.record(pod, 'Warning', 'Failed', `Error: ${problem.reason}`, container.name);
+    // The pod may have been given another image during the backoff.
+    if (problem === undefined) endWait(this.#host, pullBackoff(pod, container), 'canceled');
+    else this.#kubelet.record(pod, 'Warning', 'Failed', `Error: ${problem.reason}`, container.name);
     return problem;
   }
 
@@ -125,6 +127,10 @@ export class Images {
     const key = `${uid}_${name.canonical}`;
     const waitMs = this.#backoff.remainingSinceUpdate(key, this.#host.clock.nowMs());
     if (waitMs > 0) {
+      const untilMs = this.#host.clock.nowMs() + waitMs;
+      const sinceMs = untilMs - this.#backoff.delay(key);
+      startWait(this.#host, { ...pullBackoff(pod, container), sinceMs, untilMs });
+
       const message = `Back-off pulling image "${image}"`;
       record('Normal', 'BackOff', message);
       this.#host.trace.emit<KubeletEvent>({
@@ -144,6 +150,7 @@ export class Images {
       };
     }
 
+    endWait(this.#host, pullBackoff(pod, container), 'expired');
     return yield* this.#pull(pod, container, image, name.canonical, key);
   }
 
@@ -300,3 +307,6 @@ export function findCredentials(
 
   return undefined;
 }
+
+const pullBackoff = (pod: Pod, { name }: Pick<Container, 'name'>) =>
+  ({ reason: 'pull-backoff', subject: podKey(pod), container: name }) as const;

@@ -27,6 +27,9 @@ class LoggingTrace implements Trace {
       klog(this.#host, entry.level, entry.source, entry.message, entry.values, this.#host.pid);
     return this.#host.trace.emit(event);
   }
+  report(report: TraceData): void {
+    this.#host.trace.report(report);
+  }
   get cause(): number {
     return this.#host.trace.cause;
   }

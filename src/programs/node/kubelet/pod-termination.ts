@@ -3,6 +3,7 @@
 import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import type { ContainerToKill } from './actions.ts';
 import type { KubeletEvent } from './events.ts';
 import { runHook } from './handlers.ts';
@@ -70,6 +71,10 @@ export class PodTermination {
     const { clock, tasks } = this.#kubelet.host;
     const startedMs = clock.nowMs();
     const leftMs = (): number => startedMs + graceSeconds * 1000 - clock.nowMs();
+    const wait = { reason: 'termination', subject: podKey(pod), container: kill.name } as const;
+    const untilMs = startedMs + graceSeconds * 1000;
+    startWait(this.#kubelet.host, { ...wait, sinceMs: startedMs, untilMs });
+
     const hook = container?.lifecycle?.preStop;
     if (hook !== undefined && container !== undefined && graceSeconds > 0) {
       const problem = yield* tasks.timeout(
@@ -83,11 +88,15 @@ export class PodTermination {
     for (const other of earlier) if (leftMs() > 0) yield* tasks.timeout(leftMs(), other.join());
     const left = graceSeconds - Math.floor((clock.nowMs() - startedMs) / 1000);
     const timeoutSeconds = graceSeconds === 0 ? 0 : Math.max(left, minSeconds);
-    yield* this.#kubelet.runtime.call(
-      'RuntimeService/StopContainer',
-      { containerId: kill.id, timeoutSeconds },
-      `StopContainer ${kill.name}`,
-    );
+    try {
+      yield* this.#kubelet.runtime.call(
+        'RuntimeService/StopContainer',
+        { containerId: kill.id, timeoutSeconds },
+        `StopContainer ${kill.name}`,
+      );
+    } finally {
+      endWait(this.#kubelet.host, wait, leftMs() > 0 ? 'canceled' : 'expired');
+    }
   }
 
   /** Shorten the grace period of containers that are already terminating. */

@@ -6,6 +6,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { isNotFound, isRequestError } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { changeTaints, withTaints } from '../shared/taints.ts';
 import {
@@ -17,6 +18,9 @@ import {
 import { NodeEviction } from './eviction.ts';
 import { PodsNotReady } from './pods-not-ready.ts';
 import type { ControllerManagerEvent } from '../events.ts';
+
+/** A kubelet renews its Lease every 10 seconds, and the controller looks every 5. */
+const lateHeartbeatMs = 14_000;
 
 export function startNodeLifecycleController(context: ControllerContext): void {
   const { flags } = context;
@@ -106,10 +110,31 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       yield* monitorOne(node);
     }
 
-    if (!(yield* eviction.updateZones(all))) return;
-    // The full disruption is over: give every node a new grace period.
-    for (const [name, data] of health)
-      health.set(name, { ...data, probeMs: context.nowMs(), readyTransitionMs: context.nowMs() });
+    // When a full disruption is over, every node gets a new grace period.
+    if (yield* eviction.updateZones(all))
+      for (const [name, data] of health)
+        health.set(name, { ...data, probeMs: context.nowMs(), readyTransitionMs: context.nowMs() });
+
+    for (const node of all) reportWait(node);
+  }
+
+  function graceOf({ status }: Node): number {
+    return findCondition(status?.conditions, 'Ready') === undefined ? startupGraceMs : graceMs;
+  }
+
+  /** Reports the check at which the node will be marked NotReady, if it stays silent. */
+  function reportWait(node: Node): void {
+    const { name: subject } = node.metadata;
+    const nowMs = context.nowMs();
+    const sinceMs = health.get(subject)?.probeMs ?? nowMs;
+    const silentMs = nowMs - sinceMs;
+    const isLost = findCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
+    if (isLost || silentMs > graceOf(node)) return;
+
+    const checksLeft = Math.floor((graceOf(node) - silentMs) / periodMs) + 1;
+    const untilMs = nowMs + checksLeft * periodMs;
+    const isRoutine = silentMs < lateHeartbeatMs;
+    startWait(context.host, { reason: 'node-heartbeat', subject, sinceMs, untilMs, isRoutine });
   }
 
   function* monitorOne(node: Node): Task<void> {
@@ -124,9 +149,10 @@ export function startNodeLifecycleController(context: ControllerContext): void {
 
     const ready = findCondition(node.status?.conditions, 'Ready');
     const silentMs = context.nowMs() - observed.probeMs;
-    const grace = ready === undefined ? startupGraceMs : graceMs;
     let current = node;
-    if (silentMs > grace) {
+    if (silentMs > graceOf(node)) {
+      endWait(context.host, { reason: 'node-heartbeat', subject: name }, 'expired');
+
       const conditions = computeSilentConditions(node, context.now());
       if (conditions !== undefined) {
         context.emit({ type: 'controller.node-silent', node: name });

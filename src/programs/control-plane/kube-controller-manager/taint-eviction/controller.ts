@@ -6,6 +6,7 @@ import { isNotFound, isRequestError } from '#client/api-error.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
+import { endWait, startWait } from '#wire/waits.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { splitKey } from '../shared/objects.ts';
 import { computeStayMs } from '#api/core/tolerations.ts';
@@ -88,7 +89,9 @@ export function startTaintEvictionController(context: ControllerContext): void {
 
   function schedule(key: string, createdMs: number, afterMs: number): void {
     const task = host.tasks.spawn(`evict ${key}`, evictLater(key, afterMs));
-    scheduled.set(key, { createdMs, dueMs: context.nowMs() + afterMs, task });
+    const dueMs = context.nowMs() + afterMs;
+    scheduled.set(key, { createdMs, dueMs, task });
+    startWait(host, { reason: 'toleration', subject: key, sinceMs: createdMs, untilMs: dueMs });
   }
 
   /** Returns whether an eviction was still pending. */
@@ -97,6 +100,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
     scheduled.delete(key);
     if (task === undefined || task.done) return false;
     task.cancel();
+    endWait(host, { reason: 'toleration', subject: key }, 'canceled');
     return true;
   }
 
@@ -112,6 +116,7 @@ export function startTaintEvictionController(context: ControllerContext): void {
 
   function* evictLater(key: string, afterMs: number): Task<void> {
     if (afterMs > 0) yield* host.clock.sleep(afterMs);
+    endWait(host, { reason: 'toleration', subject: key }, 'expired');
     recorder.event(
       podRef(key),
       'Normal',

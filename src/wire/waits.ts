@@ -1,0 +1,51 @@
+// How a component reports that it is waiting for a timer. The map counts these down.
+import type { Host } from '#kernel/host.ts';
+
+export interface WaitKey {
+  /**
+   * What happens when the timer expires, and what `subject` is:
+   *
+   * - `election`: this etcd member asks for votes. The subject is its name.
+   * - `lease`: this standby may take over the Lease `namespace/name`.
+   * - `node-heartbeat`: the node is marked NotReady.
+   * - `toleration`: the pod `namespace/name` is evicted.
+   * - `restart-backoff`, `pull-backoff`: the kubelet tries the pod's container again.
+   * - `termination`: the pod's container gets SIGKILL.
+   */
+  readonly reason:
+    | 'election'
+    | 'lease'
+    | 'node-heartbeat'
+    | 'toleration'
+    | 'restart-backoff'
+    | 'pull-backoff'
+    | 'termination';
+  readonly subject: string;
+  readonly container?: string;
+}
+
+/** Times are virtual milliseconds, as `clock.nowMs` returns them. */
+export interface Wait extends WaitKey {
+  readonly sinceMs: number;
+  /** The component acts no earlier than this. One that polls may act a little later. */
+  readonly untilMs: number;
+  /** A heartbeat is expected to reset this timer, and isn't late yet. */
+  readonly isRoutine?: boolean;
+}
+
+/** A wait also ends, without a report, when its process exits. */
+export type WaitReport =
+  | { readonly type: 'wait.started'; readonly wait: Wait }
+  | { readonly type: 'wait.ended'; readonly wait: WaitKey; readonly outcome: WaitOutcome };
+
+export type WaitOutcome = 'expired' | 'canceled';
+
+/** Replaces this process's earlier wait with the same key, if there is one. */
+export function startWait({ trace }: Pick<Host, 'trace'>, wait: Wait): void {
+  trace.report<WaitReport>({ type: 'wait.started', wait });
+}
+
+/** Has no effect unless this process has started that wait. */
+export function endWait({ trace }: Pick<Host, 'trace'>, wait: WaitKey, outcome: WaitOutcome): void {
+  trace.report<WaitReport>({ type: 'wait.ended', wait, outcome });
+}
