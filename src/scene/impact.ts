@@ -121,7 +121,10 @@ const forecastTexts = defineTexts('forecast', {
  * Whether the selector of a workload, a Service or a NetworkPolicy matches the pod. Only
  * `matchLabels` counts.
  */
-export function selects(object: ObjectRecord | undefined, pod: PodRecord): boolean {
+export function selects(
+  object: ObjectRecord | undefined,
+  pod: Pick<PodRecord, 'namespace' | 'labels'>,
+): boolean {
   if (object?.namespace !== pod.namespace || object.selector === null) return false;
 
   const labels = Object.entries(object.selector);

@@ -2,6 +2,7 @@
 // only, and they are all that the page reads.
 import type { FaultRule } from '#kernel/world.ts';
 import type { TrafficClass } from '#kernel/host.ts';
+import type { Wait } from '#wire/waits.ts';
 
 /** A simulated machine. If it has joined the cluster, it also has a `NodeRecord`. */
 export interface MachineRecord {
@@ -26,11 +27,6 @@ export interface MachineRecord {
   readonly slot: number;
   /** How far ahead its clock is. Absent or 0 if the clock is correct. */
   readonly skewMs?: number;
-  /**
-   * The last packet that it dropped: the NetworkPolicies (`namespace/name`) that denied it, and the
-   * time, rounded down to a whole second.
-   */
-  readonly dropped?: { readonly policies: readonly string[]; readonly atMs: number };
   /** The cloud provider that runs this machine and hides it from its customers. */
   readonly provider?: string;
   readonly images: readonly { readonly name: string; readonly sizeBytes: number }[];
@@ -63,6 +59,8 @@ export interface ProcessRecord {
   readonly isRemoved?: boolean;
   /** The alarm that this etcd member has seen. etcd rejects writes while an alarm is active. */
   readonly alarm?: 'NOSPACE' | 'CORRUPT' | undefined;
+  /** Set for a kube-proxy that still routes to a pod that has left its Service. */
+  readonly hasStaleRules?: boolean;
   readonly raft: RaftRecord | null;
   /** The id of its pod's record, or null if it runs outside a pod. */
   readonly pod: string | null;
@@ -165,6 +163,10 @@ export interface ObjectRecord {
   readonly summary: string;
   /** Only set for workloads that maintain a desired number of pods. */
   readonly wantedPods?: number | undefined;
+  /** The current revision of a Deployment or StatefulSet, or the one that a ReplicaSet holds. */
+  readonly revision?: string | undefined;
+  /** For an EndpointSlice, the names of its ready pods. */
+  readonly readyPods?: readonly string[] | undefined;
   readonly createdMs: number;
 }
 
@@ -210,6 +212,15 @@ export interface TrafficRecord {
   }[];
 }
 
+/** A running timer of the process `process` on `machine`. */
+export interface WaitRecord extends Wait {
+  readonly table: 'wait';
+  /** `wait:<machine>/<process>/<reason>/<subject>/<container>` */
+  readonly id: string;
+  readonly machine: string;
+  readonly process: string;
+}
+
 /** Any record. `table` is its type, and `id` is unique across all tables. */
 export type SceneRecord =
   | MachineRecord
@@ -219,7 +230,8 @@ export type SceneRecord =
   | ObjectRecord
   | WireRecord
   | FaultRecord
-  | TrafficRecord;
+  | TrafficRecord
+  | WaitRecord;
 
 /** A change to the displayed scene. `updated` holds the new values. */
 export interface SceneDiff {

@@ -2,7 +2,7 @@
 // stories.
 import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
+import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import { Application } from './apps/application.ts';
 import { catalogAt, refOf } from './apps/catalog.ts';
 import { Observations } from './apps/observations.ts';
@@ -19,10 +19,13 @@ import {
   reduceLease,
   reduceTraffic,
 } from './reducers/processes.ts';
+import { ProxyRulesReducer } from './reducers/proxy-rules.ts';
+import { WaitReducer } from './reducers/waits.ts';
 import { EffectLog } from './story/effects/effect-log.ts';
 import { KeyStore } from './key-store.ts';
 import { Moments, type Moment } from './moments.ts';
 import type { MachineRecord } from './records.ts';
+import type { KeyParts } from './reducers/stored-object.ts';
 import { SceneStore } from './scene-store.ts';
 import { Stories } from './story/stories.ts';
 import type { Story } from './story/story.ts';
@@ -47,8 +50,8 @@ export interface SceneSetup {
   }[];
 }
 
-/** The maximum number of messages queued for the next frame. The oldest are dropped first. */
-const maxFlights = 400;
+/** The maximum number of network events queued for the next frame. The oldest are dropped first. */
+const maxNetworkEvents = 400;
 
 /**
  * Derives everything that the page draws from a world's trace. Pass every event to `see`, in order.
@@ -77,11 +80,13 @@ export class Scene {
    * request.
    */
   onRoot: ((event: TraceEvent) => void) | undefined;
-  /** The traffic classes whose messages are collected for drawing; empty without a page. */
-  families: ReadonlySet<string> = new Set();
-  private flights: TraceEvent[] = [];
+  /** Whether the network's events are collected, for a page that draws some of them as dots. */
+  collectsNetwork = false;
+  private network: TraceEvent[] = [];
   private readonly context: ReducerContext;
   private readonly wires = new WireReducer();
+  private readonly waits = new WaitReducer();
+  private readonly proxyRules = new ProxyRulesReducer();
   private readonly stored: StoreReducer;
   private readonly revisions = new Revisions();
   private readonly podHistories = new Map<string, EventId[]>();
@@ -133,6 +138,7 @@ export class Scene {
     context.event = event.id;
     if (isRoot) this.begin(event);
     this.wires.sweep(context);
+    this.proxyRules.sweep(context);
     this.reduce(event, type, source);
     this.log.see(event);
     if (ofStore) this.requests.see(event);
@@ -140,6 +146,24 @@ export class Scene {
     if (!isRoot) this.effects.see(event, root);
     if (isPermanent(event, type, root)) this.trace.keep(event);
     if (this.store.oldestMs > this.forgottenMs) this.forget(this.store.oldestMs);
+  }
+
+  /** Handles a report: a wait, or a DNS query that got no answer. */
+  seeReport(report: TraceEvent): void {
+    if (sourceOf(report.data.type) === 'net') {
+      this.effects.seeReport(report);
+      return this.collect(report);
+    }
+
+    this.context.nowMs = report.atMs;
+    this.context.event = 0;
+    this.waits.see(this.context, report);
+  }
+
+  private collect(event: TraceEvent): void {
+    if (!this.collectsNetwork) return;
+    if (this.network.length >= maxNetworkEvents) this.network.splice(0, maxNetworkEvents >> 1);
+    this.network.push(event);
   }
 
   /**
@@ -189,13 +213,7 @@ export class Scene {
       this.effects.seeMessage(event, message);
     }
 
-    if (
-      !this.families.has(message.family) ||
-      (message.from.machine === message.to.machine && message.from.process === message.to.process)
-    )
-      return;
-    if (this.flights.length >= maxFlights) this.flights.splice(0, maxFlights >> 1);
-    this.flights.push(event);
+    this.collect(event);
   }
 
   private identify(event: TraceEvent, message: MessageEvent): void {
@@ -214,12 +232,17 @@ export class Scene {
     switch (source) {
       case 'net':
         reduceKernel(context, this.wires, event);
+        if (isApplicationDial(event.data as KernelEvent)) this.collect(event);
         if (type !== 'net.dropped') return;
         break;
       case 'machine':
       case 'process':
       case 'fault':
         reduceKernel(context, this.wires, event);
+        this.waits.machineChanged(context, event.machine);
+        break;
+      case 'kube-proxy':
+        this.proxyRules.seeRules(context, event);
         break;
       case 'etcd':
         if (type === 'etcd.revision' || type === 'etcd.restored') this.reduceStored(event);
@@ -280,6 +303,9 @@ export class Scene {
           refOf(change.after?.kind ?? '', change.parts.namespace, change.parts.name),
           event.atMs,
         );
+      if (resource === 'endpointslices') this.proxyRules.seeSlice(event.atMs, change);
+      if (change.after === null && (resource === 'pods' || resource === 'nodes'))
+        this.waits.subjectDeleted(this.context, subjectOf(change.parts));
       this.moments.changed(event, change);
       this.effects.seeChange(event, change);
     }
@@ -338,12 +364,9 @@ export class Scene {
     return new Snapshot(history, atMs, this.trace.event(event), event);
   }
 
-  takeFlights(): readonly TraceEvent[] {
-    if (this.flights.length === 0) return noEvents;
-
-    const flights = this.flights;
-    this.flights = [];
-    return flights;
+  /** The messages and dials since the last call, oldest first. */
+  takeNetworkEvents(): readonly TraceEvent[] {
+    return this.network.length === 0 ? noEvents : this.network.splice(0);
   }
 
   takeMoments(): readonly Moment[] {
@@ -460,6 +483,16 @@ class Revisions {
     else this.proposed.delete(key);
     return taken?.event;
   }
+}
+
+const subjectOf = ({ namespace, name }: KeyParts): string =>
+  namespace === '' ? name : `${namespace}/${name}`;
+
+function isApplicationDial(data: KernelEvent): boolean {
+  if (data.type === 'net.opened') return data.family === 'data';
+  return (
+    data.type === 'net.failed' || data.type === 'net.unanswered' || data.type === 'net.dropped'
+  );
 }
 
 /** An external read is also a root, but isn't followed, because clients read constantly. */

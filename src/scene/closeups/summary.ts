@@ -21,7 +21,7 @@ export interface SummaryModel {
   readonly name: 'summary';
   readonly rows: readonly SummaryRow[];
   readonly visitors: readonly VisitorBucket[];
-  readonly outageCause?: Sentence | undefined;
+  readonly outageCauses?: readonly Sentence[];
   /** The definitions of the story's terms, each marked `**like this**`. */
   readonly terms?: readonly Sentence[];
   /** The headlines of the diagnosis. */

@@ -253,12 +253,6 @@ export function reduceKernel(context: ReducerContext, wires: WireReducer, event:
     case 'net.closed':
       wires.closed(context, data.connection);
       break;
-    case 'net.dropped':
-      // Uses whole seconds, so that a flood of packets causes few updates.
-      context.update<MachineRecord>('machine', `machine:${event.machine}`, {
-        dropped: { policies: data.policies, atMs: event.atMs - (event.atMs % 1000) },
-      });
-      break;
     case 'fault.added':
       context.put({
         table: 'fault',

@@ -5,7 +5,7 @@ import { parseTime } from '#api/meta/time.ts';
 import type { NodeRecord, ObjectRecord } from '../records.ts';
 import { resourcesOf } from './pods.ts';
 import type { KeyParts, Stored } from './stored-object.ts';
-import { selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
+import { readyPodsOf, revisionOf, selectorOf, summaryOf, wantedPodsOf } from './summary.ts';
 
 const noLabels: Readonly<Record<string, string>> = {};
 
@@ -37,6 +37,8 @@ export function objectRecord(
     selector: selectorOf(object),
     summary: summaryOf(object),
     wantedPods: wantedPodsOf(object),
+    revision: revisionOf(object),
+    readyPods: readyPodsOf(object),
     createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,
   };
 }

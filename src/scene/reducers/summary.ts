@@ -31,6 +31,21 @@ export function wantedPodsOf(object: Stored): number | undefined {
   return replicated.has(object.kind ?? '') ? number(fields(spec)['replicas'] ?? 1) : undefined;
 }
 
+/** See `ObjectRecord.revision`. */
+export function revisionOf(object: Stored): string | undefined {
+  if (object.kind === 'StatefulSet')
+    return text(fields(fields(object)['status'])['updateRevision']) || undefined;
+  return object.metadata?.annotations?.['deployment.kubernetes.io/revision'];
+}
+
+/** See `ObjectRecord.readyPods`. */
+export function readyPodsOf(object: Stored): readonly string[] | undefined {
+  if (object.kind !== 'EndpointSlice') return undefined;
+  return list(fields(object)['endpoints'])
+    .filter((endpoint) => fields(endpoint['conditions'])['ready'] !== false)
+    .map((endpoint) => text(fields(endpoint['targetRef'])['name']));
+}
+
 /**
  * An autoscaler's first metric as in kubectl's TARGETS, e.g. `cpu: 170%/50%`. Empty unless it is a
  * utilization.

@@ -482,6 +482,14 @@ function withoutOlder(
   );
 }
 
+/** Problems can share a headline, such as one that names every lost node. */
+function headlinesOf(problems: readonly Problem[]): readonly Sentence[] {
+  return problems
+    .map(({ headline }) => headline)
+    .filter((headline, index, all) => all.findIndex((each) => sameJson(each, headline)) === index)
+    .slice(0, maxProblems);
+}
+
 export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const { root, effects } = story;
   const { endMs, drafts } = outcome;
@@ -517,10 +525,10 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     rows: outcome.rows.length > 0 ? outcome.rows : [commandRow(story)],
     visitors: hasImpact ? visitors : [],
     terms: termsOf(drafts),
-    outageCause: drafts.find(({ outageCause }) => outageCause !== undefined)?.outageCause,
-    problems: (isFault || (failure !== undefined && touched.length === 0 && hasCalled) ? open : own)
-      .slice(0, maxProblems)
-      .map(({ headline }) => headline),
+    outageCauses: outageCausesOf(drafts),
+    problems: headlinesOf(
+      isFault || (failure !== undefined && touched.length === 0 && hasCalled) ? open : own,
+    ),
     isIncomplete: outcome.isIncomplete,
   };
   const next =
@@ -554,4 +562,15 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     hasFailed: failure !== undefined,
     rows,
   };
+}
+
+/** Each distinct reason why requests failed, in the order of the steps. */
+function outageCausesOf(drafts: readonly Pick<Draft, 'outageCause'>[]): readonly Sentence[] {
+  const all = drafts.flatMap(({ outageCause }) => outageCause ?? []);
+  const texts = new Set(all.map(({ text }) => text));
+
+  return [...texts].map((text) => {
+    const names = all.filter((cause) => cause.text === text).map(({ name }) => name);
+    return text({ names: shortList(names) });
+  });
 }

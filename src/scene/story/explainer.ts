@@ -54,8 +54,11 @@ export interface Draft {
   readonly isFailure?: boolean;
   /** The summary's heading, read from the cluster at the story's end. The first step with one wins. */
   readonly outcome?: ((end: Snapshot) => Sentence | undefined) | undefined;
-  /** Why visitors' requests failed, in a few words, for the summary's chart. */
-  readonly outageCause?: Sentence;
+  /** Why visitors' requests failed, for the summary's chart. Steps with the same text are merged. */
+  readonly outageCause?: {
+    readonly text: (params: { names: string }) => Sentence;
+    readonly name: string;
+  };
   /** Something to try after the story. */
   readonly next?: Offer | undefined;
 }

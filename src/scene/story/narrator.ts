@@ -116,6 +116,11 @@ export class Narrator {
     return this.story;
   }
 
+  /** The time of the first effect whose burst hasn't ended yet. */
+  get untoldSinceMs(): number | undefined {
+    return this.recording.effects[this.consumed]?.atMs;
+  }
+
   private readonly contextOf = (command: LineCommand): StoryContext => {
     const { recording, effects, followed, sources } = this;
     const own = { command: command.effects, isMainCommand: this.commands.isMain(command) };

@@ -144,7 +144,7 @@ it('blames failed requests on the input that removed an endpoint', () => {
 
   const object = 'EndpointSlice/default/kubernetes';
   watch.note(0, { ...write(300, slice(), slice('192.168.1.10')), object });
-  expect([...watch.see(900, failure)]).toEqual([]);
+  watch.noteFailure(failure, undefined);
 
   const failed = { ...second, failed: 1 };
   expect([...watch.see(1000, failed), ...watch.see(3000, failed)]).toMatchObject([

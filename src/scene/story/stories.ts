@@ -58,6 +58,20 @@ export class Stories {
     );
   }
 
+  /** Whether the input is a fault or a repair, or has written an object or tried to. */
+  isChange(event: EventId): boolean {
+    return (this.log.get(event)?.effects ?? []).some(({ data }) =>
+      data.type === 'rejection'
+        ? !['get', 'list', 'watch'].includes(data.request.verb)
+        : data.type === 'write' || data.type === 'fault',
+    );
+  }
+
+  /** The time of the first effect that the last `get` couldn't narrate yet, if there is one. */
+  untoldSinceMs(event: EventId): number | undefined {
+    return this.narrators.get(event)?.untoldSinceMs;
+  }
+
   private findRecording(event: EventId): Recording | undefined {
     return this.log.get(event) ?? this.log.get(this.trace.root(event));
   }

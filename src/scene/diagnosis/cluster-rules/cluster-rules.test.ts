@@ -208,7 +208,7 @@ describe('a node', () => {
     expect(single().service('web').powerOff('w1').report).toMatchInlineSnapshot(`
     "broken node-lost: w1 is powered off
     The kubelet on \`w1\` has stopped reporting. The node’s status still says Ready.
-    consequences: Services still send requests to its pods, so some requests fail
+    consequences: Services still send requests to its pods, and those requests fail
     at: Node//w1
     affects: Deployment/team/web
     run: kubectl describe node w1
@@ -265,13 +265,13 @@ describe('a node', () => {
     [
       'cut off from everything',
       single().fault('w1', '*'),
-      'Services still send requests to its pods, so some requests fail',
+      'Services still send requests to its pods, and those requests fail',
     ],
     ['cut off only from the control plane', single().fault('w1', 'm1'), ''],
     [
       'off, with no controller manager',
       single().powerOff('w1').process('m1/kube-controller-manager', stopped),
-      'Its pods can’t be removed from their Services, so some requests fail',
+      'Its pods can’t be removed from their Services, so the requests sent to them fail',
     ],
   ])('that is %s', (_, broken, consequence) => {
     const lost = broken.service('web').problems.find(({ rule }) => rule === 'node-lost');

@@ -24,12 +24,12 @@ const texts = defineTexts('problem.node-lost', {
     ko: '`{{name}}`의 kubelet이 보고를 멈췄어요. API에는 아직 Ready로 나와요.',
   },
   listed: {
-    en: 'Services still send requests to its pods, so some requests fail',
-    ko: '서비스가 아직 그 노드의 파드로 요청을 보내서 일부가 실패해요',
+    en: 'Services still send requests to its pods, and those requests fail',
+    ko: '서비스가 아직 그 노드의 파드로 요청을 보내고, 그 요청은 실패해요',
   },
   listedForGood: {
-    en: 'Its pods can’t be removed from their Services, so some requests fail',
-    ko: '그 노드의 파드를 서비스에서 뺄 수 없어서 일부 요청이 실패해요',
+    en: 'Its pods can’t be removed from their Services, so the requests sent to them fail',
+    ko: '그 노드의 파드를 서비스에서 뺄 수 없어서, 그 파드로 가는 요청은 실패해요',
   },
   evicted: {
     en: {

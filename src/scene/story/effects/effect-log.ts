@@ -3,6 +3,7 @@
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { HttpFrame } from '#wire/http.ts';
+import { FailedRequests } from '../../causes/failed-requests.ts';
 import { kindOf, type TracedEvent } from '../../describe-event.ts';
 import type { ObjectChange } from '../../reducers/etcd.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
@@ -44,6 +45,7 @@ export class EffectLog {
   private readonly stores: Stores;
   private readonly timeouts: Timeouts;
   private readonly traffic = new TrafficWatch();
+  private readonly failedRequests: FailedRequests;
   private readonly unstarted = new Unstarted();
   private readonly watches: Watches;
   private latestFault: Input | undefined;
@@ -58,6 +60,7 @@ export class EffectLog {
   constructor(stores: Stores) {
     this.stores = stores;
     this.timeouts = new Timeouts(stores.store);
+    this.failedRequests = new FailedRequests(stores.trace);
     this.watches = new Watches(stores.trace);
   }
 
@@ -106,10 +109,10 @@ export class EffectLog {
    */
   see(event: TraceEvent, root: EventId): void {
     const data = event.data as TracedEvent;
-    if (data.type === 'net.failed' || data.type === 'net.unanswered')
-      this.traffic.noteFailedCall(event, data);
+    this.failedRequests.see(event);
     switch (data.type) {
       case 'traffic.failed':
+        return this.traffic.noteFailure(data, this.failedRequests.causeOf(event));
       case 'traffic.second':
         for (const [cause, change] of this.traffic.see(event.atMs, data))
           this.add(cause, { ...plainEffect(event, change), actor: 'visitors' });
@@ -287,6 +290,8 @@ export class EffectLog {
 
   /** Handles messages between applications. */
   seeMessage(event: TraceEvent, { connection, body, from, to, family }: MessageEvent): void {
+    if (family === 'data') this.failedRequests.see(event);
+
     const frame = body as HttpFrame | null | undefined;
     const root = this.stores.trace.root(event.id);
     const input = this.inputs.get(root);
@@ -303,6 +308,11 @@ export class EffectLog {
 
     const data = { type: 'response', connection, status: frame.response.status } as const;
     this.add(root, this.readNetwork(input, plainEffect(event, data)));
+  }
+
+  /** Handles a report of a DNS query that failed. */
+  seeReport(report: TraceEvent): void {
+    this.failedRequests.seeReport(report);
   }
 
   /** Handles each change to a stored object, except Leases and Events. */

@@ -8,7 +8,7 @@ import type { Place, TraceEvent } from '#kernel/world.ts';
 import type { ObjectOf, Ref } from '../../apps/catalog.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import type { Request } from '../request.ts';
-import type { Call } from '../../closeups/subject.ts';
+import type { FailedCall } from '../../causes/failed-requests.ts';
 import type { ApiResult } from './api-result.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
@@ -67,8 +67,10 @@ export interface TrafficChange {
   readonly error: string;
   /** When `recovered`, the time from the first failure to the last. */
   readonly outageMs: number;
-  /** When `failing`, the connections from any client that failed just beforehand. */
-  readonly calls?: readonly Call[];
+  /** When `failing`, where one of the requests stopped. An outage has one change for each place. */
+  readonly call?: FailedCall | undefined;
+  /** When `failing`, whether the outage already has a change for another place. */
+  readonly isAdditional?: boolean;
 }
 
 /** The response to an HTTP request that the command sent to an application. */

@@ -3,8 +3,7 @@
 import type { EventId } from '#kernel/host.ts';
 import { endpointChange, hasType } from './effect.ts';
 import type { Effect, Traced, TrafficChange } from './effect.ts';
-import type { TraceEvent } from '#kernel/world.ts';
-import type { Call } from '../../closeups/subject.ts';
+import type { FailedCall } from '../../causes/failed-requests.ts';
 
 interface Cause {
   readonly root: EventId;
@@ -15,6 +14,14 @@ interface Outage {
   /** The input that started it, plus any faults injected afterward. */
   readonly roots: EventId[];
   lastFailureMs: number;
+  /** The places that have been reported. */
+  readonly places: Set<string>;
+}
+/** The requests of one client that failed in the current second. */
+interface Failures {
+  error: string;
+  /** One call for each place. */
+  readonly calls: Map<string, FailedCall>;
 }
 export type AttributedChange = readonly [root: EventId, change: TrafficChange];
 
@@ -25,6 +32,12 @@ const apiServerEndpoints = 'EndpointSlice/default/kubernetes';
 const timeoutMs = 10_000;
 /** An outage is over after more than this without a failure. The health line averages over as long. */
 const recoveryMs = 3000;
+
+/** More places than this wouldn't make a story any clearer. */
+const maxPlaces = 4;
+
+/** Where a call stopped: at a Service if one handled it, or else at a machine. */
+export const placeOf = ({ service, machine }: FailedCall): string => service ?? machine;
 
 function changesRouting({ data: { object, action } }: Effect<'write'>): boolean {
   const isNewService = object.kind === 'Service' && action === 'create';
@@ -45,18 +58,15 @@ export class TrafficWatch {
   /** All keyed by client name. */
   private readonly outages = new Map<string, Outage>();
   private readonly targets = new Map<string, string>();
-  private readonly errors = new Map<string, string>();
-  private failedCalls: readonly Call[] = [];
+  private readonly failures = new Map<string, Failures>();
 
-  noteFailedCall(
-    { machine, atMs }: TraceEvent,
-    data: Traced<'net.failed' | 'net.unanswered'>,
-  ): void {
-    // Only calls to a Service have their address rewritten.
-    if (this.targets.size === 0 || data.remote === data.target) return;
+  /** The map counts whole seconds, so a failure is reported at the end of its second. */
+  noteFailure({ name, error }: Traced<'traffic.failed'>, call: FailedCall | undefined): void {
+    const failures = this.failures.get(name) ?? { error, calls: new Map() };
+    this.failures.set(name, failures);
 
-    const call = { ...data, machine, atMs, lookups: [], error: data.code };
-    this.failedCalls = [...this.failedCalls.slice(-11), call];
+    failures.error = error;
+    if (call !== undefined) failures.calls.set(placeOf(call), call);
   }
 
   /** Records an effect that may break or restore requests. */
@@ -77,33 +87,16 @@ export class TrafficWatch {
     if (isRule || added.length > 0) this.help = cause;
   }
 
-  *see(
-    atMs: number,
-    data: Traced<'traffic.failed' | 'traffic.second'>,
-  ): Iterable<AttributedChange> {
-    const { name } = data;
-    // The map counts whole seconds, so a failure is reported when the map shows it too.
-    if (data.type === 'traffic.failed') return void this.errors.set(name, data.error);
-
-    const { target } = data;
+  *see(atMs: number, data: Traced<'traffic.second'>): Iterable<AttributedChange> {
+    const { name, target } = data;
     this.targets.set(name, target);
+    if (data.failed > 0) return yield* this.seeFailures(atMs, data);
+    if (data.ok === 0) return;
 
     const change = { type: 'traffic', target, error: '', outageMs: 0 } as const;
     const outage = this.outages.get(name);
-    const { harm, help, fault } = this;
-    if (data.failed > 0) {
-      this.fault = undefined;
-      if (fault !== undefined) outage?.roots.push(fault.root);
-      if (outage !== undefined) outage.lastFailureMs = atMs;
-      else {
-        const root = harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : 0;
-        this.outages.set(name, { roots: [root], atMs, lastFailureMs: atMs });
-
-        const calls = this.failedCalls.filter((call) => atMs - (call.atMs ?? 0) < recoveryMs);
-        yield [root, { ...change, state: 'failing', error: this.errors.get(name) ?? '', calls }];
-      }
-    } else if (data.ok === 0) return;
-    else if (outage !== undefined && atMs - outage.lastFailureMs > recoveryMs) {
+    const { help, fault } = this;
+    if (outage !== undefined && atMs - outage.lastFailureMs > recoveryMs) {
       this.outages.delete(name);
 
       const helper = help !== undefined && atMs - help.atMs < timeoutMs ? help.root : 0;
@@ -113,6 +106,47 @@ export class TrafficWatch {
     } else if (fault !== undefined && atMs - fault.atMs >= timeoutMs) {
       this.fault = undefined;
       yield [fault.root, { ...change, state: 'unaffected' }];
+    }
+  }
+
+  /** Reports the start of an outage, and each new place where its requests stop. */
+  private *seeFailures(
+    atMs: number,
+    { name, target }: Traced<'traffic.second'>,
+  ): Iterable<AttributedChange> {
+    const { harm, fault } = this;
+    const recentRoot =
+      harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : undefined;
+    const ongoing = this.outages.get(name);
+    const outage: Outage = ongoing ?? {
+      roots: [recentRoot ?? 0],
+      atMs,
+      lastFailureMs: atMs,
+      places: new Set(),
+    };
+    this.outages.set(name, outage);
+    outage.lastFailureMs = atMs;
+
+    if (fault !== undefined) ongoing?.roots.push(fault.root);
+    this.fault = undefined;
+
+    const { error = '', calls = new Map<string, FailedCall>() } = this.failures.get(name) ?? {};
+    this.failures.delete(name);
+
+    const root = recentRoot ?? outage.roots.at(-1) ?? 0;
+    const change = { type: 'traffic', state: 'failing', target, error, outageMs: 0 } as const;
+    if (ongoing === undefined && calls.size === 0) yield [root, change];
+
+    // A call that names its Service explains more than one that only names a machine.
+    const named = [...calls.values()].filter(({ service }) => service !== undefined);
+    const isAnyNamed = named.length > 0 || outage.places.size > 0;
+    for (const call of isAnyNamed ? named : calls.values()) {
+      const place = placeOf(call);
+      if (outage.places.has(place) || outage.places.size >= maxPlaces) continue;
+
+      const isAdditional = outage.places.size > 0;
+      outage.places.add(place);
+      yield [root, { ...change, call, isAdditional }];
     }
   }
 }

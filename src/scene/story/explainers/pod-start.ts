@@ -13,12 +13,13 @@ import {
   nameOf,
   objectsOf,
   offerKubectl,
+  type Draft,
   type StoryContext,
 } from '../explainer.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../names.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { aboutStandIn } from '../states/workloads.ts';
-import { machineElementId, componentElementId, podElementId } from '../story.ts';
+import { machineElementId, componentElementId, podElementId, type Arrow } from '../story.ts';
 import { isSameImage } from '#wire/image-name.ts';
 import { pauseMs } from '../outline.ts';
 
@@ -148,6 +149,26 @@ const inRuntime = (effect: Effect) => [
   podElementId(keyOf(effect)),
 ];
 
+/** The watch event that told a kubelet about its pod, if the API server that sent it is known. */
+export function watchOfPod(seen: Effect, effects: readonly Effect[]): readonly Arrow[] {
+  // A kubelet sends its reports over the same connection that it uses for watches.
+  const report = effectsOf(effects, 'write').find(
+    (each) => each.actor === 'kubelet' && each.object === seen.object,
+  );
+  if (report === undefined) return [];
+
+  const server = apiServerElementId(report.data.server);
+  return [{ ...arrow(server, actorElementId(seen), nameOf(seen.object)), isWatch: true }];
+}
+
+export const describePodSeen = (seen: Effect, effects: readonly Effect[]): Draft => ({
+  at: seen,
+  closeUp: startOf(seen),
+  arrows: watchOfPod(seen, effects),
+  sentence: texts.sees({ node: shortMachine(seen.place.machine), pod: nameOf(seen.object) }),
+  about: texts.aboutKubelet(),
+});
+
 export const podSetup = defineExplainer({
   name: 'pod-setup',
   on: ['kubelet.pod-seen', 'kubelet.volumes-mounted', 'kubelet.sandbox-created'],
@@ -157,26 +178,8 @@ export const podSetup = defineExplainer({
   *explain([effect], { effects }) {
     const { data, place, pod } = effect;
     const step = { at: effect, closeUp: startOf(effect) };
-    const name = nameOf(effect.object);
     if (data.type === 'kubelet.pod-seen') {
-      // A kubelet sends its reports over the same connection that it uses for watches.
-      const report = effectsOf(effects, 'write').find(
-        (each) => each.actor === 'kubelet' && each.object === effect.object,
-      );
-      const arrows = report
-        ? [
-            {
-              ...arrow(apiServerElementId(report.data.server), actorElementId(effect), name),
-              isWatch: true,
-            },
-          ]
-        : [];
-      yield {
-        ...step,
-        arrows,
-        sentence: texts.sees({ node: shortMachine(place.machine), pod: name }),
-        about: texts.aboutKubelet(),
-      };
+      yield describePodSeen(effect, effects);
     } else if (data.type === 'kubelet.volumes-mounted') {
       const own = data.volumes.filter((volume) => !volume.startsWith('kube-api-access-'));
       if (own.length > 0)

@@ -15,6 +15,7 @@ import {
 import { shortList, shortMachine, shortPod } from '../names.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { machineElementId, podElementId } from '../story.ts';
+import { describePodSeen, watchOfPod } from './pod-start.ts';
 
 const texts = defineTexts('explain.scheduling', {
   filters: {
@@ -174,6 +175,20 @@ const isLate = (effect: Effect, story: StoryContext): boolean =>
     ({ object, data }) => object === effect.object && data.node === '',
   );
 
+const maxNotifiedKubelets = 8;
+
+/** Adds the stage that follows a binding, folded away: each pod's kubelet is notified. */
+function withKubeletStage(step: Draft, bound: readonly Effect[], { effects }: StoryContext): Draft {
+  const pods = new Set(bound.slice(0, maxNotifiedKubelets).map(({ object }) => object));
+  const seen = effectsOf(effects, 'kubelet.pod-seen').filter(({ object }) => pods.has(object));
+  const [first] = seen;
+  if (first === undefined) return step;
+
+  const arrows = seen.flatMap((each) => watchOfPod(each, effects));
+  const stage = { ...describePodSeen(first, effects), arrows, highlighted: [] };
+  return { ...step, details: [step, { ...stage, beat: 'kubelet' }] };
+}
+
 export const scheduling = defineExplainer({
   name: 'scheduling',
   on: ['scheduler.decided'],
@@ -205,7 +220,10 @@ export const scheduling = defineExplainer({
     const others = group.filter((each) => each !== followed);
     const last = others.at(-1);
     if (last === undefined) return;
-    if (others.length === 1) return yield describeChoice(last, story);
+
+    // A pod that the story follows gets steps of its own for its kubelet.
+    const fold = (step: Draft) => (followed ? step : withKubeletStage(step, others, story));
+    if (others.length === 1) return yield fold(describeChoice(last, story));
 
     // The earlier steps of a new pod or a fault have already said which nodes are out.
     const isKnown = followed !== undefined || story.effects[0]?.data.type === 'fault';
@@ -213,11 +231,12 @@ export const scheduling = defineExplainer({
       ? undefined
       : choiceModel(story.at(last), { name: 'choice', pod: last.data.pod });
     const nodes = shortList(others.map(({ data }) => shortMachine(data.node)));
-    yield {
+    yield fold({
       sentence: texts.several({ ...objectsOf(others), nodes }),
       about: (model && aboutFilters(model)) ?? texts.aboutSeveral(),
       closeUp: { name: 'choice', pod: last.data.pod },
-    };
+      arrows: [arrow(actorElementId(last), apiServerElementId(last.place.machine), `→ ${nodes}`)],
+    });
   },
   summarize: ({ data }) => ({ text: texts.did, name: shortMachine(data.node) }),
 });

@@ -1,27 +1,19 @@
-// Why visitors' requests fail, and when they succeed again.
+// Why visitors' requests fail, and when they succeed again. `causes/` finds where a request stopped.
 import { defineTexts } from '#actions/text.ts';
+import { isTerminating } from '#api/core/pod-state.ts';
 import type { Service } from '#api/generated/core-v1.ts';
-import type { Application } from '../../apps/application.ts';
+import type { KernelEvent } from '#kernel/world.ts';
 import type { Entry } from '../../apps/catalog.ts';
+import type { FailedCall } from '../../causes/failed-requests.ts';
 import { outageOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../closeups/snapshot.ts';
-import {
-  justBefore,
-  defineExplainer,
-  changeOf,
-  nameOf,
-  type Draft,
-  type StoryContext,
-} from '../explainer.ts';
+import type { Call } from '../../closeups/subject.ts';
+import { placeOf } from '../effects/traffic-watch.ts';
+import { justBefore, defineExplainer, nameOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../names.ts';
 import { elementIdOf } from '../step.ts';
 import { machineElementId } from '../story.ts';
 import { kindTerms } from './kinds.ts';
-import { dependenciesOf } from '../../diagnosis/routes.ts';
-import { isTerminating } from '#api/core/pod-state.ts';
-import type { Call } from '../../closeups/subject.ts';
-import { effectsOf, endpointChange, type Effect } from '../effects/effect.ts';
-import { isEmptied } from './services.ts';
 
 const texts = defineTexts('explain.traffic', {
   onlyOff: {
@@ -31,6 +23,10 @@ const texts = defineTexts('explain.traffic', {
   someOff: {
     en: 'Some requests fail: {{dead}} of {{total}} endpoints of {{service}} point to {{nodes, and}}.',
     ko: '일부 요청이 실패해요. {{service}}의 엔드포인트 {{total}}개 중 {{dead}}개가 연결되지 않는 {{nodes, and}}에 있어요.',
+  },
+  unanswered: {
+    en: "Some requests fail: they're sent to {{node}}, which doesn't answer.",
+    ko: '일부 요청이 실패해요. 요청이 {{node}}에 전달되지만 응답이 없어요.',
   },
   aboutStale: {
     en: "A Service doesn't check its **endpoints**. It sends traffic to a pod for as long as it's listed as Ready.",
@@ -83,179 +79,166 @@ const texts = defineTexts('explain.traffic', {
   didFail: { en: 'Requests to {{names, and}} failed', ko: '{{names, and}} 요청 실패' },
 });
 const causes = defineTexts('did.outage', {
-  none: { en: '{{service}} had no working pod', ko: '{{service}}에 정상 파드가 없었음' },
+  none: { en: '{{names, and}} had no working pod', ko: '{{names, and}}에 정상 파드가 없었음' },
   stale: {
-    en: '{{service}} still listed an unreachable pod',
-    ko: '{{service}}에 응답 없는 파드가 남아 있었음',
+    en: '{{names, and}} still listed an unreachable pod',
+    ko: '{{names, and}}에 응답 없는 파드가 남아 있었음',
   },
-  dropped: { en: 'a NetworkPolicy dropped them', ko: '네트워크폴리시가 차단함' },
-  closed: { en: "{{pod}} wasn't listening", ko: '{{pod}}의 포트가 닫혀 있었음' },
+  unanswered: { en: "{{names, and}} didn't answer", ko: '{{names, and}}의 응답이 없었음' },
+  dropped: {
+    en: 'NetworkPolicy {{names, and}} dropped them',
+    ko: '네트워크폴리시 {{names, and}}에서 차단됨',
+  },
+  stopped: {
+    en: '{{names, and}} still routed to a stopped pod',
+    ko: '{{names, and}}에서 종료된 파드로 요청을 보냄',
+  },
+  closed: {
+    en: 'the port was closed on {{names, and}}',
+    ko: '{{names, and}}의 포트가 닫혀 있었음',
+  },
 });
 
-/**
- * The working Services that a visitor's request depends on: its target, the target's dependencies,
- * and DNS.
- */
-function servicesBehind(app: Application, target: string): readonly Entry<Service>[] {
-  const fromOutside = app.observed.calls.filter(
-    ({ source, sent }) => sent > 0 && !app.podAt(source),
-  );
-  const entrance =
-    app.serviceNamed(target) ??
-    fromOutside.map(({ remote }) => app.serviceAt(remote)).find(Boolean);
-  if (entrance === undefined) return [];
-
-  const refs = dependenciesOf(app, entrance);
-  const called = app.catalog
-    .list('Service')
-    .filter((each) => each !== entrance && refs.has(each.ref) && app.endpointsOf(each).length > 0);
-  const dns = called.length > 0 ? app.catalog.get('Service', 'kube-system', 'kube-dns') : undefined;
-  return dns ? [entrance, ...called, dns] : [entrance, ...called];
+/** What a step is built from: the call that failed, and the cluster a moment later. */
+interface Failure {
+  readonly call: FailedCall;
+  readonly snapshot: Snapshot;
+  /** The Service whose rule handled the call, if it still exists. */
+  readonly service: Entry<Service> | undefined;
 }
 
-function findCause(
-  snapshot: Snapshot,
-  services: readonly Entry<Service>[],
-  calls: readonly Call[],
-): Draft | undefined {
-  const app = snapshot.application();
-  const states = services.map((entry) => {
-    const nodes = app.endpointsOf(entry).map(({ nodeName = '' }) => nodeName);
-    const dead = nodes.filter((node) => outageOf(snapshot, node) !== undefined);
+/** The close-up of the call's own path, if it failed while connecting. */
+function pathOf({ evidence }: FailedCall): { name: 'path'; call: Call } | undefined {
+  const { machine, atMs, data: traced } = evidence;
+  const data = traced as KernelEvent;
+  if (data.type !== 'net.failed' && data.type !== 'net.unanswered') return undefined;
+  return { name: 'path', call: { ...data, machine, atMs, lookups: [], error: data.code } };
+}
+
+const visitors = machineElementId('traffic');
+
+function describeUnreachable({ call, snapshot, service }: Failure, machine: string): Draft {
+  const node = shortMachine(machine);
+  const endpoints = service === undefined ? [] : snapshot.application().endpointsOf(service);
+  const dead = endpoints
+    .flatMap(({ nodeName }) => nodeName ?? [])
+    .filter((each) => outageOf(snapshot, each) !== undefined);
+
+  if (service === undefined || !dead.includes(machine))
     return {
-      entry,
-      dead,
-      total: nodes.length,
-      share: nodes.length === 0 ? 1 : dead.length / nodes.length,
+      sentence: texts.unanswered({ node }),
+      outageCause: { text: causes.unanswered, name: node },
+      closeUp: pathOf(call),
+      highlighted: [visitors, machineElementId(machine)],
     };
-  });
-  const worst = states.find(({ share }) => share === 1) ?? states.find(({ share }) => share > 0);
-  if (worst !== undefined) {
-    const { entry, dead, total } = worst;
-    const step = {
-      closeUp: { name: 'match', ref: entry.ref },
-      highlighted: [
-        machineElementId('traffic'),
-        elementIdOf(entry.ref),
-        ...dead.map(machineElementId),
-      ],
-    } as const;
-    const params = {
-      service: entry.name,
-      nodes: shortList(dead.map(shortMachine)),
-      dead: dead.length,
-      total,
-    };
-    const outageCause = (dead.length === total ? causes.none : causes.stale)(params);
-    if (total === 0)
-      return { ...step, sentence: texts.empty(params), about: texts.aboutEmpty(), outageCause };
 
-    const call = calls.findLast(
-      ({ remote, target }) =>
-        app.serviceAt(remote)?.ref === entry.ref &&
-        dead.includes(app.podAt(target)?.object.spec.nodeName ?? ''),
-    );
+  const nodes = shortList(dead.map(shortMachine));
+  const params = { service: service.name, nodes, dead: dead.length, total: endpoints.length };
+  const isTotal = dead.length === endpoints.length;
+  return {
+    sentence: isTotal ? texts.onlyOff(params) : texts.someOff(params),
+    about: texts.aboutStale(),
+    outageCause: { text: isTotal ? causes.none : causes.stale, name: service.name },
+    closeUp: pathOf(call),
+    highlighted: [visitors, elementIdOf(service.ref), ...dead.map(machineElementId)],
+  };
+}
 
-    return {
-      ...step,
-      ...(call && { closeUp: { name: 'path', call } }),
-      outageCause,
-      sentence: dead.length === total ? texts.onlyOff(params) : texts.someOff(params),
-      about: texts.aboutStale(),
-    };
-  }
+function describeEmpty({ call, snapshot, service }: Failure): Draft | undefined {
+  if (service === undefined) return undefined;
 
-  const policy = app.observed.drops[0]?.policies[0];
+  const params = { service: service.name };
+  const isStillEmpty = snapshot.application().endpointsOf(service).length === 0;
+  return {
+    sentence: isStillEmpty ? texts.empty(params) : texts.gap(params),
+    about: texts.aboutEmpty(),
+    outageCause: { text: causes.none, name: service.name },
+    closeUp: isStillEmpty ? { name: 'match', ref: service.ref } : pathOf(call),
+    highlighted: [visitors, elementIdOf(service.ref)],
+  };
+}
+
+function describeDropped([policy]: readonly string[]): Draft | undefined {
   if (policy === undefined) return undefined;
 
   const ref = `NetworkPolicy/${policy}`;
   return {
     sentence: texts.dropped({ policy: nameOf(ref) }),
     about: kindTerms.NetworkPolicy(),
-    outageCause: causes.dropped(),
+    outageCause: { text: causes.dropped, name: nameOf(ref) },
     closeUp: { name: 'match', ref },
   };
 }
 
-/** Finds one of these Services that had no endpoints a moment ago. */
-function findGap(
-  { atMs }: Effect,
-  { effects }: StoryContext,
-  services: readonly Entry<Service>[],
-): Draft | undefined {
-  const write = effectsOf(effects, 'write').findLast(
-    (each) =>
-      each.atMs <= atMs &&
-      atMs - each.atMs < 10_000 &&
-      services.some(({ ref }) => ref === each.workload) &&
-      endpointChange(each).removed.length > 0 &&
-      isEmptied(each),
-  );
+/** The Service sent the call to a pod that didn't accept it. */
+function describeRefused({ call, snapshot, service }: Failure): Draft | undefined {
+  const closeUp = pathOf(call);
+  if (service === undefined || closeUp === undefined) return undefined;
 
-  return (
-    write && {
-      sentence: texts.gap({ service: nameOf(write.workload) }),
-      about: texts.aboutEmpty(),
-      closeUp: changeOf(write),
-      outageCause: causes.none({ service: nameOf(write.workload) }),
-    }
-  );
+  const pod = snapshot.at(call.evidence.atMs).application().podAt(call.address);
+  const params = {
+    service: service.name,
+    pod: pod ? nameOf(pod.ref) : call.address,
+    port: closeUp.call.target.split(':')[1] ?? '',
+  };
+  const hasStopped = pod === undefined || isTerminating(pod.object);
+  return {
+    sentence: hasStopped ? texts.stopped(params) : texts.closed(params),
+    about: hasStopped ? texts.aboutLag() : texts.aboutStale(),
+    outageCause: hasStopped
+      ? { text: causes.stopped, name: service.name }
+      : { text: causes.closed, name: params.pod },
+    closeUp,
+    highlighted: [visitors, elementIdOf((pod ?? service).ref)],
+  };
 }
 
-/** Finds a connection that one of these Services routed to a pod that refused it. */
-function findFailedCall(
-  snapshot: Snapshot,
-  services: readonly Entry<Service>[],
-  calls: readonly Call[],
-): Draft | undefined {
-  for (const call of calls) {
-    const app = snapshot.at(call.atMs ?? snapshot.atMs).application();
-    const service = services.find(({ ref }) => ref === app.serviceAt(call.remote)?.ref);
-    if (service === undefined || call.target === '') continue;
+function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefined {
+  const [namespace = '', name = ''] = call.service?.split('/') ?? [];
+  const service = snapshot.application().catalog.get('Service', namespace, name);
+  const failure = { call, snapshot, service };
 
-    const pod = app.podAt(call.target);
-    const params = {
-      service: service.name,
-      pod: pod ? nameOf(pod.ref) : call.target,
-      port: call.target.split(':')[1] ?? '',
-    };
-    const step = {
-      closeUp: { name: 'path', call },
-      highlighted: [machineElementId('traffic'), elementIdOf((pod ?? service).ref)],
-      outageCause: causes.closed(params),
-    } as const;
-    if (pod === undefined || isTerminating(pod.object))
-      return { ...step, sentence: texts.stopped(params), about: texts.aboutLag() };
-    if (call.error === 'ECONNREFUSED')
-      return { ...step, sentence: texts.closed(params), about: texts.aboutStale() };
+  switch (call.failure.kind) {
+    case 'unreachable': {
+      // A packet to a deleted pod reaches its node, but nothing there has that address anymore.
+      const { machine } = call.failure;
+      const isPodGone = snapshot.application().podAt(call.address) === undefined;
+      return isPodGone && outageOf(snapshot, machine) === undefined
+        ? describeRefused(failure)
+        : describeUnreachable(failure, machine);
+    }
+    case 'no-endpoints':
+      return describeEmpty(failure);
+    case 'dropped':
+      return describeDropped(call.failure.policies);
+    case 'closed-port':
+      return describeRefused(failure);
+    case 'http':
+      return undefined;
   }
-
-  return undefined;
 }
 
 export const traffic = defineExplainer({
   name: 'traffic',
   on: ['traffic'],
   beat: 'traffic',
-  key: ({ data }) => data.state,
+  key: ({ data: { state, call } }) => (call === undefined ? state : placeOf(call)),
   *explain([effect], story) {
-    const { state, target, error, calls = [] } = effect.data;
-    const services = servicesBehind(story.at(justBefore(story.root)).application(), target);
-    const closeUp = services[0] && ({ name: 'match', ref: services[0].ref } as const);
-    if (state === 'failing') {
-      const cause = findCause(story.at(effect), services, calls) ??
-        findGap(effect, story, services) ??
-        findFailedCall(story.at(effect), services, calls) ?? {
-          sentence: texts.fails({ target, error }),
-          closeUp,
-        };
-      yield { ...cause, waitMs: 20_000 };
-    } else
-      yield {
-        sentence: texts[state]({ target }),
-        about: state === 'unaffected' ? texts.aboutDataPlane() : undefined,
-        closeUp,
-      };
+    const { state, target, error, call, isAdditional = false } = effect.data;
+    const entrance = story.at(justBefore(story.root)).application().serviceNamed(target);
+    const closeUp = entrance && ({ name: 'match', ref: entrance.ref } as const);
+
+    if (state !== 'failing') {
+      const about = state === 'unaffected' ? texts.aboutDataPlane() : undefined;
+      return yield { sentence: texts[state]({ target }), about, closeUp };
+    }
+
+    // Without evidence of a cause, the step only reports the error.
+    const explained = call && describeFailure(call, story.at(effect));
+    if (explained !== undefined)
+      yield { ...explained, closeUp: explained.closeUp ?? closeUp, waitMs: 20_000 };
+    else if (!isAdditional)
+      yield { sentence: texts.fails({ target, error }), closeUp, waitMs: 20_000 };
   },
   summarize: ({ data: { state, target } }) =>
     state === 'failing' ? { text: texts.didFail, name: target } : undefined,

@@ -187,10 +187,10 @@ function write(story: Story, startMs: number, scene: Scene): string {
       ...both(story.end.sentence),
     );
 
-  const { rows = [], problems = [], outageCause } = story.end?.summary ?? {};
+  const { rows = [], problems = [], outageCauses = [] } = story.end?.summary ?? {};
   for (const { depth, actor, sentence } of rows)
     lines.push(`${'  '.repeat(depth)}- ${actor}: ${say('en', sentence)}`);
-  if (outageCause !== undefined) lines.push(`[outage] ${say('en', outageCause)}`);
+  lines.push(...outageCauses.map((cause) => `[outage] ${say('en', cause)}`));
   lines.push(...problems.map((problem) => `[problem] ${say('en', problem)}`));
   lines.push(...(story.errors ?? []).map((error) => `!error ${error}`));
   if (story.hasFailed) lines.push('[failed]');

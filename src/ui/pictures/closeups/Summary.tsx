@@ -107,7 +107,7 @@ export function Summary({ model }: { readonly model: SummaryModel }) {
   );
 }
 
-function Requests({ visitors, outageCause }: SummaryModel) {
+function Requests({ visitors, outageCauses = [] }: SummaryModel) {
   const say = useSay();
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const total = visitors.reduce((sum, bucket) => sum + bucket.ok, failed);
@@ -117,7 +117,9 @@ function Requests({ visitors, outageCause }: SummaryModel) {
         <b>{say(texts.requests())}</b>
         <b className={failed > 0 ? parts.bad : parts.good}>
           {say(failed > 0 ? texts.failed({ failed, total }) : texts.succeeded({ total }))}
-          {failed > 0 && outageCause !== undefined && `: ${say(outageCause)}`}
+          {failed > 0 &&
+            outageCauses.length > 0 &&
+            `: ${outageCauses.map((cause) => say(cause)).join('; ')}`}
         </b>
       </p>
       <div className={css.requests} aria-hidden="true">

@@ -862,7 +862,7 @@ describe('summary', () => {
       outline({
         ...model,
         visitors,
-        outageCause: verbatim('no endpoints'),
+        outageCauses: [verbatim('no endpoints')],
         problems: [verbatim('web crashes')],
         isIncomplete: true,
       }),
@@ -887,7 +887,7 @@ describe('summary', () => {
         ...model,
         rows: model.rows.slice(0, 2),
         visitors: visitors.slice(0, 1),
-        outageCause: verbatim('unused'),
+        outageCauses: [verbatim('unused')],
       }),
     ).toMatchInlineSnapshot(`
       "[level=1]

@@ -1,0 +1,82 @@
+// Reads one attempt to connect from the network's own events: where it went, and why it failed.
+import type { EventId, PathHop } from '#kernel/host.ts';
+import type { KernelEvent, Place, TraceEvent } from '#kernel/world.ts';
+
+/** Why a call stopped. Each kind is something that the network or the server did. */
+export type CallFailure =
+  /** The Service's rule on the node had no backend. */
+  | { readonly kind: 'no-endpoints' }
+  /** `policies` are `namespace/name`. */
+  | {
+      readonly kind: 'dropped';
+      readonly policies: readonly string[];
+      readonly direction: 'ingress' | 'egress';
+    }
+  /** The packet arrived, but nothing listens on that port. */
+  | { readonly kind: 'closed-port' }
+  /** The packet was sent toward this machine, and no answer came. */
+  | { readonly kind: 'unreachable'; readonly machine: string }
+  | { readonly kind: 'http'; readonly status: number };
+
+export interface Call {
+  /** The event that proves it. */
+  readonly event: EventId;
+  readonly from: Place;
+  /** The first machine after the caller's own that the packet was sent to. */
+  readonly entry: string | undefined;
+  /** `namespace/name` of the Service whose rule handled the packet. */
+  readonly service: string | undefined;
+  /** The address that the packet was finally sent to, after any Service rule. */
+  readonly address: string;
+  /** The last machine on its path. */
+  readonly machine: string;
+  readonly failure: CallFailure | undefined;
+}
+
+/** `host` of `host:port`, and `namespace/name` of a rule's `namespace/name:port`. */
+const withoutPort = (text: string): string => text.replace(/:[^:]*$/, '');
+
+function callAlong(event: EventId, from: Place, dialed: string, path: readonly PathHop[]) {
+  const rule = path.find((hop) => hop.rule !== undefined)?.rule;
+  const backend = path.findLast((hop) => hop.backend !== undefined)?.backend;
+  return {
+    event,
+    from,
+    entry: path.find(({ machine }) => machine !== from.machine)?.machine,
+    service: rule && withoutPort(rule.name),
+    address: withoutPort(backend ?? dialed),
+    machine: path.at(-1)?.machine ?? from.machine,
+  };
+}
+
+function failureAt(path: readonly PathHop[], code: string, caller: string): CallFailure {
+  const last = path.at(-1);
+  if (last?.kind === 'refused' || last?.loss === 'no-local-endpoints')
+    return { kind: 'no-endpoints' };
+  if (code === 'ECONNREFUSED') return { kind: 'closed-port' };
+  return { kind: 'unreachable', machine: last?.machine ?? caller };
+}
+
+/** Undefined unless the event opens a connection, or is the first sign that opening one fails. */
+export function callOf({ id, machine, process, data: traced }: TraceEvent): Call | undefined {
+  const data = traced as KernelEvent;
+  switch (data.type) {
+    case 'net.opened':
+      return { ...callAlong(id, data.from, data.remote, data.path), failure: undefined };
+    case 'net.dropped': {
+      const { policies, direction } = data;
+      const failure = { kind: 'dropped', policies, direction } as const;
+      return { ...callAlong(id, data.from, data.target, data.dial?.path ?? []), failure };
+    }
+    case 'net.failed':
+    case 'net.unanswered': {
+      // A timeout only repeats the `net.unanswered` or `net.dropped` that came before it.
+      if (data.type === 'net.failed' && data.code === 'ETIMEDOUT') return undefined;
+
+      const failure = failureAt(data.path, data.code, machine);
+      return { ...callAlong(id, { machine, process }, data.remote, data.path), failure };
+    }
+    default:
+      return undefined;
+  }
+}

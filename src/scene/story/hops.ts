@@ -1,0 +1,71 @@
+// Turns a story's chapters into the hops that slow motion plays on the map.
+import type { Arrow, ElementId, StoryStep } from './story.ts';
+
+/** One movement on the map. Its arrows travel together. */
+export interface Hop {
+  readonly beat: string;
+  readonly arrows: readonly Arrow[];
+  /** The components and pods that light up. */
+  readonly acting: readonly ElementId[];
+  /** When its step happened. */
+  readonly stepMs: number;
+  /** The moment that the map shows once the arrows have arrived. */
+  readonly atMs: number;
+  /** Its line in the log, and the 1-based step that explains it. A watch event has none. */
+  readonly line: (Pick<StoryStep, 'sentence' | 'atMs'> & { readonly step: number }) | undefined;
+}
+
+/** These chapters describe the command or its outcome. Nothing moves in them. */
+const stillBeats = new Set(['command', 'result', 'problem', 'summary']);
+
+interface NumberedStep extends StoryStep {
+  readonly number: number;
+}
+
+/** A step whose stages are folded away plays as those stages. */
+function unfold(step: StoryStep, number: number): readonly NumberedStep[] {
+  const [first, ...stages] = step.details ?? [];
+  if (first === undefined) return [{ ...step, number }];
+
+  // The first stage only repeats the request, which the step's own sentence says better.
+  return [{ ...step, atMs: first.atMs }, ...stages].map((each) => ({ ...each, number }));
+}
+
+function hopsOfChapter(steps: readonly NumberedStep[]): readonly Hop[] {
+  const moving = steps.filter(({ arrows }) => arrows.length > 0);
+  const [first, ...others] = moving.length > 0 ? moving : steps;
+  // A long chapter plays how it begins and how it ends.
+  const played = first === undefined ? [] : [first, ...others.slice(-2)];
+
+  const hops = played.flatMap((step): readonly Hop[] => {
+    const { beat, atMs, highlighted: acting, sentence, number } = step;
+    const watches = step.arrows.filter(({ isWatch }) => isWatch === true);
+    const writes = step.arrows.filter(({ isWatch }) => isWatch !== true);
+    const hop = { beat, acting, stepMs: atMs, atMs, line: { sentence, atMs, step: number } };
+    if (watches.length === 0 || writes.length === 0) return [{ ...hop, arrows: step.arrows }];
+
+    // Components don't hand work to each other: each is notified, and then writes back.
+    const notified = { ...hop, arrows: watches, atMs: 0, line: undefined };
+    return [notified, { ...hop, arrows: writes }];
+  });
+
+  // The chapter's silent steps have happened too by the time that it ends.
+  const endMs = Math.max(...steps.map(({ atMs }) => atMs));
+  return hops.map((hop) => (hop === hops.at(-1) ? { ...hop, atMs: endMs } : hop));
+}
+
+/** The hops for the steps from index `from` on, grouped by chapter. */
+export function chaptersOf(steps: readonly StoryStep[], from: number): (readonly Hop[])[] {
+  const chapters: NumberedStep[][] = [];
+  for (const [index, told] of steps.slice(from).entries()) {
+    for (const step of unfold(told, from + index + 1)) {
+      if (stillBeats.has(step.beat)) continue;
+
+      const chapter = chapters.at(-1);
+      if (chapter?.[0]?.beat === step.beat) chapter.push(step);
+      else chapters.push([step]);
+    }
+  }
+
+  return chapters.map(hopsOfChapter);
+}
