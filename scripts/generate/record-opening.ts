@@ -2,6 +2,7 @@
 // the worker will produce. Also writes the boot snapshots that the worker starts from.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { PresetName, Run } from '#actions/run.ts';
+import { DotSampler } from '#session/dot-sampler.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs, type Opening } from '#session/opening.ts';
@@ -28,6 +29,24 @@ const shopOn = (preset: PresetName): Run => ({
   ],
 });
 
+const dotsMs = 3000;
+const frameMs = 100;
+
+/** Runs to `untilMs`, and samples its last seconds as a page at normal speed would get them. */
+function recordDots(live: LiveRun, untilMs: number): NonNullable<Opening['dots']> {
+  const sampler = new DotSampler(live.scene.trace);
+  live.advance(untilMs - dotsMs);
+  live.scene.collectsNetwork = true;
+
+  const frames = [];
+  for (let afterMs = frameMs; afterMs <= dotsMs; afterMs += frameMs) {
+    live.advance(untilMs - dotsMs + afterMs);
+    frames.push({ afterMs, dots: sampler.sample(live.scene.takeNetworkEvents(), afterMs) });
+  }
+
+  return frames.filter(({ dots }) => dots.length > 0);
+}
+
 /** The first visits, and the most used presets. The others show their boot progress instead. */
 const recorded = {
   shop: shopOn('ha'),
@@ -40,7 +59,7 @@ mkdirSync(folder, { recursive: true });
 for (const [name, run] of Object.entries(recorded)) {
   const live = new LiveRun(openCluster, run);
   const nowMs = openingMs(run.preset);
-  live.advance(nowMs);
+  const dots = recordDots(live, nowMs);
 
   const { store, moments } = live.scene;
   store.moveToEnd();
@@ -51,6 +70,7 @@ for (const [name, run] of Object.entries(recorded)) {
     apps: answer(live, { query: 'apps' }, nowMs),
     moments: moments.all,
     nowMs,
+    dots,
   };
   writeFileSync(`${folder}/${name}.json`, JSON.stringify(opening));
 }

@@ -70,7 +70,7 @@ export class AttachedSession {
 
     const nowMs = cache.nowMs();
     const time = { nowMs, endMs: nowMs, playing: true, speed: 1, actualSpeed: 1 };
-    const frame = { ...time, seq: ++this.seq, diff: this.draw(), flights: [], moments: [] };
+    const frame = { ...time, seq: ++this.seq, diff: this.draw(), dots: [], moments: [] };
     this.send?.({ kind: 'frame', frame: story === undefined ? frame : { ...frame, story } });
   }
 

@@ -409,7 +409,13 @@ export function createNodeHost(name: string): Host {
     },
     disk,
     tasks,
-    trace: { emit: () => 0, cause: 0, follow: () => undefined, expose: () => undefined },
+    trace: {
+      emit: () => 0,
+      report: () => undefined,
+      cause: 0,
+      follow: () => undefined,
+      expose: () => undefined,
+    },
     signals: { catchTerminate: () => new NodeLatch() },
     output: {
       write: (text) => void process.stdout.write(bytesOf(text)),

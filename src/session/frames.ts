@@ -1,10 +1,10 @@
 // Builds the frames for the page: at most one per paint, with the changes since the last one.
-import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import { isEmptyDiff } from '#scene/diff.ts';
 import type { SceneDiff } from '#scene/records.ts';
+import { DotSampler } from './dot-sampler.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Player } from './player.ts';
-import type { Flight, Frame, FromSession, ShownStory } from './protocol.ts';
+import type { Dot, Frame, FromSession, ShownStory } from './protocol.ts';
 import type { StoryStep } from '#scene/story/story.ts';
 
 /** Real milliseconds between frames, unless a frame is urgent. */
@@ -15,23 +15,14 @@ const frameMs = 15;
 const busyFrameMs = 200;
 /** The page copies its tables on every frame, so a very large scene gets even fewer frames. */
 const busyFrameMsPerRecord = 0.02;
-const maxFlightsPerFrame = 120;
-const noFlights: readonly Flight[] = [];
+/** Above this speed, a dot would still be traveling long after its message is history. */
+const maxDotSpeed = 10;
 
 export class Frames {
-  /** The message families that are drawn. */
-  families: ReadonlySet<string> = new Set([
-    'client',
-    'watch',
-    'etcd',
-    'kubelet',
-    'image',
-    'control',
-    'data',
-  ]);
   private readonly send: (message: FromSession) => void;
   private readonly realMs: () => number;
   private readonly player: Player;
+  private sampler: DotSampler | undefined;
   private seq = 0;
   private actualSpeed = 0;
   private lastRealMs = -Infinity;
@@ -50,8 +41,8 @@ export class Frames {
    */
   restart(live: LiveRun): void {
     const { scene, terminals } = live;
-    scene.families = this.families;
-    scene.takeFlights();
+    this.sampler = new DotSampler(scene.trace);
+    scene.takeNetworkEvents();
     scene.takeMoments();
     terminals.take();
     scene.store.moveToEnd();
@@ -74,7 +65,9 @@ export class Frames {
     player.isDirty = false;
 
     const { store } = live.scene;
-    const diff: SceneDiff = player.isPast ? store.moveTo(player.shownMs) : store.moveToEnd();
+    const { slowedMs } = player;
+    const sceneMs = player.isPast ? player.shownMs : slowedMs;
+    const diff: SceneDiff = sceneMs === undefined ? store.moveToEnd() : store.moveTo(sceneMs);
     this.measure(sinceMs);
 
     const story = withCloseUp(live, player.cursor.takeUpdate(player.findStory, player.isSearching));
@@ -87,7 +80,9 @@ export class Frames {
       speed: player.speed,
       actualSpeed: this.actualSpeed,
       diff,
-      flights: this.freshFlights(live),
+      slowedMs,
+      dots: this.takeDots(live, now),
+      motion: player.slowMotion?.takeUpdate(),
       moments: live.scene.takeMoments(),
       skippedMs: player.skippedMs,
       watched: player.watch?.takeReport(),
@@ -99,7 +94,8 @@ export class Frames {
 
     const isNews =
       !isEmptyDiff(diff) ||
-      frame.flights.length > 0 ||
+      frame.dots.length > 0 ||
+      frame.motion !== undefined ||
       frame.moments.length > 0 ||
       story !== undefined ||
       frame.watched !== undefined ||
@@ -123,16 +119,15 @@ export class Frames {
     this.actualSpeed = this.actualSpeed === 0 ? speed : this.actualSpeed * 0.8 + speed * 0.2;
   }
 
-  private freshFlights(live: LiveRun): readonly Flight[] {
-    const due = live.scene.takeFlights();
-    if (this.player.isPast) return noFlights;
-    return due.slice(-maxFlightsPerFrame).map(flightOf);
-  }
-}
+  /** Dots are the present's messages, so there are none while the map shows another moment. */
+  private takeDots({ scene }: LiveRun, realMs: number): readonly Dot[] {
+    const { isPast, isSearching, speed, slowMotion } = this.player;
+    scene.collectsNetwork = slowMotion !== undefined && speed <= maxDotSpeed;
 
-function flightOf(event: TraceEvent): Flight {
-  const { from, to, family, note, arriveMs, lost } = event.data as MessageEvent;
-  return { id: event.id, from, to, family, note, departMs: event.atMs, arriveMs, lost };
+    const events = scene.takeNetworkEvents();
+    if (isPast || isSearching || slowMotion?.isPlayingHop === true) return [];
+    return this.sampler?.sample(events, realMs) ?? [];
+  }
 }
 
 /** Adds the model for the step's close-up, so that the picture and the sentence change together. */

@@ -28,13 +28,17 @@ const linked: LinkedRun = {
     ],
   },
   momentMs: 61_500,
-  camera: { x: -10, y: 4.5, zoom: 1.25 },
   language: 'ko',
   landmark: { story: { input: 1, line: 0, tells: 'node.silent', repeat: 0 }, digest: '0badf00d' },
 };
 
 describe('a link', () => {
-  it('carries a run, its moment, its camera, its language, its landmark and its release', () => {
+  it('still opens if it has a camera', () => {
+    const older = { ...linked, camera: { x: -10, y: 4.5, zoom: 1.25 } };
+    expect(decodeLink(encodeLink(older))).toEqual({ value: { ...linked, release }, problems: [] });
+  });
+
+  it('carries a run, its moment, its language, its landmark and its release', () => {
     const link = encodeLink(linked);
     expect(link).toMatch(/^[A-Za-z0-9_-]+$/);
     expect(decodeLink(link)).toEqual({ value: { ...linked, release }, problems: [] });

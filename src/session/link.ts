@@ -13,19 +13,11 @@ import { asRecordedInput, inputSchema, readInput } from './recorded-input.ts';
 import { releasePattern } from './release.ts';
 import type { Landmark } from './protocol.ts';
 
-/** The center of the view in graph coordinates, and the zoom. */
-export interface Camera {
-  readonly x: number;
-  readonly y: number;
-  readonly zoom: number;
-}
-
 /** The contents of a link: a run, and how to display it. */
 export interface LinkedRun {
   readonly run: Run;
   /** The displayed moment. Defaults to the end of the inputs. */
   readonly momentMs?: number;
-  readonly camera?: Camera;
   readonly language?: 'en' | 'ko';
   /** The picture to show. The default is Machines. */
   readonly view?: 'apps';
@@ -118,13 +110,8 @@ export const landmarkSchema = v.strictObject({
 const linkSchema = v.strictObject({
   run: runSchema,
   momentMs: v.optional(v.pipe(v.number(), v.finite(), v.minValue(0))),
-  camera: v.optional(
-    v.strictObject({
-      x: v.pipe(v.number(), v.finite()),
-      y: v.pipe(v.number(), v.finite()),
-      zoom: v.pipe(v.number(), v.finite(), v.minValue(0.01), v.maxValue(100)),
-    }),
-  ),
+  // Older links have the position of a camera, which the map no longer has.
+  camera: v.optional(v.unknown()),
   language: v.optional(v.picklist(['en', 'ko'])),
   view: v.optional(v.literal('apps')),
   release: v.optional(v.pipe(v.string(), v.regex(releasePattern))),
@@ -279,7 +266,7 @@ export function readWholeRun(value: unknown): Run | undefined {
 
 /** Omits optional fields that are `undefined`, as `exactOptionalPropertyTypes` requires. */
 function cleaned(output: v.InferOutput<typeof linkSchema>): LinkedRun {
-  const { run, momentMs, camera, language, view, release, landmark } = output;
+  const { run, momentMs, language, view, release, landmark } = output;
   const { nodes, equipped, shape, inputs, ...made } = run;
   return {
     run: {
@@ -288,6 +275,6 @@ function cleaned(output: v.InferOutput<typeof linkSchema>): LinkedRun {
       ...definedFields({ nodes, equipped }),
       ...(shape === undefined ? {} : { shape: shape as ClusterShape }),
     },
-    ...definedFields({ momentMs, camera, language, view, release, landmark }),
+    ...definedFields({ momentMs, language, view, release, landmark }),
   };
 }

@@ -16,6 +16,8 @@ export interface Performed {
   readonly atMs: number;
 }
 
+const maxRecentRoots = 20;
+
 /** These commands take effect only when a program reads them. */
 const readLater: ReadonlySet<Command['do']> = new Set([
   'run',
@@ -35,6 +37,8 @@ const readLater: ReadonlySet<Command['do']> = new Set([
 export class LiveRun extends RecordedRun {
   readonly scene: Scene;
   lastRoot: TraceEvent | undefined;
+  /** The roots of the user's latest inputs, oldest first. External requests aren't included. */
+  recentRoots: readonly TraceEvent[] = [];
   /** While this is set, `departures` counts the messages of this family between machines. */
   watchedFamily: TrafficClass | undefined;
   departures = 0;
@@ -80,6 +84,8 @@ export class LiveRun extends RecordedRun {
     scene.clock = () => world.nowMs;
     scene.onRoot = (event) => {
       this.lastRoot = event;
+      if (event.data.type !== 'gateway.request')
+        this.recentRoots = [...this.recentRoots, event].slice(-maxRecentRoots);
 
       const input = this.playedCount - 1;
       this.rootsByInput.set(input, [...(this.rootsByInput.get(input) ?? []), event.id]);
@@ -90,6 +96,7 @@ export class LiveRun extends RecordedRun {
       scene.effects.seeOutput(shell, world.nowMs, { type: 'printed', stream, text });
     };
 
+    world.onReport((report) => scene.seeReport(report));
     world.onTrace((event) => {
       scene.see(event);
 

@@ -5,6 +5,7 @@ import { defaultEpochMs, protocolVersion, type PresetName, type Run } from '#act
 import type { Apps } from '#scene/apps/apps.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { SceneRecord } from '#scene/records.ts';
+import type { Dot } from './protocol.ts';
 import { snapshotNameOf } from './snapshot-names.ts';
 
 /** The maximum number of workers in a page. */
@@ -45,6 +46,8 @@ export interface Opening {
   readonly apps: Apps;
   readonly moments: readonly Moment[];
   readonly nowMs: number;
+  /** The dots of its last seconds, so that the picture moves while the worker starts. */
+  readonly dots?: readonly { readonly afterMs: number; readonly dots: readonly Dot[] }[];
 }
 
 /** A link's size limits: characters of text, and bytes of inflated JSON. */

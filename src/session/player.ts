@@ -4,6 +4,7 @@ import type { EventId, TrafficClass } from '#kernel/host.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { GoalWatch } from './goal-watch.ts';
 import type { LiveRun } from './live-run.ts';
+import { SlowMotion, type Pace } from './slow-motion.ts';
 import { StoryCursor } from './story-cursor.ts';
 
 /** The cluster counts as idle after this long with only background activity. */
@@ -13,6 +14,8 @@ const searchLimitMs = 900_000;
 /** A longer command (a watch, a wait) continues when playback resumes. */
 const answerLimitMs = 20_000;
 const stepsPerClockCheck = 128;
+/** A step is narrated once the cluster has been quiet for a moment. This shortens the first wait. */
+const startingFactor = 5;
 
 /**
  * A target that the player runs toward at full speed. It is reached when the counter for `kind`
@@ -30,7 +33,8 @@ type SeekTarget =
   | { readonly kind: 'answer'; readonly count: number; readonly untilMs: number }
   | { readonly kind: 'message'; readonly count: number; readonly untilMs: number }
   | {
-      readonly kind: 'moment';
+      /** `time` has no counter, and always runs to `untilMs`. */
+      readonly kind: 'moment' | 'time';
       readonly count: number;
       readonly untilMs: number;
       readonly thenPlay: boolean;
@@ -57,6 +61,10 @@ export class Player {
   /** The length of the wait that `nextMoment` has just skipped. It's sent with the next frame. */
   skippedMs: number | undefined;
   watch: GoalWatch | undefined;
+  /** Undefined unless a page draws the map. */
+  slowMotion: SlowMotion | undefined;
+  private drawsMap = false;
+  private isSlow = false;
   /** The current speed expires at this time, or when the watched goals are met. */
   speedLimit: { readonly atMs: number; readonly thenSpeed: number } | undefined;
   private factor = 1;
@@ -98,6 +106,7 @@ export class Player {
     this.shownMs = live.nowMs;
     this.lastInterestingMs = live.nowMs;
     this.cursor.forget();
+    if (this.drawsMap) this.slowMotion = new SlowMotion(live);
     this.watch?.moveTo(live);
   }
 
@@ -108,6 +117,32 @@ export class Player {
     this.touch();
     this.lastInterestingMs = live.nowMs;
     this.watch?.update();
+  }
+
+  // ------------------------------------------------------------ slow motion
+
+  /** See the `motion` control. */
+  drawMap(isSlow: boolean): void {
+    this.drawsMap = true;
+    this.isSlow = isSlow;
+    if (this.live !== undefined) this.slowMotion ??= new SlowMotion(this.live);
+  }
+
+  /** The moment that the map shows, if slow motion holds it back. */
+  get slowedMs(): number | undefined {
+    const shownMs = this.slowMotion?.shownMs ?? Infinity;
+    return !this.isPast && shownMs < this.shownMs ? shownMs : undefined;
+  }
+
+  private get pace(): Pace {
+    const isUserInControl = this.isPast || this.isSearching || this.cursor.root !== undefined;
+    if (!this.isSlow || this.speed > 1 || isUserInControl) return 'off';
+    return this.isPlaying ? 'playing' : 'paused';
+  }
+
+  /** Advances the second display clock. Call after anything that moves the first one. */
+  updateSlowMotion(passedMs: number): void {
+    this.slowMotion?.update(passedMs, this.pace);
   }
 
   // ------------------------------------------------------------ moving in time
@@ -124,6 +159,7 @@ export class Player {
     const { live } = this;
     if (live === undefined) return;
     this.isPlaying = false;
+    this.slowMotion?.skip();
     if (this.isPast) {
       const next = live.scene.store.nextChangeMs();
       this.showPast(next !== undefined && next <= live.nowMs ? next : undefined);
@@ -229,6 +265,19 @@ export class Player {
     };
   }
 
+  /** Runs at full speed to a later time. */
+  skipTo(untilMs: number): void {
+    const { live } = this;
+    if (live === undefined || !(untilMs > live.nowMs)) return;
+    this.toLive();
+    this.target = {
+      kind: 'time',
+      count: 0,
+      untilMs: Math.min(untilMs, live.nowMs + searchLimitMs),
+      thenPlay: true,
+    };
+  }
+
   /** Runs until a message of this family is sent to another machine. */
   nextMessage(family: TrafficClass): void {
     const { live } = this;
@@ -293,6 +342,7 @@ export class Player {
     if (watch?.takePause() !== true) return false;
     this.pause();
     this.toLive();
+    this.slowMotion?.skip();
     this.touch();
     return true;
   }
@@ -317,7 +367,8 @@ export class Player {
       this.foldIdle && this.isIdle(live) ? Math.max(1, Math.min(idleFactor, 100 / this.speed)) : 1;
     const stop = this.createBudgetCheck();
     const { interesting } = live.scene;
-    const wantedMs = live.nowMs + passedMs * this.speed * factor;
+    const hurry = this.slowMotion?.isStarting === true ? startingFactor : 1;
+    const wantedMs = live.nowMs + passedMs * this.speed * Math.max(factor, hurry);
     const untilMs = Math.min(wantedMs, this.speedLimit?.atMs ?? Infinity);
     const isNews = () => factor > 1 && live.scene.interesting !== interesting;
     const isMet = this.run(live, untilMs, () => isNews() || stop());
@@ -339,6 +390,7 @@ export class Player {
     const reached = {
       message: () => live.departures,
       answer: () => live.linesDone,
+      time: () => 0,
       moment: () => live.scene.moments.all.length,
       story: () => this.cursor.story(this.findStory)?.steps.length ?? 0,
     }[target.kind];
@@ -355,7 +407,7 @@ export class Player {
     if (!isMet() && !isOver() && live.nowMs < target.untilMs) return false;
     this.target = undefined;
     live.watchedFamily = undefined;
-    this.isPlaying = target.kind === 'moment' && target.thenPlay;
+    this.isPlaying = 'thenPlay' in target && target.thenPlay;
 
     const searchedMs = live.nowMs - (target.untilMs - searchLimitMs);
     if (target.kind === 'moment') this.skippedMs = searchedMs;

@@ -11,6 +11,10 @@ import type { NetChange } from '#scene/goals/changes.ts';
 import type { Goal } from '#scene/goals/goal.ts';
 import type { GoalMemory } from '#scene/goals/tracker.ts';
 import type { SceneDiff, SceneRecord } from '#scene/records.ts';
+import type { Call } from '#scene/causes/call.ts';
+import type { Offer } from '#scene/offer.ts';
+import type { Sentence } from '#scene/sentences.ts';
+import type { Hop } from '#scene/story/hops.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { Stored } from '#scene/reducers/stored-object.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
@@ -205,8 +209,15 @@ export type Control =
   | { readonly control: 'redo'; readonly inputs: Run['inputs']; readonly untilMs: number }
   | { readonly control: 'reset' }
   | { readonly control: 'fold-idle'; readonly on: boolean }
-  /** Limits frames to messages of these families, which reduces drawing cost. */
-  | { readonly control: 'families'; readonly show: readonly TrafficClass[] };
+  /** Runs at full speed to a later time, such as the end of a countdown. */
+  | { readonly control: 'skip-to'; readonly atMs: number }
+  /**
+   * Says that the page draws the map, so that frames carry dots and `motion`. With `isSlow`, the
+   * scene falls behind the present while an input's effects are played.
+   */
+  | { readonly control: 'motion'; readonly isSlow: boolean }
+  /** Ends the current slow motion. */
+  | { readonly control: 'catch-up' };
 
 /** A query to the session, which never changes the run. `Answers` has the result types. */
 export type Query =
@@ -437,16 +448,41 @@ export interface LostWrites {
   }[];
 }
 
-/** A message in flight or just delivered, for the overlay. */
-export interface Flight {
-  readonly id: EventId;
-  readonly from: { readonly machine: string; readonly process: string };
-  readonly to: { readonly machine: string; readonly process: string };
-  readonly family: TrafficClass;
-  readonly note: string;
-  readonly departMs: number;
-  readonly arriveMs: number;
-  readonly lost: boolean;
+/** A traced message or call that was sampled for the map. */
+export type Dot =
+  | {
+      readonly kind: 'message';
+      readonly event: EventId;
+      readonly from: { readonly machine: string; readonly process: string };
+      readonly to: { readonly machine: string; readonly process: string };
+      readonly note: string;
+      readonly lost: boolean;
+    }
+  /** `depth` counts the calls of the same request that led to this one. */
+  | ({ readonly kind: 'call'; readonly depth: number } & Call);
+
+/** One effect of an input. `step` (1-based) explains it, and `afterMs` counts from the input. */
+export interface LogLine {
+  readonly sentence: Sentence;
+  readonly step: number;
+  readonly afterMs: number;
+}
+
+/** What the latest change has done, as far as the map has shown it. */
+export interface Motion extends Pick<Story, 'root' | 'line' | 'remedy'> {
+  /** Undefined until the story has a step. */
+  readonly title: Sentence | undefined;
+  readonly log: readonly LogLine[];
+  /** The hop that is playing. `number` counts from 1, and `travelMs` is real time. */
+  readonly hop:
+    | (Pick<Hop, 'beat' | 'arrows' | 'acting'> & {
+        readonly number: number;
+        readonly travelMs: number;
+      })
+    | undefined;
+  /** The story's main sentence and its suggestion, once it is over. */
+  readonly conclusion: Sentence | undefined;
+  readonly next: Offer | undefined;
 }
 
 /**
@@ -469,7 +505,11 @@ export interface Frame {
   /** The recently achieved speed, in virtual seconds per real second. */
   readonly actualSpeed: number;
   readonly diff: SceneDiff;
-  readonly flights: readonly Flight[];
+  /** Set while slow motion holds the scene back: the moment that `diff` leads to. */
+  readonly slowedMs?: number | undefined;
+  readonly dots: readonly Dot[];
+  /** The effects of the latest change, if they differ from the last frame's. */
+  readonly motion?: Motion | undefined;
   /** Set in the frame that ends "Skip the wait": the virtual time that was skipped. */
   readonly skippedMs?: number | undefined;
   readonly moments: readonly Moment[];

@@ -240,14 +240,10 @@ export class Session {
 
     const { player } = this;
     const live = player.live ?? this.replay?.live;
-    this.send({
-      kind: 'answer',
-      id,
-      answer:
-        live === undefined
-          ? undefined
-          : answer(live, query, player.isPast ? player.shownMs : Infinity),
-    });
+    // The health line is part of the picture, so it's slowed too. All else reads the present.
+    const presentMs = (query.query === 'apps' ? player.slowedMs : undefined) ?? Infinity;
+    const atMs = player.isPast ? player.shownMs : presentMs;
+    this.send({ kind: 'answer', id, answer: live && answer(live, query, atMs) });
   }
 
   // ------------------------------------------------------------ controls
@@ -295,10 +291,12 @@ export class Session {
       case 'fold-idle':
         player.foldIdle = control.on;
         return;
-      case 'families':
-        this.frames.families = new Set(control.show);
-        if (player.live !== undefined) player.live.scene.families = this.frames.families;
-        return;
+      case 'motion':
+        return player.drawMap(control.isSlow);
+      case 'catch-up':
+        return player.slowMotion?.skip();
+      case 'skip-to':
+        return player.skipTo(control.atMs);
       case 'step':
         return player.step();
       case 'tell':
@@ -477,7 +475,7 @@ export class Session {
     this.guard(() => {
       if (this.replay !== undefined) this.workReplay(this.replay);
       else {
-        this.show(this.player.pass(passedMs));
+        this.show(this.player.pass(passedMs), passedMs);
         if (this.trials.length > 0) this.workTrial();
         else if (this.isSpareDue) this.spare?.work(this.player.createBudgetCheck(spareBudgetMs));
       }
@@ -515,8 +513,10 @@ export class Session {
   }
 
   /** Sends a frame, unless another run is being replayed. */
-  private show(isUrgent: boolean): void {
-    if (this.replay === undefined) this.frames.show(isUrgent);
+  private show(isUrgent: boolean, passedMs = 0): void {
+    if (this.replay !== undefined) return;
+    this.player.updateSlowMotion(passedMs);
+    this.frames.show(isUrgent);
   }
 }
 

@@ -52,7 +52,6 @@ export class HeadlessPage implements LessonView {
   /** Shows a run at the given time, as after a page reload. */
   start(run: Run, untilMs: number): void {
     this.seed = run.seed;
-    this.control({ control: 'families', show: [] });
     this.control({ control: 'start', run, untilMs, playing: true, speed: usualSpeed });
   }
 

@@ -5,7 +5,7 @@ import { applyDiff } from '#scene/diff.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import type { OpenWorld } from '../open-world.ts';
 import type { Command } from '#actions/command.ts';
-import type { Control, Flight, Frame, Query, TerminalOutput } from '../protocol.ts';
+import type { Control, Dot, Frame, Query, TerminalOutput } from '../protocol.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { Run } from '#actions/run.ts';
 import type { CommandReply, SessionEvent } from '../connection.ts';
@@ -16,7 +16,7 @@ export class Driver {
   readonly session: Session;
   readonly scene = new Map<string, SceneRecord>();
   readonly frames: Frame[] = [];
-  readonly flights: Flight[] = [];
+  readonly dots: Dot[] = [];
   moments: Moment[] = [];
   terminal: TerminalOutput[] = [];
   run: Run | undefined;
@@ -41,7 +41,7 @@ export class Driver {
         applyDiff(this.scene, message.frame.diff);
         this.frames.push(message.frame);
         this.moments.push(...message.frame.moments);
-        this.flights.push(...message.frame.flights);
+        this.dots.push(...message.frame.dots);
         break;
       case 'restart':
         this.restarts++;
