@@ -47,7 +47,7 @@ test('a pod that flies to its machine takes no clicks on the way', async ({ terr
   await page.evaluate(() => {
     for (const each of document.getAnimations()) if (each.id === 'flight') each.finish();
   });
-  await expect(pod).toHaveCSS('pointer-events', 'all');
+  await expect(pod).toHaveCSS('pointer-events', 'auto');
 });
 
 test('a request is followed to its answer, and the picture rewinds', async ({

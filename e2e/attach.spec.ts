@@ -67,7 +67,7 @@ test('a real cluster is followed, changed only on request, and copied', async ({
     );
     await expect(page.locator('[data-story-end]')).toContainText('2 of 2 available');
     await expect(terrarium.pods('ready', 'hello')).toHaveCount(2);
-    await expect(page.locator('[data-subtitle]')).toContainText('A client asks');
+    await expect(page.locator('[data-subtitle]')).toContainText('The controller reports');
     await expect(page.locator('[data-health]')).toHaveText('No problems found in the API objects');
     expect(socketEvents).toBeGreaterThan(0);
     await page.keyboard.press('Escape');

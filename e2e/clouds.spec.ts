@@ -67,10 +67,9 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
-  await terrarium.toggleAgents();
   await terrarium.element('process:w1-k8s/containerd').click();
   await expect(page.getByRole('button', { name: terrarium.t('page:top.cluster') })).toBeVisible();
-  await page.locator('[data-machine="w1-k8s"]').getByText('kube-proxy').click();
+  await page.locator('[data-component="w1-k8s/kube-proxy"]').click();
   await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
   await terrarium.type('kubectl describe node m-k8s | grep -i taint');
   await expect(terrarium.terminal).toContainText('NoSchedule');
@@ -97,12 +96,12 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
 });
 
-test("a phone leaves out a cloud's system pods, and names the machines that it leaves out", async ({
+test("a phone leaves out a cloud's system pods, and shows its control plane as one box", async ({
   terrarium,
 }) => {
   const { page } = terrarium;
   await page.setViewportSize({ width: 390, height: 844 });
   await terrarium.open('?preset=gke');
-  await expect(page.getByRole('button', { name: '+2 masters' })).toBeVisible();
+  await expect(page.locator('[data-closed-box]')).toBeVisible();
   await expect(terrarium.pods('ready', 'kube-system/')).toHaveCount(0);
 });

@@ -47,7 +47,7 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(3);
   await terrarium.choose('Service/default/web');
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(3);
-  await expect(page.locator('[data-service-way]')).toContainText('ClusterIP');
+  await expect(page.locator('[data-service="default/web"] [data-endpoint]')).toHaveCount(3);
   await terrarium.pods('ready', 'default/web-', 'w1-k8s').click();
   await expect(page.locator('[data-reason]')).toContainText('managed by ReplicaSet web-');
   await terrarium.machine('laptop').click();
@@ -60,6 +60,8 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.isolate');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.plugIn');
   await terrarium.act('process:m-k8s/etcd', 'menu.kill');
+  await expect(page.locator('[data-log] h2')).toContainText('etcd');
+  await terrarium.explain();
   expect((await terrarium.readStory()).join(' ')).toMatch(/can store nothing.*etcd starts again/);
   // The command that the button printed also works when typed.
   await expect(terrarium.terminal).toContainText('ssh m-k8s pkill -KILL -x etcd');

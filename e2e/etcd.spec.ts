@@ -44,6 +44,7 @@ test.describe('etcd by hand', () => {
 
     // Draw a cut between the first and second control plane nodes. One side loses quorum and
     // reports it.
+    await tab.locator('[data-break]').click();
     await terrarium.press('etcd:cut.draw');
 
     const [left, right] = [
@@ -62,7 +63,7 @@ test.describe('etcd by hand', () => {
     await expect(leader(terrarium)).not.toHaveAttribute('data-member', 'm1-k8s', {
       timeout: 20_000,
     });
-    await terrarium.press('canvas.healAll');
+    await tab.locator('[data-suggestion]').click();
     await terrarium.goOn();
     await expect(meter(terrarium)).toHaveAttribute('data-majority', 'safe', { timeout: 20_000 });
 

@@ -9,7 +9,6 @@ const actors = [
   [/controller|컨트롤러/, '[data-thing*="/kube-controller-manager"]'],
   [/scheduler|스케줄러/, '[data-thing*="/kube-scheduler"]'],
   [/kubelet/, '[data-thing*="/kubelet"]'],
-  [/network plugin|네트워크 플러그인/, '[data-thing*="/calico"]'],
   [/kube-proxy/, '[data-thing*="/kube-proxy"]'],
   [/containerd/, '[data-thing*="/containerd"]'],
   [/kubectl/, '[data-thing="machine:laptop"]'],
@@ -33,7 +32,7 @@ for (const choice of ['apply', 'lessons'] as const)
       press();
     }, `[data-choice="${choice}"]`);
     await terrarium.open();
-    if (choice === 'apply') await expect(terrarium.next).toBeEnabled({ timeout: 30_000 });
+    if (choice === 'apply') await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
     else await expect(page.locator('[data-lesson-phase]')).toBeVisible();
     await expect(page.getByRole('alert')).toBeEmpty();
   });
@@ -42,8 +41,7 @@ test('one command is followed from its first to its last step by Next alone, and
   terrarium,
 }) => {
   const { page } = terrarium;
-  await terrarium.open();
-  await page.locator('[data-choice="apply"]').click();
+  await terrarium.firstStory();
 
   const named = new Set<string>();
   const places: number[] = [];
@@ -73,8 +71,7 @@ test('after the first story: a hasty Next deletes nothing, a short name is expla
   terrarium,
 }) => {
   const { page } = terrarium;
-  await terrarium.open();
-  await page.locator('[data-choice="apply"]').click();
+  await terrarium.firstStory();
   // Clicks whatever replaces Next, as soon as it appears.
   await page.evaluate(() => {
     new MutationObserver((_changes, observer) => {
@@ -98,6 +95,8 @@ test('back, reload in the middle, and out @everywhere', async ({ terrarium }) =>
   const { page } = terrarium;
   await terrarium.open();
   await page.locator('[data-choice="apply"]').click();
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
+  await terrarium.explain();
   await expect(terrarium.next).toBeEnabled({ timeout: 30_000 });
   for (let step = 1; step < 6; step++) await terrarium.nextStep();
   const sentence = page.locator('[data-subtitle] [data-sentence]');
@@ -113,7 +112,7 @@ test('back, reload in the middle, and out @everywhere', async ({ terrarium }) =>
   await expect(sentence).toHaveText(sixth, { timeout: 30_000 });
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-subtitle]')).toHaveCount(0);
-  await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3, { timeout: 60_000 });
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3, { timeout: 60_000 });
 });
 
 test('the past is seen on the line of time, acting there discards what came later; undo brings it back', async ({

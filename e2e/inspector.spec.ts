@@ -28,17 +28,17 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
     terrarium.element('process:m-k8s/kube-apiserver'),
     'the packet ends there',
   ).toHaveAttribute('data-light', 'lit');
-  await expect(
-    page.getByRole('button', { name: terrarium.t('canvas.fit') }),
-    'making room is no move by the reader',
-  ).toHaveCount(0);
   await page.getByRole('button', { name: 'Kill the container redis' }).click();
+  await expect(page.locator('[data-log] h2')).toContainText('redis');
+  await terrarium.explain();
   await expect(page.locator('[data-story] h2')).toContainText('redis');
   await page.keyboard.press('Escape');
 
   await terrarium.machine('m-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item(/slow/i).click();
+  await expect(page.locator('[data-suggestion]')).toHaveText('Undo the fault');
+  await terrarium.explain();
   await expect(page.locator('[data-remedy]')).toHaveText('Undo the fault');
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-story]')).toHaveCount(0);
@@ -53,8 +53,8 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await item('Start another cluster').click();
   await page.getByRole('tab', { name: 'Compare clouds' }).click();
   await page.getByRole('button', { name: 'Start this cluster' }).first().click();
-  await expect(page.locator('[data-closed-box]')).toHaveCount(3);
-  await expect(page.locator('[data-role="worker"] b').first()).toHaveText(/^ip-192-168-\d+-\d+$/);
+  await expect(page.locator('[data-closed-box]')).toHaveCount(1);
+  await expect(page.locator('[data-role="worker"] b').first()).toHaveText(/^ip.*\d+-\d+$/);
   await terrarium.machine('load-balancer').click();
   await expect(page.locator('[data-health-checks] [data-open="false"]')).toHaveCount(3);
   await terrarium.type('kubectl create service loadbalancer web --tcp=80');
@@ -71,10 +71,10 @@ test('a node of a large cluster is a cell that can be inspected and powered off 
 
   const inspector = terrarium.page.locator('[data-inspector]');
   await inspector.getByRole('button', { name: 'Power off' }).click();
-  await expect(terrarium.page.locator('[data-story] h2')).toContainText('w66');
+  await expect(terrarium.page.locator('[data-log] h2')).toContainText('w66');
 });
 
-test('a policy lights its pods, and a packet that it drops is marked on the node for a while', async ({
+test('a policy lights its pods, and a packet that it drops is marked with its name', async ({
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
@@ -86,7 +86,7 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   await terrarium.type(`echo '${policy}' | kubectl apply -f -; kubectl run web --image=nginx`);
 
   const pod = terrarium.pods('ready', 'default/web');
-  const node = await pod.getAttribute('data-node');
+  await expect(pod).toBeVisible();
   await terrarium.choose('NetworkPolicy/default/deny-all');
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(1);
 
@@ -97,22 +97,27 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   await expect(card.locator('pre:visible')).toContainText('policyTypes');
   await expect(card.locator('pre:visible')).not.toContainText('last-applied');
   await expect(card.locator('pre:visible')).toHaveCSS('white-space', 'pre');
-  await expect(page.locator('[data-drop]')).toHaveCount(0);
-  await terrarium.type("ssh m-k8s curl -m 1 $(kubectl get pod web -o 'jsonpath={.status.podIP}')");
-  await expect(page.locator(`[data-drop="${node}"]`)).toHaveText('Packet dropped: policy deny-all');
+
+  const mark = page.locator('[data-failure="dropped"]');
+  await expect(mark).toHaveCount(0);
+  // A mark fades, so the requests go on until it has been seen.
+  await terrarium.type(
+    "ip=$(kubectl get pod web -o 'jsonpath={.status.podIP}'); while :; do ssh m-k8s curl -m 1 $ip; done",
+  );
+  await expect(mark.first()).toContainText('Dropped by policy deny-all');
+  await page.locator('#terminal-line').press('Control+c');
   await terrarium.type('kubectl expose pod web --port=80');
   await expect(terrarium.terminal).toContainText('service/web exposed');
-  expect(await page.locator('[data-drop]').count(), 'the next command clears the mark').toBe(0);
+  await expect(mark).toHaveCount(0);
 
   await terrarium.choose('Service/default/web');
   await expect(card).toContainText(
-    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP forwards to pod port 80\.The line/,
+    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP forwards to pod port 80\.Its line/,
   );
   await terrarium.type('kubectl label pod web run-');
   await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');
-  await expect(card).not.toContainText('The line');
+  await expect(card).not.toContainText('Its line');
 
-  await terrarium.toggleAgents();
   await terrarium.element('process:w1-k8s/kube-proxy').click();
   await page.getByRole('tab', { name: 'Rules' }).click();
   await expect(card.getByText('default/web').first()).toBeVisible();
@@ -132,9 +137,7 @@ test('a stand-in is told to fail, and a registry shows its missing images', asyn
   const card = page.locator('[data-inspector]');
   await terrarium.open();
   await terrarium.type('kubectl create deployment billing --image=corp.example/billing:2');
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
-  await page.getByText('Registries and clients').click();
-  await page.keyboard.press('Escape');
+  await terrarium.toggleSystemPods();
   await terrarium.machine('docker.io').click();
   await card.getByRole('tab', { name: 'Missing images' }).click();
   await expect(card.locator('pre:visible')).toContainText('ngnix');

@@ -25,15 +25,16 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
       ['kube-scheduler', /leads/],
       ['kube-controller-manager', /leads/],
     ] as const)
-      await expect(
-        page.locator(`[data-machine="m-k8s"] [data-thing^="process:m-k8s/${part}"]`),
-      ).toHaveAttribute('data-look', look);
+      await expect(page.locator(`[data-component="m-k8s/${part}"]`)).toHaveAttribute(
+        'data-look',
+        look,
+      );
     await expect(terrarium.pods('ready', 'coredns')).toHaveCount(0);
     if (terrarium.phone) return;
-    await terrarium.toggleAgents();
+    await terrarium.toggleSystemPods();
     await expect(terrarium.element('process:w1-k8s/kubelet')).toHaveAttribute('data-look', 'ready');
     await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
-    await terrarium.toggleAgents();
+    await terrarium.toggleSystemPods();
   });
   await test.step('a Service with six pods', async () => {
     await terrarium.applyExample('service');

@@ -125,17 +125,20 @@ export class Terrarium {
   async view(picture: 'machines' | 'apps'): Promise<void> {
     await this.page.locator(`[data-picture="${picture}"]`).click();
   }
-  /** Shows or hides the kubelets, other agents and system pods on the map. */
-  async toggleAgents(): Promise<void> {
-    await this.page
-      .locator('#cluster')
-      .getByRole('button', { name: /^(Show|표시)$/ })
-      .click();
-    await this.page
-      .getByRole('menu')
-      .getByText(/^Agents|에이전트/)
-      .click();
-    await this.page.keyboard.press('Escape');
+  /** Shows or hides the rows of the system pods. */
+  async toggleSystemPods(): Promise<void> {
+    await this.page.locator('[data-system-pods]').click();
+  }
+  /** Opens the story of the latest change. */
+  async explain(): Promise<void> {
+    await this.picture();
+    await this.page.locator('[data-caption] [data-watch-story]').click();
+    await expect(this.page.locator('[data-subtitle]')).toBeVisible();
+  }
+  /** Opens the story of one Deployment and its Service, as the article's link does. */
+  async firstStory(): Promise<void> {
+    await this.open('?story=apply');
+    await expect(this.next).toBeEnabled({ timeout: 60_000 });
   }
   /** Selects an item from the top-right menu or its submenus. */
   async menu(...items: readonly (string | RegExp)[]): Promise<void> {
@@ -307,6 +310,7 @@ export function paintFlat(hidesPicture = false): void {
   sheet.replaceSync(
     '* { box-shadow: none !important; background-image: none !important; transition: none !important }',
   );
+  sheet.insertRule('[data-dots] { display: none }');
   if (hidesPicture) sheet.insertRule('#cluster { content-visibility: hidden }');
   document.adoptedStyleSheets.push(sheet);
 }
@@ -314,7 +318,7 @@ export function paintFlat(hidesPicture = false): void {
 export const test = base.extend<{ terrarium: Terrarium }>({
   terrarium: async ({ page }, use, info) => {
     const terrarium = new Terrarium(page, info.project.name);
-    const checksLooks = /(screens|pictures)\.spec/.test(info.file);
+    const checksLooks = /(map|screens|pictures)\.spec/.test(info.file);
     if (!checksLooks) await page.addInitScript(paintFlat);
     await use(terrarium);
     expect(terrarium.foreign, 'the page asks no other host for anything').toEqual([]);

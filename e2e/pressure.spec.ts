@@ -13,7 +13,7 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
 
   await terrarium.machine('w2-k8s').click({ button: 'right' });
   await item('uses up its memory').click();
-  await expect(terrarium.machine('w2-k8s')).toContainText('low memory');
+  await expect(page.locator('[data-machine="w2-k8s"]')).toContainText('low memory');
   await terrarium.pods('failing', 'default/greedy-1').click();
   await expect(page.locator('[data-reason]')).toContainText('The kubelet on w2-k8s evicted it');
   await expect(page.getByText(/^Evicted The node was low on resource: memory/)).toBeVisible();
@@ -22,12 +22,13 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
     'kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=64',
   );
   await terrarium.type('kubectl scale deployment big --replicas=30');
-  await page.getByRole('button', { name: /^30 (pods are Pending|waiting)/ }).click();
-  await expect(page.getByText(/^FailedScheduling .*Insufficient cpu/)).toBeVisible();
+  await page.getByRole('button', { name: '30 pods: 30 pending' }).click();
+  await expect(page.locator('[data-inspector]')).toContainText('requests 64 CPU');
 
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item('Nearly fill it').click();
+  await expect(page.locator('[data-machine="w1-k8s"]')).toContainText('low disk');
+  await terrarium.explain();
   expect(await terrarium.readStory()).toContain('The kubelet on w1 reports DiskPressure.');
-  await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
 });

@@ -33,13 +33,14 @@ test('light and dark, one cluster and another @everywhere @phone-turn', async ({
   await expect(page.locator('[data-welcome]')).toBeVisible();
   await look(terrarium, named('first'));
   await page.locator('[data-choice="apply"]').click();
+  await terrarium.explain();
   await steps(terrarium, 9);
   await look(terrarium, named('follow'));
   await terrarium.readStory();
   if (!terrarium.phone) {
     await terrarium.panel('files');
     await terrarium.type('kubectl get pods');
-    await expect(terrarium.terminal).toContainText('nginx-');
+    await expect(terrarium.terminal).toContainText('hello-');
   }
 
   await look(terrarium, named(terrarium.phone ? 'end' : 'drawer'));
@@ -70,18 +71,6 @@ test('a projector, and a thousand pods @long', async ({ terrarium }, info) => {
   await terrarium.view('machines');
   await terrarium.press('page:time.pause');
   await look(terrarium, 'many-desktop-en');
-
-  // The accent is the only color of these marks with more red than green.
-  const hasAccent = () =>
-    page.locator('#cluster canvas').evaluate((canvas: HTMLCanvasElement) => {
-      const bytes = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
-      return bytes?.some(
-        (red, at) => at % 4 === 0 && red > Number(bytes[at + 1]) && Number(bytes[at + 3]) > 150,
-      );
-    });
-  expect(await hasAccent()).toBe(false);
-  await terrarium.choose('Deployment/default/many');
-  await expect.poll(hasAccent).toBe(true);
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await terrarium.open('?projector&preset=default');

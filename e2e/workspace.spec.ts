@@ -27,7 +27,7 @@ async function apply(terrarium: Terrarium, manifest: string): Promise<void> {
   await terrarium.panel('terminal');
   await terrarium.openFile('app.yaml', manifest);
   await terrarium.page.getByRole('button', { name: 'Apply', exact: true }).click();
-  await terrarium.page.getByRole('button', { name: terrarium.t('page:story.dismiss') }).click();
+  await expect(terrarium.terminal).toContainText('created');
 }
 
 const cardsOf = (page: Page) => page.locator('#cluster [data-object^="Deployment/default/"]');

@@ -34,20 +34,26 @@ export function detailAt(lesson: Lesson | undefined, index: number): MapDetail {
   return named?.at(-1) ?? 'programs';
 }
 
-/** How much of the stage the terminal gets. With `full`, there's no picture. */
-export type TerminalSize = 'small' | 'medium' | 'full';
+/** Whether the map leaves out the control plane, and the workers without the learner's pods. */
+export const showsOnlyHosts = (detail: MapDetail): boolean =>
+  detail === 'hosts' || detail === 'agents';
+
+/** Whether the map draws each node's kubelet, kube-proxy and runtime. */
+export const showsAgents = (detail: MapDetail): boolean =>
+  detail === 'agents' || detail === 'programs';
+
+/** How much of the stage the terminal gets. The picture has the rest. */
+export type TerminalSize = 'small' | 'medium';
 
 /** The terminal is small unless the step is about reading more than a few lines of output. */
 export function terminalSizeAt({ steps }: Lesson, index: number): TerminalSize {
-  const pictures = steps.slice(0, index + 1).flatMap(({ staging }) => staging.picture ?? []);
-  if (pictures.at(-1) === 'terminal') return 'full';
-
   const step = steps[index];
+  const lines = step?.solution.flatMap((action) => (action.do === 'run' ? action.line : [])) ?? [];
+  const pictures = steps.slice(0, index + 1).flatMap(({ staging }) => staging.picture ?? []);
+  if (pictures.at(-1) === 'terminal' && lines.length > 0) return 'medium';
+
   const readsOutput = step?.checks.some(({ body }) => 'texts' in body) === true;
-  const isBrief = step?.solution.some(
-    (action) =>
-      action.do === 'run' && /\b(curl|printenv|can-i|whoami)\b| -- (cat|ls) /.test(action.line),
-  );
+  const isBrief = lines.some((line) => /\b(curl|printenv|can-i|whoami)\b| -- (cat|ls) /.test(line));
 
   return readsOutput && !isBrief && step.staging.holds === undefined ? 'medium' : 'small';
 }

@@ -299,10 +299,14 @@ export type StepPicture = (typeof stepPictures)[number];
 
 /**
  * How much of the cluster Machines draws. hosts: only the workers that run the learner's pods.
- * machines: every machine, but no Kubernetes components. programs: everything.
+ * agents: those workers with their kubelet, kube-proxy and runtime. machines: every machine, but
+ * no Kubernetes components. programs: everything.
  */
-export const mapDetails = ['hosts', 'machines', 'programs'] as const;
+export const mapDetails = ['hosts', 'agents', 'machines', 'programs'] as const;
 export type MapDetail = (typeof mapDetails)[number];
+
+/** The first lesson of the course. It leads to every track. */
+export const tourId = 'tour';
 
 /** The picture, highlights and manifest that a step shows beside its text. */
 export interface Staging {

@@ -67,7 +67,8 @@ export function App() {
           {createElement(dialogs[dialog])}
         </Part>
       )}
-      <Notices />
+      {/* The desktop has a place of its own for them. */}
+      {(!isWide || embed !== undefined) && <Notices />}
       <Transcript />
     </>
   );

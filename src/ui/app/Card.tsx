@@ -7,6 +7,7 @@ import { PlayCard, useHasPlayCard } from '../panels/story/PlayCard.tsx';
 import { OpeningLink, Welcome } from '../panels/story/Welcome.tsx';
 import { Problem } from './Problem.tsx';
 import { useRun, useLesson, useStory, useSaved, useView, usePage } from '../store/use-page.ts';
+import { useIsWide } from '../design/wide.ts';
 import { Part } from '../design/Part.tsx';
 
 const LessonPanel = lazy(() =>
@@ -27,13 +28,15 @@ export function useCardName(): CardName | undefined {
   );
   const hasWayBack = useSaved((saved) => saved.returnTo !== undefined);
   const card = useView((view) => view.card);
+  const isWide = useIsWide();
   const hasPlayCard = useHasPlayCard();
   if (phase === 'crashed' || phase === 'unsupported') return 'crash';
   if (isInLesson || (card === 'lessons' && !hasStory)) return 'lesson';
   if (phase === 'starting' && page.address.hash.startsWith('#run=')) return 'link';
   if (hasStory) return undefined;
   if (card === 'welcome' && isUntouched && !isBare && !hasWayBack) return 'welcome';
-  return hasPlayCard ? 'play' : undefined;
+  // On a desktop the card stays even when it's empty, so that the map never changes its place.
+  return hasPlayCard || isWide ? 'play' : undefined;
 }
 
 export function Card() {

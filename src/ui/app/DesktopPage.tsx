@@ -1,43 +1,40 @@
-// The layout for widths of 900 px and up. The picture fills the window, avoiding the left column
-// (the card, the editor or the inspector) and the top problem and tools below it.
-import { useLayoutEffect, useState } from 'react';
-import { PanelLeftClose, PanelLeftOpen, Power } from 'lucide-react';
+// The layout for widths of 900 px and up. The map is always on the right. The left column holds the
+// work: the welcome, the log, the editor and the terminal, the inspector, or a story's step.
+import { useLayoutEffect } from 'react';
+import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
 import { Picture } from '../pictures/Picture.tsx';
 import { IconButton } from '../design/Button.tsx';
 import { useHasThreeColumns } from '../design/wide.ts';
 import type { Drawer } from '../store/view-store.ts';
-import { Offers } from '../panels/story/Offers.tsx';
 import { useNeedsGuide } from '../panels/story/PlayCard.tsx';
-import { StoryPanel, usePanelSize, type PanelSize } from '../panels/story/StoryPanel.tsx';
-import { MachineStrip } from '../pictures/MachineStrip.tsx';
-import type { Edges } from '../pictures/stage.ts';
+import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
+import { nothingCovered } from '../pictures/stage.ts';
+import { Caption, EditForecast } from './Caption.tsx';
 import { Card, useCardName } from './Card.tsx';
 import { Dock, Tool } from './Dock.tsx';
 import { Inspector } from './Inspector.tsx';
 import { useLessonControls, useLessonTerminalSize } from '../store/lesson-controls.ts';
-import { Past } from './Past.tsx';
+import { Notices } from './Notices.tsx';
 import { ProblemBar } from './ProblemBar.tsx';
 import { Split, type Pane } from './Split.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
 import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
-import { isShop } from '../store/first-visit.ts';
-import { useLesson, useRun, useView, useApps, usePage, useTerminal } from '../store/use-page.ts';
+import { useLesson, useView, useApps, usePage, useTerminal } from '../store/use-page.ts';
 import css from './page.module.css';
 
-const cardWidth = 372;
 const keepsPixels = { groupResizeBehavior: 'preserve-pixel-size' } as const;
-const aside = { minSize: 320, ...keepsPixels };
-const inspectorWidth = 434;
-/** In a narrower window, the inspector overlays the picture. */
-const minPictureWidth = 540;
-/** In a narrower pane, a close-up replaces the map instead of appearing beside it. */
-const sideBySideWidth = 1080;
-/** The height of a story's panel above the sequence diagram. */
-const headingHeight = 156;
-/** The first-visit hint sits above the map. */
-const hintHeight = 44;
+/** The widths of the left column. Each has its own id, so that the device remembers each. */
+const widths = {
+  card: { id: 'card', defaultSize: 350, minSize: 320, ...keepsPixels },
+  tools: { id: 'work', defaultSize: '45%', minSize: 320, ...keepsPixels },
+  // A close-up is designed for 50em of the smallest text.
+  story: { id: 'story', defaultSize: '55%', minSize: 420, ...keepsPixels },
+} as const;
+const stageSize = { id: 'stage', minSize: 380 } as const;
+/** In a lesson, the inspector floats on the right, and the map makes way for it if it can. */
+const inspectorWidth = 414;
 /** The zoom factor for projectors. */
 const projectorZoom = 1.25;
 /** Twelve rows of the terminal, with its tabs and its input line. */
@@ -46,75 +43,15 @@ const lessonToolsHeight = 298;
 const smallToolsHeight = 168;
 /** Enough for the last command and its output. */
 const storyToolsHeight = 116;
-/** The picture's own tools sit below it. */
-const toolsHeight = 46;
+/** The buttons of Apps sit below its picture. */
+const appsButtonsHeight = 46;
 
-/**
- * The picture pane's distance from the window edges, and its width. Until it's measured, the
- * first-visit layout is assumed.
- */
-function usePaneBounds(pane: HTMLElement | null) {
-  const [room, setRoom] = useState({
-    left: cardWidth + 34,
-    top: 68,
-    bottom: 88,
-    width: innerWidth - cardWidth - 54,
-  });
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      const box = entry?.target.getBoundingClientRect();
-      if (box !== undefined)
-        setRoom({
-          left: box.left,
-          top: box.top,
-          bottom: innerHeight - box.bottom,
-          width: box.width,
-        });
-    });
-    if (pane !== null) observer.observe(pane);
-    return () => observer.disconnect();
-  }, [pane]);
-
-  return room;
-}
-
-type Room = ReturnType<typeof usePaneBounds>;
-
-/** The width of the map beside a close-up. */
-const mapWidthOf = ({ width }: Room): number => Math.max(520, Math.round(width * 0.4));
-
-/** The edges that the map leaves free for a story, or else for the inspector and its own tools. */
-function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
-  const { left, top, bottom, width } = room;
-  if (panel === 'small') return { left, top: top + headingHeight + 28, right: 20, bottom };
-  if (panel === undefined)
-    return {
-      left,
-      top,
-      right: makesWay ? inspectorWidth : 20,
-      bottom: bottom + toolsHeight,
-      spare: toolsHeight,
-    };
-
-  const mapWidth = mapWidthOf(room);
-  const closeUp = { left: left + mapWidth + 16, top: top + 24, bottom: innerHeight - 112 };
-  // The arrows between etcd members pass above the control plane nodes.
-  return { left, top: top + 24, right: width - mapWidth + 20, bottom, closeUp };
-}
-
-/** Each layout has its own id, so that the device remembers a height for each. */
-function toolsPaneOf(
-  isInStory: boolean,
-  isInLesson: boolean,
-  isSmall: boolean,
-): Omit<Pane, 'content'> {
-  if (isInStory)
-    return { id: 'story-tools', defaultSize: storyToolsHeight, minSize: 72, ...keepsPixels };
-  if (!isInLesson) return { id: 'tools', defaultSize: '36%', minSize: 120 };
-  if (isSmall)
-    return { id: 'small-tools', defaultSize: smallToolsHeight, minSize: 120, ...keepsPixels };
-  return { id: 'lesson-tools', defaultSize: lessonToolsHeight, minSize: 120, ...keepsPixels };
-}
+const besideStory = {
+  id: 'story-tools',
+  defaultSize: storyToolsHeight,
+  minSize: 72,
+  ...keepsPixels,
+};
 
 /** A story needs the editor's column, so the editor is closed until the story closes. */
 function useRoomForStory(hasStory: boolean): void {
@@ -132,13 +69,34 @@ export function DesktopPage() {
 
 const plainTools: readonly Drawer[] = ['files', 'terminal'];
 
+const toolPane = (id: Drawer, minSize = 120): Pane => ({
+  id,
+  minSize,
+  content: <Tool name={id} />,
+});
+
+/**
+ * A close-up needs the left column's full height, so during a story the terminal hangs below the
+ * map. It's only moved by its style, and so keeps its focus and whatever is being typed.
+ */
+function terminalPane(hasStory: boolean, isCrowded: boolean): Pane {
+  const content = (
+    <div className={css.terminal} data-below-map={hasStory}>
+      <Tool name="terminal" />
+    </div>
+  );
+  const size = hasStory
+    ? { id: 'detached', defaultSize: 0, minSize: 0, maxSize: 0 }
+    : { id: 'terminal', defaultSize: isCrowded ? '36%' : '58%', minSize: 120 };
+
+  return { ...size, slot: 'terminal', content };
+}
+
 /** Shows only the card, the terminal and the editor. */
 function PlainDesk() {
   const drawers = useView((view) => view.drawers);
   const isExam = useLesson(isInExam);
-  const tools = plainTools
-    .filter((name) => drawers.includes(name))
-    .map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
+  const tools = plainTools.filter((name) => drawers.includes(name)).map((id) => toolPane(id, 200));
   const card = (
     <div className={css.side}>
       <main className={css.card}>
@@ -147,19 +105,12 @@ function PlainDesk() {
     </div>
   );
   const columns = [
-    { id: 'card', defaultSize: cardWidth, ...aside, content: card },
-    {
-      id: 'stage',
-      minSize: 420,
-      content: <Split id="tools" orientation="horizontal" panes={tools} />,
-    },
+    { ...widths.card, content: card },
+    { ...stageSize, content: <Split id="tools" orientation="horizontal" panes={tools} /> },
   ];
 
   return (
-    <div
-      className={css.desktop}
-      style={{ '--stage-left': `${cardWidth + 34}px` } as React.CSSProperties}
-    >
+    <div className={css.desktop} data-lesson>
       <TopBar />
       <div className={css.desk}>
         <Split id="desk" orientation="horizontal" panes={columns} />
@@ -168,185 +119,239 @@ function PlainDesk() {
       <div className={css.bar} data-short>
         <Dock tools={plainTools} />
       </div>
+      <DeskNotices />
     </div>
   );
 }
 
-function Desk() {
-  const folded = useView((view) => view.cardFolded);
+/** Where each open tool goes. */
+interface Places {
+  /** In the left column, from the top. */
+  readonly left: readonly Drawer[];
+  /** In a column between a task's card and the map. */
+  readonly middle: readonly Drawer[];
+  /** Side by side below the map. */
+  readonly below: readonly Drawer[];
+  /** A lesson's editor replaces the picture, so that the terminal keeps its rows. */
+  readonly isEditing: boolean;
+}
+
+function useToolPlaces(isInLesson: boolean): Places {
   const drawers = useView((view) => view.drawers);
-  const isProjector = useView((view) => view.isProjector);
+  const isTaught = useLessonControls() !== undefined;
+  const hasThreeColumns = useHasThreeColumns();
+  const only = (...names: readonly Drawer[]) => names.filter((name) => drawers.includes(name));
+  const nowhere = { left: [], middle: [], below: [], isEditing: false };
+
+  // The terminal comes last, so that it stays mounted whatever opens above it.
+  if (!isInLesson)
+    return { ...nowhere, left: only('files', 'browser', 'etcd', 'terminal'), below: only('time') };
+
+  const isEditing = isTaught && drawers.includes('files');
+  const middle =
+    !isTaught && hasThreeColumns && drawers.includes('files') ? only('files', 'terminal') : [];
+  const below = drawers.filter(
+    (name) => !middle.includes(name) && !(isEditing && name === 'files'),
+  );
+
+  return { ...nowhere, middle, below, isEditing };
+}
+
+/** What the top of the left column shows. Undefined if the tools take all of it. */
+function useLead(
+  isInLesson: boolean,
+  tools: readonly Drawer[],
+): 'story' | 'inspector' | 'card' | undefined {
+  const hasStory = usePanelSize() !== undefined;
   const isInspecting = useView((view) => view.selected !== undefined);
+  const isFolded = useView((view) => view.cardFolded);
   const isApps = useApps(({ picture }) => picture === 'apps');
   const cardName = useCardName();
-  const isFirstVisit = useRun(({ run }) => isShop(run)) && cardName === 'welcome';
   const needsGuide = useNeedsGuide();
-  const panel = usePanelSize();
-  useRoomForStory(panel !== undefined);
-
-  const controls = useLessonControls();
-  // In a lesson, the editor replaces the picture, so that the terminal keeps its rows.
-  const isEditing = controls !== undefined && drawers.includes('files');
-  // Outside a lesson, the editor replaces the card. If the card shows the course or an error, the
-  // editor opens beside it or below the picture instead.
   const isCardNeeded = cardName === 'lesson' || cardName === 'crash';
-  const hasFilesAside =
-    (useHasThreeColumns() || !isCardNeeded) && drawers.includes('files') && !isEditing;
-  // Input stays in one column, editor above terminal, so that the picture has the full height.
-  const hasTerminalAside = hasFilesAside && drawers.includes('terminal');
-  const isElsewhere = (name: Drawer) =>
-    name === 'files' ? hasFilesAside || isEditing : name === 'terminal' && hasTerminalAside;
-  const tools = drawers.filter((name) => !isElsewhere(name));
-  const hasTools = tools.length > 0;
-  // A lesson or a story needs the left side of the window, so the inspector opens on the right
-  // instead.
-  const isWorkspace = !isCardNeeded && panel === undefined;
-  const isInspectorDocked = isInspecting && isWorkspace;
-  // Hide the problem list to give the Apps picture the full width, unless a tool is open.
-  const yieldsToApps = cardName === 'play' && !needsGuide && isApps && !hasTools;
-  const isCardReplaced = hasFilesAside || isInspectorDocked || yieldsToApps;
-  const mayHaveCard = cardName !== undefined && (isCardNeeded || !isCardReplaced);
-  const hasCard = mayHaveCard && !folded;
-  // A story's controls also appear in the bar.
-  const hasBar = controls === undefined || controls.has('time') || panel !== undefined;
-  const [picturePane, setPicturePane] = useState<HTMLDivElement | null>(null);
-  const room = usePaneBounds(picturePane);
-  // The Apps view can be panned, so it makes room for the inspector at any width.
-  const makesWay =
-    isInspecting &&
-    !isInspectorDocked &&
-    (isApps || room.width - inspectorWidth >= minPictureWidth);
-  const isCovered = panel === 'large' && room.width < sideBySideWidth;
-  const hasHint = isFirstVisit && !isApps;
-  // In a lesson, the map has little height, so its buttons go in the corner beside the visitors.
-  const isLow = controls !== undefined && !isApps && panel === undefined;
-  const below = { ...room, top: room.top + (hasHint ? hintHeight : 0) };
-  const usual = clearanceOf(below, isCovered ? undefined : panel, makesWay);
-  const clear = isLow ? { ...usual, bottom: room.bottom, spare: 0 } : usual;
-  const card = (
-    <div className={css.side}>
-      <aside className={css.card} data-card={cardName}>
-        <Card />
-      </aside>
-      {!isFirstVisit && <Fold />}
-    </div>
-  );
-  // A story beside the map gets the full height, and the tools stay below the map.
-  const isBeside = panel === 'large' && !isCovered;
-  const storyLeft = isBeside ? mapWidthOf(room) + 16 : 0;
-  const picture = (
-    <div className={css.picture} ref={setPicturePane}>
-      {folded && mayHaveCard && <Fold />}
-      {isCovered && <MachineStrip />}
-      {hasHint && <PlugHint />}
-      <div className={css.story} data-beside={isBeside} style={{ marginLeft: storyLeft }}>
-        <StoryPanel controls="bar" />
-      </div>
-      {isEditing && (
-        <div className={css.editor}>
-          <Tool name="files" />
-        </div>
-      )}
-      <div className={css.film}>
-        <Past />
-        <Offers />
-      </div>
-    </div>
-  );
-  const toolPanes = tools.map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
-  const terminalSize = useLessonTerminalSize();
-  const isTerminalOnly =
-    terminalSize === 'full' && hasTools && hasCard && !isEditing && panel === undefined;
-  // vi and `kubectl edit` open inside the terminal.
-  const hasTerminalEditor = useTerminal(({ edits, active }) => edits[active] !== undefined);
-  const isSmall = terminalSize === 'small' && tools.join() === 'terminal' && !hasTerminalEditor;
-  const stage = [
-    !isTerminalOnly && {
-      id: 'picture',
-      minSize: 160,
-      content: (
-        <div className={css.pictureAndProblems}>
-          {picture}
-          {isWorkspace && <ProblemBar isListedElsewhere={hasCard} />}
-        </div>
-      ),
-    },
-    hasTools && {
-      ...toolsPaneOf(
-        panel !== undefined && tools.join() === 'terminal',
-        controls !== undefined,
-        isSmall,
-      ),
-      content: (
-        <div style={{ height: '100%', width: isBeside ? mapWidthOf(room) : undefined }}>
-          <Split id="tools" orientation="horizontal" panes={toolPanes} />
-        </div>
-      ),
-    },
-  ];
-  const input = [
-    { id: 'editor', minSize: 200, content: <EditorPane isCovered={isInspectorDocked} /> },
-    hasTerminalAside && {
-      id: 'editor-terminal',
-      defaultSize: '36%',
-      minSize: 120,
-      content: <Tool name="terminal" />,
-    },
-  ];
+
+  if (hasStory) return 'story';
+  // The editor stays mounted below the inspector, so it shows that itself.
+  if (isInspecting && !isInLesson && !isCardNeeded)
+    return tools.includes('files') ? undefined : 'inspector';
+  if (isFolded || cardName === undefined) return undefined;
+  if (isCardNeeded) return 'card';
+
+  // Only the terminal shares its column with the log, and Apps can use the full width.
+  const hasLargeTool = tools.some((name) => name !== 'terminal');
+  const isUnwanted = cardName === 'play' && isApps && !needsGuide;
+  return hasLargeTool || isUnwanted ? undefined : 'card';
+}
+
+function Desk() {
+  const isProjector = useView((view) => view.isProjector);
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const isInspecting = useView((view) => view.selected !== undefined);
+  const cardName = useCardName();
+  const controls = useLessonControls();
+  const places = useToolPlaces(isInLesson);
+  const lead = useLead(isInLesson, places.left);
+  const hasStory = lead === 'story';
+  useRoomForStory(hasStory);
+
+  const isInspectorFloating = isInspecting && (isInLesson || hasStory || lead === 'card');
+  const leadPane = lead !== undefined && {
+    id: 'lead',
+    minSize: 140,
+    content: <Lead lead={lead} />,
+  };
+  const leftTools = places.left.map((name): Pane => {
+    if (name === 'files')
+      return {
+        id: name,
+        minSize: 160,
+        content: <EditorPane isCovered={isInspecting && !isInspectorFloating} />,
+      };
+    if (name !== 'terminal') return toolPane(name);
+
+    return terminalPane(hasStory, places.left.length > 1);
+  });
+
+  const usualWidth = leftTools.length > 0 ? widths.tools : widths.card;
+  const hasLeft = leadPane !== false || leftTools.length > 0;
   const columns = [
-    // The inspector shares the card's pane, so that the picture stays still under the pointer.
-    (hasCard || (isInspectorDocked && !hasFilesAside)) && {
-      id: 'card',
-      defaultSize: cardWidth,
-      ...aside,
-      content: hasCard ? card : <Inspector isDocked />,
+    hasLeft && {
+      ...(hasStory ? widths.story : usualWidth),
+      slot: 'left',
+      content: <Split id="work" orientation="vertical" panes={[leadPane, ...leftTools]} />,
     },
-    hasFilesAside && {
+    places.middle.length > 0 && {
+      ...widths.tools,
       id: 'files-aside',
-      defaultSize: hasCard ? '31%' : '35%',
-      ...aside,
-      content: <Split id="input" orientation="vertical" panes={input} />,
+      defaultSize: '31%',
+      content: (
+        <Split
+          id="input"
+          orientation="vertical"
+          panes={places.middle.map((name) => toolPane(name))}
+        />
+      ),
     },
     {
-      id: 'stage',
-      minSize: 420,
-      content: <Split id="stage" orientation="vertical" panes={stage} />,
+      ...stageSize,
+      content: <Stage places={places} hasCard={lead === 'card'} makesWay={isInspectorFloating} />,
     },
   ];
-  const edges = {
-    '--stage-left': `${hasCard === hasFilesAside ? cardWidth + 34 : room.left}px`,
-    '--picture-bottom': `${room.bottom}px`,
-  };
 
+  // A story's controls also appear in the bar.
+  const hasBar = controls === undefined || controls.has('time') || hasStory;
   return (
     <div
       className={css.desktop}
-      data-tools={hasTools}
+      data-lesson={isInLesson || undefined}
+      data-card={cardName}
       data-bar={hasBar}
       data-projector={isProjector}
-      style={edges as React.CSSProperties}
     >
-      <main className={css.ground} data-covered={isCovered || isEditing || isTerminalOnly}>
-        <Picture
-          insets={clear}
-          explains={!isWorkspace && !hasCard && panel === undefined}
-          fitsRoom={isWorkspace}
-          scale={isProjector ? projectorZoom : 1}
-        />
-      </main>
       <TopBar />
       <div className={css.desk}>
         <Split id="desk" orientation="horizontal" panes={columns} />
       </div>
-      {!isInspectorDocked && <Inspector />}
+      {isInspectorFloating && <Inspector />}
       {hasBar && (
         <div className={css.bar}>
-          {controls === undefined && <Dock tools={panel === undefined ? undefined : plainTools} />}
-          {panel === undefined && <TimeBar />}
+          {controls === undefined && <Dock tools={hasStory ? plainTools : undefined} />}
+          {!hasStory && <TimeBar />}
         </div>
       )}
     </div>
   );
+}
+
+function Lead({ lead }: { readonly lead: 'story' | 'inspector' | 'card' }) {
+  const cardName = useCardName();
+  if (lead === 'inspector') return <Inspector isDocked />;
+  return (
+    <div className={css.side}>
+      {/* A lesson stays mounted while a story is open, so that it keeps its position. */}
+      <aside className={css.card} data-card={cardName} hidden={lead === 'story'}>
+        <Card />
+      </aside>
+      {lead === 'card' && cardName !== 'welcome' && <Fold />}
+      {lead === 'story' && (
+        <div className={css.story}>
+          <StoryPanel controls="bar" />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** The height of the tools below the picture. Each has its own id, so that the device remembers each. */
+function useToolsSize(tools: readonly Drawer[]): Omit<Pane, 'content'> {
+  const hasStory = usePanelSize() !== undefined;
+  const terminalSize = useLessonTerminalSize();
+  // vi and `kubectl edit` open inside the terminal.
+  const hasTerminalEditor = useTerminal(({ edits, active }) => edits[active] !== undefined);
+  const isOnlyTerminal = tools.join() === 'terminal';
+
+  if (hasStory && isOnlyTerminal) return besideStory;
+  if (terminalSize === undefined) return { id: 'tools', defaultSize: '36%', minSize: 120 };
+  if (terminalSize === 'small' && isOnlyTerminal && !hasTerminalEditor)
+    return { id: 'small-tools', defaultSize: smallToolsHeight, minSize: 120, ...keepsPixels };
+  return { id: 'lesson-tools', defaultSize: lessonToolsHeight, minSize: 120, ...keepsPixels };
+}
+
+interface StageProps {
+  readonly places: Places;
+  readonly hasCard: boolean;
+  /** Whether the inspector floats over the right edge. */
+  readonly makesWay: boolean;
+}
+
+/** The picture with its caption, above the tools that aren't on the left. */
+function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) {
+  const isProjector = useView((view) => view.isProjector);
+  const isFolded = useView((view) => view.cardFolded);
+  const isApps = useApps(({ picture }) => picture === 'apps');
+  const hasThreeColumns = useHasThreeColumns();
+  const hasStory = usePanelSize() !== undefined;
+  const cardName = useCardName();
+  const toolsSize = useToolsSize(below);
+
+  const isWorkspace = cardName !== 'lesson' && cardName !== 'crash' && !hasStory;
+  const spare = isApps ? appsButtonsHeight : 0;
+  const right = makesWay && !hasStory && (isApps || hasThreeColumns) ? inspectorWidth : 0;
+  const picture = (
+    <div className={css.pictureAndProblems}>
+      <div className={css.picture}>
+        <main className={css.ground} data-covered={isEditing}>
+          <Picture
+            insets={{ ...nothingCovered, right, bottom: spare, spare }}
+            explains={!isWorkspace && !hasCard && !hasStory}
+            fitsRoom={isWorkspace}
+            scale={isProjector ? projectorZoom : 1}
+          />
+        </main>
+        {isFolded && !hasStory && <Fold />}
+        {isEditing && (
+          <div className={css.editor}>
+            <Tool name="files" />
+          </div>
+        )}
+        <div className={css.film}>
+          <EditForecast />
+        </div>
+      </div>
+      {isWorkspace && <ProblemBar isListedElsewhere={hasCard} />}
+      <Caption hasLog={hasCard && cardName === 'play'} notices={<DeskNotices isInCaption />} />
+    </div>
+  );
+
+  const tools = (
+    <Split id="tools" orientation="horizontal" panes={below.map((name) => toolPane(name, 200))} />
+  );
+  const panes = [
+    { id: 'picture', minSize: 200, content: picture },
+    below.length > 0 && { ...toolsSize, slot: 'tools', content: tools },
+  ];
+
+  return <Split id="stage" orientation="vertical" panes={panes} />;
 }
 
 /** The editor stays mounted under the inspector, to preserve its cursor and undo history. */
@@ -361,13 +366,9 @@ function EditorPane({ isCovered }: { readonly isCovered: boolean }) {
   );
 }
 
-function PlugHint() {
-  const { t } = useTranslation('page');
-  return (
-    <p className={css.plugHint}>
-      <Power size={15} aria-hidden="true" /> <b>{t('welcome.plug')}</b> {t('welcome.undo')}
-    </p>
-  );
+/** An embedded lesson uses this layout too, and `App` shows an embed's notices. */
+function DeskNotices({ isInCaption = false }: { readonly isInCaption?: boolean }) {
+  return usePage().address.embed === undefined && <Notices isInCaption={isInCaption} />;
 }
 
 function Fold() {

@@ -1,5 +1,6 @@
 // The health line: what is wrong and what still works, in one sentence. Clicking it shows the
 // causes.
+import { isWide } from '../design/wide.ts';
 import { useSay } from '../i18n/say.ts';
 import { useShownHealth, useShownProblems } from '../store/shown-problems.ts';
 import { leaveStory } from '../store/story-navigation.ts';
@@ -17,7 +18,8 @@ export function HealthLine() {
   const showCauses = () => {
     if (page.story.state.openStory !== undefined) leaveStory(page);
     page.view.revealCard();
-    page.view.setProblemListOpen(true);
+    // On a phone, the list takes the map's room, so the same button closes it.
+    page.view.setProblemListOpen(isWide() || !page.view.state.isProblemListOpen);
   };
 
   const words = (

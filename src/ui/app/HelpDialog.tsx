@@ -15,11 +15,23 @@ const keys = [
   ['T', 'terminal'],
   ['E', 'editor'],
   ['← →', 'story'],
-  ['0', 'fit'],
   ['← ↑ → ↓', 'arrows'],
   ['M', 'menu'],
   ['Esc', 'escape'],
   ['?', 'help'],
+] as const;
+
+const looks = [
+  'outlined',
+  'dashed',
+  'gray',
+  'dark',
+  'accent',
+  'red',
+  'amber',
+  'dotted',
+  'service',
+  'owner',
 ] as const;
 
 export function HelpDialog() {
@@ -49,7 +61,7 @@ export function HelpDialog() {
         <section>
           <h3>{t('help.legend')}</h3>
           <ul>
-            {(['filled', 'dashed', 'red', 'violet', 'owner'] as const).map((mark) => (
+            {looks.map((mark) => (
               <li key={mark}>{t(`help.mark.${mark}`)}</li>
             ))}
           </ul>

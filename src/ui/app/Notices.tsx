@@ -1,4 +1,4 @@
-// Short messages in a corner, and the transcript for screen readers.
+// Short messages, and the transcript for screen readers.
 import { lazy, useEffect, useRef, useState } from 'react';
 import { X } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
@@ -13,13 +13,14 @@ import css from './notices.module.css';
 
 const QuestionDialog = lazy(() => import('./QuestionDialog.tsx'));
 
-export function Notices() {
+/** They lie in a corner of the window, or over the words of the map's caption. */
+export function Notices({ isInCaption = false }: { readonly isInCaption?: boolean }) {
   const page = usePage();
   const { t } = useTranslation();
   const notices = useNotices((state) => state.messages);
   const isAsking = useNotices((state) => state.question !== undefined);
   return (
-    <div className={css.notices} role="alert">
+    <div className={css.notices} role="alert" data-in-caption={isInCaption}>
       <LinkNotice />
       <UpdateNotice />
       <UnsavedNotice />
@@ -67,6 +68,9 @@ export function Transcript() {
   const seen = useRef(new Set<number>());
   useEffect(() => {
     const timer = setInterval(() => {
+      // A scenario's fault is injected before its story goes back to the start.
+      if (page.story.state.isComing) return;
+
       const run = page.run.state;
       const spoken: string[] = [];
       for (const moment of run.moments.slice(-12)) {

@@ -9,7 +9,10 @@ import css from './page.module.css';
 /** Runs up to this length replay without a banner while the recorded picture is shown. */
 const shortRunMs = 300_000;
 
-export function Past() {
+export const Past = () => usePastBanner();
+
+/** Null if there is nothing to say. */
+export function usePastBanner() {
   const { t } = useTranslation('page');
   const past = useRun((run) => run.past);
   const seconds = useRun((run) => Math.floor(run.nowMs / 1000));

@@ -5,14 +5,13 @@ import { Picture } from '../pictures/Picture.tsx';
 import { Button } from '../design/Button.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
 import type { Drawer, PhoneTab } from '../store/view-store.ts';
-import { Offers } from '../panels/story/Offers.tsx';
 import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
 import { MachineStrip } from '../pictures/MachineStrip.tsx';
+import { Caption, EditForecast } from './Caption.tsx';
 import { Card, useCardName } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
 import { HealthLine } from './HealthLine.tsx';
 import { Inspector } from './Inspector.tsx';
-import { useLessonTerminalSize } from '../store/lesson-controls.ts';
 import { Past } from './Past.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
@@ -50,7 +49,7 @@ export function PhonePage() {
       <TopBar compact />
       {tab === 'story' && <HealthLine />}
       <div className={css.body} data-tab={tab}>
-        {tab === 'story' && <StoryTab mayHavePicture={hasPicture} />}
+        {tab === 'story' && <StoryTab hasPicture={hasPicture} />}
         {tab !== 'story' && isInLesson && (
           <Part name="lesson">
             <Reminder />
@@ -85,10 +84,8 @@ export function PhonePage() {
 }
 
 /** Shows the picture, with a story or the card below it. A close-up replaces the picture. */
-function StoryTab({ mayHavePicture }: { readonly mayHavePicture: boolean }) {
+function StoryTab({ hasPicture }: { readonly hasPicture: boolean }) {
   const panel = usePanelSize();
-  const isTerminalOnly = useLessonTerminalSize() === 'full' && panel === undefined;
-  const hasPicture = mayHavePicture && !isTerminalOnly;
   const hasCard = useCardName() !== undefined;
   return (
     <>
@@ -98,7 +95,7 @@ function StoryTab({ mayHavePicture }: { readonly mayHavePicture: boolean }) {
         </main>
       )}
       {panel === 'large' && <MachineStrip />}
-      <Past />
+      <Caption isCompact />
       {hasCard && (
         // A lesson stays mounted while a story is open, so that it keeps its position.
         <section
@@ -114,12 +111,12 @@ function StoryTab({ mayHavePicture }: { readonly mayHavePicture: boolean }) {
           <StoryPanel controls="inside" />
         </div>
       )}
-      <Offers />
+      <EditForecast />
     </>
   );
 }
 
-const edges = { left: 12, top: 4, right: 12, bottom: 8 };
+const edges = { left: 5, top: 2, right: 5, bottom: 0 };
 const rest: readonly Drawer[] = ['browser', 'etcd', 'time'];
 
 function More() {

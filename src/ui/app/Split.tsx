@@ -5,13 +5,19 @@ import { useTranslation } from '../i18n/translate.ts';
 import { usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
-export interface Pane extends Pick<PanelProps, 'defaultSize' | 'minSize' | 'groupResizeBehavior'> {
+export interface Pane extends Pick<
+  PanelProps,
+  'defaultSize' | 'minSize' | 'maxSize' | 'groupResizeBehavior'
+> {
   readonly id: string;
+  /** Panes with the same slot keep their content mounted when the id, and so the size, changes. */
+  readonly slot?: string;
   readonly content: ReactNode;
 }
 
 /** Shadows and maximized tools extend beyond their pane. */
 const unclipped = { overflow: 'visible' } as const;
+const groupStyle = { ...unclipped, position: 'relative' } as const;
 
 interface Props {
   readonly id: string;
@@ -44,11 +50,13 @@ export function Split({ id, orientation, panes }: Props) {
       orientation={orientation}
       defaultLayout={defaultLayout}
       onLayoutChanged={onLayoutChanged}
-      style={unclipped}
+      style={groupStyle}
     >
-      {open.map(({ id: name, content, ...sizes }, at) => (
-        <Fragment key={name}>
-          {at > 0 && <Separator className={css.border} aria-label={t('resize')} />}
+      {open.map(({ id: name, slot = name, content, ...sizes }, at) => (
+        <Fragment key={slot}>
+          {at > 0 && sizes.maxSize !== 0 && (
+            <Separator className={css.border} aria-label={t('resize')} />
+          )}
           <Panel id={panelIds[at]} style={unclipped} {...sizes}>
             {content}
           </Panel>

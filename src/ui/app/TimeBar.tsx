@@ -8,7 +8,15 @@ import { useTranslation } from '../i18n/translate.ts';
 import { Button } from '../design/Button.tsx';
 import { clock, speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
-import { redo, setSpeed, speeds, togglePlay, undo } from '../store/controls.ts';
+import {
+  redo,
+  setSlowMotion,
+  setSpeed,
+  speeds,
+  togglePlay,
+  undo,
+  wantsSlowMotion,
+} from '../store/controls.ts';
 import { savedTexts } from '../store/saved/texts.ts';
 import { growingAxisFor, type Axis } from '../panels/timeline/axis.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
@@ -88,16 +96,23 @@ function Speed() {
   const page = usePage();
   const { t } = useTranslation('page');
   const speed = useRun((run) => run.speed);
-  const items = () =>
-    speeds.map((one) => ({
+  const isSlowed = useStory(({ motion }) => motion?.hop !== undefined);
+  const items = () => [
+    ...speeds.map((one) => ({
       label: speedText(one),
       isChecked: one === speed,
       run: () => setSpeed(page, one),
-    }));
+    })),
+    {
+      label: t('time.slowAfterChange'),
+      isChecked: wantsSlowMotion(page),
+      run: () => setSlowMotion(page, !wantsSlowMotion(page)),
+    },
+  ];
 
   return (
     <MenuButton label={t('time.speed', { speed: speedText(speed) })} items={items} data-speed>
-      {speedText(speed)}
+      {isSlowed ? t('time.slow') : speedText(speed)}
     </MenuButton>
   );
 }

@@ -85,14 +85,10 @@ function act(page: Page, code: string, shift: boolean, onButton: boolean): boole
     case 'BracketRight':
       changeSpeed(page, 1);
       return true;
-    case 'Digit0':
-      page.view.setCamera(undefined);
-      return true;
     case 'Escape':
       if (hasStory && page.view.state.selected === undefined) leaveStory(page);
       page.view.select(undefined);
       page.view.chooseMachines([]);
-      page.view.setHover(undefined);
       return true;
     case 'Slash':
       if (!shift) return false;

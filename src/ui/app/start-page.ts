@@ -7,6 +7,7 @@ import { importCluster } from '../panels/clusters/cluster-file.ts';
 import { linkedRun, openingRun } from '../store/opening.ts';
 import { OfflineCopy } from '../store/offline.ts';
 import { pauseWhenUnattended } from '../store/unattended.ts';
+import { followSlowMotion } from '../store/controls.ts';
 import { startRun } from '../store/boot.ts';
 import { showFirstScene, showOpening } from '../store/first-scene.ts';
 import { startAutosave } from '../store/saved/autosave.ts';
@@ -35,6 +36,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
     page.errors.catch(bar.arrive(() => openEntry(page, state))),
   );
   pauseWhenUnattended(page);
+  followSlowMotion(page);
   page.apiProxy.join();
   openDroppedFiles(page);
   showHandedInReport(page);

@@ -229,7 +229,6 @@ export class FigurePlayer {
     if (this.lineSinceMs === Infinity) this.lineSinceMs = undefined;
     this.store.setState({ phase: 'starting' });
     this.session.control({ control: 'start', run, untilMs, playing: false, speed: figure.speed });
-    this.session.control({ control: 'families', show: [] });
   }
 
   private hear(message: SessionEvent): void {

@@ -4,9 +4,8 @@ import { truncate } from '#scene/closeups/pod-tile.ts';
 import { shortMachine } from '#scene/story/names.ts';
 import { useTranslation } from '../i18n/translate.ts';
 import { useScene } from '../store/use-page.ts';
-import { isNodeRole } from './machines/layout.ts';
-import { useLitMachines } from './machines/light.ts';
-import { sideOf } from './machines/looks.ts';
+import { useLitMachines } from './map/light.ts';
+import { isNodeRole, sideOf } from './map/looks.ts';
 import css from './picture.module.css';
 
 const maxShown = 7;

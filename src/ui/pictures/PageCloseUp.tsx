@@ -6,7 +6,7 @@ import { Part } from '../design/Part.tsx';
 import { useAnswer } from '../store/use-answer.ts';
 import { usePage } from '../store/use-page.ts';
 import type { CloseUpHost } from './closeups/context.ts';
-import { ownerColor } from './machines/looks.ts';
+import { ownerColor } from './map/looks.ts';
 import { tell } from '../store/story-navigation.ts';
 
 type ViewModule = typeof import('./closeups/CloseUpView.tsx');

@@ -6,7 +6,7 @@ import { pictures } from '../store/apps-store.ts';
 import { AppsCanvas } from './apps/AppsCanvas.tsx';
 import { fitCloseUp } from './fit-close-up.ts';
 import { flyPods } from './fly-pods.ts';
-import { Canvas } from './machines/Canvas.tsx';
+import { LiveMap } from './map/LiveMap.tsx';
 import { nothingCovered, type StageProps } from './stage.ts';
 import { useApps, useView, useStory, usePage } from '../store/use-page.ts';
 import { Part } from '../design/Part.tsx';
@@ -43,12 +43,10 @@ export function Picture(props: StageProps) {
   const closeUp = useApps((state) => state.closeUp);
   const { t } = useTranslation('apps');
   const hasMenu = useView((view) => view.menu !== undefined);
-  const hasStory = useStory(
-    (state) => state.openStory !== undefined || state.offered !== undefined,
-  );
+  const hasStory = useStory((state) => state.openStory !== undefined);
   const { left, top, right, bottom, spare = 0 } = props.insets ?? nothingCovered;
   const held = useHeldMoment();
-  const Drawing = picture === 'apps' ? AppsCanvas : Canvas;
+  const Drawing = picture === 'apps' ? AppsCanvas : LiveMap;
   return (
     <div className={css.stage} data-view={picture}>
       {isSequence || (held ?? closeUp) !== undefined ? (

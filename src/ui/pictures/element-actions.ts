@@ -13,9 +13,8 @@ import type {
 } from '#scene/records.ts';
 import { t } from '../i18n/translate.ts';
 import { callsMenu } from './apps/calls.ts';
-import { isNodeRole } from './machines/layout.ts';
-import { cutSide, isPartition } from './machines/looks.ts';
-import { faultBetween } from './machines/WireLayer.tsx';
+import { faultBetween } from './map/connections.ts';
+import { cutSide, isNodeRole, isPartition } from './map/looks.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
 import { say } from '../i18n/say.ts';
 import { showPanel } from '../store/show-panel.ts';
@@ -203,7 +202,7 @@ function objectActions(
   const target = `${kind.toLowerCase()} ${name} -n ${namespace || 'default'}`;
   const scaleTo = (count: number) =>
     plain(t('menu.scale', { replicas: count }), () =>
-      page.errors.catch(act.runAndTell(page, `kubectl scale ${target} --replicas=${count}`)),
+      act.runFromMenu(page, `kubectl scale ${target} --replicas=${count}`),
     );
   const ref = refOf(kind, namespace, name);
   const calls = callsMenu(page, ref);
@@ -221,7 +220,7 @@ function objectActions(
       scales && wantedPods > 0 && scaleTo(wantedPods - 1),
       scales && scaleTo(wantedPods + 1),
       danger(t('menu.delete'), () =>
-        page.errors.catch(act.runAndTell(page, `kubectl delete ${target} --wait=false`)),
+        act.runFromMenu(page, `kubectl delete ${target} --wait=false`),
       ),
     ],
     ...(calls === false ? {} : { more: [calls] }),

@@ -1,5 +1,5 @@
-// Handles pointer and keyboard events on the elements of both pictures: selecting, opening a menu
-// and hovering.
+// Handles pointer and keyboard events on the elements of both pictures: selecting, and opening a
+// menu.
 import { useRef } from 'react';
 import { moveAmongElements } from './roving.ts';
 import { usePage } from '../store/use-page.ts';
@@ -74,18 +74,6 @@ export function useElementEvents(quiet: boolean) {
         Math.hypot(event.clientX - press.current.x, event.clientY - press.current.y) > 8
       )
         endPress();
-      if (event.pointerType !== 'mouse') return;
-
-      const bounds = event.currentTarget.getBoundingClientRect();
-      // Don't cover the machine with a hover card while the pointer is over its power button.
-      const isOnPower = (event.target as Element).closest('[data-power]') !== null;
-      const elementId = isOnPower ? undefined : elementIdOf(event.target);
-      const hover =
-        elementId === undefined
-          ? undefined
-          : { elementId, x: event.clientX - bounds.left, y: event.clientY - bounds.top };
-      if (elementId !== page.view.state.hover?.elementId) page.view.setHover(hover);
     },
-    onPointerLeave: () => page.view.setHover(undefined),
   } satisfies React.HTMLAttributes<HTMLDivElement>;
 }

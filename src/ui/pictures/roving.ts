@@ -50,8 +50,9 @@ export function moveAmongElements(
   )
     return;
 
+  // Enter moves into the picture. On a control inside it, Enter belongs to that control.
   const direction = directions[event.code];
-  if (direction === undefined && !(event.code === 'Enter' && focused === undefined)) return;
+  if (direction === undefined && !(event.code === 'Enter' && event.target === wrapper)) return;
   event.preventDefault();
   event.stopPropagation();
 

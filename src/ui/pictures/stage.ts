@@ -8,8 +8,6 @@ export interface Edges {
   readonly bottom: number;
   /** The part of `bottom` that is reserved for the picture's own buttons. A picture may use it. */
   readonly spare?: number;
-  /** The left edge of a close-up next to the picture, in pixels from the top left. */
-  readonly closeUp?: { readonly left: number; readonly top: number; readonly bottom: number };
 }
 export const nothingCovered: Edges = { left: 0, top: 0, right: 0, bottom: 0 };
 

@@ -19,7 +19,7 @@ import { messageOf } from './errors.ts';
 
 /**
  * Sends the command, and shows `line` in the terminal. With `hasStory` (a button click), its story
- * starts immediately, except in a lesson, where it's only offered. If the run rejects the command,
+ * is offered, or opened if the user is already reading one or asked for it with `isAskedFor`. If the run rejects the command,
  * this shows a notice and resolves to undefined.
  */
 async function send(
@@ -27,11 +27,13 @@ async function send(
   command: Command,
   line?: string,
   hasStory = false,
+  isAskedFor = false,
 ): Promise<Accepted | undefined> {
   // Close the inspector, so that the user can see what happens next.
   if (hasStory) page.view.selectFromMenu(undefined);
 
-  const tells = hasStory && page.story.state.tellsAtOnce;
+  const { tellsAtOnce, openStory } = page.story.state;
+  const tells = hasStory && tellsAtOnce && (isAskedFor || openStory !== undefined);
   if (tells) {
     page.story.awaitStory();
   }
@@ -56,7 +58,7 @@ async function send(
   }
 }
 
-/** Injects or repairs a fault, and opens its story. `line` is the equivalent shell command. */
+/** Injects or repairs a fault. `line` is the equivalent shell command. */
 function inject(page: Page, command: Command, line?: string): void {
   page.errors.catch(send(page, command, line, true));
 }
@@ -98,7 +100,13 @@ export function runAndTell(
     { do: 'run', ...placeOf(terminal), line, ...(file === undefined ? {} : { file }) },
     undefined,
     true,
+    true,
   );
+}
+
+/** Runs the shell command behind a menu item. */
+export function runFromMenu(page: Page, line: string): void {
+  inject(page, { do: 'run', ...placeOf('laptop'), line });
 }
 
 /**
@@ -179,17 +187,7 @@ export async function applyYaml(
   return accepted?.event;
 }
 
-/** Powers a machine on or off from its power button. Unlike `power`, it only offers the story. */
-export function switchPower(page: Page, machine: string, on: boolean): void {
-  // If a story is already open, switch to this action's story.
-  if (page.story.state.openStory !== undefined) return power(page, machine, on);
-
-  const offer = (accepted: Accepted | undefined) =>
-    accepted && page.story.offerStory({ root: accepted.event, line: '' });
-  page.errors.catch(send(page, { do: 'power', machine, on }).then(offer));
-}
-
-/** Sends several actions together, and opens the story of the last one. */
+/** Sends several actions together. The story is the last one's. */
 export async function injectAll(page: Page, commands: readonly Command[]): Promise<void> {
   await Promise.all(commands.map((each) => send(page, each, undefined, each === commands.at(-1))));
 }
@@ -277,7 +275,7 @@ export async function loseDisk(page: Page, machine: string, folder: string): Pro
   if (etcd?.state === 'running') await send(page, { do: 'kill', machine, process: etcd.name });
 }
 
-/** Sends the actions of a menu entry in order, and opens the story of the first. */
+/** Sends the actions of a menu entry in order. The story is the first one's. */
 export async function runMenuEntry(
   page: Page,
   { actions: [first, ...rest], shellLine }: MenuEntry<Action>,
@@ -299,11 +297,9 @@ export function exhaustMemory(page: Page, node: string, bytes: number): void {
   );
 }
 
-/** Runs `kubectl delete pod`, and opens its story. */
+/** Runs `kubectl delete pod`. */
 export function deletePod(page: Page, pod: PodRecord): void {
-  page.errors.catch(
-    runAndTell(page, `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`),
-  );
+  runFromMenu(page, `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`);
 }
 
 /** Kills a container's main process. Does nothing if it has none. */
@@ -317,16 +313,14 @@ export function killContainer(page: Page, pod: PodRecord, container: string): vo
     );
 }
 
-/** Runs `kubectl cordon` or `uncordon`, and opens its story. */
+/** Runs `kubectl cordon` or `uncordon`. */
 export function cordon(page: Page, node: string, on: boolean): void {
-  page.errors.catch(runAndTell(page, `kubectl ${on ? 'cordon' : 'uncordon'} ${node}`));
+  runFromMenu(page, `kubectl ${on ? 'cordon' : 'uncordon'} ${node}`);
 }
 
-/** Runs `kubectl drain`, and opens its story. */
+/** Runs `kubectl drain`. */
 export function drain(page: Page, node: string): void {
-  page.errors.catch(
-    runAndTell(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`),
-  );
+  runFromMenu(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`);
 }
 
 /** Starts or updates a client that calls `target` (`host:port`). A rate of 0 stops it. */

@@ -4,6 +4,7 @@ import type { PresetName, Run } from '#actions/run.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import type { Landmark } from '#session/protocol.ts';
 import { isWide } from '../design/wide.ts';
+import { sendSlowMotion } from './controls.ts';
 import type { LinkSource } from './notices.ts';
 import type { ClusterPurpose } from './saved/cluster-saver.ts';
 import type { SavedAttempt } from './saved/saved-cluster.ts';
@@ -56,8 +57,6 @@ export function playRun(
   run: Run,
   options: StartOptions & { readonly untilMs: number },
 ): void {
-  // Fit a new cluster to the view. A run with inputs may come from a link, which sets the camera.
-  if (run.inputs.length === 0) page.view.setCamera(undefined);
   page.story.offerStory(undefined);
   page.notices.awaitLink(options.link);
   page.notices.withdrawCopyOffer();
@@ -75,7 +74,7 @@ export function playRun(
     defersDownload: options.defersDownload ?? false,
   });
   page.session.control({ control: 'fold-idle', on: page.run.state.foldIdle });
-  page.session.control({ control: 'families', show: page.view.state.families });
+  sendSlowMotion(page);
 }
 
 /** Starts a new cluster from a preset. */

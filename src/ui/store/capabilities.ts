@@ -15,8 +15,6 @@ export interface Capabilities {
   readonly fetchFromInternet: boolean;
   /** Let the worker keep a second world, which makes Undo instant but doubles memory use. */
   readonly keepSpareWorld: boolean;
-  /** Use a link's camera position, which was chosen for a picture that fills the window. */
-  readonly useLinkCamera: boolean;
   /** Offer shell commands, faults and repairs. */
   readonly runCommands: boolean;
   /** Try a problem's repair on a copy of the cluster. */
@@ -38,7 +36,6 @@ export function decideCapabilities(
     captureKeys: ownsWindow,
     fetchFromInternet: ownsWindow || embed.servesBlocks,
     keepSpareWorld: ownsWindow,
-    useLinkCamera: ownsWindow,
     runCommands: !isRealCluster,
     tryRepairs: ownsWindow && !isRealCluster,
     showInternals: !isRealCluster,

@@ -49,6 +49,44 @@ export function setSpeed(page: Page, speed: number): void {
   page.session.control({ control: 'speed', speed });
 }
 
+const slowMotionKey = 'terrarium.slow-motion';
+
+export const wantsSlowMotion = (page: Page): boolean =>
+  page.preferences.read(slowMotionKey) !== 'off';
+
+/** Only the map has tokens. An external client and the lesson recorder need the present. */
+function isSlowMotionUseful({ apps, apiProxy, view }: Page): boolean {
+  if (apiProxy.isPresent() || view.state.isRecording) return false;
+
+  const { picture, closeUp, held } = apps.state;
+  return picture === 'machines' && (closeUp ?? held) === undefined;
+}
+
+/** Tells the session whether to play each change slowly. */
+export function sendSlowMotion(page: Page, isWanted = wantsSlowMotion(page)): void {
+  page.session.control({ control: 'motion', isSlow: isWanted && isSlowMotionUseful(page) });
+}
+
+/** Calls `sendSlowMotion` whenever its answer changes. */
+export function followSlowMotion(page: Page): void {
+  let wasUseful = isSlowMotionUseful(page);
+  const update = () => {
+    if (isSlowMotionUseful(page) === wasUseful) return;
+    wasUseful = !wasUseful;
+    sendSlowMotion(page);
+  };
+
+  page.apps.subscribe(update);
+  page.apiProxy.subscribe(update);
+  page.view.subscribe(update);
+}
+
+/** Turns slow motion on or off, for good. */
+export function setSlowMotion(page: Page, isWanted: boolean): void {
+  page.preferences.write(slowMotionKey, isWanted ? 'on' : 'off');
+  sendSlowMotion(page, isWanted);
+}
+
 /** The speeds that the page offers, slowest first. */
 export const speeds = [0.1, 0.5, 1, 5, 10, 50, 100, 500];
 /** Switches to the next faster (1) or slower (-1) entry in `speeds`, if there is one. */

@@ -13,12 +13,17 @@ const presets = import.meta.glob<Opening>(
 /** Paints a recorded cluster. Does nothing once a run has started. */
 export function showOpening(
   page: Page,
-  { run, moments, nowMs, scene: records, apps }: Opening,
+  { run, moments, nowMs, scene: records, apps, dots = [] }: Opening,
 ): void {
   if (page.run.state.phase !== 'starting') return;
   page.run.restart(run, moments, nowMs, true);
   page.scene.restart(records);
   page.apps.showApps(apps);
+  for (const frame of dots)
+    setTimeout(
+      () => page.run.state.isRecorded && page.presentation.showDots(frame.dots),
+      frame.afterMs,
+    );
 }
 
 /**

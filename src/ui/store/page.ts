@@ -23,7 +23,6 @@ import { StoryStore } from './story-store.ts';
 import { TerminalStore } from './terminal-store.ts';
 import { ViewStore } from './view-store.ts';
 import type { SessionPort } from './watched-port.ts';
-import { isSystem } from './system-pods.ts';
 
 /**
  * The options for creating a page. Only the first two are required; without the rest, the page
@@ -114,24 +113,6 @@ export class Page {
     this.apps = new AppsStore(this);
     this.files = new FilesStore(this);
     this.apiProxy = new ApiProxyStore(this);
-
-    // System pods appear when they're requested, mentioned in a story, or selected.
-    const updateSystemPods = () => {
-      const { pods, podsByElementId } = this.scene.state;
-      const { layers, selected = '' } = this.view.state;
-      const named = [
-        pods.get(selected),
-        ...[...(this.story.state.highlighted ?? [])].map((elementId) =>
-          podsByElementId.get(elementId),
-        ),
-      ];
-      this.scene.showSystemPods(
-        layers.system || named.some((pod) => pod !== undefined && isSystem(pod)),
-      );
-    };
-
-    this.view.subscribe(updateSystemPods);
-    this.story.subscribe(updateSystemPods);
 
     // Show the terminal when a program opens an editor. Skip this during "Show me": its diff is on
     // the lesson card, which the terminal would replace on a phone.

@@ -30,7 +30,7 @@ function frame(nowMs: number): Frame {
     speed: 1,
     actualSpeed: 1,
     diff,
-    flights: [],
+    dots: [],
     moments: [],
   };
 }

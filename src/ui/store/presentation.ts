@@ -1,5 +1,5 @@
 // Decides when the picture changes. Frames are applied once per animation frame.
-import type { Flight, Frame, ShownStory } from '#session/protocol.ts';
+import type { Dot, Frame, ShownStory } from '#session/protocol.ts';
 import { t } from '../i18n/translate.ts';
 import type { RunStore } from './run-store.ts';
 import type { SceneStore } from './scene-store.ts';
@@ -16,7 +16,7 @@ const crowdGapMs = 110;
  */
 const crowdSpeed = 100;
 
-type FlightListener = (flights: readonly Flight[]) => void;
+type DotListener = (dots: readonly Dot[]) => void;
 
 interface Dependencies {
   readonly notices: NoticeStore;
@@ -31,7 +31,7 @@ export class Presentation {
   private readonly run: RunStore;
   private readonly scene: SceneStore;
   private readonly story: StoryStore;
-  private readonly flightListeners = new Set<FlightListener>();
+  private readonly dotListeners = new Set<DotListener>();
   private pendingFrames: Frame[] = [];
   private animationFrame = 0;
   private lastApplyMs = 0;
@@ -49,34 +49,36 @@ export class Presentation {
     this.isOnScreen = isSeen;
   }
 
-  /**
-   * Subscribes to the cluster's network messages, for the layers that draw them. Listeners are
-   * called when a frame arrives, before it is applied.
-   */
-  onFlights(listener: FlightListener): () => void {
-    this.flightListeners.add(listener);
-    return () => this.flightListeners.delete(listener);
+  /** Subscribes to the sampled messages and calls. None arrive while nobody can see them. */
+  onDots(listener: DotListener): () => void {
+    this.dotListeners.add(listener);
+    return () => this.dotListeners.delete(listener);
+  }
+
+  private get isSeen(): boolean {
+    return !document.hidden && this.isOnScreen;
+  }
+
+  showDots(dots: readonly Dot[]): void {
+    if (dots.length > 0 && this.isSeen) for (const listener of this.dotListeners) listener(dots);
   }
 
   /**
    * Shows a frame at the next paint. A story's step and its scene are shown together, immediately.
    */
   receiveFrame(frame: Frame): void {
-    if (frame.flights.length > 0)
-      for (const listener of this.flightListeners) listener(frame.flights);
+    this.showDots(frame.dots);
     if (frame.skippedMs !== undefined)
       this.notices.showNews(t('time.skipped', { ns: 'page', span: span(frame.skippedMs) }));
     this.pendingFrames.push(frame);
     if (frame.story !== undefined) return this.showStory(frame.story);
     // A hidden tab and an off-screen iframe get no animation frames.
-    if (document.hidden || !this.isOnScreen) this.applyAll();
-    else this.schedule();
+    if (this.isSeen) this.schedule();
+    else this.applyAll();
   }
 
   private showStory(told: ShownStory | null): void {
     this.applyAll();
-    // Ghosts of deleted pods are cleaned up on later paints.
-    this.schedule();
     if (told === null) {
       this.story.clearStory();
       this.story.stopAwaitingStory();
@@ -87,6 +89,8 @@ export class Presentation {
   clear(): void {
     this.pendingFrames = [];
     this.story.clearStory();
+    this.story.showMotion(undefined);
+    this.story.offerStory(undefined);
   }
 
   private schedule(): void {
@@ -106,8 +110,7 @@ export class Presentation {
       this.applyAll();
     }
 
-    const hasGhosts = this.scene.sweepGhosts(realMs);
-    if (this.pendingFrames.length > 0 || hasGhosts) this.schedule();
+    if (this.pendingFrames.length > 0) this.schedule();
   }
 
   /** Shows every frame that has arrived, without waiting for a paint. */
@@ -118,10 +121,10 @@ export class Presentation {
   private applyAll(): void {
     const frames = this.pendingFrames;
     this.pendingFrames = [];
-    this.scene.applyFrame(
-      frames.map((frame) => frame.diff),
-      performance.now(),
-    );
+    this.scene.applyFrame(frames.map((frame) => frame.diff));
     this.run.showFrames(frames);
+
+    const motion = frames.findLast((frame) => frame.motion !== undefined)?.motion;
+    if (motion !== undefined) this.story.showMotion(motion);
   }
 }

@@ -19,7 +19,7 @@ export function problemText({ key, params }: LinkProblem): string {
 }
 
 /**
- * Decodes a `#run=` fragment, and applies its camera, language and picture. For an invalid link, it
+ * Decodes a `#run=` fragment, and applies its language and picture. For an invalid link, it
  * shows a notice and resolves to undefined. With `isFirst`, the notice adds that a new cluster is
  * starting instead.
  */
@@ -36,9 +36,8 @@ export async function readRun(
     return undefined;
   }
 
-  const { run, momentMs, language, camera, view = 'machines', release, landmark = {} } = value;
+  const { run, momentMs, language, view = 'machines', release, landmark = {} } = value;
   // An embed has its own size, and a language specified in the URL overrides the link's.
-  if (camera !== undefined && page.can.useLinkCamera) page.view.setCamera(camera);
   if (language !== undefined && !page.address.namesLanguage)
     page.errors.catch(page.settings.setLanguage(language));
   if (page.address.view === undefined) page.apps.showPicture(view);

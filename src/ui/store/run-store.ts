@@ -28,6 +28,8 @@ export interface RunState {
   readonly replayLeftMs: number | undefined;
   /** The displayed time, from the last applied frame. */
   readonly nowMs: number;
+  /** The moment that the scene shows. It's before `nowMs` during slow motion. */
+  readonly sceneMs: number;
   readonly endMs: number;
   /** The earliest moment that can still be shown. */
   readonly oldestMs: number;
@@ -59,6 +61,7 @@ const fresh: RunState = {
   replayed: undefined,
   replayLeftMs: undefined,
   nowMs: 0,
+  sceneMs: 0,
   endMs: 0,
   oldestMs: 0,
   playing: true,
@@ -100,6 +103,7 @@ export class RunStore extends Store<RunState> {
       moments,
       watched: undefined,
       nowMs,
+      sceneMs: nowMs,
       endMs: nowMs,
       oldestMs: 0,
       past: false,
@@ -161,6 +165,7 @@ export class RunStore extends Store<RunState> {
     const moments = frames.flatMap((frame) => frame.moments);
     this.setState({
       nowMs: last.nowMs,
+      sceneMs: last.slowedMs ?? last.nowMs,
       endMs: last.endMs,
       oldestMs: last.oldestMs ?? 0,
       playing: last.playing,

@@ -13,15 +13,11 @@ import type {
   SceneDiff,
   SceneRecord,
   TrafficRecord,
+  WaitRecord,
   WireRecord,
 } from '#scene/records.ts';
 import { podElementId, type ElementId } from '#scene/story/story.ts';
-import { createPodSlots, type Ghost } from './pod-slots.ts';
-import { isSystem } from './system-pods.ts';
 import { Store } from './store.ts';
-
-/** `slot` is its position among the pods on its node. */
-export type PlacedPod = PodRecord & { readonly slot: number };
 
 export interface SceneState {
   readonly machines: ReadonlyMap<string, MachineRecord>;
@@ -34,20 +30,18 @@ export interface SceneState {
   /** Keyed by the name that stories use. Mutated in place. */
   readonly podsByElementId: ReadonlyMap<ElementId, PodRecord>;
   /**
-   * Keyed by node name; '' holds unscheduled pods. Pods that are drawn as a process chip are
+   * Keyed by node name; '' holds unscheduled pods. Pods that are drawn as components are
    * excluded.
    */
-  readonly podsByNode: ReadonlyMap<string, readonly PlacedPod[]>;
-  readonly ghosts: ReadonlyMap<string, readonly Ghost[]>;
+  readonly podsByNode: ReadonlyMap<string, readonly PodRecord[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
   readonly wires: ReadonlyMap<string, WireRecord>;
   readonly faults: ReadonlyMap<string, FaultRecord>;
   readonly traffic: ReadonlyMap<string, TrafficRecord>;
+  readonly waits: ReadonlyMap<string, WaitRecord>;
   /** Incremented on each restart. Anything derived from an earlier epoch is stale. */
   readonly epoch: number;
 }
-
-const needsAttention = ({ mark, node }: PodRecord): boolean => mark === 'failing' || node === '';
 
 /** The name that stories use to refer to a pod. */
 export const elementIdOfPod = (pod: PodRecord): ElementId =>
@@ -62,24 +56,16 @@ const emptyScene = (epoch: number): SceneState => ({
   pods: new Map(),
   podsByNode: new Map(),
   podsByElementId: new Map(),
-  ghosts: new Map(),
   objects: new Map(),
   wires: new Map(),
   faults: new Map(),
   traffic: new Map(),
+  waits: new Map(),
 });
 
-/**
- * Whether the pod is a kube-system static pod, kube-proxy or calico-node. These are drawn as
- * processes on their machine, not as pods.
- */
-export function isChipPod(pod: PodRecord): boolean {
-  if (pod.namespace !== 'kube-system') return false;
-  if (pod.isStatic) return true;
-
-  const app = pod.labels['k8s-app'];
-  return app === 'kube-proxy' || app === 'calico-node';
-}
+/** Whether the map draws the pod as a component of its machine, like etcd or kube-proxy. */
+export const isComponentPod = ({ namespace, isStatic, labels }: PodRecord): boolean =>
+  namespace === 'kube-system' && (isStatic || labels['k8s-app'] === 'kube-proxy');
 
 const tableNames = {
   machine: 'machines',
@@ -90,6 +76,7 @@ const tableNames = {
   wire: 'wires',
   fault: 'faults',
   traffic: 'traffic',
+  wait: 'waits',
 } as const;
 const keyOf = (record: SceneRecord) =>
   record.table === 'machine' || record.table === 'node' ? record.name : record.id;
@@ -146,18 +133,16 @@ function index<T>(
 
 /** `page.scene`. Components read it with `useScene`. */
 export class SceneStore extends Store<SceneState> {
-  private readonly byNode = new Map<string, Map<string, PlacedPod>>();
+  private readonly byNode = new Map<string, Map<string, PodRecord>>();
   private readonly byMachine = new Map<string, Map<string, ProcessRecord>>();
-  private readonly slots = createPodSlots();
   private readonly colors = new Map<string, number>();
-  private showsSystemPods = false;
 
   constructor() {
     super(emptyScene(0));
   }
 
   /** One batch of changes, written together. */
-  private write(state: SceneState, diffs: readonly SceneDiff[], realMs: number): SceneState {
+  private write(state: SceneState, diffs: readonly SceneDiff[]): SceneState {
     const next: { -readonly [K in keyof SceneState]: SceneState[K] } = { ...state };
     const touchedNodes = new Set<string>();
     const touchedMachines = new Set<string>();
@@ -173,9 +158,8 @@ export class SceneStore extends Store<SceneState> {
       return next[name] as Map<string, SceneRecord>;
     };
 
-    const unplace = (pod: PodRecord, asGhost: boolean): void => {
+    const unplace = (pod: PodRecord): void => {
       index(this.byNode, pod.node, pod.id, undefined);
-      this.slots.leave(pod, asGhost, realMs);
       touchedNodes.add(pod.node);
     };
 
@@ -185,13 +169,10 @@ export class SceneStore extends Store<SceneState> {
         touchedMachines.add(record.machine);
       }
 
-      if (record.table === 'pod' && !isChipPod(record)) {
+      if (record.table === 'pod' && !isComponentPod(record)) {
         const before = next.pods.get(record.id);
-        const isFolded = !this.showsSystemPods && isSystem(record) && !needsAttention(record);
-        if (before !== undefined && (before.node !== record.node || isFolded))
-          unplace(before, false);
-        if (!isFolded)
-          index(this.byNode, record.node, record.id, { ...record, slot: this.slots.enter(record) });
+        if (before !== undefined && before.node !== record.node) unplace(before);
+        index(this.byNode, record.node, record.id, record);
         touchedNodes.add(record.node);
       }
 
@@ -206,7 +187,7 @@ export class SceneStore extends Store<SceneState> {
       }
 
       if (record.table === 'pod' && this.byNode.get(record.node)?.has(record.id) === true)
-        unplace(record, record.node !== '');
+        unplace(record);
       if (record.table === 'pod') podsByElementId.delete(elementIdOfPod(record));
       tableOf(record).delete(keyOf(record));
     };
@@ -229,56 +210,34 @@ export class SceneStore extends Store<SceneState> {
       for (const node of touchedNodes)
         groups.set(node, [...(this.byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
-      next.ghosts = this.slots.ghosts();
     }
 
     return next;
   }
 
-  /**
-   * Applies the diffs from frames. `realMs` is `performance.now()`, which is used to expire ghosts.
-   */
-  applyFrame(diffs: readonly SceneDiff[], realMs: number): void {
+  /** Applies the diffs from frames. */
+  applyFrame(diffs: readonly SceneDiff[]): void {
     if (diffs.every((diff) => diff.added.length + diff.updated.length + diff.removed.length === 0))
       return;
-    this.setState((state) => this.write(state, diffs, realMs), true);
+    this.setState((state) => this.write(state, diffs), true);
   }
 
   /** Replaces all records for a new run. */
   restart(records: readonly SceneRecord[]): void {
     this.byNode.clear();
     this.byMachine.clear();
-    this.slots.clear();
     this.colors.clear();
 
     const epoch = this.state.epoch + 1;
     this.setState(
-      this.write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),
+      this.write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }]),
       true,
-    );
-  }
-
-  /**
-   * Shows or hides system pods in `podsByNode`. Failing and unscheduled ones are always included.
-   */
-  showSystemPods(isShown: boolean): void {
-    if (isShown === this.showsSystemPods) return;
-    this.showsSystemPods = isShown;
-    this.applyFrame(
-      [{ added: [], updated: [...this.state.pods.values()].filter(isSystem), removed: [] }],
-      0,
     );
   }
 
   /** All current records, as a flat list. */
   *records(): Iterable<SceneRecord> {
     for (const name of Object.values(tableNames)) yield* this.state[name].values();
-  }
-
-  /** Frees the slots of pods that were deleted a while ago. Returns true if any remain. */
-  sweepGhosts(realMs: number): boolean {
-    if (this.slots.sweep(realMs)) this.setState({ ghosts: this.slots.ghosts() });
-    return this.slots.ghosts().size > 0;
   }
 
   /**

@@ -100,7 +100,6 @@ export class SessionClient {
         this.scene.restart(message.scene);
         this.terminal.restart(message.terminal);
         this.view.closeMenu();
-        this.view.setHover(undefined);
         this.view.chooseMachines([]);
         for (const listener of this.restartListeners) listener(message.run, message);
         for (const { refusal } of message.leftOut?.slice(0, 3) ?? [])

@@ -1,5 +1,5 @@
 // The open story, as the session reports it.
-import type { ShownStory } from '#session/protocol.ts';
+import type { Motion, ShownStory } from '#session/protocol.ts';
 import type { ElementId } from '#scene/story/story.ts';
 import type { EventId } from './types.ts';
 import { Store } from './store.ts';
@@ -16,9 +16,11 @@ export interface StoryState {
    * An action whose story is offered but not started: a typed command, or any action in a lesson.
    */
   readonly offered: { readonly root: EventId; readonly line: string } | undefined;
+  /** What the latest change has done, as slow motion plays it. */
+  readonly motion: Motion | undefined;
   /** Whether steps advance automatically, slowly enough to be read aloud. */
   readonly autoAdvances: boolean;
-  /** Whether a button starts its story immediately. In a lesson, the story is only offered. */
+  /** Whether a button that asks for a story starts it immediately. In a lesson, the story is only offered. */
   readonly tellsAtOnce: boolean;
 }
 
@@ -39,6 +41,7 @@ export class StoryStore extends Store<StoryState> {
       isComing: false,
       highlighted: undefined,
       offered: undefined,
+      motion: undefined,
       autoAdvances: false,
       tellsAtOnce: true,
     });
@@ -78,6 +81,10 @@ export class StoryStore extends Store<StoryState> {
   /** Offers an action's story. Pass undefined to withdraw the offer. */
   offerStory(offered: StoryState['offered']): void {
     this.setState({ offered });
+  }
+
+  showMotion(motion: Motion | undefined): void {
+    this.setState({ motion });
   }
 
   setAutoAdvances(autoAdvances: boolean): void {

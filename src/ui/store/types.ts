@@ -1,10 +1,8 @@
 // Short aliases for a few types shared across the page.
-import type { Flight } from '#session/protocol.ts';
 import type { FaultRecord } from '#scene/records.ts';
 
-export type TrafficClass = Flight['family'];
+export type { EventId, TrafficClass } from '#kernel/host.ts';
 export type FaultRule = FaultRecord['rule'];
-export type EventId = Flight['id'];
 export interface Place {
   readonly machine: string;
   readonly process: string;

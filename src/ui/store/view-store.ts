@@ -1,5 +1,5 @@
-// View state: selection, open panels, hover and highlights. Nothing here affects the cluster.
-import type { TrafficClass, Place } from './types.ts';
+// View state: selection, open panels and highlights. Nothing here affects the cluster.
+import type { Place } from './types.ts';
 import { Store } from './store.ts';
 import type { Address } from './address.ts';
 
@@ -8,22 +8,13 @@ import type { Address } from './address.ts';
  * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`.
  */
 export type SelectableId = string;
-/** The tools. Files opens in place of the card, and the others open below the picture. */
+/** The tools. `DesktopPage` decides where each one opens. */
 export type Drawer = 'files' | 'terminal' | 'browser' | 'etcd' | 'time';
 export type Dialog = 'break' | 'class' | 'clusters' | 'drills' | 'help' | 'new-cluster' | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
-/** The optional layers of the Machines picture. */
-export interface Layers {
-  /** The node agents and system pods, even when they're healthy. */
-  readonly system: boolean;
-  /** The bars for CPU and memory, and the images. */
-  readonly resources: boolean;
-  readonly messages: boolean;
-  readonly addresses: boolean;
-  /** Registries, the client that sends traffic, the provider. */
-  readonly outside: boolean;
-}
+/** What the map can unfold: the system pods, the rows that don't fit, a managed control plane. */
+export type Expandable = 'system' | 'rows' | 'managed';
 
 export interface ViewState {
   readonly selected: SelectableId | undefined;
@@ -32,14 +23,6 @@ export interface ViewState {
   readonly menu:
     | { readonly elementId: SelectableId; readonly x: number; readonly y: number }
     | undefined;
-  readonly hover:
-    | { readonly elementId: SelectableId; readonly x: number; readonly y: number }
-    | undefined;
-  /**
-   * The user's pan and zoom, with the center in picture coordinates. If undefined, the view fits
-   * the whole cluster.
-   */
-  readonly camera: { readonly x: number; readonly y: number; readonly zoom: number } | undefined;
   /** A packet's path, drawn on the graph. */
   readonly packetPath: readonly Place[];
   /** The card's content when there is no lesson or story. */
@@ -49,15 +32,15 @@ export interface ViewState {
   readonly isProblemListOpen: boolean;
   /** Large text for a classroom, enabled by `?projector` or the menu. */
   readonly isProjector: boolean;
+  /** Whether a teacher is recording a lesson. */
+  readonly isRecording: boolean;
   /** Open drawers, side by side: at most two besides Files, newest last. */
   readonly drawers: readonly Drawer[];
   /** Whether the user is drawing a line across the picture to cut it in two. */
   readonly drawingCut: boolean;
   readonly phoneTab: PhoneTab;
   readonly dialog: Dialog | undefined;
-  /** The kinds of messages to draw. */
-  readonly families: readonly TrafficClass[];
-  readonly layers: Layers;
+  readonly expanded: readonly Expandable[];
 }
 
 const maxDrawers = 2;
@@ -91,25 +74,17 @@ export class ViewStore extends Store<ViewState> {
       selected: undefined,
       chosenMachines: [],
       menu: undefined,
-      hover: undefined,
-      camera: undefined,
       packetPath: [],
       card: 'welcome',
       cardFolded: false,
       isProblemListOpen: false,
       isProjector: address.isProjector,
+      isRecording: false,
       drawers: [],
       drawingCut: false,
       phoneTab: 'story',
       dialog: undefined,
-      families: ['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'image', 'control'],
-      layers: {
-        system: false,
-        resources: false,
-        messages: false,
-        addresses: false,
-        outside: false,
-      },
+      expanded: [],
     });
   }
 
@@ -123,14 +98,6 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ selected: elementId, menu: undefined });
   }
 
-  setHover(hover: ViewState['hover']): void {
-    this.setState({ hover });
-  }
-
-  setCamera(camera: ViewState['camera']): void {
-    this.setState({ camera });
-  }
-
   /** Draws a packet's path. Pass an empty list to clear it. */
   showPacketPath(packetPath: readonly Place[]): void {
     this.setState({ packetPath });
@@ -140,12 +107,18 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ drawingCut });
   }
 
+  setRecording(isRecording: boolean): void {
+    this.setState({ isRecording });
+  }
+
   setProjector(isProjector: boolean): void {
     this.setState({ isProjector });
   }
 
-  toggleLayer(name: keyof Layers): void {
-    this.setState(({ layers }) => ({ layers: { ...layers, [name]: !layers[name] } }));
+  toggleExpanded(name: Expandable): void {
+    const { expanded } = this.state;
+    const others = expanded.filter((each) => each !== name);
+    this.setState({ expanded: expanded.includes(name) ? others : [...others, name] });
   }
 
   setCard(card: ViewState['card']): void {

@@ -4,7 +4,7 @@ import { useTranslation } from '../../i18n/translate.ts';
 import { useSay } from '../../i18n/say.ts';
 import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
 import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
-import { Canvas } from '../../pictures/machines/Canvas.tsx';
+import { LiveMap } from '../../pictures/map/LiveMap.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
 import { useStoreState } from '../../store/store.ts';
 import { usePage, useStory } from '../../store/use-page.ts';
@@ -54,7 +54,7 @@ export default function BlocksApp() {
   return (
     <div className={css.blocks}>
       <main>
-        <Canvas quiet />
+        <LiveMap quiet />
       </main>
       <section>
         <DrawerBody name="terminal" />

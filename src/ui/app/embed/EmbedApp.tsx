@@ -12,10 +12,10 @@ import { TimeBar } from '../TimeBar.tsx';
 import { takeOffer } from '../../store/actions.ts';
 import { openingRun } from '../../store/opening.ts';
 import { showFirstScene } from '../../store/first-scene.ts';
-import { Offers } from '../../panels/story/Offers.tsx';
+import { Caption } from '../Caption.tsx';
 import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
 import { SceneFoot, SceneFrame } from '../../panels/story/SceneFrame.tsx';
-import { Canvas } from '../../pictures/machines/Canvas.tsx';
+import { LiveMap } from '../../pictures/map/LiveMap.tsx';
 import { CommandOutput } from './CommandOutput.tsx';
 import { confineFocusAndScroll } from './confine.ts';
 import { EmbedStore } from './embed-store.ts';
@@ -96,7 +96,7 @@ export function EmbedApp({
     </button>
   );
   // Before the scene starts, there is no application to draw, so the poster shows the machines.
-  const map = phase !== 'running' && hasNoApplication ? <Canvas quiet /> : <Picture quiet />;
+  const map = phase !== 'running' && hasNoApplication ? <LiveMap quiet /> : <Picture quiet />;
   return (
     <SceneFrame
       title={options.heading ?? (title === undefined ? t('embed.poster') : say(title))}
@@ -170,7 +170,7 @@ function Foot({
         isSmall={!hasCloseUp}
         atEnd={atEnd}
       />
-      <Offers />
+      <Caption isCompact />
     </SceneFoot>
   );
 }

@@ -7,7 +7,7 @@ import type { Subject } from '#scene/closeups/close-up.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
 import { Button } from '../../design/Button.tsx';
-import { processLook } from '../../pictures/machines/looks.ts';
+import { processLook } from '../../pictures/map/looks.ts';
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { useAnswer } from '../../store/use-answer.ts';
 import { usePage } from '../../store/use-page.ts';

@@ -8,8 +8,8 @@ import type {
   WireRecord,
 } from '#scene/records.ts';
 import { t } from '../../i18n/translate.ts';
-import { processLook } from '../../pictures/machines/looks.ts';
-import { wiresBeside } from '../../pictures/machines/WireLayer.tsx';
+import { processLook } from '../../pictures/map/looks.ts';
+import { wiresBeside } from '../../pictures/map/connections.ts';
 import { bytes, cpu } from '../../i18n/format.ts';
 import type { SceneState } from '../../store/scene-store.ts';
 import { usePage } from '../../store/use-page.ts';

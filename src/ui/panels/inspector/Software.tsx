@@ -2,7 +2,7 @@
 // starts a cluster with a different one.
 import type { ProcessRecord } from '#scene/records.ts';
 import { useTranslation } from '../../i18n/translate.ts';
-import { chipProgram } from '../../pictures/machines/layout.ts';
+import { chipProgram } from '../../pictures/map/looks.ts';
 import { Button } from '../../design/Button.tsx';
 import { hasSoftwareChoice } from '../new-cluster/cluster-choices.ts';
 import { useProcessView } from '../../store/use-answer.ts';

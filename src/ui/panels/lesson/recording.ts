@@ -26,6 +26,8 @@ export class Recording extends Store<RecordingState> {
     const stored = page.preferences.readJson(storageKey);
     super({ marks: [], files: v.is(storedSchema, stored) ? stored.state : {} });
     this.page = page;
+    this.subscribe(({ marks }) => page.view.setRecording(marks.length > 0));
+
     // An undo or a cluster switch discards the steps whose actions are gone.
     page.session.onRestart(({ inputs }) => {
       const { nowMs } = page.run.state;

@@ -33,14 +33,12 @@ export async function packMoment(page: Page): Promise<Shared> {
   const momentMs = page.run.state.nowMs;
   const story =
     told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
-  const { camera } = page.view.state;
   const landmark = await page.session.query({ query: 'landmark', atMs: momentMs, told: story });
   const packed = encodeLinkIfItFits({
     run,
     momentMs,
     language: page.settings.state.language,
     ...definedFields({
-      camera,
       landmark,
       view: page.apps.state.picture === 'apps' ? ('apps' as const) : undefined,
     }),

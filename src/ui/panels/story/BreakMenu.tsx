@@ -54,12 +54,20 @@ function FaultPicture({ fault }: { readonly fault: OwnFault }) {
 export function BreakList() {
   const page = usePage();
   const { t } = useTranslation('page');
+  const { t: cutText } = useTranslation('etcd', { keyPrefix: 'cut' });
   const say = useSay();
   // Freeze the list while it's open, so that nothing moves under the pointer.
   const [faults] = useState(() => ownFaults([...page.scene.records()]));
   const inject = ({ commands }: OwnFault) => {
     page.view.closeDialog();
     page.errors.catch(injectAll(page, commands));
+  };
+
+  const drawCut = () => {
+    page.view.closeDialog();
+    page.view.openPhoneTab('story');
+    page.apps.showPicture('machines');
+    page.view.setDrawingCut(true);
   };
 
   const otherScenarios = disasters.filter(({ id }) => !faults.some((own) => own.scenario === id));
@@ -83,6 +91,11 @@ export function BreakList() {
             <ScenarioButton scenario={scenario} hasTitle />
           </li>
         ))}
+        <li>
+          <button type="button" onClick={drawCut} data-draw-cut>
+            {cutText('draw')}
+          </button>
+        </li>
         <li>
           <button type="button" onClick={() => page.view.openDialog('drills')}>
             {t('break.drills')}

@@ -1,12 +1,13 @@
-// The free play card. It appears only to show a problem, or how to get started with an empty
-// cluster.
+// The free play card: the log of the latest change, any problems, and how to get started.
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
+import { useIsWide } from '../../design/wide.ts';
 import { goBack, returnLabelKey } from '../../store/saved/open-cluster.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
-import { useApps, useSaved, usePage, useRun } from '../../store/use-page.ts';
+import { useApps, useSaved, usePage, useRun, useStory, useView } from '../../store/use-page.ts';
 import { BareGuide } from './BareGuide.tsx';
 import { showWhatApplyDoes } from './first-story.ts';
+import { Log } from './Log.tsx';
 import { Problems } from './Problems.tsx';
 import css from './story.module.css';
 
@@ -14,12 +15,13 @@ import css from './story.module.css';
 export const useNeedsGuide = (): boolean =>
   useRun(({ run, inputs }) => run?.preset === 'bare' || inputs === 0);
 
-/** Whether the card has any content. */
+/** Whether a phone shows the card. Its health line names the problem, and opens the list. */
 export function useHasPlayCard(): boolean {
   const hasProblems = useShownProblems().length > 0;
+  const wasAskedFor = useView(({ isProblemListOpen }) => isProblemListOpen);
   const needsGuide = useNeedsGuide();
   const hasAdded = useApps(({ addedByApply }) => addedByApply.length > 0);
-  return hasProblems || hasAdded || needsGuide;
+  return (hasProblems && wasAskedFor) || hasAdded || needsGuide;
 }
 
 export function PlayCard() {
@@ -29,12 +31,18 @@ export function PlayCard() {
   const isEmpty = useRun((run) => run.inputs === 0) && !isBare;
   const isAway = useSaved((saved) => saved.purpose !== 'own' && saved.returnTo !== undefined);
   const returnLabel = useSaved(returnLabelKey);
+  // A phone has no room for the log, and its caption tells the outcome instead.
+  const isWide = useIsWide();
+  const motion = useStory((state) => (isWide ? state.motion : undefined));
+  const hasProblems = useShownProblems().length > 0;
+  const hasIntro = isEmpty || (!isBare && motion === undefined && !hasProblems && isWide);
   const title = isAway ? 'play.practice' : 'play.title';
   return (
     <div className={css.card} data-play={isBare || isEmpty ? 'guide' : 'problems'}>
-      {(isBare || isEmpty) && <h2 className={css.title}>{t(isBare ? 'bare.title' : title)}</h2>}
+      {(isBare || hasIntro) && <h2 className={css.title}>{t(isBare ? 'bare.title' : title)}</h2>}
       {isBare && <BareGuide />}
-      {isEmpty && <p className={css.text}>{t('play.text')}</p>}
+      {hasIntro && <p className={css.text}>{t('play.text')}</p>}
+      {motion !== undefined && !isBare && <Log motion={motion} />}
       <Problems />
       {(isEmpty || returnLabel !== undefined) && (
         <div className={css.choices}>

@@ -61,8 +61,6 @@ const noEdges: never[] = [];
 const noteWidth = 372;
 /** The picture's buttons get their own strip at the bottom, if there is spare room. */
 const toolsHeight = 44;
-/** In a narrower picture, the buttons move up while the offer of a story is in their strip. */
-const offerAndToolsWidth = 720;
 
 const pagerHeight = 40;
 /** React Flow only renders and pans. The page handles the keyboard and the selection. */
@@ -185,9 +183,7 @@ export function AppsCanvas({
     () => (isSimplified ? allSpaces.filter(({ isSystem }) => !isSystem) : allSpaces),
     [allSpaces, isSimplified],
   );
-  const hasStory = useStory(
-    (state) => state.openStory !== undefined || state.offered !== undefined,
-  );
+  const hasStory = useStory((state) => state.openStory !== undefined);
   const [problem] = useShownProblems().filter(({ level }) => level !== 'note');
   const events = useElementEvents(quiet);
   const [hovered, setHovered] = useState<string>();
@@ -237,7 +233,7 @@ export function AppsCanvas({
 
   // Without clipping, the overflow would show in the gaps between the panels.
   const clip = `inset(${y - 6}px 0 ${Math.max(0, insets.bottom - below - 2)}px ${Math.max(0, x - 12)}px)`;
-  const toolsBottom = hasStory && width < offerAndToolsWidth ? 0 : (insets.spare ?? 0);
+  const toolsBottom = insets.spare ?? 0;
   return (
     <MarksContext value={marks}>
       <div

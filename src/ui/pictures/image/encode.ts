@@ -1,8 +1,8 @@
 // Encodes a film as an image file.
-import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { addMetadata } from 'meta-png';
 import { gifWithRun, marked, svgWithRun } from './carried-run.ts';
 import { animatedSvg, svgDocument, type Film } from './film.ts';
+import { encodeGif, type Still } from './gif.ts';
 
 export type Format = 'png' | 'svg' | 'animated' | 'gif';
 
@@ -23,55 +23,12 @@ async function rasterize(
   return paint;
 }
 
-const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
-
-/**
- * The 255 most frequent colors stay exact. A quantizer would shift flat areas slightly and leave
- * ghosts of earlier stills.
- */
-function indexChanges(pixels: Uint32Array, before: Uint32Array) {
-  const counts = new Map<number, number>();
-  pixels.forEach((pixel, at) => {
-    if (pixel !== before[at]) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
-  });
-
-  const colors = [...counts].sort((a, b) => b[1] - a[1]).map(([pixel]) => pixel);
-  const palette = colors.slice(0, 255).map(rgbOf);
-  const indexOf = new Map(
-    colors.map((pixel) => [pixel, nearestColorIndex(palette, rgbOf(pixel)) + 1]),
-  );
-
-  return {
-    palette,
-    indices: new Uint8Array(
-      pixels.map((pixel, at) => (pixel === before[at] ? 0 : (indexOf.get(pixel) ?? 0))),
-    ),
-  };
-}
-
-/**
- * Each still stores only the pixels that changed, using its own palette. Index 0 is transparent.
- */
-async function encodeGif(film: Film): Promise<Uint8Array> {
-  const { width, height } = film;
-  const gif = GIFEncoder();
-  let before = new Uint32Array(width * height);
-  for (const { shapes, durationMs: delay } of film.frames) {
+async function* stillsOf(film: Film): AsyncIterable<Still> {
+  for (const { shapes, durationMs } of film.frames) {
     const paint = await rasterize(film, shapes.join(''));
-    const pixels = new Uint32Array(paint.getImageData(0, 0, width, height).data.buffer);
-    const { palette, indices } = indexChanges(pixels, before);
-    gif.writeFrame(indices, width, height, {
-      palette: [[0, 0, 0], ...palette],
-      delay,
-      transparent: true,
-      transparentIndex: 0,
-      dispose: 1,
-    });
-    before = pixels;
+    const { data } = paint.getImageData(0, 0, film.width, film.height);
+    yield { pixels: new Uint32Array(data.buffer), durationMs };
   }
-
-  gif.finish();
-  return gif.bytes();
 }
 
 /** `packed` is the run to embed in the file. A PNG has two pixels for each CSS pixel. */
@@ -87,9 +44,13 @@ export async function encodePicture(film: Film, format: Format, packed: string):
         type: 'image/svg+xml',
       });
     case 'gif':
-      return new File([gifWithRun(await encodeGif(film), packed).slice()], 'terrarium-story.gif', {
-        type: 'image/gif',
-      });
+      return new File(
+        [gifWithRun(await encodeGif(film.width, film.height, stillsOf(film)), packed).slice()],
+        'terrarium-story.gif',
+        {
+          type: 'image/gif',
+        },
+      );
     case 'png': {
       const png = await (await rasterize(film, still, 2)).canvas.convertToBlob();
       return new File(

@@ -1,6 +1,6 @@
 // Converts the browser's layout into plain SVG shapes, so that an export needs no second renderer
 // and always matches the page. It supports what the canvas uses: rounded boxes with uniform borders
-// and rings, top-only borders, lines of text, inline SVG, and <canvas>.
+// and rings, top-only borders, lines of text, and inline SVG.
 import { escapeXml, round } from './film.ts';
 
 const colors = new Map<string, string>();
@@ -147,18 +147,6 @@ function traceSvg(svg: Element): string {
 }
 
 /**
- * Large numbers of pods are painted on a canvas, which is included as a bitmap unless it is blank.
- */
-function traceCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: DOMRect): string {
-  if (canvas.width * canvas.height === 0) return '';
-
-  const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
-  if (pixels === undefined || new Uint32Array(pixels.buffer).every((pixel) => pixel === 0))
-    return '';
-  return `<image x="${x}" y="${y}" width="${width}" height="${height}" href="${canvas.toDataURL()}"/>`;
-}
-
-/**
  * The shapes in `root`, back to front. A button is a single shape, so that a film can reuse it
  * between frames.
  */
@@ -183,8 +171,6 @@ export function traceShapes(root: Element): readonly string[] {
 
     let shapes: string[];
     if (element.localName === 'svg') shapes = [traceSvg(element)];
-    else if (element.localName === 'canvas')
-      shapes = [traceCanvas(element as HTMLCanvasElement, box)];
     // The dotted pattern is the picture's background; as a shape, it would cover the connections.
     else
       shapes = [

@@ -407,16 +407,18 @@ export class ClusterSaver extends Store<SaverState> {
     const isContained = beginsWith(next, left.run);
     const isAhead = !isContained && beginsWith(left.run, next);
     this.setState({ future: isAhead ? left : undefined });
-    if (!isContained && !isAhead) this.saveBranch(left);
+    if (!isContained && !isAhead) this.saveBranch(left, next);
   }
 
-  private saveBranch(place: RunPosition): void {
+  private saveBranch(place: RunPosition, next?: Run): void {
     // Without a record, the inputs came from a link or a story, so there is no work to save.
     if (this.visit.source === undefined) return;
 
     const branch = { ...savedCluster(place, {}, this.visit.name), isBranch: true };
     this.dependencies.errors.catch(this.add(branch));
-    this.dependencies.onBranch?.();
+
+    // A lesson's step may start another cluster, and then the user hasn't gone back anywhere.
+    if (next === undefined || next.preset === place.run.preset) this.dependencies.onBranch?.();
   }
 
   private saveWork(): void {

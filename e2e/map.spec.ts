@@ -1,0 +1,135 @@
+// Tests the live map from a first visit. What moves is recorded inside the page as it appears, so
+// that no assertion depends on catching it in time.
+import type { Page } from '@playwright/test';
+import { expect, test } from './page.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+/** Starts to record the values of an attribute, in the order in which they first appear. */
+async function record(page: Page, selector: string, attribute: string) {
+  const seen = await page.evaluateHandle(
+    ([query, name]) => {
+      const values = new Set<string>();
+      new MutationObserver(() => {
+        for (const each of document.querySelectorAll(query))
+          values.add(each.getAttribute(name) ?? '');
+      }).observe(document.body, { childList: true, subtree: true, attributes: true });
+
+      return values;
+    },
+    [selector, attribute] as const,
+  );
+
+  return () => seen.evaluate((values) => [...values]);
+}
+
+test('Apply plays its effects in order, and the next offer is a Service @everywhere', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  const acting = await record(page, '[data-acting][data-program]', 'data-program');
+  const tokens = await record(page, '[data-token]', 'data-token');
+  await page.locator('[data-choice="apply"]').click();
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
+  await expect(page.locator('[data-workload="default/hello"]')).toContainText('3/3');
+  expect((await acting()).slice(0, 5)).toEqual([
+    'kube-apiserver',
+    'etcd',
+    'kube-controller-manager',
+    'kube-scheduler',
+    'kubelet',
+  ]);
+  expect(await tokens()).not.toEqual([]);
+
+  await page.locator('[data-suggestion]').click();
+  await expect(page.locator('[data-service="default/hello"] [data-endpoint]')).toHaveCount(3);
+  if (terrarium.phone) return;
+
+  await page.locator('[data-log] li button').first().click();
+  await expect(page.locator('[data-closeup]')).toBeVisible();
+});
+
+test('a worker that is powered off by keyboard fails requests, and its countdowns can be skipped', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  const failures = await record(page, '[data-failure]', 'data-failure');
+  const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');
+  await terrarium.press('page:time.pause');
+  await page.locator('[data-power="w1-k8s"]').press('Enter');
+  await expect(page.locator('[data-machine="w1-k8s"] [data-countdown]')).toContainText(
+    'NotReady in',
+  );
+  await expect(page.locator('[data-edge="part:w1-k8s/kubelet hub"]')).toHaveAttribute(
+    'data-connection',
+    'broken',
+  );
+  await expect(stubs, "the control plane hasn't noticed yet").toHaveCount(3);
+
+  await terrarium.press('page:time.play');
+  await expect.poll(failures).toContain('unreachable');
+  await page.locator('[data-skip-countdown]').click();
+  await expect(stubs).toHaveCount(2);
+  await expect(page.locator('[data-service="shop/cart"]')).toHaveAttribute('data-empty', 'true');
+  await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(2);
+  await expect.poll(failures).toContain('no-endpoints');
+});
+
+test('an impatient user loses no key, and the map ends in the true state', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.type('kubectl create deployment rush --image=nginx');
+  await expect(terrarium.terminal).toContainText('deployment.apps/rush created');
+  for (let replicas = 1; replicas <= 20; replicas++)
+    await page.keyboard.type(`kubectl scale deployment rush --replicas=${(replicas % 4) + 2}\n`);
+  await expect(terrarium.terminal.getByText('deployment.apps/rush scaled')).toHaveCount(20);
+
+  await terrarium.type('kubectl create deployment regret --image=nginx');
+  await expect(terrarium.terminal).toContainText('deployment.apps/regret created');
+  await page.locator('[data-undo]').click();
+  await expect(terrarium.terminal).not.toContainText('regret');
+  for (const master of ['m2-k8s', 'm3-k8s']) await page.locator(`[data-power="${master}"]`).click();
+  await page.setViewportSize({ width: 1280, height: 720 });
+
+  await expect(page.locator('[data-row="etcd"]')).toContainText('1 of 3, no quorum');
+  await expect(page.locator('[data-workload="default/rush"]')).toContainText('/2');
+  await expect(page.locator('[data-workload="default/regret"]')).toHaveCount(0);
+});
+
+test('YAML that is refused opens beside its error, and nothing is lost', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await page
+    .locator('[data-welcome] textarea')
+    .fill('apiVersion: v1\nkind: Pot\nmetadata: {name: mine}\n');
+  await page.locator('[data-choice="apply"]').click();
+  await expect(terrarium.output('stderr').last()).toContainText('no matches for kind "Pot"');
+  await expect(page.locator('[data-files]')).toContainText('Pot');
+});
+
+test('with reduced motion, components light up and nothing travels', async ({
+  terrarium,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  const acting = await record(page, '[data-acting][data-program]', 'data-program');
+  const dots = await record(page, '[data-dot]', 'data-dot');
+  await page.locator('[data-choice="apply"]').click();
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
+  expect(await acting()).toContain('kube-scheduler');
+  expect(await dots()).toEqual([]);
+});

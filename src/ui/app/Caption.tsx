@@ -1,0 +1,209 @@
+// The line below the map. It names what the map is showing, and offers what can be done about it.
+import { lazy } from 'react';
+import { Scissors, X } from 'lucide-react';
+import { defineTexts } from '#actions/text.ts';
+import type { WaitRecord } from '#scene/records.ts';
+import { beatTitle } from '#scene/story/beats.ts';
+import { Button, IconButton } from '../design/Button.tsx';
+import { Marked } from '../design/Marked.tsx';
+import { Part } from '../design/Part.tsx';
+import { span, timeLeft } from '../i18n/format.ts';
+import { useSay } from '../i18n/say.ts';
+import { useTranslation } from '../i18n/translate.ts';
+import { firstOffer } from '../panels/story/first-offer.ts';
+import { describeWait, useNextWait } from '../panels/story/next-wait.ts';
+import { useLeftMs } from '../pictures/map/Countdown.tsx';
+import { healAll, partition, takeOffer } from '../store/actions.ts';
+import { useLessonControls } from '../store/lesson-controls.ts';
+import { retell } from '../store/story-navigation.ts';
+import {
+  useApps,
+  useFiles,
+  useLesson,
+  usePage,
+  useRun,
+  useScene,
+  useStory,
+  useView,
+} from '../store/use-page.ts';
+import { usePastBanner } from './Past.tsx';
+import css from './caption.module.css';
+
+const Forecast = lazy(() =>
+  import('../panels/drills/Forecast.tsx').then((module) => ({ default: module.Forecast })),
+);
+
+const texts = defineTexts('caption', {
+  hint: {
+    en: 'Every dot is a real message. Click anything to see what it does and what it talks to.',
+    ko: '움직이는 점은 모두 실제 메시지예요. 무엇이든 누르면 하는 일과 통신 상대를 볼 수 있어요.',
+  },
+  skip: { en: 'Skip', ko: '건너뛰기' },
+  skipWait: { en: 'Skip {{time}}', ko: '{{time}} 건너뛰기' },
+});
+
+/** Skipping stops this long before the timer ends, so that slow motion plays what it causes. */
+const leadMs = 300;
+const minSkipMs = 3000;
+
+interface CaptionProps {
+  /** Whether the log is on screen. Without it, the caption ends on the story's main sentence. */
+  readonly hasLog?: boolean;
+  /** A phone and an embed have no room for a hint. */
+  readonly isCompact?: boolean;
+  /** Laid over the words. */
+  readonly notices?: React.ReactNode;
+}
+
+export function Caption({ hasLog = false, isCompact = false, notices }: CaptionProps) {
+  const banner = usePastBanner();
+  const hasStory = useStory((state) => state.openStory !== undefined || state.isComing);
+  const hasCrashed = useRun((run) => run.phase === 'crashed');
+  const hasCloseUp = useApps(({ closeUp, held }) => (closeUp ?? held) !== undefined);
+  const isQuiet = hasStory || hasCrashed;
+  return (
+    <section
+      className={css.caption}
+      data-caption
+      data-compact={isCompact}
+      data-yields={hasStory || hasCloseUp}
+    >
+      <div className={css.words}>
+        {banner ?? (!isQuiet && <Words hasLog={hasLog} hasHint={!isCompact} />)}
+        {notices}
+      </div>
+      {!isQuiet && <Actions isCompact={isCompact} />}
+    </section>
+  );
+}
+
+function Words({ hasLog, hasHint }: { readonly hasLog: boolean; readonly hasHint: boolean }) {
+  const say = useSay();
+  const motion = useStory((state) => state.motion);
+  const wait = useNextWait();
+  const isMap = useApps(({ picture }) => picture === 'machines');
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const latest = motion?.log.at(-1);
+
+  if (motion?.hop !== undefined)
+    return (
+      <p data-stage={motion.hop.beat}>
+        <time>+{span(latest?.afterMs ?? 0)}</time> {say(beatTitle(motion.hop.beat))}
+      </p>
+    );
+  if (wait !== undefined) return <p>{say(describeWait(wait))}</p>;
+
+  const sentence = hasLog ? undefined : (motion?.conclusion ?? latest?.sentence);
+  if (sentence !== undefined)
+    return (
+      <p title={say(sentence)}>
+        <Marked text={say(sentence)} />
+      </p>
+    );
+
+  const isFresh = motion === undefined && isMap && !isInLesson;
+  return hasHint && isFresh && <p className={css.hint}>{say(texts.hint())}</p>;
+}
+
+function Actions({ isCompact }: { readonly isCompact: boolean }) {
+  const page = usePage();
+  const say = useSay();
+  const { t } = useTranslation('page');
+  const motion = useStory((state) => state.motion);
+  const offered = useStory((state) => state.offered);
+  const wait = useNextWait();
+  const chosen = useView((view) => view.chosenMachines);
+  const first = useScene(firstOffer);
+  const hasFaults = useScene((scene) => scene.faults.size > 0);
+  // A lesson has its own way forward, and introduces the time controls when it needs them.
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const hasTime = useLessonControls()?.has('time') ?? true;
+  if (chosen.length > 0 && page.can.runCommands) return <PartitionOffer machines={chosen} />;
+
+  const root = Math.max(offered?.root ?? 0, motion?.root ?? 0);
+  const isPlaying = motion?.hop !== undefined;
+  const hasWait = !isPlaying && wait !== undefined && hasTime;
+  const hasOffer = !isPlaying && !isInLesson && !(isCompact && hasWait);
+  const offer = hasOffer
+    ? (motion?.remedy ?? (motion?.conclusion && (first ?? motion.next)))
+    : undefined;
+
+  return (
+    <>
+      {offer !== undefined && (
+        <Button onClick={() => page.errors.catch(takeOffer(page, offer))} data-suggestion>
+          {say(offer.label)}
+        </Button>
+      )}
+      {hasFaults && motion?.remedy === undefined && !isCompact && (
+        <Button onClick={() => healAll(page)}>{t('canvas.healAll', { ns: 'ui' })}</Button>
+      )}
+      {isPlaying && (
+        <Button onClick={() => page.session.control({ control: 'catch-up' })} data-skip-motion>
+          {say(texts.skip())}
+        </Button>
+      )}
+      {hasWait && <SkipWait wait={wait} />}
+      {root !== 0 && (
+        <Button
+          kind="primary"
+          onClick={() => page.errors.catch(retell(page, root))}
+          data-watch-story
+        >
+          {t('story.watch')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function SkipWait({ wait }: { readonly wait: WaitRecord }) {
+  const page = usePage();
+  const say = useSay();
+  const leftMs = useLeftMs(wait);
+  if (leftMs < minSkipMs) return null;
+  return (
+    <Button
+      onClick={() => page.session.control({ control: 'skip-to', atMs: wait.untilMs - leadMs })}
+      data-skip-countdown
+    >
+      {say(texts.skipWait({ time: timeLeft(leftMs) }))}
+    </Button>
+  );
+}
+
+function PartitionOffer({ machines }: { readonly machines: readonly string[] }) {
+  const page = usePage();
+  const { t } = useTranslation();
+  const clear = () => page.view.chooseMachines([]);
+  return (
+    <>
+      <Button
+        kind="danger"
+        onClick={() => {
+          partition(page, machines);
+          clear();
+        }}
+      >
+        <Scissors size={14} />
+        {t('canvas.partitionOf', { names: machines.join(', ') })}
+      </Button>
+      <IconButton label={t('canvas.clear')} onClick={clear}>
+        <X size={15} />
+      </IconButton>
+    </>
+  );
+}
+
+/** What an edit that isn't applied yet would do. */
+export function EditForecast() {
+  const edit = useFiles((files) => files.unappliedEdit);
+  const hasStory = useStory((state) => state.openStory !== undefined || state.isComing);
+  const hasCrashed = useRun((run) => run.phase === 'crashed');
+  if (edit === undefined || hasStory || hasCrashed) return null;
+  return (
+    <Part name="forecast">
+      <Forecast edit={edit} />
+    </Part>
+  );
+}

@@ -1,0 +1,199 @@
+// A tile: one component of a machine, or a machine outside the cluster.
+import { memo } from 'react';
+import { Handle, Position, type Node, type NodeProps } from '@xyflow/react';
+import { TriangleAlert } from 'lucide-react';
+import { useShallow } from 'zustand/shallow';
+import type { RaftRecord } from '#scene/records.ts';
+import { componentElementId, machineElementId } from '#scene/story/story.ts';
+import { jobOf } from '#scene/well-known.ts';
+import { Pictogram } from '../../design/pictograms.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { usePage, useScene, useView } from '../../store/use-page.ts';
+import { CountdownRing, useWait } from './Countdown.tsx';
+import { textWidth } from './geometry.ts';
+import { useIsOnWay } from './light.ts';
+import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
+import { etcdFactsAt, healthyEtcd, partLook } from './machine-look.ts';
+import { useElementLight } from './map-context.ts';
+import type { Tile } from './plan.ts';
+import { notes, roles } from './texts.ts';
+import css from './map.module.css';
+
+export type ComponentNodeType = Node<{ readonly tile: Tile }, 'component'>;
+
+export const ComponentNode = memo(function ComponentNode({
+  data: { tile },
+}: NodeProps<ComponentNodeType>) {
+  const { machine, program, isJunction, w, h } = tile;
+  return (
+    <>
+      {/* React Flow draws an edge only between handles. Ours bring their own lines. */}
+      <Handle type="source" position={Position.Top} isConnectable={false} />
+      <Handle type="target" position={Position.Top} isConnectable={false} />
+      {program !== undefined && (
+        <Component machine={machine} program={program} width={w} height={h} />
+      )}
+      {program === undefined && isJunction !== true && <OutsideMachine name={machine} width={w} />}
+    </>
+  );
+});
+
+interface ComponentProps {
+  readonly machine: string;
+  readonly program: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** What is left of a name in a narrow tile. */
+const shortNames: Readonly<Record<string, string>> = {
+  'kube-apiserver': 'API',
+  'kube-proxy': 'proxy',
+  'calico-node': 'calico',
+  containerd: 'runtime',
+};
+
+export function Component({ machine, program, width, height }: ComponentProps) {
+  const page = usePage();
+  const { t } = useTranslation();
+  const { t: word } = useTranslation('picture');
+  const say = useSay();
+  const isControlPlane = isControlPlanePart(program);
+  const on = useScene((scene) => scene.machines.get(machine)?.on === true);
+  const process = useScene((scene) => chipProcess(scene.processesByMachine.get(machine), program));
+  const etcd = useScene(
+    useShallow((scene) => (isControlPlane ? etcdFactsAt(scene, machine) : healthyEtcd)),
+  );
+
+  const id = `process:${machine}/${process?.name ?? program}`;
+  const isChosen = useView((view) => view.selected === id);
+  const told = useElementLight(componentElementId(machine, program), id);
+  const light = useIsOnWay(machine, program) ? 'lit' : told;
+  const wait = useWait(
+    (each) =>
+      each.machine === machine &&
+      each.process === process?.name &&
+      /^(election|lease)$/.test(each.reason),
+  );
+  // A real cluster's API says nothing about most components, and unknown isn't the same as stopped.
+  if (process === undefined && !page.can.showInternals) return null;
+
+  const { tone, text } = partLook(process, on, etcd);
+  const name = isControlPlane ? word(`part.${program}`) : program;
+  const hasMark = tone === 'failing' || wait !== undefined || program === 'etcd';
+  const label = [name, shortNames[program]].find(
+    (each) => each !== undefined && textWidth(each) * 0.93 + (hasMark ? 22 : 0) <= width,
+  );
+
+  // A ring or a warning takes the place of the icon, unless the icon is all that names the tile.
+  const isPlain = wait === undefined && tone !== 'failing';
+  const hasIcon = label === undefined ? isPlain || width >= 44 : isPlain && program === 'etcd';
+
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.tile}
+      data-component={`${machine}/${program}`}
+      data-program={program}
+      data-thing={id}
+      data-tone={tone}
+      data-look={processLook(process, on)}
+      data-light={light}
+      data-acting={light === 'lit' || undefined}
+      data-chosen={isChosen}
+      title={`${name}: ${say(text)}`}
+      aria-label={t('process.label', { name, machine, state: say(text) })}
+    >
+      {program === 'kubelet' && tone === 'working' && width >= 76 && (
+        <i className={css.pulse} data-pulse />
+      )}
+      {wait !== undefined && <CountdownRing wait={wait} size={program === 'etcd' ? 20 : 15} />}
+      {wait === undefined && tone === 'failing' && <TriangleAlert size={14} aria-hidden="true" />}
+      {hasIcon && (
+        <i className={css.icon}>
+          <Pictogram of={program} size={14} />
+        </i>
+      )}
+      {label !== undefined && (
+        <span>
+          <b>{label}</b>
+          {program === 'etcd' && width >= 104 && (height >= 40 || width >= 140) && (
+            <small data-inline={height < 40}>
+              {say(tone === 'working' && process?.raft ? roles[process.raft.role]() : text)}
+            </small>
+          )}
+        </span>
+      )}
+      {process?.raft && tone === 'working' && width >= 140 && height >= 40 && (
+        <Log raft={process.raft} />
+      )}
+    </button>
+  );
+}
+
+const shownEntries = 4;
+
+/** The end of a member's log. An entry that is written but not committed yet is hollow. */
+function Log({ raft: { lastIndex, commitIndex } }: { readonly raft: RaftRecord }) {
+  const say = useSay();
+  const indexes = Array.from(
+    { length: shownEntries },
+    (_, at) => lastIndex - shownEntries + 1 + at,
+  );
+
+  return (
+    <span className={css.log} title={say(notes.log({ index: lastIndex, commit: commitIndex }))}>
+      {indexes.map((index, at) => (
+        // The marked entry moves along as the log grows, so members that agree look the same.
+        <i
+          key={at}
+          data-committed={index <= commitIndex}
+          data-marked={index % shownEntries === 0}
+        />
+      ))}
+    </span>
+  );
+}
+
+function OutsideMachine({ name, width }: { readonly name: string; readonly width: number }) {
+  const { t } = useTranslation();
+  const say = useSay();
+  const id = machineElementId(name);
+  const machine = useScene((scene) => scene.machines.get(name));
+  const isChosen = useView((view) => view.selected === id);
+  const light = useElementLight(id, id);
+  if (machine === undefined) return null;
+
+  const job = jobOf(machine);
+  const titles: Partial<Record<typeof job, string>> = {
+    client: 'kubectl',
+    registry: name,
+    'load-balancer': say(width >= 120 ? notes.balancer() : notes.shortBalancer()),
+  };
+  const state = t(machine.on ? 'machine.on' : 'machine.off');
+
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.tile}
+      data-thing={id}
+      data-machine={name}
+      data-state={machine.on ? 'on' : 'off'}
+      data-tone={machine.on ? 'working' : 'off'}
+      data-light={light}
+      data-acting={light === 'lit' || undefined}
+      data-chosen={isChosen}
+      aria-label={t('machine.label', {
+        role: t(`role.${job}`),
+        name,
+        address: machine.address,
+        state,
+      })}
+    >
+      <b>{titles[job] ?? t(`role.${job}`)}</b>
+    </button>
+  );
+}

@@ -1,0 +1,84 @@
+// A timer that a component has reported, as a pill with words or as a ring.
+import type { WaitRecord } from '#scene/records.ts';
+import { timeLeft } from '../../i18n/format.ts';
+import { useSay } from '../../i18n/say.ts';
+import type { SceneState } from '../../store/scene-store.ts';
+import { useRun, useScene } from '../../store/use-page.ts';
+import { etcdFactsAt } from './machine-look.ts';
+import { countdowns } from './texts.ts';
+import css from './map.module.css';
+
+const endsWithWrite = new Set<WaitRecord['reason']>(['lease', 'node-heartbeat', 'toleration']);
+
+/** Without a quorum, a timer may still be running, but the write that it promises can't happen. */
+const canEnd = (scene: SceneState, { reason, machine }: WaitRecord): boolean =>
+  !endsWithWrite.has(reason) || !etcdFactsAt(scene, machine).lacksMajority;
+
+/** The matching timer that ends first. */
+export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | undefined {
+  return useScene((scene) =>
+    [...scene.waits.values()]
+      .filter((wait) => matches(wait) && canEnd(scene, wait))
+      .sort((a, b) => a.untilMs - b.untilMs)
+      .at(0),
+  );
+}
+
+/** The time until the wait ends on the map's clock, in steps of `stepMs`. */
+export const useLeftMs = ({ untilMs }: WaitRecord, stepMs = 1000): number =>
+  useRun(({ sceneMs }) => Math.max(0, Math.ceil((untilMs - sceneMs) / stepMs) * stepMs));
+
+interface PillProps {
+  readonly wait: WaitRecord;
+  /** Shows only the time. The words are then its title. */
+  readonly isBrief?: boolean;
+  readonly className?: string | undefined;
+  readonly style?: React.CSSProperties;
+}
+
+export function Countdown({ wait, isBrief = false, className = css.countdown, style }: PillProps) {
+  const say = useSay();
+  const time = timeLeft(useLeftMs(wait));
+  const words = say(countdowns[wait.reason]({ time }));
+  return (
+    <span className={className} style={style} title={words} data-countdown={wait.reason}>
+      {isBrief ? time : words}
+    </span>
+  );
+}
+
+export function CountdownRing({
+  wait,
+  size,
+}: {
+  readonly wait: WaitRecord;
+  readonly size: number;
+}) {
+  const say = useSay();
+  const totalMs = wait.untilMs - wait.sinceMs;
+  // An election timer runs for only a second or two.
+  const leftMs = useLeftMs(wait, totalMs < 5000 ? 100 : 1000);
+  const radius = size / 2 - 2;
+  const length = 2 * Math.PI * radius;
+  const label = say(countdowns[wait.reason]({ time: timeLeft(leftMs) }));
+
+  return (
+    <svg
+      className={css.ring}
+      width={size}
+      height={size}
+      role="img"
+      aria-label={label}
+      data-countdown={wait.reason}
+    >
+      <circle cx={size / 2} cy={size / 2} r={radius} />
+      <circle
+        cx={size / 2}
+        cy={size / 2}
+        r={radius}
+        strokeDasharray={`${Math.min(1, leftMs / totalMs) * length} ${length}`}
+        transform={`rotate(-90 ${size / 2} ${size / 2})`}
+      />
+    </svg>
+  );
+}

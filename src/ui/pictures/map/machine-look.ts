@@ -1,0 +1,179 @@
+// Decides the appearance and labels of a machine and its components. Each state has one appearance.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { MachineRecord, NodeRecord, ProcessRecord } from '#scene/records.ts';
+import { quorumOf, reachedFrom } from '#scene/etcd-group.ts';
+import type { SceneState } from '../../store/scene-store.ts';
+import { chipProcess, chipProgram, nodeState, processLook, type NodeState } from './looks.ts';
+
+const texts = defineTexts('map', {
+  noPower: { en: 'powered off', ko: '전원 꺼짐' },
+  stillReady: { en: 'still Ready', ko: '아직 Ready' },
+  notReady: { en: 'NotReady', ko: 'NotReady' },
+  noNode: { en: 'not joined', ko: '합류 전' },
+  cutOff: { en: 'cut off', ko: '연결 끊김' },
+  clockAhead: { en: 'clock: +{{days}} days', ko: '시계 +{{days}}일' },
+  DiskPressure: { en: 'low disk', ko: '디스크 부족' },
+  MemoryPressure: { en: 'low memory', ko: '메모리 부족' },
+  cordoned: { en: 'cordoned', ko: '스케줄 불가' },
+  full: { en: '{{resource}} {{percent}}% requested', ko: '{{resource}} {{percent}}% 요청됨' },
+  working: { en: 'running', ko: '실행 중' },
+  active: { en: 'active', ko: '활성' },
+  staleRules: { en: 'rules out of date', ko: '규칙이 오래됨' },
+  off: { en: 'off', ko: '꺼짐' },
+  tainted: { en: 'tainted', ko: '테인트' },
+  standby: { en: 'standby', ko: '대기' },
+  starting: { en: 'not ready', ko: '준비 안 됨' },
+  absent: { en: 'not started', ko: '시작 전' },
+  frozen: { en: 'frozen', ko: '멈춤' },
+  exited: { en: 'exited ({{code}})', ko: '종료 ({{code}})' },
+  refusing: { en: 'rejecting clients', ko: '모두 거부 중' },
+  noMajority: { en: 'no quorum', ko: '쿼럼 상실' },
+  noLeader: { en: 'no leader', ko: '리더 없음' },
+  deposed: { en: 'old leader', ko: '예전 리더' },
+  noEtcd: { en: "can't reach etcd", ko: 'etcd 응답 없음' },
+  cannotWrite: { en: 'cannot write', ko: '쓰기 불가' },
+});
+
+export const noPowerText = texts.noPower();
+
+export interface MachineLook {
+  readonly state: NodeState;
+  /** Describes any abnormal state. A healthy machine has no label. */
+  readonly tag: { readonly text: Sentence; readonly tone: 'bad' | 'warn' | 'quiet' } | undefined;
+}
+
+export type NodeFacts = Pick<NodeRecord, 'ready' | 'unschedulable' | 'pressure'> & {
+  readonly hasTaint: boolean;
+  /** The share of its CPU and of its memory that its pods request, if that is nearly all. */
+  readonly cpuPercent: number | undefined;
+  readonly memoryPercent: number | undefined;
+};
+
+const nearlyFull = 80;
+
+/** Only what the map shows, because the whole record changes with every pod. */
+export function nodeFactsOf(node: NodeRecord | undefined): NodeFacts | undefined {
+  if (node === undefined) return undefined;
+
+  const { ready, unschedulable, pressure, taints, requested, capacity } = node;
+  const [cpuPercent, memoryPercent] = (['cpuMilli', 'memoryBytes'] as const)
+    .map((resource) => Math.round((100 * requested[resource]) / (capacity[resource] || Infinity)))
+    .map((percent) => (percent >= nearlyFull ? percent : undefined));
+  const hasTaint = taints.length > 0;
+  return {
+    ready,
+    unschedulable,
+    hasTaint,
+    cpuPercent,
+    memoryPercent,
+    ...(pressure && { pressure }),
+  };
+}
+
+export function machineLook(
+  machine: MachineRecord,
+  node: NodeFacts | undefined,
+  isCutOff: boolean,
+): MachineLook {
+  // External etcd machines and a managed control plane are not nodes.
+  const isNoNode =
+    machine.provider !== undefined || (machine.role === 'etcd' && node === undefined);
+  const state = isNoNode && machine.on ? 'ready' : nodeState(machine, node);
+  const tagged = (text: Sentence, tone: 'bad' | 'warn' | 'quiet') => ({
+    state,
+    tag: { text, tone },
+  });
+  const days = Math.round((machine.skewMs ?? 0) / 86_400_000);
+  if (!machine.on && (node === undefined || (machine.role !== 'worker' && node.ready === 'True')))
+    return tagged(texts.off(), 'quiet');
+  if (!machine.on)
+    return tagged(node?.ready === 'True' ? texts.stillReady() : texts.notReady(), 'quiet');
+  if (isCutOff) return tagged(texts.cutOff(), 'bad');
+  if (days > 0) return tagged(texts.clockAhead({ days }), 'bad');
+  if (state === 'notReady') return tagged(texts.notReady(), 'bad');
+  if (state === 'noNode') return tagged(texts.noNode(), 'quiet');
+  if (node?.pressure !== undefined) return tagged(texts[node.pressure](), 'warn');
+  if (node?.unschedulable === true) return tagged(texts.cordoned(), 'warn');
+  if (node?.hasTaint === true && machine.role === 'worker') return tagged(texts.tainted(), 'warn');
+  if (node?.cpuPercent !== undefined)
+    return tagged(texts.full({ resource: 'cpu', percent: node.cpuPercent }), 'quiet');
+  if (node?.memoryPercent !== undefined)
+    return tagged(texts.full({ resource: 'memory', percent: node.memoryPercent }), 'quiet');
+  return { state, tag: undefined };
+}
+
+/** What the state of etcd means for the programs on one machine. */
+export interface EtcdFacts {
+  /** Whether this machine is unable to reach a quorum of etcd members. */
+  readonly lacksMajority: boolean;
+  /** The latest term in which a member is the leader; 0 if there is no leader. */
+  readonly leadingTerm: number;
+}
+
+/** For a component that doesn't depend on etcd. */
+export const healthyEtcd: EtcdFacts = { lacksMajority: false, leadingTerm: 0 };
+
+/** The members that vote. */
+export function etcdMembersOf({ machines, processesByMachine }: SceneState) {
+  return [...machines.values()].flatMap(({ name, role, on }) => {
+    const process =
+      role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd');
+    // A stopped member has no Raft state, but still counts.
+    const isVoter =
+      process?.name === 'etcd' && process.isRemoved !== true && process.raft?.role !== 'learner';
+
+    return isVoter ? [{ name, raft: process.raft, runs: on && process.state === 'running' }] : [];
+  });
+}
+
+export function etcdFactsAt(scene: SceneState, machine: string): EtcdFacts {
+  const members = etcdMembersOf(scene);
+  const names = reachedFrom(
+    machine,
+    members.filter(({ runs }) => runs).map(({ name }) => name),
+    [...scene.faults.values()].map(({ rule }) => rule),
+  );
+  const reached = members.filter(({ name }) => names.includes(name));
+  // A leader keeps its role briefly after losing quorum.
+  const hasLeader = reached.some(({ raft }) => raft?.role === 'leader');
+  const terms = members.map(({ raft, runs }) => (runs && raft?.role === 'leader' ? raft.term : 0));
+  return {
+    lacksMajority: members.length > 0 && !hasLeader && reached.length < quorumOf(members.length),
+    leadingTerm: Math.max(0, ...terms),
+  };
+}
+
+export interface PartLook {
+  /** Working is plain, standby gray, starting dashed, failing red, and off dark. */
+  readonly tone: 'working' | 'standby' | 'starting' | 'failing' | 'off';
+  readonly text: Sentence;
+}
+
+export function partLook(
+  process: ProcessRecord | undefined,
+  on: boolean,
+  etcd: EtcdFacts,
+): PartLook {
+  const look = processLook(process, on);
+  const part = process && chipProgram(process);
+  const as = (tone: PartLook['tone'], text: Sentence) => ({ tone, text });
+  if (look === 'noPower') return as('off', texts.off());
+  if (look === 'absent') return as('starting', texts.absent());
+  if (look === 'exited') return as('failing', texts.exited({ code: process?.exitCode ?? 0 }));
+  if (look === 'frozen' || look === 'refusing') return as('failing', texts[look]());
+  if (look === 'standby') return as('standby', texts.standby());
+  if (process?.hasStaleRules === true) return as('failing', texts.staleRules());
+  if (etcd.lacksMajority) {
+    if (part === 'etcd') return as('failing', texts.noMajority());
+    return part === 'kube-apiserver'
+      ? as('failing', texts.noEtcd())
+      : as('standby', texts.cannotWrite());
+  }
+
+  const raft = process?.raft;
+  if (raft?.role === 'leader' && raft.term < etcd.leadingTerm)
+    return as('failing', texts.deposed());
+  if (look === 'starting')
+    return as('starting', raft?.leader === '' ? texts.noLeader() : texts.starting());
+  return as('working', look === 'leads' ? texts.active() : texts.working());
+}

@@ -1,0 +1,77 @@
+// The map's own words.
+import { defineTexts } from '#actions/text.ts';
+
+export const headings = defineTexts('map.row', {
+  etcd: { en: 'etcd', ko: 'etcd' },
+  api: { en: 'API', ko: 'API' },
+  loops: { en: 'Control loops', ko: '컨트롤 루프' },
+  system: { en: 'System', ko: '시스템' },
+  unowned: { en: 'No owner', ko: '소유자 없음' },
+  more: { en: '{{count}} more', ko: '{{count}}개 더' },
+  fewer: { en: 'Show fewer', ko: '접기' },
+  reserved: { en: 'Your app goes here', ko: '내 앱이 놓일 자리' },
+  visitors: { en: 'Visitors', ko: '방문자' },
+});
+
+export const notes = defineTexts('map.note', {
+  member: { en: '1 member', ko: '멤버 1개' },
+  quorum: { en: '{{up}} of {{all}}, quorum {{quorum}}', ko: '{{up}}/{{all}}, 쿼럼 {{quorum}}' },
+  noQuorum: { en: '{{up}} of {{all}}, no quorum', ko: '{{up}}/{{all}}, 쿼럼 상실' },
+  noLeader: { en: '{{up}} of {{all}}, no leader', ko: '{{up}}/{{all}}, 리더 없음' },
+  serving: { en: '{{up}} of {{all}} serving', ko: '{{up}}/{{all}} 처리 중' },
+  noEtcd: { en: "can't reach etcd", ko: 'etcd 응답 없음' },
+  activeOn: { en: 'active on {{machines}}', ko: '{{machines}}에서 활성' },
+  noneActive: { en: 'none active', ko: '활성 없음' },
+  allSucceed: { en: 'all succeed', ko: '모두 성공' },
+  someFail: { en: '{{percent}}% fail', ko: '{{percent}}% 실패' },
+  allFail: { en: 'all fail', ko: '모두 실패' },
+  systemPods: {
+    en: { one: '1 system pod', other: '{{count}} system pods' },
+    ko: '시스템 파드 {{count}}개',
+  },
+  withDns: { en: 'CoreDNS + {{count}}', ko: 'CoreDNS + {{count}}' },
+  asNode: { en: 'as a node', ko: '노드 역할' },
+  workers: { en: '{{count}} more', ko: '{{count}}대 더' },
+  manages: { en: 'manages the workers', ko: '워커 노드를 관리해요' },
+  services: { en: '{{count}} Services', ko: '서비스 {{count}}개' },
+  noEndpoints: { en: 'no endpoints', ko: '엔드포인트 없음' },
+  endpoints: { en: 'ready endpoints: {{count}}', ko: '준비된 엔드포인트 {{count}}개' },
+  old: { en: 'old revision', ko: '이전 리비전' },
+  balancer: { en: 'API load balancer', ko: 'API 로드 밸런서' },
+  shortBalancer: { en: 'load balancer', ko: '로드 밸런서' },
+  log: {
+    en: 'Log entry {{index}}, committed up to {{commit}}',
+    ko: '로그 {{index}}번, {{commit}}번까지 커밋됨',
+  },
+});
+
+export const roles = defineTexts('map.raft', {
+  leader: { en: 'leader', ko: '리더' },
+  follower: { en: 'follower', ko: '팔로워' },
+  'pre-candidate': { en: 'candidate', ko: '후보' },
+  candidate: { en: 'candidate', ko: '후보' },
+  learner: { en: 'learner', ko: '러너' },
+});
+
+/** What happens when a countdown ends. */
+export const countdowns = defineTexts('map.countdown', {
+  election: { en: 'election in {{time}}', ko: '{{time}} 뒤 선출' },
+  lease: { en: 'takeover in ~{{time}}', ko: '약 {{time}} 뒤 인계' },
+  'node-heartbeat': { en: 'NotReady in ~{{time}}', ko: '약 {{time}} 뒤 NotReady' },
+  toleration: { en: 'evict in {{time}}', ko: '{{time}} 뒤 축출' },
+  'restart-backoff': { en: 'restart in {{time}}', ko: '{{time}} 뒤 재시작' },
+  'pull-backoff': { en: 'retry in {{time}}', ko: '{{time}} 뒤 재시도' },
+  termination: { en: 'SIGKILL in {{time}}', ko: '{{time}} 뒤 SIGKILL' },
+});
+
+/** Why a call stopped. */
+export const failures = defineTexts('map.failure', {
+  'no-endpoints': { en: 'The Service has no endpoints', ko: '서비스에 엔드포인트가 없어요' },
+  dropped: { en: 'Dropped by policy {{policies}}', ko: '{{policies}} 정책이 차단했어요' },
+  'closed-port': {
+    en: 'Nothing listens on that port',
+    ko: '그 포트에서 수신하는 프로세스가 없어요',
+  },
+  unreachable: { en: 'No answer from {{machine}}', ko: '{{machine}}에서 응답이 없어요' },
+  http: { en: 'HTTP {{status}}', ko: 'HTTP {{status}}' },
+});

@@ -1,0 +1,261 @@
+// Plays generated runs as the page does, and compares what the map would draw with a replay's trace.
+import fc from 'fast-check';
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { Command } from '#actions/command.ts';
+import type { Run } from '#actions/run.ts';
+import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
+import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
+import type { Arrow } from '#scene/story/story.ts';
+import { LiveRun } from '#session/live-run.ts';
+import { openCluster } from '#session/open-cluster.ts';
+import { newRun } from '#session/opening.ts';
+import { RecordedRun } from '#session/recorded-run.ts';
+import { Driver } from '#session/testing/drive.ts';
+import type { WaitReport } from '#wire/waits.ts';
+import { SceneStore } from '../../store/scene-store.ts';
+import { edgeLook } from './connections.ts';
+import { layoutMap } from './layout.ts';
+import { rowsOf } from './rows.ts';
+
+const seeds = process.env['LONG_TESTS'] === '1' ? 40 : 3;
+
+const shell = (line: string): Command => ({ do: 'run', machine: 'laptop', line });
+
+interface Fault {
+  readonly machine: string;
+  readonly command: Command;
+}
+
+const off = (machine: string): Fault => ({ machine, command: { do: 'power', machine, on: false } });
+const cut = (machine: string): Fault => ({
+  machine,
+  command: {
+    do: 'fault',
+    name: `cut-${machine}`,
+    rule: { kind: 'cut', from: [machine], to: ['*'] },
+  },
+});
+
+const changes = [
+  shell('kubectl scale deployment web --replicas=5'),
+  shell('kubectl set image deployment/web nginx=nginx:1.28'),
+  shell('kubectl create deployment typo --image=nginx:1.99'),
+  shell('kubectl create deployment crash --image=busybox -- false'),
+  shell(
+    'kubectl run slow --image=busybox -- sleep 999; sleep 5; kubectl delete pod slow --wait=false',
+  ),
+  shell('kubectl drain w3-k8s --ignore-daemonsets --force'),
+];
+const faults = [
+  off('w1-k8s'),
+  off('m1-k8s'),
+  off('m2-k8s'),
+  cut('w2-k8s'),
+  cut('m1-k8s'),
+  off('load-balancer'),
+];
+
+const scenarios = fc.sample(
+  fc.record({
+    seed: fc.integer({ min: 1, max: 9999 }),
+    change: fc.constantFrom(...changes),
+    fault: fc.constantFrom(...faults),
+  }),
+  { seed: 59, numRuns: seeds },
+);
+
+const runOf = (seed: number): Run => ({
+  ...newRun('ha', seed),
+  inputs: [
+    {
+      atMs: 40_000,
+      command: shell(
+        'kubectl create deployment web --image=nginx:1.27 --replicas=3; kubectl expose deployment web --port=80',
+      ),
+    },
+    { atMs: 50_000, command: { do: 'traffic', name: 'web', target: 'web:80', ratePerSecond: 3 } },
+  ],
+});
+
+/** The whole trace of a run, and its reports, from a world without a scene or a player. */
+function replay(run: Run, untilMs: number) {
+  const recorded = new RecordedRun(openCluster, run);
+  const [events, reports]: [TraceEvent[], TraceEvent[]] = [[], []];
+  recorded.world.onTrace((event) => events.push(event));
+  recorded.world.onReport((report) => reports.push(report));
+  recorded.advance(untilMs);
+  return { events, reports, hash: recorded.world.hash };
+}
+
+/** A machine that runs a single program is drawn as one element. */
+function elementOf({ machine, process }: { machine: string; process: string }): string {
+  const isWholeMachine = ['laptop', 'load-balancer'].includes(machine) || process === 'registry';
+  return isWholeMachine ? `machine:${machine}` : `part:${machine}/${process}`;
+}
+
+/** Every `"from to"` pair of elements between which a message was sent. */
+function pairsOf(events: readonly TraceEvent[]): Set<string> {
+  const messages = events
+    .map(({ data }) => data as KernelEvent)
+    .filter((data) => data.type === 'net.message');
+
+  return new Set(messages.map(({ from, to }) => `${elementOf(from)} ${elementOf(to)}`));
+}
+
+/** Whether messages went from one end of the arrow to the other, directly or through the load balancer. */
+function wasSent({ from, to }: Arrow, pairs: ReadonlySet<string>): boolean {
+  const balancer = 'machine:load-balancer';
+  return (
+    pairs.has(`${from} ${to}`) ||
+    (pairs.has(`${from} ${balancer}`) && pairs.has(`${balancer} ${to}`))
+  );
+}
+
+/** Plays the change and then the fault in slow motion, and replays the same run without a page. */
+function play({ seed, change, fault }: (typeof scenarios)[number]) {
+  const driver = new Driver(openCluster);
+  driver.control({ control: 'start', run: runOf(seed), untilMs: 55_000, playing: true, speed: 1 });
+  driver.control({ control: 'motion', isSlow: true });
+
+  driver.command(change);
+  driver.pass(25_000);
+  driver.command(fault.command);
+  driver.pass(60_000);
+
+  driver.control({ control: 'catch-up' });
+  driver.control({ control: 'pause' });
+
+  const store = new SceneStore();
+  store.restart([...driver.scene.values()]);
+
+  const { state } = store;
+  const rows = rowsOf(state.pods.values(), state.objects.values());
+  const run = driver.query({ query: 'run' }) as Run;
+  return { driver, run, state, rows, ...replay(run, driver.frame.nowMs) };
+}
+
+describe.each(scenarios)('seed $seed', (scenario) => {
+  let played: ReturnType<typeof play>;
+  beforeAll(() => {
+    played = play(scenario);
+  }, 120_000);
+
+  it('has the history and the final scene of a run without slow motion', () => {
+    const { driver, run, hash } = played;
+    expect(driver.query({ query: 'hash' })).toBe(hash);
+
+    const plain = new LiveRun(openCluster, run);
+    plain.advance(driver.frame.nowMs);
+    expect(driver.scene).toEqual(
+      new Map([...plain.scene.store.records()].map((each) => [each.id, each])),
+    );
+  });
+
+  it('draws a dot only for a traced message or call', () => {
+    const { driver, events, reports } = played;
+    const byId = new Map(events.map((event) => [event.id, event.data as KernelEvent]));
+    const lookups = new Set(
+      reports.filter(({ data }) => data.type.startsWith('net.')).map(({ id }) => id),
+    );
+
+    expect(new Set(driver.dots.map(({ kind }) => kind))).toEqual(new Set(['message', 'call']));
+    for (const dot of driver.dots) {
+      const traced = byId.get(dot.event);
+      if (dot.kind === 'message')
+        expect(traced).toMatchObject({
+          type: 'net.message',
+          from: dot.from,
+          to: dot.to,
+          lost: dot.lost,
+        });
+      else if (dot.failure === undefined)
+        expect(traced).toMatchObject({
+          type: 'net.opened',
+          from: dot.from,
+          target: expect.stringContaining(`${dot.address}:`),
+        });
+      else if (!lookups.has(dot.event))
+        expect(traced?.type).toMatch(/^net\.(failed|unanswered|dropped)$/);
+    }
+  });
+
+  it('sends a token only between programs that exchanged messages', () => {
+    const pairs = pairsOf(played.events);
+    const arrows = played.driver.frames.flatMap(({ motion }) => motion?.hop?.arrows ?? []);
+
+    expect(arrows.length).toBeGreaterThan(0);
+    expect(arrows.filter((arrow) => !arrow.lost && !wasSent(arrow, pairs))).toEqual([]);
+  });
+
+  it('draws a stub for each ready endpoint, and no other', () => {
+    const slices = played.driver.query({
+      query: 'objects',
+      kinds: ['EndpointSlice'],
+    }) as EndpointSlice[];
+    const ready = slices
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .filter(({ conditions }) => conditions?.ready === true);
+    const stubs = played.rows.flatMap(({ lines }) =>
+      lines.flatMap(({ endpoints }) => [...endpoints]),
+    );
+
+    expect(stubs.sort()).toEqual(
+      ready.flatMap(({ targetRef }) => (targetRef ? `pod:${targetRef.uid}` : [])).sort(),
+    );
+  });
+
+  it('breaks the edges across the fault, and draws no unused edge as working', () => {
+    const { state, rows, events } = played;
+    const pairs = pairsOf(events);
+    const none = new Set<string>();
+    const layout = layoutMap(
+      {
+        machines: [...state.machines.values()],
+        rows,
+        detail: 'programs',
+        involvedMachines: [],
+        involvedPods: none,
+        timedPods: none,
+        mastersWithPods: none,
+        outside: [],
+        hasVisitors: true,
+        isManagedOpen: false,
+        showsAllRows: true,
+      },
+      { width: 880, height: 548 },
+    );
+
+    for (const edge of layout.edges) {
+      const ends = [edge.from, edge.to];
+      const [a, b] = ends.map(({ program, id, machine }) =>
+        program === undefined ? `machine:${machine}` : id,
+      );
+      const look = edgeLook(state, layout, edge).state;
+
+      const crossesFault =
+        ends.filter(({ machine }) => machine === scenario.fault.machine).length === 1;
+      if (crossesFault) expect(look, `${a} ${b}`).toBe('broken');
+      else if (look !== 'broken')
+        expect(pairs.has(`${a} ${b}`) || pairs.has(`${b} ${a}`), `${a} ${b}`).toBe(true);
+    }
+  });
+
+  it('counts down only to deadlines that a component reported', () => {
+    const started = played.reports.flatMap(({ machine, data }) => {
+      const report = data as WaitReport;
+      return report.type === 'wait.started'
+        ? `${machine} ${report.wait.subject} ${report.wait.untilMs}`
+        : [];
+    });
+    const drawn = played.driver.frames
+      .flatMap(({ diff }) => [...diff.added, ...diff.updated])
+      .filter((each) => each.table === 'wait');
+
+    expect(drawn.length).toBeGreaterThan(0);
+    expect(started).toEqual(
+      expect.arrayContaining(
+        drawn.map(({ machine, subject, untilMs }) => `${machine} ${subject} ${untilMs}`),
+      ),
+    );
+  });
+});
