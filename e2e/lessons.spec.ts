@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { tourId } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
 import { folders, readOrder } from '#lesson/testing/folders.ts';
 import { expect as soon, paintFlat, Terrarium, test } from './page.ts';
@@ -92,7 +93,8 @@ test.describe('played', { tag: '@lessons' }, () => {
       await playToEnd(shared);
       if (!course.includes(id))
         await expect(shared.page.locator('[data-result]')).toContainText(/\d/);
-      if (id === course[0]) {
+      if (id === tourId) await expect(shared.page.locator('[data-start-track]')).toHaveCount(3);
+      if (id === 'first-pod') {
         await expect(shared.page.locator('[data-key-terms]')).toContainText('desired state');
         await shared.disaster('worker-dies');
         await expect(

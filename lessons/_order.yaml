@@ -5,6 +5,13 @@ tracks:
     title: { en: Use it, ko: 사용하기 }
     about: { en: For people who deploy applications, ko: 애플리케이션을 배포하는 사람을 위한 과정 }
     chapters:
+      - id: tour
+        title: { en: 'A first look', ko: '먼저 둘러보기' }
+        outcome:
+          en: You can name the components of a cluster, and say what happens when one fails.
+          ko: 클러스터의 컴포넌트가 하는 일과 장애의 영향을 설명할 수 있어요.
+        picture: ['master: apiserver, etcd', 'w1: web', 'w2: web']
+        lessons: [tour]
       - id: from-zero
         title: { en: 'Start from zero', ko: '처음부터 시작하기' }
         outcome:

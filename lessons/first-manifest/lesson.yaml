@@ -14,8 +14,7 @@ steps:
     draws: machines
     ask: {options: [describe, logs, exec], answer: describe}
   - id: apply
-    picture: apps
-    holds: annotated
+    picture: machines
     lit: [Pod/web]
     manifest: pod.yaml
     checks:

@@ -3,7 +3,14 @@
 import { describe, expect, it } from 'vitest';
 import { detailAt } from './controls.ts';
 import { demoOf } from './demo.ts';
-import { gap, type Inline, type Lesson, type LessonStep, type StepProse } from './lesson.ts';
+import {
+  gap,
+  tourId,
+  type Inline,
+  type Lesson,
+  type LessonStep,
+  type StepProse,
+} from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { nowYou, pictureAt } from './staging.ts';
 import { filesOf, readOrder } from './testing/folders.ts';
@@ -77,9 +84,10 @@ describe.each(tracks)('the track $id', ({ id, lessons }) => {
   });
 
   it('asks about an earlier lesson at least every third lesson', () => {
-    const marks = lessons.map((lesson) =>
-      lesson.steps[0]?.id === 'recall' ? '|' : `${lesson.id} `,
-    );
+    // The tour is an overview, and its ideas all return in later lessons.
+    const marks = lessons
+      .filter((lesson) => lesson.id !== tourId)
+      .map((lesson) => (lesson.steps[0]?.id === 'recall' ? '|' : `${lesson.id} `));
     const stretches = marks.join('').split('|');
     expect(stretches.filter((ids) => ids.trim().split(' ').length > 2)).toEqual([]);
   });
@@ -90,8 +98,18 @@ it('asks for no command, flag or field before it has shown it', () => {
   expect(findUntaught(course.toReversed()), 'taken backwards').not.toEqual([]);
 });
 
-it('begins with one worker, and shows no program of Kubernetes in the first chapter', () => {
-  const ids = readOrder()[0]?.chapters[0]?.lessons ?? [];
+it('begins with a tour that needs no typing, on a map that grows', () => {
+  const tour = course[0] as Lesson;
+  expect(tour.id).toBe(tourId);
+  expect(tour.steps.filter((step) => mustBeTyped(tour, step))).toEqual([]);
+  expect(tour.steps.map((_, index) => pictureAt(tour.steps, index))).toEqual(
+    tour.steps.map(() => 'machines'),
+  );
+  expect([0, 1, 2].map((index) => detailAt(tour, index))).toEqual(['hosts', 'agents', 'programs']);
+});
+
+it('begins with one worker, and shows no program of Kubernetes in the chapter after the tour', () => {
+  const ids = readOrder()[0]?.chapters[1]?.lessons ?? [];
   const details = course
     .filter(({ id }) => ids.includes(id))
     .flatMap((lesson) => lesson.steps.map((_, index) => detailAt(lesson, index)));

@@ -1,5 +1,5 @@
 // The end of a lesson: a summary, one thing to try in the same cluster, and the key terms.
-import type { Lesson, LessonProse } from '#lesson/lesson.ts';
+import { tourId, type Lesson, type LessonProse } from '#lesson/lesson.ts';
 import { resultOf } from '#lesson/marks.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
@@ -8,7 +8,7 @@ import { Debrief } from './Debrief.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
 import css from './lesson.module.css';
 import { leaveLesson, startLesson } from './lesson-store.ts';
-import { lessonAfter } from '../../store/lesson-library.ts';
+import { lessonAfter, type Library } from '../../store/lesson-library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from './Prose.tsx';
 import { KeyTerms, Terms } from './Terms.tsx';
@@ -32,6 +32,7 @@ export function EndCard({
   const chapters = library?.tracks.flatMap((track) => track.chapters) ?? [];
   const endedChapter = chapters.find(({ lessons }) => lessons.at(-1) === lesson.id);
   const nextChapter = chapters.find(({ lessons }) => lessons[0] === after?.id);
+  const isTour = lesson.id === tourId;
   const next = isShared ? lesson : after;
   // The button only has room for the subject, without the subtitle after the colon.
   const title = after?.prose[language]?.title.split(': ')[0];
@@ -53,7 +54,8 @@ export function EndCard({
         <div className={css.idea}>
           <Prose blocks={prose.end.blocks} />
         </div>
-        {endedChapter !== undefined && (
+        {isTour && library !== undefined && <TrackChoice library={library} />}
+        {endedChapter !== undefined && !isTour && (
           <div className={css.chapterEnd} data-chapter-end={endedChapter.id}>
             <strong>{t('chapterEnds', { title: endedChapter.title[language] })}</strong>
             <p>{endedChapter.outcome[language]}</p>
@@ -108,5 +110,28 @@ export function EndCard({
         )}
       </footer>
     </>
+  );
+}
+
+/** Offers the first lesson of each track. */
+function TrackChoice({ library }: { readonly library: Library }) {
+  const page = usePage();
+  const { t } = useTranslation('lesson');
+  const language = useSettings((settings) => settings.language);
+  const start = (ids: readonly string[]) => {
+    const first = ids.find((id) => id !== tourId);
+    if (first !== undefined) page.errors.catch(startLesson(page, first));
+  };
+
+  return (
+    <div className={css.tracks}>
+      <strong>{t('chooseTrack')}</strong>
+      {library.tracks.map(({ id, title, about, lessons }) => (
+        <button key={id} type="button" onClick={() => start(lessons)} data-start-track={id}>
+          <b>{title[language]}</b>
+          {about[language]}
+        </button>
+      ))}
+    </div>
   );
 }
