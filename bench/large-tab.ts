@@ -1,12 +1,12 @@
-// Benchmarks 1,000 nodes in Chromium: startup, a rollout, and then panning while the cluster runs.
+// Benchmarks 1,000 nodes in Chromium: startup, a rollout, and then drawing while the cluster runs.
 import { execFileSync } from 'node:child_process';
 import type { Browser, Page } from '@playwright/test';
 import { buildOnce, launch, serve } from './browser.ts';
+import { watchFrames } from './map.ts';
 import { rolledOut, thenWait } from './page.ts';
 import { podsPerNode } from './size.ts';
 
 const nodes = 1000;
-const panFrames = 300;
 
 export async function measureLargeTab(): Promise<Record<string, number>> {
   buildOnce();
@@ -34,10 +34,10 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     const pods = nodes * podsPerNode;
     if (pods > 0) await rollOut(page, pods);
 
-    const panning = await pan(page);
+    const frames = await watchFrames(page, 5000);
     return {
       ...up,
-      ...panning,
+      tab1000NodesFramesPerSecond: frames.perSecond,
       tab1000NodesPods: pods,
       tab1000NodesMegabytes: (await tabUsage(browser)).megabytes,
     };
@@ -56,47 +56,6 @@ async function rollOut(page: Page, pods: number): Promise<void> {
   );
   await line.press('Enter');
   await rolledOut(page).waitFor();
-}
-
-/**
- * Drags the picture a little in every frame. Main-thread CPU time per frame is meaningful even on a
- * busy machine.
- */
-async function pan(page: Page): Promise<Record<string, number>> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Performance.enable');
-
-  const threadMs = async (): Promise<number> =>
-    1000 *
-    ((await devtools.send('Performance.getMetrics')).metrics.find(
-      ({ name }) => name === 'ThreadTime',
-    )?.value ?? NaN);
-  const beforeMs = await threadMs();
-  const tookMs = await page
-    .locator('[data-thing="machine:w1-k8s"]')
-    .evaluate(async (cell, frames) => {
-      const { x, y } = cell.getBoundingClientRect();
-      const mouse = (type: string, moved: number) =>
-        cell.dispatchEvent(
-          new MouseEvent(type, { bubbles: true, view: window, clientX: x + moved, clientY: y }),
-        );
-      const began = performance.now();
-      mouse('mousedown', 0);
-      for (let frame = 0; frame < frames; frame++) {
-        mouse('mousemove', frame % 100);
-        await new Promise(requestAnimationFrame);
-      }
-
-      if (cell.getBoundingClientRect().x < x + 50)
-        throw new Error('the picture did not follow the mouse');
-      mouse('mouseup', 0);
-      return performance.now() - began;
-    }, panFrames);
-
-  return {
-    tab1000NodesFramesPerSecond: (1000 * panFrames) / tookMs,
-    tab1000NodesCpuMsPerFrame: ((await threadMs()) - beforeMs) / panFrames,
-  };
 }
 
 /** CPU time and resident memory of the tab's process, which includes the worker. */

@@ -18,6 +18,7 @@ import { measureRollout } from './rollout.ts';
 import { measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
 import { measureTutorial } from './tutorial.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
+import { measureMap } from './map.ts';
 import { measureLargeTab } from './large-tab.ts';
 import { measurePageMemory, measureServerMemory, measureUndo } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
@@ -172,17 +173,24 @@ export const measurements: readonly Measurement[] = [
   },
   {
     name: 'tab',
-    what: '1,000 nodes in Chromium, a rollout on them (BENCH_PODS_PER_NODE, default 1), then panning',
-    figures: [
-      'UsableMs',
-      'UpMs',
-      'UpCpuMs',
-      'FramesPerSecond',
-      'CpuMsPerFrame',
-      'Pods',
-      'Megabytes',
-    ].map((each) => `tab1000Nodes${each}`),
+    what: '1,000 nodes in Chromium, a rollout on them (BENCH_PODS_PER_NODE, default 1), then drawing',
+    figures: ['UsableMs', 'UpMs', 'UpCpuMs', 'FramesPerSecond', 'Pods', 'Megabytes'].map(
+      (each) => `tab1000Nodes${each}`,
+    ),
     measure: measureLargeTab,
+  },
+  {
+    name: 'map',
+    what: 'the live map at rest, paused, and in slow motion with 10 nodes and 100 pods',
+    figures: [
+      'IdlePercent',
+      'PausedPercent',
+      'IdleFramesPerSecond',
+      'FirstTokenMs',
+      'SlowMotionFramesPerSecond',
+      'LongestTaskMs',
+    ].map((each) => `map${each}`),
+    measure: measureMap,
   },
   {
     name: 'scheduler',

@@ -56,6 +56,8 @@ export async function open(browser: Browser, url: string, slowdown: number): Pro
 async function firstMinute(page: Page): Promise<number> {
   await watchBlocks(page);
   await page.locator('[data-choice="apply"]').click();
+  await page.locator('[data-conclusion]').waitFor({ timeout: limitMs });
+  await page.locator('[data-watch-story]').click();
   for (let presses = 0; ; presses++) {
     await page.waitForTimeout(600);
     if ((await page.locator('[data-story-end]').count()) > 0) break;
@@ -93,7 +95,7 @@ async function rollout(page: Page) {
     blocks: (window as unknown as Seen).blocks,
     paints: (window as unknown as Seen).paints,
   }));
-  const drawn = await page.evaluate(() => document.querySelector('canvas') !== null);
+  const drawn = await page.evaluate(() => document.querySelector('[data-pods]') !== null);
   if (!drawn || paints < 10)
     throw new Error(`the page was not drawn during the rollout: ${paints} paints`);
   // The browser reports only tasks of 50 ms or more.
