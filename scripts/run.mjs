@@ -29,6 +29,8 @@ await build({
   platform: 'node',
   target: 'node20',
   packages: 'external',
+  // Node can't find the named exports of this package's CommonJS build.
+  alias: { gifenc: './node_modules/gifenc/dist/gifenc.esm.js' },
   sourcemap: 'inline',
   logLevel: 'error',
 });
