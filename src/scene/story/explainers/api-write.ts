@@ -214,6 +214,11 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
         .slice(0, 3)
         .map((each) => arrow(leader, each, 'append')),
     };
+
+  // The member that took the request answers it, whether or not it's the leader.
+  const answering = ofType(events, 'etcd.proposed')
+    .slice(0, 1)
+    .map(({ machine }) => componentElementId(machine, 'etcd'));
   // Watchers are notified shortly after the write.
   const notified = story
     .at({ atMs: write.atMs + 1 })
@@ -224,7 +229,7 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
     at: notified === undefined ? write : instantOf(notified),
     sentence: texts.stores({ revision }),
     about: texts.aboutWatch(),
-    arrows: [arrow(leader, server, `revision ${revision}`)],
+    arrows: answering.map((member) => arrow(member, server, `revision ${revision}`)),
   };
 }
 
