@@ -25,8 +25,8 @@ const texts = defineTexts('explain.traffic', {
     ko: '일부 요청이 실패해요. {{service}}의 엔드포인트 {{total}}개 중 {{dead}}개가 연결되지 않는 {{nodes, and}}에 있어요.',
   },
   unanswered: {
-    en: "Some requests fail: they're sent to {{node}}, which doesn't answer.",
-    ko: '일부 요청이 실패해요. 요청이 {{node}}에 전달되지만 응답이 없어요.',
+    en: "Some requests fail: they're sent to {{nodes}}, which doesn't answer.",
+    ko: '일부 요청이 실패해요. 요청이 {{nodes}}에 전달되지만 응답이 없어요.',
   },
   aboutStale: {
     en: "A Service doesn't check its **endpoints**. It sends traffic to a pod for as long as it's listed as Ready.",
@@ -126,7 +126,7 @@ function describeUnreachable({ call, snapshot, service }: Failure, machine: stri
 
   if (service === undefined || !dead.includes(machine))
     return {
-      sentence: texts.unanswered({ node }),
+      sentence: texts.unanswered({ nodes: node }),
       outageCause: { text: causes.unanswered, name: node },
       closeUp: pathOf(call),
       highlighted: [visitors, machineElementId(machine)],
@@ -222,7 +222,8 @@ export const traffic = defineExplainer({
   name: 'traffic',
   on: ['traffic'],
   beat: 'traffic',
-  key: ({ data: { state, call } }) => (call === undefined ? state : placeOf(call)),
+  key: ({ data: { state, call, isAdditional } }) =>
+    call !== undefined && isAdditional === true ? `${state}-${placeOf(call)}` : state,
   *explain([effect], story) {
     const { state, target, error, call, isAdditional = false } = effect.data;
     const entrance = story.at(justBefore(story.root)).application().serviceNamed(target);
