@@ -53,7 +53,8 @@ describe('slow motion', () => {
     ]);
     expect(firstSeen.get('controllers')).toEqual([]);
     expect(firstSeen.get('scheduler')).toEqual(['pending']);
-    expect(firstSeen.get('kubelet')).toEqual(['creating']);
+    // The first pod's kubelet may be notified before the last pod is bound.
+    expect(firstSeen.get('kubelet')?.filter((mark) => mark !== 'pending')).toEqual(['creating']);
     expect([marksOf(driver), driver.frame.slowedMs]).toEqual([
       ['ready', 'ready', 'ready'],
       undefined,
@@ -188,7 +189,7 @@ describe('dots', () => {
     const calls = driver.dots.flatMap((dot) =>
       dot.kind === 'call' ? `${dot.depth} ${dot.service}` : [],
     );
-    expect(calls.slice(0, 3).sort()).toEqual(['0 shop/web', '1 shop/cart', '1 shop/catalog']);
+    expect([...new Set(calls)].sort()).toEqual(['0 shop/web', '1 shop/cart', '1 shop/catalog']);
     expect(driver.dots.some((dot) => dot.kind === 'message' && dot.note.includes('/leases/'))).toBe(
       true,
     );
