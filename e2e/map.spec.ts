@@ -63,9 +63,7 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
   const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');
   await terrarium.press('page:time.pause');
   await page.locator('[data-power="w1-k8s"]').press('Enter');
-  await expect(page.locator('[data-machine="w1-k8s"] [data-countdown]')).toContainText(
-    'NotReady in',
-  );
+  await expect(page.locator('[data-badge="w1-k8s"] [data-countdown]')).toContainText('NotReady in');
   await expect(page.locator('[data-edge="part:w1-k8s/kubelet hub"]')).toHaveAttribute(
     'data-connection',
     'broken',

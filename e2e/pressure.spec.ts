@@ -8,12 +8,15 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
 }) => {
   const { page } = terrarium;
   const item = (name: string) => page.getByRole('menuitem', { name }).first();
+  // A state that doesn't fit beside the machine's name moves to its badge.
+  const stateOf = (name: string) =>
+    page.locator(`[data-machine="${name}"], [data-badge="${name}"]`).filter({ hasText: 'low ' });
   await terrarium.open();
   await terrarium.speed(10);
 
   await terrarium.machine('w2-k8s').click({ button: 'right' });
   await item('uses up its memory').click();
-  await expect(page.locator('[data-machine="w2-k8s"]')).toContainText('low memory');
+  await expect(stateOf('w2-k8s')).toContainText('low memory');
   await terrarium.pods('failing', 'default/greedy-1').click();
   await expect(page.locator('[data-reason]')).toContainText('The kubelet on w2-k8s evicted it');
   await expect(page.getByText(/^Evicted The node was low on resource: memory/)).toBeVisible();
@@ -28,7 +31,7 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item('Nearly fill it').click();
-  await expect(page.locator('[data-machine="w1-k8s"]')).toContainText('low disk');
+  await expect(stateOf('w1-k8s')).toContainText('low disk');
   await terrarium.explain();
   expect(await terrarium.readStory()).toContain('The kubelet on w1 reports DiskPressure.');
 });

@@ -82,7 +82,10 @@ export function Component({ machine, program, width, height }: ComponentProps) {
   const { tone, text } = partLook(process, on, etcd);
   const name = isControlPlane ? word(`part.${program}`) : program;
   const hasMark = tone === 'failing' || wait !== undefined || program === 'etcd';
-  const label = [name, shortNames[program]].find(
+  // The row's heading already says etcd, so a tile with room for one word names the leader.
+  const isNarrowLeader =
+    process?.raft?.role === 'leader' && tone === 'working' && width < 104 && height >= 40;
+  const label = [isNarrowLeader ? say(roles.leader()) : undefined, name, shortNames[program]].find(
     (each) => each !== undefined && textWidth(each) * 0.93 + (hasMark ? 22 : 0) <= width,
   );
 

@@ -1,7 +1,7 @@
 // A machine's box: its name, any abnormal state, its power button, and on a node the runtime that
 // holds its pods. A powered-off machine is dark, and is never removed.
 import { memo } from 'react';
-import type { Node, NodeProps } from '@xyflow/react';
+import { ViewportPortal, type Node, type NodeProps } from '@xyflow/react';
 import { Check, Database, Minus, Power } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { MachineRecord } from '#scene/records.ts';
@@ -88,7 +88,6 @@ function MachineBox({ machine, box }: BoxProps) {
       data-cut-off={isCutOff}
       data-light={light}
       data-chosen={isChosen}
-      data-at-top={box.y === 0 || undefined}
       style={sizes as React.CSSProperties}
     >
       {isSecondBox ? (
@@ -116,12 +115,16 @@ function MachineBox({ machine, box }: BoxProps) {
             {fitsStatus && <small data-tone={tag?.tone}>{status}</small>}
           </button>
           {wait !== undefined && (
-            <Countdown wait={wait} isBrief={box.w < 140} className={css.badge} />
+            <OverEdges box={box} machine={name}>
+              <Countdown wait={wait} isBrief={box.w < 140} className={css.badge} />
+            </OverEdges>
           )}
           {wait === undefined && tag !== undefined && !fitsStatus && (
-            <span className={css.badge} data-tone={tag.tone} title={status}>
-              {status}
-            </span>
+            <OverEdges box={box} machine={name}>
+              <span className={css.badge} data-tone={tag.tone} title={status}>
+                {status}
+              </span>
+            </OverEdges>
           )}
           {box.w >= 64 && <Corner machine={machine} />}
         </>
@@ -133,6 +136,29 @@ function MachineBox({ machine, box }: BoxProps) {
         </p>
       )}
     </div>
+  );
+}
+
+interface OverEdgesProps extends Pick<BoxProps, 'box'> {
+  readonly machine: string;
+  readonly children: React.ReactNode;
+}
+
+/** A box lies below the edges, which would run through its badge. */
+function OverEdges({ box, machine, children }: OverEdgesProps) {
+  // There is no room above the first row of machines.
+  const top = box.y === 0 ? box.h - 6 : box.y - 13;
+
+  return (
+    <ViewportPortal>
+      <div
+        className={css.badgePlace}
+        style={{ left: box.x, top, width: box.w }}
+        data-badge={machine}
+      >
+        {children}
+      </div>
+    </ViewportPortal>
   );
 }
 
