@@ -234,7 +234,10 @@ describe('waits under random faults', () => {
       if (report.outcome !== 'expired' || untilMs === undefined) return;
 
       expired++;
-      if (event.atMs < untilMs) broken.add(`${key} expires early`);
+
+      // The clock counts whole microseconds, and a sum of milliseconds has rounding errors below that.
+      const earlyUs = Math.round((untilMs - event.atMs) * 1000);
+      if (earlyUs > 0) broken.add(`${key} expires ${earlyUs} µs early`);
     });
 
     cluster.act(shell(pods), 15_000);
