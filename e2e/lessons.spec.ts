@@ -247,6 +247,20 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-check="blog"]')).toHaveAttribute('data-state', 'red');
   });
 
+  test('a command on a node shows that node’s terminal until the next step @long', async ({
+    terrarium,
+  }) => {
+    const { page } = terrarium;
+    const shownTab = page.locator('[data-terminal] [aria-pressed="true"]').first();
+    await terrarium.open('?lesson=no-split-brain&step=3');
+    await page.locator('[data-step="alone"]').waitFor();
+    await page.locator('[data-show-me]').click();
+    await expect(shownTab).toHaveText(/^m\d-k8s/);
+
+    await taken(page, 'no-split-brain').locator('[data-next]:enabled').click();
+    await expect(shownTab).toHaveText(/^laptop/);
+  });
+
   test('the first picture has one worker, and the others come with their lesson', async ({
     terrarium,
   }) => {

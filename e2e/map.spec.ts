@@ -34,7 +34,7 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
   const tokens = await record(page, '[data-token]', 'data-token');
   await page.locator('[data-choice="apply"]').click();
   await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
-  await expect(page.locator('[data-workload="default/hello"]')).toContainText('3/3');
+  await expect(page.locator('[data-workload="default/hello"]')).toContainText(/^hello3\/3/);
 
   // A busy machine can drop the frames of a hop. slow-motion.test.ts checks that all are sent.
   const order = ['etcd', 'kube-controller-manager', 'kube-scheduler', 'kubelet'];
@@ -57,6 +57,8 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
 }) => {
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
+
+  await expect(page.locator('[data-workload="shop/web"]')).toContainText('shop/web');
 
   const failures = await record(page, '[data-failure]', 'data-failure');
   const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');
@@ -109,6 +111,23 @@ test('an impatient user loses no key, and the map ends in the true state', async
   await expect(page.locator('[data-row="etcd"]')).toContainText('1 of 3, no quorum');
   await expect(page.locator('[data-workload="default/rush"]')).toContainText('/2');
   await expect(page.locator('[data-workload="default/regret"]')).toHaveCount(0);
+});
+
+test('a failure in the caption gives way to the recovery that follows it @long', async ({
+  terrarium,
+  page,
+}) => {
+  // Beside a lesson's card, the caption tells how the latest change ended.
+  await terrarium.open('?lesson=worker-dies');
+  await terrarium.up(['w1-k8s']);
+  await terrarium.speed(10);
+
+  const captions = await record(page, '[data-caption] p[title]', 'title');
+  const failsAtFirst = `"test \\$(date +%s) -gt $(($(date +%s) + 100)) && sleep 9999"`;
+  await terrarium.type(`kubectl run late --image=busybox -- sh -c ${failsAtFirst}`);
+  await expect.poll(captions, { timeout: 40_000 }).toContain('late keeps crashing');
+
+  await expect.poll(captions, { timeout: 40_000 }).toContain('Pod default/late is ready now.');
 });
 
 test('YAML that is refused opens beside its error, and nothing is lost', async ({
