@@ -95,6 +95,19 @@ describe('waits', () => {
     expect(cluster.pass(10_000).reasons).toEqual([]);
   });
 
+  it("keeps a worker's deadline when the same check marks another worker NotReady", () => {
+    const cluster = new Watched('ha', 1163).pass(15_000).act(power('w1-k8s'), 8000);
+    cluster.act(power('w2-k8s'), 30_000);
+
+    const wait = cluster.records('wait').find(({ subject }) => subject === 'w2-k8s');
+    const readyOfW2 = () => cluster.records('node').find(({ name }) => name === 'w2-k8s')?.ready;
+    cluster.pass((wait?.untilMs ?? 0) - cluster.live.nowMs - 1000);
+    expect(readyOfW2()).toBe('True');
+
+    cluster.pass(2000);
+    expect(readyOfW2()).toBe('Unknown');
+  });
+
   it.each([20_000, 90_000])('is canceled when the worker is back after %i ms', (offMs) => {
     const cluster = new Watched('default').act(
       shell('kubectl create deployment web --image=nginx --replicas=3'),

@@ -81,6 +81,8 @@ export function startNodeLifecycleController(context: ControllerContext): void {
   let checkedMs = context.nowMs();
 
   function* monitor(): Task<void> {
+    // Upstream checks the nodes in parallel, so a write for one doesn't make another look older.
+    const checkMs = context.nowMs();
     const all = nodes.list();
     const names = new Set(all.map(({ metadata }) => metadata.name));
     for (const name of known) {
@@ -109,7 +111,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
         eviction.enter(node);
       }
 
-      yield* monitorOne(node);
+      yield* monitorOne(node, checkMs);
     }
 
     // When a full disruption is over, every node gets a new grace period.
@@ -142,13 +144,16 @@ export function startNodeLifecycleController(context: ControllerContext): void {
     const isLost = findCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
     if (isLost || silentMs > graceOf(node)) return;
 
-    const checksLeft = Math.floor((graceOf(node) - silentMs) / periodMs) + 1;
-    const untilMs = checkMs + checksLeft * periodMs;
+    // A check can fall exactly on the end of the grace period, so round its time as the clock does.
+    const checksLeft = Math.round((graceOf(node) - silentMs) / periodMs);
+    const nearestMs = Math.round((checkMs + checksLeft * periodMs) * 1000) / 1000;
+    const untilMs = nearestMs - heardMs > graceOf(node) ? nearestMs : nearestMs + periodMs;
+
     const isRoutine = silentMs < lateHeartbeatMs;
     startWait(context.host, { reason: 'node-heartbeat', subject, sinceMs, untilMs, isRoutine });
   }
 
-  function* monitorOne(node: Node): Task<void> {
+  function* monitorOne(node: Node, checkMs: number): Task<void> {
     const { name } = node.metadata;
     const observed = observeHealth(
       health.get(name),
@@ -159,7 +164,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
     health.set(name, observed);
 
     const ready = findCondition(node.status?.conditions, 'Ready');
-    const silentMs = context.nowMs() - observed.probeMs;
+    const silentMs = checkMs - observed.probeMs;
     let current = node;
     if (silentMs > graceOf(node)) {
       endWait(context.host, { reason: 'node-heartbeat', subject: name }, 'expired');
