@@ -5,13 +5,15 @@ import { FailedRequests } from './causes/failed-requests.ts';
 import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
-import { Application } from './view/application.ts';
+import type { FolderReport } from '#programs/node/kubelet/events.ts';
+import { Application, isSystemNamespace } from './view/application.ts';
 import { catalogAt, refOf } from './view/catalog.ts';
 import { Observations } from './view/observations.ts';
 import { Infrastructure } from './view/infrastructure.ts';
 import { ReducerContext } from './history/reducer-context.ts';
 import { reduceCloud } from './history/reducers/cloud.ts';
 import { StoreReducer } from './history/reducers/etcd.ts';
+import { FolderReducer } from './history/reducers/folders.ts';
 import { reduceKernel, newProcess, WireReducer } from './history/reducers/kernel.ts';
 import {
   reduceApiserver,
@@ -89,6 +91,7 @@ export class Scene {
   private readonly context: ReducerContext;
   private readonly wires = new WireReducer();
   private readonly waits = new WaitReducer();
+  private readonly folders = new FolderReducer();
   private readonly proxyRules = new ProxyRulesReducer();
   private readonly stored: StoreReducer;
   private readonly revisions = new Revisions();
@@ -160,7 +163,7 @@ export class Scene {
     this.effects.seeLostRequest(data, call);
   }
 
-  /** Handles a report: a wait, a queued call, or a DNS query or lookup that got no answer. */
+  /** Handles a report: a wait, a folder, a queued call, or a DNS query or lookup that got no answer. */
   seeReport(report: TraceEvent): void {
     const { type } = report.data;
     if (type === 'wait.held') return this.effects.seeHold(report, report.data as HoldReport);
@@ -173,7 +176,13 @@ export class Scene {
 
     this.context.nowMs = report.atMs;
     this.context.event = 0;
-    this.waits.see(this.context, report);
+    if (sourceOf(type) === 'folder') this.seeFolder(report.machine, report.data as FolderReport);
+    else this.waits.see(this.context, report);
+  }
+
+  private seeFolder(machine: string, report: FolderReport): void {
+    if (report.type === 'folder.mounted' && isSystemNamespace(report.user.namespace)) return;
+    this.folders.seeReport(this.context, machine, report);
   }
 
   private collect(event: TraceEvent): void {
@@ -257,6 +266,10 @@ export class Scene {
       case 'fault':
         reduceKernel(context, this.wires, event);
         this.waits.machineChanged(context, event.machine);
+        this.folders.see(context, event);
+        break;
+      case 'local-path':
+        this.folders.see(context, event);
         break;
       case 'kube-proxy':
         this.proxyRules.seeRules(context, event);
@@ -278,6 +291,7 @@ export class Scene {
         break;
       case 'kubelet':
         reduceKubelet(context, event);
+        this.folders.see(context, event);
         break;
       case 'cloud':
         reduceCloud(context, event);

@@ -19,6 +19,7 @@ import type { SchedulerEvent } from '#programs/control-plane/kube-scheduler/even
 import type { KubectlEvent } from '#programs/tools/kubectl/events.ts';
 import type { KubeletEvent } from '#programs/node/kubelet/events.ts';
 import type { LoadBalancerEvent } from '#programs/outside/load-balancer/events.ts';
+import type { LocalPathProvisionerEvent } from '#programs/addons/local-path-provisioner/events.ts';
 import type { ShellEvent } from '#programs/tools/shell/events.ts';
 import type { TrafficEvent } from '#programs/outside/traffic/events.ts';
 import { parseKey } from './reducers/stored-object.ts';
@@ -43,6 +44,7 @@ export type TracedEvent =
   | ContainerdEvent
   | CorednsEvent
   | EtcdEvent
+  | LocalPathProvisionerEvent
   | GatewayEvent
   | HelmEvent
   | IngressEvent

@@ -2,6 +2,7 @@
 // only, and they are all that the page reads.
 import type { FaultRule } from '#kernel/world.ts';
 import type { TrafficClass } from '#kernel/host.ts';
+import type { FolderUser } from '#programs/node/kubelet/events.ts';
 import type { Wait } from '#wire/waits.ts';
 
 /** A simulated machine. If it has joined the cluster, it also has a `NodeRecord`. */
@@ -223,6 +224,21 @@ export interface WaitRecord extends Wait {
   readonly process: string;
 }
 
+/**
+ * The folder of a hostPath or local volume, with the pod that last mounted it. The cluster's own
+ * pods are left out.
+ */
+export interface FolderRecord extends FolderUser {
+  readonly table: 'folder';
+  /** `folder:<node>:<path>` */
+  readonly id: string;
+  readonly node: string;
+  readonly path: string;
+  /** Whether it contained a file when it was last mounted or unmounted. */
+  readonly hasData: boolean;
+  readonly isMounted: boolean;
+}
+
 /** Any record. `table` is its type, and `id` is unique across all tables. */
 export type SceneRecord =
   | MachineRecord
@@ -233,7 +249,8 @@ export type SceneRecord =
   | WireRecord
   | FaultRecord
   | TrafficRecord
-  | WaitRecord;
+  | WaitRecord
+  | FolderRecord;
 
 /** A change to the displayed scene. `updated` holds the new values. */
 export interface SceneDiff {

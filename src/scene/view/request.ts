@@ -72,6 +72,7 @@ export function requestOf(
       ? resource === 'pods'
       : record.table === 'object' && record.resource === resource) &&
     'namespace' in record &&
+    'name' in record &&
     record.namespace === data.namespace &&
     record.name === data.name;
   const applied = isApply && ([...store.records()].some(isIt) ? 'update' : 'create');

@@ -5,6 +5,7 @@
 // (decision 710).
 import type {
   FaultRecord,
+  FolderRecord,
   MachineRecord,
   NodeRecord,
   ObjectRecord,
@@ -40,6 +41,7 @@ export interface SceneState {
   readonly faults: ReadonlyMap<string, FaultRecord>;
   readonly traffic: ReadonlyMap<string, TrafficRecord>;
   readonly waits: ReadonlyMap<string, WaitRecord>;
+  readonly folders: ReadonlyMap<string, FolderRecord>;
   /** Incremented on each restart. Anything derived from an earlier epoch is stale. */
   readonly epoch: number;
 }
@@ -62,6 +64,7 @@ const emptyScene = (epoch: number): SceneState => ({
   faults: new Map(),
   traffic: new Map(),
   waits: new Map(),
+  folders: new Map(),
 });
 
 /** Whether the map draws the pod as a component of its machine, like etcd or kube-proxy. */
@@ -78,6 +81,7 @@ const tableNames = {
   fault: 'faults',
   traffic: 'traffic',
   wait: 'waits',
+  folder: 'folders',
 } as const;
 const keyOf = (record: SceneRecord) =>
   record.table === 'machine' || record.table === 'node' ? record.name : record.id;

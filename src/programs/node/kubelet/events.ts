@@ -176,3 +176,28 @@ export interface ContainerUsage {
   readonly cpuMilli: number;
   readonly memoryBytes: number;
 }
+
+/**
+ * A report about the folder of a hostPath or local volume. `hasData` says whether it contains a
+ * file at this moment.
+ */
+export type FolderReport = {
+  readonly node: string;
+  readonly path: string;
+  readonly hasData: boolean;
+} & (
+  | { readonly type: 'folder.mounted'; readonly user: FolderUser }
+  /** `isShared`: another pod still has it mounted. */
+  | { readonly type: 'folder.unmounted'; readonly isShared: boolean }
+);
+
+/** The pod that mounted a folder. */
+export interface FolderUser {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly owner: { readonly kind: string; readonly name: string; readonly uid: string } | null;
+  /** The volume's name in the pod's spec. */
+  readonly volume: string;
+  /** The PersistentVolumeClaim, or null if the pod's spec names the path itself. */
+  readonly claim: string | null;
+}

@@ -28,6 +28,7 @@ import type { KubeletEvent } from './events.ts';
 import { isOnDisk, prepareHostPath } from './host-path.ts';
 import { hostsFileOf } from './hosts-file.ts';
 import type { KubeletContext } from './context.ts';
+import { NodeFolders } from './node-folders.ts';
 import { referencesOf } from './object-cache.ts';
 import { mapSteps, MountError, ProjectedFiles } from './projected-files.ts';
 import { podKey } from './types.ts';
@@ -52,6 +53,7 @@ export class PodVolumes {
   readonly #folders = new Map<string, string>();
   readonly #files = new Set<string>();
   readonly #projected: ProjectedFiles;
+  readonly #nodeFolders: NodeFolders;
   /** Keyed by claim. Set only for pods with a disk. */
   #expanders: Map<string, TaskHandle> | undefined;
   /** Keyed by folder. Set only for pods with NFS. */
@@ -64,6 +66,7 @@ export class PodVolumes {
     this.#host = kubelet.host;
     this.#uid = uid;
     this.#projected = new ProjectedFiles(kubelet);
+    this.#nodeFolders = new NodeFolders(kubelet);
   }
 
   /** When the volumes must be mounted again to renew a service account token. */
@@ -142,6 +145,9 @@ export class PodVolumes {
   }
 
   unmount(): void {
+    this.#nodeFolders.unmounted(() =>
+      [...this.#kubelet.workers.values()].map(({ volumes }) => volumes.#nodeFolders),
+    );
     this.#nfsMounts?.forEach(({ task }, folder) => {
       task.cancel();
       this.#host.disk.remove(folder);
@@ -285,6 +291,7 @@ export class PodVolumes {
 
     if (volume.hostPath !== undefined) {
       prepareHostPath(this.#host.disk, volume.hostPath);
+      this.#nodeFolders.mounted(pod, volume.name, null, volume.hostPath.path);
       return volume.hostPath.path;
     }
 
@@ -439,7 +446,8 @@ export class PodVolumes {
     const volume = yield* this.#findVolume(pod.metadata.namespace ?? 'default', claimName);
     requireFittingMode(pod, source.name, volume);
 
-    const isNew = !this.#folders.has(source.name);
+    const nameInPod = source.name;
+    const isNew = !this.#folders.has(nameInPod);
     const { name } = volume.metadata;
     source.name = name;
 
@@ -454,12 +462,17 @@ export class PodVolumes {
     }
 
     if (csi !== undefined) return yield* this.#mountDisk(pod, claimName, volume, csi);
-    if (local === undefined)
-      return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
-    if (!isOnDisk(this.#host.disk, local.path))
-      throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
-    if (isNew) this.#handToGroup(pod, name, local.path);
-    return local.path;
+
+    const path = (local ?? hostPath)?.path;
+    if (path === undefined)
+      return yield* this.#mountOne(pod, { name, ...definedFields({ nfs }) }, source);
+
+    if (hostPath !== undefined) prepareHostPath(this.#host.disk, hostPath);
+    else if (!isOnDisk(this.#host.disk, path))
+      throw new MountError(`path "${path}" does not exist`, 'NewMounter initialization');
+    else if (isNew) this.#handToGroup(pod, name, path);
+    this.#nodeFolders.mounted(pod, nameInPod, claimName, path);
+    return path;
   }
 
   /** Returns the folder of an attached disk, or its device. */
