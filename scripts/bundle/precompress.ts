@@ -8,15 +8,14 @@ import type { Plugin } from 'vite';
 
 const compressible = /^assets\/.*\.(js|css|ttf)$/;
 /**
- * Brotli's best quality takes seconds per megabyte, so use it only for the assets that block a
- * first visit.
+ * Brotli's best quality, 11, would slow every build down, and only our own server would benefit.
+ * The package and the release leave these files out, and GitHub Pages compresses by itself.
  */
-const neededAtStart = /^assets\/(index|common|simulation|deferred|ha|default)-/;
+const params = { [constants.BROTLI_PARAM_QUALITY]: 6 };
 
 async function compress(folder: string, name: string): Promise<void> {
   const path = join(folder, name);
   const content = await readFile(path);
-  const params = { [constants.BROTLI_PARAM_QUALITY]: neededAtStart.test(name) ? 11 : 6 };
   await writeFile(`${path}.br`, await promisify(brotliCompress)(content, { params }));
   await writeFile(`${path}.gz`, await promisify(gzip)(content));
 }
