@@ -40,18 +40,16 @@ const modules = {
     protocol,
     '^src/session/(story-cursor|opening|load-copy)\\.ts$',
   ],
-  drill: [['kernel', 'actions', 'api', 'scene', 'session']],
-  worker: [['kernel', 'cluster', 'session', 'drill']],
+  worker: [['kernel', 'cluster', 'session']],
   ui: [
     ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'worker'],
     protocol,
     '^src/session/(connection|page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
     kernelTypes,
     '^src/wire/(address|call-failure)\\.ts$',
-    '^src/drill/((assumptions|campaign|drill|outcome|subject|trial)\\.ts$|report/)',
   ],
-  server: [[...engine, 'scene', 'session', 'tutorial', 'attach', 'drill']],
-  chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'drill', 'server', 'ui']],
+  server: [[...engine, 'scene', 'session', 'tutorial', 'attach']],
+  chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'server', 'ui']],
 };
 
 /** The layers of ui/, from the bottom up. A layer imports only those below it. */

@@ -41,7 +41,7 @@ function openAndWrite(preset: PresetName): LiveRun {
 }
 
 /** Like the page, the package is measured as it was last built. */
-export function buildPackageOnce(): void {
+function buildPackageOnce(): void {
   if (!existsSync('build/node/index.js'))
     execFileSync(process.execPath, ['scripts/bundle/build-package.mjs']);
 }

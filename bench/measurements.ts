@@ -3,7 +3,6 @@ import { measureApi } from './api.ts';
 import { measureChecking } from './checking.ts';
 import { measureChunks } from './chunks.ts';
 import { measureClusterStart, measurePackageStart } from './cluster-start.ts';
-import { measureBoutiqueDrills, measureDrills } from './drills.ts';
 import { measureProxy } from './api-proxy.ts';
 import { measureIdle } from './idle.ts';
 import { measureKernel } from './kernel.ts';
@@ -92,19 +91,6 @@ export const measurements: readonly Measurement[] = [
     runs: 3,
     isUsual: true,
     measure: measureRollout,
-  },
-  {
-    name: 'drills',
-    what: 'terrarium drill in two threads, one seed, no repairs: five workloads',
-    figures: ['drillsFiveMs', 'drillsFiveCpuMs', 'drillsFiveFirstMs'],
-    isUsual: true,
-    measure: measureDrills,
-  },
-  {
-    name: 'boutique-drills',
-    what: 'the same for Online Boutique (needs TERRARIUM_MANIFESTS)',
-    figures: ['drillsBoutiqueMs', 'drillsBoutiqueCpuMs', 'drillsBoutiqueFirstMs'],
-    measure: measureBoutiqueDrills,
   },
   {
     name: 'page-undo',

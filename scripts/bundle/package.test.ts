@@ -22,8 +22,6 @@ import { dirname, join } from 'node:path';
 import { CoreV1Api, KubeConfig, KubernetesObjectApi, makeInformer } from '@kubernetes/client-node';
 import { publint } from 'publint';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { printFile } from '#drill/set-up.ts';
-import { server as workload } from '#drill/testing/pairs.ts';
 import { issue, makeAuthority } from '#server/certificate.ts';
 import type * as Library from '#server/library/index.ts';
 import { decodeLink } from '#session/link.ts';
@@ -480,32 +478,6 @@ describe("a controller's test", () => {
     expect(reached.getTime()).toBeLessThanOrEqual(Date.now() + 10);
     await cluster.advance('2s');
     expect((await cluster.advance('0s')).getTime()).toBeLessThanOrEqual(Date.now() + 10);
-  });
-});
-
-it('drills standard input, writes its reports, and exits by the budget', () => {
-  const input = printFile('', workload('web', { container: { lifecycle: undefined } })).text;
-  const drill = (...flags: string[]) =>
-    spawnSync(
-      bin,
-      ['drill', '-', '--only=rollout', '--seeds=1', '--jobs=1', '--no-repairs', ...flags],
-      { cwd, input, encoding: 'utf8' },
-    );
-  const { status, stdout } = drill('--json=-', '--junit=out/junit.xml', '--html=out/index.html');
-  expect(status).toBe(1);
-  expect(JSON.parse(stdout)).toMatchObject({
-    holds: false,
-    results: [{ drill: 'rollout', causes: [{ name: 'stops-early' }] }],
-  });
-  expect(readFileSync(join(cwd, 'out/junit.xml'), 'utf8')).toMatch(/<failure [^>]*exit on SIGTERM/);
-  expect(readFileSync(join(cwd, 'out/index.html'), 'utf8')).toContain(
-    'href="http://localhost:5173/#run=',
-  );
-  writeFileSync(join(cwd, 'accepted.txt'), 'stops-early Deployment/default/web # clients retry\n');
-  expect(drill('--accept=accepted.txt').status).toBe(0);
-  expect(drill('--max-lost=100')).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining('warn  A rolling update of web'),
   });
 });
 

@@ -19,7 +19,7 @@ const valuesIn = (template: Template | undefined): string[] =>
 
 it(`finds ${texts.length} texts, ${withoutKorean(texts).length} of them without Korean`, () => {
   expect(texts.map(({ key }) => key)).toEqual(
-    expect.arrayContaining(['input.reboot', 'problem.refused.title', 'repair.pause']),
+    expect.arrayContaining(['input.reboot', 'problem.refused.title']),
   );
 });
 
@@ -51,9 +51,9 @@ it('names only formats that exist', () => {
       expect(() => formatText({ en: form }, {}, 'en'), key).not.toThrow();
 });
 
-it('shows the same values in both languages, in actions and drills', () => {
+it('shows the same values in both languages, in actions', () => {
   for (const { key, file, en, ko } of texts)
-    if (ko !== undefined && /^src\/(actions|drill|ui\/panels\/drills)\//.test(file))
+    if (ko !== undefined && file.startsWith('src/actions/'))
       expect(valuesIn(ko), key).toEqual(valuesIn(en));
 });
 

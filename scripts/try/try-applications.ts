@@ -1,19 +1,16 @@
 // Applies each manifest in a folder to a new default cluster with the usual add-ons, and prints the
-// page's problem list and the result of the drills' first check. Exits with 1 if either is red.
+// page's problem list. Exits with 1 if any is red.
 // `node scripts/run.mjs scripts/try/try-applications.ts FOLDER [NAME...] [--logs] [--all]
 // [--mistake SEED]`
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { usualAssumptions } from '#drill/assumptions.ts';
-import { printFile } from '#drill/set-up.ts';
-import { subjectOf } from '#drill/testing/drill-here.ts';
-import { JobExecutor } from '#drill/trial.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { printYaml } from '#api/yaml/print-yaml.ts';
 import { objectsIn } from '#scene/apps/manifest-lines.ts';
 import { Workbench } from '#scene/apps/testing/workbench.ts';
 import { injectMistake } from '#scene/diagnosis/testing/inject-mistake.ts';
-import { sayInEnglish as say } from '#server/drill/english.ts';
-import { openCluster } from '#session/open-cluster.ts';
+import { say } from '#scene/story/testing/words.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -42,6 +39,9 @@ const looksAtSeconds = [90, 200];
 const print = (label: string, text: string): void =>
   console.log(`  ${label.padEnd(14)} ${text.replace(/\s+/g, ' ').slice(0, 400)}`);
 
+const printAll = (objects: readonly ApiObject[]): string =>
+  objects.map((object) => printYaml(object)).join('---\n');
+
 /** Returns whether the page shows anything red. */
 function tryInPage(text: string): boolean {
   const bench = new Workbench();
@@ -55,13 +55,13 @@ function tryInPage(text: string): boolean {
     .filter(({ metadata }) => /install/.test(metadata.annotations?.['helm.sh/hook'] ?? 'install'));
   const definitions = objects.filter(({ kind }) => kind === 'CustomResourceDefinition');
   if (definitions.length > 0)
-    bench.run('kubectl apply --server-side -f - && sleep 2', printFile('', definitions).text);
+    bench.run('kubectl apply --server-side -f - && sleep 2', printAll(definitions));
 
   const written = objects.filter((object) => !definitions.includes(object));
   const injected =
     values.mistake === undefined ? undefined : injectMistake(written, Number(values.mistake));
   const others = injected?.objects ?? written;
-  const { exitCode, errors } = bench.attempt('kubectl apply -f -', printFile('', others).text);
+  const { exitCode, errors } = bench.attempt('kubectl apply -f -', printAll(others));
   if (exitCode !== 0) print('page refuses', errors);
 
   const startMs = bench.live.nowMs;
@@ -72,7 +72,7 @@ function tryInPage(text: string): boolean {
     for (const { level, rule, object, sentence } of bench.apps().problems) {
       const key = `${level} ${rule} ${object}`;
       if (!seen.has(key) && (level !== 'note' || values.all))
-        print(`page ${level}`, `[${rule}] ${say(sentence)}`);
+        print(`page ${level}`, `[${rule}] ${say('en', sentence).replaceAll('`', '')}`);
       seen.add(key);
       isRed ||= level === 'broken';
     }
@@ -97,16 +97,6 @@ function printLogs({ live }: Workbench): void {
   for (const { text } of live.terminals.take()) process.stdout.write(text ?? '');
 }
 
-/** Returns whether the drills report the application as broken before any drill runs. */
-function tryInDrills(text: string): boolean {
-  const subject = subjectOf(text);
-  const setup = { subject, assumptions: usualAssumptions, seed: subject.settings.seed };
-  const { refusal, troubles } = new JobExecutor(openCluster).run({ job: 'survey', setup }).survey;
-  if (refusal !== undefined) print('drills refuse', refusal);
-  for (const trouble of troubles) print('drills', say(trouble));
-  return refusal !== undefined || troubles.length > 0;
-}
-
 const files = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
   .filter((file) => names.length === 0 || names.includes(file.replace('.yaml', '')));
@@ -115,16 +105,12 @@ for (const file of files) {
   console.log(file);
 
   const text = readFileSync(join(folder, file), 'utf8');
-  const attempts = values.mistake === undefined ? [tryInPage, tryInDrills] : [tryInPage];
-  const results = attempts.map((attempt) => {
-    try {
-      return attempt(text);
-    } catch (error) {
-      print('error', String(error));
-      return true;
-    }
-  });
-  if (results.includes(true)) red.push(file);
+  try {
+    if (tryInPage(text)) red.push(file);
+  } catch (error) {
+    print('error', String(error));
+    red.push(file);
+  }
 }
 
 console.log(`${red.length} of ${files.length} are red${red.length > 0 ? ':' : '.'}`, ...red);

@@ -18,7 +18,7 @@ export const isPrivateName = (name: string): boolean => privateName.test(name);
 export const isPrivateKey = (text: string): boolean =>
   /^-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(text);
 
-/** `hidden` and `***` are the placeholders used in drill reports. */
+/** `hidden` and `***` are placeholders for a password that was already removed. */
 const credential =
   /-----BEGIN [A-Z ]*PRIVATE KEY|client-key-data:|\bAKIA[A-Z0-9]{16}|\bgh[pousr]_\w{30}|\beyJ[\w-]{10,999}\.eyJ|:\/\/[^\s:/@]{1,99}:(?!hidden@|\*\*\*@)[^\s/@$]{1,99}@|password["']?(=|: +)["']?(?!hidden\b|\*\*\*)[^\s"'${<]{4}/i;
 

@@ -1,8 +1,7 @@
 // Prepares real objects for a simulated cluster. Every field that commonly holds a password is
 // removed: annotations (which include kubectl's last applied manifest), environment values,
-// commands and volume options. Secrets are never read at all. For the drills, probes and hooks keep
-// their timings, and a pod keeps its stand-in annotations and the names of the Services that it
-// calls.
+// commands and volume options. Secrets are never read at all. Probes and hooks keep their timings,
+// and a pod keeps its stand-in annotations and the names of the Services that it calls.
 import { findNamedHosts } from '#api/core/named-hosts.ts';
 import {
   isStandInAnnotation,

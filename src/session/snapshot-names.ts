@@ -1,9 +1,7 @@
 // The clusters that have a boot snapshot (decision 700).
 import { defaultEpochMs, type Run } from '#actions/run.ts';
 
-/**
- * The page's clusters are plain, while those for `serve`, the library and the drills are equipped.
- */
+/** The page's clusters are plain, while those for `serve` and the library are equipped. */
 export const snapshotClusters = {
   default: { preset: 'default', equipped: false },
   ha: { preset: 'ha', equipped: false },

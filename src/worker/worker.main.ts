@@ -1,26 +1,14 @@
 // The Web Worker's entry point. It handles incoming and outgoing messages, and real time. The
 // simulation doesn't depend on running in a worker.
-import type { Answer, DigestJob, Job, JobExecutor } from '#drill/trial.ts';
 import { openCluster, bootSnapshots } from '#session/open-cluster.ts';
 import type { FromSession, ToSession } from '#session/protocol.ts';
-import type { RunSettings } from '#session/snapshot-names.ts';
 import { isCodeMissing, loadDeferredCode } from './deferred-code.ts';
-import drills from './drills.deferred.ts';
 import { ResumableSession } from './resumable-session.ts';
 import { StartFiles } from './snapshot-files.ts';
 
-/**
- * The page starts additional workers for drills. They only receive jobs, so the simulation is
- * bundled and downloaded once.
- */
-export type ToWorker = ToSession | { readonly kind: 'job'; readonly job: Job | DigestJob };
-export type FromWorker =
-  | FromSession
-  | { readonly kind: 'job-done'; readonly answer: Answer<Job | DigestJob> };
-
 const scope = self as unknown as {
-  postMessage(message: FromWorker): void;
-  onmessage: ((event: { readonly data: ToWorker }) => void) | null;
+  postMessage(message: FromSession): void;
+  onmessage: ((event: { readonly data: ToSession }) => void) | null;
 };
 
 const paintMs = 16;
@@ -108,28 +96,11 @@ function tick(): void {
 
 soon.port1.onmessage = tick;
 
-let trials: JobExecutor | undefined;
+async function receive(message: ToSession): Promise<void> {
+  if (asksForDownload(message)) startDownload();
+  if (message.kind === 'control' && message.control.control === 'start')
+    await startFiles.load(message.control.run);
 
-async function runJob(job: Job | DigestJob): Promise<void> {
-  await loadDeferredCode();
-  trials ??= new (drills().JobExecutor)(openCluster);
-  scope.postMessage({ kind: 'job-done', answer: trials.answer(job) });
-}
-
-/** The run that a message opens. */
-function runOf(message: ToWorker): RunSettings | undefined {
-  if (message.kind === 'job')
-    return message.job.job === 'digest' ? message.job.run : message.job.setup.subject.settings;
-  if (message.kind === 'control' && message.control.control === 'start') return message.control.run;
-  return undefined;
-}
-
-async function receive(message: ToWorker): Promise<void> {
-  if (message.kind !== 'job' && asksForDownload(message)) startDownload();
-
-  const run = runOf(message);
-  if (run !== undefined) await startFiles.load(run);
-  if (message.kind === 'job') return runJob(message.job);
   // Skip completions until the download is done. A phone requests them on every keystroke, and they
   // aren't worth pausing the cluster for.
   if (message.kind === 'query' && message.query.query === 'completions' && download !== 'done')

@@ -1,6 +1,5 @@
-// Determines from a manifest which volume, if any, holds a database's files. The card, the
-// diagnosis and the drills all use this result.
-import type { Deployment } from '#api/generated/apps-v1.ts';
+// Determines from a manifest which volume, if any, holds a database's files. The card and the
+// diagnosis both use this result.
 import type { Container, VolumeMount } from '#api/generated/core-v1.ts';
 import {
   databaseImages,
@@ -140,25 +139,6 @@ export function losesData(storage: DatabaseStorage): boolean {
 /** Whether two of the workload's pods on one node would open the same files. */
 export const sharesData = ({ isCertain, place, mount }: DatabaseStorage): boolean =>
   isCertain && (place === 'claim' || place === 'hostPath') && mount?.subPathExpr === undefined;
-
-/** Whether a rollout waits for a new pod while the old one still holds the lock on the data. */
-export function rolloutContendsForLock(
-  { kind, object }: Workload,
-  storage: DatabaseStorage,
-): boolean {
-  if (kind !== 'Deployment' || storage.place !== 'claim' || !sharesData(storage)) return false;
-
-  const { type, rollingUpdate } = (object as Deployment).spec?.strategy ?? {};
-  const { maxSurge, maxUnavailable = 0 } = rollingUpdate ?? {};
-  const stopsOldPodFirst =
-    type === 'Recreate' ||
-    maxSurge === 0 ||
-    maxSurge === '0%' ||
-    maxUnavailable === '100%' ||
-    Number(maxUnavailable) > 0;
-
-  return storage.database.locksData === true && !stopsOldPodFirst;
-}
 
 /** A `Data` chip for a database whose files aren't on a claim. `detail` gives their location. */
 export function dataChipOf(app: Application, workload: Workload): Chip | undefined {

@@ -1,5 +1,5 @@
-// The single source of diagnosis. The health line, the problem list, a story's ending, the drills,
-// the tutor and `attach` all use it.
+// The single source of diagnosis. The health line, the problem list, a story's ending, the tutor
+// and `attach` all use it.
 import type { Application } from '../view/application.ts';
 import { examine } from './find-problems.ts';
 import type { Problem } from './problem.ts';

@@ -2,8 +2,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Sentence } from '#actions/text.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
-import { rowsOf } from '#drill/report/rows.ts';
-import { drillHere } from '#drill/testing/drill-here.ts';
 import { newRun } from '#session/opening.ts';
 import { editedObjects } from '#session/try-repair.ts';
 import { exampleManifest } from '#test/testing/applications.ts';
@@ -216,22 +214,4 @@ it('isn’t green while a policy drops requests, although that may be intended',
   bench.run('kubectl delete networkpolicy shut');
   bench.wait(5);
   expect(bench.apps().health.state).toBe('well');
-});
-
-it.each([
-  [
-    'mysql-no-volume',
-    'The rollout erases the data in db, because /var/lib/mysql isn’t on a persistent volume.',
-    'Mount a PersistentVolumeClaim at the data directory.',
-  ],
-  [
-    'mysql-rollout',
-    'The rolling update starts a new db pod while the old one still locks /var/lib/mysql.',
-    'Use the Recreate strategy, and plan for a short outage. With a readiness probe, a rolling update deadlocks on the lock.',
-  ],
-])('fails the rollout drill for %s', async (name, cause, advice) => {
-  const rows = rowsOf(await drillHere(readInput(name), { only: ['rollout'] }));
-  expect(
-    rows.map((row) => [row.verdict, say('en', row.sentence), row.advice && say('en', row.advice)]),
-  ).toEqual([['fails', cause, advice]]);
 });

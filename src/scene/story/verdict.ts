@@ -27,7 +27,7 @@ export interface Diagnosed {
 }
 
 /** Whether a problem is in this object or affects it. Notes don't count. */
-export const isAbout = ({ places, affects, level }: Problem, ref: Ref): boolean =>
+const isAbout = ({ places, affects, level }: Problem, ref: Ref): boolean =>
   level !== 'note' && (affects.includes(ref) || places[0]?.object === ref);
 
 /** The problems in these objects, and those that they cause elsewhere. */

@@ -16,7 +16,6 @@ const served: readonly PresetName[] = presetNames.filter((name) => name !== 'bar
 export const usage = `usage: terrarium [flags]          start a cluster for kubectl and tests (in a checkout: npm run serve -- [flags])
        terrarium page [--port N]  serve the web UI
        terrarium attach [--help]  show your real cluster in the web UI
-       terrarium drill PATH...    test how the app in these manifests handles failures
        terrarium check FILE.md    run a tutorial's code blocks
        terrarium export DIR       copy the web UI's static files to your site
        terrarium --version

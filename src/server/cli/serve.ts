@@ -1,6 +1,6 @@
 // `npm run serve -- --preset ha --port 0`: serves a cluster for a real kubectl. Prints one line,
 // KUBECONFIG=<path>, once the cluster is up; SIGTERM stops it. In the package, this file is also
-// the entry point for the library and drill threads, so that they all share one bundle.
+// the entry point for the library's threads, so that both share one bundle.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { isMainThread, workerData } from 'node:worker_threads';
@@ -9,7 +9,6 @@ import { readPackedStart } from './packed-snapshots.ts';
 import { readManifests } from './manifests.ts';
 import { pageFolder } from './page-folder.ts';
 import { readServeFlags, ServeFlagsError, usage, type ServeFlags } from './serve-flags.ts';
-import { serveJobs } from '../drill/serve-jobs.ts';
 import { serveInThread } from '../library/worker.ts';
 import { serveWithPage, type ServedPage } from '../serve-page.ts';
 import { serveCluster, type ServedCluster } from '../serve-cluster.ts';
@@ -144,8 +143,6 @@ async function runCheck(): Promise<void> {
 }
 
 const runMain = process.argv[2] === 'check' ? runCheck : runCommand;
-const runThread = (): Promise<void> =>
-  workerData === 'drill' ? serveJobs() : serveInThread(workerData);
 
 /** Resolves once a cluster has booted. */
-export const started = isMainThread ? runMain() : runThread();
+export const started = isMainThread ? runMain() : serveInThread(workerData);

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // The package's command: `terrarium [flags]` serves a cluster, `terrarium page` the page,
-// `terrarium attach` shows a real cluster, and `terrarium drill` tests manifests.
-// `terrarium export` copies the page. `terrarium check` shares the cluster's bundle (serve.ts).
+// `terrarium attach` shows a real cluster, and `terrarium export` copies the page.
+// `terrarium check` shares the cluster's bundle (serve.ts).
 import { release } from '#session/release.ts';
 import { pageFolder } from './page-folder.ts';
 
@@ -11,8 +11,4 @@ else if (command === 'page') (await import('./serve-folder.ts')).serveFolder(pag
 else if (command === 'attach') await (await import('./attach.ts')).attach(pageFolder, args);
 else if (command === 'export')
   process.exitCode = (await import('./export.ts')).runExport(pageFolder, args);
-else if (command === 'drill')
-  process.exitCode = await (
-    await import('../drill/command.ts')
-  ).drill(new URL('./worker.js', import.meta.url), args);
 else await import('./load-cluster.ts');

@@ -25,9 +25,6 @@ const dialogs = {
       default: module.ClustersDialog,
     })),
   ),
-  drills: lazy(() =>
-    import('../panels/drills/DrillsPanel.tsx').then((module) => ({ default: module.DrillsPanel })),
-  ),
   help: lazy(() => import('./HelpDialog.tsx').then((module) => ({ default: module.HelpDialog }))),
   'new-cluster': lazy(() =>
     import('../panels/new-cluster/NewClusterDialog.tsx').then((module) => ({

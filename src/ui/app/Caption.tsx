@@ -1,12 +1,10 @@
 // The line below the map. It names what the map is showing, and offers what can be done about it.
-import { lazy } from 'react';
 import { Scissors, X } from 'lucide-react';
 import { defineTexts } from '#actions/text.ts';
 import type { WaitRecord } from '#scene/history/records.ts';
 import { beatTitle } from '#scene/story/beats.ts';
 import { Button, IconButton } from '../design/Button.tsx';
 import { Marked } from '../design/Marked.tsx';
-import { Part } from '../design/Part.tsx';
 import { span, timeLeft } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { useTranslation } from '../i18n/translate.ts';
@@ -18,7 +16,6 @@ import { useLessonControls } from '../store/lesson-controls.ts';
 import { retell } from '../store/story-navigation.ts';
 import {
   useApps,
-  useFiles,
   useLesson,
   usePage,
   useRun,
@@ -28,10 +25,6 @@ import {
 } from '../store/use-page.ts';
 import { usePastBanner } from './Past.tsx';
 import css from './caption.module.css';
-
-const Forecast = lazy(() =>
-  import('../panels/drills/Forecast.tsx').then((module) => ({ default: module.Forecast })),
-);
 
 const texts = defineTexts('caption', {
   hint: {
@@ -232,18 +225,5 @@ function PartitionOffer({ machines }: { readonly machines: readonly string[] }) 
         <X size={15} />
       </IconButton>
     </>
-  );
-}
-
-/** What an edit that isn't applied yet would do. */
-export function EditForecast() {
-  const edit = useFiles((files) => files.unappliedEdit);
-  const hasStory = useStory((state) => state.openStory !== undefined || state.isComing);
-  const hasCrashed = useRun((run) => run.phase === 'crashed');
-  if (edit === undefined || hasStory || hasCrashed) return null;
-  return (
-    <Part name="forecast">
-      <Forecast edit={edit} />
-    </Part>
   );
 }

@@ -10,7 +10,7 @@ import type { Drawer } from '../store/view-store.ts';
 import { useNeedsGuide } from '../panels/story/PlayCard.tsx';
 import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
 import { nothingCovered } from '../pictures/stage.ts';
-import { Caption, EditForecast } from './Caption.tsx';
+import { Caption } from './Caption.tsx';
 import { Card, useCardName } from './Card.tsx';
 import { Dock, Tool } from './Dock.tsx';
 import { Inspector } from './Inspector.tsx';
@@ -335,9 +335,6 @@ function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) 
             <Tool name="files" />
           </div>
         )}
-        <div className={css.film}>
-          <EditForecast />
-        </div>
       </div>
       {isWorkspace && <ProblemBar isListedElsewhere={hasCard} />}
       <Caption hasLog={hasCard && cardName === 'play'} notices={<DeskNotices isInCaption />} />

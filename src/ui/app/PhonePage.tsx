@@ -8,7 +8,7 @@ import type { Drawer, PhoneTab } from '../store/view-store.ts';
 import { PictureChoice } from '../panels/story/PictureChoice.tsx';
 import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
 import { MachineStrip } from '../pictures/MachineStrip.tsx';
-import { Caption, EditForecast } from './Caption.tsx';
+import { Caption } from './Caption.tsx';
 import { Card, useCardName } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
 import { HealthLine } from './HealthLine.tsx';
@@ -121,7 +121,6 @@ function StoryTab({ hasPicture }: { readonly hasPicture: boolean }) {
           <StoryPanel controls="inside" isSmall={panel === 'small'} />
         </div>
       )}
-      <EditForecast />
     </>
   );
 }

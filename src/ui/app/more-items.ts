@@ -93,7 +93,6 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     listsMachines && { label: t('top.machines', { ns: 'page' }), items: machines },
     isShop(run) && { label: t('top.empty', { ns: 'page' }), run: () => startEmpty(page) },
     opens(page, 'new-cluster', t('top.cluster', { ns: 'page' })),
-    opens(page, 'drills', t('break.drills', { ns: 'page' })),
     opens(page, 'class', t('class.title', { ns: 'panels' })),
     {
       label: t(`top.${otherTheme}`, { ns: 'page' }),

@@ -1,5 +1,5 @@
 // Asks for confirmation before sharing anything that may contain credentials (decision 752).
-import { findCredentials, type Credentials, type NamedText } from '#actions/credentials.ts';
+import { findCredentials, type NamedText } from '#actions/credentials.ts';
 import { defineTexts } from '#actions/text.ts';
 import { say } from '../i18n/say.ts';
 import type { Page } from '../store/page.ts';
@@ -16,10 +16,6 @@ export const credentialTexts = defineTexts('credentials', {
   no: { en: 'Cancel', ko: '취소' },
 });
 
-/** Resolves to true if the texts don't appear to contain credentials, or if the user confirms. */
-export const confirmSharing = (page: Page, texts: readonly NamedText[]): Promise<boolean> =>
-  confirmCredentials(page, findCredentials(texts));
-
 /** Downloads the file after `confirmSharing`. `texts` are its unpacked contents. */
 export async function confirmAndDownload(
   page: Page,
@@ -29,11 +25,9 @@ export async function confirmAndDownload(
   if (await confirmSharing(page, texts)) download(file);
 }
 
-/** Resolves to true if nothing was found, or if the user confirms. */
-export async function confirmCredentials(
-  page: Page,
-  { secrets, places }: Credentials,
-): Promise<boolean> {
+/** Resolves to true if the texts don't appear to contain credentials, or if the user confirms. */
+export async function confirmSharing(page: Page, texts: readonly NamedText[]): Promise<boolean> {
+  const { secrets, places } = findCredentials(texts);
   const { title, text, typed, yes, no } = credentialTexts;
   const names = [
     ...secrets.map((name) => `Secret ${name}`),

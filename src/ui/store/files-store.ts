@@ -1,7 +1,6 @@
 // The laptop's files as Files shows them: what is saved there, which tabs are open, and the line to
 // go to. Unsaved text is in drafts.ts.
 import { home } from '#actions/home.ts';
-import type { ApiObject } from '#api/meta/object.ts';
 import type { Drafts, DraftStore } from './drafts.ts';
 import type { RunStore } from './run-store.ts';
 import type { SessionClient } from './session-client.ts';
@@ -11,15 +10,6 @@ import type { ErrorReporter } from './errors.ts';
 import type { ClusterSaver } from './saved/cluster-saver.ts';
 
 type Texts = Readonly<Record<string, string>>;
-
-/**
- * A valid edit that hasn't been applied to the cluster yet. The subtitle forecasts what it would
- * do.
- */
-export interface UnappliedEdit {
-  readonly objects: readonly ApiObject[];
-  readonly apply: () => void;
-}
 
 export interface FilesState {
   /** The files on the laptop's disk, by absolute path. */
@@ -32,7 +22,6 @@ export interface FilesState {
   readonly uploaded: readonly string[];
   /** Where the editor puts its cursor next. */
   readonly reveal: { readonly line: number; readonly column: number } | undefined;
-  readonly unappliedEdit: UnappliedEdit | undefined;
 }
 
 /** The absolute path for a name under the laptop's home folder. */
@@ -80,7 +69,6 @@ export class FilesStore extends Store<FilesState> {
       chosen: undefined,
       uploaded: [],
       reveal: undefined,
-      unappliedEdit: undefined,
     });
     this.drafts = drafts;
     this.errors = errors;
@@ -156,11 +144,6 @@ export class FilesStore extends Store<FilesState> {
     if (!opened.includes(path)) this.open(path);
     if (text === (saved[path] ?? samples[path])) this.drafts.discard(path);
     else this.drafts.write(path, text);
-  }
-
-  /** Offers the open file for a forecast. Pass undefined to withdraw it. */
-  offerEdit(unappliedEdit: UnappliedEdit | undefined): void {
-    this.setState({ unappliedEdit });
   }
 
   /** Rereads the laptop's disk. Drafts that match the saved text are discarded. */

@@ -132,8 +132,8 @@ export class Page {
   }
 
   /**
-   * Returns this page's single instance of a class, creating it on first use. Lazily loaded code,
-   * such as the drills, keeps its state this way, so that it stays out of the initial bundle.
+   * Returns this page's single instance of a class, creating it on first use. Lazily loaded code
+   * keeps its state this way, so that it stays out of the initial bundle.
    */
   part<Part extends object>(Class: new (page: Page) => Part): Part {
     if (!this.parts.has(Class)) this.parts.set(Class, new Class(this));

@@ -10,7 +10,7 @@ import type { Address } from './address.ts';
 export type SelectableId = string;
 /** The tools. `DesktopPage` decides where each one opens. */
 export type Drawer = 'files' | 'terminal' | 'browser' | 'etcd' | 'time';
-export type Dialog = 'break' | 'class' | 'clusters' | 'drills' | 'help' | 'new-cluster' | 'search';
+export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
 /** What the map can unfold: the system pods, the rows that don't fit, a managed control plane. */

@@ -8,15 +8,12 @@ import { watchedPort, type SessionPort } from './watched-port.ts';
  */
 export const workerPort = (): SessionPort => watchedPort(startWorker);
 
-/** A bare worker, for jobs that are not a session. */
-export const newWorker = (): Worker =>
-  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
+function startWorker(): SessionPort {
+  const worker = new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
     type: 'module',
     name: 'terrarium',
   });
 
-function startWorker(): SessionPort {
-  const worker = newWorker();
   return {
     post: (message) => worker.postMessage(message),
     listen: (take) => {

@@ -12,7 +12,7 @@ import { isBinary } from './incoming.ts';
 import { useMarks, type OpenFile } from './notes.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { projectOf } from './project.ts';
-import { useForecast, usePlan } from './use-picture.ts';
+import { usePlan } from './use-picture.ts';
 import { saveChanged } from '../../store/file-actions.ts';
 import { useFiles, usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
@@ -43,7 +43,6 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
   const marks = useMarks(file);
   const { notes, differing } = marks;
   usePlan(marks.objects, file.project?.kind === 'manifest');
-  useForecast(file, marks);
 
   const uploaded = useFiles((state) => state.uploaded);
   const byName = Object.fromEntries(Object.entries(texts).map(([at, each]) => [nameOf(at), each]));

@@ -2,10 +2,8 @@
 // or an object highlights the other.
 import { useEffect } from 'react';
 import { lineOf, objectAt, type WrittenObject } from '#scene/apps/manifest-lines.ts';
-import { sendFile } from './apply.ts';
-import type { Marks, OpenFile } from './notes.ts';
 import type { Page } from '../../store/page.ts';
-import { usePage, useLesson, useView } from '../../store/use-page.ts';
+import { usePage, useView } from '../../store/use-page.ts';
 
 /** If the file omits the namespace, this uses the stored object's namespace, or else `default`. */
 function refOf(page: Page, { kind, namespace, name }: WrittenObject): string {
@@ -34,29 +32,6 @@ export function usePlan(objects: readonly WrittenObject[], isPlanned: boolean): 
     [page, objects, isPlanned],
   );
   useEffect(() => () => page.apps.showPlan([]), [page]);
-}
-
-/**
- * Requests a forecast while the file is valid and differs from the cluster. Lessons don't show
- * forecasts.
- */
-export function useForecast(
-  { path, project }: OpenFile,
-  { objects, differing, notes }: Marks,
-): void {
-  const page = usePage();
-  const isInLesson = useLesson(({ phase }) => phase !== 'list');
-  const name = project?.kind === 'manifest' ? project.name : undefined;
-  const isWanted =
-    differing.length > 0 && !isInLesson && notes.every(({ column }) => column === undefined);
-  useEffect(() => {
-    if (!isWanted || name === undefined) return undefined;
-
-    const apply = () =>
-      page.errors.catch(sendFile(page, { path, project: { kind: 'manifest', name } }, 'apply'));
-    page.files.offerEdit({ objects: objects.map(({ value }) => value), apply });
-    return () => page.files.offerEdit(undefined);
-  }, [page, isWanted, objects, path, name]);
 }
 
 /** The first line of the object selected in the picture, if it's in this file. */

@@ -96,11 +96,6 @@ export function BreakList() {
             {cutText('draw')}
           </button>
         </li>
-        <li>
-          <button type="button" onClick={() => page.view.openDialog('drills')}>
-            {t('break.drills')}
-          </button>
-        </li>
       </ul>
       <p>
         {t('break.text')} {t('break.own')}

@@ -1,6 +1,5 @@
 // Tries a problem's usual repair on a copy of the cluster, and offers it as a diff if it helps.
 import { useEffect, useState } from 'react';
-import { writeEdits, type Change } from '#drill/report/diff.ts';
 import type { Problem } from '#scene/diagnosis/problem.ts';
 import type { RepairOutcome } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
@@ -12,6 +11,7 @@ import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from './problems.module.css';
 import { texts } from './texts.ts';
+import { writeEdits, type Change } from './write-edits.ts';
 
 interface Tried {
   readonly outcome: RepairOutcome;

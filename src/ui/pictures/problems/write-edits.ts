@@ -6,12 +6,11 @@ import { printYaml } from '#api/yaml/print-yaml.ts';
 import { findObject, objectsIn, stepInto, type WrittenObject } from '#scene/apps/manifest-lines.ts';
 import { valueAt, type Field, withValue } from '#scene/view/relations.ts';
 import { sameData } from '#scene/history/diff.ts';
-import { findPasswords } from './secrets.ts';
-import type { Edit } from '../repair.ts';
-import { refOfObject } from '../subject.ts';
+import type { Edit } from '#scene/diagnosis/problem.ts';
+import { refOf } from '#scene/view/catalog.ts';
 
 /** One of the user's manifest files: its path as given, and its YAML. */
-export interface Source {
+interface Source {
   readonly name: string;
   readonly text: string;
 }
@@ -20,11 +19,6 @@ export interface Source {
 export interface Change extends Source {
   /** A unified diff that produces `text`. */
   readonly patch: string;
-  /**
-   * The edit couldn't be applied to any of the user's files, so this file was generated from the
-   * object.
-   */
-  readonly isPrinted: boolean;
 }
 
 /**
@@ -45,7 +39,10 @@ export function writeEdits(
     const [name = '', before = ''] =
       [...texts].find(([, text]) => findObject(objectsIn(text), ref) !== undefined) ?? [];
     const after = write(before);
-    const object = objects.find((each) => refOfObject(each) === ref);
+    const object = objects.find(
+      ({ kind, metadata }) => refOf(kind, metadata.namespace ?? '', metadata.name) === ref,
+    );
+
     if (after) texts.set(name, after);
     else if (object !== undefined) {
       const source = {
@@ -59,54 +56,11 @@ export function writeEdits(
 
   return [...sources, ...printed].flatMap((source) => {
     const text = texts.get(source.name) ?? source.text;
-    return text === source.text
-      ? []
-      : {
-          name: source.name,
-          text,
-          patch: formatDiff(source, text),
-          isPrinted: printed.includes(source),
-        };
+    if (text === source.text) return [];
+
+    const patch = structuredPatch(source.name, source.name, source.text, text);
+    return { name: source.name, text, patch: formatPatch(patch, FILE_HEADERS_ONLY) };
   });
-}
-
-/** The templates listed in Helm's `# Source:` comments for the edited objects. */
-export function findTemplates(
-  edits: readonly Edit[],
-  sources: readonly Source[],
-): readonly string[] {
-  const templates = sources.flatMap(({ text }) => {
-    const objects = objectsIn(text);
-    return edits.flatMap(({ object }) => {
-      const before = text.slice(0, findObject(objects, object)?.node.start.index ?? 0);
-      return /^# Source: (\S+)/m.exec(before.split(/^---/m).at(-1) ?? '')?.[1] ?? [];
-    });
-  });
-
-  return [...new Set(templates)];
-}
-
-/**
- * A unified diff with as much context as possible without exposing a Secret's lines or a password.
- */
-function formatDiff({ name, text }: Source, after: string): string {
-  const secrets = objectsIn(text).filter(({ kind }) => kind === 'Secret');
-  const spans = secrets.map(
-    ({ node }) =>
-      [node.start.line + 1, text.slice(0, endOf(text, node)).split('\n').length] as const,
-  );
-  const passwords = findPasswords(objectsIn(text).map(({ value }) => value));
-  for (let context = 3; ; context--) {
-    const patch = structuredPatch(name, name, text, after, undefined, undefined, { context });
-    const showsSecret = patch.hunks.some(({ oldStart, oldLines }) =>
-      spans.some(([from, to]) => from < oldStart + oldLines && to >= oldStart),
-    );
-    const showsPassword = patch.hunks.some(({ lines }) =>
-      lines.some((line) => passwords.some((password) => line.includes(password))),
-    );
-    if (!(showsSecret || showsPassword) || context === 0)
-      return formatPatch(patch, FILE_HEADERS_ONLY);
-  }
 }
 
 /**
