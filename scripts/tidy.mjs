@@ -1,10 +1,12 @@
 // Project rules that no linter checks: no floating tasks, and nothing asynchronous or
-// engine-dependent in simulated code. page-rules.mjs has the rules for the page. A floating task is
-// a generator that is never run: `host.clock.sleep(5)` without `yield*`.
+// engine-dependent in simulated code. A floating task is a generator that is never run:
+// `host.clock.sleep(5)` without `yield*`. The rules in lint/ run here too, because parsing takes
+// most of the time, and this way each file is parsed once.
 import ts from 'typescript';
 import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { findDensityProblems } from './lint/density.mjs';
+import { findImportProblems } from './lint/imports.mjs';
 import { findPageProblems } from './lint/page-rules.mjs';
 
 const config = ts.getParsedCommandLineOfConfigFile(
@@ -17,7 +19,10 @@ const config = ts.getParsedCommandLineOfConfigFile(
     },
   },
 );
-const program = ts.createProgram(config.fileNames, config.options);
+// No rule reads doc comments.
+const jsDocParsingMode = ts.JSDocParsingMode.ParseNone;
+const host = { ...ts.createCompilerHost(config.options), jsDocParsingMode };
+const program = ts.createProgram(config.fileNames, config.options, host);
 const checker = program.getTypeChecker();
 const problems = [];
 
@@ -89,29 +94,36 @@ for (const file of program.getSourceFiles()) {
   if (!file.fileName.includes('/src/')) continue;
   files++;
   visit(file, file);
-  if (
-    !readFileSync(file.fileName, 'utf8').trimStart().startsWith('//') &&
-    !readFileSync(file.fileName, 'utf8').trimStart().startsWith('/*')
-  )
+  if (!/^\s*\/[/*]/.test(file.text))
     problems.push(
       `${relative('.', file.fileName)}:1:1 the first line tells a newcomer what the file is for`,
     );
 }
 
+/** The files of `src/`, except tests and generated code, by path. */
+const sources = new Map();
+const parseOptions = { languageVersion: ts.ScriptTarget.Latest, jsDocParsingMode };
 for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
   for (const name of readdirSync(folder, { recursive: true })) {
     const path = `${folder}/${name.replaceAll('\\', '/')}`;
-    // The files in generated/ and vendor/ are written by scripts.
-    if (/\.(tsx?|mjs)$/.test(path) && !/\/(generated|vendor)\//.test(path))
-      problems.push(...findDensityProblems(path, readFileSync(path, 'utf8')));
+    if (!/\.(tsx?|mjs)$/.test(path) || path.includes('/generated/')) continue;
+
+    const text = readFileSync(path, 'utf8');
+    const isSource = folder === 'src' && !/\.test\.tsx?$/.test(path);
+    // The files in vendor/ are written by scripts.
+    const mayBeDense = text.includes('...(') && !path.includes('/vendor/');
+    if (!isSource && !mayBeDense) continue;
+
+    const file = program.getSourceFile(path) ?? ts.createSourceFile(path, text, parseOptions, true);
+    if (isSource) sources.set(path, file);
+    if (mayBeDense) problems.push(...findDensityProblems(path, file));
   }
 }
 
-const pageSources = readdirSync('src/ui', { recursive: true })
-  .map((name) => `src/ui/${name.replaceAll('\\', '/')}`)
-  .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.includes('/testing/'))
-  .map((path) => [path, readFileSync(path, 'utf8')]);
-problems.push(...findPageProblems(Object.fromEntries(pageSources)));
+const pageFiles = [...sources]
+  .filter(([path]) => path.startsWith('src/ui/') && !path.includes('/testing/'))
+  .map(([, file]) => file);
+problems.push(...findPageProblems(pageFiles), ...findImportProblems(sources));
 if (files === 0) problems.push('no files were looked at');
 for (const problem of problems) console.log(problem);
 console.log(`tidy: ${files} files, ${problems.length} problems`);

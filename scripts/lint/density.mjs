@@ -16,12 +16,9 @@ function isConditionalSpread(node) {
   );
 }
 
-/** Returns one `path:line message` for each violation in a file's text. */
-export function findDensityProblems(path, text) {
+/** Returns one `path:line message` for each violation in a parsed file. */
+export function findDensityProblems(path, file) {
   const problems = [];
-  if (!text.includes('...(')) return problems;
-
-  const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest);
 
   function visit(node) {
     const second = (node.properties ?? node.elements ?? node.arguments)?.filter(

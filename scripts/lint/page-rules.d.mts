@@ -1,2 +1,4 @@
 // The types of page-rules.mjs, for its test.
-export function findPageProblems(sources: Readonly<Record<string, string>>): string[];
+import type { SourceFile } from 'typescript';
+
+export function findPageProblems(files: readonly SourceFile[]): string[];

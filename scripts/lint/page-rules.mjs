@@ -66,13 +66,10 @@ function isUnboundMethod(node, methods) {
 }
 
 /**
- * Returns one `path:line message` for each violation. `sources` maps the path of each file of the
- * page to its text.
+ * Returns one `path:line message` for each violation. `files` are the page's files, parsed with
+ * links to their parents.
  */
-export function findPageProblems(sources) {
-  const files = Object.entries(sources).map(([path, text]) =>
-    ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true),
-  );
+export function findPageProblems(files) {
   const storeMethods = new Set(
     files
       .filter((file) => file.fileName.startsWith('src/ui/store/'))

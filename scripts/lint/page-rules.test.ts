@@ -1,12 +1,16 @@
 // Tests that the rules for src/ui report the intended violations, and nothing else.
+import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { findPageProblems } from './page-rules.mjs';
 
+const parse = (path: string, text: string) =>
+  ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
+
 const problemsOf = (text: string) =>
-  findPageProblems({
-    'src/ui/store/view-store.ts': 'export class ViewStore { close() {} }',
-    'src/ui/panels/some.tsx': text,
-  });
+  findPageProblems([
+    parse('src/ui/store/view-store.ts', 'export class ViewStore { close() {} }'),
+    parse('src/ui/panels/some.tsx', text),
+  ]);
 
 it.each([
   ['export const store = createStore(() => ({}));', 'state in a module'],

@@ -1,0 +1,136 @@
+// The import table in src/README.md as rules, which imports.mjs checks. Type imports count too.
+// Tests may import anything.
+const tests = ['\\.test\\.tsx?$', '/testing/'];
+const programEvents = '^src/programs/(workloads|[^/]+/[^/]+)/events\\.ts$';
+const clientEvents = '^src/client/events\\.ts$';
+const kernelTypes = '^src/kernel/(host|world|task)\\.ts$';
+const assertions = '^src/kernel/assert\\.ts$';
+const protocol = '^src/session/(protocol|answers)\\.ts$';
+const engine = [
+  'kernel',
+  'actions',
+  'raft',
+  'api',
+  'wire',
+  'client',
+  'images',
+  'programs',
+  'cluster',
+];
+
+/**
+ * For each module, from the bottom up: the modules that it may import whole, and the single files that
+ * it may import besides.
+ */
+const modules = {
+  kernel: [[]],
+  actions: [[], kernelTypes],
+  raft: [[], assertions],
+  api: [[]],
+  wire: [['kernel', 'api']],
+  client: [['kernel', 'api', 'wire']],
+  images: [['kernel', 'api', 'wire']],
+  programs: [['kernel', 'raft', 'api', 'wire', 'client', 'images']],
+  cluster: [engine],
+  scene: [['actions', 'api', 'wire'], programEvents, clientEvents, kernelTypes, assertions],
+  session: [['kernel', 'actions', 'api', 'wire', 'cluster', 'scene'], programEvents, clientEvents],
+  lesson: [['actions', 'api', 'scene'], protocol, kernelTypes],
+  tutorial: [['actions', 'api'], protocol, kernelTypes],
+  attach: [
+    ['actions', 'api', 'scene'],
+    protocol,
+    '^src/session/(story-cursor|opening|load-copy)\\.ts$',
+  ],
+  worker: [['kernel', 'cluster', 'session']],
+  ui: [
+    ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'worker'],
+    protocol,
+    '^src/session/(connection|page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
+    kernelTypes,
+    '^src/wire/(address|call-failure)\\.ts$',
+  ],
+  server: [[...engine, 'scene', 'session', 'tutorial', 'attach']],
+  chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'server', 'ui']],
+};
+
+/** The layers of ui/, from the bottom up. A layer imports only those below it. */
+const floors = ['design', 'store', 'pictures', 'figures', 'panels', 'app'];
+
+/** The layers of scene/, likewise. The files at its top level put them together. */
+const sceneLayers = ['history', 'view', 'causes', 'apps', 'closeups', 'diagnosis', 'story'];
+
+/**
+ * Forbids the files in `from` to import those in `to`. Each side has a `path` to match, and
+ * exceptions in `pathNot`, as regular expressions. In `to`, `$1` is the group that `from` matched.
+ * A package's path is its name.
+ */
+const rule = (name, from, to) => ({ name, from, to });
+
+export const importRules = [
+  ...Object.entries(modules).map(([folder, [whole, ...files]]) =>
+    rule(
+      `module-${folder}`,
+      { path: `^src/${folder}/`, pathNot: tests },
+      { path: '^(src|test)/', pathNot: [`^src/(${[folder, ...whole].join('|')})/`, ...files] },
+    ),
+  ),
+  ...floors
+    .slice(0, -1)
+    .map((floor, index) =>
+      rule(
+        `floor-${floor}`,
+        { path: `^src/ui/${floor}/`, pathNot: tests },
+        { path: `^src/ui/(${floors.slice(index + 1).join('|')})/` },
+      ),
+    ),
+  ...sceneLayers.map((layer, index) =>
+    rule(
+      `scene-${layer}`,
+      { path: `^src/scene/${layer}/`, pathNot: tests },
+      {
+        path: '^src/scene/',
+        pathNot: `^src/scene/(${sceneLayers.slice(0, index + 1).join('|')})/`,
+      },
+    ),
+  ),
+  rule(
+    'programs-meet-on-the-network',
+    {
+      path: '^src/programs/(workloads|[^/]+/[^/]+)/',
+      pathNot: [...tests, '^src/programs/(addons/sample-apiserver|cloud/cluster-autoscaler)/'],
+    },
+    { path: '^src/programs/', pathNot: '^src/programs/$1/' },
+  ),
+  // Upstream links the same two libraries: k8s.io/apiserver, and the scheduler's filters.
+  rule(
+    'an-api-server-is-made-of-kube-apiserver',
+    { path: '^src/programs/addons/sample-apiserver/' },
+    {
+      path: '^src/programs/',
+      pathNot: [
+        '^src/programs/addons/sample-apiserver/',
+        '^src/programs/control-plane/kube-apiserver/(admission/plugin|background/compactor|discovery/[^/]+|' +
+          'events|handlers/(api-handler|list-watch|negotiate|non-resource)|health|metrics|pipeline|' +
+          'registry/(resources|rest-store)|stages/access-control|status|storage/[^/]+)\\.ts$',
+      ],
+    },
+  ),
+  rule(
+    'the-autoscaler-simulates-the-scheduler',
+    { path: '^src/programs/cloud/cluster-autoscaler/' },
+    {
+      path: '^src/programs/',
+      pathNot: '^src/programs/(cloud/cluster-autoscaler|control-plane/kube-scheduler)/',
+    },
+  ),
+  rule(
+    'only-the-dialog-changes-a-real-cluster',
+    { pathNot: ['^src/ui/app/attach/ChangeDialog\\.tsx$', ...tests] },
+    { path: '^src/attach/write\\.ts$' },
+  ),
+  rule(
+    'no-react-outside-ui',
+    { path: '^src/(?!ui/)' },
+    { path: '^(react|react-dom|@xyflow|motion|zustand)(/|$)' },
+  ),
+];
