@@ -9,18 +9,19 @@ import { findTests, needsOf } from './scripts/testing/sort-tests.ts';
 process.env['NODE_OPTIONS'] = `--max-semi-space-size=64 ${process.env['NODE_OPTIONS'] ?? ''}`;
 
 const minutes = 60_000;
+/** Only stops a command that hangs. On an overloaded machine, a minute of work can take ten. */
+const commandTimeout = 30 * minutes;
 const bytesPerWorker = 1.5 * 2 ** 30;
 
 const checks = 'test/checks.test.ts';
-/** `npm test` runs these too, even though they build a cluster or start a program. */
-const samples = [
-  'src/programs/tools/helm/template.test.ts',
-  'src/scene/one-cluster.test.ts',
-  'src/server/cli/tether.test.ts',
-  'test/cluster/boot.test.ts',
-  'test/cluster/kubectl-on-laptop.test.ts',
+/** `npm test` runs this too, even though it builds a cluster. */
+const sample = 'test/cluster/boot.test.ts';
+/** These need no cluster, but are too slow for `npm test`. */
+const fuzzers = [
+  'src/api/apiextensions/mutated.test.ts',
+  'src/programs/control-plane/etcd/etcd-faults.test.ts',
 ];
-const others = findTests().filter((file) => file !== checks && !samples.includes(file));
+const others = findTests().filter((file) => ![checks, sample, ...fuzzers].includes(file));
 const needs = others.map(needsOf);
 const needing = (need: ReturnType<typeof needsOf>) => others.filter((_, at) => needs[at] === need);
 
@@ -60,20 +61,23 @@ export default defineConfig({
     // Projects start in name order. The first two have the longest-running files, so no core sits
     // idle waiting for them at the end.
     projects: [
-      { extends: true, test: { name: 'checks', include: [checks] } },
+      { extends: true, test: { name: 'checks', include: [checks], testTimeout: commandTimeout } },
       {
         extends: true,
         test: {
           name: 'child-processes',
           include: needing('child-process'),
-          testTimeout: 10 * minutes,
+          testTimeout: commandTimeout,
           maxConcurrency: 2,
         },
       },
-      { extends: true, test: { name: 'cluster', include: needing('cluster'), ...inProcess } },
       {
         extends: true,
-        test: { name: 'unit', include: [...needing('nothing'), ...samples], ...inProcess },
+        test: { name: 'cluster', include: [...needing('cluster'), ...fuzzers], ...inProcess },
+      },
+      {
+        extends: true,
+        test: { name: 'unit', include: [...needing('nothing'), sample], ...inProcess },
       },
     ],
   },
