@@ -1,11 +1,12 @@
-// Plays every lesson and incident from start to finish in the built page, by mouse or by touch,
-// using "Show me" for each task.
+// Plays lessons and incidents from start to finish in the built page, by mouse or by touch, using
+// "Show me" for each task. CI plays a sample here, and all of them in test/lessons.test.ts.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { tourId } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
 import { folders, readOrder } from '#lesson/testing/folders.ts';
+import { readCommit, sampleLessons } from '../scripts/testing/lesson-sample.ts';
 import { expect as soon, paintFlat, Terrarium, test } from './page.ts';
 
 // A trace takes a screenshot at every click, which costs more than the lesson does.
@@ -92,8 +93,14 @@ test.describe('played', { tag: '@lessons' }, () => {
   test.afterAll(() => shared.page.close());
 
   const course = readOrder().flatMap((track) => track.lessons);
-  for (const [place, id] of [...new Set([...course, ...folders.keys()])].entries())
-    test(`${course.includes(id) ? 'lesson' : 'incident'} ${id} ${screenOf(place)}`, async () => {
+  const ids = [...new Set([...course, ...folders.keys()])];
+  // The first two are what most visitors see, and have checks of their own.
+  const sample = [tourId, 'first-pod', ...sampleLessons(ids, readCommit())];
+  const tagsOf = (id: string, place: number) =>
+    sample.includes(id) ? screenOf(place) : `${screenOf(place)} @long`;
+
+  for (const [place, id] of ids.entries())
+    test(`${course.includes(id) ? 'lesson' : 'incident'} ${id} ${tagsOf(id, place)}`, async () => {
       await shared.open(`#lesson=${id}`);
       await taken(shared.page, id).waitFor();
       await playToEnd(shared);
@@ -166,7 +173,7 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-manifest] mark')).toHaveText(/^ +targetPort: 80$/);
   });
 
-  test('a reload keeps the work inside a step, and the step can still start again', async ({
+  test('a reload keeps the work inside a step, and the step can still start again @long', async ({
     terrarium,
   }) => {
     const { page } = terrarium;
@@ -202,7 +209,7 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
   });
 
-  test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({
+  test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster @long', async ({
     terrarium,
   }) => {
     const { page } = terrarium;
@@ -223,7 +230,9 @@ test.describe('by hand', () => {
     ).toBeVisible({ timeout: 60_000 });
   });
 
-  test('at one frame a second, a lesson still stops at its moments', async ({ terrarium }) => {
+  test('at one frame a second, a lesson still stops at its moments @long', async ({
+    terrarium,
+  }) => {
     await terrarium.page.addInitScript(() => {
       window.requestAnimationFrame = (paint) =>
         window.setTimeout(() => paint(performance.now()), 1000 - (performance.now() % 1000));
@@ -261,7 +270,7 @@ test.describe('by hand', () => {
     await expect(shownTab).toHaveText(/^laptop/);
   });
 
-  test('the first picture has one worker, and the others come with their lesson', async ({
+  test('the first picture has one worker, and the others come with their lesson @long', async ({
     terrarium,
   }) => {
     const { page } = terrarium;

@@ -20,6 +20,8 @@ jobs:
         node: ['20', 'lts/*']
     steps:
       - uses: actions/checkout@v4
+        # The browser plays the lessons that differ from the parent commit.
+        with: { fetch-depth: 2 }
       - uses: actions/setup-node@v4
         with: { node-version: '${{ matrix.node }}', cache: npm }
       - run: sudo apt-get update && sudo apt-get install -y fonts-noto-cjk

@@ -1,7 +1,7 @@
 // `npm run lessons -- [ids]` checks that each lesson is solved by its full solution, and by nothing
 // less. See docs/writing-lessons.md.
 //   --verbose   prints what the learner's terminal shows
-//   --once      plays the solutions once and tries nothing else: the quick check while you write
+//   --once      plays the solutions once and tries nothing else: the quick check, which CI runs
 //   --thorough  also plays more seeds, a slow learner and a slow page
 //   --printed   runs the commands that the text prints, and tries nothing else. Part of --thorough
 //   --slow      plays the lesson as the page does, at one frame a second, and tries nothing else
@@ -74,22 +74,26 @@ function playAloud(lesson: Lesson): Played {
   return played;
 }
 
+/** CI plays the lesson's own seed with `--once`, so by default this tries a second one. */
+function seedsOf(lesson: Lesson): readonly number[] {
+  if (values.once) return [lesson.setup.seed];
+
+  const isVaried = lesson.setup.actions.some((action) => action.do === 'one-of');
+  const seeds = verifiedSeeds(lesson);
+  return values.thorough || isVaried ? seeds : seeds.slice(1, 2);
+}
+
 function* findFailures(lesson: Lesson): Iterable<string> {
   if (values.printed || values.thorough) yield* findBrokenCommands(lesson);
   if (values.printed) return;
 
-  const [own = 0, second = 0] = verifiedSeeds(lesson);
-  if (values.verbose) return yield* failuresOf(`seed ${own}`, playAloud(lesson));
+  if (values.verbose) return yield* failuresOf(`seed ${lesson.setup.seed}`, playAloud(lesson));
 
   const stuckAt = values.slow || values.thorough ? playSlowly(lesson) : undefined;
   if (stuckAt !== undefined) yield `one frame a second: stuck at ${stuckAt}`;
   if (values.slow) return;
 
-  // The browser test plays the lesson's own seed.
-  const isVaried = lesson.setup.actions.some((action) => action.do === 'one-of');
-  for (const seed of !values.once && (values.thorough || isVaried)
-    ? verifiedSeeds(lesson)
-    : [second]) {
+  for (const seed of seedsOf(lesson)) {
     const { onStep, unlit } = watchLit(lesson);
     yield* failuresOf(`seed ${seed}`, play(lesson, { seed, probes: !values.once, onStep }));
     yield* unlit;

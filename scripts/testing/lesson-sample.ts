@@ -1,0 +1,30 @@
+// Chooses the lessons that CI plays in the browser. The choice depends only on the commit, so that
+// a failure can be repeated.
+import { spawnSync } from 'node:child_process';
+
+export interface Commit {
+  /** Empty outside a Git repository. */
+  readonly hash: string;
+  /** The paths that differ from the first parent. Empty if the clone doesn't have that parent. */
+  readonly changed: readonly string[];
+}
+
+/** It's odd, because neighboring lessons alternate between two screens. */
+const stride = 11;
+
+function git(...args: string[]): string {
+  const { status, stdout } = spawnSync('git', args, { encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : '';
+}
+
+export const readCommit = (): Commit => ({
+  hash: git('rev-parse', 'HEAD'),
+  changed: git('diff', '--name-only', 'HEAD^', 'HEAD', '--', 'lessons').split('\n').filter(Boolean),
+});
+
+/** The lessons that the commit changed, and every eleventh, from a start that its hash picks. */
+export function sampleLessons(ids: readonly string[], { hash, changed }: Commit): string[] {
+  const start = Number.parseInt(hash.slice(0, 6) || '0', 16) % stride;
+  const isChanged = (id: string) => changed.some((path) => path.includes(`/${id}/`));
+  return ids.filter((id, place) => place % stride === start || isChanged(id));
+}
