@@ -27,7 +27,10 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
   await expect(terrarium.pods('ready', 'shop/')).toHaveCount(0);
 });
 
-test('a pod that flies to its machine takes no clicks on the way', async ({ terrarium, page }) => {
+test('a pod that flies to its machine takes no clicks on the way @long', async ({
+  terrarium,
+  page,
+}) => {
   await terrarium.open();
   await terrarium.view('apps');
 
@@ -147,7 +150,7 @@ test('a call is added and removed by hand', async ({ terrarium, page }) => {
   await expect(terrarium.terminal).toContainText('"stand-in.terrarium/calls":"catalog"');
 });
 
-test('the demo shop makes way for your own app, and one click removes it', async ({
+test('the demo shop makes way for your own app, and one click removes it @long', async ({
   terrarium,
   page,
 }) => {

@@ -58,7 +58,7 @@ test("once saved, a teacher's link opens offline, and a handed-in file is listed
   await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
 });
 
-test('a download that is cut short shows its progress, and resumes by itself', async ({
+test('a download that is cut short shows its progress, and resumes by itself @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -59,7 +59,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-reason]')).toContainText('their requests');
 });
 
-test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept", async ({
+test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept @long", async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -94,7 +94,7 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
 });
 
-test("a phone leaves out a cloud's system pods, and shows its control plane as one box", async ({
+test("a phone leaves out a cloud's system pods, and shows its control plane as one box @long", async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -148,7 +148,7 @@ async function drop(page: Page, ...files: string[]): Promise<void> {
     });
 }
 
-test('a dropped folder is applied as a whole, with its namespace and CRD first', async ({
+test('a dropped folder is applied as a whole, with its namespace and CRD first @long', async ({
   terrarium,
 }, info) => {
   const files = {

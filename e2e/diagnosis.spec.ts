@@ -87,7 +87,7 @@ test('a lesson has no health line, few controls, and twelve rows of terminal', a
     .toBeGreaterThanOrEqual(12);
 });
 
-test("a lesson's close-up is whole above the terminal, and Next keeps the focus", async ({
+test("a lesson's close-up is whole above the terminal, and Next keeps the focus @long", async ({
   terrarium,
   page,
 }) => {

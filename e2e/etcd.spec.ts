@@ -120,7 +120,7 @@ test.describe('etcd by hand', () => {
     expect(await holder()).not.toBe(scheduler);
   });
 
-  test('four members may lose no more than three', async ({ terrarium }) => {
+  test('four members may lose no more than three @long', async ({ terrarium }) => {
     await terrarium.open('?preset=ha-4');
     await terrarium.up([...masters, 'm4-k8s', ...workers]);
     await page(terrarium, 'members');

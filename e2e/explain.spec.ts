@@ -54,7 +54,7 @@ test('each command gets its close-up, in a panel that stays in place @everywhere
   }
 });
 
-test('Explain in Files installs a missing add-on, as Apply does', async ({ terrarium }) => {
+test('Explain in Files installs a missing add-on, as Apply does @long', async ({ terrarium }) => {
   await terrarium.open();
   await terrarium.applyText(`apiVersion: v1
 kind: PersistentVolumeClaim

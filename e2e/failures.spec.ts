@@ -60,7 +60,7 @@ test('a tool that crashes shows the error, and starts again without a reload', a
   await expect(page.locator('[data-drawer="etcd"]')).toContainText('mended');
 });
 
-test('a missing chunk is reported when a button needs it, and when the start does', async ({
+test('a missing chunk is reported when a button needs it, and when the start does @long', async ({
   page,
   terrarium,
 }) => {

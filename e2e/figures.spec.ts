@@ -158,7 +158,7 @@ test("an author's own attributes are drawn without a click, and wrong ones are e
   await expect(wrong.getByRole('alert')).toHaveText(/members="8" is not one of 1, 2/);
 });
 
-test('a customized figure draws itself, moves no visible text, and then uses no worker', async ({
+test('a customized figure draws itself, moves no visible text, and then uses no worker @long', async ({
   terrarium: { page },
   baseURL,
 }) => {
@@ -220,7 +220,7 @@ test('the article has every figure, in both languages', async ({ terrarium }) =>
   }
 });
 
-test('a figure that gains rows doesn’t move the text below it', async ({ terrarium }) => {
+test('a figure that gains rows doesn’t move the text below it @long', async ({ terrarium }) => {
   await terrarium.open('article.html');
 
   const frame = await frameOf(terrarium.page.locator('terrarium-scene[figure="life"]').first());

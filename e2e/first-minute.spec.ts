@@ -65,7 +65,7 @@ test('one command is followed from its first to its last step by Next alone, and
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3);
 });
 
-test('after the first story: a hasty Next deletes nothing, a short name is explained, and traffic finds the Service', async ({
+test('after the first story: a hasty Next deletes nothing, a short name is explained, and traffic finds the Service @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -71,7 +71,7 @@ test('a node of a large cluster is a cell that can be inspected and powered off 
   await expect(terrarium.page.locator('[data-log] h2')).toContainText('w66');
 });
 
-test('a policy lights its pods, and a packet that it drops is marked with its name', async ({
+test('a policy lights its pods, and a packet that it drops is marked with its name @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

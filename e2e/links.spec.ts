@@ -59,7 +59,7 @@ test('a shared link opens the same run at the same moment', async ({
   await other.close();
 });
 
-test('a simulated seed opens at the moment that its link names, with everything that was done to it', async ({
+test('a simulated seed opens at the moment that its link names, with everything that was done to it @long', async ({
   terrarium,
 }) => {
   const told = execFileSync(
@@ -106,7 +106,7 @@ test('a link that cannot be read says so, and a cluster starts', async ({ terrar
   await terrarium.up();
 });
 
-test('a link in the address of the open page opens there; one that cannot be opened says why, and the cluster stays', async ({
+test('a link in the address of the open page opens there; one that cannot be opened says why, and the cluster stays @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -200,7 +200,7 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   );
 });
 
-test('a long replay can be cancelled, an unattended page pauses, and a copy has the objects', async ({
+test('a long replay can be cancelled, an unattended page pauses, and a copy has the objects @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -240,7 +240,7 @@ test('a long replay can be cancelled, an unattended page pauses, and a copy has 
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(1);
 });
 
-test('Share waits for a cluster that is still loading', async ({ terrarium, page }) => {
+test('Share waits for a cluster that is still loading @long', async ({ terrarium, page }) => {
   await terrarium.open();
   await terrarium.up();
   await page.evaluate(

@@ -97,7 +97,7 @@ test('a shop of twelve workloads is accepted whole, becomes available, and is dr
 });
 
 const masters = ['m1-k8s', 'm2-k8s', 'm3-k8s'];
-test('three masters: the one that leads dies, then a second, then all; traffic by name never stops', async ({
+test('three masters: the one that leads dies, then a second, then all; traffic by name never stops @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -190,7 +190,7 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
   await expectWork(next, 'after');
 });
 
-test('typed text outlives an example and a reload; a different replay, or one of more than a week, offers the files and a copy at once', async ({
+test('typed text outlives an example and a reload; a different replay, or one of more than a week, offers the files and a copy at once @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
@@ -237,7 +237,7 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await expect(await myClusters(terrarium)).toHaveCount(2);
 });
 
-test('a line that wants all memory ends in an error, and a worker that falls silent is replaced', async ({
+test('a line that wants all memory ends in an error, and a worker that falls silent is replaced @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -2,7 +2,7 @@
 // build broke them while every unit test passed.
 import { expect, test } from './page.ts';
 
-test('scale, label, annotate and patch change a Deployment', async ({ terrarium }) => {
+test('scale, label, annotate and patch change a Deployment @long', async ({ terrarium }) => {
   await terrarium.open();
   await terrarium.up();
 
@@ -77,7 +77,7 @@ test('it wraps, pages, keeps the header of watch, and selects whole names @every
   await expect(line).toHaveValue(/^echo 한글 long/);
 });
 
-test('typing goes on while the layout moves the terminal', async ({ terrarium }) => {
+test('typing goes on while the layout moves the terminal @long', async ({ terrarium }) => {
   const { page } = terrarium;
   const editor = page.locator('[data-files] .monaco-editor');
   await terrarium.open('?preset=single');

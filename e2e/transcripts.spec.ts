@@ -3,11 +3,12 @@
 // run from its link and replays it, and its terminal must show the same text.
 import { execFileSync } from 'node:child_process';
 import { expect, test, type Page } from '@playwright/test';
-import { transcriptsOf } from '#test/transcripts/transcript.ts';
+import { sampleOf, transcriptsOf } from '#test/transcripts/transcript.ts';
 import type { TypedTranscript } from '#test/transcripts/type-transcript.ts';
 import { paintFlat } from './page.ts';
 
-const files = transcriptsOf('v1.36');
+/** Node checks every transcript, so two are enough to show that the page prints the same. */
+const files = sampleOf(transcriptsOf('v1.36'), /apply-merge|rolling-update/);
 let played: readonly TypedTranscript[] | undefined;
 
 function typeAll(): readonly TypedTranscript[] {

@@ -119,7 +119,7 @@ test('one script tag makes the blocks of a page runnable', async ({
 const openMarkdown = (page: Page, markdown: string) =>
   page.goto(`/?tutorial#markdown=${encodeURIComponent(markdown)}`);
 
-test("a block asks before it replaces the reader's edits, and starts the add-on that it needs", async ({
+test("a block asks before it replaces the reader's edits, and starts the add-on that it needs @long", async ({
   terrarium: { page },
   openPost,
 }) => {
@@ -197,7 +197,7 @@ test('a README renders as it does on GitHub', async ({ terrarium: { page, foreig
   await expect(page.getByRole('heading', { name: 'Step 2' })).toBeInViewport();
 });
 
-test("each chapter of a GitHub repository gets its own folder's files", async ({
+test("each chapter of a GitHub repository gets its own folder's files @long", async ({
   terrarium: { page, foreign },
 }) => {
   const chapter = '~~~sh\nkubectl apply -f manifests/ -o name\n~~~';
@@ -390,7 +390,7 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
   await expect(frame.locator('[data-pod][data-state="ready"]')).toHaveCount(2);
 });
 
-test("a teacher's own lesson runs to its end inside a post", async ({
+test("a teacher's own lesson runs to its end inside a post @long", async ({
   terrarium: { page },
   openPost,
   baseURL,

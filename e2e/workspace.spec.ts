@@ -70,7 +70,7 @@ test('six workloads fit beside the editor and terminal, above their problem', as
   expect(await countWhole(cardsOf(page))).toBe(6);
 });
 
-test('fifteen workloads fit once the editor and terminal are closed', async ({
+test('fifteen workloads fit once the editor and terminal are closed @long', async ({
   terrarium,
   page,
 }) => {
@@ -82,7 +82,7 @@ test('fifteen workloads fit once the editor and terminal are closed', async ({
   await expect.poll(() => countWhole(cardsOf(page))).toBe(15);
 });
 
-test('a larger application opens on its first problem, and Fit all shows the rest', async ({
+test('a larger application opens on its first problem, and Fit all shows the rest @long', async ({
   terrarium,
   page,
 }) => {
@@ -111,7 +111,7 @@ const findBrokenWords = (within: Locator) =>
     return broken;
   });
 
-test('the inspector shows what matters about each part, in whole words', async ({
+test('the inspector shows what matters about each part, in whole words @long', async ({
   terrarium,
   page,
 }) => {
