@@ -32,6 +32,8 @@ jobs:
       # The runner's image has Chrome, Firefox and geckodriver.
       - if: matrix.part == 'engines'
         run: sudo apt-get install -y webkit2gtk-driver xvfb xauth
+      - if: matrix.part == 'cluster'
+        run: scripts/testing/install-test-tools
       - run: npm run test:long -- ${{ matrix.part }} --scale 40
         env:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}

@@ -530,8 +530,11 @@ describe('the command', () => {
     ).toBe(status);
   });
 
-  it.runIf(isInstalled('openssl version'))(
-    'has certificates that strict clients accept (skipped without openssl)',
+  /** Other languages' clients are slow to install and compile, so only `test:long` uses them. */
+  const canUse = (probe: string) => process.env['LONG_TESTS'] === '1' && isInstalled(probe);
+
+  it.runIf(canUse('openssl version'))(
+    'has certificates that strict clients accept (in test:long, with openssl)',
     () => {
       const config = new KubeConfig();
       config.loadFromFile(kubeconfig);
@@ -554,8 +557,8 @@ describe('the command', () => {
     spawnSync(`python3 ${importsClient}`, { shell: true }).status === 0
       ? 'python3'
       : '/usr/bin/python3';
-  it.runIf(isInstalled(`${python} ${importsClient}`))(
-    'serves the official Python client (skipped without it)',
+  it.runIf(canUse(`${python} ${importsClient}`))(
+    'serves the official Python client (in test:long)',
     () => {
       expect(exec('env', `KUBECONFIG=${kubeconfig}`, python, 'python_client.py')).toContain(
         'was collected',
@@ -568,7 +571,7 @@ describe('the command', () => {
     ['javac --version', 'java NodeFailure.java'],
     ['go version', 'go run node_failure.go'],
   ] as const)
-    it.runIf(isInstalled(probe))(`passes ${example} (skipped without that language)`, () => {
+    it.runIf(canUse(probe))(`passes ${example} (in test:long, with that language)`, () => {
       expect(exec('sh', '-c', `${example} ${url}`)).toContain('is unreachable');
     });
 });

@@ -24,7 +24,9 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
   const simulate = 'npm run -s simulate --';
   const playwright = 'LONG_TESTS=1 npx playwright test';
   return {
-    cluster: [`LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts`],
+    cluster: [
+      'LONG_TESTS=1 npx vitest run manifests diagnosis/problems large-cluster transcripts bundle/package',
+    ],
     stories: [
       `FIRST_SEED=${firstSeed} STORY_SEEDS=${25 * scale} npx vitest run story/truth story/evidence reducers/waits`,
     ],
