@@ -95,3 +95,26 @@ it('renders as the tools do', () => {
   expect(renderRules('ipvs', rules)).toContain('TCP  10.96.1.1:80 rr\n  -> 10.244.1.2:8080');
   expect(renderRules('nftables', rules)).toContain('numgen random mod 2');
 });
+
+describe('the endpoints that get traffic', () => {
+  const conditions = {
+    ready: { ready: true, serving: true, terminating: false },
+    unready: { ready: false, serving: false, terminating: false },
+    draining: { ready: false, serving: true, terminating: true },
+    stopped: { ready: false, serving: false, terminating: true },
+    unknown: {},
+  };
+
+  it.each<[(keyof typeof conditions)[], string[]]>([
+    [['ready', 'unready', 'draining', 'stopped'], ['ready']],
+    [['unready', 'draining', 'stopped'], ['draining']],
+    [['unready', 'stopped'], []],
+    [['draining', 'unknown'], ['unknown']],
+  ])('of %j are %j', (states, chosen) => {
+    const endpoints = states.map((state) => ({
+      addresses: [state],
+      conditions: conditions[state],
+    }));
+    expect(rulesFor({}, endpoints)[0]?.backends).toEqual(chosen.map((state) => `${state}:8080`));
+  });
+});
