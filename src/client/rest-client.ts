@@ -45,7 +45,10 @@ export interface ApiClientOptions {
 export interface ClosableApiClient extends BaseClient {
   readonly server: string;
   readonly connected: boolean;
+  /** Final: every later request fails. */
   close(): void;
+  /** Drops the connection, so that the next request makes a new TLS handshake. */
+  disconnect(): void;
 }
 
 // client-go's HTTP/2 health checks: ping after 30 s of silence, and drop the connection after
@@ -108,6 +111,10 @@ class RestClient extends BaseClient implements ClosableApiClient {
 
   close(): void {
     this.http.close();
+  }
+
+  disconnect(): void {
+    this.http.disconnect();
   }
 
   *stream(

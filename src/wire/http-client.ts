@@ -195,9 +195,14 @@ export class HttpClient {
     return new ClientStream(link, id, exchange, options.family);
   }
 
+  /** Final: every later request fails. */
   close(): void {
     this.closed = true;
+    this.disconnect();
+  }
 
+  /** Drops the connection. Its open requests fail, and the next request dials again. */
+  disconnect(): void {
     const link = this.link;
     this.link = undefined;
     link?.connection.close();

@@ -7,7 +7,7 @@ import { createApiClient } from '#client/rest-client.ts';
 import { Counter } from '#wire/metrics.ts';
 import { bootstrapIdentity, ClientCertificate } from './client-certificate.ts';
 import { readConfig } from './config.ts';
-import type { KubeletEvent } from './events.ts';
+import type { ClusterDnsReport, KubeletEvent } from './events.ts';
 import { Kubelet } from './kubelet.ts';
 import { withLog } from './log.ts';
 import { serveKubelet } from './server.ts';
@@ -80,6 +80,9 @@ export const kubelet: Program = {
       standalone: client === undefined,
     });
 
+    const { clusterDNS, clusterDomain } = config;
+    host.trace.report<ClusterDnsReport>({ type: 'kubelet.cluster-dns', clusterDNS, clusterDomain });
+
     const agent = new Kubelet(privileged, config, client, requests);
     host.trace.expose('pods', () =>
       [...agent.workers.values()].map((worker) => ({
@@ -97,7 +100,7 @@ export const kubelet: Program = {
 
     // Connections with the old certificate are closed, so that all requests use the new one.
     host.tasks.spawn('static pods', watchStaticPods(agent));
-    host.output.error(`E ${yield* certificate.keep(client, () => client.close())}\n`);
+    host.output.error(`E ${yield* certificate.keep(client, () => client.disconnect())}\n`);
     return 1;
   },
 };
