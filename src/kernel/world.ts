@@ -395,3 +395,9 @@ export interface EarlierEvent {
   readonly place: Place;
   readonly data: TraceData;
 }
+
+/** A report (see `Trace.report`) of what a process wrote to standard error. */
+export interface StderrReport {
+  readonly type: 'process.stderr';
+  readonly text: string;
+}

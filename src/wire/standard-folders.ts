@@ -5,3 +5,10 @@ export const standardFolders = new Set(
     ' ',
   ),
 );
+
+/**
+ * The disk holds only a few of a distribution's files, so a missing path in the distribution's
+ * folders counts as present.
+ */
+export const ofDistribution =
+  /^\/((home|media|mnt|opt|root|srv|tmp)?\/?$|(bin|boot|dev|etc(?!\/kubernetes\/)|lib|lib64|opt\/cni|proc|run|sbin|sys|usr|var)(\/|$))/;

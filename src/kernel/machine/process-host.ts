@@ -26,6 +26,7 @@ import { pickDefined } from '../pick-defined.ts';
 import type { Proc, VisibleProcess } from '../proc.ts';
 import { createRandom } from '../random.ts';
 import type { Task, TaskHandle, Wait } from '../task.ts';
+import type { StderrReport } from '../world.ts';
 import { ProcessDisk } from './process-disk.ts';
 import { ProcessOs } from './process-os.ts';
 import type { KernelProcess } from './internals.ts';
@@ -264,6 +265,8 @@ class ProcessOutput extends Part implements Output {
     this.process.onOutput?.('stdout', text);
   }
   error(text: string): void {
+    const report: StderrReport = { type: 'process.stderr', text };
+    this.process.machine.world.report(this.process.place, report);
     this.process.onOutput?.('stderr', text);
   }
 }

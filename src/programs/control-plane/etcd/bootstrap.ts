@@ -16,6 +16,7 @@ import type { EtcdMember } from '#wire/etcd-rpc.ts';
 import type { PeerMembers, PeerMembersQuestion } from '#wire/raft-peer.ts';
 import type { TlsIdentity } from '#wire/tls.ts';
 import type { EtcdConfig } from './config.ts';
+import type { FoundedReport } from './events.ts';
 import { Fatal } from './fatal.ts';
 import { clusterIdOf, parseInitialCluster, sameUrls } from './membership.ts';
 import { dialPeer } from './peers.ts';
@@ -83,9 +84,11 @@ export function* bootstrap(
 
   const others = initial.filter((member) => member !== own).flatMap((member) => member.peerUrls);
   const remote = yield* fetchMembersFromPeers(host, others, tls);
-  return config.initialClusterState === 'existing'
-    ? join(wal, config, initial, remote)
-    : found(wal, initial, own, remote);
+  if (config.initialClusterState === 'existing') return join(wal, config, initial, remote);
+
+  const start = found(wal, initial, own, remote);
+  host.trace.report<FoundedReport>({ type: 'etcd.founded', dataDir: config.dataDir });
+  return start;
 }
 
 /**

@@ -147,3 +147,9 @@ export type EtcdEvent =
       readonly from: string;
       readonly to: string;
     };
+
+/** A report that a member found its data directory empty, and starts a new cluster. */
+export interface FoundedReport {
+  readonly type: 'etcd.founded';
+  readonly dataDir: string;
+}

@@ -38,6 +38,16 @@ describe('which program a container runs', () => {
     expect(decideCommand(image, { command, args }, exists)).toEqual(expected),
   );
 
+  it.each(['--cpu', 'MODE=fast', '$START', '~/run.sh', 'make;run', 'npm start'])(
+    'not even an unknown image has the program %s',
+    (word) => {
+      const unknown = { ...image, program: 'stand-in', isStandIn: true };
+      expect(decideCommand(unknown, { command: [word], args: [] }, exists)).toHaveProperty(
+        'problem',
+      );
+    },
+  );
+
   it('an image without an entry point runs the arguments as the command', () => {
     const busybox = {
       program: 'sh',

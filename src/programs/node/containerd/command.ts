@@ -75,6 +75,12 @@ export function decideCommand(
     : { program, args: rest, argv0: first };
 }
 
+/**
+ * No shell reads the command, so its first word is a file name. No image has a file that is named
+ * like a flag, a variable, an assignment or a whole command line, such as `npm run start`.
+ */
+const shellSyntax = /^([-$~]|\w+=)|[\s;|&]/;
+
 const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
 
 /**
@@ -89,9 +95,7 @@ export function findProgram(
   exists: (program: string) => boolean,
   files?: ContainerFiles,
 ): string | undefined {
-  // No shell splits the command, so `["npm run start"]` refers to a single file, which no image
-  // has.
-  if (/\s/.test(word)) return undefined;
+  if (shellSyntax.test(word)) return undefined;
 
   const name = nameOf(word);
   const readInstalled = () => files && readFile(files, installedPackagesFile).text;
@@ -121,7 +125,10 @@ function skipWrappers(image: StoredImage, words: readonly string[]): readonly st
     words.length > 1 &&
     ['docker-entrypoint.sh', 'tini', 'dumb-init'].includes(nameOf(words[0] ?? ''));
   if (!isWrapper) return words;
-  return words.slice(words[1] === '--' ? 2 : 1);
+
+  // Like the official entry point scripts, pass leading flags to the main program.
+  const rest = words.slice(words[1] === '--' ? 2 : 1);
+  return rest[0]?.startsWith('-') ? [image.program, ...rest] : rest;
 }
 
 /** runc's error message. */

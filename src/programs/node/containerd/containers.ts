@@ -6,9 +6,14 @@ import type { Task } from '#kernel/task.ts';
 import type { ContainerConfig, ContainerResources } from '#wire/cri.ts';
 import { decideCommand } from './command.ts';
 import { type RuntimeConfig, simulateLatency } from './config.ts';
-import { findWrongMount, requireProfiles } from './container-checks.ts';
+import {
+  findBlockedMountPoint,
+  findUnmountedPaths,
+  findWrongMount,
+  requireProfiles,
+} from './container-checks.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
-import type { ContainerdEvent } from './events.ts';
+import type { ContainerdEvent, UnmountedPathsReport } from './events.ts';
 import { mountImage } from './image-mount.ts';
 import { computeImageFacts, imageGroupsOf, imageUserOf } from './image-contents.ts';
 import { findImage, imageReference } from './image-store.ts';
@@ -117,6 +122,7 @@ export class Containers {
     const command = isStandIn
       ? { program: found.image.program, args: [] }
       : (findWrongMount(files) ??
+        findBlockedMountPoint(files, found) ??
         decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files));
     if (!isStandIn) requireProfiles(this.#host.disk, config);
     this.#rejectDuplicate(sandbox, config);
@@ -219,6 +225,12 @@ export class Containers {
     if (this.#config.instant) yield* host.clock.sleep(10);
     yield* simulateLatency(host, this.#config, sandbox.config.metadata.uid, 110, 80);
     if (record.program === '') this.#failToStart(record);
+    if (sandbox.config.hostNetwork)
+      host.trace.report<UnmountedPathsReport>({
+        type: 'containerd.unmounted-paths',
+        name: record.config.metadata.name,
+        paths: findUnmountedPaths(host.disk, record.config.mounts, record.args),
+      });
 
     const live = this.#liveOf(id);
     if (record.config.stdin === true) live.input = host.tasks.mailbox<string>();

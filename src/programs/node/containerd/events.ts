@@ -85,3 +85,13 @@ export type ContainerdEvent =
     }
   | { readonly type: 'containerd.exec'; readonly id: string; readonly command: readonly string[] }
   | { readonly type: 'containerd.image-removed'; readonly image: string };
+
+/**
+ * A report before a container on the host network starts: the paths in its flags that exist on the
+ * node, but not in the container.
+ */
+export interface UnmountedPathsReport {
+  readonly type: 'containerd.unmounted-paths';
+  readonly name: string;
+  readonly paths: readonly string[];
+}

@@ -201,3 +201,10 @@ export interface FolderUser {
   /** The PersistentVolumeClaim, or null if the pod's spec names the path itself. */
   readonly claim: string | null;
 }
+
+/** A report of the DNS settings that a kubelet has started with. */
+export interface ClusterDnsReport {
+  readonly type: 'kubelet.cluster-dns';
+  readonly clusterDNS: readonly string[];
+  readonly clusterDomain: string;
+}

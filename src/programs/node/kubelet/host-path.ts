@@ -2,15 +2,8 @@
 import type { HostPathVolumeSource } from '#api/generated/core-v1.ts';
 import type { Disk } from '#kernel/host.ts';
 import { installedRuntime, runtimes } from '#wire/runtimes.ts';
-import { standardFolders } from '#wire/standard-folders.ts';
+import { ofDistribution, standardFolders } from '#wire/standard-folders.ts';
 import { MountError } from './projected-files.ts';
-
-/**
- * The disk holds only a few of a distribution's files, so a missing path in the distribution's
- * folders counts as present.
- */
-const ofDistribution =
-  /^\/((home|media|mnt|opt|root|srv|tmp)?\/?$|(bin|boot|dev|etc(?!\/kubernetes\/)|lib|lib64|opt\/cni|proc|run|sbin|sys|usr|var)(\/|$))/;
 
 const nouns: Readonly<Record<string, string>> = {
   Directory: 'directory',

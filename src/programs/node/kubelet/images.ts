@@ -11,6 +11,7 @@ import { endWait, startWait } from '#wire/waits.ts';
 import { createBackoff } from './backoff.ts';
 import type { KubeletEvent } from './events.ts';
 import type { KubeletContext } from './context.ts';
+import { logStartFailure } from './log.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 import { podKey, uidOf } from './types.ts';
 import { pauseImage } from '#images/catalog.ts';
@@ -82,11 +83,18 @@ export class Images {
     const uid = uidOf(pod);
     const record = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
       this.#kubelet.record(pod, type, reason, message, container.name);
+
+    const refuse = (reason: ImageProblem['reason'], message: string): ImageProblem => {
+      const failed = { pod: podKey(pod), uid, container: container.name, reason, message };
+      logStartFailure(this.#host, failed);
+      return { reason, message, retryMs: 10_000 };
+    };
+
     const name = parseImageName(image);
     if ('problem' in name) {
       const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${name.problem}`;
       record('Warning', 'InspectFailed', message);
-      return { reason: 'InvalidImageName', message, retryMs: 10_000 };
+      return refuse('InvalidImageName', message);
     }
 
     const policy =
@@ -116,7 +124,7 @@ export class Images {
     if (policy === 'Never') {
       const message = `Container image "${image}" is not present with pull policy of Never`;
       record('Warning', 'ErrImageNeverPull', message);
-      return { reason: 'ErrImageNeverPull', message, retryMs: 10_000 };
+      return refuse('ErrImageNeverPull', message);
     }
 
     const key = `${uid}_${name.canonical}`;

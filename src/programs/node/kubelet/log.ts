@@ -90,10 +90,7 @@ function describe(event: KubeletEvent): Entry | undefined {
       );
     case 'kubelet.pull-failed':
     case 'kubelet.container-failed':
-      return failure(
-        event,
-        `failed to "StartContainer" for "${event.container}" with ${event.reason}: ${JSON.stringify(event.message)}`,
-      );
+      return startFailure(event);
     case 'kubelet.sandbox-failed':
       return failure(
         event,
@@ -101,13 +98,6 @@ function describe(event: KubeletEvent): Entry | undefined {
       );
     case 'kubelet.mount-failed':
       return failure(event, event.message);
-    case 'kubelet.api-lost':
-      return {
-        level: 'E',
-        source: 'kubelet_node_status.go:474',
-        message: 'Error updating node status, will retry',
-        values: { err: event.message },
-      };
     default:
       return undefined;
   }
@@ -119,6 +109,20 @@ const info = (source: string, message: string, values: Entry['values']): Entry =
   message,
   values,
 });
+
+type StartFailure = Omit<KubeletEvent & { readonly type: 'kubelet.container-failed' }, 'type'>;
+
+/** Logs why a container can't start, for the reasons that have no trace event. */
+export function logStartFailure(host: Host, failed: StartFailure): void {
+  const { level, source, message, values } = startFailure(failed);
+  klog(host, level, source, message, values, host.pid);
+}
+
+const startFailure = (failed: StartFailure): Entry =>
+  failure(
+    failed,
+    `failed to "StartContainer" for "${failed.container}" with ${failed.reason}: ${JSON.stringify(failed.message)}`,
+  );
 
 function failure({ pod, uid }: { readonly pod: string; readonly uid: string }, err: string): Entry {
   return {

@@ -2,6 +2,7 @@
 import { merged } from '#api/meta/merged.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, NodeStatus } from '#api/generated/core-v1.ts';
+import { klog } from '#client/klog.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -42,6 +43,7 @@ export class NodeHeartbeat {
   #lease: Lease | undefined;
   #isRegistered = false;
   #isLost = false;
+  #loggedMs = -Infinity;
   /** The last inputs that didn't change the status. */
   #settledInputs: object | undefined;
   #reportedNetworkMessage = '';
@@ -110,6 +112,11 @@ export class NodeHeartbeat {
         if (!isRequestError(error)) throw error;
         if (!this.#isLost)
           this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.api-lost', message: error.message });
+        this.#logFailure(
+          'kubelet_node_status.go:474',
+          'Error updating node status, will retry',
+          error,
+        );
         this.#isLost = true;
         if (!this.#isRegistered) {
           yield* this.#host.clock.sleep(1000);
@@ -127,6 +134,15 @@ export class NodeHeartbeat {
       quickUntilMs = 0;
       yield* this.#host.clock.sleep(config.nodeStatusUpdateMs);
     }
+  }
+
+  /** Upstream logs every attempt. One line in 10 s leaves room in the journal for other lines. */
+  #logFailure(source: string, message: string, error: Error): void {
+    const nowMs = this.#host.clock.nowMs();
+    if (nowMs - this.#loggedMs < 10_000) return;
+
+    this.#loggedMs = nowMs;
+    klog(this.#host, 'E', source, message, { err: error.message }, this.#host.pid);
   }
 
   *reportNow(): Task<void> {
@@ -286,7 +302,10 @@ export class NodeHeartbeat {
         } catch (error) {
           if (!isRequestError(error)) throw error;
           if (isConflict(error) || isNotFound(error)) this.#lease = undefined;
-          else yield* this.#host.clock.sleep(1000);
+          else {
+            this.#logFailure('controller.go:195', 'Failed to update lease', error);
+            yield* this.#host.clock.sleep(1000);
+          }
         }
       }
 

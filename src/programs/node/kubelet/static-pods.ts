@@ -13,6 +13,9 @@ import { decodeObject } from '#api/meta/decode.ts';
 import { formatFieldError } from '#api/validation/field-error.ts';
 import { klog } from '#client/klog.ts';
 
+/** The default `fileCheckFrequency`. */
+const fileCheckMs = 20_000;
+
 /** Watches the folder forever. */
 export function* watchStaticPods(kubelet: Kubelet): Task<void> {
   const { host, config } = kubelet;
@@ -26,11 +29,13 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
     // Every file counts, including a backup such as `etcd.yaml.bak`. If two files define the same
     // pod, the later one in alphabetical order wins.
     const byName = new Map<string, Pod>();
+    let hasBadFile = false;
     for (const path of host.disk.list(folder)) {
       if (/^\/\.|.\//.test(path.slice(folder.replace(/\/$/, '').length))) continue;
 
       const text = host.disk.readText(path);
       const pod = text === undefined ? undefined : readStaticPod(text, path, config.nodeName, seen);
+      hasBadFile ||= typeof pod === 'string';
       if (typeof pod === 'string')
         klog(host, 'E', 'file.go', 'Could not process manifest file', { err: pod, path }, host.pid);
       else if (pod !== undefined) byName.set(podKey(pod), pod);
@@ -51,7 +56,9 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
       kubelet.setPod(pod, 'file', 'add');
     }
 
-    yield* changes.take();
+    // Upstream also reads the folder periodically, which only shows as a repeated error.
+    if (hasBadFile) yield* host.tasks.timeout(fileCheckMs, changes.take());
+    else yield* changes.take();
     while (changes.poll() !== undefined);
     // inotify events come in bursts.
     yield* host.clock.sleep(100);

@@ -79,6 +79,12 @@ export function isNetworkError(error: unknown): error is Error & { readonly code
   );
 }
 
+/** Whether kubectl couldn't use its kubeconfig, reach the API server or log in. */
+export function isAccessError(error: unknown): boolean {
+  if (error instanceof ApiError) return error.status.reason === 'Unauthorized';
+  return error instanceof ConfigError || isNetworkError(error);
+}
+
 /** The same error with a different message. */
 export function withMessage(error: ApiError, message: string): ApiError {
   return new ApiError({ ...error.status, message } as Status);

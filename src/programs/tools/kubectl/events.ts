@@ -106,6 +106,12 @@ export interface KubectlConfigured {
   readonly after: KubeconfigOutline;
 }
 
+/** A report when a command ends: why it couldn't connect or log in, or '' if it could. */
+export interface KubectlAccessReport {
+  readonly type: 'kubectl.access';
+  readonly error: string;
+}
+
 export type KubectlEvent =
   | KubectlConfigured
   | KubectlForwarding

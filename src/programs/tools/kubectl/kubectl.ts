@@ -143,6 +143,11 @@ export class Kubectl {
     return (this.client ??= this.connect(this.host, this.target));
   }
 
+  /** Whether the command has needed the API server. */
+  get hasClient(): boolean {
+    return this.client !== undefined;
+  }
+
   get timeoutMs(): number | undefined {
     const text = this.flags.string('request-timeout');
     const timeout = /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text);

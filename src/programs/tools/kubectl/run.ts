@@ -12,6 +12,7 @@ import {
   ManyErrors,
   NoResourceMatch,
   explainError,
+  isAccessError,
   SilentExit,
 } from './errors.ts';
 import { flag, parseFlags } from '#client/pflag.ts';
@@ -22,7 +23,7 @@ import type { Connect, HostCapabilities } from './kubectl.ts';
 import { findPlugin } from './plugins.ts';
 import { suggestionsFor } from './suggest.ts';
 import { globalFlags } from './global-flags.ts';
-import type { KubectlParsed, KubectlRefused } from './events.ts';
+import type { KubectlAccessReport, KubectlParsed, KubectlRefused } from './events.ts';
 
 const helpFlag = flag.bool('help', 'Print this help.', { short: 'h' });
 
@@ -168,6 +169,7 @@ export function* runKubectl(
       throw new CommandError(
         k.warningCount === 1 ? '1 warning received' : `${k.warningCount} warnings received`,
       );
+    reportAccess(host, k, '');
     return typeof code === 'number' ? code : 0;
   } catch (error) {
     if (isBug(error)) throw error;
@@ -177,9 +179,16 @@ export function* runKubectl(
       traceRefused(host, command, path, first);
 
     const { text, code } = explainError(error);
+    reportAccess(host, k, isAccessError(first) ? text.trim() : '');
     if (text !== '') host.output.error(text.endsWith('\n') ? text : text + '\n');
     return error instanceof SilentExit ? error.exitCode : code;
   }
+}
+
+/** Leaves out a command that never needed the API server, and kubectl in a pod. */
+function reportAccess(host: Host, k: Kubectl | undefined, error: string): void {
+  if ((error !== '' || k?.hasClient === true) && host.hostname === host.machine)
+    host.trace.report<KubectlAccessReport>({ type: 'kubectl.access', error });
 }
 
 function traceParsed(host: Host, command: Command, path: string, flags: ParsedFlags): void {

@@ -1,5 +1,6 @@
 // Small system tools: sleep, date, hostname, env, uname, uptime, watch and others.
 import { readOptions, refuseUse } from '#client/options.ts';
+import { notSimulated } from '#api/limits/not-simulated.ts';
 import { ascending } from '#api/meta/order.ts';
 import { civilTime, months, weekdays } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
@@ -101,7 +102,16 @@ const date = simple('date', (host, args) => {
 });
 
 const hostname = simple('hostname', (host, args) => {
-  const { flags } = readOptions(args, 'i|I|ip-address f|fqdn|long d|domain s|short');
+  const { flags, operands } = readOptions(args, 'i|I|ip-address f|fqdn|long d|domain s|short');
+  if (operands.length > 0) throw refuseUse('changing the host name');
+
+  // A real machine would take the name in this file at its next boot.
+  const configured = host.disk.readText('/etc/hostname')?.trim() ?? host.hostname;
+  if (host.hostname === host.machine && configured !== host.hostname)
+    host.output.error(
+      `hostname: ${notSimulated('changing the host name', '/etc/hostname has no effect.')}\n`,
+    );
+
   const entries = (host.disk.readText('/etc/hosts') ?? '')
     .split('\n')
     .map((line) => line.trim().split(/\s+/).slice(1));
