@@ -45,7 +45,7 @@ spec:
   });
   await page.locator('[data-list-problems]').click();
   await expect(page.locator('[data-added]')).toContainText('A StorageClass, as most clusters have');
-  await page.locator('[data-list-problems]').click();
+  await terrarium.panel('files');
   await terrarium.speed(10);
 
   const problem = page.locator('[data-problem="Pod/default/db"][data-rule="crash-loop"]');

@@ -1,6 +1,7 @@
 // Why a pod can't resolve a name: its own DNS settings, a policy, the Service, or the name itself.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { findMeant } from '#api/meta/distance.ts';
+import { wantsClusterDns } from '#wire/pod-dns.ts';
 import type { Application } from '../view/application.ts';
 import type { Entry } from '../view/catalog.ts';
 import { isDemo } from '../view/demo.ts';
@@ -11,6 +12,10 @@ import { findBlockedCall, type BlockedCall } from './policy-check.ts';
 export type LookupCause =
   /** The pod asks another name server than the cluster's. */
   | { kind: 'other-name-server'; policy: string }
+  /** Its kubelet's `clusterDNS` was `asked` ('' if unset), and the cluster's DNS is at `actual`. */
+  | { kind: 'kubelet-name-server'; node: string; asked: string; actual: string }
+  /** Its kubelet's `clusterDomain` was `asked`, and CoreDNS serves `actual`. */
+  | { kind: 'kubelet-domain'; node: string; asked: string; actual: string }
   | { kind: 'blocked'; call: BlockedCall }
   | { kind: 'no-search-domains'; address: string }
   | { kind: 'outside-cluster' }
@@ -66,7 +71,15 @@ export function examineLookup(app: Application, host: string, client: Entry<Pod>
 /** Undefined if the pod asks the cluster's name server. */
 export function checkNameServer(app: Application, pod: Pod): LookupCause | undefined {
   if (clusterResolverOf(app, pod) !== undefined) return undefined;
-  return { kind: 'other-name-server', policy: pod.spec.dnsPolicy ?? 'ClusterFirst' };
+  if (!wantsClusterDns(pod.spec))
+    return { kind: 'other-name-server', policy: pod.spec.dnsPolicy ?? 'ClusterFirst' };
+
+  return {
+    kind: 'kubelet-name-server',
+    node: pod.spec.nodeName ?? '',
+    asked: app.observed.components.clusterDnsOf(pod)?.clusterDNS[0] ?? '',
+    actual: app.catalog.get('Service', 'kube-system', 'kube-dns')?.object.spec.clusterIP ?? '',
+  };
 }
 
 const isInCluster = (host: string): boolean =>
@@ -85,7 +98,10 @@ function checkExisting(
     // With the `.svc` suffix, the namespace isn't optional.
     if (service === undefined || (host.includes('.svc') && labels.length === at + 1)) continue;
 
-    const cause = checkClient(app, client) ?? checkSearchDomains(client.object, host, service);
+    const cause =
+      checkClient(app, client) ??
+      checkSearchDomains(client.object, host, service) ??
+      checkDomain(app, client.object, host);
     if (cause !== undefined) return { service, cause, isCertain: true };
     return { service, ...checkService(app, service, labels[at - 1]) };
   }
@@ -112,6 +128,23 @@ function checkSearchDomains(
   if (spec.dnsPolicy !== 'None' || spec.dnsConfig?.searches || host.includes('.svc.'))
     return undefined;
   return { kind: 'no-search-domains', address: `${name}.${namespace}.svc.cluster.local` };
+}
+
+/** A short name is completed with the kubelet's domain, which must be one of CoreDNS's zones. */
+function checkDomain(app: Application, pod: Pod, host: string): LookupCause | undefined {
+  const asked = app.observed.components.clusterDnsOf(pod)?.clusterDomain;
+  const corefile = app.catalog.get('ConfigMap', 'kube-system', 'coredns')?.object.data?.[
+    'Corefile'
+  ];
+  const zones =
+    /^\s*kubernetes +([^{\n]+)/m
+      .exec(corefile ?? '')?.[1]
+      ?.trim()
+      .split(/\.? +/) ?? [];
+  const [actual] = zones;
+  if (asked === undefined || actual === undefined || zones.includes(asked)) return undefined;
+  if (!wantsClusterDns(pod.spec) || host.includes('.svc.')) return undefined;
+  return { kind: 'kubelet-domain', node: pod.spec.nodeName ?? '', asked, actual };
 }
 
 /** Why a name under an existing Service has no record. `hostname` picks one of its pods. */

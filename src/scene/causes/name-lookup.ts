@@ -2,7 +2,7 @@
 // domains, and the resolver's own search order.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { computeCandidates, parseResolvConf } from '#wire/dns-resolver.ts';
-import { decideDns } from '#wire/pod-dns.ts';
+import { decideDns, wantsClusterDns } from '#wire/pod-dns.ts';
 import type { Application } from '../view/application.ts';
 import type { Entry } from '../view/catalog.ts';
 
@@ -17,11 +17,22 @@ export interface Resolution {
 }
 
 /** The pod's resolver settings. Undefined if its first name server isn't the cluster's. */
-export function clusterResolverOf({ catalog }: Application, pod: Pod) {
+export function clusterResolverOf({ catalog, observed }: Application, pod: Pod) {
   // The Service may be hidden from `attach`. Only a pod that lists its address needs the real one.
-  const server = catalog.get('Service', 'kube-system', 'kube-dns')?.object.spec.clusterIP ?? 'dns';
-  const { dns } = decideDns({ clusterDomain, clusterDNS: [server] }, pod);
-  if (dns?.servers[0] !== server) return undefined;
+  const server = catalog.get('Service', 'kube-system', 'kube-dns')?.object.spec.clusterIP;
+  const given = server === undefined ? undefined : observed.components.clusterDnsOf(pod);
+  const clusterDNS = given?.clusterDNS ?? [server ?? 'dns'];
+  const { dns } = decideDns({ clusterDomain, clusterDNS }, pod);
+  if (dns === undefined) return undefined;
+
+  // The kubelet may have been pointed at a second DNS Service on purpose.
+  const isDnsService = ({ object: { spec } }: Entry<Service>) =>
+    spec.clusterIP === dns.servers[0] && spec.ports?.some(({ port }) => port === 53);
+  const isCluster =
+    dns.servers[0] === (server ?? 'dns') ||
+    (wantsClusterDns(pod.spec) && catalog.list('Service').some(isDnsService));
+  if (!isCluster) return undefined;
+
   return parseResolvConf(`search ${dns.searches.join(' ')}\noptions ${dns.options.join(' ')}`);
 }
 

@@ -87,7 +87,7 @@ describe('a cluster', () => {
     '$name',
     ({ preset, causes, symptom, rule, others = [], line, state, fix }) => {
       const bench = visitedCluster(preset);
-      expect(lineOf(bench)).toBe('No problems found');
+      expect(lineOf(bench)).toBe('All pods are ready');
       for (const cause of causes) act(bench, cause);
       bench.wait(100);
 
@@ -106,7 +106,7 @@ describe('a cluster', () => {
       }
 
       bench.wait(100);
-      expect(lineOf(bench)).toBe('No problems found');
+      expect(lineOf(bench)).toBe('All pods are ready');
     },
   );
 });
@@ -130,7 +130,7 @@ it('does not blame a Service for a finished pod without its named port', () => {
   bench.apply(errorNamed('port-name')?.manifest.replace('htp', 'http') ?? '');
   bench.run('kubectl run test --image=busybox --restart=Never --labels=app=web -- true');
   bench.wait(30);
-  expect(lineOf(bench)).toBe('No problems found');
+  expect(lineOf(bench)).toBe('All pods are ready');
 });
 
 it('tries a repair on a copy, and writes it into the file', () => {

@@ -2,7 +2,10 @@
 import { defineTexts } from '#actions/text.ts';
 import { dnsDown } from './cluster-rules/dns-down.ts';
 import { etcdAlarm } from './cluster-rules/etcd-alarm.ts';
+import { etcdStartedEmpty } from './cluster-rules/etcd-started-empty.ts';
 import { etcdWithoutMajority } from './cluster-rules/etcd-without-majority.ts';
+import { keepsLogging } from './cluster-rules/keeps-logging.ts';
+import { kubectlRefused } from './cluster-rules/kubectl-refused.ts';
 import { noApiServer } from './cluster-rules/no-api-server.ts';
 import { noLeader } from './cluster-rules/no-leader.ts';
 import { nodeLost } from './cluster-rules/node-lost.ts';
@@ -10,8 +13,8 @@ import { nodeNotReady } from './cluster-rules/node-not-ready.ts';
 import { otherOutages } from './cluster-rules/other-outages.ts';
 import { requestsFail } from './cluster-rules/requests-fail.ts';
 import { findConsequences, findDeadServices } from './consequences.ts';
-import { findRelevantLine } from '../apps/pod-interior.ts';
-import { describeOutages, type Outage } from '../view/infrastructure.ts';
+import { quoteComponent } from './component-errors.ts';
+import { describeOutages } from '../view/infrastructure.ts';
 import type { Application } from '../view/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
@@ -31,6 +34,7 @@ import { claimUnbound } from './rules/claim-unbound.ts';
 import { conditionFalse } from './rules/condition-false.ts';
 import { controllerWaits } from './rules/controller-waits.ts';
 import { crashLoop } from './rules/crash-loop.ts';
+import { dataLeftBehind } from './rules/data-left-behind.ts';
 import { dataNotPersisted } from './rules/data-not-persisted.ts';
 import { dataShared } from './rules/data-shared.ts';
 import { dnsBlocked } from './rules/dns-blocked.ts';
@@ -85,6 +89,7 @@ import { wrongTargetPort } from './rules/wrong-target-port.ts';
 export const rules: readonly Rule[] = [
   etcdWithoutMajority,
   etcdAlarm,
+  etcdStartedEmpty,
   noApiServer,
   noLeader,
   nodeLost,
@@ -151,6 +156,9 @@ export const rules: readonly Rule[] = [
   callsFail,
   httpError,
   requestsLost,
+  keepsLogging,
+  kubectlRefused,
+  dataLeftBehind,
   // These are risks rather than failures, so they must not count as the cause of one.
   surprisingValue,
   dataNotPersisted,
@@ -238,6 +246,7 @@ function mergeCauses(found: readonly Found[]): readonly Found[] {
     return {
       ...first,
       affects: [...new Set(same.flatMap(refsOf))].slice(1),
+      step: first.step && { ...first.step, of: same.flatMap(({ step }) => step?.of ?? []) },
       consequences:
         first.level === 'broken' && names.length > 1
           ? names.map((name) => texts.shares({ name }))
@@ -248,6 +257,35 @@ function mergeCauses(found: readonly Found[]): readonly Found[] {
         : first.repair && same.flatMap(({ repair = [] }) => repair),
     };
   });
+}
+
+function isSameStep(one: Found, other: Found): boolean {
+  if (one.rule === other.rule || one.step?.name !== other.step?.name) return false;
+  return one.step?.of.some((ref) => other.step?.of.includes(ref)) === true;
+}
+
+/** Turns a finding into an effect of the first one about the same step of the same workload. */
+function mergeSteps(found: readonly Found[]): readonly Found[] {
+  const all: Found[] = [];
+  for (const each of found) {
+    const at = each.step === undefined ? -1 : all.findIndex((other) => isSameStep(other, each));
+    const cause = all[at];
+    if (cause === undefined) {
+      all.push(each);
+      continue;
+    }
+
+    // The effect shows how much the cause matters.
+    const isWorse = levels.indexOf(each.level) < levels.indexOf(cause.level);
+    all[at] = {
+      ...withEffect(cause, { ...each, asConsequence: each.title }),
+      ...(isWorse && { level: each.level, certainty: each.certainty ?? 'known' }),
+      evidence: cause.evidence ?? each.evidence,
+      why: cause.why ?? each.why,
+    };
+  }
+
+  return all;
 }
 
 /**
@@ -299,25 +337,11 @@ function withEffect(cause: Found, effect: Found): Found {
   };
 }
 
-/** The last error of a component that has stopped by failing, such as etcd's bind error. */
-function lastErrorOf(app: Application, outages: readonly Outage[]): Problem['evidence'] {
-  for (const { kind, machines, program, sinceMs } of outages) {
-    const [machine] = machines;
-    if (kind !== 'stopped' || machine === undefined || program === undefined) continue;
-
-    const failure = app.observed.lastFailureOf(machine, program);
-    const isLatestRun = failure && app.infrastructure.epochMs + failure.atMs >= sinceMs - 1000;
-    const text = isLatestRun ? findRelevantLine(failure.lastLines) : undefined;
-    if (text !== undefined) return { source: 'log', text };
-  }
-
-  return undefined;
-}
-
 function toProblem(app: Application, found: Found): Problem {
   const { rule, level, about, field = [], against, title, sentence, outages = [] } = found;
   const { evidence, why, install, repair, consequences = [] } = found;
-  const facts = [...describeOutages(outages), ...(found.facts ?? [])];
+  const quote = quoteComponent(app, found);
+  const facts = [...describeOutages(outages), ...(found.facts ?? []), ...(quote?.facts ?? [])];
   return {
     rule: rule.name,
     level,
@@ -329,7 +353,7 @@ function toProblem(app: Application, found: Found): Problem {
     headline: found.headline ?? title,
     facts: facts.filter(({ key }) => key !== title.key),
     sentence,
-    evidence: evidence ?? lastErrorOf(app, outages),
+    evidence: quote?.evidence ?? evidence,
     consequences: [
       ...consequences,
       ...(level === 'broken' ? findConsequences(app, refsOf(found)) : []),
@@ -358,7 +382,7 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
 
   const settled = found.filter((each) => !isYoung(each));
   const isOfDemo = ({ object }: Problem) => Number(isSetAside(app, parseRef(object)));
-  const problems = foldWaiting(app, mergeCauses(settled))
+  const problems = foldWaiting(app, mergeSteps(mergeCauses(settled)))
     .map((each) => toProblem(app, each))
     .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));
 

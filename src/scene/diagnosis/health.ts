@@ -1,7 +1,7 @@
-// The health line: one sentence about what is wrong and what still works. It reports no problems
-// only when no rule finds anything, every pod is ready and every probe has passed.
+// The health line: one sentence about what is wrong and what still works. If no rule finds
+// anything, it says what was measured, because a problem may exist that no rule knows.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { isLasting, isOwn, isReady, type Application } from '../view/application.ts';
+import { isAlive, isLasting, isOwn, isReady, type Application } from '../view/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import type { Entry } from '../view/catalog.ts';
 import { isDemo, isSetAside } from '../view/demo.ts';
@@ -9,15 +9,20 @@ import { nameSome } from './consequences.ts';
 import { findOpenProbe } from './probes.ts';
 import type { Problem } from './problem.ts';
 import { elected } from '../closeups/subject.ts';
+import { findEmptyEtcd } from './cluster-rules/etcd-started-empty.ts';
 import { leadershipOf } from './cluster-rules/no-leader.ts';
 import { decideChanges, readControlPlane } from './control-plane.ts';
 import { measureAnswers, type Answered } from './visitors.ts';
 
 const texts = defineTexts('health', {
-  well: { en: 'No problems found', ko: '발견된 문제가 없어요' },
+  well: { en: 'All pods are ready', ko: '모든 파드가 준비됐어요' },
   wellSoFar: {
-    en: 'No problems found, but see the notes',
-    ko: '발견된 문제는 없지만 참고할 내용이 있어요',
+    en: 'All pods are ready, but see the notes',
+    ko: '모든 파드가 준비됐지만 참고할 내용이 있어요',
+  },
+  someReady: {
+    en: '{{ready}} of {{count}} pods are ready',
+    ko: '파드 {{count}}개 중 {{ready}}개가 준비됐어요',
   },
   nothingSeen: {
     en: 'No problems found in the API objects',
@@ -204,8 +209,25 @@ function describeRest(
   if (first.rule === 'requests-fail') return undefined;
   if (traffic !== undefined) return traffic;
   if (!isOfCluster(first)) return undefined;
-  if (decideChanges(app.infrastructure) === 'work') return texts.changes();
+  if (judgeChanges(app) === 'work') return texts.changes();
   return count > 0 ? texts.podsRun({ count }) : undefined;
+}
+
+/** Pods that have finished or are being deleted aren't expected to be ready. */
+function describeAllClear({ catalog, infrastructure }: Application, hasNotes: boolean): Sentence {
+  if (infrastructure.machines.length === 0) return texts.nothingSeen();
+
+  const pods = catalog.list('Pod').filter(isAlive);
+  const ready = pods.filter(isReady).length;
+  if (ready < pods.length) return texts.someReady({ ready, count: pods.length });
+  return hasNotes ? texts.wellSoFar() : texts.well();
+}
+
+/** An open path to etcd doesn't prove that a write succeeds, if there is evidence against it. */
+function judgeChanges(app: Application): ClusterHealth['changes'] {
+  const changes = decideChanges(app.infrastructure);
+  const isRefused = app.observed.components.refusals.some(({ machine }) => machine === 'laptop');
+  return changes === 'work' && (isRefused || findEmptyEtcd(app)) ? 'unknown' : changes;
 }
 
 /**
@@ -220,7 +242,7 @@ export function evaluateHealth(
   const first = problems.find(({ level }) => level !== 'note');
   const isInScope = scopeOf(app, first);
 
-  const changes = decideChanges(app.infrastructure);
+  const changes = judgeChanges(app);
   const { answered, sentence: traffic } = describeTraffic(app, isInScope);
   const count = countRunningPods(app, isInScope);
   const stillWorks: Sentence[] = [];
@@ -259,7 +281,5 @@ export function evaluateHealth(
   const mentioned = observed[0] ?? problems.find(({ isRisk }) => isRisk);
   if (mentioned !== undefined) return { ...facts, state: 'well', line: [mentioned.headline] };
 
-  let allClear = problems.length > 0 ? texts.wellSoFar() : texts.well();
-  if (app.infrastructure.machines.length === 0) allClear = texts.nothingSeen();
-  return { ...facts, state: 'well', line: [allClear] };
+  return { ...facts, state: 'well', line: [describeAllClear(app, problems.length > 0)] };
 }

@@ -12,6 +12,18 @@ const texts = defineTexts('problem.lookup', {
     en: 'With `hostNetwork: true`, the pod uses its node’s DNS, which has no Service names. Set `dnsPolicy: ClusterFirstWithHostNet`.',
     ko: '`hostNetwork: true`인 파드는 노드의 DNS를 쓰는데, 거기에는 서비스 이름이 없어요. `dnsPolicy: ClusterFirstWithHostNet`을 설정하세요.',
   },
+  nameServer: {
+    en: 'The pod asks `{{asked}}`, but CoreDNS is at `{{actual}}`. It got that address from `clusterDNS` in the kubelet’s configuration on `{{node}}`. Make them match, then recreate the pod.',
+    ko: '파드는 `{{asked}}` 주소에 질의하는데, CoreDNS의 주소는 `{{actual}}`예요. 파드는 이 주소를 `{{node}}` 노드의 kubelet 설정 `clusterDNS`에서 받았어요. 두 값을 맞춘 뒤 파드를 다시 만드세요.',
+  },
+  noNameServer: {
+    en: 'The pod asks its node’s DNS, because the kubelet on `{{node}}` had no `clusterDNS`. Set it to `{{actual}}`, then recreate the pod.',
+    ko: '`{{node}}` 노드의 kubelet에 `clusterDNS` 설정이 없어서 파드가 노드의 DNS에 질의해요. `{{actual}}` 주소로 설정한 뒤 파드를 다시 만드세요.',
+  },
+  domain: {
+    en: 'The pod searches `{{asked}}`, but the Corefile serves `{{actual}}`. It got that domain from `clusterDomain` in the kubelet’s configuration on `{{node}}`. Make them match, then recreate the pod.',
+    ko: '파드는 `{{asked}}` 도메인에서 이름을 찾는데, Corefile의 도메인은 `{{actual}}`예요. 파드는 이 도메인을 `{{node}}` 노드의 kubelet 설정 `clusterDomain`에서 받았어요. 두 값을 맞춘 뒤 파드를 다시 만드세요.',
+  },
   searches: {
     en: 'The pod’s `dnsConfig` leaves out the search domains, so short names don’t resolve. Use `{{address}}`.',
     ko: '파드의 `dnsConfig`에 검색 도메인이 없어서 짧은 이름을 찾지 못해요. `{{address}}` 주소를 사용하세요.',
@@ -51,6 +63,10 @@ export function describeLookup(cause: LookupCause): Sentence {
     case 'other-name-server':
       // With the default policy, only the host network leads to another server.
       return cause.policy === 'ClusterFirst' ? texts.hostNetwork() : texts.dnsPolicy(cause);
+    case 'kubelet-name-server':
+      return cause.asked === '' ? texts.noNameServer(cause) : texts.nameServer(cause);
+    case 'kubelet-domain':
+      return texts.domain(cause);
     case 'blocked':
       return describeBlockedCall(cause.call).sentence;
     case 'no-search-domains':

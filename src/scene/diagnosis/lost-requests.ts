@@ -8,6 +8,10 @@ const texts = defineTexts('lost', {
     en: '{{count, number}} got no answer from {{name}}',
     ko: '{{count}}개는 {{name}}의 응답을 받지 못함',
   },
+  nameServer: {
+    en: '{{count, number}} got no answer from name server {{name}}',
+    ko: '{{count}}개는 네임 서버 {{name}}의 응답을 받지 못함',
+  },
   'no-endpoints': {
     en: '{{count, number}} found no endpoint in {{name}}',
     ko: '{{count}}개는 {{name}}에서 엔드포인트를 찾지 못함',
@@ -47,7 +51,10 @@ export const reachedStoppedPod = ({ failure: { kind }, hadListened }: Stop): boo
 function describeStop({ stop, count }: LostRequests): Sentence {
   if (stop === undefined) return texts.unknown({ count });
 
-  const { failure, service, machine } = stop;
+  const { failure, service, machine, nameServer } = stop;
+  if (nameServer !== undefined && failure.kind !== 'dropped')
+    return texts.nameServer({ count, name: nameServer });
+
   const name = service === undefined ? shortMachine(machine) : withoutNamespace(service);
   switch (failure.kind) {
     case 'unreachable':

@@ -113,7 +113,7 @@ it('names the subject of the health line', () => {
     'A request to catalog failed',
     'well',
   ]);
-  expect(lineAfter(30)).toBe('No problems found');
+  expect(lineAfter(30)).toBe('All pods are ready');
   bench.run('kubectl create pdb cart -n shop --selector=app=cart --min-available=1');
   expect(lineAfter(5)).toBe(
     'A PodDisruptionBudget blocks node drains. The demo shop is still responding',

@@ -115,6 +115,11 @@ export interface Finding
   /** Findings of one rule with the same `cause` are one problem, with a consequence for each. */
   readonly cause?: string | undefined;
   /**
+   * The step that it concerns, and whose. Findings of different rules about the same step of the
+   * same workload are one problem, in which the earlier rule gives the cause.
+   */
+  readonly step?: { readonly name: 'pull' | 'lookup'; readonly of: readonly Ref[] } | undefined;
+  /**
    * Services that the object is waiting for. If one is dead, that Service's problem is the cause.
    */
   readonly waitsFor?: readonly Ref[];
@@ -140,6 +145,14 @@ export interface Rule {
 export const partOfCluster = (name: string): Finding['about'] => ({
   ref: refOf('Cluster', '', name),
   kind: 'Cluster',
+  namespace: '',
+  name,
+});
+
+/** The subject of a finding about a machine, or about a program on it. */
+export const partOfMachine = (name: string): Finding['about'] => ({
+  ref: refOf('Machine', '', name),
+  kind: 'Machine',
   namespace: '',
   name,
 });

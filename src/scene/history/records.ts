@@ -170,6 +170,8 @@ export interface ObjectRecord {
   readonly readyPods?: readonly string[] | undefined;
   /** For a Service, the TCP ports that clients call. These aren't its node ports. */
   readonly tcpPorts?: readonly number[] | undefined;
+  /** For an Ingress, the Services that it sends to. `host` is '' for any host. */
+  readonly routes?: readonly { readonly host: string; readonly service: string }[] | undefined;
   readonly createdMs: number;
 }
 

@@ -6,6 +6,7 @@ import type { FaultRule } from '#kernel/world.ts';
 import { runtimes } from '#wire/runtimes.ts';
 import type {
   FaultRecord,
+  FolderRecord,
   MachineRecord,
   ProcessRecord,
   SceneRecord,
@@ -87,6 +88,7 @@ export class Infrastructure {
   readonly machines: readonly MachineRecord[];
   readonly outages: readonly Outage[];
   readonly traffic: readonly TrafficRecord[];
+  readonly folders: readonly FolderRecord[];
   /** The date at virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number;
   /** Some node's kube-proxy still routes to pods that have left their Service. */
@@ -103,7 +105,9 @@ export class Infrastructure {
     this.hasStaleRules = records.some(
       (record) => record.table === 'process' && record.state === 'running' && record.hasStaleRules,
     );
+    this.folders = records.filter((record) => record.table === 'folder');
     this.traffic = records.filter((record) => record.table === 'traffic');
+    this.folders = records.filter((record) => record.table === 'folder');
     this.processes = records
       .filter((record) => record.table === 'process')
       .filter(({ name, state }) => lastingPrograms.has(name) || state === 'frozen')

@@ -10,6 +10,8 @@ import type { HttpFrame, HttpRequest } from '#wire/http.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
 import { lastingPrograms } from './infrastructure.ts';
 import { parseRef, refOf, type Ref } from './catalog.ts';
+import { ComponentLog, noComponentFacts, type ComponentFacts } from './component-log.ts';
+import { Logs, remember, type Timed } from './logs.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 export type Connection = Pick<
@@ -124,6 +126,8 @@ export interface Stop {
   readonly machine: string;
   /** The pod that the call was sent to had been listening on that port, and has stopped. */
   readonly hadListened: boolean;
+  /** Set if the call was a DNS query to an address that no Service has. */
+  readonly nameServer?: string | undefined;
 }
 
 /** `isOngoing` is false once the client has stopped trying. */
@@ -138,6 +142,8 @@ export interface Observed {
   listenersOf(ip: string): readonly string[] | undefined;
   /** Undefined if the container's start was not observed. */
   factsOf(podUid: string, container: string): ContainerFacts | undefined;
+  /** The kubelet's latest measurement of a container. */
+  usageOf(podUid: string, container: string): ContainerHistory['usage'][number] | undefined;
   readonly calls: readonly (Omit<Connection, 'path'> & Rate)[];
   /** The drops since the last change to any NetworkPolicy. */
   readonly drops: readonly Drop[];
@@ -156,16 +162,13 @@ export interface Observed {
   readonly visitors: readonly Visitors[];
   /** The visitors' requests that were lost in the last `withinMs`, most frequent first. */
   lostRequests(withinMs: number): readonly LostRequests[];
-  /** The end of the log of the last failed run of a container with this name on a machine. */
-  lastFailureOf(
-    machine: string,
-    container: string,
-  ): Timed<{ lastLines: readonly string[] }> | undefined;
+  readonly components: ComponentFacts;
 }
 /** The observations for a cluster without a trace, such as a real one. */
 export const nothingObserved: Observed = {
   listenersOf: () => undefined,
   factsOf: () => undefined,
+  usageOf: () => undefined,
   calls: [],
   drops: [],
   failures: [],
@@ -176,7 +179,7 @@ export const nothingObserved: Observed = {
   denials: [],
   visitors: [],
   lostRequests: () => [],
-  lastFailureOf: () => undefined,
+  components: noComponentFacts,
 };
 
 /**
@@ -184,8 +187,6 @@ export const nothingObserved: Observed = {
  * endpoints and policies of a namespace.
  */
 type RuleKind = 'policy' | 'route' | 'faults' | `network/${string}`;
-
-export type Timed<T> = T & { readonly atMs: number };
 
 /** The recent history of one of a pod's containers, across all its restarts. */
 export interface ContainerHistory {
@@ -197,7 +198,6 @@ export interface ContainerHistory {
   }>[];
 }
 
-const maxKeys = 3000;
 /** Rates are averaged over this many whole seconds. */
 const rateSeconds = 3;
 /** A drop, a rejection or an undeclared call is shown for this long. */
@@ -207,38 +207,6 @@ const rememberedMs = 300_000;
 const failureMs = 30_000;
 /** A container that exits within this time of a failed request probably exits because of it. */
 const fatalMs = 1000;
-
-/** Sets a key in a bounded map, and drops the oldest key if the map is full. */
-function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
-  map.set(key, value);
-  if (map.size > maxKeys) map.delete(map.keys().next().value as Key);
-  return value;
-}
-
-/** Timed values by key. */
-class Logs<T extends object> {
-  private readonly logs = new Map<string, Timed<T>[]>();
-  private readonly length: number;
-
-  constructor(length: number) {
-    this.length = length;
-  }
-  add(key: string, atMs: number, value: T): Timed<T> {
-    const log = this.logs.get(key) ?? remember(this.logs, key, []);
-    const entry = { ...value, atMs };
-    if (log.push(entry) > this.length) log.splice(0, this.length >> 2);
-    return entry;
-  }
-  until(key: string, atMs: number): readonly Timed<T>[] {
-    return this.logs.get(key)?.filter((entry) => entry.atMs <= atMs) ?? [];
-  }
-  latest(key: string, atMs = Infinity): Timed<T> | undefined {
-    return this.logs.get(key)?.findLast((entry) => entry.atMs <= atMs);
-  }
-  keys(): string[] {
-    return [...this.logs.keys()];
-  }
-}
 
 /** Runs of failures, sampled once a second. An entry with an empty `error` marks a recovery. */
 class FailureLogs<T extends Failure> extends Logs<Omit<T, 'lastedMs'> & Pick<Failure, 'lastedMs'>> {
@@ -269,6 +237,7 @@ interface OpenConnection extends Connection {
 export class Observations {
   /** The open connections in the `data` family. */
   readonly connections = new Map<number, OpenConnection>();
+  readonly components = new ComponentLog();
   private readonly listeners = new Logs<{ readonly addresses: readonly string[] }>(16);
   private readonly seconds = new Logs<{ sent: number; failed: number }>(400);
   private readonly drops = new Logs<Drop>(400);
@@ -282,8 +251,6 @@ export class Observations {
   private readonly visitors = new Logs<Visitors>(4000);
   /** One entry for each second, for as long as a story can last. */
   private readonly lost = new Logs<Omit<LostRequests, 'count'> & { count: number }>(1200);
-  /** Keyed by `<machine>/<container>`, for the control plane's containers only. */
-  private readonly failedRuns = new Logs<{ readonly lastLines: readonly string[] }>(16);
   private readonly usage = new Logs<{ readonly cpuMilli: number; readonly memoryBytes: number }>(
     48,
   );
@@ -310,6 +277,7 @@ export class Observations {
     this.seeClient(event, data);
     this.seeMachine(event, data);
     this.seeContainer(event, data);
+    this.components.see(event);
   }
 
   /** Ports, connections and lookups. */
@@ -528,8 +496,6 @@ export class Observations {
         return;
       case 'containerd.exited': {
         if (data.exitCode === 0) return;
-        if (lastingPrograms.has(data.name))
-          this.failedRuns.add(`${event.machine}/${data.name}`, atMs, { lastLines: data.lastLines });
 
         const last = this.lastRequests.get(this.podIps.get(data.podUid) ?? '');
         this.updateFacts(`${data.podUid}/${data.name}`, atMs, {
@@ -603,8 +569,9 @@ export class Observations {
       service: call.service,
       machine: call.machine,
       hadListened: this.isKnownListener(call.address),
+      nameServer: call.address.port === 53 && !call.service ? call.address.host : undefined,
     };
-    const place = stop?.service ?? stop?.machine;
+    const place = stop?.service ?? stop?.nameServer ?? stop?.machine;
     const key = JSON.stringify([visitors, place, stop?.failure, stop?.hadListened]);
 
     // Like the visitors' own counts, a second is stamped with its end.
@@ -739,9 +706,9 @@ export class Observations {
         message === '' ? [] : [{ object: key, message, isUnsent }],
       ),
       visitors: recent(this.visitors).filter(({ ratePerSecond }) => ratePerSecond > 0),
+      usageOf: (podUid, container) => this.usage.latest(`${podUid}/${container}`, atMs),
       lostRequests: (withinMs) => this.lostBetween(atMs - withinMs, atMs),
-      lastFailureOf: (machine, container) =>
-        this.failedRuns.latest(`${machine}/${container}`, atMs),
+      components: this.components.at(atMs),
     };
   }
 

@@ -26,6 +26,7 @@ const relations: readonly (readonly [kind: string, field: string, target: string
   ['pod', 'serviceAccountName', 'ServiceAccount'],
   ['pod', 'priorityClassName', 'PriorityClass'],
   ['pod', 'runtimeClassName', 'RuntimeClass'],
+  ['ServiceAccount', 'imagePullSecrets.*.name', 'Secret'],
   ['StatefulSet', 'spec.serviceName', 'Service'],
   ['Ingress', 'spec.defaultBackend.service.name', 'Service'],
   ['Ingress', 'spec.rules.*.http.paths.*.backend.service.name', 'Service'],

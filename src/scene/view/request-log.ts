@@ -89,6 +89,8 @@ export class RequestLog {
       case 'apiserver.watch-sent':
         return data.revision === followed.revision;
       case 'net.message':
+        // Nearly every message has a later cause, which saves the search.
+        if (event.cause > (events.at(-1)?.id ?? 0)) return false;
         return events.some(({ id, data: { type } }) => {
           return id === event.cause && type === 'apiserver.watch-sent';
         });

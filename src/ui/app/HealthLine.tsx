@@ -17,9 +17,9 @@ export function HealthLine() {
   const text = health.line.map(say).join('. ');
   const showCauses = () => {
     if (page.story.state.openStory !== undefined) leaveStory(page);
-    page.view.revealCard();
     // On a phone, the list takes the map's room, so the same button closes it.
-    page.view.setProblemListOpen(isWide() || !page.view.state.isProblemListOpen);
+    if (!isWide() && page.view.state.isProblemListOpen) page.view.setProblemListOpen(false);
+    else page.view.showProblems();
   };
 
   const words = (

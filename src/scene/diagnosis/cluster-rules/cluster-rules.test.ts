@@ -421,8 +421,8 @@ describe('visitors', () => {
   ])('fail %s', (_, broken, verdict) => expect(broken.verdict).toBe(verdict));
 
   it.each([
-    ['....', 'well: No problems found'],
-    ['x....', 'well: No problems found'],
+    ['....', 'well: All pods are ready'],
+    ['x....', 'well: All pods are ready'],
     ['x...', 'degraded: Some requests to web are failing'],
     ['...x', 'degraded: Some requests to web are failing'],
     ['..xx', 'degraded: Some requests to web are failing'],
@@ -485,8 +485,8 @@ describe('the health line', () => {
       });
 
   it.each([
-    [single().health, 'well: No problems found'],
-    [healthOf({ facts: { assumedStep: 'a' } }), 'well: No problems found, but see the notes'],
+    [single().health, 'well: All pods are ready'],
+    [healthOf({ facts: { assumedStep: 'a' } }), 'well: All pods are ready, but see the notes'],
     [cluster().machine('laptop').health, 'looking: There is no cluster yet'],
     [ha().process('m1/etcd', role('candidate')).health, 'looking: etcd is electing a leader'],
     [
@@ -515,8 +515,8 @@ describe('the health line', () => {
       healthOf({ facts: { probes: { readiness: false } } }),
       'looking: Checking web: a probe is failing',
     ],
-    [healthOf({ ...probed, facts: { probes: { liveness: true } } }), 'well: No problems found'],
-    [healthOf({ ...probed, namespace: 'kube-system' }), 'well: No problems found'],
+    [healthOf({ ...probed, facts: { probes: { liveness: true } } }), 'well: All pods are ready'],
+    [healthOf({ ...probed, namespace: 'kube-system' }), 'well: All pods are ready'],
     [healthOf(young), 'looking: Checking…'],
     [healthOf({ app: crashing() }), 'down: web keeps crashing'],
     [healthOf({ pods: [{}, { app: crashing() }] }), 'degraded: web keeps crashing'],

@@ -1,5 +1,6 @@
 // etcd has quorum, but no API server is working, or the laptop can't reach one.
 import { defineTexts } from '#actions/text.ts';
+import type { Application } from '../../view/application.ts';
 import { partOfCluster, type Rule } from '../problem.ts';
 import { findBlockedWay, readControlPlane } from '../control-plane.ts';
 import { isStarting, withoutWrites } from '../shared-findings.ts';
@@ -33,6 +34,21 @@ const texts = defineTexts('problem.no-api-server', {
     ko: 'API 서버는 실행 중이지만 노트북에서 연결할 수 없어요.',
   },
 });
+
+/** While etcd itself is starting, an API server is expected to log errors for this long. */
+const etcdStartMs = 20_000;
+
+/** An API server that keeps exiting and restarting would otherwise count as starting forever. */
+function isFailingToStart({ infrastructure, observed }: Application): boolean {
+  const etcdMs = Math.max(
+    ...infrastructure.processesOf('etcd').map((member) => infrastructure.changedMs(member)),
+  );
+
+  return infrastructure.processesOf('kube-apiserver').some(({ machine, name }) => {
+    const error = observed.components.lastErrorOf(machine, name);
+    return error !== undefined && infrastructure.epochMs + error.atMs > etcdMs + etcdStartMs;
+  });
+}
 
 export const noApiServer: Rule = {
   name: 'no-api-server',
@@ -74,7 +90,7 @@ export const noApiServer: Rule = {
         ),
         ...etcd.outages,
       ];
-      if (outages.length === 0 && isStarting(app)) return;
+      if (outages.length === 0 && isStarting(app) && !isFailingToStart(app)) return;
 
       const words = { title: texts.title(), headline: texts.headline(), sentence: texts.usual() };
       yield { ...base, ...words, outages };

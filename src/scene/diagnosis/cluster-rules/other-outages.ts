@@ -2,8 +2,7 @@
 // fragile.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Application } from '../../view/application.ts';
-import { refOf } from '../../view/catalog.ts';
-import type { Rule } from '../problem.ts';
+import { partOfMachine, type Rule } from '../problem.ts';
 import type { Subject } from '../../closeups/close-up.ts';
 import { jobOf } from '../../history/well-known.ts';
 import { readControlPlane } from '../control-plane.ts';
@@ -75,7 +74,7 @@ export const otherOutages: Rule = {
 
       const { sentence, subject } = explain(app, outage);
       yield {
-        about: { ref: refOf('Machine', '', name), kind: 'Machine', namespace: '', name },
+        about: partOfMachine(name),
         title: outage.sentence,
         sentence,
         outages: [outage],

@@ -1,6 +1,7 @@
 // The visitors' requests keep failing, and no other rule has found the cause.
-import { defineTexts, type Sentence } from '#actions/text.ts';
+import { defineTexts } from '#actions/text.ts';
 import type { Application } from '../../view/application.ts';
+import type { LostRequests } from '../../view/observations.ts';
 import { findConnectionCause } from '../../causes/connection.ts';
 import { describeConnection } from '../connections.ts';
 import { describeLost } from '../lost-requests.ts';
@@ -26,13 +27,11 @@ const texts = defineTexts('problem.requests-fail', {
 });
 
 /** Where the network saw the latest requests to a target stop. */
-function observedStops({ observed }: Application, target: string): readonly Sentence[] {
+function observedStops({ observed }: Application, target: string): readonly LostRequests[] {
   const senders = observed.visitors.filter((each) => each.target === target);
-  const lost = observed
+  return observed
     .lostRequests(lastingMs)
     .filter(({ visitors, stop }) => stop && senders.some(({ name }) => name === visitors));
-
-  return describeLost(lost);
 }
 
 export const requestsFail: Rule = {
@@ -59,10 +58,13 @@ export const requestsFail: Rule = {
       if (service === undefined) sentence = texts.unknown();
       else if (app.endpointsOf(service).length === 0)
         sentence = texts.empty({ name: service.name });
+
+      const stops = observedStops(app, target);
       yield {
         about: service ?? partOfCluster('visitors'),
         title: texts.title({ target: service?.name ?? target }),
-        facts: observedStops(app, target),
+        facts: describeLost(stops),
+        step: stops[0]?.stop?.nameServer ? { name: 'lookup', of: [...(path ?? [])] } : undefined,
         sentence,
         commands: service === undefined ? ['kubectl get services -A'] : [describe(service)],
         evidence: error === '' ? undefined : { source: 'request', text: error },

@@ -37,7 +37,8 @@ function findModeField({ workload, container }: RunningContainer, message: strin
   return source && [...workload.template, 'spec', 'volumes', index, source, 'defaultMode'];
 }
 
-function fieldBlamedBy(message: string): 'command' | 'securityContext' | 'name' {
+function fieldBlamedBy(message: string): 'command' | 'volumeMounts' | 'securityContext' | 'name' {
+  if (message.startsWith('create mountpoint ')) return 'volumeMounts';
   if (message.startsWith('exec: ')) return 'command';
   return message.includes('root') ? 'securityContext' : 'name';
 }
@@ -57,7 +58,7 @@ export const cannotStart: Rule = {
       const { workload, pod, container, field, status } = failed;
       const message =
         failureOf(status)
-          ?.message?.replace(/^.*(?=exec: )/, '')
+          ?.message?.replace(/^.*(?=exec: |create mountpoint )/, '')
           .replace(/ \(pod: .*/, '') ?? '';
       const mode = findModeField(failed, message);
       const common = {

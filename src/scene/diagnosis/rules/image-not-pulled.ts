@@ -64,6 +64,9 @@ export const imageNotPulled: Rule = {
       const { name } = workload;
       const parsed = parseImageName(image);
       const registry = 'registry' in parsed ? parsed.registry : '';
+      const outages = cause === 'usual' ? app.infrastructure.outagesOf(registry, 'registry') : [];
+      // For the other causes, the sentence already says all that the error does.
+      const isQuoted = /^(usual|denied)$/.test(cause) && !isMisspelt && outages.length === 0;
       yield {
         about: workload,
         field: [...field, 'image'],
@@ -71,7 +74,12 @@ export const imageNotPulled: Rule = {
         sentence: isMisspelt ? texts.meant({ name, image, meant }) : texts[cause]({ name, image }),
         commands: [describe(pod)],
         cause: cause === 'usual' || cause === 'limit' ? cause : image,
-        outages: cause === 'usual' ? app.infrastructure.outagesOf(registry, 'registry') : [],
+        outages,
+        step: cause === 'denied' && !isMisspelt ? { name: 'pull', of: [workload.ref] } : undefined,
+        evidence:
+          isQuoted && failure
+            ? { source: 'status', text: failure.message.replace(/^.*reference "[^"]*": /, '') }
+            : undefined,
         repair: isMisspelt ? setField(workload, [...field, 'image'], meant) : undefined,
         why: closeUpOfPod('start', pod),
       };

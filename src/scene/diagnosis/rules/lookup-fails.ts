@@ -81,6 +81,7 @@ export const lookupFails: Rule = {
         certainty: mayExist === true ? 'not-judged' : certainty,
         isObserved: true,
         cause: `${caller.namespace} ${host}`,
+        step: isProven ? { name: 'lookup', of: [caller.ref] } : undefined,
         explains: isProven ? [caller.ref] : [],
         title: texts.title({ name: caller.name, host }),
         sentence: cause ? describeLookup(cause) : texts.server({ name: service?.name ?? host }),

@@ -5,7 +5,8 @@ import type { PodSpec } from '#api/generated/core-v1.ts';
 import { findMeant } from '#api/meta/distance.ts';
 import { isOwn, isSystemNamespace, type Application } from '../../view/application.ts';
 import { isBuiltIn } from '../../apps/cards.ts';
-import { parseRef, type Entry } from '../../view/catalog.ts';
+import { parseRef, type Entry, type Ref } from '../../view/catalog.ts';
+import { findEmptyEtcd } from '../cluster-rules/etcd-started-empty.ts';
 import { setField, kubectl, type Finding, type Problem, type Rule } from '../problem.ts';
 import {
   namingKinds,
@@ -143,6 +144,15 @@ function levelOf(
   return isHarmless(field.join('.')) ? 'note' : 'broken';
 }
 
+/** The workload itself, or those that run as a ServiceAccount. */
+function usersOf(app: Application, { kind, namespace, name, ref }: Entry): readonly Ref[] {
+  if (kind !== 'ServiceAccount') return [ref];
+  return app
+    .workloadsIn(namespace)
+    .filter(({ spec }) => (spec.serviceAccountName ?? 'default') === name)
+    .map((workload) => workload.ref);
+}
+
 function describeMissing(app: Application, entry: Entry, reference: Reference): Finding {
   const { catalog } = app;
   const { field, target } = reference;
@@ -166,6 +176,9 @@ function describeMissing(app: Application, entry: Entry, reference: Reference): 
     title: texts.title(named),
     sentence,
     cause: target,
+    step: field.includes('imagePullSecrets')
+      ? { name: 'pull', of: usersOf(app, entry) }
+      : undefined,
     explains: isHarmless(field.join('.')) ? [] : [entry.ref],
     certainty: meant === undefined && mayBeMade(app, kind, namespace) ? 'assumed' : 'known',
     repair: meant === undefined ? undefined : setField(entry, field, meant),
@@ -178,6 +191,9 @@ export const missingReference: Rule = {
   level: 'broken',
   lesson: 'configuration',
   *find(app) {
+    // Every object is missing then, and that has its own problem.
+    if (findEmptyEtcd(app) !== undefined) return;
+
     const others = new Set([...namingKinds, 'custom'].flatMap((kind) => app.catalog.list(kind)));
     for (const entry of [...app.workloads, ...others]) {
       const reported = new Set<string>();

@@ -1,5 +1,5 @@
 // A workload's settings name a Service, but its pods don't ask the cluster's DNS. This is checked
-// before anyone tries the call, so that "no problems" doesn't depend on traffic.
+// before anyone tries the call, so that the all-clear doesn't depend on traffic.
 import { defineTexts } from '#actions/text.ts';
 import { isOwn } from '../../view/application.ts';
 import { checkNameServer } from '../../causes/failed-lookup.ts';
@@ -33,7 +33,9 @@ export const unresolvableCall: Rule = {
       const params = { name: workload.name, host: call.name };
       yield {
         about: workload,
-        field: [...workload.template, 'spec', 'dnsPolicy'],
+        field:
+          cause.kind === 'other-name-server' ? [...workload.template, 'spec', 'dnsPolicy'] : [],
+        step: { name: 'lookup', of: [workload.ref] },
         title: texts.title(params),
         facts: [texts.names(params)],
         sentence: describeLookup(cause),

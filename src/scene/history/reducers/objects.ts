@@ -8,6 +8,7 @@ import { ownerOf, type KeyParts, type Stored } from './stored-object.ts';
 import {
   readyPodsOf,
   revisionOf,
+  routesOf,
   selectorOf,
   summaryOf,
   tcpPortsOf,
@@ -45,6 +46,7 @@ export function objectRecord(
     revision: revisionOf(object),
     readyPods: readyPodsOf(object),
     tcpPorts: tcpPortsOf(object),
+    routes: routesOf(object),
     createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,
   };
 }

@@ -60,6 +60,23 @@ export function tcpPortsOf(object: Stored): readonly number[] | undefined {
     .map(({ port }) => number(port));
 }
 
+/** See `ObjectRecord.routes`. */
+export function routesOf(object: Stored) {
+  if (object.kind !== 'Ingress') return undefined;
+
+  const { rules, defaultBackend } = fields(fields(object)['spec']);
+  const backends = list(rules).flatMap(({ host, http }) =>
+    list(fields(http)['paths']).map(({ backend }) => ({ host, backend })),
+  );
+
+  return [...backends, { host: '', backend: defaultBackend }]
+    .map(({ host, backend }) => ({
+      host: text(host),
+      service: text(fields(fields(backend)['service'])['name']),
+    }))
+    .filter(({ service }) => service !== '');
+}
+
 /**
  * An autoscaler's first metric as in kubectl's TARGETS, e.g. `cpu: 170%/50%`. Empty unless it is a
  * utilization.

@@ -1,0 +1,47 @@
+// A component keeps logging the same error, although the cluster has no known fault.
+import { defineTexts } from '#actions/text.ts';
+import { shortMachine } from '../../history/names.ts';
+import { readControlPlane } from '../control-plane.ts';
+import { partOfMachine, type Rule } from '../problem.ts';
+import { hasClusterFault } from '../routes.ts';
+
+const texts = defineTexts('problem.keeps-logging', {
+  title: {
+    en: 'The {{program, part}} on {{machine}} keeps logging an error',
+    ko: '{{machine}}의 {{program, part, 이}} 같은 오류를 계속 기록해요',
+  },
+  usual: {
+    en: 'It has repeated this error for at least 30 seconds.',
+    ko: '이 오류가 30초 넘게 반복되고 있어요.',
+  },
+});
+
+export const keepsLogging: Rule = {
+  name: 'keeps-logging',
+  level: 'warning',
+  *find(app, earlier) {
+    // During a fault, most components log errors that are only its effects.
+    if (hasClusterFault(earlier)) return;
+
+    const hasServer = readControlPlane(app.infrastructure).servers.length > 0;
+    for (const { machine, author: program, text } of app.observed.components.repeatedErrors) {
+      // Every other component needs an API server.
+      if (!hasServer && program !== 'etcd') continue;
+
+      // The node's own problem quotes its kubelet.
+      const isQuoted = earlier.some(
+        ({ about, evidence }) => about.kind === 'Node' && about.name === machine && !evidence,
+      );
+      if (isQuoted && program === 'kubelet') continue;
+
+      yield {
+        about: partOfMachine(machine),
+        title: texts.title({ program, machine: shortMachine(machine) }),
+        sentence: texts.usual(),
+        evidence: { source: 'log', text },
+        cause: `${program} ${text}`,
+        commands: [],
+      };
+    }
+  },
+};
