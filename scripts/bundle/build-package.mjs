@@ -43,6 +43,13 @@ const commonJs = await build({
   define: { 'import.meta.url': '__url' },
   banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
 });
+
+// `load-cluster.ts` expects one function in ASCII. esbuild escapes strings, but not regular
+// expressions or comments.
+const escapeUnit = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+const body = readFileSync(`${outdir}/cluster.cjs`, 'utf8').replace(/[\u0080-\uffff]/g, escapeUnit);
+writeFileSync(`${outdir}/cluster.cjs`, `(function (module, require, __filename) {${body}\n})`);
+
 const bundledFiles = [modules, commonJs].flatMap(({ metafile }) => Object.keys(metafile.inputs));
 writeFileSync(`${outdir}/licenses.txt`, printLicenses(bundledFiles));
 

@@ -274,16 +274,21 @@ export function openApiV3RootDocument(path: string, info: ApiInfo): Node | undef
 export function openApiV3Document(kinds: readonly DescribedKind[], info: ApiInfo): Node {
   const paths: Record<string, Node> = {};
   for (const kind of kinds) Object.assign(paths, pathsOf(kind, kind.definition));
+
+  let schemas: Node | undefined;
   return {
     openapi: '3.0.0',
     info,
     paths,
-    components: {
-      schemas: {
+    // Built on first use, because every `kubectl apply` fetches the document without reading them.
+    get components() {
+      schemas ??= {
         ...schemasOf(rootsOf(kinds), 'v3'),
         ...customSchemas(kinds, 'v3'),
         'io.k8s.apimachinery.pkg.apis.meta.v1.Patch': patchSchema,
-      },
+      };
+
+      return { schemas };
     },
   };
 }

@@ -9,10 +9,8 @@ import { threadId } from 'node:worker_threads';
 const filename = fileURLToPath(new URL('./cluster.cjs', import.meta.url));
 const cache = `${filename}.${process.version}-${process.platform}-${process.arch}.cache`;
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
-const script = new Script(
-  `(function (module, require, __filename) {${readFileSync(filename, 'utf8')}\n})`,
-  { filename, cachedData },
-);
+// The build writes the file as one function in ASCII, so it needs no decoding and no second copy.
+const script = new Script(readFileSync(filename, 'latin1'), { filename, cachedData });
 const loaded: { exports?: { readonly started: Promise<void> } } = {};
 script.runInThisContext()(loaded, createRequire(filename), filename);
 await loaded.exports?.started;

@@ -8,7 +8,7 @@ import { OfflineCopy } from '../store/offline.ts';
 import { pauseWhenUnattended } from '../store/unattended.ts';
 import { followSlowMotion } from '../store/controls.ts';
 import { startRun } from '../store/boot.ts';
-import { showFirstScene, showOpening } from '../store/first-scene.ts';
+import { hasCoreToSpare, showFirstScene, showOpening } from '../store/first-scene.ts';
 import { startAutosave } from '../store/saved/autosave.ts';
 import { openCluster } from '../store/saved/open-cluster.ts';
 import { loadSchemas } from '../store/saved/database.ts';
@@ -101,12 +101,12 @@ async function openFirstCluster(
   continues: boolean,
 ): Promise<void> {
   const opening = openingRun(page);
-  // A first visit shows the recorded cluster, and starting a worker would only compete with that
-  // paint. On a slow connection, the worker's download takes longer than the paint, so it starts
-  // right away.
+  // A first visit shows the recorded cluster. The worker waits for that paint only if it would
+  // compete with it for a core. On a slow connection it wouldn't, because it's still downloading.
   const isFirstVisit = !page.address.namesCluster && !hasWorkToRestore(page);
+  const waitsForPaint = isFirstVisit && !hasCoreToSpare() && !isConnectionSlow();
   try {
-    page.connect(isFirstVisit && !isConnectionSlow() ? page.firstPaint.done : undefined);
+    page.connect(waitsForPaint ? page.firstPaint.done : undefined);
   } catch {
     page.run.markUnsupported();
     return;

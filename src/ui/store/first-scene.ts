@@ -22,6 +22,9 @@ export function showOpening(
   playDots(page, dots);
 }
 
+/** A worker that is starting keeps two cores busy: one runs its code, and the other compiles it. */
+export const hasCoreToSpare = (): boolean => navigator.hardwareConcurrency > 2;
+
 /** Drawing them slows the worker's start on a weak machine, so they stop once the user acts. */
 function playDots(page: Page, frames: NonNullable<Opening['dots']>): void {
   const timers = frames.map(({ afterMs, dots }) =>

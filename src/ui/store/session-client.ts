@@ -213,7 +213,7 @@ export class SessionClient {
     this.notices.setDownloadFailed(false);
     this.connection.cancelPending();
     this.run.stop(crash);
-    this.view.revealCard();
+    this.view.showCard();
   }
 
   /** Subscribes to the commands that the run has recorded. */

@@ -40,7 +40,5 @@ test('a worker that falls silent is reported and may go on; only another run rep
   };
   port.post(start);
   expect(workers[0]?.isClosed).toBe(true);
-  expect(workers[1]?.got).toEqual([]);
-  workers[1]?.say({ kind: 'ready', version: 1 });
   expect(workers[1]?.got).toEqual([start]);
 });

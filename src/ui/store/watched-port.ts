@@ -20,8 +20,6 @@ export const maxSilentChecks = 20;
 export function watchedPort(open: () => SessionPort): SessionPort {
   let port: SessionPort | undefined;
   let take: (message: FromSession) => void = () => undefined;
-  /** Messages queued for a worker that isn't ready yet. */
-  let waiting: ToSession[] | undefined;
   let silentChecks = 0;
   let timer: ReturnType<typeof setInterval> | undefined;
 
@@ -43,18 +41,12 @@ export function watchedPort(open: () => SessionPort): SessionPort {
 
   function start(): void {
     const started = (port = open());
-    waiting = [];
 
     const hear = (message: FromSession): void => {
       if (port !== started) return;
       endSilence();
       if (message.kind === 'crashed') close();
-      if (message.kind === 'ready') {
-        timer = setInterval(check, checkEveryMs);
-        for (const each of waiting ?? []) started.post(each);
-        waiting = undefined;
-      }
-
+      if (message.kind === 'ready') timer = setInterval(check, checkEveryMs);
       take(message);
     };
 
@@ -65,11 +57,9 @@ export function watchedPort(open: () => SessionPort): SessionPort {
     const isStart = message.kind === 'control' && message.control.control === 'start';
     if (isStart && silentChecks >= maxSilentChecks) close();
     if (isStart && port === undefined) start();
-    if (port !== undefined) {
-      if (waiting === undefined) port.post(message);
-      else waiting.push(message);
-      return;
-    }
+    // The browser queues messages for a worker that is still loading, so its run starts even while
+    // the page is busy rendering.
+    if (port !== undefined) return port.post(message);
 
     if (message.kind === 'query') take({ kind: 'answer', id: message.id, answer: undefined });
     if (message.kind === 'command')

@@ -50,6 +50,9 @@ function roleContent(existing: BootstrapObject, wanted: BootstrapObject): Partia
       : { aggregationRule: { clusterRoleSelectors: [...selectorsOf(existing), ...missing] } };
   }
 
+  // Every API server checks every role when it starts, and nearly all are unchanged.
+  if (sameJson(existing['rules'], wanted['rules'])) return {};
+
   const rules = (existing['rules'] as readonly PolicyRule[] | null | undefined) ?? [];
   const missing = missingRules(rules, wanted['rules'] as readonly PolicyRule[]);
   return missing.length === 0 ? {} : { rules: [...rules, ...missing] };
