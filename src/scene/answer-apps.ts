@@ -8,6 +8,8 @@ import type { Ref } from './view/catalog.ts';
 import { deriveGraph } from './apps/derive-graph.ts';
 import type { AppGraph } from './apps/graph.ts';
 import { planGraph } from './apps/plan.ts';
+import type { MapDetails, MapQuestion } from './map/details.ts';
+import mapCode from './map.deferred.ts';
 
 /** The options of a request for the application's picture. */
 export interface AppsQuestion {
@@ -16,17 +18,25 @@ export interface AppsQuestion {
    * to be in `default`.
    */
   readonly plan?: readonly ApiObject[] | undefined;
+  /** Set while the map has an open row, or a layer other than Status. */
+  readonly map?: MapQuestion | undefined;
 }
 
 /** The picture of all applications at one moment, with their problems. It is plain data. */
-export interface Apps extends AppGraph, Diagnosis {}
+export interface Apps extends AppGraph, Diagnosis {
+  readonly map?: MapDetails | undefined;
+}
 
 /**
  * Derives the picture and the problems. If the planned edit cannot be drawn, the picture shows the
  * cluster as it is.
  */
-export function answerApps(app: Application, { plan = [] }: AppsQuestion): Apps {
-  return { ...(tryPlan(app, plan) ?? deriveGraph(app)), ...diagnose(app) };
+export function answerApps(app: Application, { plan = [], map }: AppsQuestion): Apps {
+  return {
+    ...(tryPlan(app, plan) ?? deriveGraph(app)),
+    ...diagnose(app),
+    map: map && mapCode().describeMap(app, map),
+  };
 }
 
 function tryPlan(app: Application, plan: readonly ApiObject[]): AppGraph | undefined {

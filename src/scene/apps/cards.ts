@@ -332,14 +332,17 @@ export function policyBoundaryOf(app: Application, workload: Workload): PolicyBo
   return { policies: policies.map(drawn), from: allowed('ingress'), to: allowed('egress') };
 }
 
-/**
- * The minutes until a CronJob's next run, rounded up. Undefined if its schedule is invalid or never
- * due.
- */
-export function minutesToNextRun({ nowMs }: Application, { spec }: CronJob): number | undefined {
+/** The time until a CronJob's next run. Undefined if its schedule is invalid or never due. */
+export function msToNextRun({ nowMs }: Application, { spec }: CronJob): number | undefined {
   const schedule = parseSchedule(spec?.schedule ?? '');
   const nextMs = 'problem' in schedule ? undefined : nextTime(schedule, nowMs, spec?.timeZone);
-  return nextMs === undefined ? undefined : Math.ceil((nextMs - nowMs) / 60_000);
+  return nextMs === undefined ? undefined : nextMs - nowMs;
+}
+
+/** The same in minutes, rounded up. */
+export function minutesToNextRun(app: Application, cronJob: CronJob): number | undefined {
+  const leftMs = msToNextRun(app, cronJob);
+  return leftMs === undefined ? undefined : Math.ceil(leftMs / 60_000);
 }
 
 /** The data of a workload's card in the picture. */

@@ -1,0 +1,39 @@
+// The map's focus: one value that says what is open. The layout gives that its space.
+import { objectElementId, type ElementId } from '../story/story.ts';
+import { refOf } from '../view/catalog.ts';
+import type * as layers from './layers.ts';
+
+export type LayerName = keyof typeof layers;
+
+/**
+ * `masters` and `workers` are the machines, and `hosts` only the workers that run the user's pods.
+ * `control-plane` and `agents` are the components inside them.
+ */
+export type Part = 'masters' | 'control-plane' | 'workers' | 'hosts' | 'agents';
+
+export interface Focus {
+  /** What is open: rows, namespaces and the control plane. */
+  readonly subject: readonly ElementId[];
+  /** What the user has folded, although there may be room for it. */
+  readonly folded: readonly ElementId[];
+  readonly layer: LayerName;
+  /** For lessons and figures: everything else is left out. */
+  readonly only?: readonly Part[] | undefined;
+}
+
+export const noFocus: Focus = { subject: [], folded: [], layer: 'status' };
+
+export const controlPlaneId: ElementId = 'control-plane';
+
+export const namespaceId = (name: string): ElementId =>
+  objectElementId(refOf('Namespace', '', name));
+
+/** The id of the row that an object leads. The pods of a namespace that have no owner share one. */
+export const rowId = (kind: string, namespace: string, name: string): ElementId =>
+  objectElementId(refOf(kind, namespace, kind === 'Pod' ? '' : name));
+
+export const isRowId = (id: ElementId): boolean => /^object:(?!Namespace\/)/.test(id);
+
+/** Whether the map draws this part. */
+export const shows = ({ only }: Pick<Focus, 'only'>, part: Part): boolean =>
+  only?.includes(part) ?? true;

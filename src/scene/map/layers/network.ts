@@ -1,0 +1,122 @@
+// The Network layer: the addresses of nodes, pods and Services, and the policies that select a pod.
+import { defineTexts } from '#actions/text.ts';
+import type { Pod, Service } from '#api/generated/core-v1.ts';
+import { appliesTo } from '#api/networking/policy-rules.ts';
+import { policyBoundaryOf } from '../../apps/cards.ts';
+import { targetPortOf } from '../../causes/policy-check.ts';
+import { shortAddress } from '../../history/names.ts';
+import { enforcesPolicies } from '../../view/add-ons.ts';
+import { hasEnded, type Application } from '../../view/application.ts';
+import type { Entry } from '../../view/catalog.ts';
+import { quote, type Fact, type Layer } from '../layer.ts';
+
+const texts = defineTexts('map.network', {
+  title: { en: 'Network', ko: '네트워크' },
+  node: { en: 'node {{address}}', ko: '노드 {{address}}' },
+  pods: { en: 'pods {{range}}', ko: '파드 {{range}}' },
+  noAddress: { en: 'no address', ko: '주소 없음' },
+  headless: { en: 'headless: no address', ko: '헤드리스: 주소 없음' },
+  policy: { en: 'policy {{name}}', ko: '정책 {{name}}' },
+  onlyFrom: { en: 'only from {{peers}}', ko: '{{peers}}에서만 수신' },
+  onlyTo: { en: 'only to {{peers}}', ko: '{{peers, 으로}}만 송신' },
+  noneIn: { en: 'nothing may come in', ko: '수신 모두 차단' },
+  noneOut: { en: 'nothing may go out', ko: '송신 모두 차단' },
+  ignored: { en: 'policies are not enforced', ko: '정책이 적용되지 않음' },
+});
+
+/** The ports to which Services send, or else those that the pod declares. */
+function portsOf(app: Application, pod: Entry<Pod>): readonly number[] {
+  const workload = app.workloadOf(pod);
+  if (workload === undefined) return [];
+
+  const targets = app.catalog
+    .list('Service', pod.namespace)
+    .filter((service) => app.selectedBy(service).includes(workload))
+    .flatMap(({ object }) => object.spec?.ports ?? [])
+    .flatMap((port) => targetPortOf(workload, port) ?? []);
+  const declared = (pod.object.spec?.containers ?? [])
+    .flatMap(({ ports = [] }) => ports)
+    .map(({ containerPort }) => containerPort);
+
+  return [...new Set(targets.length > 0 ? targets : declared)];
+}
+
+const withPorts = (host: string, ports: readonly number[]): string =>
+  ports.length === 0 ? host : `${host}:${ports.join(', ')}`;
+
+function ingressesOf({ catalog }: Application, { namespace, name }: Entry<Service>): Fact[] {
+  const routes = catalog
+    .list('Ingress', namespace)
+    .flatMap(({ object: { spec } }) => [
+      ...(spec?.defaultBackend?.service?.name === name ? ['*'] : []),
+      ...(spec?.rules ?? []).flatMap(({ host = '*', http }) =>
+        (http?.paths ?? [])
+          .filter(({ backend }) => backend.service?.name === name)
+          .map(({ path = '/' }) => (path === '/' ? host : host + path)),
+      ),
+    ]);
+
+  return [...new Set(routes)].map((route) => quote(`Ingress ${route}`));
+}
+
+export const network: Layer = {
+  title: texts.title(),
+  fields: /^(Ingress|NetworkPolicy|HTTPRoute)\b|^Service( spec\.(ports|type|\w*TrafficPolicy)|$)/,
+
+  node({ object: { spec, status } }) {
+    const { address } = status?.addresses?.find(({ type }) => type === 'InternalIP') ?? {};
+    const sentences = [
+      address && texts.node({ address }),
+      spec?.podCIDR && texts.pods({ range: spec.podCIDR }),
+    ];
+
+    return sentences.flatMap((text) => (text ? { text } : []));
+  },
+
+  row(workload, { app }) {
+    const boundary = policyBoundaryOf(app, workload);
+    if (boundary === undefined) return [];
+    if (!enforcesPolicies(app)) return [{ text: texts.ignored(), tone: 'warn' }];
+
+    const limits = [
+      [boundary.from, texts.onlyFrom, texts.noneIn],
+      [boundary.to, texts.onlyTo, texts.noneOut],
+    ] as const;
+
+    return limits.flatMap(([peers, only, none]) => {
+      if (peers === undefined || peers.includes('*')) return [];
+      return { text: peers.length === 0 ? none() : only({ peers: peers.join(', ') }) };
+    });
+  },
+
+  pod(pod, { app }) {
+    const ip = hasEnded(pod) ? undefined : pod.object.status?.podIP;
+    const policies = app.catalog
+      .list('NetworkPolicy', pod.namespace)
+      .filter(({ object }) => appliesTo(object, pod.object.metadata.labels));
+
+    return [
+      ip === undefined ? { text: texts.noAddress() } : quote(withPorts(ip, portsOf(app, pod))),
+      ...policies.map(({ name }): Fact => ({ text: texts.policy({ name }), icon: 'policy' })),
+    ];
+  },
+
+  service(service, { app }) {
+    const { spec: { clusterIP = '', ports = [] } = {}, status } = service.object;
+    const own = withPorts(
+      clusterIP,
+      ports.map(({ port }) => port),
+    );
+    const nodePorts = ports.flatMap(({ nodePort }) => nodePort ?? []);
+    const external = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname = '' }) =>
+      quote(`LoadBalancer ${shortAddress(ip ?? hostname)}`),
+    );
+
+    return [
+      clusterIP === 'None' ? { text: texts.headless() } : quote(own),
+      ...(nodePorts.length > 0 ? [quote(`NodePort ${nodePorts.join(', ')}`)] : []),
+      ...external,
+      ...ingressesOf(app, service),
+    ];
+  },
+};

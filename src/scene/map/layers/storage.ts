@@ -1,0 +1,127 @@
+// The Storage layer: each pod's configuration and volumes, and the node that holds their data. It
+// names a Secret, and never reads one.
+import { defineTexts } from '#actions/text.ts';
+import type { Volume } from '#api/generated/core-v1.ts';
+import { isBuiltIn } from '../../apps/cards.ts';
+import { disksOf, nodeOfVolume } from '../../apps/disks.ts';
+import { shortMachine } from '../../history/names.ts';
+import type { FolderRecord } from '../../history/records.ts';
+import { isAlive, isOwn, type Application } from '../../view/application.ts';
+import { parseRef } from '../../view/catalog.ts';
+import { referencesOf } from '../../view/relations.ts';
+import { quote, type Fact, type Layer } from '../layer.ts';
+
+const texts = defineTexts('map.storage', {
+  title: { en: 'Storage', ko: '스토리지' },
+  legend: { en: 'Data on this node', ko: '이 노드에 있는 데이터' },
+  missing: { en: '{{kind}} {{name}} is missing', ko: '{{kind}} {{name}} 없음' },
+  claim: { en: '{{name}}, {{size}}', ko: '{{name}}, {{size}}' },
+  claimOn: { en: '{{name}}, {{size}}, on {{node}}', ko: '{{name}}, {{size}}, {{node}}에 있음' },
+  unbound: { en: '{{name}} is {{phase}}', ko: '{{name}}: {{phase}}' },
+  emptyDir: { en: 'emptyDir, ends with the pod', ko: 'emptyDir, 파드와 함께 삭제' },
+  nothing: { en: 'no volumes', ko: '볼륨 없음' },
+  unused: { en: '{{name}}, {{size}}, no pod', ko: '{{name}}, {{size}}, 파드 없음' },
+  leftBehind: { en: '{{path}} has data, and no pod', ko: '{{path}}: 데이터만 있고 파드 없음' },
+  folderOfNode: { en: 'a folder of each node', ko: '노드마다 다른 폴더' },
+  hadData: { en: 'had data when mounted', ko: '마운트할 때 데이터 있음' },
+  wasEmpty: { en: 'was empty when mounted', ko: '마운트할 때 비어 있음' },
+  abandoned: { en: 'has data, and no pod', ko: '데이터만 있고 파드 없음' },
+});
+
+const icons = { ConfigMap: 'config', Secret: 'secret' } as const;
+
+function describeClaim({ catalog }: Application, namespace: string, name: string): Fact {
+  const { spec, status } = catalog.get('PersistentVolumeClaim', namespace, name)?.object ?? {};
+  if (spec === undefined && !catalog.knows('PersistentVolumeClaim')) return quote(name);
+  if (spec === undefined) return { text: texts.missing({ kind: 'PVC', name }), tone: 'bad' };
+  if (status?.phase !== 'Bound')
+    return { text: texts.unbound({ name, phase: status?.phase ?? 'Pending' }), tone: 'warn' };
+
+  const size = status.capacity?.['storage'] ?? '';
+  const node = nodeOfVolume(catalog.get('PersistentVolume', '', spec.volumeName ?? '')?.object);
+  if (node === undefined) return { text: texts.claim({ name, size }) };
+  return { text: texts.claimOn({ name, size, node: shortMachine(node) }) };
+}
+
+/** Undefined for a volume that only projects other objects. */
+function describeVolume(app: Application, namespace: string, volume: Volume): Fact | undefined {
+  const { persistentVolumeClaim, hostPath, emptyDir, nfs, csi, ephemeral, name } = volume;
+  if (persistentVolumeClaim) return describeClaim(app, namespace, persistentVolumeClaim.claimName);
+  if (hostPath) return quote(`hostPath ${hostPath.path}`);
+  if (emptyDir) return { text: texts.emptyDir() };
+  if (nfs) return quote(`NFS ${nfs.server}:${nfs.path}`);
+  return (csi ?? ephemeral) && quote(name);
+}
+
+/** The kubelet looks into a folder only when it mounts or unmounts it. */
+function describeFolder({ isMounted, hasData }: FolderRecord): Fact {
+  if (!isMounted) return { text: texts.abandoned(), tone: 'warn', icon: 'volume' };
+  return { text: hasData ? texts.hadData() : texts.wasEmpty(), icon: 'volume' };
+}
+
+export const storage: Layer = {
+  title: texts.title(),
+  legend: texts.legend(),
+  fields:
+    /^(ConfigMap|Secret|PersistentVolume|PersistentVolumeClaim|StorageClass)\b|\.(volumes|volumeMounts|volumeClaimTemplates|envFrom)\b/,
+
+  node({ name: node }, { app }) {
+    const used = new Set(
+      app.catalog
+        .list('Pod')
+        .flatMap((pod) => (isAlive(pod) ? referencesOf(pod.object) : []))
+        .map(({ target }) => target),
+    );
+    const disks = disksOf(app.catalog)
+      .filter((disk) => disk.node === node)
+      .map(({ ref, name, size }): Fact =>
+        used.has(ref)
+          ? { text: texts.claim({ name, size }) }
+          : { text: texts.unused({ name, size }), tone: 'warn' },
+      );
+    const folders = app.infrastructure.folders
+      .filter((folder) => folder.node === node && folder.claim === null && isOwn(folder))
+      .filter(({ hasData, isMounted }) => hasData && !isMounted)
+      .map(({ path }): Fact => ({ text: texts.leftBehind({ path }), tone: 'warn' }));
+
+    return [...disks, ...folders].map((fact): Fact => ({ ...fact, icon: 'volume' }));
+  },
+
+  pod({ namespace, object }, { app }) {
+    const settings = new Map<string, Fact>();
+    for (const { target, beside } of referencesOf(object)) {
+      const { kind, name } = parseRef(target);
+      if ((kind !== 'ConfigMap' && kind !== 'Secret') || isBuiltIn(target)) continue;
+
+      const icon = icons[kind];
+      const isMissing = app.catalog.knows(kind) && app.catalog.find(target) === undefined;
+      const tone = beside.optional === true ? undefined : 'bad';
+      const missing = { text: texts.missing({ kind, name }), tone, icon } as const;
+      settings.set(target, isMissing ? missing : quote(`${kind} ${name}`, { icon }));
+    }
+
+    const volumes = (object.spec?.volumes ?? [])
+      .flatMap((volume) => describeVolume(app, namespace, volume) ?? [])
+      .map((fact): Fact => ({ ...fact, icon: 'volume' }));
+    const facts = [...settings.values(), ...volumes];
+    return facts.length > 0 ? facts : [{ text: texts.nothing() }];
+  },
+
+  /** The same hostPath is a different folder on each node. */
+  nodeLines({ namespace, spec }, { app }) {
+    return (spec.volumes ?? []).flatMap(({ hostPath }) => {
+      const folders = app.infrastructure.folders.filter(
+        (folder) =>
+          folder.path === hostPath?.path &&
+          folder.namespace === namespace &&
+          (folder.isMounted || folder.hasData),
+      );
+      if (hostPath === undefined || folders.length === 0) return [];
+
+      return {
+        label: [quote(hostPath.path, { tone: 'title' }), { text: texts.folderOfNode() }],
+        cells: Object.fromEntries(folders.map((each) => [each.node, [describeFolder(each)]])),
+      };
+    });
+  },
+};
