@@ -38,6 +38,9 @@ import { TraceStore } from './history/trace-store.ts';
 import { leadsTo, stepsOf, why, type WhyStep } from './history/why.ts';
 import type { CloseUp, Subject } from './closeups/close-up.ts';
 import closeUps from './close-ups.deferred.ts';
+import type { Problem } from './diagnosis/problem.ts';
+import type { ChosenFocus } from './map/choose-focus.ts';
+import mapCode from './map.deferred.ts';
 import { EventLog } from './view/event-log.ts';
 import { RequestLog } from './view/request-log.ts';
 import { Snapshot, type History } from './view/snapshot.ts';
@@ -163,7 +166,7 @@ export class Scene {
     this.effects.seeLostRequest(data, call);
   }
 
-  /** Handles a report: a wait, a folder, a queued call, or a DNS query or lookup that got no answer. */
+  /** Handles a report: a wait, a folder, a call that is queued or got no answer, or a component's own. */
   seeReport(report: TraceEvent): void {
     const { type } = report.data;
     if (type === 'wait.held') return this.effects.seeHold(report, report.data as HoldReport);
@@ -173,6 +176,9 @@ export class Scene {
       this.failedRequests.seeReport(report);
       return this.collect(report);
     }
+
+    if (sourceOf(type) !== 'wait' && sourceOf(type) !== 'folder')
+      return this.observations.components.seeReport(report);
 
     this.context.nowMs = report.atMs;
     this.context.event = 0;
@@ -377,6 +383,15 @@ export class Scene {
    */
   closeUp(subject: Subject, atMs: number, event?: EventId): CloseUp | undefined {
     return closeUps().closeUpOf(this.snapshot(atMs, event), subject);
+  }
+
+  /** What the map should open for the input with this event, or for a problem. */
+  focusOf(of: EventId | Pick<Problem, 'object' | 'places'>, atMs: number): ChosenFocus | undefined {
+    const app = this.applicationAt(atMs);
+    if (typeof of !== 'number') return mapCode().focusOfProblem(app, of);
+
+    const { effects = [] } = this.effects.get(of) ?? {};
+    return mapCode().focusOfInput(app, effects, !this.effects.hasEarlierCreation(of));
   }
 
   /** The model of a step's close-up, or of another one at that step. */

@@ -6,6 +6,7 @@ import type { EventId } from '#kernel/host.ts';
 import type { Grant } from '#scene/apps/access.ts';
 import type { Apps } from '#scene/answer-apps.ts';
 import type { KeyMoment } from '#scene/key-moment.ts';
+import type { ChosenFocus } from '#scene/map/choose-focus.ts';
 import type { KeyEntry } from '#scene/history/key-store.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { WhyStep } from '#scene/history/why.ts';
@@ -53,6 +54,7 @@ export interface Answers {
     readonly keys: readonly KeyEntry[];
     readonly more: boolean;
   };
+  readonly focus: ChosenFocus | undefined;
   readonly 'has-story': boolean;
   readonly story: Story | undefined;
   readonly 'key-history': readonly KeyVersion[];

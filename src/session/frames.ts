@@ -1,6 +1,7 @@
 // Builds the frames for the page: at most one per paint, with the changes since the last one.
 import { isEmptyDiff } from '#scene/history/diff.ts';
 import type { SceneDiff } from '#scene/history/records.ts';
+import { CanceledWaits } from './canceled-waits.ts';
 import { DotSampler } from './dot-sampler.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Player } from './player.ts';
@@ -28,6 +29,7 @@ export class Frames {
   private readonly realMs: () => number;
   private readonly player: Player;
   private sampler: DotSampler | undefined;
+  private canceledWaits: CanceledWaits | undefined;
   private seq = 0;
   private actualSpeed = 0;
   private lastRealMs = -Infinity;
@@ -52,6 +54,7 @@ export class Frames {
     scene.takeMoments();
     terminals.take();
     scene.store.moveToEnd();
+    this.canceledWaits = new CanceledWaits(live);
     this.lastShownMs = live.nowMs;
   }
 
@@ -99,7 +102,8 @@ export class Frames {
     const { store } = live.scene;
     const { slowedMs } = player;
     const sceneMs = player.isPast ? player.shownMs : slowedMs;
-    const diff: SceneDiff = sceneMs === undefined ? store.moveToEnd() : store.moveTo(sceneMs);
+    const moved: SceneDiff = sceneMs === undefined ? store.moveToEnd() : store.moveTo(sceneMs);
+    const diff = this.canceledWaits?.hideIn(moved, slowedMs !== undefined) ?? moved;
 
     const story = withCloseUp(live, player.cursor.takeUpdate(player.findStory, player.isSearching));
 

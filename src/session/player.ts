@@ -65,6 +65,7 @@ export class Player {
   slowMotion: SlowMotion | undefined;
   private drawsMap = false;
   private isSlow = false;
+  private isDetailed = false;
   /** The current speed expires at this time, or when the watched goals are met. */
   speedLimit: { readonly atMs: number; readonly thenSpeed: number } | undefined;
   private factor = 1;
@@ -122,9 +123,10 @@ export class Player {
   // ------------------------------------------------------------ slow motion
 
   /** See the `motion` control. */
-  drawMap(isSlow: boolean): void {
+  drawMap(isSlow: boolean, isDetailed: boolean): void {
     this.drawsMap = true;
     this.isSlow = isSlow;
+    this.isDetailed = isDetailed;
     if (this.live !== undefined) this.slowMotion ??= new SlowMotion(this.live);
   }
 
@@ -142,7 +144,7 @@ export class Player {
 
   /** Advances the second display clock. Call after anything that moves the first one. */
   updateSlowMotion(passedMs: number): void {
-    this.slowMotion?.update(passedMs, this.pace);
+    this.slowMotion?.update(passedMs, this.pace, this.isDetailed);
   }
 
   // ------------------------------------------------------------ moving in time

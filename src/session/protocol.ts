@@ -212,11 +212,14 @@ export type Control =
   | { readonly control: 'skip-to'; readonly atMs: number }
   /**
    * Says that the page draws the map, so that frames carry dots and `motion`. With `isSlow`, the
-   * scene falls behind the present while an input's effects are played.
+   * scene falls behind the present while an input's effects are played. With `isDetailed`, they
+   * are followed through each component.
    */
-  | { readonly control: 'motion'; readonly isSlow: boolean }
+  | { readonly control: 'motion'; readonly isSlow: boolean; readonly isDetailed?: boolean }
   /** Ends the current slow motion. */
-  | { readonly control: 'catch-up' };
+  | { readonly control: 'catch-up' }
+  /** Says that the next command is one line that the user has typed. The map catches up for it. */
+  | { readonly control: 'typing' };
 
 /** A query to the session, which never changes the run. `Answers` has the result types. */
 export type Query =
@@ -296,6 +299,8 @@ export type Query =
     }
   /** The application's picture and its problems. */
   | ({ readonly query: 'apps' } & AppsQuestion)
+  /** What the map should open for the input with this event, or for a problem. */
+  | { readonly query: 'focus'; readonly of: EventId | Pick<Problem, 'object' | 'places'> }
   /** The model of a close-up at the displayed moment. */
   | { readonly query: 'close-up'; readonly subject: Subject }
   /** The moment at which a mechanism acted on a recent input, with its close-up. */
@@ -476,11 +481,10 @@ export interface Motion extends Pick<Story, 'root' | 'line' | 'remedy'> {
   /** Undefined until the story has a step. */
   readonly title: Sentence | undefined;
   readonly log: readonly LogLine[];
-  /** The hop that is playing. `number` counts from 1, and `travelMs` is real time. */
+  /** The hop that is playing. `number` counts from 1. */
   readonly hop:
-    | (Pick<Hop, 'beat' | 'arrows' | 'acting'> & {
+    | (Pick<Hop, 'beat' | 'sentence' | 'arrows' | 'acting' | 'travelMs'> & {
         readonly number: number;
-        readonly travelMs: number;
       })
     | undefined;
   /** The story's main sentence and its suggestion, once it is over. */

@@ -71,6 +71,7 @@ const answerers: Answerers = {
   ],
   access: ({ scene, nowMs }, { of }, atMs) =>
     answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
+  focus: ({ scene, nowMs }, { of }) => scene.focusOf(of, nowMs),
   'has-story': ({ scene }, { root }) => scene.stories.isEventful(root),
   story: ({ scene }, { root }) => scene.story(root),
   'close-up': ({ scene, nowMs }, { subject }, atMs) =>

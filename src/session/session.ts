@@ -287,9 +287,11 @@ export class Session {
         player.foldIdle = control.on;
         return;
       case 'motion':
-        return player.drawMap(control.isSlow);
+        return player.drawMap(control.isSlow, control.isDetailed === true);
       case 'catch-up':
         return player.slowMotion?.skip();
+      case 'typing':
+        return player.slowMotion?.expectTypedLine();
       case 'skip-to':
         return player.skipTo(control.atMs);
       case 'step':

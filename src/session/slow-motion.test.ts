@@ -26,6 +26,13 @@ const motionOf = (driver: Driver): Motion | undefined =>
   driver.frames.findLast(({ motion }) => motion)?.motion;
 const playUntil = (driver: Driver, beat: string) =>
   driver.pass(20_000, () => motionOf(driver)?.hop?.beat === beat);
+
+const hopsIn = ({ frames }: Driver) => {
+  const hops = frames.flatMap(({ motion }) => motion?.hop ?? []);
+  return [...new Map(hops.map((hop) => [hop.number, hop])).values()];
+};
+
+const beatsOf = (driver: Driver) => [...new Set(hopsIn(driver).map(({ beat }) => beat))];
 const marksOf = ({ scene }: Driver) =>
   [...scene.values()].flatMap((each) =>
     each.table === 'pod' && each.namespace === 'default' ? each.mark : [],
@@ -73,13 +80,13 @@ describe('slow motion', () => {
     ]);
   });
 
-  it('plays the stages that the story of a scale-up folds away, with siblings together', () => {
+  it('plays the stages that the story of a scale-up folds away for a lesson, with siblings together', () => {
     const driver = started(true, [create]);
+    driver.control({ control: 'motion', isSlow: true, isDetailed: true });
     driver.command(shell('kubectl scale deployment web --replicas=5'));
     driver.pass(15_000);
 
-    const hops = driver.frames.flatMap(({ motion }) => motion?.hop ?? []);
-    expect([...new Set(hops.map(({ beat }) => beat))]).toEqual([
+    expect(beatsOf(driver)).toEqual([
       'request',
       'etcd',
       'controllers',
@@ -87,10 +94,74 @@ describe('slow motion', () => {
       'kubelet',
       'ready',
     ]);
-    expect(hops.find(({ beat }) => beat === 'kubelet')?.arrows).toHaveLength(2);
+    expect(hopsIn(driver).find(({ beat }) => beat === 'kubelet')?.arrows).toHaveLength(2);
   });
 
-  it('answers a read from the present, and plays on', () => {
+  it.each([
+    ['a typed line', undefined, ['request', 'pods']],
+    ['an Apply button', { name: 'a.yaml', text: '' }, ['request', 'etcd', 'pods']],
+  ])('plays the trip to etcd as befits %s', (_name, file, beats) => {
+    const driver = started(true, [create]);
+    const line = 'kubectl scale deployment web --replicas=5';
+    driver.command({ do: 'run', machine: 'laptop', line, ...(file && { file }) });
+    driver.pass(15_000);
+    expect(beatsOf(driver)).toEqual(beats);
+  });
+
+  it('plays each wave of a rollout, without the grace periods that it knows are cut short', () => {
+    const driver = started(true, [create]);
+    driver.command(shell('kubectl set image deployment/web nginx=nginx:1.27'));
+
+    const seen = new Set<string>();
+    const startMs = driver.frame.nowMs;
+    driver.pass(15_000, () => {
+      const marks = marksOf(driver);
+      if (motionOf(driver)?.hop !== undefined) seen.add(marks.sort().join(' '));
+      if (driver.frame.nowMs - startMs < 300) expect(marks).toEqual(['ready', 'ready', 'ready']);
+      return false;
+    });
+
+    const keys = hopsIn(driver).map(({ sentence }) => sentence.key);
+    expect(keys.filter((key) => key.startsWith('wave.ready'))).toEqual([
+      'wave.readyThenReplaces',
+      'wave.readyThenReplaces',
+      'wave.readyThenStops',
+    ]);
+    expect(seen).toContain('creating ready ready ready terminating');
+
+    const added = driver.frames.flatMap(({ diff }) => diff.added);
+    expect(added.filter(({ table }) => table === 'wait')).toEqual([]);
+  });
+
+  it('draws the grace period of a pod that ignores SIGTERM', () => {
+    const driver = started(true, [shell('kubectl run deaf --image=busybox -- sleep 9999')]);
+    driver.command(shell('kubectl delete pod deaf --wait=false'));
+    driver.pass(4000);
+
+    const frame = driver.frames.find(({ diff }) =>
+      diff.added.some(({ table }) => table === 'wait'),
+    );
+    expect(frame?.slowedMs).toBeDefined();
+  });
+
+  it.each<[string, number, Command]>([
+    ['at the prompt', 1000, shell('kubectl get pods')],
+    ['ahead', 0, { do: 'input', machine: 'laptop', text: 'kubectl get pods\n' }],
+  ])('has caught up when a line that was typed %s prints', (_name, afterMs, read) => {
+    const driver = started();
+    driver.command(create);
+    driver.pass(afterMs);
+    driver.control({ control: 'typing' });
+    driver.command(read);
+    driver.pass(5000, () => driver.terminal.some(({ text }) => text.startsWith('NAME')));
+    expect([marksOf(driver).length, driver.frame.slowedMs]).toEqual([3, undefined]);
+
+    driver.pass(5000);
+    expect(driver.frame.slowedMs).toBeUndefined();
+    expect(motionOf(driver)?.log.length).toBeGreaterThan(5);
+  });
+
+  it('answers a button’s read from the present, and plays on', () => {
     const driver = started();
     driver.command(create);
     playUntil(driver, 'scheduler');
@@ -103,7 +174,7 @@ describe('slow motion', () => {
     expect(driver.frame.nowMs, "the present isn't the past").toBe(driver.frame.endMs);
   });
 
-  it('ends at once on Skip, and keeps every line of the log', () => {
+  it('ends at once on Go live, and keeps every line of the log', () => {
     const [skipped, watched] = [started(), started()];
     for (const driver of [skipped, watched]) driver.command(create);
     playUntil(skipped, 'controllers');

@@ -4,33 +4,19 @@ import { isAside } from '#actions/aside.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TracedEvent } from '#scene/history/describe-event.ts';
-import { chaptersOf, type Hop } from '#scene/story/hops.ts';
+import { atOnceMs, hopsOf, restMs, type Detail, type Hop } from '#scene/story/hops.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { LiveRun } from './live-run.ts';
 import type { LogLine, Motion } from './protocol.ts';
 
-/** Real milliseconds. The hops of a chapter share its time, but none gets less than the minimum. */
-const chapterMs = 1300;
-const minHopMs = 650;
-/** The part of a hop in which the token travels. Then its result appears. */
-const travelShare = 0.75;
+/** Real milliseconds. */
 const catchUpMs = 700;
-/** A rollout goes on for a long time. After this many chapters in a row, the map catches up. */
-const maxChaptersInARow = 8;
-/** After this many virtual milliseconds without a step, the next one starts a new row of chapters. */
-const restMs = 8000;
-/** Virtual milliseconds. Steps this close together belong to one chain of requests. */
-const atOnceMs = 100;
 /** Shows the scene just before an event. Virtual times have a resolution of microseconds. */
 const justBeforeMs = 0.0001;
 
 function isUsers(root: TraceEvent): boolean {
   const data = root.data as TracedEvent;
   return data.type !== 'shell.line' || !isAside(data.line);
-}
-
-interface TimedHop extends Hop {
-  readonly durationMs: number;
 }
 
 /** The playback of one input's story. */
@@ -40,40 +26,29 @@ class Playback {
   /** The moment that the map shows. It never goes back. */
   shownMs: number;
   log: readonly LogLine[] = [];
-  current: { readonly hop: TimedHop; readonly number: number; elapsedMs: number } | undefined;
+  current: { readonly hop: Hop; readonly number: number; elapsedMs: number } | undefined;
   story: Story | undefined;
-  private queue: TimedHop[] = [];
-  private stepCount = 0;
-  private hopCount = 0;
-  private chaptersInARow = 0;
-  private lastStepMs = -Infinity;
+  private readonly detail: Detail;
+  private hops: readonly Hop[] = [];
+  /** How many of the hops have been played or skipped. */
+  private startedCount = 0;
+  private caughtUpMs = -Infinity;
 
-  constructor(root: EventId, startMs: number, shownMs: number) {
-    this.root = root;
-    this.startMs = startMs;
-    this.shownMs = Math.max(shownMs, startMs);
+  constructor(root: TraceEvent, shownMs: number, detail: Detail) {
+    this.root = root.id;
+    this.startMs = root.atMs;
+    this.shownMs = Math.max(shownMs, root.atMs);
+    this.detail = detail;
   }
 
   get hasBegun(): boolean {
-    return this.stepCount > 0;
+    return (this.story?.bursts?.length ?? 0) > 0;
   }
 
-  /** Queues the steps that the story has gained. */
+  /** Queues the hops that the story has gained. */
   read(story: Story): void {
     this.story = story;
-
-    const steps = story.unfolded ?? [];
-    const chapters = chaptersOf(steps.slice(this.stepCount));
-    const firstMs = steps[this.stepCount]?.atMs;
-    if (firstMs !== undefined && firstMs - this.lastStepMs > restMs) this.chaptersInARow = 0;
-    this.stepCount = steps.length;
-    this.lastStepMs = steps.at(-1)?.atMs ?? -Infinity;
-
-    for (const hops of chapters) {
-      const isPlayed = ++this.chaptersInARow <= maxChaptersInARow;
-      const durationMs = isPlayed ? Math.max(minHopMs, chapterMs / hops.length) : 0;
-      this.queue.push(...hops.map((hop) => ({ ...hop, durationMs })));
-    }
+    this.hops = hopsOf(story.bursts ?? [], this.detail, this.caughtUpMs);
   }
 
   /** Plays for `passedMs` of real time. Between hops, the map moves toward `limitMs`. */
@@ -81,7 +56,7 @@ class Playback {
     const { current } = this;
     if (current !== undefined) {
       current.elapsedMs += passedMs;
-      if (current.elapsedMs >= current.hop.durationMs * travelShare) this.showResult(current.hop);
+      if (current.elapsedMs >= current.hop.travelMs) this.showResult(current.hop);
       if (current.elapsedMs < current.hop.durationMs) return;
     }
 
@@ -96,45 +71,50 @@ class Playback {
 
   /** Logs whatever is left, and stops holding the map back. */
   skipTo(nowMs: number): void {
-    for (const hop of this.queue.splice(0)) this.addToLog(hop);
+    for (const hop of this.hops.slice(this.startedCount)) this.addToLog(hop);
+    this.startedCount = this.hops.length;
     this.current = undefined;
     this.show(nowMs);
   }
 
-  /** Also skips the steps that follow without a rest. */
-  skipRow(): void {
-    this.chaptersInARow = maxChaptersInARow;
+  /** Also skips the chapters that follow without a rest. */
+  catchUp(nowMs: number): void {
+    this.caughtUpMs = nowMs;
+    this.skipTo(nowMs);
   }
 
-  get isSkippingRow(): boolean {
-    return this.chaptersInARow >= maxChaptersInARow;
+  /** Whether a chapter that began now would only be logged. */
+  isSkipping(nowMs: number): boolean {
+    const last = this.hops.at(-1);
+    const skippedMs = last?.durationMs === 0 ? last.stepMs : -Infinity;
+    return nowMs - Math.max(skippedMs, this.caughtUpMs) < restMs;
   }
 
   /** A step names one of several siblings, so its result is all that follows at once, up to the next hop. */
   private showResult({ atMs, stepMs }: Hop): void {
-    const nextMs = this.queue[0]?.stepMs ?? Infinity;
+    const nextMs = this.hops[this.startedCount]?.stepMs ?? Infinity;
     this.show(atMs);
     if (nextMs - stepMs < atOnceMs) this.show(nextMs - justBeforeMs);
   }
 
   private startNextHop(): void {
     this.current = undefined;
-    for (let hop = this.queue.shift(); hop !== undefined; hop = this.queue.shift()) {
+    for (const hop of this.hops.slice(this.startedCount)) {
+      this.startedCount++;
       this.addToLog(hop);
       if (hop.durationMs === 0) continue;
 
-      this.current = { hop, number: ++this.hopCount, elapsedMs: 0 };
+      this.current = { hop, number: this.startedCount, elapsedMs: 0 };
       return;
     }
   }
 
-  private addToLog({ line }: Hop): void {
-    if (line === undefined) return;
-
-    // Concurrent steps can be a few milliseconds out of order.
-    const { sentence, step, atMs } = line;
-    const afterMs = Math.max(atMs - this.startMs, this.log.at(-1)?.afterMs ?? 0);
-    this.log = [...this.log, { sentence, step, afterMs }];
+  private addToLog({ lines }: Hop): void {
+    for (const { sentence, step, atMs } of lines) {
+      // Concurrent steps can be a few milliseconds out of order.
+      const afterMs = Math.max(atMs - this.startMs, this.log.at(-1)?.afterMs ?? 0);
+      this.log = [...this.log, { sentence, step, afterMs }];
+    }
   }
 
   private show(atMs: number): void {
@@ -155,6 +135,10 @@ export class SlowMotion {
   /** The moment that the map shows, whether it is slowed or not. */
   shownMs: number;
   private sent: Motion | undefined;
+  /** The index of the latest input that the user typed by hand. */
+  private typedInput = -1;
+  /** The latest root that `catchUpWithTyping` has looked at. */
+  private checkedRoot: EventId = 0;
 
   constructor(private readonly live: LiveRun) {
     this.latestRoot = live.scene.trace.last;
@@ -170,10 +154,14 @@ export class SlowMotion {
     return this.playback?.current !== undefined;
   }
 
-  /** Call after the simulation has advanced, with the real time that has passed. */
-  update(passedMs: number, pace: Pace): void {
+  /**
+   * Call after the simulation has advanced, with the real time that has passed. With `isDetailed`, a
+   * change that begins now follows each component.
+   */
+  update(passedMs: number, pace: Pace, isDetailed = false): void {
     const { scene, nowMs } = this.live;
-    this.followLatestChange();
+    this.followLatestChange(isDetailed);
+    this.catchUpWithTyping();
 
     const { playback } = this;
     const story = playback && scene.story(playback.root);
@@ -191,27 +179,50 @@ export class SlowMotion {
 
   /** Ends the hops at once. Steps that come after a wait play again. */
   skip(): void {
-    this.playback?.skipRow();
+    this.playback?.catchUp(this.live.nowMs);
     this.update(0, 'off');
   }
 
-  /** A step is narrated a moment after it happens, and its result mustn't appear before its hop. */
-  private limitMs({ root, isSkippingRow, story }: Playback): number {
-    const { scene, nowMs } = this.live;
-    const untoldMs = scene.stories.untoldSinceMs(root);
-    const isInSkippedRow = isSkippingRow && nowMs - (story?.unfolded?.at(-1)?.atMs ?? 0) < restMs;
-    return untoldMs === undefined || isInSkippedRow ? nowMs : untoldMs - justBeforeMs;
+  /** Says that the next input is a line that the user has typed, and catches up for it. */
+  expectTypedLine(): void {
+    this.typedInput = this.live.inputCount;
+    this.skip();
   }
 
-  private followLatestChange(): void {
+  /** A line that was typed ahead runs later, when the command before it may have begun a replay. */
+  private catchUpWithTyping(): void {
+    const { playback, live } = this;
+    const latest = live.recentRoots.findLast(isUsers)?.id ?? 0;
+    if (playback === undefined || latest <= Math.max(playback.root, this.checkedRoot)) return;
+
+    this.checkedRoot = latest;
+    if (live.originOf(latest)?.input === this.typedInput) playback.catchUp(live.nowMs);
+  }
+
+  /** A step is narrated a moment after it happens, and its result mustn't appear before its hop. */
+  private limitMs(playback: Playback): number {
+    const { scene, nowMs } = this.live;
+    const untoldMs = scene.stories.untoldSinceMs(playback.root);
+    return untoldMs === undefined || playback.isSkipping(nowMs) ? nowMs : untoldMs - justBeforeMs;
+  }
+
+  private followLatestChange(isDetailed: boolean): void {
     const { recentRoots, scene } = this.live;
     const root = recentRoots.findLast(
       (each) => each.id > this.latestRoot && isUsers(each) && scene.stories.isChange(each.id),
     );
     if (root === undefined) return;
 
+    const usualDetail = this.isFromApplyButton(root.id) ? 'trip' : 'changes';
     this.latestRoot = root.id;
-    this.playback = new Playback(root.id, root.atMs, this.shownMs);
+    this.playback = new Playback(root, this.shownMs, isDetailed ? 'everything' : usualDetail);
+  }
+
+  /** Only a button sends a file along with its command. */
+  private isFromApplyButton(root: EventId): boolean {
+    const { live } = this;
+    const command = live.run.inputs[live.originOf(root)?.input ?? -1]?.command;
+    return command?.do === 'run' && command.file !== undefined;
   }
 
   /** What the page should show. Undefined if that hasn't changed since the last call. */
@@ -238,9 +249,10 @@ export class SlowMotion {
       hop: current && {
         number: current.number,
         beat: current.hop.beat,
+        sentence: current.hop.sentence,
         arrows: current.hop.arrows,
         acting: current.hop.acting,
-        travelMs: current.hop.durationMs * travelShare,
+        travelMs: current.hop.travelMs,
       },
       remedy: story.remedy,
       conclusion: end?.sentence,

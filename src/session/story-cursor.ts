@@ -103,6 +103,7 @@ export class StoryCursor {
         ...story,
         steps,
         unfolded: undefined,
+        bursts: undefined,
         isOver: story.isOver && steps.length === story.steps.length,
       },
       sinceMs: isAtEnd ? this.waitedMs : nowMs - beforeMs,

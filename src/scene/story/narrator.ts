@@ -16,7 +16,8 @@ import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './ou
 import { patienceMs } from './pending.ts';
 import { toStep } from './step.ts';
 import { StepList, type ToldStep } from './step-list.ts';
-import type { Story } from './story.ts';
+import type { Burst, Story } from './story.ts';
+import { wavesOf } from './waves.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
 
@@ -57,6 +58,7 @@ export class Narrator {
   private readonly list = new StepList();
   /** Whether the usual flow is folded. Decided by the burst that creates the followed workload. */
   private folds: boolean | undefined;
+  private readonly bursts: Burst[] = [];
   private readonly drafts: Draft[] = [];
   private readonly errors: string[] = [];
   /** The groups narrated so far, by id. */
@@ -166,7 +168,7 @@ export class Narrator {
       if (this.hasRoomFor(siblings)) steps.push(...this.tellGroup(siblings));
     }
 
-    this.list.addBurst(steps, this.decideFolding(steps));
+    this.addBurst(burst, steps);
     this.tree.add(burst, groups, (id) =>
       this.told.has(id) ? this.list.numberOf(`${id}#0`) : undefined,
     );
@@ -180,6 +182,19 @@ export class Narrator {
     const actedMs = this.effects.findLast(({ actor }) => actor === 'user')?.atMs ?? last.atMs;
     this.endMs = Math.max(last.atMs, Math.min(wantedMs, actedMs + longestStoryMs));
     this.story = undefined;
+  }
+
+  private addBurst(effects: readonly Effect[], told: readonly ToldStep[]): void {
+    const steps = this.list.addBurst(told, this.decideFolding(told));
+    const waves = wavesOf(effects);
+    if (steps.length === 0 && waves.length === 0) return;
+
+    this.bursts.push({
+      steps,
+      waves,
+      stepNumber: this.list.unfolded.at(-1)?.number ?? 1,
+      isFirstCreation: this.sources.isFirstCreation && this.followed.workload !== undefined,
+    });
   }
 
   /** For a user's first creation, if there is nothing special about it, the flow is the point. */
@@ -259,6 +274,7 @@ export class Narrator {
       beats: [...new Set([...told, ...planned.slice(reached + 1), 'summary'])],
       steps,
       unfolded: [...this.list.unfolded],
+      bursts: [...this.bursts],
       isOver,
       hasFailed: end?.hasFailed ?? false,
       end: end?.end,

@@ -46,8 +46,8 @@ export class StepList {
   private routine: StoryStep[] = [];
   private readonly numbers = new Map<string, number>();
 
-  /** With `folds`, the burst's routine steps join the open fold. */
-  addBurst(told: readonly ToldStep[], folds: boolean): void {
+  /** With `folds`, the burst's routine steps join the open fold. Returns the steps, numbered. */
+  addBurst(told: readonly ToldStep[], folds: boolean): readonly NumberedStep[] {
     for (const step of inCausalOrder(told)) {
       if (folds && step.isRoutine) {
         this.routine.push(step);
@@ -57,7 +57,9 @@ export class StepList {
       }
     }
 
-    for (const step of told) this.unfolded.push({ ...step, number: this.numberOf(step.id) });
+    const numbered = told.map((step) => ({ ...step, number: this.numberOf(step.id) }));
+    this.unfolded.push(...numbered);
+    return numbered;
   }
 
   /** The 1-based number of the step that shows this one. The open fold comes next. */

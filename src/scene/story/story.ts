@@ -59,6 +59,24 @@ export interface StoryStep {
 /** A step before folding. `number` is that of the step that shows it, starting at 1. */
 export interface NumberedStep extends StoryStep {
   readonly number: number;
+  /** Whether it reads the same for most creations. */
+  readonly isRoutine: boolean;
+}
+
+/** Changes to pods that follow each other at once, from the first at `fromMs` to the last at `toMs`. */
+export interface Wave extends Pick<StoryStep, 'sentence' | 'arrows' | 'highlighted'> {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** What happened without a pause. A later wave of a rollout repeats itself, and so has no steps. */
+export interface Burst {
+  readonly steps: readonly NumberedStep[];
+  readonly waves: readonly Wave[];
+  /** The number of the latest step so far, which explains a wave that has none of its own. */
+  readonly stepNumber: number;
+  /** Whether it belongs to the creation of the user's first workload. */
+  readonly isFirstCreation: boolean;
 }
 
 /** The outcome for one object of a command. `idle` is a Service without a ready pod. */
@@ -92,8 +110,10 @@ export interface Story {
   readonly beats: readonly string[];
   /** The steps so far, oldest first. */
   readonly steps: readonly StoryStep[];
-  /** The same without folds, grouped by mechanism. Slow motion plays these. */
+  /** The same without folds, grouped by mechanism. */
   readonly unfolded?: readonly NumberedStep[] | undefined;
+  /** The unfolded steps by burst. Slow motion plays these. */
+  readonly bursts?: readonly Burst[] | undefined;
   /** Whether the story is complete. */
   readonly isOver: boolean;
   /** The last beat failed: the request was rejected, or the pod cannot start. */
