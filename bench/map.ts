@@ -47,6 +47,30 @@ const applyToTokenMs = (page: Page) =>
     return performance.now() - began;
   });
 
+/** From a click to the first frame in which `shown` matches something. */
+const clickToFrameMs = (page: Page, clicked: string, shown: string) =>
+  page.locator(clicked).evaluate(async (element: HTMLElement, selector) => {
+    const began = performance.now();
+    element.click();
+    while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame);
+    return performance.now() - began;
+  }, shown);
+
+async function measureClicks(page: Page) {
+  const mapRowClickMs = await clickToFrameMs(
+    page,
+    '[data-workload="default/hello"]',
+    '[data-open]',
+  );
+  await page.locator('[data-choose-layer]').click();
+
+  const item = '[role="menuitemcheckbox"]:has-text("Network")';
+  return {
+    mapRowClickMs,
+    mapLayerClickMs: await clickToFrameMs(page, item, '[data-layer="network"]'),
+  };
+}
+
 export async function measureMap(): Promise<Record<string, number>> {
   buildOnce();
 
@@ -67,6 +91,8 @@ export async function measureMap(): Promise<Record<string, number>> {
     const idle = await watchFrames(first, restMs);
     const mapFirstTokenMs = await applyToTokenMs(first);
     await first.locator('[data-conclusion]').waitFor();
+
+    const clicks = await measureClicks(first);
     await first.locator('[data-play-pause]').click();
 
     const mapPausedPercent = await loadOf(first);
@@ -80,7 +106,15 @@ export async function measureMap(): Promise<Record<string, number>> {
     await large.locator('#terminal-line').press('Enter');
 
     const slow = await watchFrames(large, restMs);
+    await large.locator('#terminal-line').fill('kubectl set image deployment/web nginx=nginx:1.28');
+    await large.locator('#terminal-line').press('Enter');
+    await large.locator('[data-open]').waitFor();
+
+    const rollout = await watchFrames(large, restMs);
     return {
+      ...clicks,
+      mapRolloutFramesPerSecond: rollout.perSecond,
+      mapRolloutLongestTaskMs: rollout.longestTaskMs,
       mapIdlePercent,
       mapPausedPercent,
       mapIdleFramesPerSecond: idle.perSecond,

@@ -18,6 +18,7 @@ import { measureIdleDownload, measureSlowStart, measureStart } from './start.ts'
 import { measureTutorial } from './tutorial.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
 import { measureMap } from './map.ts';
+import { measureMapLayout } from './map-layout.ts';
 import { measureLargeTab } from './large-tab.ts';
 import { measurePageMemory, measureServerMemory, measureUndo } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
@@ -175,8 +176,18 @@ export const measurements: readonly Measurement[] = [
       'FirstTokenMs',
       'SlowMotionFramesPerSecond',
       'LongestTaskMs',
+      'RowClickMs',
+      'LayerClickMs',
+      'RolloutFramesPerSecond',
+      'RolloutLongestTaskMs',
     ].map((each) => `map${each}`),
     measure: measureMap,
+  },
+  {
+    name: 'map-layout',
+    what: "the map's layout of 100 workloads and 1,000 pods, grouping them into rows, and choosing what to fold",
+    figures: ['mapLayoutMs', 'mapRowsMs', 'mapFitMs'],
+    measure: measureMapLayout,
   },
   {
     name: 'scheduler',

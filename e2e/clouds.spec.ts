@@ -41,7 +41,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-inspector]')).not.toContainText('GKE');
 
   await terrarium.type(`echo '${policy}' | kubectl apply -f -`);
-  await page.locator('[data-list-problems]').click();
+  await page.locator('[data-inspecting] > button').click();
   await expect(
     page.locator('[data-problem="NetworkPolicy/default/deny"][data-rule="policy-not-enforced"]'),
   ).toBeAttached();

@@ -111,6 +111,7 @@ test('a dropped folder is edited, applied, served and found again', async ({ ter
   });
 
   await test.step("the cluster's objects are downloaded without its own fields", async () => {
+    await terrarium.panel('files');
     await terrarium.press('desk:files.download');
 
     const saving = page.waitForEvent('download');

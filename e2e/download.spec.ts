@@ -8,6 +8,27 @@ const deferredCode = /deferred-modules-/;
 /** It was 1,333 kB before the live map, which was allowed another 50. */
 const maxGzippedScriptBytes = 1_380_000;
 
+test('with a core to spare, the worker gets its run before the first picture', async ({
+  terrarium,
+  page,
+}) => {
+  await page.addInitScript(() => {
+    Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 });
+
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message: { control?: { control: string } }) {
+      if (message.control?.control === 'start') performance.mark('run-sent');
+      post.call(this, message);
+    };
+  });
+
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  const marks = await page.evaluate(() => performance.getEntriesByType('mark').map((m) => m.name));
+  expect(marks.slice(0, 2)).toEqual(['run-sent', 'first-node']);
+});
+
 test('the first answer needs no deferred code, and a retry loses nothing', async ({
   terrarium,
   context,

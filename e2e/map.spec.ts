@@ -45,10 +45,77 @@ test('Apply plays its effects in order, and the next offer is a Service @everywh
 
   await page.locator('[data-suggestion]').click();
   await expect(page.locator('[data-service="default/hello"] [data-endpoint]')).toHaveCount(3);
+  await expect(page.locator('[data-workload][data-open]'), 'the first screen stays').toHaveCount(0);
   if (terrarium.phone) return;
 
   await page.locator('[data-log] li button').first().click();
   await expect(page.locator('[data-closeup]')).toBeVisible();
+});
+
+test('without typing: scale, give a bad version, see why it fails, and roll back @everywhere', async ({
+  terrarium,
+  page,
+}) => {
+  const press = (selector: string) => page.locator(selector)[terrarium.phone ? 'tap' : 'click']();
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await press('[data-choice="apply"]');
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(3);
+
+  await press('[data-workload="default/hello"]');
+  await press('[data-row-action="more"]');
+  await press('[data-row-action="more"]');
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(5);
+
+  await press('[data-row-action="new-version"]');
+  await page.locator('[data-row-question] input').fill('nginx:1.99; reboot');
+  await expect(page.locator('[data-row-question] button')).toBeDisabled();
+  await page.locator('[data-row-question] input').fill('nginx:1.99');
+  await press('[data-row-question] button');
+  await expect(page.locator('[data-fact="container"]').first()).toContainText('nginx:1.99');
+
+  // A phone has this in the row's menu.
+  if (terrarium.phone) await press('[data-row-action="menu"]');
+  await press(
+    terrarium.phone ? '[role="menuitem"]:has-text("롤백")' : '[data-row-action="roll-back"]',
+  );
+  await expect(terrarium.pods('failing', 'default/hello-')).toHaveCount(0);
+  await expect(terrarium.pods('ready', 'default/hello-')).toHaveCount(5);
+});
+
+test('an input and a problem pick the row and the layer, and many rows scroll', async ({
+  terrarium,
+  page,
+}) => {
+  const map = page.locator('#cluster');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.type(
+    'for n in $(seq 14); do kubectl create deployment app$n --image=nginx; done',
+  );
+  await expect(terrarium.pods('ready', 'default/app')).toHaveCount(14);
+  await expect(page.locator('[data-control-plane]')).toHaveAttribute('aria-expanded', 'false');
+  await expect(page.locator('[data-namespace="shop"]')).toHaveAttribute('aria-expanded', 'false');
+  await expect(page.locator('[data-hidden-rows]').first()).toBeVisible();
+
+  await terrarium.type('kubectl expose deployment app2 --port=80');
+  await expect(map).toHaveAttribute('data-layer', 'network');
+  await expect(page.locator('[data-workload][data-open]')).toHaveAttribute(
+    'data-workload',
+    'default/app2',
+  );
+  await expect(page.locator('[data-pod^="default/app2-"]')).toContainText(/10\.244\.\d+\.\d+:80/);
+
+  await terrarium.type('kubectl set resources deployment app14 --requests=cpu=64');
+  await expect(map).toHaveAttribute('data-layer', 'resources');
+  await expect(map.getByText('needs 64').first()).toBeInViewport();
+
+  await page.locator('[data-choose-layer]').click();
+  await page.getByRole('menuitemcheckbox', { name: 'Labels' }).click();
+  await page.locator('[data-power="m2-k8s"]').click();
+  await expect(page.locator('[data-row="etcd"]')).toContainText('2 of 3');
+  await expect(map, 'a chosen layer stays').toHaveAttribute('data-layer', 'labels');
 });
 
 test('a worker that is powered off by keyboard fails requests, and its countdowns can be skipped', async ({
@@ -58,7 +125,7 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
   await terrarium.open();
   await terrarium.up(['w1-k8s']);
 
-  await expect(page.locator('[data-workload="shop/web"]')).toContainText('shop/web');
+  await expect(page.locator('[data-namespace="shop"]')).toContainText('namespace');
 
   const failures = await record(page, '[data-failure]', 'data-failure');
   const stubs = page.locator('[data-service="shop/web"] [data-endpoint]');
@@ -111,6 +178,37 @@ test('an impatient user loses no key, and the map ends in the true state', async
   await expect(page.locator('[data-row="etcd"]')).toContainText('1 of 3, no quorum');
   await expect(page.locator('[data-workload="default/rush"]')).toContainText('/2');
   await expect(page.locator('[data-workload="default/regret"]')).toHaveCount(0);
+});
+
+test('a typed command ends the replay before it prints, and the log stays', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.type('kubectl create deployment five --image=nginx --replicas=5');
+
+  // A pause holds the replay, which would otherwise end by itself.
+  await page.locator('[data-replay]').waitFor();
+  await terrarium.press('page:time.pause');
+  await expect(page.locator('[data-replay]')).toContainText('Replay');
+  await expect(page.locator('[data-skip-motion]')).toHaveText('Go live');
+  await expect(page.locator('[data-caption] p').first()).toHaveText(/\w+ \w+ .*\.$/);
+
+  // This notes what the caption says when the output is painted, without a round trip.
+  const isBehindAtOutput = await page.evaluateHandle(() => {
+    const seen: boolean[] = [];
+    new MutationObserver(() => {
+      if (document.querySelector('[role="log"]')?.textContent?.includes('UP-TO-DATE'))
+        requestAnimationFrame(() => seen.push(document.querySelector('[data-replay]') !== null));
+    }).observe(document.body, { childList: true, subtree: true, characterData: true });
+
+    return seen;
+  });
+  await terrarium.press('page:time.play');
+  await terrarium.type('kubectl get deployment five');
+  await expect.poll(() => isBehindAtOutput.evaluate((seen) => seen[0])).toBe(false);
+  await expect(page.locator('[data-log]')).toContainText('The scheduler');
 });
 
 test('a failure in the caption gives way to the recovery that follows it @long', async ({

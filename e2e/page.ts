@@ -127,7 +127,7 @@ export class Terrarium {
   }
   /** Shows or hides the rows of the system pods. */
   async toggleSystemPods(): Promise<void> {
-    await this.page.locator('[data-system-pods]').click();
+    await this.page.locator('[data-system-pods], [data-namespace="kube-system"]').first().click();
   }
   /** Opens the story of the latest change. */
   async explain(): Promise<void> {

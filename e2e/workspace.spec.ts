@@ -46,7 +46,7 @@ const countWhole = (cards: Locator) =>
       }).length,
   );
 
-test('six workloads fit beside the editor and terminal, above their problem', async ({
+test('six workloads fit beside their problem, the editor and the terminal', async ({
   terrarium,
   page,
 }) => {
@@ -60,7 +60,7 @@ test('six workloads fit beside the editor and terminal, above their problem', as
     await terrarium.object('Deployment/default/db').boundingBox(),
     await problem.boundingBox(),
   ];
-  expect(note?.y).toBeGreaterThan((card?.y ?? 0) + (card?.height ?? 0));
+  expect(card?.x).toBeGreaterThan((note?.x ?? 0) + (note?.width ?? 0));
 
   await terrarium.pods('ready', 'default/web-').first().click();
 
@@ -68,6 +68,44 @@ test('six workloads fit beside the editor and terminal, above their problem', as
   await expect(inspector.locator('[data-closeup]')).toBeInViewport({ ratio: 0.9 });
   expect((await inspector.boundingBox())?.x).toBeLessThan(50);
   expect(await countWhole(cardsOf(page))).toBe(6);
+});
+
+test('the left column holds one panel, with the problem first, and loses nothing', async ({
+  terrarium,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await terrarium.open();
+  await terrarium.up();
+  await terrarium.type('kubectl create deployment typo --image=nginx:nope');
+
+  const problem = page.locator('[data-problem="Deployment/default/typo"]');
+  await expect(problem.locator('[data-go-to-line]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-log] h2')).toBeVisible();
+  await expect(page.locator('[data-log] ol')).toBeHidden();
+
+  const map = page.locator('#cluster');
+  const mapBox = await map.boundingBox();
+  const panels = page.locator('[data-drawer]:not([data-drawer="terminal"]):visible');
+  await terrarium.panel('browser');
+
+  const address = page.locator('[data-drawer="browser"] input').first();
+  await address.fill('half-typed');
+  await terrarium.menu(terrarium.t('page:dock.time'));
+  await expect(panels).toHaveAttribute('data-drawer', 'time');
+  expect(await map.boundingBox(), 'the Timeline takes nothing from the map').toEqual(mapBox);
+
+  await terrarium.panel('files');
+  await page.locator('[data-workload="default/typo"]').click();
+  await expect(panels).toHaveAttribute('data-drawer', 'files');
+  await expect(problem).toBeVisible();
+  expect(await map.boundingBox(), 'nor does the problem').toEqual(mapBox);
+
+  await page.locator('[data-list-problems]').click();
+  await expect(panels).toHaveCount(0);
+  await terrarium.panel('browser');
+  await expect(address).toHaveValue('half-typed');
+  await expect(terrarium.terminal).toBeVisible();
 });
 
 test('fifteen workloads fit once the editor and terminal are closed @long', async ({

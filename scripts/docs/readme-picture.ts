@@ -1,4 +1,4 @@
-// Records the README's animation from the built page: Apply, and then a worker fails.
+// Records the README's animation from the built page: Apply, a rollout, and then a worker fails.
 // `node scripts/run.mjs scripts/docs/readme-picture.ts`, on a machine that isn't busy.
 import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
@@ -21,9 +21,22 @@ async function play(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
   await page.locator('[data-conclusion]').waitFor();
   await page.waitForTimeout(1500);
+
+  await page.locator('[data-workload="default/hello"]').click();
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(1500);
+  await page.locator('[data-row-action="new-version"]').click();
+  await page.locator('[data-row-question] input').fill('nginx:1.28');
+  await page.waitForTimeout(1000);
+  await page.keyboard.press('Enter');
+  await page.mouse.move(0, 0);
+  await page.locator('[data-pod][data-old="true"]').first().waitFor();
+  await page.locator('[data-conclusion]').waitFor();
+  await page.waitForTimeout(1000);
+
   await page.locator('[data-power="w1-k8s"]').click();
   await page.mouse.move(0, 0);
-  await page.waitForTimeout(9000);
+  await page.waitForTimeout(6000);
 }
 
 async function record(page: Page): Promise<readonly Shot[]> {

@@ -1,5 +1,6 @@
 // The page controls and map elements that a lesson has introduced so far. The page shows only
 // those.
+import type { Part } from '#scene/map/focus.ts';
 import type { Lesson, LessonControl, LessonStep, MapDetail } from './lesson.ts';
 
 /**
@@ -34,13 +35,13 @@ export function detailAt(lesson: Lesson | undefined, index: number): MapDetail {
   return named?.at(-1) ?? 'programs';
 }
 
-/** Whether the map leaves out the control plane, and the workers without the learner's pods. */
-export const showsOnlyHosts = (detail: MapDetail): boolean =>
-  detail === 'hosts' || detail === 'agents';
-
-/** Whether the map draws each node's kubelet, kube-proxy and runtime. */
-export const showsAgents = (detail: MapDetail): boolean =>
-  detail === 'agents' || detail === 'programs';
+/** The parts of the map that each level of detail draws. Undefined is all of them. */
+export const partsOfDetail: Readonly<Record<MapDetail, readonly Part[] | undefined>> = {
+  hosts: ['hosts'],
+  agents: ['hosts', 'agents'],
+  machines: ['masters', 'workers'],
+  programs: undefined,
+};
 
 /** How much of the stage the terminal gets. The picture has the rest. */
 export type TerminalSize = 'small' | 'medium';

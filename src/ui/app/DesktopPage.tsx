@@ -1,19 +1,21 @@
 // The layout for widths of 900 px and up. The map is always on the right. The left column holds the
-// work: the welcome, the log, the editor and the terminal, the inspector, or a story's step.
-import { useLayoutEffect } from 'react';
-import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
-import { useTranslation } from '../i18n/translate.ts';
+// work: one panel, and the terminal below it.
 import { Picture } from '../pictures/Picture.tsx';
-import { IconButton } from '../design/Button.tsx';
 import { useHasThreeColumns } from '../design/wide.ts';
 import type { Drawer } from '../store/view-store.ts';
-import { useNeedsGuide } from '../panels/story/PlayCard.tsx';
-import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
+import { usePanelSize } from '../panels/story/StoryPanel.tsx';
 import { nothingCovered } from '../pictures/stage.ts';
 import { Caption } from './Caption.tsx';
 import { Card, useCardName } from './Card.tsx';
-import { Dock, Tool } from './Dock.tsx';
+import { Dock, Tool, useShownDrawers } from './Dock.tsx';
 import { Inspector } from './Inspector.tsx';
+import {
+  Fold,
+  LeftPanel,
+  useLeftContent,
+  useStoryInFront,
+  type LeftContent,
+} from './LeftPanel.tsx';
 import { useLessonControls, useLessonTerminalSize } from '../store/lesson-controls.ts';
 import { Notices } from './Notices.tsx';
 import { ProblemBar } from './ProblemBar.tsx';
@@ -54,16 +56,6 @@ const besideStory = {
   ...keepsPixels,
 };
 
-/** A story needs the editor's column, so the editor is closed until the story closes. */
-function useRoomForStory(hasStory: boolean): void {
-  const { view } = usePage();
-  useLayoutEffect(() => {
-    if (!hasStory || !view.state.drawers.includes('files')) return undefined;
-    view.closeDrawer('files');
-    return () => view.openDrawer('files');
-  }, [view, hasStory]);
-}
-
 export function DesktopPage() {
   return useLesson(isWithoutPicture) ? <PlainDesk /> : <Desk />;
 }
@@ -80,7 +72,7 @@ const toolPane = (id: Drawer, minSize = 120): Pane => ({
  * A close-up needs the left column's full height, so during a story the terminal hangs below the
  * map. It's only moved by its style, and so keeps its focus and whatever is being typed.
  */
-function terminalPane(hasStory: boolean, isCrowded: boolean): Pane {
+function terminalPane(hasStory: boolean, isBelowCard: boolean): Pane {
   const content = (
     <div className={css.terminal} data-below-map={hasStory}>
       <Tool name="terminal" />
@@ -88,7 +80,7 @@ function terminalPane(hasStory: boolean, isCrowded: boolean): Pane {
   );
   const size = hasStory
     ? { id: 'detached', defaultSize: 0, minSize: 0, maxSize: 0 }
-    : { id: 'terminal', defaultSize: isCrowded ? '36%' : '58%', minSize: 120 };
+    : { id: 'terminal', defaultSize: isBelowCard ? '48%' : '34%', minSize: 120 };
 
   return { ...size, slot: 'terminal', content };
 }
@@ -125,10 +117,8 @@ function PlainDesk() {
   );
 }
 
-/** Where each open tool goes. */
+/** Where a lesson's open tools go. Otherwise, they're all in the left column. */
 interface Places {
-  /** In the left column, from the top. */
-  readonly left: readonly Drawer[];
   /** In a column between a task's card and the map. */
   readonly middle: readonly Drawer[];
   /** Side by side below the map. */
@@ -138,15 +128,11 @@ interface Places {
 }
 
 function useToolPlaces(isInLesson: boolean): Places {
-  const drawers = useView((view) => view.drawers);
+  const drawers = useShownDrawers();
   const isTaught = useLessonControls() !== undefined;
   const hasThreeColumns = useHasThreeColumns();
   const only = (...names: readonly Drawer[]) => names.filter((name) => drawers.includes(name));
-  const nowhere = { left: [], middle: [], below: [], isEditing: false };
-
-  // The terminal comes last, so that it stays mounted whatever opens above it.
-  if (!isInLesson)
-    return { ...nowhere, left: only('files', 'browser', 'etcd', 'terminal'), below: only('time') };
+  if (!isInLesson) return { middle: [], below: [], isEditing: false };
 
   const isEditing = isTaught && drawers.includes('files');
   const middle =
@@ -155,72 +141,50 @@ function useToolPlaces(isInLesson: boolean): Places {
     (name) => !middle.includes(name) && !(isEditing && name === 'files'),
   );
 
-  return { ...nowhere, middle, below, isEditing };
+  return { middle, below, isEditing };
 }
 
-/** What the top of the left column shows. Undefined if the tools take all of it. */
-function useLead(
-  isInLesson: boolean,
-  tools: readonly Drawer[],
-): 'story' | 'inspector' | 'card' | undefined {
+/** The left column, or false if it has nothing to show. */
+function useLeftColumn(content: LeftContent | undefined, isInLesson: boolean): Pane | false {
   const hasStory = usePanelSize() !== undefined;
-  const isInspecting = useView((view) => view.selected !== undefined);
-  const isFolded = useView((view) => view.cardFolded);
-  const isApps = useApps(({ picture }) => picture === 'apps');
-  const cardName = useCardName();
-  const needsGuide = useNeedsGuide();
-  const isCardNeeded = cardName === 'lesson' || cardName === 'crash';
+  const drawers = useView((view) => view.drawers);
+  const shownDrawers = useShownDrawers();
+  const hasTerminal = !isInLesson && drawers.includes('terminal');
+  if (content === undefined && !hasTerminal) return false;
 
-  if (hasStory) return 'story';
-  // The editor stays mounted below the inspector, so it shows that itself.
-  if (isInspecting && !isInLesson && !isCardNeeded)
-    return tools.includes('files') ? undefined : 'inspector';
-  if (isFolded || cardName === undefined) return undefined;
-  if (isCardNeeded) return 'card';
+  const panes = [
+    content !== undefined && {
+      id: content === 'card' ? 'lead' : 'panel',
+      slot: 'panel',
+      minSize: 140,
+      content: <LeftPanel content={content} />,
+    },
+    hasTerminal && terminalPane(hasStory, content === 'card'),
+  ];
+  const usualWidth = !isInLesson && shownDrawers.length > 0 ? widths.tools : widths.card;
 
-  // Only the terminal shares its column with the log, and Apps can use the full width.
-  const hasLargeTool = tools.some((name) => name !== 'terminal');
-  const isUnwanted = cardName === 'play' && isApps && !needsGuide;
-  return hasLargeTool || isUnwanted ? undefined : 'card';
+  return {
+    ...(hasStory ? { ...widths.story, defaultSize: storyWidth() } : usualWidth),
+    slot: 'left',
+    content: <Split id="work" orientation="vertical" panes={panes} />,
+  };
 }
 
 function Desk() {
   const isProjector = useView((view) => view.isProjector);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const isInspecting = useView((view) => view.selected !== undefined);
+  const hasStory = usePanelSize() !== undefined;
   const cardName = useCardName();
   const controls = useLessonControls();
   const places = useToolPlaces(isInLesson);
-  const lead = useLead(isInLesson, places.left);
-  const hasStory = lead === 'story';
-  useRoomForStory(hasStory);
+  const left = useLeftContent();
+  const leftColumn = useLeftColumn(left, isInLesson);
+  useStoryInFront();
 
-  const isInspectorFloating = isInspecting && (isInLesson || hasStory || lead === 'card');
-  const leadPane = lead !== undefined && {
-    id: 'lead',
-    minSize: 140,
-    content: <Lead lead={lead} />,
-  };
-  const leftTools = places.left.map((name): Pane => {
-    if (name === 'files')
-      return {
-        id: name,
-        minSize: 160,
-        content: <EditorPane isCovered={isInspecting && !isInspectorFloating} />,
-      };
-    if (name !== 'terminal') return toolPane(name);
-
-    return terminalPane(hasStory, places.left.length > 1);
-  });
-
-  const usualWidth = leftTools.length > 0 ? widths.tools : widths.card;
-  const hasLeft = leadPane !== false || leftTools.length > 0;
+  const isInspectorFloating = isInspecting && left !== 'inspector';
   const columns = [
-    hasLeft && {
-      ...(hasStory ? { ...widths.story, defaultSize: storyWidth() } : usualWidth),
-      slot: 'left',
-      content: <Split id="work" orientation="vertical" panes={[leadPane, ...leftTools]} />,
-    },
+    leftColumn,
     places.middle.length > 0 && {
       ...widths.tools,
       id: 'files-aside',
@@ -235,7 +199,7 @@ function Desk() {
     },
     {
       ...stageSize,
-      content: <Stage places={places} hasCard={lead === 'card'} makesWay={isInspectorFloating} />,
+      content: <Stage places={places} left={left} makesWay={isInspectorFloating} />,
     },
   ];
 
@@ -264,25 +228,6 @@ function Desk() {
   );
 }
 
-function Lead({ lead }: { readonly lead: 'story' | 'inspector' | 'card' }) {
-  const cardName = useCardName();
-  if (lead === 'inspector') return <Inspector isDocked />;
-  return (
-    <div className={css.side}>
-      {/* A lesson stays mounted while a story is open, so that it keeps its position. */}
-      <aside className={css.card} data-card={cardName} hidden={lead === 'story'}>
-        <Card />
-      </aside>
-      {lead === 'card' && cardName !== 'welcome' && <Fold />}
-      {lead === 'story' && (
-        <div className={css.story}>
-          <StoryPanel controls="bar" />
-        </div>
-      )}
-    </div>
-  );
-}
-
 /** The height of the tools below the picture. Each has its own id, so that the device remembers each. */
 function useToolsSize(tools: readonly Drawer[]): Omit<Pane, 'content'> {
   const hasStory = usePanelSize() !== undefined;
@@ -300,13 +245,13 @@ function useToolsSize(tools: readonly Drawer[]): Omit<Pane, 'content'> {
 
 interface StageProps {
   readonly places: Places;
-  readonly hasCard: boolean;
+  readonly left: LeftContent | undefined;
   /** Whether the inspector floats over the right edge. */
   readonly makesWay: boolean;
 }
 
 /** The picture with its caption, above the tools that aren't on the left. */
-function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) {
+function Stage({ places: { below, isEditing }, left, makesWay }: StageProps) {
   const isProjector = useView((view) => view.isProjector);
   const isFolded = useView((view) => view.cardFolded);
   const isApps = useApps(({ picture }) => picture === 'apps');
@@ -315,9 +260,10 @@ function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) 
   const cardName = useCardName();
   const toolsSize = useToolsSize(below);
 
+  const hasCard = left === 'card';
   const isWorkspace = cardName !== 'lesson' && cardName !== 'crash' && !hasStory;
   const spare = isApps ? appsButtonsHeight : 0;
-  const right = makesWay && !hasStory && (isApps || hasThreeColumns) ? inspectorWidth : 0;
+  const right = makesWay && (isApps || hasThreeColumns) ? inspectorWidth : 0;
   const picture = (
     <div className={css.pictureAndProblems}>
       <div className={css.picture}>
@@ -336,7 +282,7 @@ function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) 
           </div>
         )}
       </div>
-      {isWorkspace && <ProblemBar isListedElsewhere={hasCard} />}
+      {isWorkspace && isApps && !hasCard && left !== 'tool' && <ProblemBar />}
       <Caption hasLog={hasCard && cardName === 'play'} notices={<DeskNotices isInCaption />} />
     </div>
   );
@@ -352,35 +298,7 @@ function Stage({ places: { below, isEditing }, hasCard, makesWay }: StageProps) 
   return <Split id="stage" orientation="vertical" panes={panes} />;
 }
 
-/** The editor stays mounted under the inspector, to preserve its cursor and undo history. */
-function EditorPane({ isCovered }: { readonly isCovered: boolean }) {
-  return (
-    <div className={css.side}>
-      <div className={css.editor} inert={isCovered}>
-        <Tool name="files" />
-      </div>
-      {isCovered && <Inspector isDocked />}
-    </div>
-  );
-}
-
 /** An embedded lesson uses this layout too, and `App` shows an embed's notices. */
 function DeskNotices({ isInCaption = false }: { readonly isInCaption?: boolean }) {
   return usePage().address.embed === undefined && <Notices isInCaption={isInCaption} />;
-}
-
-function Fold() {
-  const page = usePage();
-  const { t } = useTranslation('page');
-  const folded = useView((view) => view.cardFolded);
-  return (
-    <IconButton
-      className={css.fold}
-      label={t(folded ? 'card.open' : 'card.fold')}
-      onClick={() => page.view.toggleCard()}
-      data-fold-card={folded ? 'folded' : 'open'}
-    >
-      {folded ? <PanelLeftOpen size={16} /> : <PanelLeftClose size={16} />}
-    </IconButton>
-  );
 }

@@ -6,7 +6,7 @@ import { ToolHead } from '../design/TabStrip.tsx';
 import type { Drawer } from '../store/view-store.ts';
 import { showPanel } from '../store/show-panel.ts';
 import { Maximize2, Minimize2, X } from 'lucide-react';
-import { useView, usePage } from '../store/use-page.ts';
+import { useLesson, useStory, useView, usePage } from '../store/use-page.ts';
 import { Part } from '../design/Part.tsx';
 import css from './page.module.css';
 
@@ -38,12 +38,23 @@ export function preloadTerminal(): void {
   terminal().catch(() => undefined);
 }
 
+/** The open tools, without one that is covered. A lesson's card has its own place, and covers none. */
+export function useShownDrawers(): readonly Drawer[] {
+  const drawers = useView((view) => view.drawers);
+  const front = useView((view) => view.front);
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const hasStory = useStory((state) => state.openStory !== undefined || state.isComing);
+
+  const isCovered = hasStory ? front !== 'tool' : front === 'card' && !isInLesson;
+  return isCovered ? drawers.filter((name) => name === 'terminal') : drawers;
+}
+
 const docked: readonly Drawer[] = ['files', 'terminal', 'browser', 'etcd'];
 
 export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] | undefined }) {
   const page = usePage();
   const { t } = useTranslation('page');
-  const open = useView((view) => view.drawers);
+  const open = useShownDrawers();
   return (
     <nav className={css.dock} aria-label={t('dock.label')}>
       {tools.map((name) => (

@@ -62,7 +62,10 @@ export function HelpDialog() {
           <h3>{t('help.legend')}</h3>
           <ul>
             {looks.map((mark) => (
-              <li key={mark}>{t(`help.mark.${mark}`)}</li>
+              <li key={mark}>
+                <i data-sample={mark} />
+                {t(`help.mark.${mark}`)}
+              </li>
             ))}
           </ul>
         </section>

@@ -141,7 +141,7 @@ function More() {
           <Button
             key={name}
             aria-pressed={open === name}
-            onClick={() => page.view.openOnlyDrawer(name)}
+            onClick={() => page.view.openDrawer(name)}
           >
             {t(`dock.${name}`)}
           </Button>

@@ -1,4 +1,5 @@
 // The items in the top bar's "More" menu: settings, dialogs, and cluster selection.
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import { openingMs } from '#session/opening.ts';
 import { t } from '../i18n/translate.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
@@ -14,6 +15,15 @@ import { clock } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
 import { firstService, followRequest } from '../store/requests.ts';
 import { retell } from '../store/story-navigation.ts';
+
+const groups = defineTexts('more', {
+  explore: { en: 'Explore', ko: '살펴보기' },
+  clusters: { en: 'Clusters', ko: '클러스터' },
+  page: { en: 'Display and help', ko: '화면과 도움말' },
+});
+
+const grouped = (heading: Sentence, items: MenuItems): MenuItems =>
+  items.map((item) => item && { ...item, group: say(heading) });
 
 const opens = (page: Page, dialog: Dialog, label: string): MenuItem => ({
   label,
@@ -53,9 +63,19 @@ function exploringItems(page: Page, isPhone: boolean): MenuItems {
   ];
 }
 
-export function moreItems(page: Page, isPhone: boolean): MenuItems {
-  const { language, theme } = page.settings.state;
-  const { isProjector } = page.view.state;
+/** Lists the machines when the picture can't show them all: on a phone, or while a lesson hides it. */
+function machinesItem(page: Page, isPhone: boolean): MenuItem | false {
+  const lesson = page.lesson.state;
+  const items = [...page.scene.state.machines.values()].map(({ id, name }) => ({
+    label: name,
+    run: () => page.view.select(id),
+  }));
+
+  const isNeeded = (isPhone || isWithoutPicture(lesson)) && !isInExam(lesson);
+  return isNeeded && { label: t('top.machines', { ns: 'page' }), items };
+}
+
+function clusterItems(page: Page, isPhone: boolean): MenuItems {
   const returnLabel = returnLabelKey(page.saver.state);
   const { run, inputs, replayed } = page.run.state;
   const canBeCopied =
@@ -63,22 +83,8 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
     replayed === undefined &&
     run?.preset !== 'bare' &&
     page.saver.state.purpose !== 'lesson';
-  const otherTheme = theme === 'dark' ? 'light' : 'dark';
-  // List the machines in the menu when the picture can't show them all: on a phone, or while a
-  // lesson hides it.
-  const listsMachines =
-    (isPhone || isWithoutPicture(page.lesson.state)) && !isInExam(page.lesson.state);
-  const machines = [...page.scene.state.machines.values()].map(({ id, name }) => ({
-    label: name,
-    run: () => page.view.select(id),
-  }));
 
   return [
-    isPhone && {
-      label: language === 'ko' ? 'English' : '한국어',
-      run: () => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko')),
-    },
-    ...exploringItems(page, isPhone),
     opens(page, 'clusters', t('clusters:title')),
     isPhone &&
       page.saver.state.future !== undefined && {
@@ -90,10 +96,16 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
       label: t('copy.menu', { ns: 'page' }),
       run: () => page.errors.catch(continueFromCopy(page)),
     },
-    listsMachines && { label: t('top.machines', { ns: 'page' }), items: machines },
     isShop(run) && { label: t('top.empty', { ns: 'page' }), run: () => startEmpty(page) },
     opens(page, 'new-cluster', t('top.cluster', { ns: 'page' })),
-    opens(page, 'class', t('class.title', { ns: 'panels' })),
+  ];
+}
+
+function pageItems(page: Page, isPhone: boolean): MenuItems {
+  const { isProjector } = page.view.state;
+  const otherTheme = page.settings.state.theme === 'dark' ? 'light' : 'dark';
+
+  return [
     {
       label: t(`top.${otherTheme}`, { ns: 'page' }),
       run: () => page.settings.setTheme(otherTheme),
@@ -103,6 +115,21 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
       isChecked: isProjector,
       run: () => page.view.setProjector(!isProjector),
     },
+    opens(page, 'class', t('class.title', { ns: 'panels' })),
     opens(page, 'help', t('top.help', { ns: 'page' })),
+  ];
+}
+
+export function moreItems(page: Page, isPhone: boolean): MenuItems {
+  const { language } = page.settings.state;
+  return [
+    // It comes first, for someone who can't read the rest.
+    isPhone && {
+      label: language === 'ko' ? 'English' : '한국어',
+      run: () => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko')),
+    },
+    ...grouped(groups.explore(), [...exploringItems(page, isPhone), machinesItem(page, isPhone)]),
+    ...grouped(groups.clusters(), clusterItems(page, isPhone)),
+    ...grouped(groups.page(), pageItems(page, isPhone)),
   ];
 }

@@ -1,6 +1,6 @@
 // The component for all of the page's menus, rendered from a list of items. A submenu replaces the
 // list, so it also fits on a phone.
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { DropdownMenu } from 'radix-ui';
 import css from './menu.module.css';
 
@@ -9,6 +9,8 @@ export interface MenuItem {
   readonly run?: () => void;
   /** Makes the item a submenu. */
   readonly items?: MenuItems;
+  /** The heading above this item and its neighbors with the same one. */
+  readonly group?: string;
   readonly isDanger?: boolean;
   /** Makes the item a setting. */
   readonly isChecked?: boolean;
@@ -78,19 +80,23 @@ export function Menu({ label, notes = [], items, anchor, opener, close }: MenuPr
             </DropdownMenu.Item>
           )}
           {shown.map((item, at) => (
-            <DropdownMenu.Item
-              key={item.label}
-              ref={at === 0 && submenu === undefined ? focus : undefined}
-              className={css.item}
-              role={item.isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
-              aria-checked={item.isChecked}
-              data-danger={item.isDanger}
-              onSelect={item.items === undefined ? item.run : turnTo(item)}
-            >
-              {item.label}
-              {item.items !== undefined && <span aria-hidden="true">›</span>}
-              {item.isChecked === true && <span aria-hidden="true">✓</span>}
-            </DropdownMenu.Item>
+            <Fragment key={item.label}>
+              {item.group !== undefined && item.group !== shown[at - 1]?.group && (
+                <DropdownMenu.Label className={css.heading}>{item.group}</DropdownMenu.Label>
+              )}
+              <DropdownMenu.Item
+                ref={at === 0 && submenu === undefined ? focus : undefined}
+                className={css.item}
+                role={item.isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+                aria-checked={item.isChecked}
+                data-danger={item.isDanger}
+                onSelect={item.items === undefined ? item.run : turnTo(item)}
+              >
+                {item.label}
+                {item.items !== undefined && <span aria-hidden="true">›</span>}
+                {item.isChecked === true && <span aria-hidden="true">✓</span>}
+              </DropdownMenu.Item>
+            </Fragment>
           ))}
         </DropdownMenu.Content>
       </DropdownMenu.Portal>

@@ -1,4 +1,4 @@
-// Icons for the control plane components. They're 16 x 16, with one stroke width, and use the
+// Icons for Kubernetes' components. They're 16 x 16, with one stroke width, and use the
 // current text color.
 import type { ReactNode } from 'react';
 
@@ -27,6 +27,9 @@ const shapes: Readonly<Record<string, ReactNode>> = {
       <path d="M12.2 2v3h-3M3.8 14v-3h3" />
     </>
   ),
+  kubelet: <path d="M1.5 8.500h3l2-5 3 9 2-4h3" />,
+  'kube-proxy': <path d="M2 8h4l3.500-4H14M6 8l3.500 4H14" />,
+  containerd: <path d="M8 2l5.200 3v6L8 14l-5.200-3V5zM2.800 5 8 8l5.200-3M8 8v6" />,
 };
 
 export function Pictogram({ of, size = 16 }: { readonly of: string; readonly size?: number }) {

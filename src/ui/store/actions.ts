@@ -192,6 +192,8 @@ export async function injectAll(page: Page, commands: readonly Command[]): Promi
 /** Powers a machine on or off. */
 export const power = (page: Page, machine: string, on: boolean) =>
   inject(page, { do: 'power', machine, on });
+/** Adds a worker machine, which joins the cluster. */
+export const addWorker = (page: Page) => inject(page, { do: 'add-worker' });
 const signalNames = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' };
 
 function signal(

@@ -6,6 +6,9 @@ import type { Apps } from '#scene/answer-apps.ts';
 import { parseRef, type Ref } from '#scene/view/catalog.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { Story } from '#scene/story/story.ts';
+import type { MapQuestion } from '#scene/map/details.ts';
+import { isRowId } from '#scene/map/focus.ts';
+import type { FocusStore } from './focus-store.ts';
 import type { RunStore } from './run-store.ts';
 import type { SceneStore } from './scene-store.ts';
 import type { SessionClient } from './session-client.ts';
@@ -68,6 +71,7 @@ const mostPauseMs = 4000;
 interface Dependencies {
   readonly address: Address;
   readonly errors: ErrorReporter;
+  readonly focus: FocusStore;
   readonly run: RunStore;
   readonly scene: SceneStore;
   readonly session: SessionClient;
@@ -80,13 +84,14 @@ export class AppsStore extends Store<AppsState> {
   /** The picture chosen by an embed's author. The reader can't switch it, so it never changes. */
   readonly pinnedPicture: PictureName | undefined;
   private readonly errors: ErrorReporter;
+  private readonly focus: FocusStore;
   private readonly run: RunStore;
   private readonly scene: SceneStore;
   private readonly session: SessionClient;
   private readonly story: StoryStore;
   private readonly view: ViewStore;
 
-  constructor({ address, errors, run, scene, session, story, view }: Dependencies) {
+  constructor({ address, errors, focus, run, scene, session, story, view }: Dependencies) {
     super({
       picture: pictureNamed(address.view) ?? 'machines',
       isSequence: false,
@@ -105,6 +110,7 @@ export class AppsStore extends Store<AppsState> {
       refusesAddOns: false,
     });
     this.errors = errors;
+    this.focus = focus;
     this.run = run;
     this.scene = scene;
     this.session = session;
@@ -173,9 +179,9 @@ export class AppsStore extends Store<AppsState> {
 
   /** Stores a new description of the application. Parts that did not change keep their identity. */
   showApps(apps: ShownApps): void {
-    const { spaces, disks, rates, dropped, problems, health } = this.state;
-    const before = { spaces, disks, rates, dropped, problems, health };
-    const after = share(before, apps);
+    const { spaces, disks, rates, dropped, problems, health, map } = this.state;
+    const before = { spaces, disks, rates, dropped, problems, health, map };
+    const after = share(before, { map: undefined, ...apps });
     if (after !== before) this.setState(after);
   }
 
@@ -195,8 +201,15 @@ export class AppsStore extends Store<AppsState> {
     const { epoch } = this.scene.state;
     const apps = this.run.state.isRecorded
       ? undefined
-      : await this.session.query({ query: 'apps', plan });
+      : await this.session.query({ query: 'apps', plan, map: this.mapQuestion() });
     if (apps !== undefined && epoch === this.scene.state.epoch) this.showApps(apps);
+  }
+
+  /** Undefined if the scene's records are all that the map needs. */
+  private mapQuestion(): MapQuestion | undefined {
+    const { subject, layer } = this.focus.state.focus;
+    if (layer === 'status' && !subject.some(isRowId)) return undefined;
+    return { subject, layer, selected: this.view.state.selected };
   }
 
   private refreshOnChange(): void {
@@ -241,6 +254,16 @@ export class AppsStore extends Store<AppsState> {
         this.errors.catch(ask()),
     );
     this.subscribe((now, before) => now.plan !== before.plan && this.errors.catch(ask()));
+    // These follow a click, so they don't wait for the pause between two queries.
+    this.focus.subscribe(
+      (now, before) => now.focus !== before.focus && this.errors.catch(this.refresh()),
+    );
+    this.view.subscribe(
+      (now, before) =>
+        now.selected !== before.selected &&
+        this.state.map !== undefined &&
+        this.errors.catch(this.refresh()),
+    );
     this.story.subscribe(
       ({ openStory }, before) =>
         openStory === undefined && before.openStory !== undefined && this.showSequence(false),

@@ -62,23 +62,31 @@ function isSlowMotionUseful({ apps, apiProxy, view }: Page): boolean {
   return picture === 'machines' && (closeUp ?? held) === undefined;
 }
 
-/** Tells the session whether to play each change slowly. */
+/** A lesson that points at a component is about the way that a change takes. */
+const isAboutComponents = ({ lesson, story }: Page): boolean =>
+  lesson.state.phase !== 'list' &&
+  [...(story.state.highlighted ?? [])].some((id) => id.startsWith('part:'));
+
+/** Tells the session whether to play each change slowly, and in how much detail. */
 export function sendSlowMotion(page: Page, isWanted = wantsSlowMotion(page)): void {
-  page.session.control({ control: 'motion', isSlow: isWanted && isSlowMotionUseful(page) });
+  page.session.control({
+    control: 'motion',
+    isSlow: isWanted && isSlowMotionUseful(page),
+    isDetailed: isAboutComponents(page),
+  });
 }
 
 /** Calls `sendSlowMotion` whenever its answer changes. */
 export function followSlowMotion(page: Page): void {
-  let wasUseful = isSlowMotionUseful(page);
+  const read = () => `${isSlowMotionUseful(page)} ${isAboutComponents(page)}`;
+  let sent = read();
   const update = () => {
-    if (isSlowMotionUseful(page) === wasUseful) return;
-    wasUseful = !wasUseful;
+    if (read() === sent) return;
+    sent = read();
     sendSlowMotion(page);
   };
 
-  page.apps.subscribe(update);
-  page.apiProxy.subscribe(update);
-  page.view.subscribe(update);
+  for (const store of [page.apps, page.apiProxy, page.view, page.story]) store.subscribe(update);
 }
 
 /** Turns slow motion on or off, for good. */

@@ -9,6 +9,8 @@ import { DraftStore } from './drafts.ts';
 import { ErrorReporter } from './errors.ts';
 import { FilesStore } from './files-store.ts';
 import { FirstPaint } from './first-paint.ts';
+import { FocusStore } from './focus-store.ts';
+import { followWork } from './follow-work.ts';
 import { ClusterSaver } from './saved/cluster-saver.ts';
 import { savedTexts } from './saved/texts.ts';
 import { WebStorage } from './saved/web-storage.ts';
@@ -63,6 +65,7 @@ export class Page {
 
   // The user's own state.
   readonly view: ViewStore;
+  readonly focus = new FocusStore();
   readonly files: FilesStore;
   readonly drafts = new DraftStore();
   readonly lesson: LessonStore;
@@ -113,6 +116,7 @@ export class Page {
     this.apps = new AppsStore(this);
     this.files = new FilesStore(this);
     this.apiProxy = new ApiProxyStore(this);
+    followWork(this);
 
     // Show the terminal when a program opens an editor. Skip this during "Show me": its diff is on
     // the lesson card, which the terminal would replace on a phone.

@@ -8,9 +8,10 @@ export type Panel = 'lesson' | 'story' | Drawer;
 export function showPanel(page: Page, panel: Panel): void {
   switch (panel) {
     case 'lesson':
+      page.view.showCard();
+      return;
+
     case 'story':
-      // Outside a lesson, Files hides the card.
-      if (page.lesson.state.phase === 'list') page.view.closeDrawer('files');
       page.view.revealCard();
       return;
 

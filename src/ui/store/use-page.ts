@@ -8,6 +8,7 @@ import { useStoreState } from './store.ts';
 import type { ApiProxyState } from './api-proxy.ts';
 import type { AppsState } from './apps-store.ts';
 import type { FilesState } from './files-store.ts';
+import type { FocusState } from './focus-store.ts';
 import type { SaverState } from './saved/cluster-saver.ts';
 import type { LessonState } from './lesson-state.ts';
 import type { NoticeState } from './notices.ts';
@@ -59,6 +60,11 @@ export function useTerminal<T>(select: (state: TerminalState) => T): T {
 /** Selects from the selection and the open panels. */
 export function useView<T>(select: (state: ViewState) => T): T {
   return useStoreState(usePage().view, select);
+}
+
+/** Selects from what the map has open. */
+export function useFocus<T>(select: (state: FocusState) => T): T {
+  return useStoreState(usePage().focus, select);
 }
 
 /** Selects from the laptop's files. */

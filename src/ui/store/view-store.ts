@@ -13,9 +13,6 @@ export type Drawer = 'files' | 'terminal' | 'browser' | 'etcd' | 'time';
 export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
-/** What the map can unfold: the system pods, the rows that don't fit, a managed control plane. */
-export type Expandable = 'system' | 'rows' | 'managed';
-
 export interface ViewState {
   readonly selected: SelectableId | undefined;
   /** The machines selected for a partition. */
@@ -28,22 +25,22 @@ export interface ViewState {
   /** The card's content when there is no lesson or story. */
   readonly card: 'welcome' | 'play' | 'lessons';
   readonly cardFolded: boolean;
-  /** Whether the top problem below the picture is expanded to the full list. */
+  /** Whether the user has asked for the list of problems, where the card isn't shown anyway. */
   readonly isProblemListOpen: boolean;
   /** Large text for a classroom, enabled by `?projector` or the menu. */
   readonly isProjector: boolean;
   /** Whether a teacher is recording a lesson. */
   readonly isRecording: boolean;
-  /** Open drawers, side by side: at most two besides Files, newest last. */
+  /** The open tools: the terminal, and at most one other. */
   readonly drawers: readonly Drawer[];
+  /** Which of them has the left column: that other tool, the card, or a story while it's open. */
+  readonly front: 'tool' | 'card' | 'story';
   /** Whether the user is drawing a line across the picture to cut it in two. */
   readonly drawingCut: boolean;
   readonly phoneTab: PhoneTab;
   readonly dialog: Dialog | undefined;
-  readonly expanded: readonly Expandable[];
 }
 
-const maxDrawers = 2;
 /** Splits `table:rest`, and `rest` into `machine/process`. `process` is empty without a slash. */
 export function parseElementId(id: SelectableId): {
   readonly table: string;
@@ -81,10 +78,10 @@ export class ViewStore extends Store<ViewState> {
       isProjector: address.isProjector,
       isRecording: false,
       drawers: [],
+      front: 'tool',
       drawingCut: false,
       phoneTab: 'story',
       dialog: undefined,
-      expanded: [],
     });
   }
 
@@ -115,19 +112,31 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ isProjector });
   }
 
-  toggleExpanded(name: Expandable): void {
-    const { expanded } = this.state;
-    const others = expanded.filter((each) => each !== name);
-    this.setState({ expanded: expanded.includes(name) ? others : [...others, name] });
-  }
-
   setCard(card: ViewState['card']): void {
     this.setState({ card });
   }
 
-  /** Brings the card into view, on any screen size. */
+  /** Unfolds the card, or turns a phone to it. An open tool stays in front. */
   revealCard(): void {
     this.setState({ cardFolded: false, phoneTab: 'story' });
+  }
+
+  /** Also puts the card in front of the inspector and the open tool. */
+  showCard(): void {
+    this.revealCard();
+    this.setState({ selected: undefined, front: 'card' });
+  }
+
+  /** Puts the open story in front. Whatever had the column returns when the story closes. */
+  showStory(): void {
+    const { front } = this.state;
+    this.setState({ selected: undefined, front: front === 'tool' ? 'story' : front });
+  }
+
+  /** Brings the card with the list of problems to the front. */
+  showProblems(): void {
+    this.showCard();
+    this.setProblemListOpen(true);
   }
 
   setProblemListOpen(isProblemListOpen: boolean): void {
@@ -142,21 +151,22 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ phoneTab });
   }
 
-  /** Opens a drawer beside the one that is open, on any screen size. */
+  /** Brings a tool into view, on any screen size. Only the terminal replaces nothing. */
   openDrawer(drawer: Drawer): void {
-    const { drawers, selected } = this.state;
-    const open = drawers.includes(drawer) ? drawers : [...drawers, drawer];
-    const below = open.filter((each) => each !== 'files').slice(-maxDrawers);
-    this.setState({
-      // The inspector would cover the editor.
-      selected: drawer === 'files' ? undefined : selected,
-      drawers: open.includes('files') ? ['files', ...below] : below,
-      phoneTab: drawer === 'terminal' || drawer === 'files' ? drawer : 'more',
-    });
-  }
+    const { drawers } = this.state;
+    if (drawer === 'terminal') {
+      const open = drawers.includes(drawer) ? drawers : [...drawers, drawer];
+      this.setState({ drawers: open, phoneTab: drawer });
+      return;
+    }
 
-  openOnlyDrawer(drawer: Drawer): void {
-    this.setState({ drawers: [drawer] });
+    this.setState({
+      drawers: [drawer, ...drawers.filter((each) => each === 'terminal')],
+      front: 'tool',
+      selected: undefined,
+      isProblemListOpen: false,
+      phoneTab: drawer === 'files' ? drawer : 'more',
+    });
   }
 
   closeDrawer(drawer: Drawer): void {

@@ -51,7 +51,9 @@ export async function sendFile(
 export async function applyAll(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
   await saveChanged(page, Object.keys(files).map(pathOf));
 
-  const hasRun = await runInTerminal(page, commandForAll(files, isAtHome(page)));
+  // Slow motion knows an Apply button by its file.
+  const [file] = Object.entries(files).map(([name, text]) => ({ name, text }));
+  const hasRun = await runInTerminal(page, commandForAll(files, isAtHome(page)), file && { file });
   if (hasRun) await addUsualAddOns(page);
 }
 

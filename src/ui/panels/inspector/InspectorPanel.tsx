@@ -1,4 +1,4 @@
-// The inspector for the selected element: its close-up, a description, its problems, its actions
+// The inspector for the selected element: its actions, its problems, its close-up, a description
 // and its facts.
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
@@ -61,32 +61,34 @@ export function InspectorPanel() {
       role="group"
       aria-label={t('tab.inspector', { ns: 'ui' })}
     >
-      <About elementId={selected}>{isWide && closeUps}</About>
-      {problems.map((problem, index) => (
-        <ProblemNote key={index} problem={problem} isOpen={false} isFramed />
-      ))}
+      <About elementId={selected}>
+        <div className={css.act}>
+          {buttons.map(({ label, run, isDanger }) => (
+            <Button key={label} kind={isDanger === true ? 'danger' : 'plain'} onClick={run}>
+              {label}
+            </Button>
+          ))}
+          {more !== undefined && (
+            <MenuButton label={t('act')} items={() => more} data-act>
+              {t('act')}
+            </MenuButton>
+          )}
+        </div>
+        {forecast.map((text) => (
+          <p key={text} className={css.soft}>
+            {text}
+          </p>
+        ))}
+        {problems.map((problem, index) => (
+          <ProblemNote key={index} problem={problem} isOpen={false} isFramed />
+        ))}
+        {isWide && closeUps}
+      </About>
       {record?.table === 'object' &&
         /^(ServiceAccount|(Cluster)?Role(Binding)?)$/.test(record.kind) && <Access of={ref} />}
       {record?.table === 'object' && <Links of={ref} />}
       {record?.table === 'process' && <Software process={record} />}
-      <div className={css.act}>
-        {buttons.map(({ label, run, isDanger }) => (
-          <Button key={label} kind={isDanger === true ? 'danger' : 'plain'} onClick={run}>
-            {label}
-          </Button>
-        ))}
-        {more !== undefined && (
-          <MenuButton label={t('act')} items={() => more} data-act>
-            {t('act')}
-          </MenuButton>
-        )}
-      </div>
-      {forecast.map((text) => (
-        <p key={text} className={css.soft}>
-          {text}
-        </p>
-      ))}
-      {/* A phone's sheet shows only a few lines, so there the buttons come first. */}
+      {/* A phone's sheet shows only a few lines, so there the description comes first. */}
       {!isWide && closeUps}
       <Details elementId={selected} />
       {record !== undefined && <Facts record={record} state={state} />}

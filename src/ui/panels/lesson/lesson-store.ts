@@ -186,7 +186,7 @@ export function leaveLesson(page: Page, clusterStays = true): void {
   page.story.setTellsAtOnce(true);
   if (page.story.state.openStory !== undefined) leaveStory(page);
   page.view.setCard('lessons');
-  page.view.revealCard();
+  page.view.showCard();
   page.lesson.setProgress({ current: '' });
 }
 

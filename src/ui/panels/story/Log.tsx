@@ -14,7 +14,13 @@ import css from './log.module.css';
 
 const inTime = defineText('log.in', { en: 'in {{time}}', ko: '{{time}} 뒤' });
 
-export function Log({ motion }: { readonly motion: Motion }) {
+interface Props {
+  readonly motion: Motion;
+  /** Shows only the title, until the user opens it. */
+  readonly isFolded: boolean;
+}
+
+export function Log({ motion, isFolded }: Props) {
   const page = usePage();
   const say = useSay();
   const wait = useNextWait();
@@ -25,13 +31,14 @@ export function Log({ motion }: { readonly motion: Motion }) {
   }, [log, conclusion, wait?.id]);
 
   if (title === undefined) return null;
-  return (
-    <section className={css.log} data-log={root}>
-      <h2>{say(title)}</h2>
+
+  const heading = <h2>{say(title)}</h2>;
+  const body = (
+    <>
       {line !== '' && <code title={line}>{line}</code>}
       <ol ref={lines}>
         {log.map(({ sentence, step, afterMs }, index) => (
-          <li key={index} aria-current={hop !== undefined && index === log.length - 1}>
+          <li key={index} aria-current={sentence === hop?.sentence}>
             <button type="button" onClick={() => tell(page, root, step)}>
               <time>{span(afterMs)}</time>
               <span>
@@ -47,6 +54,18 @@ export function Log({ motion }: { readonly motion: Motion }) {
           </li>
         )}
       </ol>
+    </>
+  );
+
+  return isFolded ? (
+    <details className={css.folded} data-log={root}>
+      <summary>{heading}</summary>
+      <div className={css.log}>{body}</div>
+    </details>
+  ) : (
+    <section className={css.log} data-log={root}>
+      {heading}
+      {body}
     </section>
   );
 }

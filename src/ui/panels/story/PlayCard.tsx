@@ -34,7 +34,11 @@ export function PlayCard() {
   // A phone has no room for the log, and its caption tells the outcome instead.
   const isWide = useIsWide();
   const motion = useStory((state) => (isWide ? state.motion : undefined));
-  const hasProblems = useShownProblems().length > 0;
+  const problems = useShownProblems();
+  const hasProblems = problems.length > 0;
+  // What is broken matters more than how it came about.
+  const isRed = problems.some(({ level }) => level === 'broken');
+  const log = motion !== undefined && !isBare && <Log motion={motion} isFolded={isRed} />;
   const hasIntro = isEmpty || (!isBare && motion === undefined && !hasProblems && isWide);
   const title = isAway ? 'play.practice' : 'play.title';
   return (
@@ -42,8 +46,9 @@ export function PlayCard() {
       {(isBare || hasIntro) && <h2 className={css.title}>{t(isBare ? 'bare.title' : title)}</h2>}
       {isBare && <BareGuide />}
       {hasIntro && <p className={css.text}>{t('play.text')}</p>}
-      {motion !== undefined && !isBare && <Log motion={motion} />}
+      {!isRed && log}
       <Problems />
+      {isRed && log}
       {(isEmpty || returnLabel !== undefined) && (
         <div className={css.choices}>
           {returnLabel !== undefined && (

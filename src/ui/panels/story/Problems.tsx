@@ -26,7 +26,7 @@ export function Problems() {
 
   return (
     <>
-      {causes.length > 0 && (
+      {causes.length > 1 && (
         <h2 className={css.causes}>{say(texts.causes({ count: causes.length }))}</h2>
       )}
       {causes.slice(0, maxProblems).map((problem, index) => (

@@ -1,5 +1,7 @@
-// After the first screen's Deployment, the natural next step is a Service for it.
+// What follows the first screen's buttons: a Service for its Deployment, and a harder failure.
 import { defineText } from '#actions/text.ts';
+import { shortMachine } from '#scene/history/names.ts';
+import type { PodRecord } from '#scene/history/records.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import type { SceneState } from '../../store/scene-store.ts';
 
@@ -15,4 +17,37 @@ export function firstOffer({ objects, podsByNode }: SceneState): Offer | undefin
 
   const pod = [...podsByNode.values()].flat().find(({ labels }) => labels['app'] === 'hello');
   return pod?.mark === 'ready' && pod.containers[0]?.image === 'nginx' ? expose : undefined;
+}
+
+const powerOffOther = defineText('offer.power-off-other', {
+  en: 'Power off {{machine}}, with the only {{app}} pod',
+  ko: '하나뿐인 {{app}} 파드가 있는 {{machine}} 끄기',
+});
+
+/** The user's pods that have no replica on another node. */
+export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {
+  const own = [...pods].filter(({ namespace }) => namespace !== 'kube-system');
+  return own.filter(
+    (pod) => !own.some(({ owner, node }) => owner?.uid === pod.owner?.uid && node !== pod.node),
+  );
+}
+
+/**
+ * The first screen powers off a worker that the shop can spare. Once the shop is whole again, this
+ * offers the one that it can't. `revived` is the machine that the user has just powered on.
+ */
+export function harderFailure(scene: SceneState, revived: string): Offer | undefined {
+  const shop = [...scene.pods.values()].filter(({ namespace }) => namespace === 'shop');
+  const isWhole = shop.every(({ mark, node }) => mark === 'ready' && scene.machines.get(node)?.on);
+  const [lone] = lonePods(shop);
+  const wasSpare = scene.machines.get(revived)?.role === 'worker' && revived !== lone?.node;
+  if (lone === undefined || !isWhole || !wasSpare) return undefined;
+
+  return {
+    label: powerOffOther({
+      machine: shortMachine(lone.node),
+      app: lone.labels['app'] ?? lone.name,
+    }),
+    command: { do: 'power', machine: lone.node, on: false },
+  };
 }

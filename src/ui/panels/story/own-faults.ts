@@ -4,6 +4,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MachineRecord, SceneRecord } from '#scene/history/records.ts';
 import { followersOf, leaderOf } from '#scene/story/leaders.ts';
 import { shortMachine } from '#scene/history/names.ts';
+import { lonePods } from './first-offer.ts';
 
 const texts = defineTexts('fault', {
   worker: { en: 'The worker {{name}} loses power', ko: '워커 {{name}}의 전원이 나가요' },
@@ -44,16 +45,23 @@ const cutOff = (machine: string): OwnFault => ({
   machines: [machine],
 });
 
-/** The running worker with the most pods. */
+/**
+ * The running worker with the most pods. One that holds an app's only replica comes last, because
+ * that outage lasts six minutes, and is the app's fault rather than the cluster's.
+ */
 function busiestWorker(records: readonly SceneRecord[]): MachineRecord | undefined {
   const pods = new Map<string, number>();
   for (const record of records)
     if (record.table === 'pod' && record.namespace !== 'kube-system')
       pods.set(record.node, (pods.get(record.node) ?? 0) + 1);
+
+  const lone = lonePods(records.filter((record) => record.table === 'pod'));
+  const isNeeded = ({ name }: MachineRecord) => Number(lone.some(({ node }) => node === name));
+  const podCount = ({ name }: MachineRecord) => pods.get(name) ?? 0;
   return records
     .filter((record) => record.table === 'machine')
     .filter(({ role, on }) => role === 'worker' && on)
-    .sort((a, b) => (pods.get(b.name) ?? 0) - (pods.get(a.name) ?? 0) || a.slot - b.slot)[0];
+    .sort((a, b) => isNeeded(a) - isNeeded(b) || podCount(b) - podCount(a) || a.slot - b.slot)[0];
 }
 
 function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[] {

@@ -13,7 +13,7 @@ import css from './terminal.module.css';
 const explain = defineText('terminal.explain', { en: 'Explain', ko: '설명 보기' });
 
 /** Its label is drawn with CSS, so that copied output contains only what the terminal printed. */
-function ExplainLink({ root }: { readonly root: number }) {
+function ExplainLink({ root, isLatest }: { readonly root: number; readonly isLatest: boolean }) {
   const page = usePage();
   const say = useSay();
   usePreloadedCloseUps();
@@ -25,6 +25,7 @@ function ExplainLink({ root }: { readonly root: number }) {
       aria-label={say(explain())}
       onClick={() => page.errors.catch(retell(page, root))}
       data-explain
+      data-is-latest={isLatest}
     />
   );
 }
@@ -37,11 +38,13 @@ const Entry = memo(function Entry({
   text,
   isScreen,
   root,
+  isLatestCommand,
 }: {
   readonly kind: TerminalEntry['kind'];
   readonly text: string;
   readonly isScreen: boolean;
   readonly root: number | undefined;
+  readonly isLatestCommand: boolean;
 }) {
   return (
     <pre
@@ -50,7 +53,9 @@ const Entry = memo(function Entry({
       data-columns={kind === 'stdout' && hasColumns(text)}
     >
       {kind === 'stdout' || kind === 'stderr' ? <AnsiText text={text} /> : text}
-      {root !== undefined && !isComment(text) && <ExplainLink root={root} />}
+      {root !== undefined && !isComment(text) && (
+        <ExplainLink root={root} isLatest={isLatestCommand} />
+      )}
     </pre>
   );
 });
@@ -64,6 +69,7 @@ export function Output({
   readonly hasOpenLine: boolean;
 }) {
   const open = hasOpenLine ? openLine(entries) : '';
+  const latestCommand = entries.findLast(({ root }) => root !== undefined);
   return entries.map(({ id, kind, text, root, isScreen = false }, index) => {
     const isLast = index === entries.length - 1;
     const shown = open !== '' && isLast ? text.slice(0, -open.length) : text;
@@ -72,6 +78,7 @@ export function Output({
         key={id}
         kind={kind}
         root={root}
+        isLatestCommand={id === latestCommand?.id}
         text={shown}
         isScreen={isScreen && isLast && hasOpenLine}
       />

@@ -29,6 +29,9 @@ const TextEditor = lazy(() => import('./TextEditor.tsx'));
 /** Sends lines to the shell. While a command runs, they become its input or the next commands. */
 async function submit(page: Page, id: TerminalId, text: string): Promise<void> {
   const { busy, prompts } = page.terminal.state;
+  // The map must agree with what the command prints. A pasted block plays as one change.
+  if (text.trim() !== '' && !text.includes('\n')) page.session.control({ control: 'typing' });
+
   if (busy[id] === true) return typeIn(page, id, `${text}\n`);
   if (text.trim() === '' && prompts[id] !== '> ') return;
   page.terminal.setBusy(id, true);

@@ -373,8 +373,10 @@ function Legend({ layout: { nodes, wires, width, height } }: { readonly layout: 
   if (!hasGuess && !lacksCalls) return null;
 
   const known = calls.length === 0 ? 'legend.none' : 'legend.lines';
+  // The camera fits the picture's width, so wider text would be cut off.
+  const place = { left: width / 2, top: height + 10, width };
   return (
-    <small className={css.legend} style={{ left: width / 2, top: height + 10 }}>
+    <small className={css.legend} style={place}>
       {t(hasGuess ? 'legend.guesses' : known)} {canEdit && t('legend.add')}
     </small>
   );

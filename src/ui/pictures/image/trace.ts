@@ -146,6 +146,13 @@ function traceSvg(svg: Element): string {
   return shapes.join('');
 }
 
+/** A nested picture hides what is outside its box. */
+function clipped(shapes: readonly string[], box: DOMRect): string {
+  const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(round);
+  const place = `x="${x}" y="${y}" width="${width}" height="${height}"`;
+  return `<svg ${place} viewBox="${x} ${y} ${width} ${height}">${shapes.join('')}</svg>`;
+}
+
 /**
  * The shapes in `root`, back to front. A button is a single shape, so that a film can reuse it
  * between frames.
@@ -177,6 +184,7 @@ export function traceShapes(root: Element): readonly string[] {
         style.backgroundImage === 'none' ? traceBox(box, style, zoom) : '',
         ...[...element.childNodes].flatMap(inner),
       ];
+    if (element.matches('[data-scrolls="true"]')) shapes = [clipped(shapes, box)];
     if (style.opacity !== '1') shapes = [`<g opacity="${style.opacity}">${shapes.join('')}</g>`];
     if (Number(style.zIndex) < 0) behind.push(...shapes.splice(0));
     return element.localName === 'button' ? [shapes.join('')] : shapes;

@@ -11,7 +11,6 @@ import { say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { usePage, useScene, useView } from '../../store/use-page.ts';
 import { CountdownRing, useWait } from './Countdown.tsx';
-import { textWidth } from './geometry.ts';
 import { useIsOnWay } from './light.ts';
 import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
 import {
@@ -24,6 +23,7 @@ import {
 import { useElementLight } from './map-context.ts';
 import type { Tile } from './plan.ts';
 import { notes, roles } from './texts.ts';
+import { measure } from './wrap.ts';
 import css from './map.module.css';
 
 export type ComponentNodeType = Node<{ readonly tile: Tile }, 'component'>;
@@ -52,11 +52,9 @@ interface ComponentProps {
   readonly height: number;
 }
 
-/** What is left of a name in a narrow tile. */
+/** What is left of a name in a narrow tile. Any other tile shows its icon. */
 const shortNames: Readonly<Record<string, string>> = {
   'kube-apiserver': 'API',
-  'kube-scheduler': 'sched',
-  'kube-controller-manager': 'ctrl',
   'kube-proxy': 'proxy',
   'calico-node': 'calico',
   containerd: 'runtime',
@@ -97,6 +95,8 @@ export function Component({ machine, program, width, height }: ComponentProps) {
       className={css.tile}
       data-component={`${machine}/${program}`}
       data-program={program}
+      // The runtime's name is a label on the box that holds its pods.
+      data-bare={program === 'containerd' && height < 20}
       data-thing={id}
       data-tone={tone}
       data-look={processLook(process, on)}
@@ -126,9 +126,9 @@ function labelOf({ program, name, process, tone, wait, hasPeers, width }: FacePr
     process?.raft?.role === 'leader' && tone === 'working' && width < 104 && hasPeers;
   const names = [isNarrowLeader ? say(roles.leader()) : undefined, name, shortNames[program]];
 
-  const hasMark = tone === 'failing' || wait !== undefined || program === 'etcd';
-  const room = width - (hasMark ? 22 : 0);
-  return names.find((each) => each !== undefined && textWidth(each) * 0.93 <= room);
+  const hasMark = tone === 'failing' || wait !== undefined || (program === 'etcd' && width >= 66);
+  const room = width - 3 - (hasMark ? 22 : 0);
+  return names.find((each) => each !== undefined && measure(each, true) * 0.96 <= room);
 }
 
 /** What is inside a tile. The smaller the tile, the less it shows. */
@@ -140,7 +140,7 @@ function Face(props: FaceProps) {
 
   // A ring or a warning takes the place of the icon, unless the icon is all that names the tile.
   const isPlain = wait === undefined && tone !== 'failing';
-  const hasIcon = label === undefined ? isPlain || width >= 44 : isPlain && isEtcd;
+  const hasIcon = label === undefined ? isPlain || width >= 44 : isPlain && isEtcd && width >= 66;
   const [isTall, isWide] = [height >= 40, width >= 140];
   const hasRole = isEtcd && (isWide || (isTall && width >= 104));
 

@@ -20,11 +20,11 @@ import {
   type Line,
   type Point,
 } from './geometry.ts';
+import { colorOf } from './colors.ts';
 import { chipProgram } from './looks.ts';
 import { useLayout } from './map-context.ts';
 import type { MapLayout } from './plan.ts';
 import { markOf, routeBetween, routeOfCall } from './routes.ts';
-import { colorOf } from './Rows.tsx';
 import { failures } from './texts.ts';
 import { lostShare } from './Tokens.tsx';
 import css from './map.module.css';
@@ -59,6 +59,7 @@ class DotPainter {
   constructor(
     private readonly page: Page,
     private readonly layer: HTMLElement,
+    private readonly scrollY: number,
   ) {}
 
   paint(dot: Dot, layout: MapLayout): void {
@@ -82,26 +83,32 @@ class DotPainter {
 
   private paintCall(call: Call & Dot, delay: number, layout: MapLayout): void {
     const { scene } = this.page;
-    const { processes, pods, podsByNode } = scene.state;
+    const { podsByNode } = scene.state;
     const { from, address, machine, failure } = call;
     // A call is drawn a moment after it was made, and a machine may have lost power since.
     const isOff = (name = '') => scene.state.machines.get(name)?.on === false;
     if (failure === undefined && [from.machine, call.entry, machine].some(isOff)) return;
 
-    const caller = pods.get(processes.get(`process:${from.machine}/${from.process}`)?.pod ?? '');
+    // A process in a pod ends in its name, also one that `kubectl exec` has started and that is gone.
+    const caller = podsByNode
+      .get(from.machine)
+      ?.find(({ name }) => from.process.endsWith(`/${name}`));
     const callee = [...podsByNode.values()]
       .flat()
       .find(({ ip, mark }) => ip === address.host && mark !== 'done');
-    const line = routeOfCall(layout, {
-      ...call,
-      caller,
-      callerMachine: from.machine,
-      callee,
-      machine,
-    });
+    const ends = { ...call, caller, callerMachine: from.machine, callee, machine };
+    const line = routeOfCall(layout, ends, this.scrollY);
     if (line === undefined) return;
 
-    const row = markOf(layout, callee)?.row;
+    // The traffic of a folded namespace would only cross the rows that the user is looking at.
+    const mark = markOf(layout, callee);
+    const isOwnTraffic = caller === undefined || caller.namespace === callee?.namespace;
+    const isFolded = layout.rows.some(
+      ({ heading, marks }) => heading && mark && marks.includes(mark),
+    );
+    if (isFolded && isOwnTraffic && failure === undefined) return;
+
+    const row = mark?.row;
     const color = row === undefined ? 'var(--cold)' : colorOf(this.page, row);
     const title = `${caller?.name ?? from.machine} → ${call.service ?? callee?.name ?? address.host}`;
     const timing = { duration: callMs, delay };
@@ -183,7 +190,8 @@ class DotPainter {
   }
 }
 
-export function Dots() {
+/** `scrollY` is how far the rows are scrolled. */
+export function Dots({ scrollY }: { readonly scrollY: number }) {
   const page = usePage();
   const layout = useLayout();
   const layer = useRef<HTMLDivElement>(null);
@@ -196,14 +204,16 @@ export function Dots() {
   const places = [
     layout.width,
     layout.height,
-    layout.side,
+    layout.fit.side,
+    layout.window.y,
+    layout.rowsHeight,
     layout.columns.map(({ id }) => id),
   ].join();
   useEffect(() => {
     const element = layer.current;
     if (element === null) return undefined;
 
-    const painter = new DotPainter(page, element);
+    const painter = new DotPainter(page, element, scrollY);
     const clear = () => element.replaceChildren();
     const stops = [
       page.presentation.onDots((dots) => dots.forEach((dot) => painter.paint(dot, latest.current))),
@@ -219,7 +229,7 @@ export function Dots() {
       for (const stop of stops) stop();
       clear();
     };
-  }, [page, places]);
+  }, [page, places, scrollY]);
 
   const showTitle = ({ target }: React.MouseEvent) =>
     target instanceof HTMLElement && page.notices.showNews(target.title);

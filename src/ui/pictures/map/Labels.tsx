@@ -1,5 +1,7 @@
-// The labels of the control plane's rows, of the system pods, and the visitors' line.
-import { ChevronDown, ChevronRight } from 'lucide-react';
+// What is outside the machines and the rows: the control plane's labels, the map's own buttons, and
+// the visitors' line.
+import { lazy, useState } from 'react';
+import { ChevronDown, ChevronRight, Plus } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { Sentence } from '#actions/text.ts';
 import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
@@ -7,21 +9,29 @@ import { quorumOf } from '#scene/history/etcd-group.ts';
 import type { TrafficRecord } from '#scene/history/records.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { cloudBalancer } from '#scene/history/well-known.ts';
+import { controlPlaneId, namespaceId } from '#scene/map/focus.ts';
+import { parseAddress } from '#wire/address.ts';
+import { Part } from '../../design/Part.tsx';
 import { say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import type { SceneState } from '../../store/scene-store.ts';
-import { usePage, useScene, useView } from '../../store/use-page.ts';
+import { addWorker } from '../../store/actions.ts';
+import { isSystem } from '../../store/system-pods.ts';
+import { usePage, useScene } from '../../store/use-page.ts';
+import type { MapContent } from './content.ts';
 import { Countdown, useWait } from './Countdown.tsx';
-import { bottom, pathOf, rounded, type Rect } from './geometry.ts';
+import { bottom, pathOf, rounded, styleOf, type Rect } from './geometry.ts';
 import { chipProcess } from './looks.ts';
 import { etcdFactsAt, etcdMembersOf } from './machine-look.ts';
 import { useElementLight, useLayout } from './map-context.ts';
 import { gutterOf } from './node-layout.ts';
 import type { Heading } from './plan.ts';
+import { Texts } from './Texts.tsx';
 import { headings, notes } from './texts.ts';
 import css from './map.module.css';
+import rowsCss from './rows.module.css';
 
-export const styleOf = ({ x, y, w, h }: Rect) => ({ left: x, top: y, width: w, height: h });
+const LayerMenu = lazy(() => import('./LayerMenu.tsx'));
 
 /** A row's state in a few words, and whether that is a failure. */
 type Note = readonly [sentence: Sentence, isBad: boolean];
@@ -73,57 +83,189 @@ function loopsNote(scene: SceneState): Note | undefined {
 
 const noteOf = { etcd: etcdNote, api: apiNote, loops: loopsNote };
 
-function RowHeading({ heading }: { readonly heading: Heading }) {
+/** The first of these rows' notes that is a failure, or else the first. A takeover comes before both. */
+function RowNote({ rows }: { readonly rows: readonly Heading['row'][] }) {
   const { showInternals } = usePage().can;
-  const { row } = heading;
   const [text, isBad] = useScene(
     useShallow((scene) => {
       // A real cluster's API doesn't say which etcd members run, or who leads them.
-      const note = row === 'loops' || showInternals ? noteOf[row](scene) : undefined;
+      const known = rows.filter((row) => row === 'loops' || showInternals);
+      const all = known.map((row) => noteOf[row](scene)).filter((note) => note !== undefined);
+      const note = all.find(([, isFailure]) => isFailure) ?? all[0];
       return [note && say(note[0]), note?.[1]] as const;
     }),
   );
-  const takeover = useWait(({ reason }) => row === 'loops' && reason === 'lease');
+  const takeover = useWait(({ reason }) => rows.includes('loops') && reason === 'lease');
+  if (takeover !== undefined) return <Countdown wait={takeover} className={css.takeover} />;
 
   return (
-    <p className={css.heading} style={styleOf(heading)} data-row={row}>
-      <b>{say(headings[row]())}</b>
-      {takeover === undefined ? (
-        <span data-bad={isBad} title={text}>
-          {text}
-        </span>
-      ) : (
-        <Countdown wait={takeover} className={css.takeover} />
-      )}
-    </p>
+    <span data-bad={isBad} title={text}>
+      {text}
+    </span>
   );
 }
 
-export function Labels() {
+/** A provider's control plane has no notes, because its customers can't see them. */
+function ControlPlaneButton({ rect }: { readonly rect: Rect }) {
   const page = usePage();
-  const layout = useLayout();
-  const { language } = useTranslation();
-  const isOpen = useView((view) => view.expanded.includes('system'));
+  const { boxes, headings: rowHeadings } = useLayout();
+  const isManaged = boxes.some(({ kind }) => kind === 'managed');
+  const isOpen = rowHeadings.length > 0;
   const Chevron = isOpen ? ChevronDown : ChevronRight;
+
+  return (
+    <button
+      type="button"
+      className={css.toggle}
+      style={styleOf(rect)}
+      aria-expanded={isOpen}
+      data-control-plane
+      onClick={() => page.focus[isOpen ? 'fold' : 'open'](controlPlaneId)}
+    >
+      <b>
+        {say(rect.w >= 104 ? headings.controlPlane() : headings.masters())}
+        <Chevron size={13} aria-hidden="true" />
+      </b>
+      {!isOpen && !isManaged && <RowNote rows={['api', 'etcd', 'loops']} />}
+    </button>
+  );
+}
+
+function SystemButton({
+  rect,
+  content: { rows, focus },
+}: {
+  readonly rect: Rect;
+  readonly content: MapContent;
+}) {
+  const page = usePage();
+  const ids = [...new Set(rows.filter(isSystem).map(({ namespace }) => namespaceId(namespace)))];
+  const isOpen = ids.some((id) => focus.subject.includes(id));
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
+
+  return (
+    <button
+      type="button"
+      className={css.toggle}
+      style={styleOf(rect)}
+      aria-expanded={isOpen}
+      data-system-pods
+      onClick={() => page.focus[isOpen ? 'fold' : 'open'](...ids)}
+    >
+      {say(headings.system())} <Chevron size={13} aria-hidden="true" />
+    </button>
+  );
+}
+
+interface LabelsProps {
+  readonly content: MapContent;
+  readonly isQuiet: boolean;
+}
+
+/** A quiet map can't change its layer, so it only names one that isn't the usual. */
+function LayerButton({
+  rect,
+  content: { details },
+  isQuiet,
+}: LabelsProps & { readonly rect: Rect }) {
+  const [opener, setOpener] = useState<HTMLElement>();
+  const title = <b>{say(details?.title ?? headings.status())}</b>;
+  if (isQuiet)
+    return (
+      (details?.layer ?? 'status') !== 'status' && (
+        <p className={css.layer} style={styleOf(rect)}>
+          {title}
+        </p>
+      )
+    );
+
   return (
     <>
-      {layout.headings.map((heading) => (
-        <RowHeading key={`${heading.row} ${language}`} heading={heading} />
+      <button
+        type="button"
+        className={css.layer}
+        style={styleOf(rect)}
+        aria-haspopup="menu"
+        aria-expanded={opener !== undefined}
+        data-choose-layer
+        onClick={({ currentTarget }) => setOpener(currentTarget)}
+      >
+        {rect.w >= 124 && <span>{say(headings.show())}</span>}
+        {title}
+        {rect.w >= 90 && <ChevronDown size={13} aria-hidden="true" />}
+      </button>
+      {opener && (
+        // The menu is drawn elsewhere, but React would pass its keys to the map.
+        <div role="presentation" onKeyDown={(event) => event.stopPropagation()}>
+          <Part name="menu" close={() => setOpener(undefined)}>
+            <LayerMenu opener={opener} close={() => setOpener(undefined)} />
+          </Part>
+        </div>
+      )}
+    </>
+  );
+}
+
+export function Labels({ content, isQuiet }: LabelsProps) {
+  const page = usePage();
+  const { headings: rowHeadings, buttons, nodeNotes, visitorsY } = useLayout();
+  const { language } = useTranslation();
+  const { controlPlane, layer, system, addWorker: plus } = buttons;
+  const isOff = (machine: string) =>
+    content.machines.some(({ name, on }) => name === machine && !on);
+
+  return (
+    <>
+      {controlPlane && (!isQuiet || rowHeadings.length === 0) && (
+        <ControlPlaneButton key={language} rect={controlPlane} />
+      )}
+      {rowHeadings.map(({ row, ...rect }) => (
+        <p key={`${row} ${language}`} className={css.heading} style={styleOf(rect)} data-row={row}>
+          <b>{say(headings[row]())}</b>
+          <RowNote rows={[row]} />
+        </p>
       ))}
-      {layout.systemLabel !== undefined && (
+      {layer && <LayerButton rect={layer} content={content} isQuiet={isQuiet} />}
+      {system && <SystemButton rect={system} content={content} />}
+      {nodeNotes.map((note) => (
+        <p
+          key={note.id}
+          className={rowsCss.note}
+          style={styleOf(note)}
+          data-node-facts={note.id}
+          data-on={!isOff(note.id)}
+        >
+          <Texts texts={note.texts} />
+        </p>
+      ))}
+      {plus && (
         <button
           type="button"
-          className={css.systemLabel}
-          style={styleOf(layout.systemLabel)}
-          aria-expanded={isOpen}
-          data-system-pods
-          onClick={() => page.view.toggleExpanded('system')}
+          className={css.addWorker}
+          style={styleOf(plus)}
+          title={say(headings.addWorker())}
+          aria-label={say(headings.addWorker())}
+          data-add-worker
+          onClick={() => addWorker(page)}
         >
-          {say(headings.system())} <Chevron size={13} aria-hidden="true" />
+          <Plus size={13} strokeWidth={2.5} aria-hidden="true" />
         </button>
       )}
-      {layout.visitorsY !== undefined && <Visitors y={layout.visitorsY} />}
+      {visitorsY !== undefined && <Visitors y={visitorsY} content={content} />}
     </>
+  );
+}
+
+const visitedHosts = ({ traffic }: SceneState): readonly string[] =>
+  [...traffic.values()]
+    .filter(({ ratePerSecond }) => ratePerSecond > 0)
+    .map(({ target }) => parseAddress(target).host);
+
+/** The Ingress for whose host some visitors ask. */
+function ingressOfVisitors(scene: SceneState) {
+  const hosts = visitedHosts(scene);
+  return [...scene.objects.values()].find(({ routes }) =>
+    routes?.some(({ host }) => hosts.includes(host)),
   );
 }
 
@@ -138,18 +280,22 @@ function failedPercent(traffic: Iterable<TrafficRecord>): number | undefined {
   return Math.min(99, Math.ceil((100 * failed) / (ok + failed)));
 }
 
-/** Visitors enter through any node that is on. An Ingress or a cloud load balancer sits on their line. */
-function Visitors({ y }: { readonly y: number }) {
+/** Visitors enter through any node that is on. Their Ingress or cloud load balancer sits on their line. */
+function Visitors({ y, content }: { readonly y: number; readonly content: MapContent }) {
   const { t } = useTranslation();
   const { columns, width, height } = useLayout();
   const machines = useScene((scene) => scene.machines);
   const percent = useScene((scene) => failedPercent(scene.traffic.values()));
   const light = useElementLight('machine:traffic', 'machine:traffic');
-  const ingress = useScene(({ objects }) =>
-    [...objects.values()].find(({ kind }) => kind === 'Ingress'),
-  );
+  const ingress = useScene(ingressOfVisitors);
 
-  const start = 140;
+  // Below the user's own app, "Visitors all succeed" would seem to be about that app.
+  const visitsDemo = useScene((scene) =>
+    visitedHosts(scene).every((host) => host.split('.')[1] === content.demo),
+  );
+  const isNamed = visitsDemo && content.demo !== undefined && !content.reservesRow;
+
+  const start = isNamed ? 160 : 140;
   const entries = columns.filter(
     (column) => column.machines.some((name) => machines.get(name)?.on) && gutterOf(column) > start,
   );
@@ -171,7 +317,7 @@ function Visitors({ y }: { readonly y: number }) {
       </svg>
       <div className={css.visitors} style={{ top: y - 9 }}>
         <button type="button" tabIndex={-1} data-thing="machine:traffic" data-light={light}>
-          <b>{say(headings.visitors())}</b>
+          <b>{say(isNamed ? headings.shopVisitors() : headings.visitors())}</b>
           {percent !== undefined && <span data-bad={percent > 0}>{say(outcome)}</span>}
         </button>
         {machines.has(cloudBalancer) && (

@@ -1,10 +1,12 @@
 // The live map. Machines and components are React Flow nodes, and their connections are its edges.
 // The workload rows, the dots and the tokens are layers above them.
 import '@xyflow/react/dist/base.css';
-import { memo, useEffect, useMemo, useRef } from 'react';
+import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { Position, ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
 import type { Edge as FlowEdge, EdgeProps, NodeHandle } from '@xyflow/react';
 import { useShallow } from 'zustand/shallow';
+import { prefersReducedMotion } from '../../design/media.ts';
+import type { Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { holdsTime } from '../../store/lesson-state.ts';
@@ -14,16 +16,15 @@ import { nothingCovered, type StageProps } from '../stage.ts';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
 import { edgeLook, peersOf, serverBehindHub } from './connections.ts';
 import { CutLayer } from './CutLayer.tsx';
-import { Dots } from './Dots.tsx';
-import { pathOf } from './geometry.ts';
+import { margin } from './fit.ts';
+import { clamp, pathOf } from './geometry.ts';
 import { Labels } from './Labels.tsx';
-import { layoutMap, zoomFor } from './layout.ts';
 import { MachineNode, type MachineNodeType } from './MachineNode.tsx';
 import { LayoutContext, PeersContext } from './map-context.ts';
 import type { Edge, MapLayout, Tile } from './plan.ts';
-import { Rows } from './Rows.tsx';
-import { Tokens } from './Tokens.tsx';
+import { RowWindow } from './RowWindow.tsx';
 import { useMapContent } from './use-content.ts';
+import { useLayoutFor } from './use-fit.ts';
 import css from './map.module.css';
 
 type ConnectionType = FlowEdge<
@@ -59,8 +60,8 @@ const handles: NodeHandle[] = [
   { type: 'source', position: Position.Top, x: 0, y: 0 },
   { type: 'target', position: Position.Top, x: 0, y: 0 },
 ];
-/** Leaves room for an outline around the outermost machines. */
-const margin = 3;
+/** As long as `--refocus` in the style sheet. */
+const refocusMs = 300;
 
 function toFlow({ boxes, tiles, edges }: MapLayout, hasConnections: boolean) {
   const machines = boxes.map((box): MachineNodeType => ({
@@ -116,19 +117,53 @@ function useFreezeOnPause(wrapper: React.RefObject<HTMLElement | null>): boolean
   return !isPlaying;
 }
 
+/** Whether the pane has had this size for a moment. */
+function useIsSteady(size: Size): boolean {
+  const [painted, setPainted] = useState<Size>();
+  useEffect(() => {
+    const timer = setTimeout(() => setPainted(size), refocusMs);
+    return () => clearTimeout(timer);
+  }, [size]);
+
+  return painted === size;
+}
+
+/** While the machines move to their new places, clicks are held off, and the edges wait for them. */
+function useRefit(
+  wrapper: React.RefObject<HTMLElement | null>,
+  layout: MapLayout,
+  isSteady: boolean,
+): void {
+  const { fit, window } = layout;
+  const places = [fit.zoom, fit.side, fit.areExtrasFolded, window.y].join();
+  const shown = useRef(places);
+  useLayoutEffect(() => {
+    const hasMoved = shown.current !== places;
+    shown.current = places;
+    if (!hasMoved || !isSteady) return;
+
+    const find = (selector: string) => wrapper.current?.querySelector(selector);
+    find(`.${css.shield}`)?.animate({ visibility: ['visible', 'visible'] }, refocusMs);
+    if (!prefersReducedMotion())
+      find('.react-flow__edges')?.animate({ opacity: [0, 0, 1] }, refocusMs);
+  }, [wrapper, places, isSteady]);
+}
+
 export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: StageProps) {
   const page = usePage();
   const { t } = useTranslation();
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
-  const zoom = zoomFor(size, scale);
-  const width = Math.max(260, Math.floor((size.width - 2 * margin) / zoom));
-  const height = Math.floor(size.height / zoom);
+  const [hasPointer, setHasPointer] = useState(false);
 
-  const content = useMapContent();
-  const layout = useMemo(() => layoutMap(content, { width, height }), [content, width, height]);
+  const content = useMapContent(quiet);
+  const layout = useLayoutFor(content, size, scale, hasPointer);
   const { nodes, edges } = useFlow(layout, page.can.showInternals);
-  const viewport = useMemo(() => ({ x: margin, y: 0, zoom }), [zoom]);
+  const { zoom } = layout.fit;
+  const y = Math.floor(clamp(size.height - layout.height * zoom, 0, layout.fit.top));
+  const viewport = useMemo(() => ({ x: margin, y, zoom }), [y, zoom]);
+  const isSteady = useIsSteady(size);
+  useRefit(wrapper, layout, isSteady);
 
   const selected = useView((view) => view.selected);
   const peers = useScene(
@@ -149,9 +184,16 @@ export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: S
       style={{ left, top, right, bottom }}
       data-past={isPast && !hasStory && !isHeld}
       data-paused={isPaused}
+      data-steady={isSteady}
+      data-layer={content.details?.layer ?? 'status'}
       aria-label={t('canvas.label')}
       aria-roledescription={t('canvas.hint')}
       {...events}
+      // Only a mouse that has moved counts. One that the map has appeared under doesn't.
+      onPointerMoveCapture={({ pointerType, currentTarget, target }) =>
+        setHasPointer(pointerType === 'mouse' && currentTarget.contains(target as Node))
+      }
+      onPointerLeave={() => setHasPointer(false)}
       onClick={(event) => {
         const machine = /^machine:(.*)/.exec(elementIdOf(event.target) ?? '')?.[1];
         if (event.shiftKey && machine !== undefined) page.view.toggleChosen(machine);
@@ -177,13 +219,12 @@ export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: S
                 {...fixedPicture}
               >
                 <ViewportPortal>
-                  <Labels />
-                  <Rows />
-                  <Dots />
-                  <Tokens />
+                  <Labels content={content} isQuiet={quiet} />
+                  <RowWindow content={content} isQuiet={quiet} />
                   {nodes.length > 0 && <FirstPicture />}
                 </ViewportPortal>
               </ReactFlow>
+              <i className={css.shield} />
             </div>
             {!quiet && <CutLayer />}
           </ReactFlowProvider>

@@ -6,6 +6,7 @@ import { Check, Database, Minus, Power } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { MachineRecord } from '#scene/history/records.ts';
 import { shortMachine } from '#scene/history/names.ts';
+import { controlPlaneId } from '#scene/map/focus.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { power } from '../../store/actions.ts';
@@ -13,8 +14,6 @@ import { isSystem } from '../../store/system-pods.ts';
 import { useApps, usePage, useScene, useStory, useView } from '../../store/use-page.ts';
 import { Component } from './ComponentNode.tsx';
 import { Countdown, useWait } from './Countdown.tsx';
-import { showsAgents } from '#lesson/controls.ts';
-import { useMapDetail } from './detail.ts';
 import { textWidth } from './geometry.ts';
 import { useMachineLight } from './light.ts';
 import { chipProcess, nodeState, sideOf, type NodeState } from './looks.ts';
@@ -22,6 +21,7 @@ import { machineLook, nodeFactsOf, noPowerText } from './machine-look.ts';
 import { cellsOf } from './node-layout.ts';
 import type { Box, Column } from './plan.ts';
 import { notes } from './texts.ts';
+import { measure } from './wrap.ts';
 import css from './map.module.css';
 
 export type MachineNodeType = Node<{ readonly box: Box }, 'machine'>;
@@ -66,13 +66,12 @@ function MachineBox({ machine, box }: BoxProps) {
     (view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`,
   );
   const wait = useWait(({ reason, subject }) => reason === 'node-heartbeat' && subject === name);
-  const hasComponents = showsAgents(useMapDetail());
 
   // A master that runs pods has a second box, which repeats neither its state nor its controls.
   const isSecondBox = box.kind === 'node' && role !== 'worker';
   const usual = zone === 'default' || zone === '' ? t(`role.${role}`) : zone;
   const status = tag === undefined ? usual : say(tag.text);
-  const fitsStatus = box.isStrip !== true && textWidth(status) <= box.w / 2 - 34;
+  const fitsStatus = measure(status) <= box.w / 2 - 32;
   const stateWord = tag === undefined || !on ? t(`machine.${state}`) : say(tag.text);
   const sizes = {
     '--header': `${box.headerHeight}px`,
@@ -129,8 +128,8 @@ function MachineBox({ machine, box }: BoxProps) {
           {box.w >= 64 && <Corner machine={machine} />}
         </>
       )}
-      {isColumn(box) && <Well column={box} hasHeader={hasComponents} />}
-      {!hasComponents && box.kind === 'control' && (
+      {isColumn(box) && <Well column={box} hasHeader={box.hasAgents} />}
+      {box.isPlain === true && (
         <p className={css.plainMaster} data-plain-master>
           {say(notes.manages())}
         </p>
@@ -204,6 +203,8 @@ function Corner({ machine: { name, on, provider } }: Pick<BoxProps, 'machine'>) 
 
 function Well({ column, hasHeader }: { readonly column: Column; readonly hasHeader: boolean }) {
   const { x, y, w, h } = column.well;
+  if (!column.hasWell) return null;
+
   return (
     <div
       className={css.well}
@@ -279,7 +280,7 @@ function ManagedBox({ provider }: { readonly provider: string }) {
       className={css.managed}
       data-closed-box
       data-acting={isActing || undefined}
-      onClick={() => page.view.toggleExpanded('managed')}
+      onClick={() => page.focus.open(controlPlaneId)}
     >
       <b>{t('managedText', { provider })}</b>
       {t('lookInside')}

@@ -21,7 +21,12 @@ const minCarriedLength = 150;
 const labelHeight = 20;
 
 /** A story's arrow to a pod doesn't name its Service or entry node, so it takes the direct way. */
-function callRoute(layout: MapLayout, { podsByElementId }: SceneState, { from, to }: Arrow) {
+function callRoute(
+  layout: MapLayout,
+  { podsByElementId }: SceneState,
+  { from, to }: Arrow,
+  scrollY: number,
+) {
   const [caller, callee] = [podsByElementId.get(from), podsByElementId.get(to)];
   const callerMachine = caller?.node ?? machineOfElement(from) ?? '';
   const machine = callee?.node ?? machineOfElement(to) ?? '';
@@ -29,12 +34,17 @@ function callRoute(layout: MapLayout, { podsByElementId }: SceneState, { from, t
   if (columnOf(layout, callerMachine) === undefined) return undefined;
 
   const unknown = { entry: undefined, service: undefined, failure: undefined };
-  return routeOfCall(layout, { ...unknown, caller, callerMachine, callee, machine });
+  return routeOfCall(layout, { ...unknown, caller, callerMachine, callee, machine }, scrollY);
 }
 
-function routeOf(layout: MapLayout, scene: SceneState, arrow: Arrow): readonly Line[] {
+function routeOf(
+  layout: MapLayout,
+  scene: SceneState,
+  arrow: Arrow,
+  scrollY: number,
+): readonly Line[] {
   const isCall = arrow.to.startsWith('pod:');
-  const call = isCall ? callRoute(layout, scene, arrow) : undefined;
+  const call = isCall ? callRoute(layout, scene, arrow, scrollY) : undefined;
   const lines = call ? [call] : routeBetween(layout, arrow.from, arrow.to);
   return lines.map((line) =>
     arrow.lost && line === lines.at(-1) ? partOf(line, lostShare) : line,
@@ -55,7 +65,8 @@ function tipOf(line: Line, isLost: boolean): string {
   return `${pathOf([at(0, 0), at(-7, -4.5), at(-7, 4.5)])}Z`;
 }
 
-export function Tokens() {
+/** `scrollY` is how far the rows are scrolled. */
+export function Tokens({ scrollY }: { readonly scrollY: number }) {
   const page = usePage();
   const say = useSay();
   const layout = useLayout();
@@ -67,7 +78,7 @@ export function Tokens() {
   const writes = step?.arrows.filter(({ isWatch }) => isWatch !== true) ?? [];
   const arrows = writes.length > 0 ? writes : ((step ?? hop)?.arrows ?? []);
   const routes = arrows
-    .map((arrow) => ({ arrow, lines: routeOf(layout, page.scene.state, arrow) }))
+    .map((arrow) => ({ arrow, lines: routeOf(layout, page.scene.state, arrow, scrollY) }))
     .filter(({ lines }) => lines.length > 0);
   const labeled = routes.find(({ arrow }) => !arrow.lost) ?? routes[0];
   const travelMs = step !== undefined || prefersReducedMotion() ? undefined : hop?.travelMs;

@@ -2,7 +2,8 @@
 // them.
 import type { MachineRecord } from '#scene/history/records.ts';
 import { componentElementId } from '#scene/story/story.ts';
-import { bottom, bottomOf, clamp, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
+import type { Form } from './content.ts';
+import { bottom, bottomOf, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line, type Rect } from './geometry.ts';
 import { spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
 import type { Heading, Tile } from './plan.ts';
@@ -14,13 +15,17 @@ export interface ControlPlaneBand extends Band {
   readonly exits: readonly { readonly tile: Tile; readonly line: Line }[];
 }
 
-const roomy = { header: 32, etcd: 42, api: 30, loops: 32, gap: 18, padding: 10 };
+const roomy = { header: 30, etcd: 42, api: 30, loops: 30, gap: 16, padding: 9 };
 const compact = { header: 26, etcd: 24, api: 24, loops: 24, gap: 12, padding: 6 };
 type Heights = typeof roomy;
 
 /** The edges between etcd members that aren't neighbors pass above the machines. */
 const arcHeight = 11;
+/** Leaves room for the dots on those edges. */
+const aboveArcs = 5;
 const maxBoxWidth = 340;
+/** A folded master is one line of marks. It's wider, so that a single one has room for their names. */
+const folded = { maxWidth: 440, minWidth: 76, height: 59, markHeight: 24 };
 /** Below this width, the control plane also takes the space of its rows' labels. */
 const minLabeledWidth = 104;
 
@@ -55,22 +60,33 @@ function etcdIn(box: Box, heights: Heights): Tile {
   return tileIn(box, 'etcd', rect);
 }
 
-function raftEdges(members: readonly Tile[], arcY: number): readonly Edge[] {
-  const arc = (a: Tile, b: Tile) =>
-    rounded([topOf(a), { x: midX(a), y: arcY }, { x: midX(b), y: arcY }, topOf(b)], arcHeight);
+/** Neighbors are joined directly, or with `nearY` by a low arc over whatever is between them. */
+function raftEdges(members: readonly Tile[], arcY: number, nearY?: number): readonly Edge[] {
+  const exitOf = (tile: Tile) => ({ x: midX(tile.box ?? tile), y: tile.y });
+  const arc = (a: Tile, b: Tile, y: number) =>
+    rounded([exitOf(a), { ...exitOf(a), y }, { ...exitOf(b), y }, exitOf(b)], arcHeight);
+  const near = (a: Tile, b: Tile) =>
+    nearY === undefined ? [rightOf(a), leftOf(b)] : arc(a, b, nearY);
 
   return members.flatMap((from, index) =>
     members
       .slice(index + 1)
-      .map((to, apart) =>
-        standing(from, to, apart === 0 ? [rightOf(from), leftOf(to)] : arc(from, to)),
-      ),
+      .map((to, apart) => standing(from, to, apart === 0 ? near(from, to) : arc(from, to, arcY))),
   );
 }
 
+/** An API server may use any member of an etcd that has machines of its own. */
+const edgesToExternal = (api: Tile, members: readonly Tile[], mastersY: number): readonly Edge[] =>
+  members.map((to) => {
+    const exit = { x: midX(api.box ?? api), y: mastersY };
+    const crossing = curve(exit, bottomOf(to.box as Box));
+    const start = { x: Math.min(exit.x, right(api) - 4), y: api.y };
+    return { from: api, to, line: [start, ...crossing, bottomOf(to)], kind: 'optional' };
+  });
+
 /** The API server at `y`, with the scheduler and the controller manager below it. */
 function serversIn(box: Box, y: number, heights: Heights) {
-  const inset = box.w > 120 ? 8 : 4;
+  const inset = box.w > 180 ? 8 : 4;
   const api = tileIn(box, 'kube-apiserver', {
     x: box.x + inset,
     y,
@@ -95,9 +111,10 @@ function serversIn(box: Box, y: number, heights: Heights) {
 export function layoutControlPlane(
   masters: readonly MachineRecord[],
   etcdMachines: readonly MachineRecord[],
-  { width, side, gap, isShort }: Frame,
+  { width, side, gap }: Frame,
+  form: Form,
 ): ControlPlaneBand {
-  const heights = isShort || etcdMachines.length > 0 ? compact : roomy;
+  const heights = form === 'roomy' && etcdMachines.length === 0 ? roomy : compact;
   const widest = Math.max(masters.length, etcdMachines.length);
   const hasLabels = (width - side) / widest >= minLabeledWidth;
   const rowOf = (machines: readonly MachineRecord[], y: number, h: number) =>
@@ -105,7 +122,7 @@ export function layoutControlPlane(
       boxOf(machines[index] as MachineRecord, { ...place, y, h }, heights.header),
     );
 
-  const top = widest > 2 ? arcHeight + 2 : 2;
+  const top = widest > 2 ? arcHeight + aboveArcs : 2;
   const etcdBoxes = rowOf(etcdMachines, top, heights.header + heights.etcd + heights.padding);
   const [firstEtcdBox] = etcdBoxes;
   const mastersY = firstEtcdBox === undefined ? top : bottom(firstEtcdBox) + 22;
@@ -118,11 +135,7 @@ export function layoutControlPlane(
   const storage = servers.flatMap(({ api }, index): readonly Edge[] => {
     const own = members[index] as Tile;
     if (firstEtcdBox === undefined) return [standing(api, own, [topOf(api), bottomOf(own)])];
-
-    return members.map((to) => {
-      const crossing = curve({ x: midX(api), y: mastersY }, bottomOf(to.box as Box));
-      return { from: api, to, line: [topOf(api), ...crossing, bottomOf(to)], kind: 'optional' };
-    });
+    return edgesToExternal(api, members, mastersY);
   });
 
   const labeled = { etcd: members[0], api: servers[0]?.api, loops: servers[0]?.loops[0] };
@@ -148,39 +161,101 @@ export function layoutControlPlane(
   };
 }
 
-/** A single master as one strip, for a map with little height. */
-export function layoutStrip(master: MachineRecord, { width, side }: Frame): ControlPlaneBand {
-  const w = Math.min(560, width);
-  const x = clamp((side + width) / 2 - 0.42 * w, 0, width - w);
-  const box = { ...boxOf(master, { x, y: 2, w, h: 66 }, compact.header), isStrip: true };
-  const tileAt = (program: string, from: number, to: number, y: number) =>
-    tileIn(box, program, { x: x + from * w, y: box.y + y, w: (to - from) * w, h: 24 });
+/** Tiles side by side in `area`, each with its share of the width. */
+export function tilesAlong(box: Box, area: Rect, shares: Readonly<Record<string, number>>) {
+  const gap = box.w > 120 ? 4 : 2;
+  const entries = Object.entries(shares);
+  const unit =
+    (area.w - gap * (entries.length - 1)) / entries.reduce((sum, [, share]) => sum + share, 0);
 
-  const etcd = tileAt('etcd', 0.03, 0.22, 34);
-  const api = tileAt('kube-apiserver', 0.29, 0.55, 34);
-  const scheduler = tileAt('kube-scheduler', 0.65, 0.9, 6);
-  const controllers = tileAt('kube-controller-manager', 0.65, 0.9, 36);
-  const toApi = (loop: Tile, offset: number) =>
-    standing(loop, api, curve(leftOf(loop), { x: right(api), y: midY(api) + offset }, true));
+  let x = area.x;
+  return entries.map(([program, share]) => {
+    const tile = tileIn(box, program, { ...area, x, w: share * unit });
+    x = right(tile) + gap;
+    return tile;
+  });
+}
+
+/** etcd is in the middle, so that its edges pass between the machine's name and its power button. */
+function marksIn(box: Box, hasEtcd: boolean) {
+  const inset = box.w > 120 ? 6 : 3;
+  const area = {
+    x: box.x + inset,
+    y: box.y + box.headerHeight,
+    w: box.w - 2 * inset,
+    h: folded.markHeight,
+  };
+  const loopShare = box.w >= 320 ? 1.15 : 0.65;
+  const tiles = tilesAlong(box, area, {
+    'kube-apiserver': 1,
+    ...(hasEtcd && { etcd: box.w >= 320 ? 1 : 1.25 }),
+    'kube-scheduler': loopShare,
+    'kube-controller-manager': loopShare,
+  });
+
+  const api = tiles[0] as Tile;
+  const y = bottom(area) + 5;
+  const below = (tile: Tile) =>
+    rounded([bottomOf(tile), { x: midX(tile), y }, { x: midX(api), y }, bottomOf(api)], 3);
+  const edges = tiles
+    .slice(1)
+    .map((tile) =>
+      tile.program === 'etcd'
+        ? standing(api, tile, [rightOf(api), leftOf(tile)])
+        : standing(tile, api, below(tile)),
+    );
+
+  return { api, tiles, edges };
+}
+
+/** Undefined if the masters are too narrow to fold. */
+export function layoutFolded(
+  masters: readonly MachineRecord[],
+  etcdMachines: readonly MachineRecord[],
+  { width, side, gap }: Frame,
+): ControlPlaneBand | undefined {
+  const rowOf = (machines: readonly MachineRecord[], y: number, h: number) =>
+    spread(side, width, machines.length, gap, folded.maxWidth).map((place, index) =>
+      boxOf(machines[index] as MachineRecord, { ...place, y, h }, compact.header),
+    );
+
+  const hasPeers = (etcdMachines.length || masters.length) > 1;
+  const top = hasPeers ? arcHeight + aboveArcs : 2;
+  const etcdBoxes = rowOf(etcdMachines, top, folded.height - 3);
+  const mastersY = etcdMachines.length === 0 ? top : top + folded.height + 12;
+  const boxes = rowOf(masters, mastersY, folded.height);
+  if ([...boxes, ...etcdBoxes].some(({ w }) => w < folded.minWidth)) return undefined;
+
+  const marks = boxes.map((box) => marksIn(box, etcdMachines.length === 0));
+  const external = etcdBoxes.map((box) => etcdIn(box, compact));
+  const tiles = marks.flatMap((each) => each.tiles);
+  const stacked = tiles.filter(({ program }) => program === 'etcd');
+  const height = mastersY + folded.height;
 
   return {
-    boxes: [box],
-    tiles: [etcd, api, scheduler, controllers],
+    boxes: [...etcdBoxes, ...boxes],
+    tiles: [...external, ...tiles],
     edges: [
-      standing(api, etcd, [leftOf(api), rightOf(etcd)]),
-      toApi(scheduler, -6),
-      toApi(controllers, 2),
+      ...raftEdges(external, top - arcHeight),
+      ...raftEdges(stacked, top - arcHeight, top - 5),
+      ...marks.flatMap(({ api, edges }) => [...edges, ...edgesToExternal(api, external, mastersY)]),
     ],
-    height: bottom(box),
+    height,
     headings: [],
-    exits: [{ tile: api, line: [bottomOf(api), { x: midX(api), y: bottom(box) }] }],
+    exits: marks.map(({ api }) => ({
+      tile: api,
+      line: [bottomOf(api), { x: midX(api), y: height }],
+    })),
   };
 }
 
 /** The masters without their components, for a lesson that hasn't introduced those. */
 export function layoutPlainMasters(masters: readonly MachineRecord[], frame: Frame) {
   const boxes = spread(frame.side, frame.width, masters.length, frame.gap, maxBoxWidth).map(
-    (place, index) => boxOf(masters[index] as MachineRecord, { ...place, y: 2, h: 56 }, 28),
+    (place, index) => ({
+      ...boxOf(masters[index] as MachineRecord, { ...place, y: 2, h: 56 }, 28),
+      isPlain: true,
+    }),
   );
 
   return { ...emptyBand, boxes, height: 58 };

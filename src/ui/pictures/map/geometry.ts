@@ -14,7 +14,7 @@ export interface Rect extends Point {
 export type Line = readonly Point[];
 
 export const right = ({ x, w }: Pick<Rect, 'x' | 'w'>): number => x + w;
-export const bottom = ({ y, h }: Rect): number => y + h;
+export const bottom = ({ y, h }: Pick<Rect, 'y' | 'h'>): number => y + h;
 export const midX = ({ x, w }: Pick<Rect, 'x' | 'w'>): number => x + w / 2;
 export const midY = ({ y, h }: Rect): number => y + h / 2;
 
@@ -91,6 +91,9 @@ export function partOf(line: Line, share: number): Line {
   const rest = (wanted - before) / (after - before);
   return [...line.slice(0, index), between(line[index - 1] as Point, line[index] as Point, rest)];
 }
+
+/** The inline style that places an element. */
+export const styleOf = ({ x, y, w, h }: Rect) => ({ left: x, top: y, width: w, height: h });
 
 /** The `d` attribute of an SVG path. */
 export const pathOf = (line: Line): string =>

@@ -2,18 +2,26 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { presetNames, type PresetName } from '#actions/run.ts';
 import { createTopology } from '#cluster/presets.ts';
+import { partsOfDetail } from '#lesson/controls.ts';
 import type { MachineRecord } from '#scene/history/records.ts';
+import type { MapDetails } from '#scene/map/details.ts';
+import { controlPlaneId, namespaceId, noFocus, rowId, type Focus } from '#scene/map/focus.ts';
+import { quote, type Fact } from '#scene/map/layer.ts';
+import type { Size } from '../../design/size.ts';
+import type { MapContent } from './content.ts';
+import { chooseFit, roomIn } from './fit.ts';
 import { bottom, overlap, right, type Rect } from './geometry.ts';
-import { layoutMap, type MapContent } from './layout.ts';
+import { layoutMap } from './layout.ts';
 import { cellsOf } from './node-layout.ts';
 import type { MapLayout } from './plan.ts';
-import { routeBetween } from './routes.ts';
+import { columnOf, routeBetween, routeOfCall } from './routes.ts';
 import { rowsOf } from './rows.ts';
-import { object, ownedBy, pod, service } from './testing/literals.ts';
+import { content as plainContent, object, ownedBy, pod, service } from './testing/literals.ts';
+import { measure } from './wrap.ts';
 
 /** The room that the map gets in each layout of the page. */
 const sizes = {
-  'first screen': { width: 878, height: 548 },
+  'first screen': { width: 884, height: 548 },
   'beside the terminal': { width: 666, height: 548 },
   'beside a story': { width: 540, height: 470 },
   lesson: { width: 878, height: 400 },
@@ -72,23 +80,59 @@ function contentOf(
   });
   const pods = workloads.flatMap((each) => each.pods);
 
-  return {
-    machines,
-    rows: rowsOf(
-      pods,
-      workloads.flatMap(({ objects }) => objects),
-    ),
-    detail: 'programs',
-    involvedMachines: [],
-    involvedPods: new Set(),
+  const objects = workloads.flatMap((each) => each.objects);
+  return plainContent(machines, rowsOf(pods, objects), {
     timedPods: new Set(pods.filter(({ node }) => node === nodes[0]?.name).map(({ id }) => id)),
-    mastersWithPods: new Set(),
     outside: ['docker.io'],
-    hasVisitors: true,
-    isManagedOpen: false,
-    showsAllRows: false,
+    canAddWorker: true,
     ...more,
+  });
+}
+
+function layOut(content: MapContent, size: Size): MapLayout {
+  const fit = chooseFit(content, size);
+  return layoutMap(content, roomIn(size, fit.zoom), fit);
+}
+
+/** Every place in which a layer can say something gets short and long facts, with icons and bars. */
+function withFocus(content: MapContent, focus: Focus): MapContent {
+  const { machines, rows } = content;
+  const facts: readonly Fact[] = [
+    quote('10.244.112.113:8080'),
+    quote('data-of-a-claim-with-a-long-name, 10Gi, on w1', { icon: 'volume', bar: [] }),
+  ];
+  const byName = Object.fromEntries(machines.map(({ name }) => [name, facts]));
+  const isLayer = focus.layer !== 'status';
+  const described = rows.filter(({ elementId }) => isLayer || focus.subject.includes(elementId));
+  const actions = { containers: [], port: 80, isAutoscaled: true, isSuspended: false };
+
+  const details: MapDetails = {
+    layer: focus.layer,
+    title: quote('').text,
+    legend: quote('What the facts of these nodes are').text,
+    nodes: isLayer ? byName : {},
+    pods: Object.fromEntries(described.flatMap(({ pods }) => pods.map(({ id }) => [id, facts]))),
+    services: Object.fromEntries(
+      rows.flatMap(({ lines }) => lines.map(({ services }) => [services[0].id, facts])),
+    ),
+    rows: Object.fromEntries(
+      described.map(({ elementId, pods }, at) => [
+        elementId,
+        {
+          facts,
+          nodeLines: isLayer ? [{ label: facts, cells: byName }] : [],
+          waiting: {
+            pods: at % 2 === 0 ? pods.map(({ id }) => id) : [],
+            cells: isLayer ? byName : {},
+            message: quote('0/4 nodes are available: 3 Insufficient cpu.'),
+          },
+          open: { summary: [facts], jobs: {}, ...actions },
+        },
+      ]),
+    ),
   };
+
+  return { ...content, focus, details: described.length > 0 ? details : undefined };
 }
 
 type Named = readonly [name: string, rect: Rect];
@@ -108,37 +152,55 @@ function findOverlaps(all: readonly Named[]): readonly string[] {
 }
 
 function findDefects(layout: MapLayout): readonly string[] {
-  const { boxes, tiles, headings, rows, columns, width, height } = layout;
+  const { boxes, tiles, headings, rows, columns, buttons, nodeNotes, window, width, height } =
+    layout;
   const marks = rows.flatMap((row) => row.marks);
+  const outlines = boxes.map((box): Named => [box.id, box]);
   const labels: readonly Named[] = [
     ...headings.map((each): Named => [each.row, each]),
-    ...rows.flatMap(({ row, label, lines }): Named[] => [
-      [`label ${row.name}`, label],
-      ...lines.map(({ handle }): Named => [`Service of ${row.name}`, handle]),
-    ]),
+    ...Object.entries(buttons).flatMap(([name, rect]): Named[] => (rect ? [[name, rect]] : [])),
   ];
-  const outlines = boxes.map((box): Named => [box.id, box]);
-  const things: readonly Named[] = [
+  const fixed: readonly Named[] = [
     ...labels,
     ...tiles.map((tile): Named => [tile.id, tile]),
-    ...marks.map((mark): Named => [mark.id, mark]),
-    ...rows.flatMap(({ row, timers }) =>
-      timers.map((timer): Named => [`timer of ${row.name}`, timer]),
-    ),
+    ...nodeNotes.map((note): Named => [`facts of ${note.id}`, note]),
   ];
+  const partsOf = ({
+    row,
+    label,
+    lines,
+    timers,
+    notes,
+    marks: own,
+  }: MapLayout['rows'][number]): Named[] => [
+    [`label ${row.name}`, label],
+    ...lines.map(({ handle }): Named => [`Service of ${row.name}`, handle]),
+    ...timers.map((timer): Named => [`timer of ${row.name}`, timer]),
+    ...notes.map((note): Named => [`${note.id} of ${row.name}`, note]),
+    ...own.map((mark): Named => [mark.id, mark]),
+  ];
+  const tooWide = [...nodeNotes, ...rows.flatMap(({ notes }) => notes), ...marks].flatMap(
+    ({ id, texts, w }) =>
+      texts.flatMap(({ lines }) => lines).some((line) => measure(line.trimEnd()) > w)
+        ? `a text of ${id} is too wide`
+        : [],
+  );
   const outside = tiles
     .filter(({ box }) => box === undefined)
     .map((tile): Named => [tile.id, tile]);
 
   const homes: readonly (readonly [string, Rect, Rect])[] = [
-    ...[...things, ...outlines].map(
+    ...[...fixed, ...outlines, ['the rows', window] as const].map(
       ([name, rect]) => [name, rect, { x: 0, y: 0, w: width, h: height }] as const,
+    ),
+    ...rows.flatMap((row) =>
+      partsOf(row).map(([name, rect]) => [name, rect, { ...row, x: 0, w: width }] as const),
     ),
     ...tiles.flatMap((tile) => (tile.box ? [[tile.id, tile, tile.box] as const] : [])),
     ...marks.flatMap((mark) =>
       columns
         .filter(({ machines }) => machines.includes(mark.pods[0].node))
-        .map(({ well }) => [mark.id, mark, well] as const),
+        .map(({ well }) => [mark.id, mark, { ...well, h: Infinity }] as const),
     ),
     ...columns
       .filter(({ kind }) => kind === 'shared')
@@ -151,7 +213,9 @@ function findDefects(layout: MapLayout): readonly string[] {
   ];
 
   return [
-    ...findOverlaps(things),
+    ...tooWide,
+    ...findOverlaps([...fixed, ['the rows', window]]),
+    ...rows.flatMap((row) => findOverlaps(partsOf(row))),
     ...findOverlaps([...outlines, ...outside]),
     ...findOverlaps([...outlines, ...labels]),
     ...homes.flatMap(([name, rect, home]) =>
@@ -169,77 +233,202 @@ describe.each(Object.entries(sizes))('%s', (_name, size) => {
       workloads: fc.integer({ min: 1, max: 30 }),
       replicas: fc.constantFrom(1, 2, 3, 7, 40),
       nameLength: fc.constantFrom(3, 12, 50),
-      isManagedOpen: fc.boolean(),
+      layer: fc.constantFrom<Focus['layer']>('status', 'status', 'network'),
+      controlPlane: fc.constantFrom('subject', 'folded', 'neither'),
+      openRows: fc.subarray([0, 1, 2]),
+      isNamespaceFolded: fc.integer({ min: 0, max: 7 }).map((number) => number === 0),
+      only: fc.constantFrom(...Object.values(partsOfDetail), undefined, undefined, undefined),
     });
 
     fc.assert(
-      fc.property(cluster, ({ nodes, isManagedOpen, ...app }) => {
-        const content = contentOf(machinesOf(preset, nodes), app, { isManagedOpen });
-        const layout = layoutMap(content, size);
-        expect(findDefects(layout)).toEqual([]);
+      fc.property(
+        cluster,
+        ({ nodes, layer, controlPlane, openRows, isNamespaceFolded, only, ...app }) => {
+          const plain = contentOf(machinesOf(preset, nodes), app);
+          const subject = openRows.flatMap((at) => plain.rows[at]?.elementId ?? []);
+          const folded = isNamespaceFolded && only === undefined ? [namespaceId('default')] : [];
+          if (controlPlane === 'subject') subject.push(controlPlaneId);
+          if (controlPlane === 'folded') folded.push(controlPlaneId);
 
-        const drawn = layout.rows.flatMap(({ marks }) => marks.flatMap(({ pods }) => pods));
-        expect(drawn.length, 'every pod is drawn once').toBe(app.workloads * app.replicas);
-      }),
+          const layout = layOut(withFocus(plain, { subject, folded, layer, only }), size);
+          expect(findDefects(layout)).toEqual([]);
+
+          const drawn = layout.rows.flatMap(({ marks }) => marks.flatMap(({ pods }) => pods));
+          const once = new Set(drawn);
+          const missing = plain.rows
+            .flatMap(({ pods }) => pods)
+            // A folded namespace has no label in which a pod could wait, and a lesson may have no masters.
+            .filter(({ node }) => (node === '' ? folded.length === 0 : columnOf(layout, node)))
+            .filter((each) => !once.has(each));
+          expect(missing).toEqual([]);
+          expect(once.size, 'no pod is drawn twice').toBe(drawn.length);
+        },
+      ),
       {
-        seed: 59,
-        numRuns: 6,
+        seed: size.width + size.height + presetNames.indexOf(preset),
+        numRuns: process.env['LONG_TESTS'] === '1' ? 200 : 3,
         endOnFailure: true,
-        examples: [[{ ...shop, nodes: 3, isManagedOpen: false }]],
       },
     );
   });
 
   it.each(['default', 'ha'] as const)('%s fits its room with thirty workloads', (preset) => {
-    const content = contentOf(machinesOf(preset), { ...shop, workloads: 30 });
-    expect(layoutMap(content, size).height).toBeLessThanOrEqual(size.height);
+    const layout = layOut(contentOf(machinesOf(preset), { ...shop, workloads: 30 }), size);
+    expect(layout.height * layout.fit.zoom).toBeLessThanOrEqual(size.height);
   });
 });
 
-describe('what stays visible', () => {
+describe('who gets the space', () => {
   const size = sizes['first screen'];
+  const workload = (namespace: string, name: string) => ({
+    pods: [
+      pod(`${name}-x7c4q`, 'w1-k8s', {
+        namespace,
+        ...ownedBy('StatefulSet', name),
+        labels: { app: name },
+      }),
+    ],
+    objects: [object('StatefulSet', name, { wantedPods: 1 }), ...service(name, name, [])].map(
+      (each) => ({ ...each, namespace }),
+    ),
+  });
+
+  /** The demo shop, and these workloads of the user's. */
+  function withShop(names: readonly string[], more: Partial<MapContent> = {}): MapContent {
+    const all = [
+      ...['web', 'catalog', 'cart'].map((name) => workload('shop', name)),
+      ...names.map((name) => workload('default', name)),
+    ];
+    const rows = rowsOf(
+      all.flatMap(({ pods }) => pods),
+      all.flatMap(({ objects }) => objects),
+    );
+
+    return plainContent(machinesOf('ha'), rows, { demo: 'shop', ...more });
+  }
+
+  const open = (...subject: string[]) => ({ focus: { ...noFocus, subject } });
+  const many = Array.from({ length: 25 }, (_, at) => `app${at}`);
+
+  it.each([
+    ['the first screen', withShop([], { reservesRow: true }), 'roomy', false],
+    [
+      'its Apply, while it plays',
+      withShop([], { reservesRow: true, comingRows: 1 }),
+      'roomy',
+      false,
+    ],
+    ['its app with a Service', withShop(['hello']), 'roomy', false],
+    ['three apps', withShop(['a', 'b', 'c']), 'roomy', true],
+    ['a manifest that is about to appear', withShop([], { comingRows: 12 }), 'folded', true],
+    [
+      'an open row',
+      withShop(['a', 'b'], open(rowId('StatefulSet', 'default', 'a'))),
+      'folded',
+      true,
+    ],
+    ['many apps', withShop(many), 'folded', true],
+    ['many apps, and a fault on a master', withShop(many, open(controlPlaneId)), 'compact', true],
+  ])('%s', (_name, content, controlPlane, areExtrasFolded) => {
+    expect(chooseFit(content, size)).toMatchObject({ controlPlane, areExtrasFolded, zoom: 1 });
+  });
+
+  it('keeps every name and the word Service, however many rows there are', () => {
+    const { rows } = layOut(withShop(many), size);
+    const own = rows.filter(({ row }) => row.kind === 'workload');
+    expect(own.map(({ label }) => label.lines.join(''))).toEqual(many);
+    expect(new Set(own.flatMap(({ marks }) => marks.map(({ form }) => form)))).toEqual(
+      new Set(['named']),
+    );
+    expect(new Set(own.flatMap(({ lines }) => lines.map(({ title }) => title)))).toEqual(
+      new Set(['Service']),
+    );
+  });
+
+  it('tells rows with long names apart on a phone', () => {
+    const names = ['photoalbum-front', 'photoalbum-api', 'photoalbum-store'];
+    const { rows } = layOut(withShop(names), sizes.phone);
+    const own = rows.filter(({ row }) => row.namespace === 'default');
+    expect(own.map(({ label, heading }) => heading?.prefix ?? label.lines.join(''))).toEqual([
+      'photoalbum-',
+      'front',
+      'api',
+      'store',
+    ]);
+  });
+
+  it('shows more rows in a larger pane', () => {
+    const visibleIn = (pane: Size) => {
+      const { rows, window } = layOut(withShop(many), pane);
+      return rows.filter((row) => bottom(row) <= bottom(window)).length;
+    };
+
+    expect(visibleIn({ width: 1520, height: 908 })).toBeGreaterThan(1.8 * visibleIn(size));
+  });
+
+  it('magnifies a lone node with one pod', () => {
+    const content = plainContent(machinesOf('default'), rowsOf([pod('hello', 'w3-k8s')], []), {
+      focus: { ...noFocus, only: ['hosts'] },
+    });
+    expect(chooseFit(content, size)).toMatchObject({ zoom: 2, side: 0 });
+  });
+
+  it("doesn't unfold again for a few spare pixels", () => {
+    const [four, three] = [withShop(['a', 'b', 'c', 'd']), withShop(['a', 'b', 'c'])];
+    const current = chooseFit(four, size);
+    expect(current).not.toEqual(chooseFit(three, size));
+    expect(chooseFit(three, size, 1, current)).toBe(current);
+  });
 
   it('keeps a column for an involved worker, among a thousand', () => {
     const content = contentOf(machinesOf('default', 1000), shop, {
       involvedMachines: ['w700-k8s'],
     });
-    const layout = layoutMap(content, size);
-    expect(layout.columns.map(({ id }) => id)).toEqual([
-      'node:w1-k8s',
-      'node:w2-k8s',
-      'node:w700-k8s',
-      'shared',
-    ]);
+    const layout = layOut(content, size);
+    expect(layout.columns.slice(-2).map(({ id }) => id)).toEqual(['node:w700-k8s', 'shared']);
     expect(findDefects(layout)).toEqual([]);
   });
 
-  it('keeps a failing row among thirty, in its order', () => {
-    const content = contentOf(machinesOf('ha'), { ...shop, workloads: 30 });
-    const rows = content.rows.map((row, index) =>
-      index === 1 ? { ...row, pods: [pod('bad', 'w1-k8s', { mark: 'failing' })] } : row,
+  it('keeps the names of failing pods in a full cell, and of a pod with a countdown', () => {
+    const pods = Array.from({ length: 12 }, (_, at) =>
+      pod(`db-${at}`, at === 0 ? 'w2-k8s' : 'w1-k8s', {
+        ...ownedBy('StatefulSet', 'db'),
+        mark: at === 7 ? 'failing' : 'ready',
+      }),
     );
-    const names = layoutMap({ ...content, rows }, size).rows.map(({ row }) =>
-      row.kind === 'more' ? 'more' : row.name,
-    );
-    expect([names[0], names.at(-2), names.at(-1)]).toEqual(['w1xxxxx', 'w29xxxx', 'more']);
-  });
-
-  it("doesn't move a component when a workload is added", () => {
-    const placesWith = (workloads: number) =>
-      layoutMap(contentOf(machinesOf('ha'), { ...shop, workloads }), size).tiles.map(
-        ({ id, x, y }) => [id, x, y],
-      );
-    expect(placesWith(12)).toEqual(placesWith(1));
+    const rows = rowsOf(pods, [object('StatefulSet', 'db')]);
+    const content = plainContent(machinesOf('ha'), rows, { timedPods: new Set(['pod:db-0']) });
+    const marks = layOut(content, sizes.phone).rows.flatMap((row) => row.marks);
+    expect(marks.filter(({ form }) => form === 'named').map(({ name }) => name)).toEqual([
+      'db-7',
+      'db-0',
+    ]);
   });
 });
 
 describe('routes', () => {
-  const layout = layoutMap(contentOf(machinesOf('ha'), shop), sizes['first screen']);
+  const layout = layOut(contentOf(machinesOf('ha'), shop), sizes['first screen']);
   const edgesBetween = (from: string, to: string) => routeBetween(layout, from, to).length;
 
   it('reaches a kubelet through the load balancer, and a scheduler directly', () => {
     expect(edgesBetween('part:m2-k8s/kube-apiserver', 'part:w3-k8s/kubelet')).toBe(2);
     expect(edgesBetween('part:m2-k8s/kube-apiserver', 'part:m2-k8s/kube-scheduler')).toBe(1);
+  });
+
+  it.each([
+    ['egress', 'w1-k8s'],
+    ['ingress', 'w3-k8s'],
+  ] as const)('marks a drop by an %s policy on %s', (direction, machine) => {
+    const [caller, , callee] =
+      layout.rows.find(({ row }) => row.kind === 'workload')?.row.pods ?? [];
+    const failure = { kind: 'dropped', policies: [], direction } as const;
+    const ends = { caller, callerMachine: 'w1-k8s', callee, machine: 'w3-k8s' };
+    const x =
+      routeOfCall(layout, { ...ends, entry: undefined, service: undefined, failure })?.at(-1)?.x ??
+      0;
+    expect(layout.columns.find((each) => each.x < x && x < right(each))?.machines).toEqual([
+      machine,
+    ]);
   });
 
   it('invents no way between components that only talk to the API server', () => {

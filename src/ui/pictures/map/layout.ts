@@ -1,87 +1,70 @@
-// The map's layout: one pure function from records and a size to everything that is drawn.
+// The map's layout: one pure function from records, a focus and a size to everything that is drawn.
 // Columns are machines, and rows are what spans machines. From the top, it has the control plane,
 // a lane where its clients' edges meet, and the nodes with a row for each workload.
-import { showsAgents, showsOnlyHosts } from '#lesson/controls.ts';
-import type { MapDetail } from '#lesson/lesson.ts';
-import type { MachineRecord } from '#scene/history/records.ts';
+import type { MachineRecord, PodRecord } from '#scene/history/records.ts';
+import { controlPlaneId, namespaceId, shows } from '#scene/map/focus.ts';
+import type { Fact } from '#scene/map/layer.ts';
 import { machineElementId } from '#scene/story/story.ts';
 import { jobOf } from '#scene/history/well-known.ts';
 import type { Size } from '../../design/size.ts';
-import { emptyBand, layoutControlPlane, layoutManaged } from './control-plane-layout.ts';
-import { layoutPlainMasters, layoutStrip, standing } from './control-plane-layout.ts';
+import { isSystem } from '../../store/system-pods.ts';
+import type { Fit, MapContent } from './content.ts';
+import { emptyBand, layoutControlPlane, layoutFolded } from './control-plane-layout.ts';
+import { layoutManaged, layoutPlainMasters, standing } from './control-plane-layout.ts';
 import type { ControlPlaneBand } from './control-plane-layout.ts';
 import { bottom, bottomOf, clamp, curve, leftOf, midY, right, rightOf } from './geometry.ts';
-import { rounded, textWidth, topOf, type Point, type Rect } from './geometry.ts';
+import { rounded, topOf, type Point, type Rect } from './geometry.ts';
 import { columnHeights, createColumn, gutterOf, layoutAgents } from './node-layout.ts';
-import { placeColumns, type NodeBand } from './node-layout.ts';
+import { placeColumns, type ColumnPlace, type NodeBand } from './node-layout.ts';
 import { hubId, type Band, type Column, type Edge, type Frame } from './plan.ts';
-import type { MapLayout, Tile } from './plan.ts';
-import { fitRows, placeRows, totalHeight } from './row-layout.ts';
-import type { Row } from './rows.ts';
+import type { MapLayout, Note, Tile } from './plan.ts';
+import { placeRows } from './row-layout.ts';
+import { sectionsOf, type Section } from './sections.ts';
+import { heightOfTexts, wrapFacts } from './wrap.ts';
 
-export interface MapContent {
-  readonly machines: readonly MachineRecord[];
-  readonly rows: readonly Row[];
-  readonly detail: MapDetail;
-  /** The machines that should keep a column of their own, most important first. */
-  readonly involvedMachines: readonly string[];
-  /** The ids of the pods whose rows must stay visible. */
-  readonly involvedPods: ReadonlySet<string>;
-  /** The ids of the pods that have a countdown. */
-  readonly timedPods: ReadonlySet<string>;
-  /** The masters that also get a column, because their pods are shown. */
-  readonly mastersWithPods: ReadonlySet<string>;
-  /** The registries and cloud APIs to show, most important first. */
-  readonly outside: readonly string[];
-  readonly hasVisitors: boolean;
-  readonly isManagedOpen: boolean;
-  /** Shows every row, even if the map then has to scroll. */
-  readonly showsAllRows: boolean;
-}
-
-/** The size for which the map is designed. A larger room magnifies it instead of stretching it. */
-const designed: Size = { width: 880, height: 545 };
-const maxZoom = 1.45;
-const shortHeight = 500;
 const visitorsHeight = 21;
-
-/** `scale` is the user's own magnification, for a projector. */
-export function zoomFor({ width, height }: Size, scale = 1): number {
-  const fitting = Math.min(width / designed.width, height / designed.height);
-  return clamp(Math.floor(fitting * 20) / 20, scale, maxZoom * scale);
-}
-
-function frameOf({ width, height }: Size, rows: readonly Row[]): Frame {
-  const longest = Math.max(0, ...rows.map(({ name }) => textWidth(name)));
-  const usual = width >= 780 ? 150 : clamp(Math.round(width * 0.19), 82, 126);
-  const side = clamp(longest + 48, usual, Math.max(usual, Math.round(width * 0.22)));
-  return { width, side, gap: width < 700 ? 6 : 14, isShort: height < shortHeight };
-}
+/** Empty nodes still show that they have room for pods, and the first few rows don't stretch them. */
+export const emptyRowsHeight = { least: 84, usual: 190 };
+/** If the rows would get less than this, the whole map scrolls too. */
+const minWindowHeight = 56;
+const addWorkerWidth = 24;
 
 const withRole = ({ machines }: MapContent, role: MachineRecord['role']) =>
   machines
     .filter((machine) => machine.role === role)
     .sort((a, b) => a.zone.localeCompare(b.zone) || a.slot - b.slot);
 
-function layoutTop(content: MapContent, frame: Frame): ControlPlaneBand {
+function layoutTop(content: MapContent, frame: Frame, { controlPlane }: Fit): ControlPlaneBand {
+  const { focus } = content;
   const [masters, etcdMachines] = [withRole(content, 'master'), withRole(content, 'etcd')];
   const [first] = masters;
-  if (first === undefined || showsOnlyHosts(content.detail)) return emptyBand;
-  if (content.detail === 'machines') return layoutPlainMasters(masters, frame);
-  if (first.provider !== undefined && !content.isManagedOpen) return layoutManaged(masters, frame);
+  if (first === undefined || !shows(focus, 'masters')) return emptyBand;
+  if (!shows(focus, 'control-plane')) return layoutPlainMasters(masters, frame);
+  if (first.provider !== undefined && !focus.subject.includes(controlPlaneId))
+    return layoutManaged(masters, frame);
 
-  const isStrip = frame.isShort && masters.length === 1 && etcdMachines.length === 0;
-  return isStrip ? layoutStrip(first, frame) : layoutControlPlane(masters, etcdMachines, frame);
+  const folded = controlPlane === 'folded' ? layoutFolded(masters, etcdMachines, frame) : undefined;
+  return folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane);
 }
 
-function nodesOf(content: MapContent): readonly MachineRecord[] {
+/** A master gets a column too if it runs a pod that is drawn in a row. */
+function nodesOf(content: MapContent, sections: readonly Section[]): readonly MachineRecord[] {
+  const { focus } = content;
+  const matters = ({ namespace, mark }: PodRecord) =>
+    !isSystem({ namespace }) ||
+    mark === 'failing' ||
+    focus.subject.includes(namespaceId(namespace));
+  const pods = sections
+    .flatMap(({ rows, foldedRows }) => [...rows, ...foldedRows])
+    .flatMap((row) => row.pods);
+  const hosts = new Set(pods.filter(matters).map(({ node }) => node));
+
   const workers = withRole(content, 'worker');
   const masters = withRole(content, 'master').filter(
-    ({ name }) => workers.length === 0 || content.mastersWithPods.has(name),
+    ({ name }) => workers.length === 0 || hosts.has(name),
   );
-  if (!showsOnlyHosts(content.detail)) return [...masters, ...workers];
+  if (shows(focus, 'workers')) return [...masters, ...workers];
 
-  const hosts = new Set(content.rows.flatMap(({ pods }) => pods.map(({ node }) => node)));
   const busy = workers.filter(({ name }) => hosts.has(name));
   return busy.length > 0 ? busy : [...workers, ...masters].slice(0, 1);
 }
@@ -118,7 +101,7 @@ function layoutLane(
   nodes: NodeBand,
   nodesY: number,
 ): Band {
-  const h = frame.isShort ? 22 : 28;
+  const h = nodesY - top.height < 50 ? 22 : 28;
   const y = (top.height + nodesY - h) / 2 - 1;
   const center = (frame.side + frame.width) / 2;
 
@@ -162,34 +145,102 @@ function merge<Part extends Band>(bands: readonly Part[]): Band {
   };
 }
 
-function laneHeight({ height, exits }: ControlPlaneBand, { isShort }: Frame): number {
+function laneHeight({ height, exits }: ControlPlaneBand, { controlPlane }: Fit): number {
   if (exits.length === 0) return height === 0 ? 16 : 22;
-  if (!isShort) return 58;
-  return exits.length > 1 ? 48 : 40;
+  if (controlPlane === 'roomy') return 52;
+  return exits.length > 1 ? 46 : 40;
 }
 
-/** The layout is as wide as `room`. It is taller only if even its densest form doesn't fit. */
-export function layoutMap(content: MapContent, room: Size): MapLayout {
-  const frame = frameOf(room, content.rows);
-  const hasComponents = showsAgents(content.detail);
-  const top = layoutTop(content, frame);
+/** What the layer says about each node, after its legend at the left. The caller sets their y. */
+function nodeNotesOf(
+  places: readonly ColumnPlace[],
+  side: number,
+  content: MapContent,
+): readonly Note[] {
+  const { details, say } = content;
+  const noteOf = (id: string, facts: readonly Fact[], x: number, w: number): Note => {
+    const texts = wrapFacts(facts, w, say);
+    return { id, look: 'label', texts, x, y: 0, w, h: heightOfTexts(texts) };
+  };
 
-  const nodesY = top.height + laneHeight(top, frame);
-  const places = placeColumns(nodesOf(content), content.involvedMachines, frame);
-  const heights = columnHeights(places, frame, hasComponents);
+  const notes = places
+    .filter(({ kind }) => kind === 'node')
+    .map(({ machines: [name], x, w }) => noteOf(name, details?.nodes[name] ?? [], x + 8, w - 16))
+    .filter(({ h }) => h > 0);
+  const legend = details?.legend;
+  const hasLegend = legend !== undefined && notes.length > 0 && side > 0;
+  return hasLegend ? [noteOf('legend', [{ text: legend }], 0, side - 8), ...notes] : notes;
+}
 
+function placeButtons(
+  content: MapContent,
+  frame: Frame,
+  top: ControlPlaneBand,
+  columns: readonly Column[],
+) {
+  const { focus, canAddWorker } = content;
+  const [box, column, last] = [top.boxes[0], columns[0], columns.at(-1)];
+  const w = frame.side - 6;
+  const isWhole = focus.only === undefined && column !== undefined;
+  const hasRoom = box !== undefined && box.x >= frame.side - 1 && shows(focus, 'control-plane');
+  const h = Math.min(44, (top.headings[0]?.y ?? Infinity) - (box?.y ?? 0));
+
+  return {
+    controlPlane: hasRoom ? { x: 0, y: box.y, w, h } : undefined,
+    layer: isWhole ? { x: 0, y: column.y, w: Math.min(w - 2, 140), h: 26 } : undefined,
+    system: isWhole && column.hasWell ? { x: 0, y: column.well.y + 1, w, h: 19 } : undefined,
+    addWorker:
+      canAddWorker && last
+        ? { x: right(last) + 4, y: last.y, w: addWorkerWidth, h: 32 }
+        : undefined,
+  };
+}
+
+/** The layout is as wide as `room`. It is taller only if the rows would get next to no space. */
+export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout {
+  const { side } = fit;
+  // A phone needs the width for its columns, and has this in each machine's menu.
+  const canAddWorker = content.canAddWorker && room.width >= 520;
+  const width = room.width - (canAddWorker ? addWorkerWidth + 4 : 0);
+  const isCrowded = width < 700 || withRole(content, 'worker').length > 6;
+  const frame = { width, side, gap: isCrowded ? 6 : 14 };
+  const top = layoutTop(content, frame, fit);
+  const nodesY = top.height + laneHeight(top, fit);
+
+  const sections = sectionsOf(content, fit);
+  const places = placeColumns(nodesOf(content, sections), content.involvedMachines, frame);
+  const notes = nodeNotesOf(places, side, content);
+  const form = shows(content.focus, 'agents') ? fit.agents : undefined;
+  // The shared column has its machines' squares where the others have their agents.
+  const squaresHeight = form === undefined && places.at(-1)?.kind === 'shared' ? 24 : 0;
+  const notesHeight = Math.max(squaresHeight, ...notes.map(({ h }) => h + 4));
+  const heights = columnHeights(places[0]?.w ?? 0, form, notesHeight);
+
+  // The rows only need the columns' x ranges, and then decide their height.
   const rowsY = nodesY + heights.toRows;
+  const columnsOf = (h: number) => places.map((place) => createColumn(place, nodesY, h, heights));
+  const ranges = columnsOf(0);
+  const rows = placeRows(sections, rowsY, {
+    content,
+    side,
+    columns: ranges,
+    columnOf: new Map(ranges.flatMap((column) => column.machines.map((name) => [name, column]))),
+    poweredOff: new Set(content.machines.filter(({ on }) => !on).map(({ name }) => name)),
+  });
+
+  const rowsHeight = bottom(rows.at(-1) ?? { y: rowsY, h: 0 }) - rowsY;
   const footHeight = 6 + (content.hasVisitors ? visitorsHeight : 2);
-  const rowsRoom = content.showsAllRows ? Infinity : room.height - rowsY - footHeight;
-  const { rows, density } = fitRows(content.rows, rowsRoom, content.involvedPods);
+  const rowsRoom = Math.max(minWindowHeight, room.height - rowsY - footHeight);
+  const emptyHeight = emptyRowsHeight[content.focus.only === undefined ? 'usual' : 'least'];
+  const window = {
+    x: 0,
+    y: rowsY,
+    w: room.width,
+    h: clamp(rowsHeight, Math.min(emptyHeight, rowsRoom), rowsRoom),
+  };
+  const columns = columnsOf(heights.toRows + window.h + 6);
 
-  // Empty nodes still show that they have room for pods.
-  const rowsHeight = Math.max(totalHeight(rows, density), clamp(rowsRoom, 17, 84));
-  const columns = places.map((place) =>
-    createColumn(place, nodesY, heights.toRows + rowsHeight + 6, heights),
-  );
-
-  const agents = hasComponents ? columns.map((column) => layoutAgents(column, heights)) : [];
+  const agents = form === undefined ? [] : columns.map((column) => layoutAgents(column, heights));
   const nodes = {
     ...merge(agents),
     boxes: columns,
@@ -199,23 +250,18 @@ export function layoutMap(content: MapContent, room: Size): MapLayout {
   const registries = lane.tiles.filter(({ machine }) => content.outside.includes(machine));
   const pulls = registries.flatMap((registry) => pullEdges(registry, nodes, columns));
 
-  const { side } = frame;
-  const poweredOff = new Set(content.machines.filter(({ on }) => !on).map(({ name }) => name));
-  const context = { columns, side, density, poweredOff, timed: content.timedPods };
-  const nodesBottom = rowsY + rowsHeight + 6;
-
   return {
     ...merge([top, nodes, lane, { ...emptyBand, edges: pulls }]),
     width: room.width,
-    height: rowsY + rowsHeight + footHeight,
-    side,
+    height: bottom(window) + footHeight,
+    fit,
     headings: top.headings,
     columns,
-    systemLabel:
-      content.detail === 'programs'
-        ? { x: 0, y: nodesY + heights.toWell + 1, w: side - 6, h: 19 }
-        : undefined,
-    rows: placeRows(rows, rowsY, context),
-    visitorsY: content.hasVisitors ? nodesBottom + 11 : undefined,
+    nodeNotes: notes.map((note) => ({ ...note, y: nodesY + heights.toNotes })),
+    buttons: placeButtons({ ...content, canAddWorker }, frame, top, columns),
+    rows,
+    window,
+    rowsHeight,
+    visitorsY: content.hasVisitors ? bottom(window) + 17 : undefined,
   };
 }

@@ -1,15 +1,16 @@
 // Places the nodes as columns, each with its agents above the runtime that holds its pods.
 import type { MachineRecord } from '#scene/history/records.ts';
-import { standing, tileIn } from './control-plane-layout.ts';
+import type { Form } from './content.ts';
+import { standing, tileIn, tilesAlong } from './control-plane-layout.ts';
 import { bottomOf, clamp, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line } from './geometry.ts';
 import { spread, type Band, type Column, type Frame, type Tile } from './plan.ts';
 
-const maxColumns = 8;
+const maxColumns = 16;
 const minColumnWidth = 72;
 const maxColumnWidth = 340;
 /** In a narrower column, the two agents are stacked. */
-const sideBySideWidth = 176;
+const sideBySideWidth = 150;
 /** With more machines than this, the shared column takes most of the width. */
 const crowd = 60;
 
@@ -54,30 +55,41 @@ export function placeColumns(
   ];
 }
 
-/** The heights in a column, above its first row of pods. */
-export function columnHeights(places: readonly ColumnPlace[], frame: Frame, hasAgents: boolean) {
-  const isStacked = (places[0]?.w ?? 0) < sideBySideWidth;
-  const header = frame.isShort ? 26 : 30;
-  const agent = frame.isShort || isStacked ? 23 : 30;
-  const agents = isStacked ? 2 * agent + 4 + 7 : agent + (frame.isShort ? 9 : 16);
-  const wellHeader = frame.isShort || isStacked ? 22 : 24;
+/**
+ * The heights in a column, above its first row of pods. Without a `form` it has no agents.
+ * `notesHeight` is for what the layer says about the node.
+ */
+export function columnHeights(width: number, form: Form | undefined, notesHeight: number) {
+  const isStacked = width < sideBySideWidth && form !== 'folded';
+  const header = form === 'roomy' ? 30 : 26;
+  const agent = form === 'roomy' && !isStacked ? 30 : 23;
+  const sideBySide = agent + (form === 'folded' ? 4 : 9);
+  const agents = isStacked ? 2 * agent + 4 + 7 : sideBySide;
+  const hasWell = form !== 'folded';
 
-  const toWell = header + (hasAgents ? agents : 0);
-  return { isStacked, header, agent, toWell, toRows: toWell + (hasAgents ? wellHeader : 8) };
+  const toNotes = header + (form === undefined ? 0 : agents);
+  const toWell = toNotes + notesHeight;
+  const wellHeader = form === undefined ? 8 : 22;
+  const toRows = toWell + (hasWell ? wellHeader : 2);
+  return {
+    isStacked,
+    header,
+    agent,
+    hasAgents: form !== undefined,
+    hasWell,
+    toNotes,
+    toWell,
+    toRows,
+  };
 }
 
 type Heights = ReturnType<typeof columnHeights>;
 
 export function createColumn(place: ColumnPlace, y: number, h: number, heights: Heights): Column {
-  const inset = place.w > 120 ? 8 : 4;
-  const well = {
-    x: place.x + inset,
-    y: y + heights.toWell,
-    w: place.w - 2 * inset,
-    h: h - heights.toWell - inset,
-  };
-
-  return { ...place, y, h, headerHeight: heights.header, well };
+  const { header, toWell, hasAgents, hasWell } = heights;
+  const inset = place.w > 180 && hasWell ? 8 : 4;
+  const well = { x: place.x + inset, y: y + toWell, w: place.w - 2 * inset, h: h - toWell - inset };
+  return { ...place, y, h, headerHeight: header, well, hasAgents, hasWell };
 }
 
 export interface NodeBand extends Band {
@@ -90,18 +102,28 @@ function runtimeOf(column: Column): Tile {
   return tileIn(column, 'containerd', { x: x + 2, y: y + 2, w: Math.min(76, w - 4), h: 18 });
 }
 
-function sideBySideAgents(column: Column, { header, agent: h }: Heights): NodeBand {
+function sideBySideAgents(column: Column, heights: Heights): NodeBand {
+  const { header, agent: h, toNotes, toWell } = heights;
   const { well } = column;
-  const [y, w] = [column.y + header, (well.w - 14) / 2];
+  const [y, w] = [column.y + header, (well.w - 12) / 2];
   const kubelet = tileIn(column, 'kubelet', { x: well.x, y, w, h });
   const proxy = tileIn(column, 'kube-proxy', { x: right(well) - w, y, w, h });
   const runtime = runtimeOf(column);
   const fork = { x: midX(column), y: midY(kubelet) };
 
+  const straight = [bottomOf(kubelet), { x: midX(kubelet), y: well.y }];
+  const x = column.x + 3;
+  const aroundNotes = [
+    leftOf(kubelet),
+    { x, y: midY(kubelet) },
+    { x, y: midY(runtime) },
+    leftOf(runtime),
+  ];
+
   return {
     boxes: [column],
     tiles: [kubelet, proxy, runtime],
-    edges: [standing(kubelet, runtime, [bottomOf(kubelet), { x: midX(kubelet), y: well.y }])],
+    edges: [standing(kubelet, runtime, toWell > toNotes ? rounded(aroundNotes) : straight)],
     entrances: [
       { tile: kubelet, line: rounded([topOf(column), fork, rightOf(kubelet)]) },
       { tile: proxy, line: rounded([topOf(column), fork, leftOf(proxy)]) },
@@ -142,7 +164,27 @@ function stackedAgents(column: Column, { header, agent: h }: Heights): NodeBand 
   };
 }
 
+/** The kubelet is in the middle, where the column's edge comes in. */
+function foldedAgents(column: Column, { header, agent: h }: Heights): NodeBand {
+  const area = { x: column.x + 5, y: column.y + header, w: column.w - 10, h };
+  const shares = { 'kube-proxy': 1, kubelet: column.w > 140 ? 1.4 : 1, containerd: 1 };
+  const [proxy, kubelet, runtime] = tilesAlong(column, area, shares) as [Tile, Tile, Tile];
+  const y = area.y - 3;
+  const toProxy = [topOf(column), { x: midX(column), y }, { x: midX(proxy), y }, topOf(proxy)];
+
+  return {
+    boxes: [column],
+    tiles: [kubelet, proxy, runtime],
+    edges: [standing(kubelet, runtime, [rightOf(kubelet), leftOf(runtime)])],
+    entrances: [
+      { tile: kubelet, line: [topOf(column), topOf(kubelet)] },
+      { tile: proxy, line: rounded(toProxy, 3) },
+    ],
+  };
+}
+
 export function layoutAgents(column: Column, heights: Heights): NodeBand {
+  if (column.kind === 'node' && !heights.hasWell) return foldedAgents(column, heights);
   if (column.kind === 'node')
     return (heights.isStacked ? stackedAgents : sideBySideAgents)(column, heights);
 

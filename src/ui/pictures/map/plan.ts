@@ -1,7 +1,9 @@
 // What the map's layout is made of. `layout.ts` computes it, and the components only draw it.
 import type { PodRecord } from '#scene/history/records.ts';
+import type { Fact } from '#scene/map/layer.ts';
 import type { ElementId } from '#scene/story/story.ts';
 import type { Size } from '../../design/size.ts';
+import type { Fit } from './content.ts';
 import type { Line, Rect } from './geometry.ts';
 import type { Row, ServiceLine } from './rows.ts';
 
@@ -19,14 +21,17 @@ export interface Box extends Rect {
   readonly machines: readonly [string, ...string[]];
   /** The height of the name and the power button. */
   readonly headerHeight: number;
-  /** Its components reach up into the header, which then has no room for a status. */
-  readonly isStrip?: boolean;
+  /** A master that is drawn without its components. */
+  readonly isPlain?: boolean;
 }
 
 /** A `node` or `shared` box. */
 export interface Column extends Box {
   /** The runtime, which holds the pods. */
   readonly well: Rect;
+  readonly hasAgents: boolean;
+  /** Whether the runtime is drawn as the box around its pods. Otherwise it's only a mark. */
+  readonly hasWell: boolean;
 }
 
 /** A component in a box, or a machine outside the cluster, which has no box. */
@@ -57,33 +62,72 @@ export interface Heading extends Rect {
   readonly row: 'etcd' | 'api' | 'loops';
 }
 
+/** A fact in the page's language, broken into lines. */
+export interface Text extends Omit<Fact, 'text'> {
+  readonly whole: string;
+  readonly lines: readonly string[];
+  /** A pod's status, as kubectl prints it. */
+  readonly isStatus?: boolean;
+}
+
+/** Some texts on their own: a `label` at the left, a `service`'s facts, a `box` in a column, or one `line`. */
+export interface Note extends Rect {
+  readonly id: string;
+  readonly look: 'label' | 'service' | 'box' | 'line';
+  readonly texts: readonly Text[];
+}
+
 /** One pod, or a `group` of pods that have no room to be drawn singly. */
 export interface PodMark extends Rect {
   readonly id: string;
-  readonly form: 'named' | 'plain' | 'group';
+  readonly form: 'card' | 'named' | 'plain' | 'group';
   readonly pods: readonly [PodRecord, ...PodRecord[]];
   readonly row: Row;
+  /** As much of the name as fits. */
+  readonly name: string;
+  /** What a card says below the name. */
+  readonly texts: readonly Text[];
+  /** A card holds its own countdown. */
+  readonly timer?: { readonly isBelow: boolean; readonly hasWords: boolean } | undefined;
+}
+
+/** The place for a countdown, with the pods that it is about. */
+export interface Timer extends Rect {
+  readonly pods: readonly PodRecord[];
 }
 
 export interface PlacedLine extends ServiceLine {
   readonly y: number;
-  /** The Service's own mark in the row's label. */
+  /** The Service's own mark in the row's label, and what it says. */
   readonly handle: Rect;
+  readonly title: string;
   /** The visible parts, as pairs of x coordinates. The line passes behind a machine that is off. */
   readonly spans: readonly (readonly [number, number])[];
-  /** The marks that hold its ready endpoints. */
-  readonly stubs: readonly PodMark[];
+  /** The marks that hold its ready endpoints, each with the way to it from the line. */
+  readonly stubs: readonly { readonly mark: PodMark; readonly line: Line }[];
   /** The y of the same Service's line in the row above, if there is one. */
   readonly joinsY: number | undefined;
 }
 
+export interface Label extends Rect {
+  readonly lines: readonly string[];
+  readonly hasCount: boolean;
+  readonly isCountBelow: boolean;
+}
+
 export interface PlacedRow {
   readonly row: Row;
-  readonly label: Rect;
+  readonly y: number;
+  readonly h: number;
+  readonly label: Label;
   readonly marks: readonly PodMark[];
   readonly lines: readonly PlacedLine[];
-  /** The places for countdowns, each with the pods that it is about. */
-  readonly timers: readonly (Rect & { readonly pods: readonly PodRecord[] })[];
+  readonly timers: readonly Timer[];
+  readonly notes: readonly Note[];
+  /** The outline of an open row. */
+  readonly frame?: Rect & { readonly headerHeight: number };
+  /** For a namespace. Its rows leave out `prefix`. */
+  readonly heading?: { readonly isFolded: boolean; readonly prefix: string };
 }
 
 /** What one band of the map adds to it. */
@@ -94,13 +138,20 @@ export interface Band {
 }
 
 export interface MapLayout extends Size, Band {
-  /** The width of the labels at the left. */
-  readonly side: number;
+  readonly fit: Fit;
   readonly headings: readonly Heading[];
   readonly columns: readonly Column[];
-  /** The label of the system pods' line. */
-  readonly systemLabel: Rect | undefined;
+  /** What the layer says about each node. */
+  readonly nodeNotes: readonly Note[];
+  /** The places of the map's own buttons. Each is undefined if it's left out. */
+  readonly buttons: Readonly<
+    Record<'controlPlane' | 'layer' | 'system' | 'addWorker', Rect | undefined>
+  >;
+  /** Placed as if they were scrolled to the top. */
   readonly rows: readonly PlacedRow[];
+  /** Where the rows are visible. They scroll if `rowsHeight` is more than its height. */
+  readonly window: Rect;
+  readonly rowsHeight: number;
   /** The y of the visitors' line, if there is one. */
   readonly visitorsY: number | undefined;
 }
@@ -118,6 +169,4 @@ export interface Frame {
   readonly side: number;
   /** The space between two columns. */
   readonly gap: number;
-  /** A lesson or an embed has little height. */
-  readonly isShort: boolean;
 }

@@ -3,7 +3,8 @@
 import type { Call } from '#scene/causes/call.ts';
 import type { PodRecord } from '#scene/history/records.ts';
 import type { ElementId } from '#scene/story/story.ts';
-import { bottom, midX, midY, overlap, partOf, right, rightOf, rounded } from './geometry.ts';
+import { bottom, bottomOf, clamp, midX, midY, overlap, partOf, right } from './geometry.ts';
+import { rightOf, rounded } from './geometry.ts';
 import type { Line, Point, Rect } from './geometry.ts';
 import { gutterOf } from './node-layout.ts';
 import { hubId, type Column, type MapLayout, type PodMark, type Tile } from './plan.ts';
@@ -88,7 +89,7 @@ function crossingY(layout: MapLayout, call: CallEnds, target: PodMark | undefine
     .filter(({ services }) =>
       services.some((each) => `${each.namespace}/${each.name}` === call.service),
     );
-  const line = lines.find(({ stubs }) => target && stubs.includes(target)) ?? lines[0];
+  const line = lines.find(({ stubs }) => stubs.some(({ mark }) => mark === target)) ?? lines[0];
   if (line !== undefined) return line.y;
   if (target !== undefined) return bottom(target) + 3;
 
@@ -97,8 +98,7 @@ function crossingY(layout: MapLayout, call: CallEnds, target: PodMark | undefine
   return column && call.service?.startsWith('kube-system/') ? column.well.y + 21 : undefined;
 }
 
-/** The line of a call, up to where it stopped. Undefined if its ends aren't on the map. */
-export function routeOfCall(layout: MapLayout, call: CallEnds): Line | undefined {
+function routeOverRows(layout: MapLayout, call: CallEnds): Line | undefined {
   const start = departure(layout, call);
   const turn = start?.at(-1);
   if (start === undefined || turn === undefined) return undefined;
@@ -124,16 +124,40 @@ export function routeOfCall(layout: MapLayout, call: CallEnds): Line | undefined
 
   if (target === undefined) return failure && rounded([...joined, { x: midX(column), y }], 5);
 
-  const stub = [{ x: midX(target), y }];
-  if (failure === undefined) stub.push({ x: midX(target), y: bottom(target) });
-  return rounded([...joined, ...stub], 5);
+  const { line: stub = [{ x: midX(target), y }, bottomOf(target)] } =
+    layout.rows
+      .flatMap(({ lines }) => lines.filter((line) => line.y === y))
+      .flatMap(({ stubs }) => stubs)
+      .find(({ mark }) => mark === target) ?? {};
+
+  return rounded([...joined, ...(failure === undefined ? stub : stub.slice(0, 1))], 5);
+}
+
+/**
+ * The line of a call, up to where it stopped, while the rows are scrolled by `scrollY`. It runs along
+ * the edge of their window where it would leave it. Undefined if its ends aren't on the map.
+ */
+export function routeOfCall(layout: MapLayout, call: CallEnds, scrollY = 0): Line | undefined {
+  const { window, rowsHeight, visitorsY } = layout;
+  if (rowsHeight <= window.h) return routeOverRows(layout, call);
+
+  // Visitors come from below the last row, however far down that is.
+  const hidden = rowsHeight - window.h;
+  const end = window.y + rowsHeight;
+  const unrolled = { ...layout, visitorsY: (visitorsY ?? bottom(window) + 8) + hidden };
+  return routeOverRows(unrolled, call)?.map(({ x, y }) => {
+    if (y < window.y) return { x, y };
+    return { x, y: y > end ? y - hidden : clamp(y - scrollY, window.y, bottom(window)) };
+  });
 }
 
 /** The middle of a label of this size: on or beside the line, where it covers the least. */
 export function labelSpot(layout: MapLayout, line: Line, w: number, h: number): Point {
   const headers = layout.boxes.map((box) => ({ ...box, h: box.headerHeight - 6, y: box.y + 4 }));
   const obstacles: readonly Rect[] = [
-    ...layout.tiles.map((tile) => ({ ...tile, y: tile.y + 4, h: tile.h - 8 })),
+    // Covering a component's name costs more than covering anything else.
+    ...layout.tiles.flatMap((tile) => [tile, { ...tile, y: tile.y + 4, h: tile.h - 8 }]),
+    ...layout.nodeNotes,
     ...headers,
     ...layout.headings,
     ...layout.rows.flatMap(({ label, marks }) => [label, ...marks]),
@@ -145,6 +169,8 @@ export function labelSpot(layout: MapLayout, line: Line, w: number, h: number): 
     [0, -h],
     [0, h],
     [0, h + 10],
+    [0, 2 * h + 4],
+    [0, -2 * h - 4],
   ] as const;
 
   const spots = offsets.flatMap(([dx, dy]) =>

@@ -1,129 +1,81 @@
-// Places the workload rows across the columns: labels, pods, Service lines and countdowns.
+// Places the rows across the columns: headings, labels, pods, Service lines and countdowns.
 import type { PodRecord } from '#scene/history/records.ts';
-import { shortPod } from '#scene/history/names.ts';
-import { isSystemNamespace } from '#scene/view/application.ts';
-import { clamp, midX, right, textWidth, type Rect } from './geometry.ts';
-import type { Column, PlacedLine, PlacedRow, PodMark } from './plan.ts';
-import { createRow, isFailing, type Row, type ServiceLine } from './rows.ts';
-
-/** Heights: a pod, a row without a Service, and what each Service line adds to it. */
-const densities = [
-  { pod: 24, row: 28, line: 14, hasPills: true },
-  { pod: 20, row: 23, line: 8, hasPills: false },
-  { pod: 14, row: 17, line: 5, hasPills: false },
-] as const;
-export type Density = (typeof densities)[number];
-
-/** Even a very short map shows this many rows, and scrolls if it must. */
-const minRows = 2;
-const podGap = 4;
-/** The narrowest pod that shows the five random letters of its name, and the narrowest of all. */
-const minNamedWidth = 52;
-const minPodWidth = 5;
-const pillSize = { w: 64, h: 17 };
-
-function heightOf({ lines, kind }: Row, { row, line, hasPills }: Density): number {
-  // The reserved row leaves room for the app's Service too, so that nothing moves when it comes.
-  const count = kind === 'reserved' ? 1 : lines.length;
-  return row + count * line + (hasPills ? Math.max(0, count - 1) * 5 : 0);
-}
-
-export const totalHeight = (rows: readonly Row[], density: Density): number =>
-  rows.reduce((sum, row) => sum + heightOf(row, density), 0);
-
-function urgencyOf(row: Row, involved: ReadonlySet<string>): number {
-  if (row.pods.some(({ id }) => involved.has(id))) return 3;
-  if (isFailing(row)) return 2;
-  if (row.desired !== undefined && row.ready !== row.desired) return 1;
-
-  // Add-ons, and CronJobs between their runs, make way for the user's running application.
-  return isSystemNamespace(row.namespace) || row.pods.length === 0 ? -1 : 0;
-}
-
-/**
- * Chooses the roomiest density at which the rows fit. If none does, the most urgent and then the
- * newest rows stay, and the rest become one. `involved` holds the ids of pods that must be visible.
- */
-export function fitRows(rows: readonly Row[], height: number, involved: ReadonlySet<string>) {
-  const density = densities.find((each) => totalHeight(rows, each) <= height);
-  if (density !== undefined) return { rows, density };
-
-  const thin = densities[2];
-  const ranked = rows.toReversed().sort((a, b) => urgencyOf(b, involved) - urgencyOf(a, involved));
-  let count = Math.min(minRows, ranked.length);
-  while (
-    count < ranked.length &&
-    totalHeight(ranked.slice(0, count + 1), thin) + thin.row <= height
-  )
-    count++;
-
-  const hidden = ranked.slice(count);
-  if (hidden.length <= 1) return { rows, density: thin };
-
-  const pods = hidden.flatMap((row) => row.pods);
-  const desired = hidden.reduce((sum, row) => sum + (row.desired ?? row.ready), 0);
-  const more = createRow('more', 'more', { name: String(hidden.length), pods, desired });
-  return { rows: [...rows.filter((row) => !hidden.includes(row)), more], density: thin };
-}
-
-/** Lays out pods side by side in `area`, with less detail the more there are. */
-function placePods(row: Row, pods: readonly PodRecord[], area: Rect, key: string): PodMark[] {
-  const [first, ...others] = pods;
-  if (first === undefined) return [];
-
-  const roomOf = (gap: number) => (area.w + gap) / pods.length - gap;
-  if (roomOf(1) < minPodWidth) {
-    const w = Math.min(area.w, 120);
-    return [{ ...area, w, id: `${row.id}/${key}`, form: 'group', pods: [first, ...others], row }];
-  }
-
-  const isNamed = area.h >= 20 && roomOf(podGap) >= minNamedWidth;
-  const gap = roomOf(podGap) >= 12 ? podGap : 1;
-  const longest = Math.max(...pods.map(({ name }) => textWidth(shortPod(name))));
-  const wanted = isNamed ? clamp(longest + 34, 72, 200) : Math.round(area.h * 1.15);
-  const w = Math.min(wanted, roomOf(gap));
-  return pods.map((pod, index) => ({
-    ...area,
-    x: area.x + index * (w + gap),
-    w,
-    id: pod.id,
-    form: isNamed ? 'named' : 'plain',
-    pods: [pod],
-    row,
-  }));
-}
+import { quote, type Fact } from '#scene/map/layer.ts';
+import { append } from '#scene/view/catalog.ts';
+import {
+  bottomOfAll,
+  omitsContainers,
+  placeCards,
+  placeClosedCell,
+  placeSquares,
+  podHeight,
+} from './cell-layout.ts';
+import type { Area } from './cell-layout.ts';
+import type { MapContent } from './content.ts';
+import { bottom, bottomOf, clamp, midX, right, type Line, type Rect } from './geometry.ts';
+import type { Column, Note, PlacedLine, PlacedRow, PodMark } from './plan.ts';
+import { canOpen, type Row, type ServiceLine } from './rows.ts';
+import type { Section } from './sections.ts';
+import { headings, notes } from './texts.ts';
+import { tiersOf, type Tier } from './tiers.ts';
+import { heightOfTexts, lineHeight, measure, wrap, wrapFacts } from './wrap.ts';
 
 export interface RowContext {
+  readonly content: MapContent;
   readonly columns: readonly Column[];
+  /** The column of each machine. */
+  readonly columnOf: ReadonlyMap<string, Column>;
   readonly side: number;
-  readonly density: Density;
   readonly poweredOff: ReadonlySet<string>;
-  /** The ids of the pods that have a countdown. */
-  readonly timed: ReadonlySet<string>;
 }
 
-/** One column's part of a row. A countdown takes its right end, if the pods can spare that. */
-function placeCell(row: Row, column: Column, y: number, { density, timed }: RowContext) {
-  const machines = new Set(column.machines);
-  const pods = row.pods.filter(({ node }) => machines.has(node));
-  const inset = column.w > 120 ? 8 : 4;
-  const area = { x: column.well.x + inset, y, w: column.well.w - inset - 12, h: density.pod };
+const headingHeight = 18;
+const foldedHeight = 26;
+const headerHeight = 34;
+const labelHeight = 20;
+const squareHeight = 16;
+const pill = { minWidth: 58, h: 16 };
+const tierGap = 6;
+/** A closed row with one Service. The reserved row leaves this much room, and some for a heading. */
+export const usualRowHeight = 38;
+/** The least that opening a row adds to it, with room for a second revision. */
+export const openingHeight = 100;
 
-  const waiting = pods.filter(({ id }) => timed.has(id));
-  if (waiting.length === 0 || area.w < 58)
-    return { marks: placePods(row, pods, area, column.id), timers: [] };
+/** A wide label starts with a chevron. */
+export const indentOf = (side: number): number => (side >= 112 ? 12 : 4);
 
-  // What will happen matters more than the pod's name, which the row's label nearly gives.
-  const w = area.w >= 128 ? 104 : 40;
-  const marks = placePods(row, pods, { ...area, w: area.w - w - 3 }, column.id);
-  const x = right(marks.at(-1) as PodMark) + 3;
-  return { marks, timers: [{ x, y, w, h: density.pod, pods: waiting }] };
+/** The last few pixels of the runtime are left for stubs and passing calls. */
+function areaOf({ well, w }: Column, y: number): Area {
+  const inset = w > 180 ? 7 : 3;
+  return { x: well.x + inset, y, w: well.w - inset - 9 };
 }
+
+function byColumn(pods: readonly PodRecord[], { columnOf }: RowContext) {
+  const groups = new Map<string, PodRecord[]>();
+  for (const pod of pods) append(groups, columnOf.get(pod.node)?.id ?? '', pod);
+  return (column?: Column): readonly PodRecord[] => groups.get(column?.id ?? '') ?? [];
+}
+
+function noteOf(
+  id: string,
+  facts: readonly Fact[],
+  area: Area,
+  look: Note['look'],
+  { content }: RowContext,
+): readonly Note[] {
+  const padding = look === 'box' ? 6 : 0;
+  const texts = wrapFacts(facts, area.w - 2 * padding, content.say);
+  return texts.length === 0
+    ? []
+    : [{ ...area, id, look, texts, h: heightOfTexts(texts) + padding }];
+}
+
+// ------------------------------------------------------------ Services
 
 /** Splits the range around the machines that are off. */
 function visibleSpans(from: number, stubs: readonly number[], context: RowContext) {
   const { columns, poweredOff, side } = context;
-  const to = Math.max(side - 4, ...stubs);
+  const to = Math.max(side + 4, ...stubs);
   const spans: [number, number][] = [];
   let start = from;
   for (const column of columns) {
@@ -137,61 +89,380 @@ function visibleSpans(from: number, stubs: readonly number[], context: RowContex
   return start < to ? [...spans, [start, to] as const] : spans;
 }
 
-function placeLine(
-  line: ServiceLine,
-  y: number,
-  marks: readonly PodMark[],
-  above: PlacedRow | undefined,
-  context: RowContext,
-): PlacedLine {
-  const { side, density } = context;
-  const hasPill = density.hasPills && side >= 112;
-  const width = clamp(
-    textWidth(line.services[0].name) + 16,
-    pillSize.w,
-    Math.max(pillSize.w, side - 72),
-  );
-  const handle = hasPill
-    ? { x: 0, y: y - pillSize.h / 2, w: width, h: pillSize.h }
-    : { x: side - 12, y: y - 4, w: 8, h: 8 };
+/** From the line up to the pod. It goes around whatever is below the pod. */
+function stubOf(mark: PodMark, y: number, others: readonly Rect[]): Line {
+  const x = midX(mark);
+  const isCovered = others.some((each) => each.y > mark.y && each.x < x + 3 && right(each) > x - 3);
+  if (!isCovered) return [{ x, y }, bottomOf(mark)];
 
-  const stubs = marks.filter(({ pods }) => pods.some(({ id }) => line.endpoints.has(id)));
-  const same = above?.lines.find(({ services }) => line.services.includes(services[0]));
-  const spans = visibleSpans(right(handle), stubs.map(midX), context);
-  return { ...line, y, handle, stubs, spans, joinsY: same?.y };
-}
-
-function placeRow(row: Row, y: number, above: PlacedRow | undefined, context: RowContext) {
-  const { columns, side, density } = context;
-  const cells = columns.map((column) => placeCell(row, column, y, context));
-
-  // Pods without a node wait at the right end of the label.
-  const pending = row.pods.filter(({ node }) => node === '');
-  const waitingWidth = side >= 140 ? 54 : 26;
-  const waitingArea = { x: side - 14 - waitingWidth, y, w: waitingWidth, h: density.pod };
-  const marks = [
-    ...placePods(row, pending, waitingArea, 'pending'),
-    ...cells.flatMap((cell) => cell.marks),
+  const [aside, turnY] = [right(mark) + 3, mark.y + podHeight / 2];
+  return [
+    { x: aside, y },
+    { x: aside, y: turnY },
+    { x: right(mark), y: turnY },
   ];
-
-  const firstY = y + density.pod + (density.hasPills ? 7 : Math.ceil(density.line / 2) + 1);
-  const step = density.hasPills ? density.line + 5 : density.line;
-  const lines = row.lines.map((line, index) =>
-    placeLine(line, firstY + index * step, marks, above, context),
-  );
-
-  const margin = lines.length > 0 && !density.hasPills ? 13 : 4;
-  const w = pending.length > 0 ? waitingArea.x - 3 : side - margin;
-  const label = { x: 0, y, w, h: Math.min(20, density.pod + 2) };
-  return { row, label, marks, lines, timers: cells.flatMap((cell) => cell.timers) };
 }
 
-export function placeRows(rows: readonly Row[], top: number, context: RowContext) {
+function titleOf(
+  { services, hasIngress }: ServiceLine,
+  row: Row,
+  width: number,
+  { say }: MapContent,
+) {
+  const [{ name }] = services;
+  const own = name === row.name || row.kind === 'service' ? 'Service' : name;
+  const title = services.length > 1 ? say(notes.services({ count: services.length })) : own;
+  // A name that doesn't fit is in the tooltip. That it's a Service matters more.
+  const titles = [hasIngress && `Ingress › ${title}`, hasIngress && 'Ingress ›', title];
+  return titles.find((each) => each !== false && measure(each) + 12 <= width) || 'Service';
+}
+
+/** `labelBottom` and `cellsBottom` are where the row's label and its pods end. */
+function placeLines(
+  row: Row,
+  placed: Pick<PlacedRow, 'marks' | 'timers' | 'notes'>,
+  labelBottom: number,
+  cellsBottom: number,
+  context: RowContext,
+) {
+  const { content, side } = context;
+  const obstacles = [...placed.marks, ...placed.timers, ...placed.notes];
+  const indent = indentOf(side);
+  const lines: PlacedLine[] = [];
+  const facts: Note[] = [];
+
+  let y = Math.max(cellsBottom + 6, labelBottom + pill.h / 2 + 2);
+  let end = Math.max(labelBottom, cellsBottom) + 4;
+  for (const line of row.lines) {
+    const title = titleOf(line, row, side - 6 - indent, content);
+    const w = Math.max(pill.minWidth, measure(title) + 12);
+    const handle = { x: side - 6 - w, y: y - pill.h / 2, w, h: pill.h };
+    const stubs = placed.marks
+      .filter(({ pods }) => pods.some(({ id }) => line.endpoints.has(id)))
+      .map((mark) => ({ mark, line: stubOf(mark, y, obstacles) }));
+    const xs = stubs.map((stub) => stub.line[0]?.x ?? 0);
+    lines.push({
+      ...line,
+      y,
+      title,
+      handle,
+      stubs,
+      spans: visibleSpans(right(handle), xs, context),
+      joinsY: undefined,
+    });
+
+    const own = line.services.flatMap(({ id }) => content.details?.services[id] ?? []);
+    const area = { x: indent, y: bottom(handle) + 1, w: side - 8 - indent };
+    const [note] = noteOf(line.services[0].id, own, area, 'service', context);
+    if (note !== undefined) facts.push(note);
+
+    end = note === undefined ? bottom(handle) : bottom(note) + 3;
+    y = end + pill.h / 2 + 3;
+  }
+
+  return { lines, facts, end };
+}
+
+// ------------------------------------------------------------ rows
+
+/** A long name wraps. Its count follows the last line, or gets a line of its own. */
+function placeLabel(row: Row, prefix: string, y: number, { side, content }: RowContext) {
+  const indent = indentOf(side);
+  const w = Math.max(0, side - 4 - indent);
+  const titles = { unowned: headings.unowned, unknown: headings.unknown };
+  const isNamed = row.kind !== 'unowned' && row.kind !== 'unknown';
+  const name = isNamed ? row.name.slice(prefix.length) : content.say(titles[row.kind]());
+  const lines = side === 0 ? [] : wrap(name, w, true);
+
+  const hasCount = row.kind === 'workload' && row.object?.kind !== 'CronJob';
+  const lastWidth = measure(lines.at(-1) ?? '', true) + 4;
+  const countWidth = measure(`${row.desired ?? 9}/${row.desired ?? 9}`);
+  const isCountBelow = hasCount && lastWidth + countWidth > w;
+  const h = labelHeight + (Math.max(1, lines.length) - 1 + Number(isCountBelow)) * lineHeight;
+
+  const label = { x: 0, y, w: Math.max(0, side - 4), h, lines, isCountBelow, hasCount };
+  return { label, countX: indent + (isCountBelow ? 0 : lastWidth), countWidth };
+}
+
+/** Pods without a node wait beside the name, or below a long one, if need be in the count's place. */
+function placePending(
+  row: Row,
+  pods: readonly PodRecord[],
+  placed: ReturnType<typeof placeLabel>,
+  { side }: RowContext,
+) {
+  const { label, countX, countWidth } = placed;
+  if (pods.length === 0) return { label, marks: [] };
+
+  const end = Math.max(side - 8, 24);
+  if (label.h > labelHeight) {
+    const name = {
+      ...label,
+      h: label.h - (label.isCountBelow ? lineHeight : 0),
+      hasCount: !label.isCountBelow && label.hasCount,
+    };
+    const area = { x: indentOf(side), y: bottom(name), w: Math.min(54, end), h: squareHeight };
+    return { label: name, marks: placeSquares(pods, () => row, area) };
+  }
+
+  const hasCount = label.hasCount && end - countX - countWidth >= 24;
+  const w = clamp(end - countX - (hasCount ? countWidth + 4 : 0), 16, 54);
+  const area = { x: end - w, y: label.y, w, h: labelHeight };
+  return {
+    label: { ...label, w: Math.max(0, area.x - 2), hasCount },
+    marks: placeSquares(pods, () => row, area),
+  };
+}
+
+function placeClosedRow(row: Row, prefix: string, y: number, context: RowContext): PlacedRow {
+  const podsIn = byColumn(row.pods, context);
+  const cells = context.columns.map((column) =>
+    placeClosedCell(row, podsIn(column), areaOf(column, y), context.content),
+  );
+  const pending = row.pods.filter(({ node }) => node === '');
+  const { label, marks: waiting } = placePending(
+    row,
+    pending,
+    placeLabel(row, prefix, y, context),
+    context,
+  );
+
+  const marks = [...waiting, ...cells.flatMap((cell) => cell.marks)];
+  const timers = cells.flatMap((cell) => cell.timers);
+  const cellsBottom = bottomOfAll([...marks, ...timers], y + podHeight);
+  const { lines, facts, end } = placeLines(
+    row,
+    { marks, timers, notes: [] },
+    bottomOfAll(waiting, bottom(label)),
+    cellsBottom,
+    context,
+  );
+
+  const h = row.kind === 'reserved' ? usualRowHeight + headingHeight : end - y;
+  return { row, y, h, label, marks, lines, timers, notes: facts };
+}
+
+/** The first fact is only as wide as its words, which leaves room beside it. */
+function placeTierLabel({ id, label }: Tier, area: Area, context: RowContext): readonly Note[] {
+  const [first] = noteOf(id, label.slice(0, 1), area, 'label', context);
+  if (first === undefined) return [];
+
+  const widths = first.texts.flatMap(({ lines }) => lines.map((line) => measure(line, true) + 2));
+  const rest = noteOf(
+    `${id} rest`,
+    label.slice(1),
+    { ...area, y: bottom(first) },
+    'label',
+    context,
+  );
+
+  return [{ ...first, w: Math.min(area.w, Math.max(...widths)) }, ...rest];
+}
+
+/** Pods that are about to get a node wait beside the tier's title if they can, and so move nothing. */
+function placePassing(row: Row, pods: readonly PodRecord[], title: Note | undefined, below: Area) {
+  const w = title === undefined ? 0 : Math.min(54, right(below) - right(title) - 2);
+  const area = title && w >= 12 ? { x: right(below) - w, y: title.y, w } : below;
+  return placeSquares(pods, () => row, { ...area, h: lineHeight });
+}
+
+/** The scheduler gives them all the same reason, so only the first is a card. */
+function placeRefused(row: Row, pods: readonly PodRecord[], area: Area, content: MapContent) {
+  const cards = placeCards(row, pods.slice(0, 1), area, true, { ...content, details: undefined });
+  const rest = { ...area, y: bottomOfAll(cards, area.y) + 3, h: squareHeight };
+  return [...cards, ...placeSquares(pods.slice(1), () => row, rest)];
+}
+
+/** `labelY` is below `y` if the row's own name is above the tier's label. */
+function placeTier(
+  row: Row,
+  tier: Tier,
+  y: number,
+  labelY: number,
+  isOpen: boolean,
+  context: RowContext,
+) {
+  const { columns, side, content } = context;
+  const x = indentOf(side);
+  const podsIn = byColumn(tier.pods, context);
+  const pending = tier.pods.filter(({ node }) => node === '');
+
+  const label = placeTierLabel(tier, { x, y: labelY, w: side - 6 - x }, context);
+  const aside = { x, y: bottomOfAll(label, labelY) + 1, w: side - 8 - x };
+  const cells = columns.flatMap((column) => {
+    const facts = column.kind === 'node' ? (tier.cells[column.machines[0]] ?? []) : [];
+    return noteOf(`${tier.id} ${column.id}`, facts, areaOf(column, y), 'box', context);
+  });
+  const across = { x: side + 6, y, w: right(columns.at(-1) ?? { x: side, w: 0 }) - side - 12 };
+
+  const marks = columns.flatMap((column) =>
+    placeCards(row, podsIn(column), areaOf(column, y), isOpen, content),
+  );
+  const waiting =
+    tier.refusal === undefined
+      ? placePassing(row, pending, label[0], aside)
+      : placeRefused(row, pending, aside, content);
+
+  // What is too long for a column goes across them all.
+  const unsaid = marks.find(
+    ({ pods, w }) => pods[0].mark === 'failing' && omitsContainers(w, content),
+  );
+  const containers = unsaid && [
+    quote(unsaid.name, { tone: 'title' }),
+    ...(content.details?.pods[unsaid.id] ?? []),
+  ];
+  const refusal = cells.length === 0 && tier.refusal ? [tier.refusal] : [];
+  const place = marks.length > 0 ? { ...across, y: bottomOfAll(marks, y) + 4 } : across;
+  const wide = noteOf(`${tier.id} across`, containers ?? refusal, place, 'box', context);
+
+  return { marks: [...marks, ...waiting], notes: [...label, ...cells, ...wide] };
+}
+
+/** The facts of one line are side by side if they fit, and otherwise one below the other. */
+function placeSummary(
+  lines: readonly (readonly Fact[])[],
+  y: number,
+  context: RowContext,
+): readonly Note[] {
+  const { content, side, columns } = context;
+  const x = indentOf(side);
+  const w = right(columns.at(-1) ?? { x: side, w: 0 }) - 2 * x;
+
+  const placed: Note[] = [];
+  for (const [at, facts] of lines.entries()) {
+    const texts = wrapFacts(facts, w, content.say);
+    const isOneLine = texts.reduce((sum, { whole }) => sum + measure(whole, true) + 14, 0) <= w;
+    const h = (isOneLine ? lineHeight : heightOfTexts(texts)) + 5;
+    placed.push({
+      id: `summary ${at}`,
+      look: isOneLine ? 'line' : 'label',
+      texts,
+      x,
+      y: bottomOfAll(placed, y),
+      w,
+      h,
+    });
+  }
+
+  return placed;
+}
+
+/** An open row has a header with its buttons. A row in a layer keeps its label. */
+function placeRowWithCards(
+  row: Row,
+  prefix: string,
+  y: number,
+  isOpen: boolean,
+  context: RowContext,
+): PlacedRow {
+  const { content, columns, side } = context;
+  const details = content.details?.rows[row.elementId];
+  const { label } = placeLabel(row, prefix, y, context);
+
+  const notes = isOpen
+    ? [...placeSummary(details?.open?.summary ?? [], y + 2 + headerHeight, context)]
+    : [];
+  const headerBottom = bottomOfAll(notes, y + 2 + headerHeight);
+  const marks: PodMark[] = [];
+  let tierY = isOpen ? headerBottom + 5 : y;
+  for (const tier of tiersOf(row, isOpen, details)) {
+    const labelY = tierY === y ? bottom(label) : tierY + 3;
+    const placed = placeTier(row, tier, tierY, labelY, isOpen, context);
+    marks.push(...placed.marks);
+    notes.push(...placed.notes);
+    tierY = bottomOfAll([...placed.marks, ...placed.notes], Math.max(tierY + 18, labelY)) + tierGap;
+  }
+
+  const all = [...marks, ...notes];
+  const labelBottom = bottomOfAll(
+    all.filter(({ x }) => x < side),
+    isOpen ? headerBottom : bottom(label),
+  );
+  const cellsBottom = bottomOfAll(
+    all.filter(({ x }) => x >= side),
+    (isOpen ? headerBottom : y) + podHeight,
+  );
+  const { lines, facts, end } = placeLines(
+    row,
+    { marks, timers: [], notes },
+    labelBottom,
+    cellsBottom,
+    context,
+  );
+
+  const placed = { row, y, label, marks, lines, timers: [], notes: [...notes, ...facts] };
+  if (!isOpen) return { ...placed, h: end - y + 3 };
+
+  const w = right(columns.at(-1) ?? { x: side, w: 0 }) + 2;
+  const frame = { x: 0, y: y + 2, w, h: end + 2 - y, headerHeight: headerBottom - y - 2 };
+  return { ...placed, label: { ...label, y: frame.y, h: headerHeight }, frame, h: frame.h + 6 };
+}
+
+function placeHeading(
+  { foldedRows, isFolded, prefix }: Section,
+  row: Row,
+  y: number,
+  context: RowContext,
+): PlacedRow {
+  const rowOfPod = new Map(foldedRows.flatMap((each) => each.pods.map((pod) => [pod, each])));
+  const rowOf = (pod: PodRecord) => rowOfPod.get(pod) ?? row;
+  const podsIn = byColumn(row.pods, context);
+  const marks = context.columns.flatMap((column) =>
+    placeSquares(podsIn(column), rowOf, { ...areaOf(column, y + 5), h: squareHeight }),
+  );
+
+  const h = foldedRows.length > 0 ? foldedHeight : headingHeight;
+  const label = {
+    x: 0,
+    y,
+    w: Math.max(0, context.side - 4),
+    h,
+    lines: [row.name],
+    hasCount: isFolded,
+    isCountBelow: false,
+  };
+
+  return {
+    row,
+    y,
+    h,
+    label,
+    marks,
+    lines: [],
+    timers: [],
+    notes: [],
+    heading: { isFolded, prefix },
+  };
+}
+
+/** The same Service's lines in neighboring rows are joined, as for a canary. */
+function joinLines(placed: PlacedRow, above: PlacedRow | undefined): PlacedRow {
+  const lines = placed.lines.map((line) => {
+    const same = above?.lines.find(({ services }) => line.services.includes(services[0]));
+    return { ...line, joinsY: same?.y };
+  });
+
+  return { ...placed, lines };
+}
+
+export function placeRows(sections: readonly Section[], top: number, context: RowContext) {
+  const { focus, details } = context.content;
+  const hasLayer = details !== undefined && details.layer !== 'status';
   const placed: PlacedRow[] = [];
-  let y = top;
-  for (const row of rows) {
-    placed.push(placeRow(row, y, placed.at(-1), context));
-    y += heightOf(row, context.density);
+  const nextY = () => bottom(placed.at(-1) ?? { y: top, h: 0 });
+
+  for (const section of sections) {
+    const { heading, rows, prefix } = section;
+    if (heading !== undefined) placed.push(placeHeading(section, heading, nextY(), context));
+
+    for (const row of rows) {
+      const isOpen = canOpen(row) && focus.subject.includes(row.elementId);
+      const next =
+        isOpen || (hasLayer && details.rows[row.elementId] !== undefined)
+          ? placeRowWithCards(row, prefix, nextY(), isOpen, context)
+          : placeClosedRow(row, prefix, nextY(), context);
+      placed.push(joinLines(next, placed.at(-1)));
+    }
   }
 
   return placed;

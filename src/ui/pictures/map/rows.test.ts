@@ -72,6 +72,15 @@ describe('rows', () => {
     ]);
   });
 
+  it('puts a Service that selects nothing below the workload with its name', () => {
+    const objects = [...deployment('web', 1), ...deployment('db', 1), ...service('web', 'wbe', [])];
+    expect(rowsOf([], objects).map(({ kind, name }) => `${kind} ${name}`)).toEqual([
+      'workload web',
+      'service web',
+      'workload db',
+    ]);
+  });
+
   it("doesn't join a Service to pods or endpoints of the same name in another namespace", () => {
     const elsewhere = service('web', 'web', ['a']).map((each) => ({ ...each, namespace: 'team' }));
     const rows = rowsOf([podOf('web', 'a')], [...deployment('web', 1), ...elsewhere]);

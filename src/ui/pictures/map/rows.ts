@@ -1,8 +1,10 @@
 // The map's workload rows: which pods belong together, and which Services send to them.
 import { selects } from '#scene/diagnosis/impact.ts';
 import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
+import { rowId } from '#scene/map/focus.ts';
+import type { ElementId } from '#scene/story/story.ts';
+import { append } from '#scene/view/catalog.ts';
 import { isComponentPod } from '../../store/scene-store.ts';
-import { isSystem } from '../../store/system-pods.ts';
 
 /** One or more Services with the same endpoints, drawn as one line. */
 export interface ServiceLine {
@@ -11,19 +13,24 @@ export interface ServiceLine {
   readonly endpoints: ReadonlySet<string>;
   /** No pod is ready for it, in this row or in any other. */
   readonly isEmpty: boolean;
+  readonly hasIngress: boolean;
 }
 
 export interface Row {
   readonly id: string;
+  /** What the focus calls it. */
+  readonly elementId: ElementId;
   /**
-   * `unowned` holds the pods without an owner, and `service` a Service that selects nothing. `more`
-   * stands for the rows that don't fit, `fewer` folds them again, and `reserved` is for a first app.
+   * `unowned` holds a namespace's pods without an owner, and `unknown` the pods that run although the
+   * API doesn't have them. `service` is a Service that selects nothing, `namespace` a heading, and
+   * `reserved` is for a first app.
    */
-  readonly kind: 'workload' | 'unowned' | 'service' | 'more' | 'fewer' | 'reserved';
+  readonly kind: 'workload' | 'unowned' | 'unknown' | 'service' | 'namespace' | 'reserved';
   readonly namespace: string;
   readonly name: string;
-  /** What a click on the label selects. */
   readonly object: ObjectRecord | undefined;
+  /** The ReplicaSets or Jobs between the workload and its pods. */
+  readonly owners: readonly ObjectRecord[];
   /** Oldest first. */
   readonly pods: readonly PodRecord[];
   /** The ids of the pods of an earlier revision. */
@@ -31,6 +38,8 @@ export interface Row {
   readonly ready: number;
   readonly desired: number | undefined;
   readonly lines: readonly ServiceLine[];
+  /** The diagnosis says that it's broken, even if its pods only seem to be waiting. */
+  readonly hasProblem?: boolean;
 }
 
 const workloadKinds = new Set([
@@ -50,10 +59,12 @@ export function createRow(kind: Row['kind'], id: string, fields: Partial<Row> = 
   const { pods = [] } = fields;
   return {
     id,
+    elementId: id,
     kind,
     namespace: '',
     name: '',
     object: undefined,
+    owners: [],
     pods,
     oldPods: new Set(),
     ready: countReady(pods),
@@ -63,11 +74,7 @@ export function createRow(kind: Row['kind'], id: string, fields: Partial<Row> = 
   };
 }
 
-function append<T>(groups: Map<string, T[]>, key: string, item: T): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [item]);
-  else group.push(item);
-}
+export const canOpen = ({ kind }: Row): boolean => kind === 'workload' || kind === 'unowned';
 
 type Workloads = ReadonlyMap<string, ObjectRecord>;
 
@@ -98,27 +105,39 @@ function groupPods(pods: readonly PodRecord[], objects: readonly ObjectRecord[])
 
   const byRow = new Map<string, PodRecord[]>();
   for (const pod of pods) {
-    const unowned = isSystem(pod) ? 'unowned-system' : 'unowned';
+    const unowned = rowId('Pod', pod.namespace, '');
     append(byRow, outermostOwner(pod, workloads)?.uid ?? pod.owner?.uid ?? unowned, pod);
   }
 
-  const rows = [...workloads.values()]
-    .filter((workload) => outermostOwner(workload, workloads) === undefined)
-    .map((object) => {
-      const { uid, namespace, name, wantedPods: desired } = object;
-      const own = byRow.get(uid) ?? [];
-      const old = own.filter((pod) => isOldRevision(pod, object, workloads));
-      const oldPods = new Set(old.map(({ id }) => id));
-      return createRow('workload', uid, { namespace, name, object, desired, pods: own, oldPods });
+  const byOwner = new Map<string, ObjectRecord[]>();
+  for (const workload of workloads.values())
+    append(byOwner, outermostOwner(workload, workloads)?.uid ?? '', workload);
+
+  const rows = (byOwner.get('') ?? []).map((object) => {
+    const { uid, kind, namespace, name, wantedPods: desired } = object;
+    const own = byRow.get(uid) ?? [];
+    const old = own.filter((pod) => isOldRevision(pod, object, workloads));
+
+    return createRow('workload', uid, {
+      elementId: rowId(kind, namespace, name),
+      namespace,
+      name,
+      object,
+      owners: byOwner.get(uid) ?? [],
+      desired,
+      pods: own,
+      oldPods: new Set(old.map(({ id }) => id)),
     });
+  });
 
   // What is left has no owner, or one that isn't a workload, such as an operator's custom resource.
   for (const [id, own] of byRow) {
     const { owner, namespace } = own[0] as PodRecord;
     if (workloads.has(id)) continue;
 
-    const kind = owner === null ? 'unowned' : 'workload';
-    rows.push(createRow(kind, id, { namespace, name: owner?.name ?? '', pods: own }));
+    const { kind = 'Pod', name = '' } = owner ?? {};
+    const fields = { elementId: rowId(kind, namespace, name), namespace, name, pods: own };
+    rows.push(createRow(owner === null ? 'unowned' : 'workload', id, fields));
   }
 
   const createdMs = ({ object, pods: [first] }: Row) => (object ?? first)?.createdMs ?? 0;
@@ -126,11 +145,28 @@ function groupPods(pods: readonly PodRecord[], objects: readonly ObjectRecord[])
 }
 
 /** A workload that is scaled to zero has no pods to match, so its own selector stands in for them. */
-function isBehind(service: ObjectRecord, { pods, object }: Row): boolean {
-  if (pods.length > 0) return pods.some((pod) => selects(service, pod));
+const labelSetsOf = ({ pods, object }: Row) =>
+  pods.length > 0 ? pods.map(({ labels }) => labels) : [object?.selector ?? {}];
 
-  const { namespace = '', selector } = object ?? {};
-  return selects(service, { namespace, labels: selector ?? {} });
+/** The rows by each `namespace/key=value` that one of their pods has. */
+function indexByLabel(rows: readonly Row[]): ReadonlyMap<string, readonly Row[]> {
+  const index = new Map<string, Row[]>();
+  for (const row of rows) {
+    const labels = labelSetsOf(row).flatMap((set) =>
+      Object.entries(set).map((label) => label.join('=')),
+    );
+    for (const label of new Set(labels)) append(index, `${row.namespace}/${label}`, row);
+  }
+
+  return index;
+}
+
+function rowsBehind(service: ObjectRecord, index: ReturnType<typeof indexByLabel>): readonly Row[] {
+  const { namespace, selector } = service;
+  const [first = []] = Object.entries(selector ?? {});
+  return (index.get(`${namespace}/${first.join('=')}`) ?? []).filter((row) =>
+    labelSetsOf(row).some((labels) => selects(service, { namespace, labels })),
+  );
 }
 
 /** The names of each Service's ready pods, by `namespace/name`. */
@@ -142,7 +178,12 @@ function readyPodsByService(objects: readonly ObjectRecord[]): Map<string, strin
   return ready;
 }
 
-function withLine(row: Row, service: ObjectRecord, readyPods: ReadonlySet<string>): Row {
+function withLine(
+  row: Row,
+  service: ObjectRecord,
+  readyPods: ReadonlySet<string>,
+  hasIngress: boolean,
+): Row {
   const ids = row.pods
     .filter(({ namespace, name }) => namespace === service.namespace && readyPods.has(name))
     .map(({ id }) => id);
@@ -155,8 +196,8 @@ function withLine(row: Row, service: ObjectRecord, readyPods: ReadonlySet<string
       ids.every((id) => line.endpoints.has(id)),
   );
   const line: ServiceLine = same
-    ? { ...same, services: [...same.services, service] }
-    : { services: [service], endpoints: new Set(ids), isEmpty };
+    ? { ...same, services: [...same.services, service], hasIngress: same.hasIngress || hasIngress }
+    : { services: [service], endpoints: new Set(ids), isEmpty, hasIngress };
 
   const lines = same
     ? row.lines.map((each) => (each === same ? line : each))
@@ -165,17 +206,37 @@ function withLine(row: Row, service: ObjectRecord, readyPods: ReadonlySet<string
   return { ...row, lines };
 }
 
-export const sharesService = (a: Row, b: Row): boolean =>
-  a.lines.some(({ services }) =>
-    b.lines.some((line) => line.services.some((service) => services.includes(service))),
-  );
+const servicesOf = ({ lines }: Row) => lines.flatMap(({ services }) => services);
 
-/** Moves each row up to the last earlier one that shares a Service with it, as a canary does. */
-function keepSharersAdjacent(rows: readonly Row[]): readonly Row[] {
+/** The row that a Service without pods was most likely meant for: the one with its name or labels. */
+function nearestMiss(service: Row, rows: readonly Row[]): readonly Row[] {
+  const selector = Object.entries(service.object?.selector ?? {});
+  const likeness = (row: Row) =>
+    Number(row.name === service.name) +
+    selector.filter(([key, value]) => labelSetsOf(row)[0]?.[key] === value).length;
+
+  return rows
+    .filter((row) => row.kind !== 'service' && row.namespace === service.namespace)
+    .filter((row) => likeness(row) > 0)
+    .sort((a, b) => likeness(b) - likeness(a))
+    .slice(0, 1);
+}
+
+/**
+ * Moves each row up to the last earlier one that shares a Service with it, as a canary does. A Service
+ * that selects nothing goes below its nearest miss, so that their labels can be compared.
+ */
+function keepSharersAdjacent(rows: Iterable<Row>): readonly Row[] {
   const ordered: Row[] = [];
+  const latest = new Map<ObjectRecord, Row>();
   for (const row of rows) {
-    const sharer = ordered.findLastIndex((other) => sharesService(row, other));
-    ordered.splice(sharer < 0 ? ordered.length : sharer + 1, 0, row);
+    const sharers =
+      row.kind === 'service'
+        ? nearestMiss(row, ordered)
+        : servicesOf(row).flatMap((service) => latest.get(service) ?? []);
+    const last = Math.max(...sharers.map((sharer) => ordered.indexOf(sharer)));
+    ordered.splice(sharers.length === 0 ? ordered.length : last + 1, 0, row);
+    for (const service of servicesOf(row)) latest.set(service, row);
   }
 
   return ordered;
@@ -190,27 +251,45 @@ export function rowsOf(allPods: Iterable<PodRecord>, all: Iterable<ObjectRecord>
     ({ id }) => id !== 'object:apps/daemonsets/kube-system/kube-proxy',
   );
 
-  let rows = groupPods(pods, objects);
+  const workloads = groupPods(pods, objects);
+  const index = indexByLabel(workloads);
+  const rows = new Map(workloads.map((row) => [row.id, row]));
+
   const ready = readyPodsByService(objects);
+  const backends = new Set(
+    objects.flatMap(({ namespace, routes = [] }) =>
+      routes.map((each) => `${namespace}/${each.service}`),
+    ),
+  );
+
   for (const service of objects) {
     if (service.kind !== 'Service' || service.selector === null) continue;
 
     const { id, namespace, name } = service;
     const readyPods = new Set(ready.get(`${namespace}/${name}`));
-    const behind = rows.filter((row) => isBehind(service, row));
-    if (behind.length === 0) {
-      const own = createRow('service', id, { namespace, name, object: service });
-      behind.push(own);
-      rows = [...rows, own];
-    }
-
-    rows = rows.map((row) => (behind.includes(row) ? withLine(row, service, readyPods) : row));
+    const hasIngress = backends.has(`${namespace}/${name}`);
+    const behind = rowsBehind(service, index);
+    const own = { elementId: rowId('Service', namespace, name), namespace, name, object: service };
+    for (const row of behind.length > 0 ? behind : [createRow('service', id, own)])
+      rows.set(row.id, withLine(rows.get(row.id) ?? row, service, readyPods, hasIngress));
   }
 
-  return keepSharersAdjacent(rows);
+  return keepSharersAdjacent(rows.values());
 }
 
-/** A row is failing if one of its pods is, or if it should have pods and none is ready. */
-export const isFailing = ({ pods, ready, desired = 0 }: Row): boolean =>
-  pods.some(({ mark }) => mark === 'failing') ||
-  (ready === 0 && desired > 0 && pods.some(({ mark }) => mark === 'running'));
+/**
+ * A row is failing if one of its pods is, or if it should have pods and none is ready. A Job's
+ * attempts count only until a later one has succeeded.
+ */
+export function isFailing({ pods, ready, desired = 0, object, hasProblem }: Row): boolean {
+  if (hasProblem === true) return true;
+
+  const since = object?.kind.endsWith('Job')
+    ? pods.findLastIndex(({ mark }) => mark === 'done')
+    : -1;
+
+  return (
+    pods.slice(since + 1).some(({ mark }) => mark === 'failing') ||
+    (ready === 0 && desired > 0 && pods.some(({ mark }) => mark === 'running'))
+  );
+}

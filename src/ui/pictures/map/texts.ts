@@ -7,10 +7,22 @@ export const headings = defineTexts('map.row', {
   loops: { en: 'Control loops', ko: '컨트롤 루프' },
   system: { en: 'System', ko: '시스템' },
   unowned: { en: 'No owner', ko: '소유자 없음' },
-  more: { en: '{{count}} more', ko: '{{count}}개 더' },
-  fewer: { en: 'Show fewer', ko: '접기' },
+  unknown: { en: 'Not in the API', ko: 'API에 없음' },
+  controlPlane: { en: 'Control plane', ko: '컨트롤 플레인' },
+  masters: { en: 'Masters', ko: '마스터' },
+  namespace: { en: 'namespace', ko: '네임스페이스' },
+  revision: {
+    en: 'Revision {{number}}, {{ready}}/{{wanted}}',
+    ko: '리비전 {{number}}, {{ready}}/{{wanted}}',
+  },
+  waiting: { en: 'Waiting', ko: '대기 중' },
+  show: { en: 'Show', ko: '보기' },
+  status: { en: 'Status', ko: '상태' },
+  hiddenRows: { en: { one: '1 more row', other: '{{count}} more rows' }, ko: '{{count}}줄 더' },
+  addWorker: { en: 'Add a worker', ko: '워커 추가하기' },
   reserved: { en: 'Your app goes here', ko: '내 앱이 놓일 자리' },
   visitors: { en: 'Visitors', ko: '방문자' },
+  shopVisitors: { en: 'Shop visitors', ko: '쇼핑몰 방문자' },
 });
 
 export const notes = defineTexts('map.note', {

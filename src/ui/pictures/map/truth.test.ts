@@ -15,8 +15,10 @@ import { Driver } from '#session/testing/drive.ts';
 import type { WaitReport } from '#wire/waits.ts';
 import { SceneStore } from '../../store/scene-store.ts';
 import { edgeLook, serverBehindHub } from './connections.ts';
+import { chooseFit } from './fit.ts';
 import { layoutMap } from './layout.ts';
 import { rowsOf } from './rows.ts';
+import { content } from './testing/literals.ts';
 
 const seeds = process.env['LONG_TESTS'] === '1' ? 40 : 3;
 
@@ -232,25 +234,14 @@ describe.each(scenarios)('seed $seed', (scenario) => {
   it('breaks the edges across the fault, and draws no unused edge as working', () => {
     const { state, rows, events } = played;
     const pairs = pairsOf(events);
-    const none = new Set<string>();
-    const layout = layoutMap(
-      {
-        machines: [...state.machines.values()],
-        rows,
-        detail: 'programs',
-        involvedMachines: [],
-        involvedPods: none,
-        timedPods: none,
-        mastersWithPods: none,
-        outside: [],
-        hasVisitors: true,
-        isManagedOpen: false,
-        showsAllRows: true,
-      },
-      { width: 880, height: 548 },
+    const plain = content([...state.machines.values()], rows);
+    const size = { width: 880, height: 548 };
+    const layouts = (['roomy', 'folded'] as const).map((form) =>
+      layoutMap(plain, size, { ...chooseFit(plain, size), controlPlane: form, agents: form }),
     );
+    const edges = layouts.flatMap((layout) => layout.edges.map((edge) => ({ layout, edge })));
 
-    for (const edge of layout.edges) {
+    for (const { layout, edge } of edges) {
       const ends = [edge.from, edge.to];
       const [a, b] = ends.map(({ program, id, machine }) =>
         program === undefined ? `machine:${machine}` : id,

@@ -9,6 +9,7 @@ import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { runLine, takeOffer } from '../../store/actions.ts';
 import { revealInFiles } from '../../store/file-actions.ts';
+import { focusOnProblem } from '../../store/follow-work.ts';
 import type { Page } from '../../store/page.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { pauseAt } from '../../store/story-navigation.ts';
@@ -16,7 +17,6 @@ import { useLesson, usePage } from '../../store/use-page.ts';
 import { AddOnOffer } from './AddOnOffer.tsx';
 import css from './problems.module.css';
 import { texts } from './texts.ts';
-import { useIsWide } from '../../design/wide.ts';
 
 const TriedRepair = lazy(() => import('./TriedRepair.tsx'));
 
@@ -79,12 +79,13 @@ async function endOutage(page: Page, remedy: Offer): Promise<void> {
   await takeOffer(page, remedy, false);
 }
 
-const attributesOf = (page: Page, { object, rule, level, certainty }: Problem) => ({
-  'data-problem': object,
-  'data-rule': rule,
-  'data-level': level,
-  'data-certainty': certainty,
-  onPointerEnter: () => page.apps.pointAt(object),
+const attributesOf = (page: Page, problem: Problem) => ({
+  'data-problem': problem.object,
+  'data-rule': problem.rule,
+  'data-level': problem.level,
+  'data-certainty': problem.certainty,
+  onClick: () => page.errors.catch(focusOnProblem(page, problem, true)),
+  onPointerEnter: () => page.apps.pointAt(problem.object),
   onPointerLeave: () => page.apps.pointAt(undefined),
 });
 
@@ -100,7 +101,7 @@ function Message({ problem }: { readonly problem: Problem }) {
   );
 }
 
-/** The short form: the message, with its buttons beside it. */
+/** The short form: the message, with its buttons beside it. Explain is already nearby. */
 export function ProblemRow({ problem }: { readonly problem: Problem }) {
   const page = usePage();
   const { evidence, install } = problem;
@@ -110,7 +111,11 @@ export function ProblemRow({ problem }: { readonly problem: Problem }) {
         <Message problem={problem} />
         {evidence !== undefined && <samp title={evidence.text}>{evidence.text}</samp>}
       </p>
-      {install === undefined ? <Actions problem={problem} /> : <AddOnOffer />}
+      {install === undefined ? (
+        <Actions problem={{ ...problem, why: undefined }} />
+      ) : (
+        <AddOnOffer />
+      )}
     </div>
   );
 }
@@ -127,8 +132,6 @@ export function ProblemNote({ problem, isOpen, isFramed = false, stillWorks = []
   const page = usePage();
   const say = useSay();
   const { evidence } = problem;
-  const isPhone = !useIsWide();
-  const actions = page.can.runCommands && <Actions problem={problem} />;
   return (
     <details
       className={css.note}
@@ -139,8 +142,8 @@ export function ProblemNote({ problem, isOpen, isFramed = false, stillWorks = []
       <summary className={css.message}>
         <Message problem={problem} />
       </summary>
-      {/* A phone shows only a few lines, so the buttons come before the details. */}
-      {isPhone && actions}
+      {/* Only a few lines may be in view, so the buttons come before the details. */}
+      {page.can.runCommands && <Actions problem={problem} />}
       {evidence !== undefined && (
         <>
           <p className={css.label}>{say(texts[evidence.source]())}</p>
@@ -149,7 +152,6 @@ export function ProblemNote({ problem, isOpen, isFramed = false, stillWorks = []
       )}
       <Rows title={texts.because()} rows={problem.consequences} />
       <Rows title={texts.stillWorks()} rows={stillWorks} />
-      {!isPhone && actions}
       <Further problem={problem} />
     </details>
   );

@@ -1,5 +1,9 @@
 // Records for the map's tests, written out instead of simulated.
-import type { ObjectRecord, PodRecord } from '#scene/history/records.ts';
+import { formatText } from '#actions/formats.ts';
+import type { MachineRecord, ObjectRecord, PodRecord } from '#scene/history/records.ts';
+import { noFocus } from '#scene/map/focus.ts';
+import type { MapContent } from '../content.ts';
+import type { Row } from '../rows.ts';
 
 export function pod(name: string, node: string, fields: Partial<PodRecord> = {}): PodRecord {
   return {
@@ -57,3 +61,26 @@ export const service = (name: string, app: string, readyPods: readonly string[])
   object('Service', name, { selector: { app } }),
   object('EndpointSlice', name, { labels: { 'kubernetes.io/service-name': name }, readyPods }),
 ];
+
+/** A map with nothing open, in English. */
+export const content = (
+  machines: readonly MachineRecord[],
+  rows: readonly Row[],
+  fields: Partial<MapContent> = {},
+): MapContent => ({
+  machines,
+  rows,
+  focus: noFocus,
+  details: undefined,
+  involvedMachines: [],
+  involvedPods: new Set(),
+  timedPods: new Set(),
+  outside: [],
+  demo: undefined,
+  comingRows: 0,
+  reservesRow: false,
+  hasVisitors: true,
+  canAddWorker: false,
+  say: ({ text, params }) => formatText(text, params, 'en'),
+  ...fields,
+});

@@ -1,0 +1,160 @@
+// A pod in its row: as a card, by name or as a square. Many pods are one bar.
+import { memo } from 'react';
+import { Check, X } from 'lucide-react';
+import { useReducedMotion } from 'motion/react';
+import * as m from 'motion/react-m';
+import { selects } from '#scene/diagnosis/impact.ts';
+import type { PodRecord } from '#scene/history/records.ts';
+import { useSay } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { elementIdOfPod } from '../../store/scene-store.ts';
+import { useScene, useView } from '../../store/use-page.ts';
+import { colored } from './colors.ts';
+import { Countdown, useWait } from './Countdown.tsx';
+import { styleOf, type Rect } from './geometry.ts';
+import { useIsOnWay } from './light.ts';
+import { useElementLight } from './map-context.ts';
+import type { PodMark } from './plan.ts';
+import { Texts } from './Texts.tsx';
+import { headings, notes } from './texts.ts';
+import { measure } from './wrap.ts';
+import css from './rows.module.css';
+
+interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'timer'> {
+  readonly pod: PodRecord;
+  readonly color: string;
+  readonly isOld: boolean;
+  /** Only a card has them. */
+  readonly texts: PodMark['texts'] | undefined;
+}
+
+const travel = { duration: 0.45, ease: [0.3, 0.8, 0.3, 1] } as const;
+
+export const Pod = memo(function Pod(props: PodProps) {
+  const { pod, x, y, w, h, form, color, isOld, texts } = props;
+  const { t } = useTranslation();
+  const say = useSay();
+  const selected = useView((view) => view.selected);
+  const isOfSelected = useScene((scene) => selects(scene.objects.get(selected ?? ''), pod));
+  const isLost = useScene((scene) => scene.machines.get(pod.node)?.on === false);
+  const isOnWay = useIsOnWay(pod.node, pod.name);
+  const light = useElementLight(elementIdOfPod(pod), pod.id);
+  const isCalm = useReducedMotion() === true || w < 12;
+
+  const name = `${pod.namespace}/${pod.name}`;
+  const status = pod.uid === '' ? say(headings.unknown()) : pod.status;
+  const label = t('pod.label', { name, status });
+  const facts = texts?.filter(({ isStatus }) => !isStatus).map(({ whole }) => whole) ?? [];
+
+  return (
+    <m.button
+      type="button"
+      tabIndex={-1}
+      className={css.pod}
+      data-thing={pod.id}
+      data-pod={name}
+      data-form={form}
+      data-mark={pod.mark}
+      data-node={pod.node}
+      data-old={isOld}
+      data-lost={isLost}
+      data-light={light}
+      data-chosen={selected === pod.id || isOfSelected || isOnWay}
+      initial={{ x, y }}
+      animate={{ x, y }}
+      transition={isCalm ? { duration: 0 } : travel}
+      style={{ width: w, height: h, ...colored(color) } as { width: number; height: number }}
+      title={isOld ? `${label} (${say(notes.old())})` : label}
+      aria-label={[label, ...facts].join('. ')}
+    >
+      <Face {...props} isLost={isLost} />
+    </m.button>
+  );
+});
+
+function Face({
+  pod,
+  w,
+  h,
+  form,
+  name,
+  texts,
+  timer,
+  isLost,
+}: PodProps & { readonly isLost: boolean }) {
+  const Sign = { ready: Check, done: Check, failing: X }[pod.mark as string];
+  // Of a short name and the sign, the name matters more. The pod's look has its state too.
+  const needed = form === 'plain' ? 14 : Math.min(measure(name, true) + 22, 76);
+  const hasSign = Sign !== undefined && !isLost && w >= needed;
+  const sign = hasSign && <Sign size={Math.min(12, h - 5)} strokeWidth={3} aria-hidden="true" />;
+  if (form === 'plain') return sign;
+
+  const countdown = timer && (
+    <PodTimer pods={[pod]} isBrief={!timer.hasWords} className={css.cardTimer} />
+  );
+
+  return (
+    <>
+      <span className={css.podName}>
+        <b>{name}</b>
+        {form === 'card' && pod.totalContainers > 1 && (
+          <span>{`${pod.readyContainers}/${pod.totalContainers}`}</span>
+        )}
+        {timer?.isBelow === false && countdown}
+        {sign}
+      </span>
+      {texts && <Texts texts={texts} />}
+      {timer?.isBelow === true && countdown}
+    </>
+  );
+}
+
+interface GroupProps {
+  readonly pods: PodMark['pods'];
+  readonly rect: Rect;
+  readonly color: string;
+}
+
+/** Many pods as their number, above a bar of how many are ready and failing. */
+export function PodGroup({ pods, rect, color }: GroupProps) {
+  const { t } = useTranslation();
+  const marks = new Map<PodRecord['mark'], PodRecord[]>();
+  for (const pod of pods)
+    if (marks.get(pod.mark)?.push(pod) === undefined) marks.set(pod.mark, [pod]);
+
+  const summary = [...marks]
+    .map(([mark, { length }]) => `${length} ${t(`pod.mark.${mark}`)}`)
+    .join(', ');
+  const label = t('pod.field', { count: pods.length, summary });
+  const shareOf = (mark: PodRecord['mark']) =>
+    `${(100 * (marks.get(mark)?.length ?? 0)) / pods.length}%`;
+
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.group}
+      style={{ ...styleOf(rect), ...colored(color) }}
+      // A click opens the pod that most needs a look.
+      data-thing={(marks.get('failing')?.[0] ?? pods[0]).id}
+      data-pods={pods.length}
+      title={label}
+      aria-label={label}
+    >
+      <i style={{ width: shareOf('ready') }} />
+      <i style={{ width: shareOf('failing') }} data-failing />
+      <b>{pods.length}</b>
+    </button>
+  );
+}
+
+type TimerProps = Omit<React.ComponentProps<typeof Countdown>, 'wait'> & {
+  readonly pods: readonly PodRecord[];
+};
+
+/** The countdown of these pods that ends first. */
+export function PodTimer({ pods, ...look }: TimerProps) {
+  const subjects = new Set(pods.map(({ namespace, name }) => `${namespace}/${name}`));
+  const wait = useWait(({ subject }) => subjects.has(subject));
+  return wait && <Countdown wait={wait} {...look} />;
+}

@@ -1,0 +1,221 @@
+// Places some pods of one row in one area: as cards, by name, as squares, or as their number.
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { shortPod } from '#scene/history/names.ts';
+import type { PodRecord } from '#scene/history/records.ts';
+import type { MapContent } from './content.ts';
+import { bottom, clamp, right, type Rect } from './geometry.ts';
+import type { PodMark, Timer } from './plan.ts';
+import type { Row } from './rows.ts';
+import { heightOfTexts, lineHeight, measure, wrap, wrapFacts } from './wrap.ts';
+
+/** Its height follows from what it holds. */
+export type Area = Omit<Rect, 'h'>;
+
+export interface Cell {
+  readonly marks: readonly PodMark[];
+  readonly timers: readonly Timer[];
+}
+
+export const podHeight = 24;
+/** A stub can pass through this gap. */
+const gap = 6;
+const lineGap = 4;
+/** The narrowest pod that shows the five random letters of its name and its sign. */
+const minNamedWidth = 62;
+const minSquareWidth = 8;
+/** The padding and the sign beside a name. */
+const namePadding = 26;
+/** For `1/2`, on the card of a pod with several containers. */
+const readyWidth = 24;
+const timerWidths = { words: 104, time: 42 };
+const minCardWidth = 128;
+const maxCardLines = 3;
+
+export const bottomOfAll = (rects: readonly Rect[], y: number): number =>
+  rects.reduce((lowest, rect) => Math.max(lowest, bottom(rect)), y);
+
+/** A pod's name without its ReplicaSet's hash, and the part after its owner's name. */
+const namesOf = memoizeByIdentity(({ name }: PodRecord) => {
+  const short = shortPod(name);
+  const suffix = short.slice(short.lastIndexOf('-') + 1);
+  return { short, suffix, width: measure(short, true) };
+});
+
+/** The longest form of a pod's name that fits. The row's label already names its owner. */
+function fittingName(pod: PodRecord, row: Row, room: number): string {
+  const { short, suffix, width } = namesOf(pod);
+  return row.kind === 'workload' && width > room ? suffix : short;
+}
+
+const markOf = (
+  pod: PodRecord,
+  row: Row,
+  form: PodMark['form'],
+  { x, y, w, h }: Rect,
+): PodMark => ({
+  x,
+  y,
+  w,
+  h,
+  id: pod.id,
+  form,
+  pods: [pod],
+  row,
+  name: fittingName(pod, row, w - namePadding),
+  texts: [],
+});
+
+/** One line of squares, or one bar with their number if even those don't fit. */
+export function placeSquares(
+  pods: readonly PodRecord[],
+  rowOf: (pod: PodRecord) => Row,
+  area: Rect,
+) {
+  const [first, ...others] = pods;
+  if (first === undefined) return [];
+
+  const step = Math.min(area.h + 4, (area.w + 2) / pods.length);
+  if (step < minSquareWidth) {
+    const group = markOf(first, rowOf(first), 'group', { ...area, w: Math.min(area.w, 120) });
+    return [{ ...group, id: `${first.id} and more`, pods: [first, ...others] } satisfies PodMark];
+  }
+
+  const w = step - (step > 16 ? 4 : 2);
+  return pods.map((pod, at) =>
+    markOf(pod, rowOf(pod), 'plain', { ...area, x: area.x + at * step, w }),
+  );
+}
+
+/** How many of these pods have room for their names on one line. */
+function namedPerLine(row: Row, pods: readonly PodRecord[], width: number): number {
+  const needed = row.kind === 'workload' ? [] : pods.map((pod) => namesOf(pod).width + namePadding);
+  const least = Math.max(minNamedWidth, ...needed);
+  // A long name is cut short rather than left out.
+  return Math.max(Number(width >= minNamedWidth - 10), Math.floor((width + gap) / (least + gap)));
+}
+
+function placeNamed(row: Row, pods: readonly PodRecord[], area: Area): readonly PodMark[] {
+  const perLine = Math.min(pods.length, namedPerLine(row, pods, area.w));
+  const longest = Math.max(...pods.map((pod) => namesOf(pod).width));
+  const w = Math.min(clamp(longest + 34, 72, 200), (area.w + gap) / perLine - gap);
+
+  return pods.map((pod, at) => {
+    const x = area.x + (at % perLine) * (w + gap);
+    const y = area.y + Math.floor(at / perLine) * (podHeight + lineGap);
+    return markOf(pod, row, 'named', { x, y, w, h: podHeight });
+  });
+}
+
+const below = (area: Area, marks: readonly Rect[]): Area =>
+  marks.length === 0 ? area : { ...area, y: bottomOfAll(marks, area.y) + lineGap };
+
+const failingOf = (pods: readonly PodRecord[]) => pods.filter(({ mark }) => mark === 'failing');
+
+/** If the names need more lines than this, the failing pods keep theirs, and the rest are squares. */
+function placeSmall(row: Row, pods: readonly PodRecord[], area: Area, maxLines: number) {
+  if (pods.length === 0) return [];
+
+  const perLine = namedPerLine(row, pods, area.w);
+  if (pods.length <= perLine * maxLines) return placeNamed(row, pods, area);
+
+  const kept = failingOf(pods).slice(0, perLine * (maxLines - 1));
+  const named = kept.length > 0 ? placeNamed(row, kept, area) : [];
+  const rest = pods.filter((pod) => !kept.includes(pod));
+  return [...named, ...placeSquares(rest, () => row, { ...below(area, named), h: podHeight })];
+}
+
+/** A row that is neither open nor in a layer. A countdown never takes a pod's name. */
+export function placeClosedCell(
+  row: Row,
+  pods: readonly PodRecord[],
+  area: Area,
+  content: MapContent,
+): Cell {
+  const maxLines = row.kind === 'workload' ? 2 : 4;
+  const timed = pods.filter(({ id }) => content.timedPods.has(id));
+  if (timed.length === 0) return { marks: placeSmall(row, pods, area, maxLines), timers: [] };
+
+  for (const w of Object.values(timerWidths)) {
+    const rest = { ...area, w: area.w - w - gap };
+    if (rest.w < minNamedWidth || namedPerLine(row, pods, rest.w) < pods.length) continue;
+
+    const marks = placeNamed(row, pods, rest);
+    const x = right(marks.at(-1) as PodMark) + gap;
+    return { marks, timers: [{ x, y: area.y, w, h: podHeight, pods: timed }] };
+  }
+
+  const marks = placeSmall(row, pods, area, maxLines);
+  const w = Math.min(area.w, area.w >= timerWidths.words ? timerWidths.words : timerWidths.time);
+  return { marks, timers: [{ ...below(area, marks), w, h: 20, pods: timed }] };
+}
+
+/** A countdown goes beside the name if it fits there, so that the card keeps its height. */
+function timerOf(besideName: number, width: number): NonNullable<PodMark['timer']> {
+  if (besideName >= timerWidths.time)
+    return { isBelow: false, hasWords: besideName >= timerWidths.words };
+  return { isBelow: true, hasWords: width >= timerWidths.words };
+}
+
+/** Whether a card of this width is too narrow for a line about each container. Its row then has them. */
+export const omitsContainers = (width: number, { details }: MapContent): boolean =>
+  width < 110 && details?.layer === 'status';
+
+function cardOf(
+  pod: PodRecord,
+  row: Row,
+  area: Area,
+  isOpen: boolean,
+  content: MapContent,
+): PodMark {
+  const { details, timedPods, say } = content;
+  const width = area.w - 12;
+  const own = omitsContainers(area.w, content) ? [] : details?.pods[pod.id];
+  const facts = wrapFacts(own ?? [], width, say);
+  // Where room is short, the sign is enough to say that a pod is running and ready.
+  const isRoomy = isOpen && width >= 80 && (details?.layer ?? 'status') === 'status';
+  const hasStatus = isRoomy || pod.mark !== 'ready';
+  const status = { whole: pod.status, lines: wrap(pod.status, width, true), isStatus: true };
+  const texts = hasStatus ? [status, ...facts] : facts;
+
+  const nameWidth = area.w - namePadding - (pod.totalContainers > 1 ? readyWidth : 0);
+  const shortest = fittingName(pod, row, 0);
+  const timer = timedPods.has(pod.id)
+    ? timerOf(nameWidth - measure(shortest, true), width)
+    : undefined;
+  const name = timer?.isBelow === false ? shortest : fittingName(pod, row, nameWidth);
+
+  const h = podHeight + heightOfTexts(texts) + (timer?.isBelow === true ? lineHeight + 2 : 0);
+  return { ...markOf(pod, row, 'card', { ...area, h }), name, texts, timer };
+}
+
+/** An open row, or one in a layer. With too many pods, only the failing and first ones are cards. */
+export function placeCards(
+  row: Row,
+  pods: readonly PodRecord[],
+  area: Area,
+  isOpen: boolean,
+  content: MapContent,
+) {
+  if (area.w < minNamedWidth - 10) return placeSmall(row, pods, area, maxCardLines);
+
+  const perLine = clamp(
+    Math.floor((area.w + gap) / (minCardWidth + gap)),
+    1,
+    Math.max(1, pods.length),
+  );
+  const w = Math.min(260, (area.w + gap) / perLine - gap);
+  const hasFacts = (pod: PodRecord) => content.details?.pods[pod.id]?.length;
+  const examples = [...failingOf(pods), ...pods.filter(hasFacts).slice(0, 1)];
+  const carded =
+    pods.length <= perLine * maxCardLines ? pods : [...new Set(examples)].slice(0, 2 * perLine);
+
+  const cards: PodMark[] = [];
+  for (let start = 0; start < carded.length; start += perLine) {
+    const { y } = below(area, cards);
+    for (const [at, pod] of carded.slice(start, start + perLine).entries())
+      cards.push(cardOf(pod, row, { x: area.x + at * (w + gap), y, w }, isOpen, content));
+  }
+
+  const rest = pods.filter((pod) => !carded.includes(pod));
+  return [...cards, ...placeSmall(row, rest, below(area, cards), maxCardLines)];
+}

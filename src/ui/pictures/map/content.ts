@@ -1,0 +1,49 @@
+// What the map is asked to draw, and how much of it is folded. The layout is a function of these.
+import type { Sentence } from '#actions/text.ts';
+import type { MachineRecord } from '#scene/history/records.ts';
+import type { MapDetails } from '#scene/map/details.ts';
+import type { Focus } from '#scene/map/focus.ts';
+import type { Row } from './rows.ts';
+
+export interface MapContent {
+  readonly machines: readonly MachineRecord[];
+  /** The rows of every namespace. */
+  readonly rows: readonly Row[];
+  readonly focus: Focus;
+  /** Undefined while the focus needs none, and until the session has answered. */
+  readonly details: MapDetails | undefined;
+  /** The machines that should keep a column of their own, most important first. */
+  readonly involvedMachines: readonly string[];
+  /** The ids of the pods that must be visible. */
+  readonly involvedPods: ReadonlySet<string>;
+  /** The ids of the pods that have a countdown. */
+  readonly timedPods: ReadonlySet<string>;
+  /** The registries and cloud APIs to show, most important first. */
+  readonly outside: readonly string[];
+  /** The demo shop's namespace, while it may make way for the user's own rows. */
+  readonly demo: string | undefined;
+  /** How many rows an input has created that the replay hasn't shown yet. */
+  readonly comingRows: number;
+  /** Whether an empty row is kept for the user's first app. */
+  readonly reservesRow: boolean;
+  readonly hasVisitors: boolean;
+  readonly canAddWorker: boolean;
+  /** Puts a sentence into the page's language. */
+  readonly say: (sentence: Sentence) => string;
+}
+
+/** `compact` is drawn in full, but with less height. */
+export type Form = 'roomy' | 'compact' | 'folded';
+
+/** How the space is shared out. `chooseFit` decides it, and it then stays for a while. */
+export interface Fit {
+  readonly controlPlane: Form;
+  readonly agents: Form;
+  /** Whether the demo shop and the add-ons are one line each. */
+  readonly areExtrasFolded: boolean;
+  /** The width of the labels at the left. */
+  readonly side: number;
+  readonly zoom: number;
+  /** The space above a picture that is centered, in CSS pixels. */
+  readonly top: number;
+}
