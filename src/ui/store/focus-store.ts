@@ -58,6 +58,11 @@ export class FocusStore extends Store<FocusState> {
     this.setState({ focus: { ...this.state.focus, layer }, isLayerChosen: layer !== 'status' });
   }
 
+  /** Shows what a lesson's step or a figure's author has chosen. The reader can still change it. */
+  direct(focus: Focus): void {
+    this.setState({ ...initial, focus, clicked: focus.subject, isLayerChosen: true });
+  }
+
   /** For the first screen's offers, whose results need the picture as it is. */
   ignoreNextInput(): void {
     this.ignoresNextInput = true;
