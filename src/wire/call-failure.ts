@@ -5,6 +5,12 @@ import type { EventId } from '#kernel/host.ts';
 export type CallFailure =
   /** The Service's rule on the node had no backend. */
   | { readonly kind: 'no-endpoints' }
+  /** The Service's traffic policy is Local, and the node runs none of its endpoints. */
+  | { readonly kind: 'no-local-endpoints' }
+  /** The load balancer doesn't allow the client's address. */
+  | { readonly kind: 'source-range' }
+  /** The machine has no route to the dialed address. */
+  | { readonly kind: 'no-route' }
   /** `policies` are `namespace/name`. */
   | {
       readonly kind: 'dropped';
@@ -20,7 +26,9 @@ export type CallFailure =
   /** The server got the request, but the connection ended or the caller gave up before a response. */
   | { readonly kind: 'no-response' }
   /** The server answered with a 5xx status. */
-  | { readonly kind: 'http'; readonly status: number };
+  | { readonly kind: 'http'; readonly status: number }
+  /** The network gave no reason. */
+  | { readonly kind: 'unknown' };
 
 /** A call is waiting for a connection that an earlier call is still opening, so it sends nothing. */
 export interface CallQueued {

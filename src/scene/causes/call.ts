@@ -35,14 +35,26 @@ function callAlong(event: EventId, from: Place, dialed: string, path: readonly P
   };
 }
 
-function failureAt(path: readonly PathHop[], code: string, caller: string): CallFailure {
+/** Why a connection didn't open, from the last hop of its path and the caller's error code. */
+export function failureAt(path: readonly PathHop[], code: string): CallFailure {
   const last = path.at(-1);
-  if (last?.kind === 'refused' || last?.loss === 'no-local-endpoints')
-    return { kind: 'no-endpoints' };
+  if (last?.kind === 'refused') return { kind: 'no-endpoints' };
   if (code === 'ECONNREFUSED') return { kind: 'closed-port' };
-  if (last?.loss === 'no-route' && path.some(({ backend }) => backend !== undefined))
-    return { kind: 'unused-address' };
-  return { kind: 'unreachable', machine: last?.machine ?? caller };
+  if (last === undefined) return { kind: 'unknown' };
+
+  // A cut link loses a packet that has a complete route.
+  const loss = last.loss ?? (last.kind === 'lost' ? 'unknown' : 'cut');
+  switch (loss) {
+    case 'no-local-endpoints':
+    case 'source-range':
+    case 'unknown':
+      return { kind: loss };
+    case 'no-route':
+      return { kind: path.some(({ backend }) => backend) ? 'unused-address' : 'no-route' };
+    case 'powered-off':
+    case 'cut':
+      return { kind: 'unreachable', machine: last.machine };
+  }
 }
 
 /** Undefined unless the event opens a connection, or is the first sign that opening one fails. */
@@ -61,7 +73,7 @@ export function callOf({ id, machine, process, data: traced }: TraceEvent): Call
       // A timeout only repeats the `net.unanswered` or `net.dropped` that came before it.
       if (data.type === 'net.failed' && data.code === 'ETIMEDOUT') return undefined;
 
-      const failure = failureAt(data.path, data.code, machine);
+      const failure = failureAt(data.path, data.code);
       return { ...callAlong(id, { machine, process }, data.remote, data.path), failure };
     }
     default:

@@ -14,6 +14,7 @@ import { podTile, truncate, type PodTile, type Truncated } from './pod-tile.ts';
 import { rulesOf } from './service.ts';
 import { ofType, type Snapshot } from '../view/snapshot.ts';
 import type { Call } from './subject.ts';
+import { failureAt } from '../causes/call.ts';
 
 export type PathSubject =
   /** `hop` is the index of the last hop that is shown. A `ref` shows a Service's latest call. */
@@ -309,14 +310,15 @@ function serviceOfRule(app: Application, { rule }: PathHop) {
 
 /** What a NAT rule did with a packet for `address`. `service` is '' if the rule has none. */
 function ruleHop(app: Application, hop: PathHop, address: string, service: string): Hop {
-  const { rule, backend, loss } = hop;
+  const { rule, backend } = hop;
+  const { kind } = failureAt([hop], '');
   const node = shortMachine(hop.machine);
   const params = { node, service, port: portOf(address) };
   const failure = { kind: 'nat', address, isFailure: true } as const;
-  if (loss === 'no-local-endpoints')
-    return { ...failure, sentence: texts[loss](params), about: texts.aboutLocal() };
-  if (loss === 'source-range')
-    return { ...failure, sentence: texts[loss](params), about: texts.aboutRanges() };
+  if (kind === 'no-local-endpoints')
+    return { ...failure, sentence: texts[kind](params), about: texts.aboutLocal() };
+  if (kind === 'source-range')
+    return { ...failure, sentence: texts[kind](params), about: texts.aboutRanges() };
   if (backend === undefined && service === '')
     return { ...failure, sentence: texts.closed({ ...params, name: node }) };
   if (backend === undefined) return { ...failure, sentence: texts.noEndpoints(params) };

@@ -16,6 +16,18 @@ const texts = defineTexts('lost', {
     en: '{{count, number}} found no endpoint in {{name}}',
     ko: '{{count}}개는 {{name}}에서 엔드포인트를 찾지 못함',
   },
+  'no-local-endpoints': {
+    en: '{{count, number}} reached a node without a local endpoint of {{name}}',
+    ko: '{{count}}개는 {{name}}의 로컬 엔드포인트가 없는 노드에 도착함',
+  },
+  'source-range': {
+    en: "{{count, number}} came from an address that {{name}} doesn't allow",
+    ko: '{{count}}개는 {{name}}에서 허용하지 않는 주소에서 전송됨',
+  },
+  'no-route': {
+    en: '{{count, number}} found no route on {{name}}',
+    ko: '{{count}}개는 {{name}}에서 경로를 찾지 못함',
+  },
   stopped: {
     en: '{{count, number}} went to a {{name}} pod that had stopped',
     ko: '{{count}}개는 종료된 {{name}} 파드로 전달됨',
@@ -59,6 +71,9 @@ function describeStop({ stop, count }: LostRequests): Sentence {
   switch (failure.kind) {
     case 'unreachable':
     case 'no-endpoints':
+    case 'no-local-endpoints':
+    case 'source-range':
+    case 'no-route':
     case 'no-response':
       return texts[failure.kind]({ count, name });
     case 'unused-address':
@@ -70,6 +85,8 @@ function describeStop({ stop, count }: LostRequests): Sentence {
       return texts.dropped({ count, name: shortList(failure.policies.map(withoutNamespace)) });
     case 'http':
       return texts.http({ count, name, status: failure.status });
+    case 'unknown':
+      return texts.unknown({ count });
   }
 }
 

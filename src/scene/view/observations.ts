@@ -326,12 +326,16 @@ export class Observations {
       // A dial that gets no answer may be abandoned before it times out.
       case 'net.unanswered':
       case 'net.failed': {
-        this.noteResult(data, atMs, {
-          stage: 'connect',
-          error: data.code,
-          stoppedAt: data.path.at(-1)?.machine,
-          isFromComponent: lastingPrograms.has(event.process),
-        });
+        // A timeout only repeats an old loss. It says nothing if a later call has succeeded.
+        const isRepeat = data.type === 'net.failed' && data.code === 'ETIMEDOUT';
+        const latest = this.failures.latest(`${data.source} ${data.remote}`);
+        if (!isRepeat || latest?.error !== '')
+          this.noteResult(data, atMs, {
+            stage: 'connect',
+            error: data.code,
+            stoppedAt: data.path.at(-1)?.machine,
+            isFromComponent: lastingPrograms.has(event.process),
+          });
         if (data.type === 'net.unanswered') return;
 
         const second = this.count(data, atMs);

@@ -9,6 +9,13 @@ import type { Line, Point, Rect } from './geometry.ts';
 import { gutterOf } from './node-layout.ts';
 import { hubId, type Column, type MapLayout, type PodMark, type Tile } from './plan.ts';
 
+/** The failures in which a Service's rule chose no pod. */
+const stopsAtService = new Set<string | undefined>([
+  'no-endpoints',
+  'no-local-endpoints',
+  'source-range',
+]);
+
 export const machineOfElement = (id: ElementId): string | undefined =>
   /^(?:machine|part):([^/]+)/.exec(id)?.[1];
 
@@ -115,7 +122,7 @@ function routeOverRows(layout: MapLayout, call: CallEnds): Line | undefined {
   if (y === undefined) return undefined;
 
   const joined = [...start, { x: turn.x, y }];
-  if (failure?.kind === 'no-endpoints' || column === undefined) return rounded(joined, 5);
+  if (stopsAtService.has(failure?.kind) || column === undefined) return rounded(joined, 5);
   if (failure?.kind === 'unreachable') {
     const isBeyond = turn.x > right(column);
     const x = isBeyond ? right(column) : Math.max(turn.x, column.x);

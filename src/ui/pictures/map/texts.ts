@@ -80,6 +80,16 @@ export const countdowns = defineTexts('map.countdown', {
 /** Why a call stopped. */
 export const failures = defineTexts('map.failure', {
   'no-endpoints': { en: 'The Service has no endpoints', ko: '서비스에 엔드포인트가 없어요' },
+  'no-local-endpoints': {
+    en: 'The Service has no endpoint on this node',
+    ko: '이 노드에는 서비스의 엔드포인트가 없어요',
+  },
+  'source-range': {
+    en: "The client's address isn't allowed",
+    ko: '허용되지 않은 클라이언트 주소예요',
+  },
+  'no-route': { en: 'No route to that address', ko: '그 주소로 가는 경로가 없어요' },
+  unknown: { en: 'The connection failed', ko: '연결에 실패했어요' },
   dropped: { en: 'Dropped by policy {{policies}}', ko: '{{policies}} 정책이 차단했어요' },
   'unused-address': {
     en: 'No pod has this address any more',
