@@ -40,7 +40,7 @@ it("shows a terminating pod, but doesn't count it", () => {
     isActing: false,
     owners: [
       { name: 'web', field: 'replicas: 5' },
-      { name: 'web-1', field: 'replicas: 4', isPlanned: false },
+      { name: 'web-1', field: 'replicas: 4' },
     ],
     pods: {
       shown: [
@@ -52,15 +52,12 @@ it("shows a terminating pod, but doesn't count it", () => {
 });
 
 it.each([
-  ['too-few', 'shop/web-1', { wanted: 7, there: 5, plannedPods: 2, isActing: true }],
-  ['too-many', 'shop/web-1', { wanted: 7, there: 9, plannedPods: 0, isActing: true }],
-  ['too-few', 'shop/other', { wanted: 4, there: 1, plannedPods: 0, isActing: false }],
-] as const)('after the decision %s about %s', (says, key, expected) => {
-  const history = withPods().trace('controller.decided', {
-    key,
-    decision: { says, wanted: 7, count: 2 },
-  });
-  expect(modelOf(history, 'Deployment')).toMatchObject(expected);
+  ['too-few', { wanted: 7, there: 5, plannedPods: 2, isActing: true }],
+  ['too-many', { wanted: 7, there: 9, plannedPods: 0, isActing: true }],
+] as const)('draws the numbers of the decision %s', (says, expected) => {
+  const decision = { says, wanted: 7, count: 2 };
+  const subject = { name: 'loop', ref: 'ReplicaSet/shop/web-1', decision } as const;
+  expect(loopModel(withPods().step(), subject)).toMatchObject(expected);
 });
 
 it.each([

@@ -9,11 +9,13 @@ import type { Decision } from '#programs/control-plane/kube-controller-manager/e
 import { parseRef, refOf, type Ref } from '../view/catalog.ts';
 import { truncate, isOwnedBy, podTile, type Truncated, type PodTile } from './pod-tile.ts';
 import { currentSetOf } from './rollout.ts';
-import { ofType, type Snapshot } from '../view/snapshot.ts';
+import type { Snapshot } from '../view/snapshot.ts';
 
 export interface LoopSubject {
   readonly name: 'loop';
   readonly ref: Ref;
+  /** What the controller decided. Without one, the picture counts the stored objects. */
+  readonly decision?: Decision;
 }
 
 const loopKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const;
@@ -28,8 +30,6 @@ export interface Owner {
   readonly name: string;
   /** The field that sets the desired count, such as `replicas: 3`. */
   readonly field: string;
-  /** The controller has decided to create it, but it is not stored yet. */
-  readonly isPlanned: boolean;
 }
 
 /**
@@ -93,7 +93,6 @@ const ownerOf = (kind: LoopKind, workload: Workload): Owner => ({
   kind,
   name: workload.metadata.name,
   field: wantedOf(kind, workload).field,
-  isPlanned: false,
 });
 
 /** The numbers from the controller's own decision. They take precedence over our count. */
@@ -120,7 +119,8 @@ function decidedNumbers(decision: Decision, there: number): Partial<LoopModel> {
         plannedPods: decision.creating,
       };
     case 'create':
-      return { plannedPods: 1 };
+      // The pod is stored already, and wasn't when the controller counted.
+      return { there: there - 1 };
     default:
       return {};
   }
@@ -130,7 +130,6 @@ const scheduleOf = ({ metadata, spec }: CronJob): Owner => ({
   kind: 'CronJob',
   name: metadata.name,
   field: `schedule: ${spec.schedule}`,
-  isPlanned: false,
 });
 
 function nextRunsOf({ spec }: CronJob, nowMs: number): readonly number[] {
@@ -175,7 +174,10 @@ const claimsOf = ({ metadata, spec }: Pod): [string, string] => [
   (spec.volumes ?? []).flatMap((each) => each.persistentVolumeClaim?.claimName ?? []).join(', '),
 ];
 
-export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel | undefined {
+export function loopModel(
+  snapshot: Snapshot,
+  { ref, decision }: LoopSubject,
+): LoopModel | undefined {
   const { kind, namespace, name } = parseRef(ref);
   if (kind === 'CronJob') return cronJobLoop(snapshot, namespace, name);
   if (!isLoopKind(kind)) return undefined;
@@ -201,16 +203,6 @@ export function loopModel(snapshot: Snapshot, { ref }: LoopSubject): LoopModel |
   const cronJobs = kind === 'Job' ? snapshot.list<CronJob>('CronJob', namespace) : [];
   owners.push(...cronJobs.filter((each) => isOwnedBy(workload, each)).map(scheduleOf));
   if (podOwner !== undefined) owners.push(ownerOf(controller, podOwner));
-
-  const keys = owners.map((owner) => `${namespace}/${owner.name}`);
-  const decision = ofType(snapshot.event ? [snapshot.event] : [], 'controller.decided').find(
-    ({ data }) => keys.includes(data.key),
-  )?.data.decision;
-
-  if (decision?.says === 'new-set' && podOwner === undefined) {
-    const field = `replicas: ${decision.replicas}`;
-    owners.push({ kind: 'ReplicaSet', name: decision.name, field, isPlanned: true });
-  }
 
   const counted =
     podOwner === undefined

@@ -1,16 +1,15 @@
-// Stage 4 of a story: its outcome, the impact on traffic, open problems, and one thing to try next.
+// Stage 4 of a story: where its objects stand, the impact on traffic, open problems, and one thing to try next.
 import { defineText, defineTexts, type Sentence } from '#actions/text.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { Application } from '../view/application.ts';
 import { parseRef, refOf, type Ref } from '../view/catalog.ts';
-import { templateFields } from '../view/relations.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
 import { visitorBuckets } from '../closeups/visitors.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import { describeLost } from '../diagnosis/lost-requests.ts';
 import type { Problem } from '../diagnosis/problem.ts';
-import { effectsOf, isAction, isHelmRecord, type Effect } from './effects/effect.ts';
+import { effectsOf, isHelmRecord, type Effect } from './effects/effect.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
 import { justBefore, nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
 import { shortList, shortMachine } from '../history/names.ts';
@@ -25,34 +24,20 @@ import { fitLines, maxRows, shorten } from '../closeups/annotated.ts';
 import type { Subject } from '../closeups/close-up.ts';
 import { withoutUsual } from '../closeups/usual-values.ts';
 import { paginate, sectionsOf } from './reference/sections.ts';
-import type { ObjectState } from './states/state.ts';
 import { elementIdOf } from './step.ts';
 import { stateOf } from './states/states.ts';
 import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { isUsersPod } from '../closeups/match/nodes.ts';
+import { machinesOf } from './effects/timeouts.ts';
+import { statusHeading, type StoredObject, type Subjects } from './status.ts';
 
 const texts = defineTexts('end', {
-  problems: {
-    en: '{{count}} problems need attention.',
-    ko: '확인이 필요한 문제가 {{count}}개 있어요.',
-  },
   failed: {
     en: 'The command ended with exit code {{code}}.',
     ko: '명령이 종료 코드 {{code, 으로}} 끝났어요.',
   },
   unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
-  waiting: {
-    en: { one: "{{names}} isn't healthy yet.", other: "{{names, and}} aren't healthy yet." },
-    ko: '{{names, and, 은}} 아직 정상이 아니에요.',
-  },
-  ready: {
-    en: { one: '{{names}} is ready.', other: '{{names, and}} are ready.' },
-    ko: '{{names, and, 이}} 준비됐어요.',
-  },
-  restarting: {
-    en: 'The kubelet had to restart {{names, and}}, and the cause is still there.',
-    ko: 'kubelet이 {{names, and, 을}} 재시작했지만 원인은 그대로예요.',
-  },
-  done: { en: '{{names, and}} ran to completion.', ko: '{{names, and, 이}} 실행을 마쳤어요.' },
   interrupted: {
     en: 'The command ran until it was stopped.',
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
@@ -76,62 +61,6 @@ const texts = defineTexts('end', {
     ko: '명령이 {{names, and}} 안에서 실행됐어요. 바뀐 API 오브젝트는 없어요.',
   },
   log: { en: 'You read the logs from {{names, and}}.', ko: '{{names, and}}의 로그를 읽었어요.' },
-  create: {
-    en: { one: '{{names}} now exists.', other: '{{names, and}} now exist.' },
-    ko: '{{names, and, 이}} 생성됐어요.',
-  },
-  update: { en: 'You updated {{names, and}}.', ko: '{{names, and, 을}} 수정했어요.' },
-  updateInPlace: {
-    en: 'You updated {{names, and}}. No pod was replaced.',
-    ko: '{{names, and, 을}} 수정했어요. 교체된 파드는 없어요.',
-  },
-  gone: {
-    en: { one: '{{names}} is gone.', other: '{{names, and}} are gone.' },
-    ko: '{{names, and, 이}} 삭제됐어요.',
-  },
-  removed: { en: 'You deleted {{names, and}}.', ko: '{{names, and, 을}} 삭제했어요.' },
-  recreated: {
-    en: {
-      one: '{{names}} was deleted, and then created again.',
-      other: '{{names, and}} were deleted, and then created again.',
-    },
-    ko: '{{names, and, 이}} 삭제된 뒤 다시 생성됐어요.',
-  },
-  affected: {
-    en: 'As a result, {{names, and}} changed.',
-    ko: '그 결과 {{names, and, 이}} 바뀌었어요.',
-  },
-  terminating: {
-    en: { one: '{{names}} is still Terminating.', other: '{{names, and}} are still Terminating.' },
-    ko: '{{names, and, 은}} 아직 Terminating 상태예요.',
-  },
-  created: {
-    en: { one: 'One pod was created.', other: '{{count}} pods were created.' },
-    ko: '파드 {{count}}개가 생성됐어요.',
-  },
-  deleted: {
-    en: { one: 'One pod was deleted.', other: '{{count}} pods were deleted.' },
-    ko: '파드 {{count}}개가 삭제됐어요.',
-  },
-  replaced: {
-    en: {
-      one: 'One pod was deleted, and {{created, word}} created.',
-      other: '{{count}} pods were deleted, and {{created}} created.',
-    },
-    ko: '파드 {{count}}개가 삭제되고 {{created}}개가 생성됐어요.',
-  },
-  healthy: { en: 'No problems remain.', ko: '남은 문제가 없어요.' },
-  outage: {
-    en: {
-      one: 'Traffic is back to normal. One request failed.',
-      other:
-        'Traffic is back to normal. {{count, number}} requests failed over {{seconds}} seconds.',
-    },
-    ko: '트래픽이 정상으로 돌아왔어요. {{seconds}}초 동안 요청 {{count}}개가 실패했어요.',
-  },
-  recovered: { en: 'Traffic is back to normal.', ko: '트래픽이 정상으로 돌아왔어요.' },
-  failing: { en: 'Requests are still failing.', ko: '요청이 아직 실패하고 있어요.' },
-  unaffected: { en: 'No visitor requests failed.', ko: '방문자 요청은 하나도 실패하지 않았어요.' },
 });
 const didRun = defineText('did.run', { en: 'Ran {{line}}', ko: '{{line}} 실행' });
 const titles = defineTexts('title.command', {
@@ -143,14 +72,14 @@ const offers = defineTexts('offer.fault', {
   undo: { en: 'Undo the fault', ko: '장애 되돌리기' },
 });
 
-/** The kinds whose update people expect to replace pods. */
-const podInputs = [...Object.keys(templateFields), 'ConfigMap', 'Secret'];
 const maxProblems = 3;
 const maxOutageCauses = 4;
 const trafficBuckets = 60;
 
 export interface Outcome {
   readonly drafts: readonly Draft[];
+  /** What the line's main command returned. */
+  readonly answer: Sentence | undefined;
   readonly rows: readonly SummaryRow[];
   readonly endMs: number;
   readonly isIncomplete: boolean;
@@ -168,8 +97,8 @@ interface EndState {
   readonly rows: readonly Row[];
   /** The workloads that the story's writes belong to. */
   readonly touched: readonly Ref[];
-  /** The problems that the command caused. */
-  readonly causedProblems: readonly Problem[];
+  /** The list's current problems about the objects that the command wrote or affected. */
+  readonly ownProblems: readonly Problem[];
   /** The problems of the objects that the command only read. */
   readonly readProblems: readonly Problem[];
 }
@@ -256,128 +185,64 @@ function problemStep(diagnosed: Diagnosed, problem: Problem, atMs: number): Stor
   };
 }
 
-function trafficSentence(effects: readonly Effect[], { visitors }: SummaryModel) {
-  const changes = effectsOf(effects, 'traffic').map(({ data }) => data);
-  const isFault = effects[0]?.data.type === 'fault';
-  const isFailing = (visitors.at(-1)?.failed ?? 0) > 0;
-  if (changes.at(-1)?.state === 'recovered') {
-    const outageMs = changes.reduce((sum, change) => sum + change.outageMs, 0);
-    const count = visitors.reduce((sum, { failed }) => sum + failed, 0);
-    // After a repair, most of the outage happened before the story began.
-    if (changes[0]?.state === 'recovered' || count === 0) return texts.recovered();
-    return texts.outage({ count, seconds: Math.round(outageMs / 1000) });
-  }
-
-  if (isFailing && (isFault || changes.length > 0)) return texts.failing();
-
-  const isClean = visitors.length > 0 && visitors.every(({ failed }) => failed === 0);
-  return isFault && isClean ? texts.unaffected() : undefined;
-}
-
-function namesIn(rows: readonly Row[], wanted: Row['state']) {
-  const matching = rows.filter(({ state }) => state === wanted);
-  const names = [...new Set(matching.map(({ object }) => nameOf(object)))];
-  return { names: shortList(names), count: names.length };
-}
-
-function commandFailureOf(
-  { effects, command }: StoryContext,
-  { drafts }: Outcome,
-  rows: readonly Row[],
-) {
-  const code = failureCodeOf(command);
+/** The command's own error, if it had one. */
+function commandFailureOf({ effects, command }: StoryContext, { answer, drafts }: Outcome) {
   const error = errorOf(command);
   // Without an error message, an exit code may be the answer, as that of `kubectl auth can-i` is.
-  const isAnswer = error === '' && drafts.some(({ outcome }) => outcome !== undefined);
+  const isAnswer = error === '' && answer !== undefined;
   // A reboot always ends the connection that asked for it.
   const hasRebooted = effectsOf(effects, 'fault').length > 0;
   if (hasFailed(command) && !isAnswer && !hasRebooted)
-    return error === '' ? texts.failed({ code }) : texts.error({ error });
-  if (drafts.some(({ isFailure }) => isFailure)) return texts.unsuccessful();
+    return error === '' ? texts.failed({ code: failureCodeOf(command) }) : texts.error({ error });
 
-  const restarts = effectsOf(effects, 'kubelet.container-started').filter(
-    ({ data }) => data.restart > 0,
-  );
-  const waiting = namesIn(rows, 'waiting');
-  if (waiting.count > 0 && restarts.length > 0) return texts.restarting(objectsOf(restarts));
-  return waiting.count > 0 ? texts.waiting(waiting) : undefined;
+  return drafts.some(({ isFailure }) => isFailure) ? texts.unsuccessful() : undefined;
 }
 
-/** The headline of a story in which nothing went wrong. */
-function successOf(
+/** What the user wrote, and the nodes and workloads that changed because of the input. */
+function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['objects'] {
+  const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
+  const objects = new Map<Ref, StoredObject>();
+  for (const { object: ref = '', data } of writes.filter(({ actor }) => actor === 'user')) {
+    const versions = end.versionsOf<ApiObject>(data.key);
+    const object = versions.findLast((each) => each.object !== undefined)?.object ?? data.object;
+    objects.set(ref, { object, isGone: versions.at(-1)?.object === undefined });
+  }
+
+  for (const { workload: ref = '', pod, data } of writes) {
+    const isRelevant = pod === undefined ? data.object.kind === 'Node' : isUsersPod(pod);
+    const entry = isRelevant && !objects.has(ref) ? end.application().catalog.find(ref) : undefined;
+    if (entry !== undefined) objects.set(ref, { object: entry.object, isGone: false });
+  }
+
+  return objects;
+}
+
+/** A write or a fault ends with the status of its objects, and a read with what it returned. */
+function headingOf(
   story: StoryContext,
-  { rows, snapshot }: EndState,
-  summary: SummaryModel,
-  change: ObjectState | undefined,
+  { answer }: Outcome,
+  end: Snapshot,
+  { visitors }: SummaryModel,
 ): Sentence {
   const { root, effects, command } = story;
-  if (effectsOf(effects, 'fault').length > 0) return summary.problems[0] ?? texts.healthy();
-  if (root.data.type === 'shell.line' && !hasEnded(command)) return texts.running();
-
-  const writes = effectsOf(effects, 'write');
-  if (writes.length === 0 && wasStopped(command)) return texts.interrupted();
-
-  // A workload that now runs says more than the writes that led to it.
-  const started = new Set(
-    effectsOf(effects, 'kubelet.container-started').map(({ workload }) => workload),
+  const machines = effectsOf(effects, 'fault').flatMap(({ data: { what }, place }) =>
+    'rule' in what ? machinesOf(what.rule) : place.machine,
   );
-  const workloads = rows.filter(({ object }) => started.has(object));
-  for (const state of ['ready', 'done'] as const)
-    if (namesIn(workloads, state).count > 0) return texts[state](namesIn(workloads, state));
+  const objects = findObjects(story, end);
+  const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
+  const isWorthSaying = visitors.length > 0 && (machines.length > 0 || failed > 0);
+  const lostRequests = isWorthSaying ? failed : undefined;
 
-  if (writes.length === 0) return readOnlyOutcome(effects, snapshot);
-  return writeOutcome(writes, snapshot, change);
-}
+  // `kubectl run --rm` leaves nothing behind but what it returned.
+  if (answer !== undefined && [...objects.values()].every(({ isGone }) => isGone)) return answer;
+  if (root.data.type === 'shell.line' && !hasEnded(command) && machines.length === 0)
+    return texts.running();
 
-type Writes = readonly Effect<'write'>[];
+  const status = statusHeading({ objects, machines, lostRequests }, end);
+  if (status !== undefined) return status;
+  if (machines.length > 0) return titleOf(story).title;
 
-/** What a command's writes amount to, from the most noticeable result to the least. */
-function writeOutcome(writes: Writes, end: Snapshot, change: ObjectState | undefined): Sentence {
-  const own = writes.filter((write) => write.actor === 'user' && !isHelmRecord(write));
-  const removed = own.filter(({ data }) => data.action === 'delete' || data.isGone);
-  if (removed.length > 0 && !hasReplacement(writes, own))
-    return removalOutcome(removed, writes, end);
-
-  const created = writes.filter((write) => isAction(write, 'create', 'Pod')).length;
-  const deleted = writes.filter((write) => isAction(write, 'delete', 'Pod')).length;
-  if (deleted > 0)
-    return (created > 0 ? texts.replaced : texts.deleted)({ count: deleted, created });
-  if (created > 0) return texts.created({ count: created });
-  if (change !== undefined) return change.sentence;
-
-  const added = own.filter(({ data }) => data.action === 'create');
-  if (added.length > 0) return texts.create(kindsAndNames(added));
-  if (own.length === 0) return texts.affected(kindsAndNames(writes));
-  if (removed.length > 0) return texts.removed(kindsAndNames(removed));
-
-  const concernsPods = own.some(({ data }) => podInputs.includes(data.object.kind));
-  return (concernsPods ? texts.updateInPlace : texts.update)(kindsAndNames(own));
-}
-
-/** Whether a controller, or the user's last write, created something that still exists. */
-function hasReplacement(writes: Writes, own: Writes): boolean {
-  const latest = new Map(writes.map((write) => [write.object, write]));
-
-  return writes.some(
-    (write) =>
-      write.data.action === 'create' &&
-      (write.actor !== 'user' || write === own.at(-1)) &&
-      latest.get(write.object)?.data.isGone === false,
-  );
-}
-
-/** Whether the objects that the user deleted are still terminating, back again, or gone. */
-function removalOutcome(removed: Writes, writes: Writes, end: Snapshot): Sentence {
-  const left = removed.filter(
-    ({ object }) => !writes.some((each) => each.object === object && each.data.isGone),
-  );
-  if (left.length > 0) return texts.terminating(kindsAndNames(left));
-
-  // A controller's routine writes aren't recorded, so only the cluster can tell what is back.
-  const back = removed.filter(({ data }) => end.versionsOf(data.key).at(-1)?.object);
-  if (back.length > 0) return texts.recreated(kindsAndNames(back));
-
-  return texts.gone(kindsAndNames(removed));
+  return wasStopped(command) ? texts.interrupted() : readOnlyOutcome(effects, end);
 }
 
 /**
@@ -413,19 +278,14 @@ function stateSteps(
 
   const { ref, sentence, about, closeUp } = change;
   // Many steps use the text close-up, each for something else.
-  const isShown = (each: Draft) =>
+  const isShown = ({ closeUp: shown }: Draft) =>
     closeUp.name === 'annotated'
-      ? sameJson(each.closeUp, closeUp)
-      : each.closeUp?.name === closeUp.name;
+      ? sameJson(shown, closeUp)
+      : (typeof shown === 'string' ? shown : shown?.name) === closeUp.name;
   if (drafts.some(isShown)) return [];
 
   const step = { id: `state:${ref}`, event: 0, atMs: endMs, beat: 'result', arrows: [] };
   return [{ ...step, sentence, about, closeUp, highlighted: [elementIdOf(ref)] }];
-}
-
-function kindsAndNames(effects: readonly Effect[]) {
-  const names = [...new Set(effects.map(({ object = '' }) => kindAndName(object)))];
-  return { names: shortList(names), count: names.length };
 }
 
 function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
@@ -505,24 +365,6 @@ function termsOf(drafts: readonly Draft[]): readonly Sentence[] {
   return [...new Map(general.map((each) => [each.key, each])).values()];
 }
 
-/** A problem that was there before isn't this command's result, unless it wrote the broken object. */
-function withoutOlder(
-  problems: readonly Problem[],
-  written: readonly Ref[],
-  { root, at }: StoryContext,
-): readonly Problem[] {
-  const isRewritten = ({ object, level }: Problem) =>
-    level === 'broken' && written.includes(object);
-  if (problems.every(isRewritten)) return problems;
-
-  const older = findProblems(at(justBefore(root)).application(), 0);
-  return problems.filter(
-    (problem) =>
-      isRewritten(problem) ||
-      !older.some(({ rule, object }) => rule === problem.rule && object === problem.object),
-  );
-}
-
 /** Problems can share a headline, such as one that names every lost node. */
 function headlinesOf(problems: readonly Problem[]): readonly Sentence[] {
   return problems
@@ -545,26 +387,11 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
 
   const written = [...subjects.keys()];
   const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
-  const related = isFault ? [] : problemsOf(diagnosed, [...new Set([...written, ...touched])]);
-  const causedProblems = withoutOlder(related, written, story);
+  const ownProblems = isFault ? [] : problemsOf(diagnosed, [...new Set([...written, ...touched])]);
+
   const readProblems = problemsRead(effects, diagnosed);
 
-  return { snapshot, diagnosed, isFault, rows, touched, causedProblems, readProblems };
-}
-
-/** Why the story counts as failed, or undefined if it doesn't. */
-function failureOf(
-  story: StoryContext,
-  outcome: Outcome,
-  { rows, causedProblems }: EndState,
-): Sentence | undefined {
-  const count = causedProblems.length;
-  const problem = count > 1 ? texts.problems({ count }) : causedProblems[0]?.headline;
-  const commandFailure = commandFailureOf(story, outcome, rows);
-
-  // A problem in the cluster may be why a command failed, but never why kubectl refused its input.
-  const isRefused = effectsOf(story.command, 'kubectl.refused').length > 0;
-  return isRefused ? (commandFailure ?? problem) : (problem ?? commandFailure);
+  return { snapshot, diagnosed, isFault, rows, touched, ownProblems, readProblems };
 }
 
 /** The summary's chart and causes of failed requests, if the story could have affected visitors. */
@@ -603,76 +430,52 @@ function summarize(
     rows: outcome.rows.length > 0 ? outcome.rows : [commandRow(story)],
     ...impactOf(story, outcome.endMs, end),
     terms: termsOf(outcome.drafts),
-    problems: headlinesOf(end.isFault || isFailedCall ? openProblems : end.causedProblems),
+    problems: headlinesOf(
+      end.isFault || isFailedCall ? openProblems : [...end.ownProblems, ...end.readProblems],
+    ),
     isIncomplete: outcome.isIncomplete,
   };
-}
-
-/** A result that says more than the writes do, such as an explainer's own outcome. */
-function notableResultOf(
-  { effects }: StoryContext,
-  { drafts }: Outcome,
-  end: EndState,
-  summary: SummaryModel,
-): Sentence | undefined {
-  // Failing visitors matter more than the mechanism that an explainer describes.
-  const isAboutTraffic = end.isFault || (summary.visitors.at(-1)?.failed ?? 0) > 0;
-  const explained = isAboutTraffic
-    ? undefined
-    : drafts.map((each) => each.outcome?.(end.snapshot)).find(Boolean);
-  if (explained !== undefined) return explained;
-
-  // Someone who reads a single broken object wants to know what's wrong with it.
-  const [problem] = end.readProblems;
-  if (problem !== undefined && mainResult(effects)?.count === 1) return problem.headline;
-
-  // Visitors don't notice a control plane that is down, but that is the news.
-  const broken = end.diagnosed.problems.find(({ level }) => level === 'broken');
-  const isClean = summary.visitors.every(({ failed }) => failed === 0);
-  if (end.isFault && isClean && broken !== undefined) return broken.headline;
-
-  return trafficSentence(effects, summary);
 }
 
 /** One thing to try next. Undoing a fault or fixing a problem comes before exploring. */
 function nextOfferOf(
   story: StoryContext,
   { endMs, drafts }: Outcome,
-  { causedProblems }: EndState,
+  { ownProblems }: EndState,
 ): Offer | undefined {
   const undo = remedyOf(story, endMs);
   if (undo !== undefined) return undo;
 
-  const fixable = causedProblems.find(({ remedy }) => remedy !== undefined);
+  const fixable = ownProblems.find(({ remedy }) => remedy !== undefined);
   if (fixable !== undefined) return fixable.remedy;
 
   return drafts.find(({ next }) => next !== undefined)?.next;
 }
 
 function problemSteps(
-  { diagnosed, causedProblems, readProblems }: EndState,
+  { diagnosed, ownProblems, readProblems }: EndState,
   atMs: number,
 ): readonly StoryStep[] {
   // A rejection already has its own step.
-  return [...new Set([...causedProblems, ...readProblems])]
+  return [...new Set([...ownProblems, ...readProblems])]
     .filter(({ rule }) => rule !== 'refused')
     .slice(0, maxProblems)
     .map((problem) => problemStep(diagnosed, problem, atMs));
 }
 
-/** Judges a story by the cluster at its end, and returns its last steps and its closing card. */
+/** A story's last steps and its closing card, from the cluster at its end. */
 export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const { endMs } = outcome;
   const end = inspectEnd(story, endMs);
+  const error = commandFailureOf(story, outcome);
+  const isFailure =
+    error !== undefined ||
+    end.ownProblems.length > 0 ||
+    end.rows.some(({ state }) => state === 'waiting');
 
-  const failure = failureOf(story, outcome, end);
-  const isFailure = failure !== undefined;
   const summary = summarize(story, outcome, end, isFailure);
+  const sentence = error ?? headingOf(story, outcome, end.snapshot, summary);
   const change = end.isFault || isFailure ? undefined : findChangedState(story, end.snapshot);
-
-  const sentence = isFailure
-    ? failure
-    : (notableResultOf(story, outcome, end, summary) ?? successOf(story, end, summary, change));
 
   return {
     steps: [...stateSteps(change, outcome), ...problemSteps(end, endMs)],

@@ -22,7 +22,10 @@ export interface Instant {
 /** The context available to an explainer beyond its own effects. */
 export interface StoryContext {
   readonly root: TraceEvent;
-  /** The story's effects up to the end of the current burst. */
+  /**
+   * The story's effects up to the one that is being explained, so nothing is told in hindsight. The
+   * user's own command also sees what it received and printed afterward.
+   */
   readonly effects: readonly Effect[];
   /** Those of one command, in a line with several. The summary gets the last command's. */
   readonly command: readonly Effect[];
@@ -33,14 +36,24 @@ export interface StoryContext {
   at(instant: Instant): Snapshot;
 }
 
+/**
+ * A close-up of the step's own record, which `step.ts` builds: the diff of its write, or its pod's
+ * startup, life or scheduling. The explainer chooses neither the object nor the moment.
+ */
+export type View = 'diff' | 'start' | 'life' | 'choice';
+
 /** A step before the outline assigns its id and defaults. */
 export interface Draft {
   readonly sentence: Sentence;
   /** The definition of the step's term, which is marked `**like this**`. */
   readonly about?: Sentence | undefined;
-  readonly closeUp: Subject | undefined;
-  /** Defaults to the group's last effect. */
-  readonly at?: Required<Instant> | undefined;
+  /** A `Subject` is for a picture that comes with its sentence, such as a state or a path's hop. */
+  readonly closeUp: View | Subject | undefined;
+  /**
+   * The step's record, or one stage of its request. Without one, the step is about the whole group,
+   * and shows its first object after its last effect.
+   */
+  readonly at?: Effect | Required<Instant> | undefined;
   readonly beat?: Beat;
   /** Defaults to the actors and objects of the group's effects. */
   readonly highlighted?: readonly ElementId[];
@@ -52,12 +65,10 @@ export interface Draft {
   readonly waitMs?: number;
   /** Whether the user's request failed to take effect. */
   readonly isFailure?: boolean;
-  /** The summary's heading, read from the cluster at the story's end. The first step with one wins. */
-  readonly outcome?: ((end: Snapshot) => Sentence | undefined) | undefined;
+  /** What a command that wrote nothing returned. The first one heads the summary. */
+  readonly answer?: Sentence | undefined;
   /** It reads the same for most creations, so it may be folded into the usual flow. */
   readonly isRoutine?: boolean;
-  /** It tells how things stand rather than what its write changed, so its picture needn't change. */
-  readonly isState?: boolean;
   /** Something to try after the story. */
   readonly next?: Offer | undefined;
 }

@@ -5,12 +5,11 @@ import type { EventId } from '#kernel/host.ts';
 import { isSystemNamespace } from '../view/application.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
 import { CauseTree } from './cause-tree.ts';
-import { withTruePicture } from './claim.ts';
 import { Commands, isClientSide, type LineCommand } from './commands.ts';
 import { conclude, remedyOf, titleOf, type Conclusion } from './conclusion.ts';
 import { longestStoryMs } from './effects/effect-log.ts';
 import { createsWorkload, hasType, type Effect, type Recording } from './effects/effect.ts';
-import type { Draft, Explainer, StoryContext } from './explainer.ts';
+import { lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
 import { patienceMs } from './pending.ts';
@@ -20,6 +19,8 @@ import type { Burst, Story } from './story.ts';
 import { wavesOf } from './waves.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
+import type { Sentence } from '#actions/text.ts';
+import { Workloads } from './workloads.ts';
 
 export interface NarratorSources extends Pick<StoryContext, 'at'> {
   readonly explainers: readonly Explainer[];
@@ -54,12 +55,14 @@ export class Narrator {
   private readonly effects: Effect[] = [];
   private readonly followed: { workload?: Ref | undefined; pod?: Ref | undefined } = {};
   private readonly commands = new Commands();
+  private readonly workloads = new Workloads();
   private readonly tree: CauseTree;
   private readonly list = new StepList();
   /** Whether the usual flow is folded. Decided by the burst that creates the followed workload. */
   private folds: boolean | undefined;
   private readonly bursts: Burst[] = [];
   private readonly drafts: Draft[] = [];
+  private readonly answers: { readonly sentence: Sentence; readonly command: LineCommand }[] = [];
   private readonly errors: string[] = [];
   /** The groups narrated so far, by id. */
   private readonly told = new Map<string, Siblings>();
@@ -122,10 +125,28 @@ export class Narrator {
     return this.recording.effects[this.consumed]?.atMs;
   }
 
-  private readonly contextOf = (command: LineCommand): StoryContext => {
+  /** What an explainer knows when it explains `effect`. Without one, the whole story so far. */
+  private readonly contextOf = (command: LineCommand, effect?: Effect): StoryContext => {
     const { recording, effects, followed, sources } = this;
-    const own = { command: command.effects, isMainCommand: this.commands.isMain(command) };
-    return { ...own, root: recording.root, effects, followed, at: sources.at };
+    const upToEffect = (all: readonly Effect[]) =>
+      effect === undefined || isClientSide(effect)
+        ? all
+        : all.slice(0, all.lastIndexOf(effect) + 1);
+
+    // Most explainers read neither list, so they aren't copied for each effect.
+    let known: readonly Effect[] | undefined;
+    return {
+      get effects() {
+        return (known ??= upToEffect(effects));
+      },
+      get command() {
+        return upToEffect(command.effects);
+      },
+      isMainCommand: this.commands.isMain(command),
+      root: recording.root,
+      followed,
+      at: sources.at,
+    };
   };
 
   /** Adds the effect to the story's context. Returns false if it isn't relevant to this story. */
@@ -143,6 +164,7 @@ export class Narrator {
     if (isSystems && !isShownPod && data.type !== 'rejection') return false;
     this.effects.push(effect);
     this.commands.add(effect);
+    this.workloads.add(effect);
     if (data.type === 'exit' && data.isLast) this.isRunning = false;
     if (createsWorkload(effect)) this.followed.workload ??= workload;
     if (effect.pod !== undefined && workload === this.followed.workload)
@@ -160,8 +182,13 @@ export class Narrator {
     if (last === undefined) return;
 
     const { explainers } = this.sources;
-    const groups = groupSiblings(burst, explainers, anyChange, this.commands, this.contextOf);
+    const told = burst.filter((effect) => this.workloads.isTold(effect));
+    const groups = groupSiblings(told, explainers, anyChange, this.commands, this.contextOf);
     const known = this.seen.size;
+    // The summary has the status of the other workloads too, so the story waits for them.
+    for (const effect of burst)
+      if (!this.workloads.isTold(effect)) this.seen.add(`${effect.data.type} ${effect.object}`);
+
     const steps: ToldStep[] = [];
     for (const siblings of groups) {
       for (const { object } of siblings.group) this.seen.add(`${siblings.id} ${object}`);
@@ -226,29 +253,19 @@ export class Narrator {
       const step = toStep(`${id}#${index}`, explainer.beat, draft, group);
       const firstEvent = Math.min(step.event, anchor.event);
       yield { ...step, firstEvent, isRoutine: draft.isRoutine === true };
-      this.drafts.push({ ...draft, outcome: this.outcomeOf(draft, siblings) });
+
+      this.drafts.push(draft);
+      if (draft.answer !== undefined)
+        this.answers.push({ sentence: draft.answer, command: siblings.command });
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
     }
   }
 
-  /** Only the main command's result can head the summary of a line with several. */
-  private outcomeOf({ outcome }: Draft, { group: [first], command }: Siblings): Draft['outcome'] {
-    if (!isClientSide(first)) return outcome;
-    return outcome && ((end) => (this.commands.isMain(command) ? outcome(end) : undefined));
-  }
-
   /** A bug in one explainer must not break the whole story. Tests check `Story.errors`. */
   private explain({ explainer, group, command }: Siblings): readonly Draft[] {
-    const context = this.contextOf(command);
+    const context = this.contextOf(command, lastOf(group));
     try {
-      return [...explainer.explain(group, context)].map((draft) => {
-        const checked = withTruePicture(draft, group, context);
-        if (checked !== draft)
-          this.errors.push(
-            `${explainer.name}: ${draft.closeUp?.name} doesn't draw ${draft.sentence.key}`,
-          );
-        return checked;
-      });
+      return [...explainer.explain(group, context)];
     } catch (error) {
       this.errors.push(`${explainer.name}: ${String(error)}`);
       return hasType(group[0], 'write') ? [...anyChange.explain([group[0]], context)] : [];
@@ -258,7 +275,14 @@ export class Narrator {
   private assemble(isOver: boolean): Story {
     const context = this.contextOf(this.commands.latest);
     const { part, recording, drafts, endMs } = this;
-    const outcome = { drafts, endMs, rows: this.tree.rows(), isIncomplete: recording.isIncomplete };
+    const answer = this.answers.find(({ command }) => this.commands.isMain(command))?.sentence;
+    const outcome = {
+      answer,
+      drafts,
+      endMs,
+      rows: this.tree.rows(),
+      isIncomplete: recording.isIncomplete,
+    };
     const end: Conclusion | undefined = isOver ? conclude(context, outcome) : undefined;
     if (isOver) this.list.closeFold();
 
@@ -266,7 +290,7 @@ export class Narrator {
     const planned = this.followed.workload === undefined || isOver ? [] : creationBeats;
     const told = steps.map(({ beat }) => beat);
     const reached = planned.findLastIndex((beat) => told.includes(beat));
-    const workloads = this.effects.filter(createsWorkload);
+    const workloads = this.workloads.writes;
     const written = this.effects.filter((each) => each.actor === 'user' && hasType(each, 'write'));
     return {
       root: part?.event ?? recording.root.id,

@@ -41,7 +41,7 @@ export function groupSiblings(
   explainers: readonly Explainer[],
   fallback: Explainer,
   commands: Commands,
-  contextOf: (command: LineCommand) => StoryContext,
+  contextOf: (command: LineCommand, effect?: Effect) => StoryContext,
 ): readonly Siblings[] {
   const all: Siblings[] = [];
   const latest = new Map<string, [Effect, ...Effect[]]>();
@@ -49,7 +49,7 @@ export function groupSiblings(
     const command = commands.ownerOf(effect);
     if (isClientSide(effect) && commands.isMinor(command)) continue;
 
-    const story = contextOf(command);
+    const story = contextOf(command, effect);
     const suffix = isClientSide(effect) && command.index > 0 ? `@${command.index}` : '';
     const accepts = (each: Explainer) =>
       each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);

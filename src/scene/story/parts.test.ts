@@ -355,9 +355,9 @@ describe('a timeout', () => {
       1,
     ],
     [
-      "a change in a node's health",
+      "a change in a node's health to the earliest fault that blocks it",
       write('update', node('Unknown'), { actor: 'node-controller' }, node('True')),
-      3,
+      1,
     ],
     [
       "a node's routine update",
@@ -393,7 +393,7 @@ describe('visitor traffic', () => {
 
   /** One character for each second: `.` succeeds, `x` fails, `F` is a fault, `R` a repair. An input's id is its second. */
   function watch(seconds: string): string[] {
-    const traffic = new TrafficWatch();
+    const traffic = new TrafficWatch({ blocking: () => undefined });
     return [...seconds].flatMap((what, at) => {
       if (what === 'F' || what === 'R')
         traffic.note(at, effect({ type: 'fault', isRepair: what === 'R' }, { atMs: at * 1000 }));
@@ -415,7 +415,7 @@ describe('visitor traffic', () => {
 
   it.each([
     [`.F${'.'.repeat(12)}`, ['1 unaffected at 11']],
-    [`.F${' '.repeat(19)}x`, ['0 failing at 21']],
+    [`.F${' '.repeat(19)}x`, []],
     [`.F${' '.repeat(18)}x`, ['1 failing at 20']],
     [
       '.FxFxR....',

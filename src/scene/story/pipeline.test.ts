@@ -12,6 +12,7 @@ import { Narrator } from './narrator.ts';
 import { findBurst } from './outline.ts';
 import { patienceMs } from './pending.ts';
 import { say } from './testing/words.ts';
+import type { FailedCall } from '../causes/failed-requests.ts';
 
 const place = { machine: 'm1', process: 'operator' };
 const traced = (id: number, machine: string, data: object) =>
@@ -124,8 +125,8 @@ it('links a silent node to the fault on that node, not to the latest fault', () 
   expect(['w1', 'w2', 'w3'].map(rootOf)).toEqual([1, 2, 0]);
 });
 
-it('blames failed requests on the input that removed an endpoint', () => {
-  const watch = new TrafficWatch();
+it('mentions an unexplained outage in the story that last removed an endpoint', () => {
+  const watch = new TrafficWatch({ blocking: () => undefined });
   const second = {
     type: 'traffic.second',
     name: 'c',
@@ -156,6 +157,36 @@ it('blames failed requests on the input that removed an endpoint', () => {
     [1, { state: 'recovered', outageMs: 3000 }],
     [3, { state: 'recovered' }],
   ]);
+});
+
+it('gives each failed call to the input that broke the place where it stopped', () => {
+  const watch = new TrafficWatch({ blocking: (machine) => (machine === 'w3' ? 1 : undefined) });
+  const second = {
+    type: 'traffic.second',
+    name: 'c',
+    target: 'web',
+    ratePerSecond: 1,
+    meanMs: 1,
+  } as const;
+  const fail = (atMs: number, call: object) => {
+    watch.noteFailure({ type: 'traffic.failed', name: 'c', error: '' }, call as FailedCall);
+    return [...watch.see(atMs, { ...second, ok: 0, failed: 1 })].map(([root]) => root);
+  };
+
+  expect([...watch.see(0, { ...second, ok: 1, failed: 0 })]).toEqual([]);
+  for (const [root, name] of [
+    [2, 'cart'],
+    [3, 'catalog'],
+  ] as const) {
+    const service = objectOf('Service', name);
+    watch.note(root, { ...write(100, service, service), workload: `Service/shop/${name}` });
+  }
+
+  expect(
+    fail(1000, { service: 'shop/web', failure: { kind: 'unreachable', machine: 'w3' } }),
+  ).toEqual([1]);
+  expect(fail(2000, { service: 'shop/cart', failure: { kind: 'no-endpoints' } })).toEqual([2]);
+  expect(fail(3000, { service: 'shop/other', failure: { kind: 'no-endpoints' } })).toEqual([]);
 });
 
 it('waits for a ready pod until its liveness probe could have failed', () => {

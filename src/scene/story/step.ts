@@ -3,9 +3,10 @@ import { verbatim } from '#actions/text.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
 import { hasType, type Effect } from './effects/effect.ts';
 import { programOf } from './effects/read-effect.ts';
-import { lastOf, nameOf, type Draft, type Group } from './explainer.ts';
+import { changeOf, keyOf, lastOf, nameOf, type Draft, type Group } from './explainer.ts';
 import { machineElementId, objectElementId, componentElementId, podElementId } from './story.ts';
 import type { Arrow, StoryStep, ElementId } from './story.ts';
+import type { Subject } from '../closeups/close-up.ts';
 
 const maxHighlighted = 12;
 
@@ -52,9 +53,18 @@ function arrowsOf(effect: Effect): readonly Arrow[] {
   return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
 }
 
+function subjectOf(view: Draft['closeUp'], record: Effect): Subject | undefined {
+  if (typeof view !== 'string') return view;
+  if (view === 'diff') return hasType(record, 'write') ? changeOf(record) : undefined;
+
+  return record.pod && { name: view, pod: keyOf(record) };
+}
+
 /** The map and the close-up both show the step's own moment. Concurrent steps may be a few ms out of order. */
 export function toStep(id: string, beat: string, draft: Draft, group: Group): StoryStep {
-  const { sentence, about, closeUp, at = lastOf(group), arrows = arrowsOf(group[0]) } = draft;
+  const record = draft.at !== undefined && 'data' in draft.at ? draft.at : group[0];
+  const closeUp = subjectOf(draft.closeUp, record);
+  const { sentence, about, at = lastOf(group), arrows = arrowsOf(group[0]) } = draft;
   const involved = group.slice(0, maxHighlighted).flatMap((effect) => {
     const refs = [effect.object, effect.workload].filter((ref) => ref !== undefined);
     // A list or a review names no object.

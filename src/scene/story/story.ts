@@ -136,14 +136,13 @@ export interface Story {
   readonly subjects?: readonly Ref[];
   readonly rows?: readonly Row[];
   /**
-   * The stories of the individual workloads in a file. Each one references the file's story in
-   * `partOf`.
+   * The stories of the individual workloads that the input changed. Each one references this story
+   * in `partOf`.
    */
   readonly objectStories?: readonly { readonly root: EventId; readonly object: Ref }[];
   readonly partOf?: EventId | undefined;
   /**
-   * Explainers that threw, or whose picture didn't draw their claim. Each entry is a bug, and its
-   * step fell back to a plain diff.
+   * Explainers that threw. Each entry is a bug, and its step fell back to a plain diff.
    */
   readonly errors?: readonly string[];
 }

@@ -145,8 +145,8 @@ it('names only the policies that limit ingress to the called pod', () => {
 it('reports a new problem although another object already had the same one', () => {
   const bench = new Workbench(newRun('single'));
   const endOf = (line: string) => {
-    const end = bench.story(bench.run(line))?.end;
-    return end && say('en', end.sentence);
+    const [problem] = bench.story(bench.run(line))?.end?.summary?.problems ?? [];
+    return problem && say('en', problem);
   };
 
   const names = ['first', 'second'];

@@ -14,7 +14,7 @@ import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, hasType } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
 import { readResult } from './api-result.ts';
-import { ownerOfPod, plainEffect, tracedEffect, writeEffect } from './read-effect.ts';
+import { ownerOfPod, plainEffect, senderOf, tracedEffect, writeEffect } from './read-effect.ts';
 import { isComponent, Timeouts } from './timeouts.ts';
 import { TrafficWatch } from './traffic-watch.ts';
 import { Unstarted } from './unstarted.ts';
@@ -97,7 +97,7 @@ export class EffectLog {
   private readonly inputs = new Map<EventId, Input>();
   private readonly stores: Stores;
   private readonly timeouts: Timeouts;
-  private readonly traffic = new TrafficWatch();
+  private readonly traffic: TrafficWatch;
   private readonly unstarted = new Unstarted();
   private readonly watches: Watches;
   private latestFault: Input | undefined;
@@ -112,6 +112,7 @@ export class EffectLog {
   constructor(stores: Stores) {
     this.stores = stores;
     this.timeouts = new Timeouts(stores.store);
+    this.traffic = new TrafficWatch(this.timeouts);
     this.watches = new Watches(stores.trace);
   }
 
@@ -233,7 +234,11 @@ export class EffectLog {
       case 'machine.on':
         return this.readReboot(input.root, event, data);
       case 'kubelet.pod-seen':
-        return data.change === 'add' ? tracedEffect(this.stores, event) : undefined;
+        if (data.change !== 'add') return undefined;
+        return {
+          ...tracedEffect(this.stores, event),
+          watchServer: senderOf(this.stores.trace, event).machine,
+        };
       default:
         return this.readTool(input, event, data);
     }

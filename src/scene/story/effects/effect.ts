@@ -73,6 +73,8 @@ export interface TrafficChange {
   readonly call?: FailedCall | undefined;
   /** When `failing`, whether the outage already has a change for another place. */
   readonly isAdditional?: boolean;
+  /** When `failing`, whether the input broke the place where `call` stopped. */
+  readonly isProven?: boolean;
 }
 
 /** The response to an HTTP request that the command sent to an application. */
@@ -131,6 +133,8 @@ export interface Effect<Type extends EffectType = EffectType> {
   readonly workload?: Ref | undefined;
   /** If `object` is a pod, that pod as it was stored at the time. */
   readonly pod?: Pod | undefined;
+  /** If a watch told the actor of this, the machine of the API server that sent it. */
+  readonly watchServer?: string;
   readonly data: EffectData & { readonly type: Type };
 }
 

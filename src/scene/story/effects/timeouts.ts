@@ -1,5 +1,5 @@
 // A timeout isn't caused by any message, so the trace can't attribute it to an input. This links it
-// to the input that last disrupted whatever the timer was waiting for.
+// to the earliest active fault that blocks whatever the timer was waiting for.
 import type { Node } from '#api/generated/core-v1.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { FaultRule, TraceEvent } from '#kernel/world.ts';
@@ -14,8 +14,18 @@ interface Disturbance {
   readonly process: string;
 }
 
+/** A fault that keeps a machine or a process from answering, until it's repaired. */
+interface Block extends Disturbance {
+  /** The name of the network fault, or ''. */
+  readonly fault: string;
+  /** It cuts the machine off from only some workers, so heartbeats still arrive. */
+  readonly isBetweenWorkers: boolean;
+}
+
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 const nodeAgents = ['kubelet', 'containerd'];
+const stops = ['machine.off', 'process.frozen', 'process.exited'];
+const repairs = ['machine.on', 'process.thawed', 'process.started', 'fault.removed'];
 const maxDisturbances = 200;
 
 export const isComponent = (process: string): boolean =>
@@ -41,6 +51,7 @@ function healthOf(node: Node | undefined): string {
 
 export class Timeouts {
   private readonly disturbances: Disturbance[] = [];
+  private blocks: readonly Block[] = [];
   /** The root of the latest write to each ConfigMap and Secret, and of the user's to each Node. */
   private readonly writers = new Map<string, EventId>();
   private readonly store: Pick<SceneStore, 'get'>;
@@ -56,6 +67,41 @@ export class Timeouts {
     const process = processOf(data);
     for (const machine of machines) this.disturbances.push({ root, machine, process });
     this.disturbances.splice(0, this.disturbances.length - maxDisturbances);
+
+    const fault = 'rule' in data ? data.fault : '';
+    if (repairs.includes(data.type)) {
+      const isRepaired = (block: Block) =>
+        block.fault === fault &&
+        machines.includes(block.machine) &&
+        (data.type === 'machine.on' || block.process === process);
+      this.blocks = this.blocks.filter((block) => !isRepaired(block));
+    } else if (stops.includes(data.type) || ('rule' in data && data.rule.kind === 'cut')) {
+      const ends = 'rule' in data ? [...data.rule.from, ...data.rule.to] : [];
+      const isBetweenWorkers = fault !== '' && ends.every((end) => this.roleOf(end) === 'worker');
+      const added = machines.map((machine) => ({
+        root,
+        machine,
+        process,
+        fault,
+        isBetweenWorkers,
+      }));
+      this.blocks = [...this.blocks, ...added].slice(-maxDisturbances);
+    }
+  }
+
+  /** The earliest active fault that keeps a program from answering. '' is any pod of the machine. */
+  blocking(machine: string, program: '' | 'kubelet'): EventId | undefined {
+    return this.blocks.find(
+      (block) =>
+        block.machine === machine &&
+        ['', program].includes(block.process) &&
+        (program === '' || !block.isBetweenWorkers),
+    )?.root;
+  }
+
+  private roleOf(machine: string): string {
+    const record = this.store.get(`machine:${machine}`);
+    return record?.table === 'machine' ? record.role : '';
   }
 
   noteWrite(root: EventId, { object = '', actor, data }: Effect<'write'>): void {
@@ -74,9 +120,8 @@ export class Timeouts {
     const found = this.disturbances.findLast(({ machine, process }) => {
       if (process !== '') return [program, 'etcd', 'kube-apiserver'].includes(process);
 
-      const record = this.store.get(`machine:${machine}`);
       const roles = program === 'etcd' ? ['master', 'etcd'] : ['master', 'etcd', 'load-balancer'];
-      return record?.table === 'machine' && roles.includes(record.role);
+      return roles.includes(this.roleOf(machine));
     });
 
     return found?.root ?? 0;
@@ -87,6 +132,11 @@ export class Timeouts {
     const { data, pod, place } = effect;
     switch (data.type) {
       case 'controller.node-silent':
+        return (
+          this.blocking(data.node, 'kubelet') ??
+          this.find(data.node, nodeAgents) ??
+          this.ofControlPlane('')
+        );
       case 'controller.node-back':
         return this.find(data.node, nodeAgents) ?? this.ofControlPlane('');
       case 'kubelet.probe':
@@ -106,7 +156,9 @@ export class Timeouts {
 
     const { before, after } = versionsOf(effect, 'Node');
     if (after === undefined || healthOf(before) === healthOf(after)) return undefined;
-    return this.find(after.metadata.name, nodeAgents);
+
+    const { name } = after.metadata;
+    return this.blocking(name, 'kubelet') ?? this.find(name, nodeAgents);
   }
 
   private find(node: string, processes: readonly string[]): EventId | undefined {

@@ -1,9 +1,11 @@
-// Visitor traffic is a separate input. A change in it is attributed to the input that last changed
-// an endpoint, a routing rule or a machine.
+// Visitor traffic is a separate input. A failed request belongs to the input that broke the place
+// where its call stopped: that machine, that Service or that namespace's policies.
 import type { EventId } from '#kernel/host.ts';
 import { endpointChange, hasType } from './effect.ts';
 import type { Effect, Traced, TrafficChange } from './effect.ts';
 import { hasReachedServer, type FailedCall } from '../../causes/failed-requests.ts';
+import { parseRef } from '../../view/catalog.ts';
+import type { Timeouts } from './timeouts.ts';
 
 interface Cause {
   readonly root: EventId;
@@ -11,11 +13,11 @@ interface Cause {
 }
 interface Outage {
   readonly atMs: number;
-  /** The input that started it, plus any faults injected afterward. */
+  /** The inputs whose stories have told of it, plus any faults injected during it. */
   readonly roots: EventId[];
   lastFailureMs: number;
-  /** The places that have been reported. */
-  readonly places: Set<string>;
+  /** The places that have been reported, by the input that broke them. */
+  readonly places: Map<EventId, Set<string>>;
 }
 /** The requests of one client that failed in the current second. */
 interface Failures {
@@ -59,6 +61,15 @@ export class TrafficWatch {
   private readonly outages = new Map<string, Outage>();
   private readonly targets = new Map<string, string>();
   private readonly failures = new Map<string, Failures>();
+  /** The input that last changed a Service or took endpoints from it, by `namespace/name`. */
+  private readonly services = new Map<string, EventId>();
+  /** The input that last changed a NetworkPolicy, by namespace. */
+  private readonly policies = new Map<string, EventId>();
+  private readonly timeouts: Pick<Timeouts, 'blocking'>;
+
+  constructor(timeouts: Pick<Timeouts, 'blocking'>) {
+    this.timeouts = timeouts;
+  }
 
   /** The map counts whole seconds, so a failure is reported at the end of its second. */
   noteFailure({ name, error }: Traced<'traffic.failed'>, call: FailedCall | undefined): void {
@@ -84,8 +95,32 @@ export class TrafficWatch {
 
     const isRule = changesRouting(effect);
     const { added, removed } = endpointChange(effect);
-    if (isRule || removed.length > 0) this.harm = cause;
     if (isRule || added.length > 0) this.help = cause;
+    if (!isRule && removed.length === 0) return;
+
+    this.harm = cause;
+    const { kind, namespace, name } = parseRef(effect.workload ?? '');
+    if (kind === 'Service') this.services.set(`${namespace}/${name}`, root);
+    if (kind === 'NetworkPolicy') this.policies.set(namespace, root);
+  }
+
+  /** The input that broke the place where a call stopped, if the call shows that. */
+  private culpritOf({ failure, service = '', machine }: FailedCall): EventId | undefined {
+    switch (failure.kind) {
+      case 'unreachable':
+        return this.timeouts.blocking(failure.machine, '');
+      case 'dropped':
+        return this.policies.get(failure.policies[0]?.split('/')[0] ?? '');
+      case 'no-endpoints':
+      case 'no-local-endpoints':
+      case 'source-range':
+        return this.services.get(service);
+      case 'closed-port':
+      case 'unused-address':
+        return this.timeouts.blocking(machine, '') ?? this.services.get(service);
+      default:
+        return undefined;
+    }
   }
 
   *see(atMs: number, data: Traced<'traffic.second'>): Iterable<AttributedChange> {
@@ -120,34 +155,41 @@ export class TrafficWatch {
       harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : undefined;
     const ongoing = this.outages.get(name);
     const outage: Outage = ongoing ?? {
-      roots: [recentRoot ?? 0],
+      roots: [],
       atMs,
       lastFailureMs: atMs,
-      places: new Set(),
+      places: new Map(),
     };
     this.outages.set(name, outage);
     outage.lastFailureMs = atMs;
 
-    if (fault !== undefined) ongoing?.roots.push(fault.root);
+    if (fault !== undefined) outage.roots.push(fault.root);
     this.fault = undefined;
 
     const { error = '', calls = new Map<string, FailedCall>() } = this.failures.get(name) ?? {};
     this.failures.delete(name);
 
-    const root = recentRoot ?? outage.roots.at(-1) ?? 0;
     const change = { type: 'traffic', state: 'failing', target, error, outageMs: 0 } as const;
-    if (ongoing === undefined && calls.size === 0) yield [root, change];
 
     // A call that names its Service explains more than one that only names a machine.
     const named = [...calls.values()].filter(({ service }) => service !== undefined);
     const isAnyNamed = named.length > 0 || outage.places.size > 0;
     for (const call of isAnyNamed ? named : calls.values()) {
-      const place = placeOf(call);
-      if (outage.places.has(place) || outage.places.size >= maxPlaces) continue;
+      const root = this.culpritOf(call);
+      const places = outage.places.get(root ?? 0) ?? new Set();
+      if (root === undefined || places.has(placeOf(call)) || places.size >= maxPlaces) continue;
 
-      const isAdditional = outage.places.size > 0;
-      outage.places.add(place);
-      yield [root, { ...change, call, isAdditional }];
+      const isAdditional = places.size > 0;
+      outage.places.set(root, places.add(placeOf(call)));
+      outage.roots.push(root);
+      yield [root, { ...change, call, isAdditional, isProven: true }];
     }
+
+    // The latest input's story mentions an outage that begins during it, but takes no blame.
+    const isUnexplained = ongoing === undefined && outage.places.size === 0;
+    if (!isUnexplained || recentRoot === undefined) return;
+
+    outage.roots.push(recentRoot);
+    yield [recentRoot, change];
   }
 }

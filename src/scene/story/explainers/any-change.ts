@@ -4,7 +4,7 @@ import { sameJson } from '#api/meta/equality.ts';
 import { valueAt } from '../../view/relations.ts';
 import { summarizeWrite } from '../cause-tree.ts';
 import type { Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, objectsOf } from '../explainer.ts';
+import { defineExplainer, objectsOf } from '../explainer.ts';
 import { aboutKind } from './kinds.ts';
 
 const texts = defineTexts('explain.any-change', {
@@ -48,7 +48,7 @@ export const anyChange = defineExplainer({
     yield {
       sentence: text({ actor, kind, ...objectsOf(group) }),
       about: aboutKind(kind),
-      closeUp: changeOf(group[0]),
+      closeUp: 'diff',
     };
   },
   summarize: summarizeWrite,

@@ -164,7 +164,7 @@ function* releaseSteps(results: readonly Effect<'result'>[]): Iterable<Draft> {
     about: texts.aboutRevision(),
     closeUp: { name: 'annotated', ...fitLines([...lines.values()]) },
     arrows: [],
-    outcome: () => sentence,
+    answer: sentence,
   };
 }
 

@@ -410,7 +410,7 @@ export const apiWrite = defineExplainer({
         closeUp: listOf(group),
         // The stages of one of these requests follow, so this step comes before any is stored.
         at: followed && sent && { event: first.data.arrival, atMs: sent.atMs },
-        isState: followed !== undefined,
+
         details: followed ? [] : stages,
       };
       if (followed === undefined) return;

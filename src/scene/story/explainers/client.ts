@@ -427,7 +427,7 @@ export const unsetVariable = defineExplainer({
   },
 });
 
-type OutputWords = Pick<Draft, 'sentence' | 'about' | 'outcome'>;
+type OutputWords = Pick<Draft, 'sentence' | 'about' | 'answer'>;
 
 /** The output itself as a sentence if it's short, and as the summary's heading if it says anything. */
 function quoteOutput(effects: readonly Effect[], text: string) {
@@ -441,7 +441,7 @@ function quoteOutput(effects: readonly Effect[], text: string) {
       (data.type === 'kubectl.reported' && data.operation === 'unchanged'),
   );
 
-  return { result, outcome: () => (isEmptyAnswer ? undefined : result) };
+  return { result, answer: isEmptyAnswer ? undefined : result };
 }
 
 /** The output of a program other than kubectl, which may be the end of a pipeline. */
@@ -452,21 +452,21 @@ function describeProgramOutput(effects: readonly Effect[], text: string): Output
   if (program.endsWith('=') || program === 'export') {
     const name = (program === 'export' ? (last[1] ?? '') : program).replace(/=.*/s, '');
     const sentence = texts.stores({ name });
-    return { sentence, about: texts.aboutVariable(), outcome: () => sentence };
+    return { sentence, about: texts.aboutVariable(), answer: sentence };
   }
 
-  const { result, outcome } = quoteOutput(effects, text);
+  const { result, answer } = quoteOutput(effects, text);
   const about = effectsOf(effects, 'kubectl.parsed').length > 0 ? texts.aboutPipe() : undefined;
   const programs = shortList(otherPrograms(effects).map(([name]) => `\`${name}\``));
   const ran = text === '' ? texts.runs({ programs }) : texts.formats({ program });
-  if (program !== 'grep') return { sentence: result ?? ran, about, outcome };
+  if (program !== 'grep') return { sentence: result ?? ran, about, answer };
 
   // grep exits with 1, and no error, when nothing matches.
   const hasNoMatch = failureCodeOf(effects) === 1 && errorOf(effects) === '';
-  if (!hasNoMatch) return { sentence: result ?? texts.filters(), about, outcome };
+  if (!hasNoMatch) return { sentence: result ?? texts.filters(), about, answer };
 
   const sentence = texts.noMatch({ command: shorten(quoteWords(last), 40) });
-  return { sentence, about, outcome: () => sentence };
+  return { sentence, about, answer: sentence };
 }
 
 function describeOutput(effects: readonly Effect[], text: string): OutputWords | undefined {
@@ -476,12 +476,12 @@ function describeOutput(effects: readonly Effect[], text: string): OutputWords |
 
   const [format = '', ...rest] = (parsed.output ?? '').split('=');
   const template = shorten(rest.join('='), 60);
-  const { result, outcome } = quoteOutput(effects, text);
+  const { result, answer } = quoteOutput(effects, text);
   if (template !== '')
     return {
       sentence: texts.template({ format, template }),
       about: texts.aboutTemplate(),
-      outcome,
+      answer,
     };
   if ((format === 'yaml' || format === 'json') && !parsed.command.startsWith('config '))
     return {
@@ -508,7 +508,7 @@ function describeOutput(effects: readonly Effect[], text: string): OutputWords |
   // A loop may run several kubectl commands, and their output is recorded as one text.
   const isOnly = effectsOf(effects, 'kubectl.parsed').length === 1;
   const program = isOnly ? `kubectl ${parsed.command}` : 'kubectl';
-  return { sentence: result ?? texts.formats({ program }), outcome };
+  return { sentence: result ?? texts.formats({ program }), answer };
 }
 
 export const clientOutput = defineExplainer({
@@ -525,7 +525,7 @@ export const clientOutput = defineExplainer({
       const content = saved.map((each) => (each.path === path ? each.text : '')).join('');
       return yield {
         sentence: texts.saved({ path }),
-        outcome: effects.some(isStream) ? undefined : () => texts.didSave({ path }),
+        answer: effects.some(isStream) ? undefined : texts.didSave({ path }),
         about: texts.aboutSaved(),
         closeUp: commandCloseUp(effects, path, content),
       };

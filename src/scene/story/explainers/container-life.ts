@@ -1,13 +1,11 @@
 // What happens to a running container: probes, exits, restarts and termination.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
-import type { Subject } from '../../closeups/close-up.ts';
 import { effectsOf, hasType, isAction, type Effect } from '../effects/effect.ts';
 import {
   defineExplainer,
   isFollowed,
   isInFocus,
-  keyOf,
   nameOf,
   objectsOf,
   type StoryContext,
@@ -130,7 +128,6 @@ const texts = defineTexts('explain.container-life', {
   didStop: { en: 'Stopped {{names, and}}', ko: '{{names, and}} 종료' },
 });
 
-const lifeOf = (effect: Effect): Subject => ({ name: 'life', pod: keyOf(effect) });
 const byWorkload = ({ workload = '' }: Effect) => workload;
 const isDeleted = ({ pod, object, event }: Effect, { effects }: StoryContext): boolean =>
   pod !== undefined &&
@@ -163,7 +160,7 @@ export const probeFailure = defineExplainer({
       at: effect,
       sentence: texts.probeFails({ probe, pod: nameOf(effect.object) }),
       about: texts[probe](),
-      closeUp: lifeOf(effect),
+      closeUp: 'life',
       waitMs: 35_000,
     };
   },
@@ -182,7 +179,7 @@ export const containerKill = defineExplainer({
     yield {
       sentence: texts.kills({ message: effect.data.message }),
       about: texts.aboutGrace(),
-      closeUp: lifeOf(effect),
+      closeUp: 'life',
       waitMs,
     };
   },
@@ -218,7 +215,7 @@ export const containerExit = defineExplainer({
     if (wasKilled || isRoutine) return;
 
     const params = { container, code, pod: nameOf(effect.object) };
-    const step = { at: effect, closeUp: lifeOf(effect) };
+    const step = { at: effect, closeUp: 'life' } as const;
     if (reason === 'OOMKilled')
       yield { ...step, sentence: texts.oom(params), about: texts.aboutOom() };
     else if (effect.pod?.spec.ephemeralContainers?.some(({ name }) => name === container))
@@ -242,7 +239,7 @@ export const containerRestart = defineExplainer({
     yield {
       sentence: texts.restarts(objectsOf(group)),
       about: texts.aboutRestart(),
-      closeUp: lifeOf(group[0]),
+      closeUp: 'life',
     };
   },
   summarize: () => ({ text: texts.didRestart }),
@@ -261,7 +258,7 @@ export const backOff = defineExplainer({
       beat: status === 'CrashLoopBackOff' ? 'restart' : 'kubelet',
       sentence: texts.backsOff({ seconds: delayMs / 1000, pod: shortPod(pod) }),
       about: texts.aboutBackoff({ status }),
-      closeUp: { name: status === 'CrashLoopBackOff' ? 'life' : 'start', pod },
+      closeUp: status === 'CrashLoopBackOff' ? 'life' : 'start',
     };
   },
 });
@@ -286,7 +283,7 @@ export const termination = defineExplainer({
     const graceOf = ({ pod }: Effect) => pod?.metadata.deletionGracePeriodSeconds ?? 0;
     const seconds = graceOf(first);
     const params = { ...objectsOf(group.filter((each) => graceOf(each) === seconds)), seconds };
-    const step = { about: texts.aboutGrace(), closeUp: lifeOf(first) };
+    const step = { about: texts.aboutGrace(), closeUp: 'life' } as const;
     const hasHook = ({ pod }: Effect) =>
       pod?.spec.containers.some((each) => each.lifecycle?.preStop);
     if (first.data.type === 'kubelet.container-died')

@@ -173,9 +173,9 @@ function describeStream(stream: Stream, story: StoryContext): Omit<Draft, 'close
 
   if (subresource === 'exec') {
     const printed = texts.printed({ ...params, text: shorten(text, 60) });
-    const outcome = isShortResult(stream, effects) ? printed : undefined;
+    const answer = isShortResult(stream, effects) ? printed : undefined;
     const about = (hasFailed(effects) && standIn) || aboutExec(command, isInteractive);
-    return { sentence: texts.exec(params), about, outcome: () => outcome };
+    return { sentence: texts.exec(params), about, answer };
   }
 
   // kubectl's own notices share the terminal with the container's output.

@@ -4,9 +4,8 @@ import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { refOf } from '../../view/catalog.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, keyOf, lastOf, objectsOf, offerKubectl } from '../explainer.ts';
+import { defineExplainer, keyOf, lastOf, objectsOf, offerKubectl } from '../explainer.ts';
 import { shortMachine } from '../../history/names.ts';
-import { evictionOutcome } from '../outcomes.ts';
 import { kindTerms } from './kinds.ts';
 
 const texts = defineTexts('explain.evictions', {
@@ -51,8 +50,7 @@ export const apiEviction = defineExplainer({
     yield {
       sentence: texts.evicts(objectsOf(group)),
       about: texts.about(),
-      closeUp: changeOf(group[0]),
-      outcome: evictionOutcome(node),
+      closeUp: 'diff',
       next: offerKubectl(offers.uncordon({ node: shortMachine(node) }), `uncordon ${node}`),
     };
   },
@@ -107,7 +105,7 @@ export const pressureEviction = defineExplainer({
     yield {
       sentence: texts.pressure({ node, ...objectsOf(group) }),
       about: texts.aboutPressure(),
-      closeUp: changeOf(group[0]),
+      closeUp: 'diff',
     };
   },
   summarize: () => ({ text: texts.did }),

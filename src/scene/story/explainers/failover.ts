@@ -1,7 +1,6 @@
 // The rest of a highly available control plane: Leases, health checks and the load balancer.
 import { parseAddress } from '#wire/address.ts';
 import { defineTexts } from '#actions/text.ts';
-import { refOf } from '../../view/catalog.ts';
 import { elected } from '../../closeups/subject.ts';
 import { defineExplainer } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
@@ -110,7 +109,7 @@ export const balancerHealth = defineExplainer({
     yield {
       sentence: (isDown ? texts.down : texts.up)({ nodes: shortList(machines.map(shortMachine)) }),
       about: texts.aboutBalancer(),
-      closeUp: { name: 'match', ref: refOf('Machine', '', machines[0] ?? '') },
+      closeUp: undefined,
       arrows: machines
         .slice(0, 1)
         .map((machine) =>

@@ -234,7 +234,9 @@ export const fault = defineExplainer({
     const named = group.flatMap(({ data, place }) =>
       'rule' in data.what ? machinesOf(data.what.rule) : [place.machine],
     );
-    const lost = named.filter((machine) => outageOf(now, machine) !== undefined && !isRepair);
+    const lost = named.filter(
+      (machine) => outageOf(now, machine) !== outageOf(earlier, machine) && !isRepair,
+    );
     const hit = lost.length > 0 ? lost : named;
     const params = { machines: shortList(hit.map(shortMachine)), count: hit.length };
     let { sentence } = first.data;

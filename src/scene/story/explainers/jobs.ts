@@ -2,12 +2,11 @@
 import { defineTexts } from '#actions/text.ts';
 import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
-import { refOf } from '../../view/catalog.ts';
 import { isAction, versionsOf } from '../effects/effect.ts';
 import { changeOf, defineExplainer, lastOf, nameOf, offerKubectl } from '../explainer.ts';
-import { stateOutcome } from '../outcomes.ts';
 import { stateOf } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
+import { reconciliationOf } from './replicas.ts';
 
 const texts = defineTexts('explain.jobs', {
   progress: {
@@ -94,7 +93,7 @@ export const jobProgress = defineExplainer({
       done: status?.succeeded ?? 0,
       total: spec?.completions ?? 0,
     });
-    yield { sentence, about: kindTerms.Job(), closeUp: { name: 'loop', ref: effect.object ?? '' } };
+    yield { at: effect, sentence, about: kindTerms.Job(), closeUp: changeOf(effect, 'succeeded') };
   },
 });
 
@@ -110,10 +109,9 @@ export const jobRetry = defineExplainer({
     // With a limit per index, the Job as a whole has no backoffLimit.
     if (!job?.status?.failed || job.spec.backoffLimitPerIndex !== undefined) return;
     yield {
-      at: effect,
+      ...reconciliationOf(effect, story).step,
       sentence: texts.retries({ name: nameOf(effect.object) }),
       about: texts.aboutRetries({ limit: job.spec.backoffLimit ?? 0 }),
-      closeUp: { name: 'loop', ref: refOf('Job', namespace, job.metadata.name) },
     };
   },
 });
@@ -153,7 +151,8 @@ export const jobEnd = defineExplainer({
     const { type, reason = '' } = endOf(job) ?? {};
     const ttlMs = 1000 * ((job?.spec.ttlSecondsAfterFinished ?? 0) + 2);
     const step = {
-      closeUp: { name: 'loop', ref: effect.object ?? '' },
+      at: effect,
+      closeUp: changeOf(effect, type),
       waitMs: ttlMs < longestWaitMs ? ttlMs : 0,
     } as const;
     const count = job?.status?.failed ?? 0;
@@ -168,7 +167,6 @@ export const jobEnd = defineExplainer({
         ...step,
         sentence: texts.complete({ name, count: job?.status?.succeeded ?? 0 }),
         about: texts.aboutComplete(),
-        outcome: stateOutcome(effect.object),
       };
   },
   summarize: (effect) => ({
@@ -189,7 +187,6 @@ export const cronSchedule = defineExplainer({
       about: kindTerms.CronJob(),
       closeUp: { name: 'loop', ref },
       arrows: [],
-      outcome: stateOutcome(ref),
     } as const;
 
     if (suspend === true) {

@@ -57,7 +57,7 @@ export const kubeconfigEdit = defineExplainer({
       sentence: changes.length > 0 ? texts.edits() : texts.same(),
       about: isAboutContexts ? texts.about() : texts.aboutFile(),
       closeUp: { name: 'annotated', ...fitLines(lines) },
-      outcome: user === undefined || !isAboutContexts ? undefined : () => text({ user, namespace }),
+      answer: user === undefined || !isAboutContexts ? undefined : text({ user, namespace }),
     };
   },
   summarize: () => ({ text: texts.did, name: '' }),

@@ -153,9 +153,13 @@ export const namespaceDefaults = defineExplainer({
   beat: 'controllers',
   matches: ({ actor }) =>
     actor === 'service-account-controller' || actor === 'root-ca-cert-publisher',
-  *explain(group, { effects }) {
+  *explain(group, { effects, isMainCommand }) {
     // This is a distraction if there's more to explain than a namespace.
-    if (effectsOf(effects, 'write').filter(({ actor }) => actor === 'user').length > 1) return;
+    const isInFile = effectsOf(effects, 'kubectl.loaded').some(
+      ({ data }) => data.objects.length > 1,
+    );
+    const written = effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
+    if (isInFile || !isMainCommand || written.length > 1) return;
 
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
     const sentence = texts.furnishes({ names: namesOf(group), namespace: namespaceOf(group[0]) });

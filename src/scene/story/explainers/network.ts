@@ -304,10 +304,10 @@ export const connection = defineExplainer({
     const call = callOf(dial, story);
     const steps = [...hopsOf(call, dial, story)];
     if (story.effects.find((each) => isDial(each) && !isToKubectl(each)) === dial) {
-      const outcome = () => steps.at(-1)?.sentence;
+      const answer = steps.at(-1)?.sentence;
       // A proxy responds only after its own call, which the next steps show.
       const shown = isProxied(call, story) ? steps.slice(0, -1) : steps;
-      for (const step of shown) yield { ...step, outcome };
+      for (const step of shown) yield { ...step, answer };
       return yield* allowingPolicies(call, dial, story);
     }
 
@@ -371,7 +371,7 @@ export const tunnelEnd = defineExplainer({
       about: aboutResponder(story.at(stream), pod) ?? texts.arrival(),
       closeUp: { name: 'path', stream: 'portforward', server: stream.data.request.server, pod },
       highlighted: [podElementId(pod)],
-      outcome: () => sentence,
+      answer: sentence,
     };
   },
 });
@@ -396,7 +396,7 @@ export const lookup = defineExplainer({
       lookups: lookupsOf(asked),
     };
     for (const step of hopsOf(call, lastOf(group), story))
-      yield { ...step, outcome: dialed.length > 0 ? undefined : () => step.sentence };
+      yield { ...step, answer: dialed.length > 0 ? undefined : step.sentence };
   },
   summarize: ({ data }) =>
     data.values.length > 0

@@ -68,8 +68,7 @@ export const permissions = defineExplainer({
     if (state === undefined) return;
     yield {
       ...state,
-      isState: true,
-      outcome: story.followed.workload === undefined ? () => state.sentence : undefined,
+
       highlighted: [apiServerElementId(data.server)],
       arrows: [],
     };
@@ -151,7 +150,7 @@ export const accessReview = defineExplainer({
       sentence: verb === undefined ? texts.lists({ user }) : text({ user, verb, resource }),
       about: rbacTexts.about(),
       closeUp,
-      outcome: verb === undefined ? undefined : () => answer({ user, verb, resource }),
+      answer: verb === undefined ? undefined : answer({ user, verb, resource }),
     };
   },
   summarize: () => ({ text: texts.did, name: '' }),

@@ -149,22 +149,16 @@ const inRuntime = (effect: Effect) => [
   podElementId(keyOf(effect)),
 ];
 
-/** The watch event that told a kubelet about its pod, if the API server that sent it is known. */
-export function watchOfPod(seen: Effect, effects: readonly Effect[]): readonly Arrow[] {
-  // A kubelet sends its reports over the same connection that it uses for watches.
-  const report = effectsOf(effects, 'write').find(
-    (each) => each.actor === 'kubelet' && each.object === seen.object,
-  );
-  if (report === undefined) return [];
-
-  const server = apiServerElementId(report.data.server);
-  return [{ ...arrow(server, actorElementId(seen), nameOf(seen.object)), isWatch: true }];
+/** The watch event that told a kubelet about its pod. */
+export function watchOfPod(seen: Effect): Arrow {
+  const server = apiServerElementId(seen.watchServer ?? '');
+  return { ...arrow(server, actorElementId(seen), nameOf(seen.object)), isWatch: true };
 }
 
-export const describePodSeen = (seen: Effect, effects: readonly Effect[]): Draft => ({
+export const describePodSeen = (seen: Effect): Draft => ({
   at: seen,
-  closeUp: startOf(seen),
-  arrows: watchOfPod(seen, effects),
+  closeUp: 'start',
+  arrows: [watchOfPod(seen)],
   sentence: texts.sees({ node: shortMachine(seen.place.machine), pod: nameOf(seen.object) }),
   about: texts.aboutKubelet(),
   isRoutine: true,
@@ -176,11 +170,11 @@ export const podSetup = defineExplainer({
   beat: 'kubelet',
   matches: isFollowed,
   key: ({ data }) => data.type,
-  *explain([effect], { effects }) {
+  *explain([effect]) {
     const { data, place, pod } = effect;
-    const step = { at: effect, closeUp: startOf(effect), isRoutine: true };
+    const step = { at: effect, closeUp: 'start' as const, isRoutine: true };
     if (data.type === 'kubelet.pod-seen') {
-      yield describePodSeen(effect, effects);
+      yield describePodSeen(effect);
     } else if (data.type === 'kubelet.volumes-mounted') {
       const own = data.volumes.filter((volume) => !volume.startsWith('kube-api-access-'));
       if (own.length > 0)
@@ -260,7 +254,7 @@ export const containerStart = defineExplainer({
     const main = pod?.spec.containers.find(({ name }) => name === container);
     const step = {
       at: effect,
-      closeUp: startOf(effect),
+      closeUp: 'start' as const,
       highlighted: inRuntime(effect),
       sentence: texts.starts({ container }),
     };
@@ -337,7 +331,7 @@ export const startFailure = defineExplainer({
     const pod = nameOf(effect.object);
     const step = {
       at: effect,
-      closeUp: startOf(effect),
+      closeUp: 'start' as const,
       about: data.type === 'kubelet.rejected' ? undefined : texts.aboutRetry(),
     };
     if (data.type === 'kubelet.pull-failed')

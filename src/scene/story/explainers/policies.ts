@@ -64,7 +64,7 @@ export const policyStatus = defineExplainer({
   *explain(group, story) {
     const effect = lastOf(group);
     const state = stateOf(effect.object ?? '', story.at(effect));
-    if (state !== undefined) yield { ...state, isState: true };
+    if (state !== undefined) yield state;
   },
 });
 
@@ -85,7 +85,6 @@ export const podSecurity = defineExplainer({
     };
     yield {
       sentence: texts.security(params),
-      outcome: () => texts.security(params),
       about: texts.aboutSecurity(),
       closeUp: pods.length > 0 ? { name: 'match', ref: effect.object ?? '' } : changeOf(effect),
       arrows: [],
@@ -119,11 +118,11 @@ export const certificateSigning = defineExplainer({
     actor === 'certificate-controller' &&
     !data.isGone &&
     valueAt(data.object, ['status', 'certificate']) !== undefined,
-  *explain([effect]) {
+  *explain() {
     yield {
       sentence: texts.signed(),
       about: kindTerms.CertificateSigningRequest(),
-      closeUp: changeOf(effect),
+      closeUp: 'diff',
     };
   },
   summarize: summarizeWrite,

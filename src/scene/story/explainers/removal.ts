@@ -1,8 +1,8 @@
 // What stops applying when the user deletes an object that controls no pods.
 import { defineText, defineTexts } from '#actions/text.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
-import { changeOf, defineExplainer, deletionOf, keyOf, nameOf } from '../explainer.ts';
-import { effectsOf, isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
+import { defineExplainer, deletionOf, keyOf, nameOf } from '../explainer.ts';
+import { isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
 
 const texts = defineTexts('explain.removal', {
   HorizontalPodAutoscaler: {
@@ -74,11 +74,7 @@ export const removal = defineExplainer({
   *explain([effect], story) {
     if (isBuiltIn(effect)) {
       const sentence = recreated({ name: kindAndName(effect.object ?? '') });
-      const isOnly = effectsOf(story.effects, 'write').every(
-        ({ actor, object }) => actor !== 'user' || object === effect.object,
-      );
-      const outcome = isOnly ? () => sentence : undefined;
-      return yield { at: effect, sentence, closeUp: changeOf(effect), outcome };
+      return yield { at: effect, sentence, closeUp: 'diff' };
     }
 
     const text = byKind.get(effect.data.object.kind);
@@ -114,6 +110,6 @@ export const mirrorPod = defineExplainer({
     effects.some(({ actor, object }) => actor === 'user' && object === effect.object),
   *explain([effect]) {
     const sentence = mirror.recreates({ name: nameOf(effect.object) });
-    yield { sentence, about: mirror.about(), closeUp: changeOf(effect) };
+    yield { sentence, about: mirror.about(), closeUp: 'diff' };
   },
 });

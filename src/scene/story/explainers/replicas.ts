@@ -6,7 +6,6 @@ import { loopModel } from '../../closeups/loop.ts';
 import { daemonSetTable } from '../../closeups/match/nodes.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
-  changeOf,
   defineExplainer,
   isInFocus,
   nameOf,
@@ -16,7 +15,6 @@ import {
 } from '../explainer.ts';
 import { shortList } from '../../history/names.ts';
 import { pauseMs } from '../outline.ts';
-import { stateOutcome } from '../outcomes.ts';
 import { kindTerms } from './kinds.ts';
 import { sameJson } from '#api/meta/equality.ts';
 
@@ -26,8 +24,8 @@ const texts = defineTexts('explain.replicas', {
     ko: '{{name}}의 파드가 의도한 {{desired}}개 중 {{current}}개뿐이라 {{actor, part, 이}} {{count}}개를 더 요청해요.',
   },
   tooMany: {
-    en: 'The pod count is {{current}} and should be {{desired}}, so the {{actor, part}} deletes {{count}}.',
-    ko: '의도한 파드는 {{desired}}개인데 {{current}}개가 있어서 {{actor, part, 이}} {{count}}개를 삭제해요.',
+    en: '{{name}} has {{current, pod|pods}} and should have {{desired}}, so the {{actor, part}} deletes {{count}}.',
+    ko: '{{name}}의 의도한 파드는 {{desired}}개인데 {{current}}개가 있어서 {{actor, part, 이}} {{count}}개를 삭제해요.',
   },
   several: {
     en: '{{workloads, and}} have too few pods, so the {{actor, part}} creates new ones.',
@@ -99,18 +97,27 @@ const managesPod = (effect: Effect<'write'>, ...actors: string[]) =>
   actors.includes(effect.actor) &&
   (isAction(effect, 'create', 'Pod') || isAction(effect, 'delete', 'Pod'));
 
-/** The controller decision that led to a pod write, and the close-up of its control loop. */
-function reconciliationOf(effect: Effect<'write'>, story: StoryContext) {
+/**
+ * The record of a pod's creation or deletion: what its controller counted when it decided. If it
+ * didn't act on a count, the step shows the write instead.
+ */
+export function reconciliationOf(effect: Effect<'write'>, story: StoryContext) {
   const { namespace = '' } = effect.data.object.metadata;
   const { kind = '', name = '' } = ownerOf(effect.data.object) ?? {};
   const decided = effectsOf(story.effects, 'controller.decided').findLast(
     ({ event, atMs, data }) =>
       event < effect.event && effect.atMs - atMs < pauseMs && data.key === `${namespace}/${name}`,
   );
-  const at = decided ?? effect;
-  const loop = { name: 'loop', ref: refOf(kind, namespace, name) } as const;
-  const closeUp = loopModel(story.at(at), loop) === undefined ? changeOf(effect) : loop;
-  return { decision: decided?.data.decision, step: { at, closeUp } };
+
+  const decision = decided?.data.decision;
+  const diff = { decision, step: { at: effect, closeUp: 'diff' } } as const;
+  if (decided === undefined || decision === undefined || decision.says.startsWith('delete-'))
+    return diff;
+
+  const closeUp = { name: 'loop', ref: refOf(kind, namespace, name), decision } as const;
+  if (loopModel(story.at(decided), closeUp) === undefined) return diff;
+
+  return { decision, step: { at: decided, closeUp } };
 }
 
 function plainly(group: Group<'write'>): Sentence {
@@ -131,6 +138,7 @@ export const replicaCount = defineExplainer({
 
     const { decision, step } = reconciliationOf(first, story);
     const { actor } = first;
+    const name = ownerOf(first.data.object)?.name ?? '';
     const workloads = [...new Set(group.map(({ workload }) => nameOf(workload)))];
     let sentence = plainly(group);
     // A rollout's second decision follows within milliseconds, so the first doesn't cover these pods.
@@ -140,24 +148,21 @@ export const replicaCount = defineExplainer({
     if (decision?.says === 'too-few' && workloads.length > 1)
       sentence = texts.several({ actor, workloads: shortList(workloads) });
     else if (hasDecidedAgain && workloads.length === 1)
-      return yield { sentence, about: texts.aboutLoop(), closeUp: step.closeUp };
+      return yield { sentence, about: texts.aboutLoop(), closeUp: 'diff' };
     else if (decision?.says === 'too-few' && actor !== 'job-controller') {
       const { wanted: desired, count } = decision;
-      const name = ownerOf(first.data.object)?.name ?? '';
+
       sentence = texts.tooFew({ actor, name, desired, count, current: desired - count });
     } else if (decision?.says === 'too-many') {
       const { wanted: desired, count } = decision;
-      sentence = texts.tooMany({ actor, desired, count, current: desired + count });
+      sentence = texts.tooMany({ actor, name, desired, count, current: desired + count });
     }
 
-    const isResize =
-      actor !== 'job-controller' && workloads.length === 1 && story.followed.workload === undefined;
     yield {
       ...step,
       sentence,
       about: actor === 'job-controller' ? kindTerms.Job() : texts.aboutLoop(),
       isRoutine: first.data.action === 'create',
-      outcome: isResize ? stateOutcome(first.workload) : undefined,
     };
   },
 });
@@ -174,10 +179,10 @@ export const statefulPods = defineExplainer({
 
     const { decision, step } = reconciliationOf(effect, story);
     const name = nameOf(effect.object);
-    const outcome = stateOutcome(effect.workload);
+
     if (effect.data.action === 'delete') {
       const sentence = decision?.says === 'delete-old' ? texts.outdated({ name }) : plainly(group);
-      return yield { ...step, at: effect, sentence, about: texts.aboutOrdinals(), outcome };
+      return yield { ...step, sentence, about: texts.aboutOrdinals() };
     }
 
     const [previous] = effectsOf(story.effects, 'wait.held').flatMap(
@@ -186,12 +191,13 @@ export const statefulPods = defineExplainer({
           ? hold.pod
           : [],
     );
+    // This controller reports a creation once the pod is stored.
+    const created = { says: 'create', kind: 'Pod', name } as const;
     yield {
-      ...step,
       at: effect,
+      closeUp: { name: 'loop', ref: effect.workload ?? '', decision: created },
       sentence: previous === undefined ? plainly(group) : texts.next({ previous, name }),
       about: texts.aboutIdentity(),
-      outcome,
     };
   },
 });
@@ -218,13 +224,11 @@ export const daemonPods = defineExplainer({
         const { before, after } = versionsOf(each, 'DaemonSet');
         return before && after && !sameJson(before.spec?.template, after.spec?.template);
       });
+    const table = { at: first, closeUp: { name: 'match', ref } } as const;
     yield {
-      at: first,
+      ...(isUpdate ? reconciliationOf(first, story).step : table),
       sentence,
       about: isUpdate ? texts.aboutDaemonUpdate() : kindTerms.DaemonSet(),
-      closeUp: isUpdate ? { name: 'loop', ref } : { name: 'match', ref },
-      isState: !isUpdate,
-      outcome: stateOutcome(ref),
     };
   },
 });
@@ -247,7 +251,7 @@ export const ownership = defineExplainer({
     };
     const release = actor === 'generic-garbage-collector' ? texts.orphaned : texts.released;
     const sentence = ownerOf(data.object) ? texts.adopted(params) : release(params);
-    yield { sentence, about: texts.aboutOwner(), closeUp: changeOf(group[0]) };
+    yield { sentence, about: texts.aboutOwner(), closeUp: 'diff' };
   },
   summarize: ({ data }) => ({ text: ownerOf(data.object) ? texts.didAdopt : texts.didRelease }),
 });

@@ -1,13 +1,12 @@
 // The Deployment controller manages ReplicaSets, and the autoscaler manages the replica count.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { Deployment } from '#api/generated/apps-v1.ts';
+import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { parseRef, type Ref } from '../../view/catalog.ts';
+import { parseRef } from '../../view/catalog.ts';
 import { valueAt } from '../../view/relations.ts';
 import { rolloutModel } from '../../closeups/rollout.ts';
 import { scalingModel } from '../../closeups/scaling.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
   changeOf,
@@ -16,12 +15,11 @@ import {
   lastOf,
   nameOf,
   offerKubectl,
-  type Draft,
   type StoryContext,
 } from '../explainer.ts';
-import { withTruePicture } from '../claim.ts';
-import { stateOutcome } from '../outcomes.ts';
 import { kindTerms } from './kinds.ts';
+import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
+import { aboutStandIn } from '../states/workloads.ts';
 
 const texts = defineTexts('explain.rollout', {
   first: {
@@ -52,13 +50,9 @@ const texts = defineTexts('explain.rollout', {
     en: 'Old pods stop only as fast as **maxUnavailable** allows. Here, {{minReady}} must stay ready.',
     ko: '이전 파드는 **maxUnavailable**이 허용하는 만큼만 줄어요. 파드 {{minReady}}개는 준비 상태여야 해요.',
   },
-  runsImage: {
-    en: 'Deployment {{name}} now runs `{{image}}`.',
-    ko: '이제 {{name}} 디플로이먼트는 `{{image}}` 이미지를 실행해요.',
-  },
-  replaced: {
-    en: 'Every pod in Deployment {{name}} now has the current template.',
-    ko: '{{name}} 디플로이먼트의 모든 파드가 현재 템플릿으로 실행돼요.',
+  aboutAssumed: {
+    en: "Terrarium doesn't know `{{image}}`. It assumes that any tag of it exists, and runs a **stand-in**.",
+    ko: 'Terrarium은 `{{image}}` 이미지를 몰라요. 어떤 태그든 있다고 가정하고 **대역(stand-in)** 프로그램을 실행해요.',
   },
   aboutRecreate: {
     en: 'The **Recreate** strategy stops all old pods before it starts a new one.',
@@ -110,12 +104,16 @@ const isRollout = ({ workload }: Effect, { effects }: StoryContext): boolean =>
     );
   });
 
-function rolloutOutcome(end: Snapshot, ref: Ref): Sentence | undefined {
-  const model = rolloutModel(end, { name: 'rollout', ref });
-  if (model?.isDone !== true || model.replicas === 0) return undefined;
-
-  const { deployment: name, images } = model;
-  return images ? texts.runsImage({ name, image: images.now }) : texts.replaced({ name });
+/** Whether another ReplicaSet of the Deployment has pods, as in a rollout that began earlier. */
+function hasOtherPods(effect: Effect<'write'>, story: StoryContext): boolean {
+  const { namespace = '', uid, ownerReferences: [owner] = [] } = effect.data.object.metadata;
+  return story
+    .at(effect)
+    .list<ReplicaSet>('ReplicaSet', namespace)
+    .filter(
+      ({ metadata }) => metadata.uid !== uid && metadata.ownerReferences?.[0]?.uid === owner?.uid,
+    )
+    .some((set) => replicasOf(set) > 0 || (set.status?.replicas ?? 0) > 0);
 }
 
 export const replicaSets = defineExplainer({
@@ -130,32 +128,32 @@ export const replicaSets = defineExplainer({
   *explain(group, story) {
     const [effect] = group;
     const { workload: ref = '', data } = effect;
-    const rolls = isRollout(effect, story);
+    const rolls = isRollout(effect, story) || hasOtherPods(effect, story);
     if (!isInFocus(effect, story) && !rolls) return;
 
-    const { namespace, name } = parseRef(ref);
-    const scales = texts.scales({
+    const { name } = parseRef(ref);
+    const change = {
       name: nameOf(effect.object),
       from: replicasOf(data.before),
       to: replicasOf(data.object),
-    });
+    };
+    const scales = texts.scales(change);
     const isNew = data.action === 'create';
     if (!rolls) {
-      // This controller reports its decision once the write has succeeded.
-      const decided = effectsOf(story.effects, 'controller.decided').find(
-        (each) => each.event > effect.event && each.data.key === `${namespace}/${name}`,
-      );
       const isFirst = effectsOf(story.effects, 'write').some(
         (each) => each.object === ref && each.data.action === 'create',
       );
       const creates = isFirst ? texts.first() : texts.missing();
+      const decision: Decision = isNew
+        ? { says: 'new-set', name: change.name, replicas: change.to }
+        : { says: 'scale-set', ...change };
+
       return yield {
-        at: decided ?? effect,
+        at: effect,
         sentence: isNew ? creates : scales,
         about: kindTerms.ReplicaSet(),
-        closeUp: { name: 'loop', ref },
+        closeUp: { name: 'loop', ref: effect.object ?? '', decision },
         isRoutine: isFirst,
-        outcome: isNew ? undefined : stateOutcome(ref),
       };
     }
 
@@ -165,18 +163,16 @@ export const replicaSets = defineExplainer({
     const limits = rolloutModel(story.at(effect), closeUp)?.limits;
     const shrinks = replicasOf(data.object) < replicasOf(data.before);
     const aboutLimit = shrinks ? texts.aboutUnavailable : texts.aboutSurge;
-    const draft: Draft = {
+    // The picture counts pods, so it doesn't show a change to a ReplicaSet whose pods have failed.
+    const isUnseen = shrinks && !valueAt(data.before, ['status', 'readyReplicas']);
+    yield {
       at: effect,
       beat: 'rollout',
       sentence: isNew ? texts.another() : resizes,
       about: limits === undefined ? texts.aboutRecreate() : aboutLimit(limits),
-      closeUp,
-      outcome: (end) => rolloutOutcome(end, ref),
+      closeUp: isUnseen ? 'diff' : closeUp,
       next: offerKubectl(offers.undo({ name }), `rollout undo deployment/${name}`, ref),
     };
-
-    // The picture counts pods, so it doesn't show a change to a ReplicaSet whose pods have failed.
-    yield withTruePicture(draft, group, story);
   },
   summarize: ({ data }) => (data.action === 'update' ? { text: texts.did } : undefined),
 });
@@ -189,21 +185,33 @@ function isComplete({ metadata, spec, status = {} }: Deployment): boolean {
   );
 }
 
+/** A real rollout to a made-up image would fail, so the story says why this one didn't. */
+function aboutAssumedImage(effect: Effect, story: StoryContext): Sentence | undefined {
+  const started = effectsOf(story.effects, 'kubelet.container-started');
+  const pod = started.findLast(({ workload }) => workload === effect.workload)?.pod;
+  const image = pod && aboutStandIn(pod, story.at(effect))?.params['image'];
+  return typeof image === 'string' ? texts.aboutAssumed({ image }) : undefined;
+}
+
 export const rolloutComplete = defineExplainer({
   name: 'rollout-complete',
   on: ['write'],
   beat: 'ready',
   matches(effect, story) {
     const { after } = versionsOf(effect, 'Deployment');
-    const hasScaled = () => story.effects.some(({ object }) => object?.startsWith('ReplicaSet/'));
+    const hasScaled = () =>
+      story.effects.some(
+        ({ object, workload }) => workload === effect.workload && object?.startsWith('ReplicaSet/'),
+      );
     return after !== undefined && isComplete(after) && hasScaled() && isRollout(effect, story);
   },
   key: ({ object = '' }) => object,
-  *explain([{ object: ref = '', data }]) {
+  *explain([effect], story) {
+    const { object: ref = '', data } = effect;
     yield {
+      at: effect,
       sentence: texts.complete({ count: replicasOf(data.object) }),
-      about: texts.aboutHistory(),
-      isState: true,
+      about: aboutAssumedImage(effect, story) ?? texts.aboutHistory(),
       closeUp: { name: 'rollout', ref },
     };
   },
@@ -220,9 +228,10 @@ export const partitionedUpdate = defineExplainer({
       ?.partition;
     if (partition)
       yield {
+        at: effect,
         sentence: texts.partition({ partition }),
         about: texts.aboutPartition(),
-        closeUp: changeOf(effect),
+        closeUp: 'diff',
       };
   },
 });
@@ -247,7 +256,7 @@ export const autoscaling = defineExplainer({
         to: replicasOf(data.object),
       };
 
-      return yield { sentence: texts.autoscales(params), about, closeUp: changeOf(effect) };
+      return yield { sentence: texts.autoscales(params), about, closeUp: 'diff' };
     }
 
     const chart = { name: 'scaling', ref } as const;

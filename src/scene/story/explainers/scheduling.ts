@@ -4,12 +4,12 @@ import { choiceModel, type ChoiceModel, type FeasibleNode } from '../../closeups
 import type { Subject } from '../../closeups/close-up.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import {
-  changeOf,
   defineExplainer,
   isFollowed,
   isInFocus,
   objectsOf,
   type Draft,
+  type Group,
   type StoryContext,
 } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../../history/names.ts';
@@ -186,28 +186,28 @@ function hasPlacementRules({ pod, workload }: Effect): boolean {
 const maxNotifiedKubelets = 8;
 
 /** Adds the stage that follows a binding, folded away: each pod's kubelet is notified. */
-function withKubeletStage(step: Draft, bound: readonly Effect[], { effects }: StoryContext): Draft {
-  const pods = new Set(bound.slice(0, maxNotifiedKubelets).map(({ object }) => object));
-  const seen = effectsOf(effects, 'kubelet.pod-seen').filter(({ object }) => pods.has(object));
+function withKubeletStage(step: Draft, group: Group): Draft {
+  const seen = effectsOf(group, 'kubelet.pod-seen').slice(0, maxNotifiedKubelets);
   const [first] = seen;
   if (first === undefined) return step;
 
-  const arrows = seen.flatMap((each) => watchOfPod(each, effects));
-  const stage = { ...describePodSeen(first, effects), arrows, highlighted: [] };
+  const stage = { ...describePodSeen(first), arrows: seen.map(watchOfPod), highlighted: [] };
   return { ...step, details: [step, { ...stage, beat: 'kubelet' }] };
 }
 
 export const scheduling = defineExplainer({
   name: 'scheduling',
-  on: ['scheduler.decided'],
+  on: ['scheduler.decided', 'kubelet.pod-seen'],
   beat: 'scheduler',
-  matches: ({ data }) => data.node !== '',
+  matches: ({ data }, { followed }) =>
+    data.type === 'scheduler.decided' ? data.node !== '' : followed.pod === undefined,
   key: (effect, story) => (isLate(effect, story) ? 'late' : String(isInFocus(effect, story))),
   *explain(group, story) {
     if (!isInFocus(group[0], story) && !isLate(group[0], story)) return;
 
     const isRoutine = !hasPlacementRules(group[0]) && !isLate(group[0], story);
-    const followed = group.find((each) => isFollowed(each, story));
+    const decisions = effectsOf(group, 'scheduler.decided');
+    const followed = decisions.find((each) => isFollowed(each, story));
     if (followed !== undefined) {
       const { pod, feasibleCount: feasible, refusedCount } = followed.data;
       const watch = arrow(
@@ -228,29 +228,32 @@ export const scheduling = defineExplainer({
       yield { ...describeChoice(followed, story), isRoutine };
     }
 
-    const others = group.filter((each) => each !== followed);
-    const last = others.at(-1);
-    if (last === undefined) return;
+    const others = decisions.filter((each) => each !== followed);
+    const [first, last] = [others[0], others.at(-1)];
+    if (first === undefined || last === undefined) return;
 
     // A pod that the story follows gets steps of its own for its kubelet.
     const fold = (step: Draft) =>
-      followed ? { ...step, isRoutine } : withKubeletStage(step, others, story);
+      followed ? { ...step, isRoutine } : withKubeletStage(step, group);
     if (others.length === 1) return yield fold(describeChoice(last, story));
 
     // The earlier steps of a new pod or a fault have already said which nodes are out.
     const isKnown = followed !== undefined || story.effects[0]?.data.type === 'fault';
-    const model = isKnown
-      ? undefined
-      : choiceModel(story.at(last), { name: 'choice', pod: last.data.pod });
+    const closeUp = { name: 'choice', pod: first.data.pod } as const;
+    const model = isKnown ? undefined : choiceModel(story.at(last), closeUp);
     const nodes = shortList(others.map(({ data }) => shortMachine(data.node)));
     yield fold({
+      at: last,
       sentence: texts.several({ ...objectsOf(others), nodes }),
       about: (model && aboutFilters(model)) ?? texts.aboutBinding(),
-      closeUp: { name: 'choice', pod: last.data.pod },
+      closeUp,
       arrows: [arrow(actorElementId(last), apiServerElementId(last.place.machine), `→ ${nodes}`)],
     });
   },
-  summarize: ({ data }) => ({ text: texts.did, name: shortMachine(data.node) }),
+  summarize: ({ data }) =>
+    data.type === 'scheduler.decided'
+      ? { text: texts.did, name: shortMachine(data.node) }
+      : undefined,
 });
 
 export const unschedulable = defineExplainer({
@@ -265,7 +268,7 @@ export const unschedulable = defineExplainer({
       at: first,
       sentence: texts.none(objectsOf(group)),
       about: texts.aboutNone(),
-      closeUp: { name: 'choice', pod: first.data.pod },
+      closeUp: 'choice',
     };
   },
   summarize: () => ({ text: texts.didNot }),
@@ -285,7 +288,7 @@ export const preemption = defineExplainer({
     yield {
       sentence: texts.preempts(objectsOf(group)),
       about: texts.aboutPreemption(),
-      closeUp: changeOf(group[0]),
+      closeUp: 'diff',
     };
   },
 });

@@ -16,12 +16,9 @@ import {
   keyOf,
   lastOf,
   nameOf,
-  type Draft,
   type StoryContext,
 } from '../explainer.ts';
 import { shortAddress, shortList, shortPod } from '../../history/names.ts';
-import { withTruePicture } from '../claim.ts';
-import { stateOutcome } from '../outcomes.ts';
 import { aboutExposure, exposureOf } from '../states/network.ts';
 import { stateOf } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
@@ -123,7 +120,6 @@ export const serviceType = defineExplainer({
       closeUp,
       arrows: [],
       beat: hasNewPods ? 'etcd' : 'service',
-      outcome: hasNewPods ? undefined : stateOutcome(ref),
     } as const;
     yield { ...step, sentence: texts[type]({ name, address }), about: aboutExposure[type]() };
 
@@ -174,7 +170,7 @@ const endpoints = (change: 'added' | 'removed') =>
       // The controller may react to the pods before the same command deletes their Service.
       if (change === 'removed' && deletedByUser(story).includes(ref)) return;
 
-      const services = [...new Set(group.map(({ workload }) => nameOf(workload)))];
+      const services = [...new Set([shown, ...group].map(({ workload }) => nameOf(workload)))];
       const params = {
         pods: shortList(group.flatMap(podsOf)),
         services: shortList(services),
@@ -182,20 +178,20 @@ const endpoints = (change: 'added' | 'removed') =>
       };
       const { namespace, name } = parseRef(ref);
       const spec = story.at(lastOf(group)).get<Service>('Service', namespace, name)?.spec;
-      const exists = spec?.selector !== undefined;
+      const closeUp = { name: 'service', ref, focus: 'slice' } as const;
+      // The picture has no row for a pod that is gone, or that the selector no longer matches.
+      const rows = spec?.selector && serviceModel(story.at(lastOf(group)), closeUp)?.selected.shown;
+      const isDrawn = rows?.some(({ pod }) => podsOf(shown).includes(pod.name));
       const isWritten = story.effects.some((each) => each.actor === 'user' && each.object === ref);
-      const draft: Draft = {
+      yield {
         // The step about its rules will show the same pods.
         isRoutine: change === 'added' && isWritten && spec?.clusterIP !== 'None',
         sentence: change === 'added' ? texts.adds(params) : texts.removes(params),
         about: emptied
           ? texts.aboutNoneLeft({ name: nameOf(emptied.workload) })
           : kindTerms.EndpointSlice(),
-        closeUp: exists ? { name: 'service', ref, focus: 'slice' } : changeOf(shown),
+        closeUp: isDrawn ? closeUp : changeOf(shown),
       };
-
-      // The picture has no row for a pod that is gone, or that the selector no longer matches.
-      yield withTruePicture(draft, group, story);
     },
     summarize(effect) {
       const { added, removed } = endpointChange(effect);
@@ -221,7 +217,7 @@ export const proxyRules = defineExplainer({
       (each) => endpointChange(each).added.length > 0,
     );
     const last = additions.at(-1);
-    if (last && (last.event > lastOf(group).event || isStillStarting(last, story))) return;
+    if (last && isStillStarting(last, story)) return;
 
     const routed = group
       .flatMap(({ data }) => Object.entries(data.backends))
@@ -267,7 +263,7 @@ export const externalAddress = defineExplainer({
     yield {
       sentence: texts.external(params),
       about: object.kind === 'Service' ? aboutExposure.LoadBalancer() : kindTerms.Ingress(),
-      closeUp: changeOf(effect),
+      closeUp: 'diff',
     };
   },
   summarize: () => ({ text: texts.didAssign }),

@@ -6,7 +6,7 @@ import { valueAt } from '../../view/relations.ts';
 import { withoutUsual } from '../../closeups/usual-values.ts';
 import { summarizeWrite } from '../cause-tree.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, nameOf } from '../explainer.ts';
+import { defineExplainer, nameOf } from '../explainer.ts';
 import { stateOf } from '../states/states.ts';
 import { sectionsOf } from '../reference/sections.ts';
 import { sectionSteps } from './fields.ts';
@@ -92,7 +92,7 @@ export const provisioning = defineExplainer({
     yield {
       sentence: texts.provisions({ name }),
       about: texts.aboutProvisioning(),
-      closeUp: changeOf(effect),
+      closeUp: 'diff',
     };
   },
   summarize: (effect) => {
@@ -123,7 +123,6 @@ export const binding = defineExplainer({
       sentence: texts.binds({ name: nameOf(ref) }),
       about: kindTerms.PersistentVolumeClaim(),
       closeUp: { name: 'match', ref },
-      isState: true,
     };
   },
   summarize: () => ({ text: texts.did }),
@@ -218,7 +217,7 @@ export const volumePhase = defineExplainer({
     yield {
       sentence: texts[phase]({ name: nameOf(effect.object) }),
       about: policy === 'Retain' || policy === 'Delete' ? texts[policy]() : undefined,
-      closeUp: changeOf(effect),
+      closeUp: 'diff',
       waitMs: phase === 'Released' ? 20_000 : 0,
     };
   },

@@ -10,11 +10,9 @@ import {
   podsOn,
   stayMsOf,
 } from '../../closeups/match/nodes.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../../history/names.ts';
-import { evictionOutcome } from '../outcomes.ts';
 import { kindTerms } from './kinds.ts';
 
 const texts = defineTexts('explain.taints', {
@@ -83,14 +81,6 @@ const texts = defineTexts('explain.taints', {
     en: 'A **StatefulSet** never runs two pods with the same identity.',
     ko: '**스테이트풀셋**은 식별자가 같은 파드 두 개를 동시에 실행하지 않아요.',
   },
-  closed: {
-    en: '{{node}} keeps its pods, but accepts new ones only if they tolerate the taint.',
-    ko: '{{node, 은}} 기존 파드를 유지하지만, 새 파드는 톨러레이션이 있어야 받아요.',
-  },
-  open: {
-    en: 'Pods can be scheduled on {{node}} again.',
-    ko: '{{node}}에 다시 파드를 배치할 수 있어요.',
-  },
   didTaint: { en: 'Tainted {{names, and}}', ko: '{{names, and}}에 테인트 추가' },
   didUntaint: { en: 'Removed a taint from {{names, and}}', ko: '{{names, and}}의 테인트 제거' },
   didEvict: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
@@ -135,8 +125,6 @@ export const taints = defineExplainer({
     const { name } = effect.data.object.metadata;
     const node = shortMachine(name);
     const step = { at: effect, closeUp: { name: 'match', ref: effect.object ?? '' } } as const;
-    // A later command of the line may have reversed this change.
-    const taintsAt = (end: Snapshot) => end.get<Node>('Node', '', name)?.spec?.taints ?? [];
     if (added === undefined) {
       if (removed)
         yield {
@@ -144,7 +132,6 @@ export const taints = defineExplainer({
           beat: 'scheduler',
           sentence: texts.removed({ node, taint: shortTaint(removed) }),
           about: texts.aboutRemoved(),
-          outcome: (end) => (taintsAt(end).length === 0 ? texts.open({ node }) : undefined),
         };
       return;
     }
@@ -163,8 +150,9 @@ export const taints = defineExplainer({
           ? offerKubectl(offers.uncordon({ node }), `uncordon ${name}`)
           : untaint(name, added);
       const sentence = added.effect === 'NoSchedule' ? texts.blocks(params) : texts.avoids(params);
-      const isKept = (later: Snapshot) => taintsAt(later).some(({ key }) => key === added.key);
-      const result = added.effect === 'NoSchedule' ? texts.closed(params) : sentence;
+      // A later command of the line may have removed it again.
+      const latest = story.at(story.effects.at(-1) ?? effect).get<Node>('Node', '', name);
+      const isKept = latest?.spec?.taints?.some(({ key }) => key === added.key);
       const closeUp = { ...step.closeUp, taint: formatTaint(added) };
       return yield {
         ...step,
@@ -172,8 +160,7 @@ export const taints = defineExplainer({
         beat: 'scheduler',
         sentence,
         about: texts.aboutNoSchedule(),
-        outcome: (end) => (isKept(end) ? result : undefined),
-        next: isKept(story.at(story.effects.at(-1) ?? effect)) ? next : undefined,
+        next: isKept ? next : undefined,
       };
     }
 
@@ -229,7 +216,6 @@ export const taintEviction = defineExplainer({
       sentence,
       about: texts.aboutNoExecute(),
       closeUp,
-      outcome: evictionOutcome(node),
       next: taint && untaint(node, taint),
     };
 

@@ -9,11 +9,12 @@ import { outageOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import type { Call } from '../../closeups/subject.ts';
 import { placeOf } from '../effects/traffic-watch.ts';
-import { justBefore, defineExplainer, nameOf, type Draft } from '../explainer.ts';
+import { defineExplainer, nameOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { elementIdOf } from '../step.ts';
 import { machineElementId } from '../story.ts';
 import { kindTerms } from './kinds.ts';
+import { pathModel } from '../../closeups/path.ts';
 
 const texts = defineTexts('explain.traffic', {
   onlyOff: {
@@ -63,6 +64,10 @@ const texts = defineTexts('explain.traffic', {
   fails: {
     en: 'Requests to {{target}} start failing: `{{error}}`.',
     ko: '{{target}} 요청이 실패하기 시작해요: `{{error}}`.',
+  },
+  meanwhile: {
+    en: 'Meanwhile, requests to {{target}} start failing: `{{error}}`.',
+    ko: '한편 {{target}}에 보낸 요청이 실패하기 시작해요: `{{error}}`.',
   },
   recovered: {
     en: 'Requests to {{target}} succeed again.',
@@ -166,6 +171,13 @@ function describeRefused({ call, snapshot, service }: Failure): Draft | undefine
   };
 }
 
+/** The path's own words for the place where it ends. */
+function describeLastHop({ call, snapshot }: Failure): Draft | undefined {
+  const closeUp = pathOf(call);
+  const hop = closeUp && pathModel(snapshot, closeUp)?.hops.at(-1);
+  return hop && { sentence: hop.sentence, about: hop.about, closeUp };
+}
+
 function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefined {
   // A cloud's load balancer has rules of its own, so its calls have no Service.
   const service = snapshot
@@ -183,9 +195,14 @@ function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefine
     case 'closed-port':
     case 'unused-address':
       return describeRefused(failure);
+    case 'no-local-endpoints':
+    case 'source-range':
+    case 'no-route':
+      return describeLastHop(failure);
     // The step then quotes the error, which says it all.
     case 'no-response':
     case 'http':
+    case 'unknown':
       return undefined;
     default:
       return call.failure satisfies never;
@@ -199,22 +216,23 @@ export const traffic = defineExplainer({
   key: ({ data: { state, call, isAdditional } }) =>
     call !== undefined && isAdditional === true ? `${state}-${placeOf(call)}` : state,
   *explain([effect], story) {
-    const { state, target, error, call, isAdditional = false } = effect.data;
-    const entrance = story.at(justBefore(story.root)).application().serviceNamed(target);
-    const closeUp = entrance && ({ name: 'match', ref: entrance.ref } as const);
-
+    const { state, target, error, call, isAdditional = false, isProven } = effect.data;
     if (state !== 'failing') {
-      const about = state === 'unaffected' ? texts.aboutDataPlane() : undefined;
-      return yield { sentence: texts[state]({ target }), about, closeUp };
+      const entrance = story.at(effect).application().serviceNamed(target);
+      return yield {
+        sentence: texts[state]({ target }),
+        about: state === 'unaffected' ? texts.aboutDataPlane() : undefined,
+        closeUp: entrance && { name: 'match', ref: entrance.ref },
+      };
     }
 
+    const explained = isProven && call && describeFailure(call, story.at(effect));
+    if (explained) return yield { ...explained, waitMs: 20_000 };
+
     // Without evidence of a cause, the step only reports the error.
-    const explained = call && describeFailure(call, story.at(effect));
-    if (explained !== undefined)
-      yield { ...explained, closeUp: explained.closeUp ?? closeUp, waitMs: 20_000 };
-    else if (!isAdditional)
-      yield { sentence: texts.fails({ target, error }), closeUp, waitMs: 20_000 };
+    const sentence = (isProven ? texts.fails : texts.meanwhile)({ target, error });
+    if (!isAdditional) yield { sentence, closeUp: undefined, waitMs: 20_000 };
   },
-  summarize: ({ data: { state, target } }) =>
-    state === 'failing' ? { text: texts.didFail, name: target } : undefined,
+  summarize: ({ data: { state, target, isProven } }) =>
+    state === 'failing' && isProven ? { text: texts.didFail, name: target } : undefined,
 });

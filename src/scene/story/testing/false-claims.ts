@@ -12,6 +12,7 @@ import { shortImage, shortMachine, shortPod } from '../../history/names.ts';
 import type { Story, StoryStep } from '../story.ts';
 import { findFalseValues } from './false-pictures.ts';
 import { say } from './words.ts';
+import { findDisagreements } from './disagreements.ts';
 
 interface Fault {
   readonly machine: string;
@@ -40,6 +41,7 @@ export class Witness {
   *findFalse(story: Story): Iterable<string> {
     const { title, steps, end, errors = [] } = story;
     yield* errors;
+    yield* findDisagreements(story, this.bench.live.scene);
     for (const sentence of [
       title,
       ...steps.flatMap(({ sentence, about }) => (about ? [sentence, about] : [sentence])),

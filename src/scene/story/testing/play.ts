@@ -17,6 +17,7 @@ import { say } from './words.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { Scene } from '../../scene.ts';
 import type { AnnotatedModel } from '../../closeups/annotated.ts';
+import { findDisagreements } from './disagreements.ts';
 
 /** The maximum virtual time that a story may take. */
 const longestMs = 1_200_000;
@@ -193,6 +194,7 @@ function write(story: Story, startMs: number, scene: Scene): string {
   lines.push(...outageCauses.map((cause) => `[outage] ${say('en', cause)}`));
   lines.push(...problems.map((problem) => `[problem] ${say('en', problem)}`));
   lines.push(...(story.errors ?? []).map((error) => `!error ${error}`));
+  lines.push(...findDisagreements(story, scene).map((each) => `!disagrees ${each}`));
   if (story.hasFailed) lines.push('[failed]');
   for (const { object, state } of (story.rows?.length ?? 0) > 1 ? (story.rows ?? []) : [])
     lines.push(`[${state}] ${object}`);

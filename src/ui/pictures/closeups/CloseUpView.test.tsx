@@ -198,7 +198,7 @@ it.each([
     isActing,
     plannedPods: 0,
     pods: listOf(pod('a')),
-    owners: [{ kind: 'ReplicaSet', name: 'web', field: `replicas: ${wanted}`, isPlanned: false }],
+    owners: [{ kind: 'ReplicaSet', name: 'web', field: `replicas: ${wanted}` }],
   });
   expect(view.texts('[data-term] strong')).toEqual(figures);
   expect(view.count('[data-term=there] [data-filled=true]')).toBe(there);

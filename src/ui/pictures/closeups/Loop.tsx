@@ -150,7 +150,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
         </div>
       )}
       <p className={css.caption}>{say(texts.stored())}</p>
-      {owners.map(({ kind, name, field, isPlanned }, at) => (
+      {owners.map(({ kind, name, field }, at) => (
         <div key={name} className={css.owner} style={{ gridRow: at + 2 }}>
           {at > 0 && (
             <p className={css.owns}>
@@ -158,10 +158,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
               {say(texts.owns())}
             </p>
           )}
-          <div
-            className={`${parts.card} ${isPlanned ? parts.arrives : ''}`}
-            data-state={isPlanned ? 'planned' : undefined}
-          >
+          <div className={parts.card}>
             <p className={parts.cardHead}>
               <span className={parts.title}>{name}</span>
               <span className={parts.faint}>{kind}</span>

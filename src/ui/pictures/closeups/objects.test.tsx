@@ -478,11 +478,10 @@ describe('request', () => {
 });
 
 describe('loop', () => {
-  const owner = (kind: 'Deployment' | 'ReplicaSet' | 'StatefulSet', isPlanned = false) => ({
+  const owner = (kind: 'Deployment' | 'ReplicaSet' | 'StatefulSet') => ({
     kind,
     name: `a-${kind}`,
     field: 'replicas: 12',
-    isPlanned,
   });
   const model: Model<'loop'> = {
     name: 'loop',
@@ -537,7 +536,7 @@ describe('loop', () => {
         unit: 'sets',
         wanted: 1,
         there: 0,
-        owners: [owner('Deployment'), owner('ReplicaSet', true)],
+        owners: [owner('Deployment'), owner('ReplicaSet')],
       }),
     ).toMatchInlineSnapshot(`
       "Deployment controller
@@ -551,7 +550,6 @@ describe('loop', () => {
       a-Deployment Deployment
       [accent] replicas: 12
       owns
-      [state=planned]
       a-ReplicaSet ReplicaSet
       replicas: 12"
     `));

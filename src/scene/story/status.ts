@@ -1,0 +1,162 @@
+// The heading of a summary after a write or a fault: the stored status of its objects. It doesn't
+// judge. What is wrong, and why, is for the problem list to say.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { valueAt } from '../view/relations.ts';
+import type { DaemonSet } from '#api/generated/apps-v1.ts';
+import type { Job } from '#api/generated/batch-v1.ts';
+import type { Node, Pod } from '#api/generated/core-v1.ts';
+import { kindAndName } from '../closeups/match/objects.ts';
+import { podTile } from '../closeups/pod-tile.ts';
+import { shortList, shortMachine } from '../history/names.ts';
+import type { Ref } from '../view/catalog.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import { stateOf } from './states/states.ts';
+
+/** These are joined into one heading, so no two share a parameter. */
+const texts = defineTexts('end.status', {
+  off: { en: 'Powered off: {{off, and}}.', ko: '전원 꺼짐: {{off, and}}.' },
+  gone: { en: 'Deleted: {{gone, and}}.', ko: '삭제됨: {{gone, and}}.' },
+  stored: { en: 'Stored: {{stored, and}}.', ko: '저장됨: {{stored, and}}.' },
+  statuses: { en: '{{statuses}}.', ko: '{{statuses}}.' },
+  lost: { en: 'Failed requests: {{lost, number}}.', ko: '실패한 요청: {{lost}}개.' },
+});
+
+const maxStatuses = 3;
+
+/** An object at the story's end, or its last version if it's gone. */
+export interface StoredObject {
+  readonly object: ApiObject;
+  readonly isGone: boolean;
+}
+
+/** What the heading is about. */
+export interface Subjects {
+  readonly objects: ReadonlyMap<Ref, StoredObject>;
+  /** The machines that a fault or a repair affected. */
+  readonly machines: readonly string[];
+  /** The visitors' requests that failed during the story, if it could have affected them. */
+  readonly lostRequests: number | undefined;
+}
+
+interface Status {
+  /** In kubectl's words, so it reads the same in both languages. */
+  readonly text: string;
+  readonly isSettled: boolean;
+}
+
+const countOf = (object: ApiObject, ...field: string[]) => Number(valueAt(object, field) ?? 0);
+
+const readiness = (ready: number, wanted: number): Status => ({
+  text: `${ready}/${wanted} Ready`,
+  isSettled: ready === wanted,
+});
+
+function replicasStatus(workload: ApiObject, wanted: number): Status {
+  const status = readiness(countOf(workload, 'status', 'readyReplicas'), wanted);
+  const updated = countOf(workload, 'status', 'updatedReplicas');
+  const hasOld = updated < countOf(workload, 'status', 'replicas');
+  if (!hasOld || !['Deployment', 'StatefulSet'].includes(workload.kind)) return status;
+
+  return { text: `${status.text}, ${updated} up-to-date`, isSettled: false };
+}
+
+function podStatus(pod: Pod, end: Snapshot): Status {
+  const { status } = podTile(end, pod);
+  if (status !== 'Running' || isReady(pod))
+    return { text: status, isSettled: ['Running', 'Completed'].includes(status) };
+
+  const ready = pod.status?.containerStatuses?.filter((each) => each.ready).length ?? 0;
+  return {
+    text: `Running, ${readiness(ready, pod.spec.containers.length).text}`,
+    isSettled: false,
+  };
+}
+
+/** How a Job ended. That still matters once its TTL has removed it. */
+function finalStatusOf(object: ApiObject): Status | undefined {
+  const conditions = object.kind === 'Job' ? (object as Job).status?.conditions : undefined;
+  const type = conditions?.findLast(({ status }) => status === 'True')?.type;
+  return type === undefined ? undefined : { text: type, isSettled: type === 'Complete' };
+}
+
+/** Undefined for a kind that has no status to speak of. */
+function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
+  if (isTerminating(object)) return { text: 'Terminating', isSettled: false };
+
+  switch (object.kind) {
+    case 'Pod':
+      return podStatus(object as Pod, end);
+    case 'Deployment':
+    case 'ReplicaSet':
+    case 'ReplicationController':
+    case 'StatefulSet':
+      return replicasStatus(object, countOf(object, 'spec', 'replicas'));
+    case 'DaemonSet': {
+      const { numberReady = 0, desiredNumberScheduled = 0 } = (object as DaemonSet).status ?? {};
+      return readiness(numberReady, desiredNumberScheduled);
+    }
+    case 'Job':
+      return finalStatusOf(object) ?? { text: 'Running', isSettled: false };
+    case 'Node': {
+      const node = object as Node;
+      const cordon = node.spec?.unschedulable === true ? ',SchedulingDisabled' : '';
+      return { text: (isReady(node) ? 'Ready' : 'NotReady') + cordon, isSettled: false };
+    }
+    case 'PersistentVolume':
+    case 'PersistentVolumeClaim': {
+      const phase = String(valueAt(object, ['status', 'phase']));
+      return { text: phase, isSettled: phase === 'Bound' };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Objects that aren't settled come first, so that a long list doesn't hide them. */
+function listStatuses(objects: Subjects['objects'], end: Snapshot): string {
+  const all = [...objects]
+    .flatMap(([ref, { object, isGone }]) => {
+      const status = isGone ? finalStatusOf(object) : statusOf(object, end);
+      return status === undefined ? [] : { ...status, ref };
+    })
+    .sort((a, b) => Number(a.isSettled) - Number(b.isSettled))
+    .map(({ ref, text }) => `${kindAndName(ref)}: ${text}`);
+
+  const more = all.length - maxStatuses;
+  return all.slice(0, maxStatuses).join('; ') + (more > 0 ? ` (+${more})` : '');
+}
+
+function joined(parts: readonly Sentence[]): Sentence {
+  const inLanguage = (language: 'en' | 'ko') => parts.map(({ text }) => text[language]).join(' ');
+  return {
+    key: parts.map(({ key }) => key).join(' '),
+    params: Object.assign({}, ...parts.map(({ params }) => params)),
+    text: { en: inLanguage('en'), ko: inLanguage('ko') },
+  };
+}
+
+/** Undefined if there is nothing to report. */
+export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | undefined {
+  const { objects, machines, lostRequests } = subjects;
+  const off = end.records('machine').filter(({ name, on }) => !on && machines.includes(name));
+  const gone = [...objects.keys()].filter((ref) => objects.get(ref)?.isGone);
+  const stored = [...objects.keys()].filter((ref) => !gone.includes(ref));
+  const statuses = listStatuses(objects, end);
+
+  // One object without a status, such as a Service or a Role, is described by what it does.
+  const state = objects.size === 1 && statuses === '' ? stateOf(stored[0] ?? '', end) : undefined;
+  if (state !== undefined) return state.sentence;
+
+  const parts: Sentence[] = [];
+  if (off.length > 0)
+    parts.push(texts.off({ off: shortList(off.map(({ name }) => shortMachine(name))) }));
+  if (gone.length > 0) parts.push(texts.gone({ gone: shortList(gone.map(kindAndName)) }));
+  if (statuses !== '') parts.push(texts.statuses({ statuses }));
+  else if (stored.length > 0)
+    parts.push(texts.stored({ stored: shortList(stored.map(kindAndName)) }));
+  if (lostRequests !== undefined) parts.push(texts.lost({ lost: lostRequests }));
+
+  return parts.length > 0 ? joined(parts) : undefined;
+}
