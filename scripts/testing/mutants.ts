@@ -6,7 +6,8 @@ import { createRandom } from '#kernel/random.ts';
 /** Lines and columns are zero-based. */
 export type Mutant = InstrumentResult['mutants'][number];
 
-const apiServer = 'src/programs/control-plane/kube-apiserver';
+const controlPlane = 'src/programs/control-plane';
+const apiServer = `${controlPlane}/kube-apiserver`;
 
 /** The folders that are mutated. */
 export const areas: ReadonlyMap<string, readonly string[]> = new Map([
@@ -20,9 +21,15 @@ export const areas: ReadonlyMap<string, readonly string[]> = new Map([
       `${apiServer}/stages`,
       `${apiServer}/rbac`,
       `${apiServer}/admission`,
-      'src/programs/control-plane/kube-controller-manager/certificates',
+      `${controlPlane}/kube-controller-manager/certificates`,
     ],
   ],
+  ['raft', ['src/raft']],
+  ['controllers', [`${controlPlane}/kube-controller-manager`]],
+  ['scheduler', [`${controlPlane}/kube-scheduler`]],
+  ['kubelet', ['src/programs/node/kubelet']],
+  ['kube-proxy', ['src/programs/node/kube-proxy']],
+  ['map', ['src/scene/map', 'src/ui/pictures/map']],
 ]);
 
 export const sourcesOf = (folders: readonly string[]): string[] =>

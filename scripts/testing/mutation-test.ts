@@ -33,7 +33,7 @@ const vitest = resolve('node_modules/vitest/vitest.mjs');
 function fail(message: string): never {
   console.error(message);
   console.error(
-    'usage: npm run test:mutation -- [AREA...] [--count N] [--seed N] [--timeout SECONDS] [--slow-tests N] [--list]',
+    'usage: npm run test:mutation -- [AREA...] [--count N] [--seed N] [--timeout SECONDS] [--list]',
   );
   process.exit(2);
 }
@@ -46,7 +46,6 @@ function readArguments() {
         count: { type: 'string', default: '100' },
         seed: { type: 'string', default: '1' },
         timeout: { type: 'string', default: '300' },
-        'slow-tests': { type: 'string', default: '1000' },
         list: { type: 'boolean', default: false },
       },
     });
@@ -56,7 +55,7 @@ function readArguments() {
 }
 
 const { values, positionals } = readArguments();
-const numberOf = (name: 'count' | 'seed' | 'timeout' | 'slow-tests'): number =>
+const numberOf = (name: 'count' | 'seed' | 'timeout'): number =>
   /^[1-9]\d*$/.test(values[name])
     ? Number(values[name])
     : fail(`--${name} must be a positive integer`);
@@ -69,7 +68,8 @@ const sourcesByArea = new Map(
     ),
   ]),
 );
-const sources = [...sourcesByArea.values()].flat();
+// Areas may overlap.
+const sources = [...new Set([...sourcesByArea.values()].flat())];
 const originals = new Map(sources.map((name) => [name, readFileSync(name, 'utf8')]));
 const { mutants: all, files: instrumented } = await instrument(
   [...originals].map(([name, content]) => ({ name, content })),
@@ -88,13 +88,16 @@ function copyProject(): string {
   return copy;
 }
 
+/** The `unit` project also boots clusters in one file, which would take most of the time. */
 function listUnitTests(): string[] {
   const args = [vitest, 'list', '--project=unit', '--filesOnly', '--json'];
   const listed = JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as {
     file: string;
   }[];
 
-  return listed.map(({ file }) => relative('.', file));
+  return listed
+    .map(({ file }) => relative('.', file))
+    .filter((file) => needsOf(file) === 'nothing');
 }
 
 /**
@@ -204,18 +207,12 @@ async function testMutant(
       mutant.fileName.startsWith(`${dirname(test)}/`) &&
       dependenciesOf(test).has(mutant.fileName),
   );
-  const isQuick = (test: string) => needsOf(fileOfTest(test)) === 'nothing';
-  const quick = [...new Set([...nearby, ...reaching.map(fileOfTest)])].filter(isQuick);
+  const tests = [...new Set([...nearby, ...reaching.map(fileOfTest)])];
   // Add texts.test.ts explicitly, because it reads the sources instead of importing them.
   if (originals.get(mutant.fileName)?.includes('defineText'))
-    quick.push('scripts/lint/texts.test.ts');
+    tests.push('scripts/lint/texts.test.ts');
 
-  const slow = drawSample(
-    reaching.filter((test) => !isQuick(test)),
-    numberOf('slow-tests'),
-    seed,
-  );
-  for (const tests of [quick, slow]) if (await isKilledBy(copy, tests, mutant)) return 'killed';
+  if (await isKilledBy(copy, tests, mutant)) return 'killed';
   return reaching.length === 0 ? 'unreached' : 'survived';
 }
 
