@@ -7,7 +7,7 @@ import type {
   PersistentVolumeClaim,
   Service,
 } from '#api/generated/core-v1.ts';
-import { storage } from '#api/add-ons/storage.ts';
+import { defaultClassAnnotation, standardStorage } from '#api/add-ons/storage.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { namesOf, ofKind } from './foreign-values.ts';
 
@@ -42,20 +42,6 @@ export const addOnKinds = [
   'StatefulSet',
   'StorageClass',
 ];
-
-const defaultClassAnnotation = 'storageclass.kubernetes.io/is-default-class';
-
-/** kind's default class is `standard`. k3d calls the same class `local-path`. */
-const standardStorage = `${storage.replace(`${defaultClassAnnotation}: "true"`, `${defaultClassAnnotation}: "false"`)}---
-apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata:
-  name: standard
-  annotations:
-    ${defaultClassAnnotation}: "true"
-provisioner: rancher.io/local-path
-volumeBindingMode: WaitForFirstConsumer
-`;
 
 const has = (objects: readonly ApiObject[], kind: string) => ofKind(objects, kind).length > 0;
 

@@ -3,9 +3,9 @@
 import { ingress } from './ingress.ts';
 import { loadBalancer, loadBalancerKinds } from './load-balancer.ts';
 import { metrics } from './metrics.ts';
-import { storage } from './storage.ts';
+import { standardStorage, storage } from './storage.ts';
 
-export type AddOn = 'ingress' | 'metrics' | 'storage' | 'load-balancer';
+export type AddOn = 'ingress' | 'metrics' | 'storage' | 'standard-storage' | 'load-balancer';
 
 /**
  * `kinds` must be applied first, because kubectl has to discover a kind before it can read an
@@ -17,5 +17,6 @@ export const addOns: Readonly<
   ingress: { manifest: ingress },
   metrics: { manifest: metrics },
   storage: { manifest: storage },
+  'standard-storage': { manifest: standardStorage },
   'load-balancer': { manifest: loadBalancer, kinds: loadBalancerKinds },
 };

@@ -106,3 +106,17 @@ provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete
 `;
+
+export const defaultClassAnnotation = 'storageclass.kubernetes.io/is-default-class';
+
+/** kind's default class is `standard`. k3d calls the same class `local-path`. */
+export const standardStorage = `${storage.replace(`${defaultClassAnnotation}: "true"`, `${defaultClassAnnotation}: "false"`)}---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: standard
+  annotations:
+    ${defaultClassAnnotation}: "true"
+provisioner: rancher.io/local-path
+volumeBindingMode: WaitForFirstConsumer
+`;

@@ -60,6 +60,13 @@ const texts = defineTexts('problem.claim-unbound', {
 type Claim = Entry<PersistentVolumeClaim>;
 type Cause = Partial<Finding> & Pick<Finding, 'sentence'>;
 
+/** Manifests take for granted a default class, or the one that kind, minikube or k3d has. */
+const addOnsByClass = new Map<string | undefined, Finding['install']>([
+  [undefined, 'storage'],
+  ['local-path', 'storage'],
+  ['standard', 'standard-storage'],
+]);
+
 const classField = ['spec', 'storageClassName'];
 /** A running provisioner responds within this time. */
 const provisioningMs = 30_000;
@@ -115,12 +122,14 @@ function explainNoClass(app: Application, { name, object }: Claim): Cause | unde
     ({ volume }) => className !== undefined || volume.object.status?.phase !== 'Bound',
   );
   if (hasCandidate) return undefined;
+
+  const install = addOnsByClass.get(className);
   return {
     title: texts.noClassTitle(),
     sentence: className ? texts.missingClass({ name, className }) : texts.noClass({ name }),
     cause: className ?? '',
     field: [],
-    ...(className === undefined && { level: 'warning', install: 'storage' }),
+    ...(install !== undefined && { level: 'warning', install }),
   };
 }
 

@@ -54,5 +54,6 @@ export const addOnNames = defineTexts('add-on', {
   ingress: { en: 'an ingress controller', ko: '인그레스 컨트롤러' },
   metrics: { en: 'metrics-server', ko: 'metrics-server' },
   storage: { en: 'a StorageClass', ko: '스토리지클래스' },
+  'standard-storage': { en: 'the StorageClass standard', ko: 'standard 스토리지클래스' },
   'load-balancer': { en: 'a load balancer', ko: '로드 밸런서' },
 });
