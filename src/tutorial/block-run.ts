@@ -43,6 +43,12 @@ function endsWithRefusal(output: string): boolean {
   return saysNotSimulated(last) && !last.startsWith('Warning:');
 }
 
+/** Whether exit code 1 is an answer and not an error: files differ, or an action isn't allowed. */
+function isAnswer(line: string, output: string): boolean {
+  if (/^((kubectl|k) )?diff [^;|&]*$/.test(line)) return true;
+  return /\bauth can-i [^;|&]*$/.test(line) && /^no( - .*)?$/m.test(withoutTerminalCodes(output));
+}
+
 export class BlockRun {
   /** The root event of each command, for its story. */
   readonly events: EventId[] = [];
@@ -82,16 +88,18 @@ export class BlockRun {
     this.onChange();
   }
 
-  /** Collects the terminal's output until its command exits, or until `detach`. `okCode` counts as 0. */
-  attach(terminal: TerminalState, okCode: number): void {
+  /** Collects the terminal's output until the command `line` exits, or until `detach`. */
+  attach(terminal: TerminalState, line: string): void {
     this.terminals.set(terminal, '');
     terminal.onPrint = (text) => {
       this.terminals.set(terminal, (this.terminals.get(terminal) + text).slice(-maxMessageLength));
       this.print(text);
     };
 
-    terminal.onExit = () =>
-      this.detach(terminal, terminal.exitCode === okCode ? 0 : terminal.exitCode);
+    terminal.onExit = () => {
+      const isOk = terminal.exitCode === 1 && isAnswer(line, this.terminals.get(terminal) ?? '');
+      this.detach(terminal, isOk ? 0 : terminal.exitCode);
+    };
   }
 
   detach(terminal: TerminalState, exitCode: number): void {

@@ -76,7 +76,11 @@ test.each<[string, BlockSource]>([
   ['a node name', { text: 'minikube\nweb' }],
   ['another language', { text: 'for a in b:\n  pass', language: 'python' }],
   ['PowerShell syntax', { text: 'kubectl get ns\nkubectl logs $Env:POD', language: 'powershell' }],
-  ['a fragment', { text: 'spec:\n  replicas: 2', intro: 'Change this in web.yaml:' }],
+  ['a fragment', { text: 'spec:\n  replicas: 2', intro: 'This is in web.yaml:' }],
+  ['an announced excerpt', { text: manifest, intro: 'The relevant part of ns.yaml:' }],
+  ['a rendered chart', { text: `# Source: shop/templates/ns.yaml\n${manifest}` }],
+  ['an object with an age', { text: `${manifest}  creationTimestamp: "2026-01-01T00:00:00Z"` }],
+  ["a tool's configuration", { text: manifest.replace('v1', 'k3d.io/v1alpha5') }],
   ['a workload without containers', { text: manifest.replace('Namespace', 'Deployment') }],
   ['an excerpt', { text: `${manifest}  ...\n`, caption: 'ns.yaml' }],
   ['a stored object', { text: `${manifest}  resourceVersion: "12"\n` }],
@@ -183,4 +187,28 @@ test('paths resolve against the working directory, and stay in the home folder',
     undefined,
     undefined,
   ]);
+});
+
+test.each([
+  ['kubectl get ns shop -o yaml', undefined, undefined],
+  ['kubectl get ns shop -o yaml', 'It looks like this:', undefined],
+  ['helm create demo', 'Look at demo/ns.yaml:', undefined],
+  ['kubectl get ns shop -o yaml > ns.yaml', 'Inspect ns.yaml:', undefined],
+  ['kubectl get ns shop -o yaml', 'Now apply one like this:', 'manifest'],
+  ['helm create demo', 'Open demo/ns.yaml, and change it to:', 'file'],
+  ['kubectl get ns', 'Look at ns.yaml:', 'file'],
+])('after %j and %j, a manifest is a %s', (command, intro, kind) =>
+  expect(parseBlocks([{ text: command }, { text: manifest, intro }])[1]?.kind).toBe(kind),
+);
+
+test.each<[Partial<BlockSource>, string, boolean]>([
+  [{ intro: 'Edit a.yaml and save it:' }, 'a.yaml', true],
+  [{ intro: 'Add this:', caption: 'a.yaml' }, 'a.yaml', true],
+  [{ intro: 'a.yaml 파일을 수정해요.' }, 'a.yaml', true],
+  [{ intro: 'In a.yaml, replace the spec:' }, 'a.yaml', false],
+  [{ intro: 'Change the count:' }, 'next.yaml', true],
+])('a fragment with %j is an edit of %s', (source, name, mayMerge) => {
+  const text = 'spec:\n  replicas: 2\n';
+  const [block] = parseBlocks([{ ...source, text }, { text: 'kubectl apply -f next.yaml' }]);
+  expect(block).toEqual({ kind: 'edit', name, text, mayMerge });
 });

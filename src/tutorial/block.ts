@@ -14,7 +14,7 @@ export interface BlockSource {
   readonly isSkipped?: boolean | undefined;
 }
 
-/** What a block's button does: Run, Apply or Save. */
+/** What a block's button does: Run, Apply, Save or Edit. */
 export type Block =
   | { readonly kind: 'shell'; readonly commands: readonly string[] }
   | { readonly kind: 'manifest'; readonly text: string }
@@ -24,6 +24,14 @@ export type Block =
       readonly text: string;
       /** Whether the reader has changed the text. */
       readonly isEdited?: boolean;
+    }
+  | {
+      readonly kind: 'edit';
+      readonly name: string;
+      /** The part of the file that changes. */
+      readonly text: string;
+      /** False if the prose says to take something out, which a merge never does. */
+      readonly mayMerge: boolean;
     };
 
 const shellLanguage = /^(sh|bash|zsh|shell|shellscript)$/;
@@ -41,6 +49,20 @@ const fileName =
 const helmTemplate = /\{\{[^}]*\.(Values|Release|Chart)\./;
 const announcesOutput =
   /\b(output|response|prints|should see|to view)\b[^.]*[.:]?\s*$|(출력|결과)[^.]*[.:]?\s*$/i;
+const asksToWrite = /\b(create|save)\b|생성|작성|저장/i;
+const asksToEdit =
+  /\b(edit|update|change|modify|add|append|set|replace|remove|delete)\b|수정|변경|추가|편집|바꾸|바꿔/i;
+const asksToRemove = /\b(replace|remove|delete|instead)\b|삭제|제거|대신/i;
+const asksToLook =
+  /\b(look at|examine|inspect|review|notice|open|see|contains?|generated)\b|살펴|확인/i;
+const announcesPart = /\b(excerpt|relevant|(key|important) (part|line|section)s?)\b|일부|발췌/i;
+const printsYaml = /(-o|--output)[ =]?(yaml|json)\b|\bhelm (template|get|show) |kustomize /;
+
+/** The configuration of a tool, such as kind. It resembles a manifest, but no cluster accepts it. */
+export const isToolConfig = (text: string): boolean =>
+  /^apiVersion: *["']?(kind\.x-k8s\.io|k3d\.io|eksctl\.io|skaffold|(kubeadm|audit|\w+\.config)\.k8s\.io)\//m.test(
+    text,
+  );
 
 /** Removes the common indentation, and leading and trailing blank lines. */
 export function dedent(text: string): string {
@@ -97,8 +119,33 @@ const objectsIn = (yaml: string): string => documentsOf(yaml).map(objectIn).join
 /** Whether the text is an excerpt, or an object as the API server prints it. */
 function isIllustration(text: string): boolean {
   const ellipsis = /(^ *(- |# *)?|: )[[(]?(\.{3,}|…)[\])]?,? *$/m;
-  return ellipsis.test(text) || /^ +"?resourceVersion"?: "\d|^ {2}uid: "?\w{8}-/m.test(text);
+  const printed =
+    /^ +"?resourceVersion"?: "\d|^ {2}(uid: "?\w{8}-|creationTimestamp: "?\d|managedFields:)|^# Source: \S+\/templates\//m;
+  return ellipsis.test(text) || printed.test(text);
 }
+
+/** Whether the block is a YAML fragment that the prose tells the reader to put into some file. */
+export function isEdit({ text, intro = '', isSkipped }: BlockSource): boolean {
+  const code = normalize(text);
+  const prose = intro.slice(-500);
+  const isWhole = (isManifest(code) && !isIllustration(code)) || isToolConfig(code);
+
+  return (
+    !isSkipped &&
+    !isWhole &&
+    /^ *(- )?[\w./-]+:( |$)/m.test(code) &&
+    asksToEdit.test(prose) &&
+    !/\bcreate\b|\bnew file\b|생성|작성/i.test(prose) &&
+    !announcesOutput.test(prose)
+  );
+}
+
+const editOf = (name: string, { text, intro = '' }: BlockSource): Block => ({
+  kind: 'edit',
+  name,
+  text: normalize(text),
+  mayMerge: !asksToRemove.test(intro),
+});
 
 /** Undefined for a block that gets no button, such as sample output or a YAML fragment. */
 export function parseBlock(source: BlockSource): Block | undefined {
@@ -131,18 +178,22 @@ export function parseBlock(source: BlockSource): Block | undefined {
     if (commands.length > 0 && !isPrinted) return { kind: 'shell', commands };
   }
 
-  if (isIllustration(text)) return undefined;
-  if (title !== undefined) return { kind: 'file', name: title, text };
-
   const intro = source.intro?.slice(-500) ?? '';
+  const name = onlyFileIn(intro);
+  const edited = title ?? name;
+  if (edited !== undefined && isEdit(source)) return editOf(edited, source);
+
+  if (isIllustration(text) || announcesPart.test(intro)) return undefined;
+  if (title !== undefined) return { kind: 'file', name: title, text };
   if (announcesOutput.test(intro)) return undefined;
 
-  const name = onlyFileIn(intro);
   // Save only whole files. A fragment's intro also names a file, but saving the fragment would
   // overwrite it.
-  const isWhole = isManifest(text) || /\b(create|save)\b|생성|작성|저장/i.test(intro);
+  const isWhole = isManifest(text) || asksToWrite.test(intro);
   if (name !== undefined && isWhole) return { kind: 'file', name, text };
-  return isManifest(text) && !helmTemplate.test(text) ? { kind: 'manifest', text } : undefined;
+
+  const canApply = isManifest(text) && !helmTemplate.test(text) && !isToolConfig(text);
+  return canApply ? { kind: 'manifest', text } : undefined;
 }
 
 /**
@@ -212,6 +263,25 @@ const isNewFile = (name: string, source: BlockSource, above: readonly (Block | u
   !/^[~/]/.test(name) &&
   !mentions(above, name);
 
+/** Whether a file or a manifest only shows what an earlier command has printed or generated. */
+function isOnlyShown(block: Block, source: BlockSource, above: readonly (Block | undefined)[]) {
+  const { intro = '' } = source;
+  if (block.kind !== 'file' && block.kind !== 'manifest') return false;
+  if (asksToWrite.test(intro) || asksToEdit.test(intro) || /\bapply\b|적용/i.test(intro))
+    return false;
+
+  const previous = commandsOf(above.at(-1)).at(-1) ?? '';
+  const isPrinted = printsYaml.test(previous) && !/[>|]/.test(previous);
+  if (isPrinted && !source.caption?.trim() && /^$|result|similar|like|sample/i.test(intro))
+    return true;
+  if (block.kind === 'manifest' || !asksToLook.test(intro)) return false;
+
+  const [root = ''] = block.name.split('/');
+  const generates = (command: string) =>
+    command.includes(root) && /\bhelm (create|pull)|\bgit clone| > /.test(command);
+  return helmTemplate.test(block.text) || allCommands(above).some(generates);
+}
+
 /** Parses the blocks of one page, and works out which of them are versions of which file. */
 export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined)[] {
   const blocks = sources.map(parseBlock);
@@ -221,6 +291,7 @@ export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined
     const block = blocks[at];
     const text = normalize(source.text);
     const before = commandsOf(blocks[at - 1]);
+    const next = commandsOf(blocks[at + 1]);
     const opened = opensFile.exec(before.at(-1) ?? '')?.[1];
     const withoutEditor: Block | undefined =
       before.length > 1 ? { kind: 'shell', commands: before.slice(0, -1) } : undefined;
@@ -228,7 +299,7 @@ export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined
     // After `vi NAME`, a block is the whole file, unless it's a part to change in an existing one.
     const isContents =
       opened !== undefined &&
-      (block === undefined
+      (block === undefined || block.kind === 'edit'
         ? isNewFile(opened, source, [...blocks.slice(0, at - 1), withoutEditor])
         : block.kind !== 'shell' || text.startsWith('#!'));
 
@@ -236,10 +307,17 @@ export function parseBlocks(sources: readonly BlockSource[]): (Block | undefined
       // Saving the file replaces the editor.
       blocks[at - 1] = withoutEditor;
       blocks[at] = { kind: 'file', name: opened, text };
-    } else if (block?.kind === 'file') {
+    } else if (block === undefined) {
+      // An edit that doesn't name its file is for the one that the next block applies.
+      const name = onlyFileIn(next.flatMap(manifestArguments).join(' '));
+      if (name !== undefined && opened === undefined && isEdit(source))
+        blocks[at] = editOf(name, source);
+    } else if (isOnlyShown(block, source, blocks.slice(0, at))) {
+      blocks[at] = undefined;
+    } else if ('name' in block) {
       blocks[at] = { ...block, name: localName(block.name, commands) };
-    } else if (block !== undefined) {
-      const name = nameFromNextBlock(block, text, commandsOf(blocks[at + 1]), blocks.slice(0, at));
+    } else {
+      const name = nameFromNextBlock(block, text, next, blocks.slice(0, at));
       if (name !== undefined) blocks[at] = { kind: 'file', name, text };
     }
   }
@@ -254,7 +332,9 @@ export function candidatesFor(
   wanted: { readonly name: string; readonly isManifest: boolean },
   above: readonly (Block | undefined)[],
 ): string[] {
-  const blocks = above.flatMap((block) => (block && block.kind !== 'shell' ? block : [])).reverse();
+  const blocks = above
+    .filter((block) => block?.kind === 'file' || block?.kind === 'manifest')
+    .reverse();
   const named = blocks.filter((block) => block.kind === 'file' && block.name === wanted.name);
   const manifests = blocks.filter(({ text }) => wanted.isManifest && isManifest(text));
   return (named.length > 0 ? named : manifests).map(({ text }) => text);

@@ -21,8 +21,10 @@ export interface Cluster {
 /**
  * Why the runner isn't sure that it should replace a file. `edited`: the file has changes that
  * didn't come from a block. `outdated`: a later block has applied another version of its objects.
+ * `invalid`: the file is valid YAML, and the block isn't. `excerpt`: the block only repeats some of
+ * the file's lines.
  */
-export type Doubt = 'edited' | 'outdated';
+export type Doubt = 'edited' | 'outdated' | 'invalid' | 'excerpt';
 
 /** Supplies whatever a block is missing. */
 export interface Reader {

@@ -3,8 +3,28 @@
 import type { HomeFile } from '#actions/command.ts';
 import { documentsOf, objectIn } from './block.ts';
 import { commandLine, manifestArguments } from './commands.ts';
-import type { Cluster, Reader } from './context.ts';
+import type { Cluster, Doubt, Reader } from './context.ts';
 import { homeName, inputPaths, kustomizationInputs } from './files.ts';
+
+/** A real laptop has these, and labs reload them after a change that we may not have run. */
+const shellProfile = /^\.(bashrc|zshrc|(bash_|z)?profile)$/;
+
+/** The YAML library is large, and only some pages need it. */
+const loadYamlEdits = () => import('./yaml-edits.ts');
+
+const linesOf = (text: string): string[] => text.match(/(?<=^\s*)[^\s#].*/gm) ?? [];
+
+/** Why replacing the existing text would probably damage the file. */
+async function findDamage({ name, text }: HomeFile, existing: string): Promise<Doubt | undefined> {
+  const [before, after] = [linesOf(existing), linesOf(text)];
+  if (after.length < before.length && after.every((line) => before.includes(line)))
+    return 'excerpt';
+  // A Helm template doesn't have to be YAML.
+  if (!/\.(ya?ml|json)$/.test(name) || /(^|\/)templates\//.test(name)) return undefined;
+
+  const { isValidYaml } = await loadYamlEdits();
+  return isValidYaml(existing) && !isValidYaml(text) ? 'invalid' : undefined;
+}
 
 export class PageFiles {
   private readonly cluster: Cluster;
@@ -41,12 +61,40 @@ export class PageFiles {
 
   /** Returns false if the reader chooses to keep the existing file. */
   async save(file: HomeFile, isEdited: boolean, reader: Reader): Promise<boolean> {
-    const existing = (await this.read()).get(file.name);
-    const losesNothing = [undefined, '', file.text, this.written.get(file.name)].includes(existing);
-    if (!losesNothing && !(await reader.confirmReplace(file.name, 'edited'))) return false;
+    // The author's own copy counts too, because the block would hide it from later commands.
+    const existing = await this.load(file.name, false, reader);
+    if (existing && existing !== file.text) {
+      const hasEdits = existing !== this.written.get(file.name);
+      const doubt = (await findDamage(file, existing)) ?? (hasEdits ? 'edited' : undefined);
+      if (doubt !== undefined && !(await reader.confirmReplace(file.name, doubt))) return false;
+    }
 
     await this.write([file]);
     if (isEdited) this.written.delete(file.name);
+    return true;
+  }
+
+  /** Finds the file that the prose means, which may say `values.yaml` for `demo/values.yaml`. */
+  async locate(name: string, reader: Reader): Promise<string> {
+    if ((await this.load(name, false, reader)) !== undefined) return name;
+
+    const [only, ...others] = [...(await this.read()).keys()].filter((each) =>
+      each.endsWith(`/${name}`),
+    );
+    return only !== undefined && others.length === 0 ? only : name;
+  }
+
+  /** Returns false, and changes nothing, if the file is missing or the fragment is ambiguous. */
+  async merge({ name, text: fragment }: HomeFile): Promise<boolean> {
+    const existing = (await this.read()).get(name);
+    if (existing === undefined || !/\.ya?ml$/.test(name)) return false;
+
+    const text = (await loadYamlEdits()).mergeFragment(existing, fragment);
+    if (text === undefined) return false;
+
+    const hasEdits = existing !== this.written.get(name);
+    await this.write([{ name, text }]);
+    if (hasEdits) this.written.delete(name);
     return true;
   }
 
@@ -80,6 +128,11 @@ export class PageFiles {
     // A file that was written before and is missing now has been deleted on purpose.
     const isNew = (each: string) => !present.has(each) && !this.written.has(each);
     if (!isNew(name)) return present.get(name);
+
+    if (shellProfile.test(name)) {
+      await this.write([{ name, text: '' }]);
+      return '';
+    }
 
     const found = await reader.findFiles(name, isManifest);
     const added = found.filter((file) => isNew(file.name));

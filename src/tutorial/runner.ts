@@ -20,8 +20,6 @@ import { TerminalState } from './terminal-state.ts';
 const streaming =
   /\b(kubectl|k) (.* )?(proxy|port-forward|(get|events) (.* )?(-w|--watch\S*)|logs (.* )?(-f|--follow))( |$)|^watch |\b(tail|journalctl) (.* )?-f|\bwhile (true|:|sleep)|\bping (?!.*-c)/;
 const needsRunningPod = /\b(exec|logs|attach|cp|port-forward|curl|wget|ep|endpoint\w*|podIP)\b/;
-/** Commands whose exit code 1 only means that they found differences. */
-const compares = /^((kubectl|k) )?diff [^;|&]*$/;
 /**
  * Commands that run on the laptop even if a pod's shell is open. Tutorials often mention exiting
  * that shell only in prose, or say "in another terminal".
@@ -152,6 +150,7 @@ export class Runner {
       }
 
       if (block.kind === 'file') await this.save({ ...block, text }, run, reader);
+      else if (block.kind === 'edit') await this.edit({ ...block, text }, run, reader);
       else if (block.kind === 'manifest') await this.apply(text, run, reader);
       else
         await this.execute(
@@ -237,6 +236,19 @@ export class Runner {
     if (!(await this.files.save({ name, text }, isEdited, reader))) run.isStopped = true;
   }
 
+  /** Merges the fragment into its file, or else opens the file for the reader to change. */
+  private async edit(block: Block & { kind: 'edit' }, run: BlockRun, reader: Reader) {
+    const inHome = homeName(block.name, this.current.directory);
+    const name = inHome && (await this.files.locate(inHome, reader));
+    if (name && block.mayMerge && (await this.files.merge({ name, text: block.text })))
+      return run.print(`Terrarium: merged this block into ${name}.\n`);
+
+    run.print(
+      `Terrarium: this block can't be merged into ${block.name}. Make the change by hand.\n`,
+    );
+    await this.execute(`vi ${name ? `~/${quoted(name)}` : block.name}`, run, reader);
+  }
+
   private async apply(manifest: string, run: BlockRun, reader: Reader): Promise<void> {
     await this.execute('kubectl apply -f -', run, reader, manifest);
     if (run.failure === undefined) await this.files.noteApplied(manifest);
@@ -288,7 +300,7 @@ export class Runner {
     if (isInner) run.print(`${run.events.length === 0 ? terminal.innerPrompt : ''}${line}\n`);
     else this.claims.set(terminal, claims);
     terminal.markBusy();
-    run.attach(terminal, compares.test(line) ? 1 : 0);
+    run.attach(terminal, line);
 
     const command: Command = isInner
       ? { do: 'input', ...terminal.place, text: `${line}\n` }

@@ -1,4 +1,6 @@
 // Prepares a tutorial's cluster: installs its add-ons and runs the author's setup commands.
+import { asAside } from '#actions/aside.ts';
+import { backupManifestPath } from '#actions/home.ts';
 import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import { BlockRun } from './block-run.ts';
 import type { Block } from './block.ts';
@@ -31,6 +33,13 @@ function addOnBlocks(name: string): Block[] {
 
 /** @throws if an add-on is unknown or a command fails. */
 export async function setUp(runner: Runner, setup: Setup, reader: Reader): Promise<void> {
+  // The home folder is the lab's, and `kubectl apply -f .` reads everything in it.
+  await runner.run(
+    { kind: 'shell', commands: [asAside(`rm -f ${backupManifestPath}`)] },
+    new BlockRun(),
+    { ...reader, findFiles: async () => [] },
+  );
+
   const names = wordsOf(setup.addOns);
   if (!names.includes(plain)) runner.actAsLabCluster();
   for (const image of wordsOf(setup.missingImages)) await runner.markMissing(image);

@@ -52,6 +52,7 @@ export interface CheckOptions extends Pick<Reader, 'findFiles' | 'folder'> {
   readonly download: (url: string) => Promise<string | undefined>;
 }
 
+const damages = { invalid: 'not valid YAML', excerpt: 'only a part of it' };
 const tickMs = 50;
 const timeoutMinutes = 11;
 
@@ -129,6 +130,10 @@ class ScriptedReader implements Reader {
   readonly confirmReplace: Reader['confirmReplace'] = async (name, doubt) => {
     // There's no reader here, so any edits came from the tutorial's own commands.
     if (doubt === 'edited') return true;
+    if (doubt !== 'outdated') {
+      this.lack(`kept ${name}, because this block is ${damages[doubt]}`);
+      return false;
+    }
 
     if (this.options.picksFirst) this.notes.push(`updated ${name} with the manifest above`);
     else this.lack(`${name} is older than a manifest above. Name the file above that manifest`);
@@ -158,7 +163,7 @@ interface Attempt {
 }
 
 function verdictOf({ step, run, reader }: Attempt): StepVerdict {
-  if (step.block === undefined) return 'skipped';
+  if (step.block === undefined) return step.isManual ? 'needs input' : 'skipped';
   if (reader.needsInput) return 'needs input';
   if (run.state.isNotSimulated) return 'not simulated';
   return run.failure === undefined ? 'passed' : 'failed';

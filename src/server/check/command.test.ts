@@ -57,6 +57,41 @@ test('each verdict comes with its line, and a failure exits with 1', async () =>
   expect(code).toBe(1);
 });
 
+test('an edit is merged or reported, and a block never damages a file', async () => {
+  const path = markdown(
+    fence("mkdir demo; printf 'a: 1\\nb: [x]\\n' > demo/values.yaml"),
+    ...[
+      ['Edit values.yaml:', 'a: 2'],
+      ['Edit values.yaml:', 'b: [y]'],
+      ['Save demo/values.yaml:', 'a: ['],
+      ['Save demo/values.yaml:', 'a: 2'],
+      ['Change the count:', 'a: 3'],
+    ].map(([intro, text = '']) => `${intro}\n${fence(text, 'yaml')}`),
+    fence("grep 'a: 2' demo/values.yaml && grep x demo/values.yaml"),
+  );
+  expect((await run(path)).lines.slice(1, -1)).toEqual([
+    ':5: passed: edit values.yaml',
+    expect.stringMatching(/needs input: edit values.yaml\s+opens an editor/),
+    expect.stringMatching(/needs input: save .*\s+kept .* not valid YAML/),
+    expect.stringMatching(/needs input: save .*\s+kept .* only a part/),
+    expect.stringMatching(/needs input: a: 3\s+it's a change to make by hand/),
+    expect.stringContaining('passed: grep'),
+  ]);
+});
+
+test('a lab starts in an empty folder, with a shell profile, and may be told no', async () => {
+  const { lines } = await run(
+    post(
+      'test -z "$(ls)"',
+      'source ~/.bashrc',
+      'kubectl auth can-i get pods --as nobody',
+      'kubectl auth can-i get pods --context missing',
+    ),
+  );
+  expect(lines.at(-1)).toMatch(/passed: 3, failed: 1/);
+  expect(lines.at(-2)).toMatch(/failed: .*missing/);
+});
+
 test.each([
   'terraform apply\nkubectl get deployment typo',
   'kubectl get deployment typo\nterraform apply',
@@ -216,19 +251,19 @@ EOF`;
   }
 
   test.each([
-    ['kind create cluster --name lab', 'kind-lab', '4 nodes instead of 1.'],
+    ['kind create cluster --name lab', 'kind-lab', '1 node.'],
     ['k3d cluster create lab --agents 3', 'k3d-lab', '4 nodes.'],
     ['minikube start --nodes 2 -p lab', 'lab', '4 nodes instead of 2.'],
   ])('%s creates its context', async (line, context, size) => {
     const output = await lastOutput(post(`${line} && kubectl get nodes --context ${context}`));
-    expect(output).toMatch(/simulated by Terrarium[^]*w1-k8s/);
+    expect(output).toMatch(/simulated by Terrarium[^]* Ready /);
     expect(output).toContain(size);
   });
 
   test.each(['--cluster kind-lab --user kind-lab', '--context rancher-desktop'])(
     'a page can take %s for granted',
     async (flags) =>
-      expect(await lastOutput(post(`kubectl get nodes ${flags}`))).toContain('w1-k8s'),
+      expect(await lastOutput(post(`kubectl get nodes ${flags}`))).toContain(' Ready '),
   );
 
   test('each unknown image is pointed out once, because it may not exist', async () => {

@@ -4,13 +4,14 @@ import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { presetNames } from '#actions/run.ts';
 import { maxPageNodes, newRun } from '#session/opening.ts';
+import { clusterSizeFor } from '#tutorial/cluster-size.ts';
 import { readAuthorFiles, readRepositoryFiles } from './author-files.ts';
 import { checkTutorial, verdicts, type CheckOptions, type StepVerdict } from './check-tutorial.ts';
 import { formatAnnotation, formatText, isFailure } from './report.ts';
 
 const usage = `terrarium check FILE.md...   runs the code blocks of each file in a new cluster
 
-  --preset NAME      the cluster (default)
+  --preset NAME      the cluster (single if the text names minikube or kind, or else default)
   --nodes N          the number of nodes, instead of the preset's
   --add-ons LIST     starts ingress, metrics, storage or load-balancer before they're needed;
                      none gives a plain cluster
@@ -30,7 +31,7 @@ const usage = `terrarium check FILE.md...   runs the code blocks of each file in
 Exits with 1 if a command fails, and with 2 on bad input.`;
 
 const options = {
-  preset: { type: 'string', default: 'default' },
+  preset: { type: 'string' },
   nodes: { type: 'string' },
   'add-ons': { type: 'string', default: '' },
   'missing-image': { type: 'string', multiple: true },
@@ -75,11 +76,13 @@ async function download(url: string, folder: string, flags: Flags): Promise<stri
 }
 
 function optionsFor(path: string, flags: Flags): CheckOptions {
-  const preset = presetNames.find((name) => name === flags.preset);
+  const isChosen = flags.preset !== undefined || flags.nodes !== undefined;
+  const size = isChosen ? {} : clusterSizeFor(readFileSync(path, 'utf8'));
+  const preset = presetNames.find((name) => name === (flags.preset ?? size.preset ?? 'default'));
   if (preset === undefined) throw new Error(`--preset must be one of ${presetNames.join(', ')}.`);
 
   const nodes =
-    flags.nodes === undefined ? undefined : readInteger('nodes', flags.nodes, 1, maxPageNodes);
+    flags.nodes === undefined ? size.nodes : readInteger('nodes', flags.nodes, 1, maxPageNodes);
   const folder = flags.files ?? dirname(path);
   return {
     run: newRun(preset, 1, nodes),

@@ -1,5 +1,5 @@
 // Splits a code block into the steps that `terrarium check` reports, so that it accounts for every line.
-import { parseBlock, windowsLanguage, type Block } from '#tutorial/block.ts';
+import { isEdit, parseBlock, windowsLanguage, type Block } from '#tutorial/block.ts';
 import type { MarkdownBlock } from '#tutorial/markdown.ts';
 
 export interface Step {
@@ -8,16 +8,23 @@ export interface Step {
   /** One command, manifest or file. Undefined for text that doesn't run, and `notes` then says why. */
   readonly block?: Block;
   readonly notes: readonly string[];
+  /** Whether later steps rely on the reader to do this one by hand. */
+  readonly isManual?: true;
 }
 
 const firstLine = (text: string): string => text.trim().replace(/\n[^]*/, ' …');
+
+const verbs = { file: 'save', edit: 'edit' };
 
 const savedInstead = 'the next block is saved as this file instead';
 
 function whyNoButton(source: MarkdownBlock): string {
   if (source.isHtml) return "it's inside raw HTML. Use a fence with a blank line before it";
   if (source.isSkipped) return "it's marked no-run";
-  if (parseBlock(source) !== undefined) return savedInstead;
+
+  const alone = parseBlock(source);
+  if (alone !== undefined)
+    return alone.kind === 'shell' ? savedInstead : "it's read as sample output or an excerpt";
   if (windowsLanguage.test(source.language?.toLowerCase() ?? ''))
     return "it uses Windows syntax or programs, which the simulated shell doesn't have";
   if (/^\s*(```|~~~)/m.test(source.text)) return "it's an indented fence, such as a second tab";
@@ -63,9 +70,15 @@ function shellSteps(source: MarkdownBlock, commands: readonly string[]): Step[] 
 
 export function splitIntoSteps(source: MarkdownBlock, block: Block | undefined): Step[] {
   const { line, text } = source;
+  if (block === undefined && isEdit(source)) {
+    const notes = ["it's a change to make by hand. Name its file in the paragraph above"];
+    return [{ line, title: firstLine(text), notes, isManual: true }];
+  }
+
   if (block === undefined) return [{ line, title: firstLine(text), notes: [whyNoButton(source)] }];
   if (block.kind === 'shell') return shellSteps(source, block.commands);
 
-  const title = block.kind === 'file' ? `save ${block.name}` : 'apply the manifest';
+  const title =
+    block.kind === 'manifest' ? 'apply the manifest' : `${verbs[block.kind]} ${block.name}`;
   return [{ line, title, block, notes: [] }];
 }

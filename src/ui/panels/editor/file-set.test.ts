@@ -11,6 +11,7 @@ const files = {
   'shop/web.yaml': pod,
   'shop/db/broken.yml': `${pod}spec: [`,
   'shop/compose.yaml': 'services: {}',
+  'shop/kind.yaml': 'kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4',
   'shop/README.md': pod,
   'shop/prod/kustomization.yaml': manifest('Kustomization'),
   'shop/prod/patch.yaml': pod,

@@ -1,6 +1,7 @@
 // Finds the manifests that belong with the open file, and the command that applies them all.
 import { shellWord } from '#api/meta/shell-word.ts';
 import { objectsIn } from '#scene/apps/manifest-lines.ts';
+import { isToolConfig } from '#tutorial/block.ts';
 import { projectOf, shellPathOf } from './project.ts';
 
 /** Texts by file name, relative to the home folder. */
@@ -11,7 +12,7 @@ type Files = Readonly<Record<string, string>>;
  * manifest with a syntax error is reported by kubectl instead of being left out.
  */
 const looksLikeManifest = (text: string): boolean =>
-  /\bapiVersion["']?\s*:/.test(text) && /\bkind["']?\s*:/.test(text);
+  /\bapiVersion["']?\s*:/.test(text) && /\bkind["']?\s*:/.test(text) && !isToolConfig(text);
 
 /**
  * The plain manifests in the same top-level folder as `name`. A file that is in no folder belongs

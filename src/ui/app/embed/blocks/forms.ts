@@ -17,6 +17,7 @@ export interface Form<Answer> {
 
 export function labelOf(block: Block, texts: Texts): string {
   if (block.kind === 'file') return texts.save(block.name);
+  if (block.kind === 'edit') return texts.change(block.name);
   return block.kind === 'manifest' ? texts.apply : texts.run;
 }
 
@@ -51,7 +52,7 @@ export function earlierForm(count: number, texts: Texts): Form<'all' | 'one'> {
 
 export function replaceForm(name: string, doubt: Doubt, texts: Texts): Form<boolean> {
   return {
-    content: [element('p', {}, doubt === 'edited' ? texts.hasEdits(name) : texts.outdated(name))],
+    content: [element('p', {}, texts.doubts[doubt](name))],
     submit: texts.replace,
     read: () => true,
     other: { label: texts.keep },

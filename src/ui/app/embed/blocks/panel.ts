@@ -5,7 +5,9 @@ import type { FromFrame, ToFrame } from './messages.ts';
 import { textsByLanguage } from './texts.ts';
 
 interface PanelOptions {
-  readonly frameUrl: URL;
+  readonly origin: string;
+  /** Called each time that a cluster starts. */
+  readonly frameUrl: () => URL;
   readonly styles: CSSStyleSheet;
   readonly onMessage: (message: FromFrame) => void;
   readonly onReset: () => void;
@@ -42,8 +44,7 @@ export class Panel {
     this.options = options;
     this.host = shadowHost('terrarium-panel', options.styles, this.root);
     addEventListener('message', ({ source, origin, data }) => {
-      if (source === this.frame?.contentWindow && origin === options.frameUrl.origin)
-        this.receive(data);
+      if (source === this.frame?.contentWindow && origin === options.origin) this.receive(data);
     });
   }
 
@@ -55,7 +56,7 @@ export class Panel {
   load(): void {
     if (this.frame !== undefined) return;
 
-    const url = new URL(this.options.frameUrl);
+    const url = this.options.frameUrl();
     url.searchParams.set('lang', this.settings.language);
     url.searchParams.set('theme', this.settings.theme);
     this.frame = element('iframe', { src: url.href, title: 'Terrarium' });
@@ -109,7 +110,7 @@ export class Panel {
 
   send(message: ToFrame): void {
     if (this.pending !== undefined) this.pending.push(message);
-    else this.frame?.contentWindow?.postMessage(message, this.options.frameUrl.origin);
+    else this.frame?.contentWindow?.postMessage(message, this.options.origin);
   }
 
   private get size(): 'collapsed' | 'open' | 'large' {

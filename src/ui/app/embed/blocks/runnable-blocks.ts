@@ -1,6 +1,7 @@
 // Makes the code blocks of a page runnable. They all share one cluster (docs/tutorials.md).
 import type { HomeFile } from '#actions/command.ts';
 import { allCommands, candidatesFor, findMissingImages, parseBlocks } from '#tutorial/block.ts';
+import { clusterSizeFor } from '#tutorial/cluster-size.ts';
 import { fetchBelow, languageAround, themeAround, watchAppearance } from '../host-page.ts';
 import { BlockView, type BlockActions } from './block-view.ts';
 import { button } from './dom.ts';
@@ -49,14 +50,9 @@ export class RunnableBlocks implements BlockActions {
   constructor(options: BlocksOptions) {
     this.options = options;
 
-    const frameUrl = new URL('?embed=blocks', options.pageUrl);
-    for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'missing-images', 'setup']) {
-      const value = options.setting(name);
-      if (value !== null) frameUrl.searchParams.set(name, value);
-    }
-
     this.panel = new Panel({
-      frameUrl,
+      origin: options.pageUrl.origin,
+      frameUrl: () => this.frameUrl(),
       styles: this.styles,
       onMessage: (message) => this.receive(message).catch(reportError),
       onReset: () => {
@@ -108,6 +104,25 @@ export class RunnableBlocks implements BlockActions {
 
   openTerminal(): void {
     this.panel.setOpen(true);
+  }
+
+  /** Unless the author has chosen a cluster, it suits the page that is open when it starts. */
+  private frameUrl(): URL {
+    const { pageUrl, selector, setting } = this.options;
+    const url = new URL('?embed=blocks', pageUrl);
+    for (const name of ['preset', 'nodes', 'seed', 'add-ons', 'missing-images', 'setup']) {
+      const value = setting(name);
+      if (value !== null) url.searchParams.set(name, value);
+    }
+
+    if (url.searchParams.has('preset') || url.searchParams.has('nodes')) return url;
+
+    const prose = [...document.querySelectorAll<HTMLElement>(selector)].map(
+      (root) => root.innerText,
+    );
+    for (const [name, value] of Object.entries(clusterSizeFor(prose.join('\n'))))
+      url.searchParams.set(name, String(value));
+    return url;
   }
 
   private findBlocks(): PageBlock[] {

@@ -6,6 +6,7 @@ const en = {
   apply: 'Apply',
   save: (name: string) => `Save as ${name}`,
   saved: (name: string) => `Saved ${name}`,
+  change: (name: string) => `Change ${name}`,
   edit: 'Edit',
   edited: 'Edited',
   stop: 'Stop',
@@ -30,8 +31,13 @@ const en = {
   fillIn: (names: string) => `Choose a value for ${names}.`,
   missing: (name: string) => `${name} doesn't exist yet. Create it from a manifest above?`,
   runAnyway: 'Run without it',
-  hasEdits: (name: string) => `${name} has been edited. Saving replaces those changes.`,
-  outdated: (name: string) => `${name} is older than a manifest that you applied. Update it first?`,
+  doubts: {
+    edited: (name: string) => `${name} has been edited. Saving replaces those changes.`,
+    outdated: (name: string) =>
+      `${name} is older than a manifest that you applied. Update it first?`,
+    invalid: (name: string) => `This block isn't valid YAML. Saving replaces a valid ${name}.`,
+    excerpt: (name: string) => `This block is only a part of ${name}. Saving removes the rest.`,
+  },
   replace: 'Update the file',
   keep: 'Keep the file',
   addOns: (names: string) => `Added ${names} to the cluster.`,
@@ -53,6 +59,7 @@ const ko: Texts = {
   apply: '적용',
   save: (name) => `${name} 파일로 저장`,
   saved: (name) => `${name} 파일을 저장했어요`,
+  change: (name) => `${name} 파일에 반영`,
   edit: '편집',
   edited: '편집됨',
   stop: '중지',
@@ -76,9 +83,13 @@ const ko: Texts = {
   fillIn: (names) => `${names} 자리에 넣을 값을 정해 주세요.`,
   missing: (name) => `${name} 파일이 아직 없어요. 위의 매니페스트로 만들까요?`,
   runAnyway: '파일 없이 실행',
-  hasEdits: (name) => `${name} 파일이 편집됐어요. 저장하면 편집한 내용이 사라져요.`,
-  outdated: (name) =>
-    `${name} 파일이 앞에서 적용한 매니페스트보다 오래됐어요. 먼저 업데이트할까요?`,
+  doubts: {
+    edited: (name) => `${name} 파일이 편집됐어요. 저장하면 편집한 내용이 사라져요.`,
+    outdated: (name) =>
+      `${name} 파일이 앞에서 적용한 매니페스트보다 오래됐어요. 먼저 업데이트할까요?`,
+    invalid: (name) => `이 블록은 올바른 YAML이 아니에요. 저장하면 정상인 ${name} 파일을 덮어써요.`,
+    excerpt: (name) => `이 블록은 ${name} 파일의 일부예요. 저장하면 나머지 내용이 사라져요.`,
+  },
   replace: '파일 업데이트',
   keep: '파일 유지',
   addOns: (names) => `클러스터에 ${names} 애드온을 추가했어요.`,
