@@ -10,17 +10,20 @@ test.each([
   'This runs on kind.',
   'k3d cluster create lab --agents 0',
   'minikube start --nodes 1',
+  'kind create cluster\nWith two nodes, the data would be lost.',
+  'Use minikube. A multi-node cluster would lose the data.',
   `${config}kind create cluster --config c.yaml`,
 ])('%j gets one node', (text) => expect(clusterSizeFor(text)).toEqual({ preset: 'single' }));
 
 test.each([
   'This kind of object starts with kind: Pod.',
-  'minikube start \\\n  --nodes=3',
-  'minikube node add',
   'k3d cluster create lab --agents 2',
   'kind create cluster --config unseen.yaml',
   'You need two worker nodes, so minikube is too small.',
 ])('%j gets the default cluster', (text) => expect(clusterSizeFor(text)).toEqual({}));
 
-test("a kind configuration's workers are counted", () =>
-  expect(clusterSizeFor(config + worker + config + worker + worker)).toEqual({ nodes: 2 }));
+test.each([
+  config + worker + config + worker + worker,
+  'minikube start \\\n  --nodes=2',
+  'minikube start\nminikube node add',
+])('%j gets two workers', (text) => expect(clusterSizeFor(text)).toEqual({ nodes: 2 }));

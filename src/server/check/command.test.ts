@@ -253,7 +253,7 @@ EOF`;
   test.each([
     ['kind create cluster --name lab', 'kind-lab', '1 node.'],
     ['k3d cluster create lab --agents 3', 'k3d-lab', '4 nodes.'],
-    ['minikube start --nodes 2 -p lab', 'lab', '4 nodes instead of 2.'],
+    ['minikube start --nodes 2 -p lab', 'lab', '3 nodes instead of 2.'],
   ])('%s creates its context', async (line, context, size) => {
     const output = await lastOutput(post(`${line} && kubectl get nodes --context ${context}`));
     expect(output).toMatch(/simulated by Terrarium[^]* Ready /);

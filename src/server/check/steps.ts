@@ -71,7 +71,9 @@ function shellSteps(source: MarkdownBlock, commands: readonly string[]): Step[] 
 export function splitIntoSteps(source: MarkdownBlock, block: Block | undefined): Step[] {
   const { line, text } = source;
   if (block === undefined && isEdit(source)) {
-    const notes = ["it's a change to make by hand. Name its file in the paragraph above"];
+    const notes = [
+      "it's a change to make by hand. If it's for a file, name that in the paragraph above",
+    ];
     return [{ line, title: firstLine(text), notes, isManual: true }];
   }
 
