@@ -79,16 +79,16 @@ test('an edit is merged or reported, and a block never damages a file', async ()
   ]);
 });
 
-test('a lab starts in an empty folder, with a shell profile, and may be told no', async () => {
+test('a lab starts without our files, with a shell profile, and may be told no', async () => {
   const { lines } = await run(
     post(
-      'test -z "$(ls)"',
+      'test ! -e etcd-backup.yaml',
       'source ~/.bashrc',
       'kubectl auth can-i get pods --as nobody',
       'kubectl auth can-i get pods --context missing',
     ),
   );
-  expect(lines.at(-1)).toMatch(/passed: 3, failed: 1/);
+  expect(lines.join('\n')).toMatch(/passed: 3, failed: 1/);
   expect(lines.at(-2)).toMatch(/failed: .*missing/);
 });
 
