@@ -41,15 +41,16 @@ const modules = {
     protocol,
     '^src/session/(story-cursor|opening|load-copy)\\.ts$',
   ],
-  worker: [['kernel', 'cluster', 'session']],
+  figure: [['actions', 'scene', 'session', 'lesson', 'tutorial']],
+  worker: [['kernel', 'cluster', 'session', 'figure']],
   ui: [
-    ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'worker'],
+    ['actions', 'api', 'scene', 'lesson', 'tutorial', 'attach', 'figure', 'worker'],
     protocol,
     '^src/session/(connection|page-protocol|link|encode-link|landmark|release|load-copy|own-copy|opening)\\.ts',
     kernelTypes,
     '^src/wire/(address|call-failure)\\.ts$',
   ],
-  server: [[...engine, 'scene', 'session', 'tutorial', 'attach']],
+  server: [[...engine, 'scene', 'session', 'tutorial', 'attach', 'figure']],
   chaos: [[...engine, 'scene', 'session', 'lesson', 'attach', 'server', 'ui']],
 };
 

@@ -135,7 +135,7 @@ const machineRoles: Readonly<Record<string, (record: SceneRecord) => string | fa
   };
 
 /** Resolves a machine name. Names that start with @ are looked up in the current cluster. */
-function findMachine(name: string, view: Records): string {
+export function findMachine(name: string, view: Records): string {
   const machineOf = name.startsWith('@') ? machineRoles[name] : undefined;
   return (machineOf && [...view.records()].map(machineOf).find(Boolean)) || name;
 }

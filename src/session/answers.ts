@@ -1,5 +1,6 @@
 // The result of each query. A query's name determines its result type.
 import type { Run } from '#actions/run.ts';
+import type { Sentence } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Completion } from '#cluster/completer.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -75,6 +76,7 @@ export interface Answers {
   readonly 'key-moment': KeyMoment | undefined;
   readonly 'close-up': CloseUp | undefined;
   readonly access: readonly Grant[];
+  readonly 'input-stories': readonly (Sentence | undefined)[];
   readonly run: Run;
   readonly hash: string;
   readonly copy: OwnCopy | undefined;

@@ -317,6 +317,8 @@ export type Query =
    * playback.
    */
   | { readonly query: 'story'; readonly root: EventId }
+  /** For each input, its story's conclusion or else its title. */
+  | { readonly query: 'input-stories' }
   | { readonly query: 'run' }
   | { readonly query: 'hash' }
   /** The objects, files and volumes at the end of the run, for `loadCopy`. */

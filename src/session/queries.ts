@@ -78,6 +78,12 @@ const answerers: Answerers = {
     scene.closeUp(subject, Math.min(atMs, nowMs)),
   'key-moment': ({ scene, nowMs }, query, atMs) =>
     findKeyMoment(scene, query, Math.min(atMs, nowMs)),
+  'input-stories': (live) =>
+    live.run.inputs.map((_, input) => {
+      const root = live.rootOf(input, 0);
+      const story = root === undefined ? undefined : live.scene.story(root);
+      return story?.end?.sentence ?? story?.title;
+    }),
   run: (live) => live.run,
   hash: (live) => live.world.hash,
   copy: copyOwnCluster,

@@ -1,14 +1,16 @@
 // The Web Worker's entry point. It handles incoming and outgoing messages, and real time. The
 // simulation doesn't depend on running in a worker.
+import type { RecordReply, RecordRequest } from '#figure/script.ts';
 import { openCluster, bootSnapshots } from '#session/open-cluster.ts';
 import type { FromSession, ToSession } from '#session/protocol.ts';
 import { isCodeMissing, loadDeferredCode } from './deferred-code.ts';
+import recorder from './recorder.deferred.ts';
 import { ResumableSession } from './resumable-session.ts';
 import { StartFiles } from './snapshot-files.ts';
 
 const scope = self as unknown as {
-  postMessage(message: FromSession): void;
-  onmessage: ((event: { readonly data: ToSession }) => void) | null;
+  postMessage(message: FromSession | RecordReply): void;
+  onmessage: ((event: { readonly data: ToSession | RecordRequest }) => void) | null;
 };
 
 const paintMs = 16;
@@ -109,10 +111,18 @@ async function receive(message: ToSession): Promise<void> {
   schedule();
 }
 
+/** A worker that records a figure does nothing else, so it needn't yield. */
+async function record({ script }: RecordRequest): Promise<void> {
+  await Promise.all([loadDeferredCode(), startFiles.load(script.run)]);
+  recorder().record(script, (reply) => scope.postMessage(reply));
+}
+
 /** Messages stay in order, even behind one that is waiting for a download. */
 let received = Promise.resolve();
 scope.onmessage = ({ data }) => {
-  received = received.then(() => receive(data)).catch(reportCrash);
+  received = received
+    .then(() => (data.kind === 'record' ? record(data) : receive(data)))
+    .catch(reportCrash);
 };
 
 setInterval(() => send({ kind: 'alive' }), 1000);

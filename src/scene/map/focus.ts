@@ -19,6 +19,16 @@ export interface Focus {
   readonly layer: LayerName;
   /** For lessons and figures: everything else is left out. */
   readonly only?: readonly Part[] | undefined;
+  /** For figures: what is drawn of those parts. */
+  readonly narrowed?: Narrowed | undefined;
+}
+
+export interface Narrowed {
+  /** Programs, such as `etcd`. `kubectl` stands for the lane with the API server's clients. */
+  readonly components: readonly string[];
+  readonly hiddenMachines: readonly string[];
+  /** Undefined keeps every row. */
+  readonly rows: readonly ElementId[] | undefined;
 }
 
 export const noFocus: Focus = { subject: [], folded: [], layer: 'status' };
@@ -37,3 +47,7 @@ export const isRowId = (id: ElementId): boolean => /^object:(?!Namespace\/)/.tes
 /** Whether the map draws this part. */
 export const shows = ({ only }: Pick<Focus, 'only'>, part: Part): boolean =>
   only?.includes(part) ?? true;
+
+/** Whether the map draws this component, if it draws the part that holds it. */
+export const showsComponent = ({ narrowed }: Pick<Focus, 'narrowed'>, program: string): boolean =>
+  narrowed?.components.includes(program) ?? true;

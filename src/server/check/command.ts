@@ -6,10 +6,11 @@ import { presetNames } from '#actions/run.ts';
 import { maxPageNodes, newRun } from '#session/opening.ts';
 import { clusterSizeFor } from '#tutorial/cluster-size.ts';
 import { readAuthorFiles, readRepositoryFiles } from './author-files.ts';
+import { checkScenes, withoutScenes } from './check-scenes.ts';
 import { checkTutorial, verdicts, type CheckOptions, type StepVerdict } from './check-tutorial.ts';
 import { formatAnnotation, formatText, isFailure } from './report.ts';
 
-const usage = `terrarium check FILE.md...   runs the code blocks of each file in a new cluster
+const usage = `terrarium check FILE.md...   runs the code blocks and the scripted scenes of each file in a new cluster
 
   --preset NAME      the cluster (single if the text names minikube or kind, or else default)
   --nodes N          the number of nodes, instead of the preset's
@@ -103,6 +104,11 @@ function optionsFor(path: string, flags: Flags): CheckOptions {
   };
 }
 
+async function* checkPost(post: string, settings: CheckOptions) {
+  yield* checkScenes(post, settings);
+  yield* checkTutorial(withoutScenes(post), settings);
+}
+
 /** Returns the exit code. */
 export async function check(
   args: string[],
@@ -121,10 +127,7 @@ export async function check(
 
     const seen: StepVerdict[] = [];
     for (const path of paths) {
-      for await (const result of checkTutorial(
-        readFileSync(path, 'utf8'),
-        optionsFor(path, flags),
-      )) {
+      for await (const result of checkPost(readFileSync(path, 'utf8'), optionsFor(path, flags))) {
         seen.push(result.verdict);
         io.log(formatText(path, result, flags.verbose));
 

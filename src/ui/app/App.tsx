@@ -12,6 +12,7 @@ import { Part, Failure } from '../design/Part.tsx';
 const EmbedApp = lazy(() =>
   import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })),
 );
+const ScriptedApp = lazy(() => import('./embed/ScriptedApp.tsx'));
 const BlocksApp = lazy(() => import('./embed/BlocksApp.tsx'));
 const dialogs = {
   break: lazy(() =>
@@ -55,7 +56,10 @@ export function App() {
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
         <Boundary fallback={(error, retry) => <Failure name="page" error={error} retry={retry} />}>
           {embed === undefined && layout}
-          {embed?.servesBlocks === false && <EmbedApp options={embed} layout={layout} />}
+          {embed?.isScripted === true && <ScriptedApp options={embed} />}
+          {embed?.servesBlocks === false && !embed.isScripted && (
+            <EmbedApp options={embed} layout={layout} />
+          )}
           {embed?.servesBlocks === true && <BlocksApp />}
         </Boundary>
       </div>

@@ -65,7 +65,7 @@ export function parseAddress(href: string): Address {
     namesLanguage: query.has('lang'),
     view: query.get('view') ?? undefined,
     isProjector: query.has('projector'),
-    embed: parseEmbed(search),
+    embed: parseEmbed(search, hash),
     isPinned: pinnedFolderOf(pathname) !== '',
     pageUrl: origin + pathname,
     search,

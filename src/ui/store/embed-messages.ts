@@ -36,7 +36,7 @@ export type SceneEvent =
       readonly step: number;
       readonly atMs: number;
     }
-  /** Sent only by a figure: the height that it needs, in CSS pixels. */
+  /** Sent only by a figure or a scripted scene: the height that it needs, in CSS pixels. */
   | { readonly event: 'size'; readonly height: number }
   | { readonly event: 'error'; readonly message: string };
 

@@ -1,5 +1,7 @@
 // The options for an embedded page (`?embed=v1&...`). `store/address.ts` determines which scene it
 // shows.
+import { sceneAttributes } from '#figure/syntax.ts';
+
 /** The values of `?controls=` (docs/embedding.md). */
 export const controlNames = ['subtitle', 'caption', 'time', 'terminal', 'yaml'] as const;
 export type ControlName = (typeof controlNames)[number];
@@ -9,6 +11,8 @@ export interface EmbedOptions {
   readonly servesBlocks: boolean;
   /** Whether the page is the `components` figure: the map, with that figure's controls. */
   readonly isFigure: boolean;
+  /** Whether the scene has steps, or an attribute that directs its picture. */
+  readonly isScripted: boolean;
   readonly controls: readonly ControlName[];
   /** `view`: starts when scrolled into view; `tap`: waits for a tap; `now`: starts immediately. */
   readonly start: 'view' | 'tap' | 'now';
@@ -18,8 +22,8 @@ export interface EmbedOptions {
   readonly heading: string | undefined;
 }
 
-/** Parses a URL's query string. Undefined unless it contains `embed`. */
-export function parseEmbed(search: string): EmbedOptions | undefined {
+/** Parses a URL's query string and fragment. Undefined unless it contains `embed`. */
+export function parseEmbed(search: string, hash = ''): EmbedOptions | undefined {
   const query = new URLSearchParams(search.toLowerCase());
   if (!query.has('embed')) return undefined;
 
@@ -28,6 +32,7 @@ export function parseEmbed(search: string): EmbedOptions | undefined {
   return {
     servesBlocks: query.get('embed') === 'blocks',
     isFigure: query.get('figure') === 'components',
+    isScripted: /[#&]steps=/.test(hash) || sceneAttributes.some((name) => query.has(name)),
     controls: controlNames.filter((name) => controls.includes(name)),
     start: start === 'tap' || start === 'now' ? start : 'view',
     heading: new URLSearchParams(search).get('heading')?.slice(0, 100),

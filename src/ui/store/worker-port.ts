@@ -8,11 +8,15 @@ import { watchedPort, type SessionPort } from './watched-port.ts';
  */
 export const workerPort = (): SessionPort => watchedPort(startWorker);
 
-function startWorker(): SessionPort {
-  const worker = new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
+/** Throws if the browser cannot start workers. */
+export const createWorker = (): Worker =>
+  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
     type: 'module',
     name: 'terrarium',
   });
+
+function startWorker(): SessionPort {
+  const worker = createWorker();
 
   return {
     post: (message) => worker.postMessage(message),

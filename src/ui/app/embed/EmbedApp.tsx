@@ -41,11 +41,10 @@ export function EmbedApp({
   const disaster = disasters.find(({ id }) => id === page.address.story);
   const { phase, problem, hasCommand } = useStoreState(embed, (state) => state);
   const failure = useRun((run) => run.crash?.message) ?? problem;
-  // A story's title reports its fault, which hasn't happened before the first step.
   const hasBegun = useStory(({ openStory }) => (openStory?.story.steps.length ?? 0) > 0);
   const storyTitle = useStory(({ openStory }) => openStory?.story.title);
   const ownTitle = options.isFigure ? figureTexts.title() : disaster?.title;
-  const title = hasBegun ? storyTitle : (ownTitle ?? storyTitle);
+  const title = ownTitle ?? storyTitle;
   const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
   // If the author specifies a picture, it's used at every step.
   const mayHaveCloseUp = hasWords && page.apps.pinnedPicture === undefined;

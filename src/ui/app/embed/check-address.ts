@@ -1,7 +1,9 @@
 // Validates an embed's attributes. The full page ignores invalid parameters, but an author needs to
 // know about them.
 import { presetNames } from '#actions/run.ts';
+import { mistakes } from '#figure/texts.ts';
 import { maxPageNodes } from '#session/opening.ts';
+import { say } from '../../i18n/say.ts';
 import type { Address } from '../../store/address.ts';
 import { controlNames } from '../../store/embed-options.ts';
 
@@ -27,7 +29,8 @@ export function findAddressProblem(address: Address): string | undefined {
 
     const words = name === 'controls' ? (value.toLowerCase().match(/[^\s,]+/g) ?? []) : [value];
     const bad = words.find((word) => !known.includes(word));
-    if (bad !== undefined) return `${name}: "${bad}" isn't one of ${known.join(', ')}.`;
+    if (bad !== undefined)
+      return say(mistakes.notOneOf({ key: name, value: bad, known: known.join(', ') }));
   }
 
   for (const [name, [min, max]] of Object.entries(ranges)) {
@@ -35,14 +38,15 @@ export function findAddressProblem(address: Address): string | undefined {
     if (value === null || (/^\d+$/.test(value) && Number(value) >= min && Number(value) <= max))
       continue;
 
-    const range = max === Number.MAX_SAFE_INTEGER ? '' : ` from ${min} to ${max}`;
-    return `${name}: "${value}" isn't a whole number${range}.`;
+    const sentence = max === Number.MAX_SAFE_INTEGER ? mistakes.notNumber : mistakes.notWhole;
+    return say(sentence({ key: name, value, min, max }));
   }
 
   const [first, second] = (['story', 'lesson', 'yaml', 'command'] as const).filter(
     (name) => address[name] !== undefined,
   );
-  if (second !== undefined && first !== 'yaml') return `${first} can't be combined with ${second}.`;
+  if (second !== undefined && first !== 'yaml')
+    return say(mistakes.combined({ first: first ?? '', second }));
   return undefined;
 }
 

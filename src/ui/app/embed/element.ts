@@ -1,12 +1,13 @@
 // The entry point of `embed.js`, the only code that runs in the article. It defines
 // `<terrarium-scene>`, which wraps an iframe (docs/embedding.md), and starts the runnable blocks.
+import { isSteps, sceneAttributes } from '#figure/syntax.ts';
 import { dedent, parseBlock } from '#tutorial/block.ts';
 import { settingNames } from '../../figures/setting-names.ts';
 import type { SceneCommand, SceneEvent } from '../../store/embed-messages.ts';
 import { element } from './blocks/dom.ts';
 import { findPageBlocks } from './blocks/find-blocks.ts';
 import { startFromScript } from './blocks/from-script.ts';
-import { fetchText, themeAround, watchAppearance } from './host-page.ts';
+import { fetchText, languageAround, themeAround, watchAppearance } from './host-page.ts';
 
 /**
  * A module has no `currentScript` and a classic script has no `import.meta`; a stack trace names
@@ -30,6 +31,7 @@ const parameters = [
   'heading',
   'view',
   'figure',
+  ...sceneAttributes,
   ...settingNames,
 ];
 
@@ -46,26 +48,53 @@ styles.replaceSync(`
   iframe { display: block; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8884; border-radius: 16px; }
 `);
 
-/** The commands and the manifests in the code blocks that a scene wraps. */
-function readWrappedBlocks(scene: Element): { commands: string[]; manifests: string[] } {
+/** A scripted scene is as tall as it says, and has no frame around it. */
+const scriptedStyles = new CSSStyleSheet();
+scriptedStyles.replaceSync(`
+  :host, :host([controls]) { position: relative; height: auto; }
+  iframe { height: 320px; border: 0; border-radius: 12px; }
+  button { display: block; width: 100%; padding: 0; border: 0; background: none; cursor: pointer; }
+  button img { display: block; width: 100%; border-radius: 12px; }
+  button span { position: absolute; top: 6px; right: 6px; padding: 3px 10px; border-radius: 12px; background: #000a; color: #fff; font: 13px sans-serif; }
+  button + iframe { position: absolute; top: 0; opacity: 0; pointer-events: none; }
+`);
+const posterTexts = {
+  en: { start: '▶ Run it live', starting: 'Starting…' },
+  ko: { start: '▶ 직접 실행하기', starting: '시작하는 중…' },
+};
+
+/** The steps, the commands and the manifests in the code blocks that a scene wraps. */
+function readWrappedBlocks(scene: Element) {
+  let steps = scene.querySelector('script[type="text/steps"]')?.textContent ?? undefined;
   const commands: string[] = [];
   const manifests: string[] = [];
   for (const source of findPageBlocks(scene)) {
     const block = parseBlock(source);
-    if (block?.kind === 'shell') commands.push(...block.commands);
+    if (isSteps(source.language, source.text)) steps = source.text;
+    else if (block?.kind === 'shell') commands.push(...block.commands);
     // Invalid YAML is also sent to the frame, which reports it.
     else if (block !== undefined || /ya?ml/.test(source.language ?? ''))
       manifests.push(dedent(source.text));
   }
 
-  return { commands, manifests };
+  return { steps, commands, manifests };
 }
 
 export class TerrariumScene extends HTMLElement {
-  static readonly observedAttributes = [...parameters, 'lang', 'moment', 'yaml', 'src', 'theme'];
+  static readonly observedAttributes = [
+    ...parameters,
+    'lang',
+    'moment',
+    'yaml',
+    'src',
+    'theme',
+    'poster',
+  ];
   readonly #root = this.attachShadow({ mode: 'open' });
   #frame: HTMLIFrameElement | undefined;
   #isRequested = false;
+  /** Stands in for the scene until the reader has clicked it and the scene is ready. */
+  #poster: HTMLElement | undefined;
   #connection = new AbortController();
   /** Commands queued until the page sends `ready`; undefined once it is ready. */
   #pending: SceneCommand[] | undefined = [];
@@ -139,10 +168,15 @@ export class TerrariumScene extends HTMLElement {
     const url = new URL(isCloseUp ? 'figure.html' : '?embed=v1', pageUrl);
     url.searchParams.set('theme', this.#theme());
 
-    const { commands, manifests } = readWrappedBlocks(this);
+    const { steps, commands, manifests } = readWrappedBlocks(this);
     if (commands.length > 0) url.searchParams.set('command', commands.join('\n'));
     for (const name of parameters)
       if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
+    if (this.#poster !== undefined) {
+      url.searchParams.set('start', 'now');
+      url.searchParams.set('autoplay', '');
+    }
+
     const language = this.closest('[lang]')?.getAttribute('lang');
     if (language) url.searchParams.set('lang', language.slice(0, 2).toLowerCase());
 
@@ -164,6 +198,8 @@ export class TerrariumScene extends HTMLElement {
       url.hash = ownLesson;
     } else if (moment) url.hash = `run=${moment.replace(/^.*#run=/, '')}`;
     else if (manifests.length > 0) url.hash = `yaml=${encodeURIComponent(manifests.join('---\n'))}`;
+    if (steps !== undefined)
+      url.hash += `${url.hash && '&'}steps=${encodeURIComponent(dedent(steps))}`;
     return url.href;
   }
 
@@ -186,10 +222,37 @@ export class TerrariumScene extends HTMLElement {
     this.#isRequested = false;
     this.#frame = document.createElement('iframe');
     this.#frame.title = this.title || 'Terrarium';
+    this.#poster = this.#createPoster();
+    this.#root.replaceChildren(this.#poster ?? this.#frame);
+    this.#root.adoptedStyleSheets =
+      this.#poster || this.#isScripted() ? [styles, scriptedStyles] : [styles];
+
     if (this.getAttribute('start') === 'now' || this.#pending.length > 0) this.#fetch();
-    else this.#nearScreen.observe(this);
+    else if (this.#poster === undefined) this.#nearScreen.observe(this);
     this.#updateTheme();
-    this.#root.replaceChildren(this.#frame);
+  }
+
+  #isScripted(): boolean {
+    const isDirected = sceneAttributes.some((name) => this.hasAttribute(name));
+    return isDirected || readWrappedBlocks(this).steps !== undefined;
+  }
+
+  #createPoster(): HTMLElement | undefined {
+    const src = this.getAttribute('poster');
+    if (!src) return undefined;
+
+    const image = element('img', { src, alt: this.title, loading: 'lazy' });
+    const label = element('span', {}, posterTexts[languageAround(this)].start);
+    const poster = element('button', { type: 'button' }, image, label);
+    poster.addEventListener('click', () => this.#fetch());
+    return poster;
+  }
+
+  #removePoster(): void {
+    if (this.#poster?.isConnected !== true) return;
+
+    this.#poster.remove();
+    if (!this.#isScripted()) this.#root.adoptedStyleSheets = [styles];
   }
 
   #fetch(): void {
@@ -198,6 +261,10 @@ export class TerrariumScene extends HTMLElement {
     const frame = this.#frame;
     if (frame === undefined || this.#isRequested) return;
     this.#isRequested = true;
+    this.#poster
+      ?.querySelector('span')
+      ?.replaceChildren(posterTexts[languageAround(this)].starting);
+    this.#poster?.after(frame);
     this.#address().then(
       (address) => (frame.src = address),
       ({ message }: Error) => {
@@ -222,6 +289,8 @@ export class TerrariumScene extends HTMLElement {
     if (source !== this.#frame?.contentWindow || origin !== pageUrl.origin || data?.terrarium !== 1)
       return;
     if (data.event === 'size') this.#frame.style.height = `${data.height}px`;
+    const isShown = this.#isScripted() ? data.event === 'step' : data.event === 'ready';
+    if (isShown || data.event === 'error') this.#removePoster();
     if (data.event === 'ready') {
       const pending = this.#pending ?? [];
       this.#pending = undefined;

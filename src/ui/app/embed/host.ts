@@ -11,7 +11,7 @@ import type { Page } from '../../store/page.ts';
  * Any site may embed the page and receive its events, because an embed reads nothing from the
  * reader's storage.
  */
-function post(event: SceneEvent): void {
+export function post(event: SceneEvent): void {
   parent.postMessage({ terrarium: 1, ...event }, '*');
 }
 
@@ -86,9 +86,27 @@ async function execute(page: Page, message: SceneCommand): Promise<void> {
   }
 }
 
-async function receive(page: Page, data: unknown): Promise<void> {
-  const message = parseCommand(data);
-  if (message === undefined) return;
+/** A `state` command waits this long for the commands before it, one of which may never end. */
+const maxStateWaitMs = 8000;
+
+/** Runs the article's commands one at a time, so that two `next` commands advance two steps. */
+export function listenToHost(run: (command: SceneCommand) => Promise<void>): void {
+  let queue = Promise.resolve();
+  addEventListener('message', ({ source, data }) => {
+    if (source !== parent) return;
+
+    const patience = new Promise((resolve) => {
+      if (data?.command === 'state') setTimeout(resolve, maxStateWaitMs);
+    });
+    const done = Promise.race([queue, patience])
+      .then(() => parseCommand(data))
+      .then((command) => command && run(command))
+      .catch((error: Error) => post({ event: 'error', message: error.message }));
+    queue = queue.then(() => done);
+  });
+}
+
+async function receive(page: Page, message: SceneCommand): Promise<void> {
   await execute(page, message);
   if (message.command !== 'state' && message.command !== 'theme') await settledStory(page);
 }
@@ -111,14 +129,7 @@ export function connectToHost(page: Page): void {
   const embed = page.part(EmbedStore);
   if (parent === window) return;
 
-  // Run one command at a time, so that two consecutive `next` commands advance two steps.
-  let queue = Promise.resolve();
-  addEventListener('message', ({ source, data }) => {
-    if (source !== parent) return;
-    queue = queue
-      .then(() => receive(page, data))
-      .catch((error: Error) => post({ event: 'error', message: error.message }));
-  });
+  listenToHost((message) => receive(page, message));
   postChanges(page, () => currentProgress(page));
   postChanges(page, () => currentState(page));
   postChanges(page, () => {

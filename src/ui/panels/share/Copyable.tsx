@@ -17,21 +17,8 @@ export function Copyable({
   readonly text: string;
   readonly id: string;
 }) {
-  const page = usePage();
-  const { t } = useTranslation('panels');
   const field = useRef<HTMLTextAreaElement>(null);
   const labelId = useId();
-  const [state, setState] = useState<'' | 'copied' | 'byHand'>('');
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setState('copied');
-    } catch {
-      // Clipboard access was denied. Select the text for manual copying.
-      field.current?.select();
-      setState('byHand');
-    }
-  };
 
   return (
     <section className={css.part}>
@@ -47,17 +34,43 @@ export function Copyable({
         data-share-text={id}
         onFocus={(event) => event.currentTarget.select()}
       />
-      <div className={css.row}>
-        <Button onClick={() => page.errors.catch(copy())}>
-          {state === 'copied' ? (
-            <Check size={14} aria-hidden="true" />
-          ) : (
-            <Copy size={14} aria-hidden="true" />
-          )}
-          {t('share.copy')}
-        </Button>
-        <span role="status">{state === '' ? '' : t(`share.${state}`)}</span>
-      </div>
+      <CopyButton text={text} select={() => field.current?.select()} />
     </section>
+  );
+}
+
+interface CopyButtonProps {
+  readonly text: string;
+  readonly label?: string;
+  /** Selects the text for manual copying, if the clipboard is denied. */
+  readonly select: () => void;
+}
+
+export function CopyButton({ text, label, select }: CopyButtonProps) {
+  const page = usePage();
+  const { t } = useTranslation('panels');
+  const [state, setState] = useState<'' | 'copied' | 'byHand'>('');
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setState('copied');
+    } catch {
+      select();
+      setState('byHand');
+    }
+  };
+
+  return (
+    <div className={css.row}>
+      <Button onClick={() => page.errors.catch(copy())}>
+        {state === 'copied' ? (
+          <Check size={14} aria-hidden="true" />
+        ) : (
+          <Copy size={14} aria-hidden="true" />
+        )}
+        {label ?? t('share.copy')}
+      </Button>
+      <span role="status">{state === '' ? '' : t(`share.${state}`)}</span>
+    </div>
   );
 }

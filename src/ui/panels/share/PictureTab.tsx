@@ -1,5 +1,5 @@
-// Saves the shared moment as a PNG or SVG, or its whole story as an animated SVG or GIF.
-import { useRef, useState } from 'react';
+// Saves the shared moment as a PNG or SVG.
+import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
@@ -7,8 +7,7 @@ import { Choice, Fields } from '../../design/Field.tsx';
 import type { Theme } from '../../store/settings.ts';
 import { download } from '../../design/download.ts';
 import { encodePicture, type Format } from '../../pictures/image/encode.ts';
-import type { Film } from '../../pictures/image/film.ts';
-import { lackOf, recordMoment, recordStory } from './record-picture.ts';
+import { lackOf, recordMoment } from './record-picture.ts';
 import { packMoment } from './pack-moment.ts';
 import { ScenePreview } from './ScenePreview.tsx';
 import { usePage, useStory } from '../../store/use-page.ts';
@@ -43,26 +42,22 @@ export function PictureTab() {
   );
 }
 
-const formats: readonly Format[] = ['png', 'svg', 'animated', 'gif'];
-const moves = (format: Format): boolean => format === 'animated' || format === 'gif';
+const formats: readonly Format[] = ['png', 'svg'];
 
 function Recorder({ theme, width }: { readonly theme: Theme; readonly width: number }) {
   const page = usePage();
   const { t } = useTranslation('panels');
   const [preview, setPreview] = useState<Document>();
   const hasStory = useStory((state) => state.openStory !== undefined);
-  const story = useRef<Film>(undefined);
   const [growth, setGrowth] = useState({ width: 0, height: 0 });
   const [status, setStatus] = useState({ isBusy: false, text: '' });
 
   const save = async (format: Format): Promise<void> => {
     if (preview === undefined) return;
 
-    const report = (text: string) => setStatus({ isBusy: true, text });
-    const onStep = (at: number) => report(t('share.recording', { step: at }));
     const wasPlaying = page.run.state.playing;
     try {
-      report(t('share.encoding'));
+      setStatus({ isBusy: true, text: t('share.encoding') });
       // Pause, so that the image shows exactly the moment that is embedded in it.
       page.story.setAutoAdvances(false);
       page.session.control({ control: 'pause' });
@@ -75,12 +70,7 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
         flushSync(() => setGrowth((before) => ({ ...before, [side]: before[side] + lack })));
       }
 
-      const film = moves(format)
-        ? (story.current ??= await recordStory(page, preview, onStep))
-        : await recordMoment(preview);
-      report(t('share.encoding'));
-
-      const file = await encodePicture(film, format, packed);
+      const file = await encodePicture(await recordMoment(preview), format, packed);
       download(file);
       setStatus({
         isBusy: false,
@@ -106,7 +96,7 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
         {formats.map((format) => (
           <Button
             key={format}
-            disabled={preview === undefined || status.isBusy || (moves(format) && !hasStory)}
+            disabled={preview === undefined || status.isBusy}
             onClick={() => page.errors.catch(save(format))}
             data-save={format}
           >
@@ -115,9 +105,7 @@ function Recorder({ theme, width }: { readonly theme: Theme; readonly width: num
         ))}
         <span role="status">{status.text}</span>
       </div>
-      <p>
-        {t('share.pictureAbout')} {!hasStory && t('share.needsStory')}
-      </p>
+      <p>{t('share.pictureAbout')}</p>
     </>
   );
 }

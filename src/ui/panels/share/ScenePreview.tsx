@@ -1,6 +1,6 @@
 // A second rendering of the page's scene, as it appears in a saved picture. It's rendered into an
 // empty frame, which gives it its own size and theme. It doesn't run a second simulation.
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from '../../i18n/translate.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -18,9 +18,11 @@ interface ScenePreviewProps {
   readonly theme: Theme;
   /** Called with the frame's document, once it has the page's styles. */
   readonly onReady: (preview: Document) => void;
+  /** What to draw instead of the page's scene. */
+  readonly children?: ReactNode;
 }
 
-export function ScenePreview({ width, height, theme, onReady }: ScenePreviewProps) {
+export function ScenePreview({ width, height, theme, onReady, children }: ScenePreviewProps) {
   const [preview, setPreview] = useState<Document>();
 
   async function prepare(blank: Document): Promise<void> {
@@ -44,7 +46,7 @@ export function ScenePreview({ width, height, theme, onReady }: ScenePreviewProp
           contentDocument && page.errors.catch(prepare(contentDocument))
         }
       />
-      {preview !== undefined && createPortal(<Scene />, preview.body)}
+      {preview !== undefined && createPortal(children ?? <Scene />, preview.body)}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// Shares the current moment of this run as a link, as HTML for an article, or as an image.
+// Shares the current moment of this run as a link, as HTML for an article, as an image, or as a figure.
 import { useEffect, useState } from 'react';
 import { defineTexts } from '#actions/text.ts';
 import { useTranslation } from '../../i18n/translate.ts';
@@ -17,6 +17,7 @@ import { savedCluster } from '../../store/saved/saved-cluster.ts';
 import { exportCluster } from '../clusters/cluster-file.ts';
 import { Carried } from './Carried.tsx';
 import { Copyable } from './Copyable.tsx';
+import { FigureTab } from './FigureTab.tsx';
 import { figureElement, figureYaml } from './figure-snippet.ts';
 import { packMoment, type Shared } from './pack-moment.ts';
 import { PictureTab } from './PictureTab.tsx';
@@ -30,6 +31,7 @@ const texts = defineTexts('shareDialog', {
     en: 'Links to {{hostname}} only work on this computer. To share them, publish Terrarium with "terrarium export".',
     ko: '{{hostname}} 링크는 이 컴퓨터에서만 열려요. 공유하려면 "terrarium export"로 Terrarium을 게시하세요.',
   },
+  closeUp: { en: 'Close-up', ko: '클로즈업' },
   withYaml: {
     en: 'It includes your manifest, with the ConfigMaps and Secrets that it uses.',
     ko: '내 매니페스트와 거기서 사용하는 컨피그맵, 시크릿이 포함돼요.',
@@ -103,14 +105,14 @@ function FigureSnippet({
   return (
     <Copyable
       id="figure"
-      name={t('share.figure')}
+      name={say(texts.closeUp())}
       about={`${t('share.figureAbout')} ${say(contents)}`}
       text={script + figureElement(subject.name, yaml)}
     />
   );
 }
 
-function Ways({ packed, momentMs }: Shared) {
+function Ways({ run, packed, momentMs }: Shared) {
   const page = usePage();
   const { t } = useTranslation('panels');
   // An article outlives many releases, so pin its embed to this one if the host serves it.
@@ -163,6 +165,7 @@ function Ways({ packed, momentMs }: Shared) {
         { title: t('share.link'), body: link },
         { title: t('share.embed'), body: embed },
         { title: t('share.picture'), body: <PictureTab /> },
+        { title: t('share.figure'), body: <FigureTab {...{ run, momentMs, script, warning }} /> },
       ]}
     />
   );

@@ -1,10 +1,6 @@
 // Records the Share dialog's preview, which shows the same scene as the main page.
-import { goToStep } from '../../store/go-to-step.ts';
-import type { Page } from '../../store/page.ts';
-import { nextStep, settledStory } from '../../store/story-navigation.ts';
-import { readingMs } from '../story/reading-time.ts';
 import { copyStyles } from './copy-styles.ts';
-import type { Film, Frame } from '../../pictures/image/film.ts';
+import type { Film, Frame, Shape } from '../../pictures/image/film.ts';
 import { hexColor, traceShapes } from '../../pictures/image/trace.ts';
 
 /** The longest transition in the picture: a deleted pod fades out. */
@@ -34,7 +30,7 @@ function filmOf(preview: Document, frames: readonly Frame[]): Film {
   };
 }
 
-async function settledShapes(preview: Document): Promise<readonly string[]> {
+async function settledShapes(preview: Document): Promise<readonly Shape[]> {
   // The first close-up has to be loaded.
   do await painted(50);
   while (rootOf(preview).querySelector('[data-size="large"] > [tabindex]:empty') !== null);
@@ -42,7 +38,7 @@ async function settledShapes(preview: Document): Promise<readonly string[]> {
   await preview.fonts.ready;
   await painted(settleMs);
   return [...rootOf(preview).querySelectorAll(':scope > :is(header, main, footer)')].flatMap(
-    traceShapes,
+    (part) => traceShapes(part),
   );
 }
 
@@ -62,32 +58,4 @@ export async function lackOf(preview: Document, side: 'width' | 'height'): Promi
 /** Records a single-frame film of the current preview. */
 export async function recordMoment(preview: Document): Promise<Film> {
   return filmOf(preview, [{ shapes: await settledShapes(preview), durationMs: 0 }]);
-}
-
-/**
- * Plays the open story from its first step to the end, as the reader would, and then returns to the
- * step that was shown. Takes about a second per step.
- */
-export async function recordStory(
-  page: Page,
-  preview: Document,
-  onStep: (step: number) => void,
-): Promise<Film> {
-  const frames: Frame[] = [];
-  const before = await settledStory(page);
-  try {
-    await goToStep(page, 1);
-    for (let step = 1; ; step++) {
-      onStep(step);
-
-      const shown = await settledStory(page);
-      const shapes = await settledShapes(preview);
-      const sentence = preview.querySelector('[data-sentence]')?.textContent ?? '';
-      frames.push({ shapes, durationMs: readingMs(sentence) });
-      if (shown?.isAtEnd !== false) return filmOf(preview, frames);
-      nextStep(page);
-    }
-  } finally {
-    if (before?.isAtEnd === false) await goToStep(page, before.story.steps.length);
-  }
 }

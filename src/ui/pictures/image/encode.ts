@@ -1,7 +1,7 @@
 // Encodes a film as an image file.
 import { addMetadata } from 'meta-png';
 import { gifWithRun, marked, svgWithRun } from './carried-run.ts';
-import { animatedSvg, svgDocument, type Film } from './film.ts';
+import { animatedSvg, markupOf, svgDocument, type Film } from './film.ts';
 import { encodeGif, type Still } from './gif.ts';
 
 export type Format = 'png' | 'svg' | 'animated' | 'gif';
@@ -23,30 +23,51 @@ async function rasterize(
   return paint;
 }
 
-async function* stillsOf(film: Film): AsyncIterable<Still> {
-  for (const { shapes, durationMs } of film.frames) {
-    const paint = await rasterize(film, shapes.join(''));
-    const { data } = paint.getImageData(0, 0, film.width, film.height);
+/** Frames that look the same become one longer still. */
+async function* stillsOf(film: Film, onFrame?: (share: number) => void): AsyncIterable<Still> {
+  const bodies = film.frames.map(({ shapes }) => markupOf(shapes));
+  let durationMs = 0;
+
+  for (const [index, body] of bodies.entries()) {
+    durationMs += film.frames[index]?.durationMs ?? 0;
+    if (body === bodies[index + 1]) continue;
+
+    onFrame?.(index / bodies.length);
+    const { data } = (await rasterize(film, body)).getImageData(0, 0, film.width, film.height);
     yield { pixels: new Uint32Array(data.buffer), durationMs };
+    durationMs = 0;
   }
 }
 
-/** `packed` is the run to embed in the file. A PNG has two pixels for each CSS pixel. */
-export async function encodePicture(film: Film, format: Format, packed: string): Promise<File> {
-  const still = film.frames[0]?.shapes.join('') ?? '';
+/**
+ * `packed` is the run to embed in the file. A PNG has two pixels for each CSS pixel. For a GIF,
+ * `onFrame` gets the share of the frames that are done, and may throw to cancel.
+ */
+export async function encodePicture(
+  film: Film,
+  format: Format,
+  packed: string,
+  onFrame?: (share: number) => void,
+): Promise<File> {
+  const still = markupOf(film.frames[0]?.shapes ?? []);
   switch (format) {
     case 'svg':
       return new File([svgWithRun(svgDocument(film, still), packed)], 'terrarium.svg', {
         type: 'image/svg+xml',
       });
     case 'animated':
-      return new File([svgWithRun(animatedSvg(film), packed)], 'terrarium-story.svg', {
+      return new File([svgWithRun(animatedSvg(film), packed)], 'terrarium-figure.svg', {
         type: 'image/svg+xml',
       });
     case 'gif':
       return new File(
-        [gifWithRun(await encodeGif(film.width, film.height, stillsOf(film)), packed).slice()],
-        'terrarium-story.gif',
+        [
+          gifWithRun(
+            await encodeGif(film.width, film.height, stillsOf(film, onFrame)),
+            packed,
+          ).slice(),
+        ],
+        'terrarium-figure.gif',
         {
           type: 'image/gif',
         },

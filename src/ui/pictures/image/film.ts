@@ -1,8 +1,13 @@
-// A recorded story, and its SVG. The animation is CSS only, so it plays inside an <img>, where
+// A recorded picture or figure, and its SVG. The animation is CSS only, so it plays inside an <img>, where
 // scripts do not run.
+export interface Shape {
+  readonly markup: string;
+  /** Set for something that travels. Its markup is then relative to `x` and `y`. */
+  readonly at?: { readonly id: number; readonly x: number; readonly y: number };
+}
 export interface Frame {
-  /** SVG markup, back to front. */
-  readonly shapes: readonly string[];
+  /** Back to front. */
+  readonly shapes: readonly Shape[];
   readonly durationMs: number;
 }
 export interface Film {
@@ -28,38 +33,99 @@ export function svgDocument({ width, height, background, title }: Film, body: st
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" ${style}>${head}${body}</svg>`;
 }
 
+/** The shapes of one frame as SVG markup. */
+export const markupOf = (shapes: readonly Shape[]): string =>
+  shapes
+    .map(({ markup, at }) =>
+      at ? `<g transform="translate(${at.x} ${at.y})">${markup}</g>` : markup,
+    )
+    .join('');
+
+/** One shape over the whole film. */
+interface Track {
+  readonly markup: string;
+  /** The shape in each frame that has it, by the frame's index. */
+  readonly seen: Map<number, Shape>;
+}
+
+/** Back to front. A new shape goes just in front of the one that is behind it in its first frame. */
+function tracksOf({ frames }: Film): readonly Track[] {
+  const byKey = new Map<string, Track>();
+  const ordered: Track[] = [];
+
+  for (const [index, { shapes }] of frames.entries()) {
+    let behind: Track | undefined;
+    for (const shape of shapes) {
+      const key = `${shape.at?.id} ${shape.markup}`;
+      const track = byKey.get(key) ?? { markup: shape.markup, seen: new Map<number, Shape>() };
+      if (!byKey.has(key)) ordered.splice(behind ? ordered.indexOf(behind) + 1 : 0, 0, track);
+      byKey.set(key, track);
+      track.seen.set(index, shape);
+      behind = track;
+    }
+  }
+
+  return ordered;
+}
+
 /**
- * Loops through the frames. Each distinct shape is written once. A viewer without animation support
- * shows the last frame.
+ * Loops through the frames. Each shape is written once, with the intervals in which it's visible and
+ * its movement. A viewer that doesn't animate shows the last frame.
  */
 export function animatedSvg(film: Film): string {
-  const totalMs = film.frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
-  const percent = (ms: number) => `${Number(((100 * ms) / totalMs).toFixed(3))}%`;
-  const ids = new Map<string, string>();
-  const reuse = (shape: string): string => {
-    if (!ids.has(shape)) ids.set(shape, `s${ids.size.toString(36)}`);
-    return `<use href="#${ids.get(shape)}"/>`;
-  };
+  const { frames } = film;
+  const totalMs = frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
+  let startMs = 0;
+  const starts = frames.map(({ durationMs }) => {
+    const percent = `${Number(((100 * startMs) / totalMs).toFixed(2))}%`;
+    startMs += durationMs;
+    return percent;
+  });
 
+  // Shapes that come and go together share an animation.
+  const classes = new Map<string, string>();
   const rules: string[] = [];
-  const animate = (keyframes: string): string => {
-    const name = `a${rules.length}`;
-    rules.push(
-      `@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms step-end infinite}`,
-    );
-
+  const animate = (keyframes: readonly string[], easing: string): string => {
+    const key = keyframes.join('');
+    const name = classes.get(key) ?? `a${classes.size.toString(36)}`;
+    if (!classes.has(key))
+      rules.push(
+        `@keyframes ${name}{${key}}.${name}{animation:${name} ${totalMs}ms ${easing} infinite}`,
+      );
+    classes.set(key, name);
     return name;
   };
 
-  let startMs = 0;
-  const groups = film.frames.map(({ shapes, durationMs }, index) => {
-    const name = animate(
-      `0%{opacity:0}${percent(startMs)}{opacity:1}${percent(startMs + durationMs)}{opacity:0}`,
+  const moved = ({ markup, seen }: Track): string => {
+    const placeAt = (index: number) => {
+      const at = seen.get(index)?.at;
+      return at && `translate(${at.x}px,${at.y}px)`;
+    };
+
+    const indexes = [...seen.keys()];
+    const last = seen.get(indexes.at(-1) ?? 0) ?? { markup };
+    if (new Set(indexes.map(placeAt)).size === 1) return markupOf([last]);
+
+    // A shape at rest only needs a keyframe where it arrives and where it leaves.
+    const keyframes = indexes
+      .filter((at) => placeAt(at) !== placeAt(at - 1) || placeAt(at) !== placeAt(at + 1))
+      .map((at) => `${starts[at]}{transform:${placeAt(at)}}`);
+    return markupOf([last]).replace('<g', `<g class="${animate(keyframes, 'linear')}"`);
+  };
+
+  const body = tracksOf(film).map((track) => {
+    const { seen } = track;
+    if (seen.size === frames.length) return moved(track);
+
+    const keyframes = starts.flatMap((start, at) =>
+      at > 0 && seen.has(at) === seen.has(at - 1)
+        ? []
+        : `${start}{visibility:${seen.has(at) ? 'visible' : 'hidden'}}`,
     );
-    startMs += durationMs;
-    return `<g class="${name}" opacity="${index === film.frames.length - 1 ? 1 : 0}">${shapes.map(reuse).join('')}</g>`;
+    const atRest = seen.has(frames.length - 1) ? '' : ' visibility="hidden"';
+    return `<g class="${animate(keyframes, 'step-end')}"${atRest}>${moved(track)}</g>`;
   });
-  const definitions = [...ids].map(([shape, id]) => `<g id="${id}">${shape}</g>`).join('');
+
   const style = `<style>@media (prefers-reduced-motion:no-preference){${rules.join('')}}</style>`;
-  return svgDocument(film, `${style}<defs>${definitions}</defs>${groups.join('')}`);
+  return svgDocument(film, style + body.join(''));
 }

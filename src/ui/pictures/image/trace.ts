@@ -1,7 +1,10 @@
 // Converts the browser's layout into plain SVG shapes, so that an export needs no second renderer
 // and always matches the page. It supports what the canvas uses: rounded boxes with uniform borders
 // and rings, top-only borders, lines of text, and inline SVG.
-import { escapeXml, round } from './film.ts';
+import { escapeXml, markupOf, round, type Shape } from './film.ts';
+
+/** The point that a shape's coordinates count from. */
+type Origin = Pick<DOMRect, 'x' | 'y'>;
 
 const colors = new Map<string, string>();
 
@@ -81,7 +84,13 @@ function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): strin
  * One <text> per line. `textLength` preserves a line's width on a device with different fonts.
  * Characters outside `clip` are dropped.
  */
-function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: DOMRect): string {
+function traceText(
+  node: Text,
+  style: CSSStyleDeclaration,
+  zoom: number,
+  clip: DOMRect,
+  origin: Origin,
+): string {
   const range = node.ownerDocument.createRange();
   const lines: { left: number; right: number; middle: number; text: string }[] = [];
   for (const { 0: letter, index } of node.data.matchAll(/./gsu)) {
@@ -106,13 +115,13 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
   const font = `font-size="${round(size)}"${weight}${family} fill="${hexColor(style.color)}"`;
   const shapes = lines.map(({ left, right, middle, text }) => {
     const length = `textLength="${round(right - left)}" lengthAdjust="spacingAndGlyphs"`;
-    return `<text x="${round(left)}" y="${round(middle + size * 0.35)}" ${length} ${font}>${escapeXml(text.trimEnd())}</text>`;
+    return `<text x="${round(left - origin.x)}" y="${round(middle + size * 0.35 - origin.y)}" ${length} ${font}>${escapeXml(text.trimEnd())}</text>`;
   });
 
   return shapes.join('');
 }
 
-function traceSvg(svg: Element): string {
+function traceSvg(svg: Element, origin: Origin): string {
   const shapes = [
     ...svg.querySelectorAll<SVGGraphicsElement>(
       'path, circle, ellipse, rect, line, polyline, polygon',
@@ -129,9 +138,14 @@ function traceSvg(svg: Element): string {
     const geometry = [...shape.attributes].filter(({ name }) =>
       /^(d|points|[cr]?[xy][12]?|r|width|height)$/.test(name),
     );
-    const transform = [matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f].map((value) =>
-      Number(value.toFixed(3)),
-    );
+    const transform = [
+      matrix.a,
+      matrix.b,
+      matrix.c,
+      matrix.d,
+      round(matrix.e - origin.x),
+      round(matrix.f - origin.y),
+    ].map((value) => Number(value.toFixed(3)));
     const attributes = [
       ...geometry.map(({ name, value }) => `${name}="${escapeXml(value)}"`),
       `transform="matrix(${transform.join(' ')})" fill="${fill}" stroke="${stroke}" stroke-width="${parseFloat(style.strokeWidth)}"`,
@@ -147,49 +161,69 @@ function traceSvg(svg: Element): string {
 }
 
 /** A nested picture hides what is outside its box. */
-function clipped(shapes: readonly string[], box: DOMRect): string {
+function clipped(shapes: readonly Shape[], box: DOMRect): string {
   const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(round);
   const place = `x="${x}" y="${y}" width="${width}" height="${height}"`;
-  return `<svg ${place} viewBox="${x} ${y} ${width} ${height}">${shapes.join('')}</svg>`;
+  return `<svg ${place} viewBox="${x} ${y} ${width} ${height}">${markupOf(shapes)}</svg>`;
+}
+
+function isInvisible(element: Element, { display, visibility, opacity }: CSSStyleDeclaration) {
+  return (
+    display === 'none' ||
+    visibility === 'hidden' ||
+    opacity === '0' ||
+    element.matches('.visually-hidden, a svg')
+  );
 }
 
 /**
- * The shapes in `root`, back to front. A button is a single shape, so that a film can reuse it
- * between frames.
+ * The shapes in `root`, back to front. An element with `data-travels` is a single shape with a
+ * position. Pass the same `travelers` for every frame of a film, so that each keeps its id.
  */
-export function traceShapes(root: Element): readonly string[] {
-  const behind: string[] = [];
-  const visit = (element: Element, outerClip: DOMRect): string[] => {
+export function traceShapes(
+  root: Element,
+  travelers = new Map<Element, number>(),
+): readonly Shape[] {
+  const behind: Shape[] = [];
+  const visit = (element: Element, outerClip: DOMRect, outerOrigin: Origin): Shape[] => {
     const style = getComputedStyle(element);
-    if (
-      style.display === 'none' ||
-      style.visibility === 'hidden' ||
-      (element !== root && element.matches('.visually-hidden, a svg'))
-    )
-      return [];
+    if (isInvisible(element, style)) return [];
 
     const box = element.getBoundingClientRect();
+    const travels = element.matches('[data-travels="true"]');
+    const origin = travels ? box : outerOrigin;
     const clip = style.overflow === 'visible' ? outerClip : box;
-    const zoom = Math.round((box.width / (element as HTMLElement).offsetWidth) * 50) / 50 || 1;
-    const inner = (child: Node): string[] => {
-      if (child.nodeType === Node.TEXT_NODE) return [traceText(child as Text, style, zoom, clip)];
-      return child.nodeType === Node.ELEMENT_NODE ? visit(child as Element, clip) : [];
+    const { offsetWidth } = element as HTMLElement;
+    const zoom = Math.round((box.width / offsetWidth) * 50) / 50 || 1;
+    const inner = (child: Node): Shape[] => {
+      if (child.nodeType === Node.TEXT_NODE)
+        return [{ markup: traceText(child as Text, style, zoom, clip, origin) }];
+      return child.nodeType === Node.ELEMENT_NODE ? visit(child as Element, clip, origin) : [];
     };
 
-    let shapes: string[];
-    if (element.localName === 'svg') shapes = [traceSvg(element)];
+    const ownBox = new DOMRect(box.x - origin.x, box.y - origin.y, box.width, box.height);
+    let shapes: Shape[];
+    if (element.localName === 'svg') shapes = [{ markup: traceSvg(element, origin) }];
     // The dotted pattern is the picture's background; as a shape, it would cover the connections.
     else
       shapes = [
-        style.backgroundImage === 'none' ? traceBox(box, style, zoom) : '',
+        { markup: style.backgroundImage === 'none' ? traceBox(ownBox, style, zoom) : '' },
         ...[...element.childNodes].flatMap(inner),
       ];
-    if (element.matches('[data-scrolls="true"]')) shapes = [clipped(shapes, box)];
-    if (style.opacity !== '1') shapes = [`<g opacity="${style.opacity}">${shapes.join('')}</g>`];
+
+    if (element.matches('[data-scrolls="true"]')) shapes = [{ markup: clipped(shapes, box) }];
+    if (style.opacity !== '1')
+      shapes = [
+        { markup: `<g opacity="${Number(style.opacity).toFixed(2)}">${markupOf(shapes)}</g>` },
+      ];
     if (Number(style.zIndex) < 0) behind.push(...shapes.splice(0));
-    return element.localName === 'button' ? [shapes.join('')] : shapes;
+    if (!travels) return shapes;
+
+    const id = travelers.get(element) ?? travelers.size;
+    travelers.set(element, id);
+    return [{ markup: markupOf(shapes), at: { id, x: round(box.x), y: round(box.y) } }];
   };
 
-  const front = visit(root, root.ownerDocument.body.getBoundingClientRect());
-  return [...behind, ...front].filter((shape) => shape !== '');
+  const front = visit(root, root.ownerDocument.body.getBoundingClientRect(), { x: 0, y: 0 });
+  return [...behind, ...front].filter(({ markup }) => markup !== '');
 }

@@ -135,6 +135,7 @@ class DotPainter {
     const element = this.add(css.dot, title);
     element.dataset['dot'] = String(dot.event);
     element.dataset['kind'] = dot.kind;
+    element.dataset['travels'] = 'true';
     this.play(
       element,
       keyframesAlong(line).map((frame) => ({ ...frame, opacity: 1 })),

@@ -15,6 +15,7 @@ import { elementIdOf, useElementEvents } from '../element-events.ts';
 import { nothingCovered, type StageProps } from '../stage.ts';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
 import { edgeLook, peersOf, serverBehindHub } from './connections.ts';
+import type { MapContent } from './content.ts';
 import { CutLayer } from './CutLayer.tsx';
 import { margin } from './fit.ts';
 import { clamp, pathOf } from './geometry.ts';
@@ -150,20 +151,39 @@ function useRefit(
 }
 
 export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: StageProps) {
-  const page = usePage();
-  const { t } = useTranslation();
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
   const [hasPointer, setHasPointer] = useState(false);
 
   const content = useMapContent(quiet);
   const layout = useLayoutFor(content, size, scale, hasPointer);
-  const { nodes, edges } = useFlow(layout, page.can.showInternals);
-  const { zoom } = layout.fit;
-  const y = Math.floor(clamp(size.height - layout.height * zoom, 0, layout.fit.top));
-  const viewport = useMemo(() => ({ x: margin, y, zoom }), [y, zoom]);
   const isSteady = useIsSteady(size);
   useRefit(wrapper, layout, isSteady);
+
+  const view = { wrapper, content, layout, quiet, insets, isSteady };
+  return <MapView {...view} height={size.height} onPointer={setHasPointer} />;
+}
+
+interface MapViewProps extends Required<Pick<StageProps, 'quiet' | 'insets'>> {
+  readonly wrapper: React.RefObject<HTMLDivElement | null>;
+  readonly content: MapContent;
+  readonly layout: MapLayout;
+  /** The pane's height in CSS pixels. */
+  readonly height: number;
+  /** Whether a change of the layout is animated. */
+  readonly isSteady: boolean;
+  readonly onPointer?: (hasPointer: boolean) => void;
+}
+
+/** Draws a layout. A figure, which knows all of its frames in advance, brings its own. */
+export function MapView(props: MapViewProps) {
+  const { wrapper, content, layout, quiet, insets, height, isSteady, onPointer } = props;
+  const page = usePage();
+  const { t } = useTranslation();
+  const { nodes, edges } = useFlow(layout, page.can.showInternals);
+  const { zoom } = layout.fit;
+  const y = Math.floor(clamp(height - layout.height * zoom, 0, layout.fit.top));
+  const viewport = useMemo(() => ({ x: margin, y, zoom }), [y, zoom]);
 
   const selected = useView((view) => view.selected);
   const peers = useScene(
@@ -191,9 +211,9 @@ export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: S
       {...events}
       // Only a mouse that has moved counts. One that the map has appeared under doesn't.
       onPointerMoveCapture={({ pointerType, currentTarget, target }) =>
-        setHasPointer(pointerType === 'mouse' && currentTarget.contains(target as Node))
+        onPointer?.(pointerType === 'mouse' && currentTarget.contains(target as Node))
       }
-      onPointerLeave={() => setHasPointer(false)}
+      onPointerLeave={() => onPointer?.(false)}
       onClick={(event) => {
         const machine = /^machine:(.*)/.exec(elementIdOf(event.target) ?? '')?.[1];
         if (event.shiftKey && machine !== undefined) page.view.toggleChosen(machine);
@@ -204,10 +224,7 @@ export function LiveMap({ quiet = false, insets = nothingCovered, scale = 1 }: S
         <PeersContext value={peers}>
           {/* Without initial nodes, React Flow mounts them in a second render that can't be sliced. */}
           <ReactFlowProvider initialNodes={nodes} initialEdges={edges} zIndexMode="manual">
-            <div
-              className={css.sheet}
-              style={{ height: Math.max(size.height, layout.height * zoom) }}
-            >
+            <div className={css.sheet} style={{ height: Math.max(height, layout.height * zoom) }}>
               <ReactFlow
                 nodes={nodes}
                 edges={edges}

@@ -1,8 +1,6 @@
 // A pod in its row: as a card, by name or as a square. Many pods are one bar.
 import { memo } from 'react';
 import { Check, X } from 'lucide-react';
-import { useReducedMotion } from 'motion/react';
-import * as m from 'motion/react-m';
 import { selects } from '#scene/diagnosis/impact.ts';
 import type { PodRecord } from '#scene/history/records.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -28,8 +26,6 @@ interface PodProps extends Rect, Pick<PodMark, 'form' | 'name' | 'timer'> {
   readonly texts: PodMark['texts'] | undefined;
 }
 
-const travel = { duration: 0.45, ease: [0.3, 0.8, 0.3, 1] } as const;
-
 export const Pod = memo(function Pod(props: PodProps) {
   const { pod, x, y, w, h, form, color, isOld, texts } = props;
   const { t } = useTranslation();
@@ -39,7 +35,6 @@ export const Pod = memo(function Pod(props: PodProps) {
   const isLost = useScene((scene) => scene.machines.get(pod.node)?.on === false);
   const isOnWay = useIsOnWay(pod.node, pod.name);
   const light = useElementLight(elementIdOfPod(pod), pod.id);
-  const isCalm = useReducedMotion() === true || w < 12;
 
   const name = `${pod.namespace}/${pod.name}`;
   const status = pod.uid === '' ? say(headings.unknown()) : pod.status;
@@ -47,7 +42,7 @@ export const Pod = memo(function Pod(props: PodProps) {
   const facts = texts?.filter(({ isStatus }) => !isStatus).map(({ whole }) => whole) ?? [];
 
   return (
-    <m.button
+    <button
       type="button"
       tabIndex={-1}
       className={css.pod}
@@ -60,15 +55,13 @@ export const Pod = memo(function Pod(props: PodProps) {
       data-lost={isLost}
       data-light={light}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
-      initial={{ x, y }}
-      animate={{ x, y }}
-      transition={isCalm ? { duration: 0 } : travel}
-      style={{ width: w, height: h, ...colored(color) } as { width: number; height: number }}
+      data-travels={w >= 12}
+      style={{ width: w, height: h, transform: `translate(${x}px, ${y}px)`, ...colored(color) }}
       title={isOld ? `${label} (${say(notes.old())})` : label}
       aria-label={[label, ...facts].join('. ')}
     >
       <Face {...props} isLost={isLost} />
-    </m.button>
+    </button>
   );
 });
 

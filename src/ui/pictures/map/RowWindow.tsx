@@ -2,7 +2,6 @@
 // headers, and a marker at each edge counts the hidden ones.
 import { memo, useEffect, useRef, useState } from 'react';
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { domAnimation, LazyMotion } from 'motion/react';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { useSay } from '../../i18n/say.ts';
 import type { MapContent } from './content.ts';
@@ -117,13 +116,7 @@ const AllRows = memo(function AllRows({
   rows,
   isQuiet,
 }: Pick<MapLayout, 'rows'> & Pick<WindowProps, 'isQuiet'>) {
-  return (
-    <LazyMotion features={domAnimation} strict>
-      {rows.map((placed) => (
-        <RowView key={placed.row.id} placed={placed} isQuiet={isQuiet} />
-      ))}
-    </LazyMotion>
-  );
+  return rows.map((placed) => <RowView key={placed.row.id} placed={placed} isQuiet={isQuiet} />);
 });
 
 /** The heading of the first rows in view, once it has scrolled away. */

@@ -145,7 +145,7 @@ function Token({ line, label, isLost, travelMs }: TokenProps) {
   return (
     <>
       {travelMs !== undefined && (
-        <span ref={traveler} className={css.traveler}>
+        <span ref={traveler} className={css.traveler} data-travels>
           {(isCarried && pill) || <i className={css.bead} />}
         </span>
       )}

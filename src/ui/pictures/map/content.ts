@@ -46,4 +46,6 @@ export interface Fit {
   readonly zoom: number;
   /** The space above a picture that is centered, in CSS pixels. */
   readonly top: number;
+  /** Stretches the nodes to this height of rows, so that a figure's steps are equally tall. */
+  readonly minRowsHeight?: number;
 }

@@ -5,7 +5,7 @@ import { componentElementId } from '#scene/story/story.ts';
 import type { Form } from './content.ts';
 import { bottom, bottomOf, curve, leftOf, midX, midY, right, rightOf } from './geometry.ts';
 import { rounded, topOf, type Line, type Rect } from './geometry.ts';
-import { spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
+import { keepTiles, spread, type Band, type Box, type Edge, type Frame } from './plan.ts';
 import type { Heading, Tile } from './plan.ts';
 
 export interface ControlPlaneBand extends Band {
@@ -85,7 +85,13 @@ const edgesToExternal = (api: Tile, members: readonly Tile[], mastersY: number):
   });
 
 /** The API server at `y`, with the scheduler and the controller manager below it. */
-function serversIn(box: Box, y: number, heights: Heights) {
+function serversIn(
+  box: Box,
+  y: number,
+  loopsY: number,
+  heights: Heights,
+  programs: readonly string[],
+) {
   const inset = box.w > 180 ? 8 : 4;
   const api = tileIn(box, 'kube-apiserver', {
     x: box.x + inset,
@@ -95,10 +101,10 @@ function serversIn(box: Box, y: number, heights: Heights) {
   });
 
   // The API server's own edge leaves through the gap between the two.
-  const places = spread(api.x, right(api), 2, 1.5 * inset, Infinity);
-  const loops = ['kube-scheduler', 'kube-controller-manager'].map((program, index) => {
+  const places = spread(api.x, right(api), programs.length, 1.5 * inset, Infinity);
+  const loops = programs.map((program, index) => {
     const { x = 0, w = 0 } = places[index] ?? {};
-    return tileIn(box, program, { x, y: bottom(api) + heights.gap, w, h: heights.loops });
+    return tileIn(box, program, { x, y: loopsY, w, h: heights.loops });
   });
   const edges = loops.map((loop) =>
     standing(loop, api, [topOf(loop), { x: midX(loop), y: bottom(api) }]),
@@ -107,12 +113,16 @@ function serversIn(box: Box, y: number, heights: Heights) {
   return { api, loops, edges };
 }
 
-/** One box per master. With dedicated etcd machines, those get a row of boxes above. */
+/**
+ * One box per master. With dedicated etcd machines, those get a row of boxes above. A row of
+ * components that aren't shown takes no space.
+ */
 export function layoutControlPlane(
   masters: readonly MachineRecord[],
   etcdMachines: readonly MachineRecord[],
   { width, side, gap }: Frame,
   form: Form,
+  isShown: (program: string) => boolean,
 ): ControlPlaneBand {
   const heights = form === 'roomy' && etcdMachines.length === 0 ? roomy : compact;
   const widest = Math.max(masters.length, etcdMachines.length);
@@ -122,29 +132,38 @@ export function layoutControlPlane(
       boxOf(machines[index] as MachineRecord, { ...place, y, h }, heights.header),
     );
 
-  const top = widest > 2 ? arcHeight + aboveArcs : 2;
+  const top = widest > 2 && isShown('etcd') ? arcHeight + aboveArcs : 2;
   const etcdBoxes = rowOf(etcdMachines, top, heights.header + heights.etcd + heights.padding);
   const [firstEtcdBox] = etcdBoxes;
   const mastersY = firstEtcdBox === undefined ? top : bottom(firstEtcdBox) + 22;
-  const apiOffset = heights.header + (firstEtcdBox === undefined ? heights.etcd + heights.gap : 0);
-  const masterHeight = apiOffset + heights.api + heights.gap + heights.loops + heights.padding;
+  const loopPrograms = ['kube-scheduler', 'kube-controller-manager'].filter(isShown);
+  const spaceFor = (h: number, isThere: boolean) => (isThere ? h + heights.gap : 0);
+  const apiOffset = heights.header + spaceFor(heights.etcd, !firstEtcdBox && isShown('etcd'));
+  const loopsOffset = apiOffset + spaceFor(heights.api, isShown('kube-apiserver'));
+  const endOffset = loopsOffset + spaceFor(heights.loops, loopPrograms.length > 0);
+  const masterHeight = Math.max(heights.header, endOffset - heights.gap) + heights.padding;
   const masterBoxes = rowOf(masters, mastersY, masterHeight);
 
   const members = (firstEtcdBox ? etcdBoxes : masterBoxes).map((box) => etcdIn(box, heights));
-  const servers = masterBoxes.map((box) => serversIn(box, box.y + apiOffset, heights));
+  const servers = masterBoxes.map((box) =>
+    serversIn(box, box.y + apiOffset, box.y + loopsOffset, heights, loopPrograms),
+  );
   const storage = servers.flatMap(({ api }, index): readonly Edge[] => {
     const own = members[index] as Tile;
     if (firstEtcdBox === undefined) return [standing(api, own, [topOf(api), bottomOf(own)])];
     return edgesToExternal(api, members, mastersY);
   });
 
+  const keeps = ({ program = '' }: Tile) => isShown(program);
   const labeled = { etcd: members[0], api: servers[0]?.api, loops: servers[0]?.loops[0] };
   const headings = (['etcd', 'api', 'loops'] as const).flatMap((row) => {
     const tile = hasLabels ? labeled[row] : undefined;
-    return tile === undefined ? [] : [{ row, x: 0, y: midY(tile) - 17, w: side - 6, h: 34 }];
+    return tile === undefined || !keeps(tile)
+      ? []
+      : [{ row, x: 0, y: midY(tile) - 17, w: side - 6, h: 34 }];
   });
 
-  return {
+  const band = {
     boxes: [...etcdBoxes, ...masterBoxes],
     tiles: [...members, ...servers.flatMap(({ api, loops }) => [api, ...loops])],
     edges: [
@@ -154,11 +173,15 @@ export function layoutControlPlane(
     ],
     height: mastersY + masterHeight,
     headings,
-    exits: servers.map(({ api }) => ({
-      tile: api,
-      line: [bottomOf(api), { x: midX(api), y: mastersY + masterHeight }],
-    })),
+    exits: servers
+      .filter(({ api }) => keeps(api))
+      .map(({ api }) => ({
+        tile: api,
+        line: [bottomOf(api), { x: midX(api), y: mastersY + masterHeight }],
+      })),
   };
+
+  return keepTiles(band, keeps);
 }
 
 /** Tiles side by side in `area`, each with its share of the width. */

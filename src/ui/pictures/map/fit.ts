@@ -28,7 +28,8 @@ export const roomIn = ({ width, height }: Size, zoom: number): Size => ({
   height: Math.floor(height / zoom),
 });
 
-function sideOf({ rows, focus, details }: MapContent, width: number): number {
+/** The width of the labels at the left. */
+export function sideOf({ rows, focus, details }: MapContent, width: number): number {
   const own = rows.filter((row) => !isSystem(row));
   // A learner who has only just met pods doesn't know about their owners yet.
   const isBare = own.every(({ kind, lines }) => kind === 'unowned' && lines.length === 0);

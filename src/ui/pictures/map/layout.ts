@@ -2,7 +2,7 @@
 // Columns are machines, and rows are what spans machines. From the top, it has the control plane,
 // a lane where its clients' edges meet, and the nodes with a row for each workload.
 import type { MachineRecord, PodRecord } from '#scene/history/records.ts';
-import { controlPlaneId, namespaceId, shows } from '#scene/map/focus.ts';
+import { controlPlaneId, namespaceId, shows, showsComponent } from '#scene/map/focus.ts';
 import type { Fact } from '#scene/map/layer.ts';
 import { machineElementId } from '#scene/story/story.ts';
 import { jobOf } from '#scene/history/well-known.ts';
@@ -16,7 +16,7 @@ import { bottom, bottomOf, clamp, curve, leftOf, midY, right, rightOf } from './
 import { rounded, topOf, type Point, type Rect } from './geometry.ts';
 import { columnHeights, createColumn, gutterOf, layoutAgents } from './node-layout.ts';
 import { placeColumns, type ColumnPlace, type NodeBand } from './node-layout.ts';
-import { hubId, type Band, type Column, type Edge, type Frame } from './plan.ts';
+import { hubId, keepTiles, type Band, type Column, type Edge, type Frame } from './plan.ts';
 import type { MapLayout, Note, Tile } from './plan.ts';
 import { placeRows } from './row-layout.ts';
 import { sectionsOf, type Section } from './sections.ts';
@@ -29,9 +29,10 @@ export const emptyRowsHeight = { least: 84, usual: 190 };
 const minWindowHeight = 56;
 const addWorkerWidth = 24;
 
-const withRole = ({ machines }: MapContent, role: MachineRecord['role']) =>
+const withRole = ({ machines, focus }: MapContent, role: MachineRecord['role']) =>
   machines
     .filter((machine) => machine.role === role)
+    .filter(({ name }) => focus.narrowed?.hiddenMachines.includes(name) !== true)
     .sort((a, b) => a.zone.localeCompare(b.zone) || a.slot - b.slot);
 
 function layoutTop(content: MapContent, frame: Frame, { controlPlane }: Fit): ControlPlaneBand {
@@ -44,7 +45,9 @@ function layoutTop(content: MapContent, frame: Frame, { controlPlane }: Fit): Co
     return layoutManaged(masters, frame);
 
   const folded = controlPlane === 'folded' ? layoutFolded(masters, etcdMachines, frame) : undefined;
-  return folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane);
+  const isShown = (program: string) => showsComponent(focus, program);
+  const band = folded ?? layoutControlPlane(masters, etcdMachines, frame, controlPlane, isShown);
+  return isShown('kubectl') || shows(focus, 'agents') ? band : { ...band, exits: [] };
 }
 
 /** A master gets a column too if it runs a pod that is drawn in a row. */
@@ -64,6 +67,7 @@ function nodesOf(content: MapContent, sections: readonly Section[]): readonly Ma
     ({ name }) => workers.length === 0 || hosts.has(name),
   );
   if (shows(focus, 'workers')) return [...masters, ...workers];
+  if (!shows(focus, 'hosts')) return [];
 
   const busy = workers.filter(({ name }) => hosts.has(name));
   return busy.length > 0 ? busy : [...workers, ...masters].slice(0, 1);
@@ -182,7 +186,11 @@ function placeButtons(
   const [box, column, last] = [top.boxes[0], columns[0], columns.at(-1)];
   const w = frame.side - 6;
   const isWhole = focus.only === undefined && column !== undefined;
-  const hasRoom = box !== undefined && box.x >= frame.side - 1 && shows(focus, 'control-plane');
+  const hasRoom =
+    !focus.narrowed &&
+    box !== undefined &&
+    box.x >= frame.side - 1 &&
+    shows(focus, 'control-plane');
   const h = Math.min(44, (top.headings[0]?.y ?? Infinity) - (box?.y ?? 0));
 
   return {
@@ -193,6 +201,36 @@ function placeButtons(
       canAddWorker && last
         ? { x: right(last) + 4, y: last.y, w: addWorkerWidth, h: 32 }
         : undefined,
+  };
+}
+
+/** A figure of the control plane alone. The lane stays if kubectl is shown. */
+function layoutWithoutNodes(
+  content: MapContent,
+  frame: Frame,
+  top: ControlPlaneBand,
+  fit: Fit,
+): MapLayout {
+  const laneEnd = top.height + laneHeight(top, fit);
+  const hasLane = top.exits.length > 0;
+  const lane = hasLane
+    ? layoutLane(content, frame, top, { ...emptyBand, entrances: [] }, laneEnd)
+    : emptyBand;
+  const height = hasLane ? laneEnd - 8 : top.height + 3;
+
+  return {
+    ...merge([top, lane]),
+    width: frame.width,
+    height,
+    fit,
+    headings: top.headings,
+    columns: [],
+    nodeNotes: [],
+    buttons: { controlPlane: undefined, layer: undefined, system: undefined, addWorker: undefined },
+    rows: [],
+    window: { x: 0, y: height, w: frame.width, h: 0 },
+    rowsHeight: 0,
+    visitorsY: undefined,
   };
 }
 
@@ -209,6 +247,9 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
 
   const sections = sectionsOf(content, fit);
   const places = placeColumns(nodesOf(content, sections), content.involvedMachines, frame);
+  if (places.length === 0 && content.focus.narrowed)
+    return layoutWithoutNodes(content, frame, top, fit);
+
   const notes = nodeNotesOf(places, side, content);
   const form = shows(content.focus, 'agents') ? fit.agents : undefined;
   // The shared column has its machines' squares where the others have their agents.
@@ -236,15 +277,16 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
     x: 0,
     y: rowsY,
     w: room.width,
-    h: clamp(rowsHeight, Math.min(emptyHeight, rowsRoom), rowsRoom),
+    h: clamp(rowsHeight, Math.min(fit.minRowsHeight ?? emptyHeight, rowsRoom), rowsRoom),
   };
   const columns = columnsOf(heights.toRows + window.h + 6);
 
   const agents = form === undefined ? [] : columns.map((column) => layoutAgents(column, heights));
+  const isShown = ({ program }: Tile) => !program || showsComponent(content.focus, program);
   const nodes = {
-    ...merge(agents),
+    ...keepTiles(merge(agents), isShown),
     boxes: columns,
-    entrances: agents.flatMap((each) => each.entrances),
+    entrances: agents.flatMap((each) => each.entrances).filter(({ tile }) => isShown(tile)),
   };
   const lane = top.exits.length > 0 ? layoutLane(content, frame, top, nodes, nodesY) : emptyBand;
   const registries = lane.tiles.filter(({ machine }) => content.outside.includes(machine));

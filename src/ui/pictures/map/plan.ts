@@ -156,6 +156,12 @@ export interface MapLayout extends Size, Band {
   readonly visitorsY: number | undefined;
 }
 
+/** The band with only the tiles that pass, and the edges between those. */
+export function keepTiles<B extends Band>(band: B, keeps: (tile: Tile) => boolean): B {
+  const edges = band.edges.filter(({ from, to }) => keeps(from) && keeps(to));
+  return { ...band, tiles: band.tiles.filter(keeps), edges };
+}
+
 /** `count` equal columns that are centered between `from` and `to`. */
 export function spread(from: number, to: number, count: number, gap: number, maxWidth: number) {
   const w = Math.min(maxWidth, (to - from - (count - 1) * gap) / count);

@@ -36,7 +36,7 @@ function useMentioned(): readonly ElementId[] {
   return useMemo(() => [...told, ...chosen], [told, chosen]);
 }
 
-function failingMachines({ machines, nodes, faults }: SceneState): readonly string[] {
+export function failingMachines({ machines, nodes, faults }: SceneState): readonly string[] {
   const failing = [...machines.values()].filter(({ name, on }) => {
     const node = nodes.get(name);
     // Workers that are still joining would otherwise push each other out of the columns.
@@ -98,7 +98,7 @@ function useRecent(named: readonly string[]): readonly string[] {
   return recent;
 }
 
-const hasVisitors = ({ traffic }: SceneState): boolean =>
+export const hasVisitors = ({ traffic }: SceneState): boolean =>
   [...traffic.values()].some(({ ratePerSecond }) => ratePerSecond > 0);
 
 const hasLostVisitors = ({ traffic }: SceneState): boolean =>

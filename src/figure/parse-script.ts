@@ -1,0 +1,247 @@
+// Parses a scene's attributes and steps. Actions and goals are those of the lessons.
+import { isMap, isSeq, LineCounter, parseDocument, visit, YAMLMap, type Node } from 'yaml';
+import { presetNames, type Run } from '#actions/run.ts';
+import type { Action } from '#lesson/lesson.ts';
+import { readAction } from '#lesson/parse-action.ts';
+import { readBody, withSettling } from '#lesson/parse-check.ts';
+import type { Problem } from '#lesson/problem.ts';
+import { Reader } from '#lesson/reader.ts';
+import type { Goal } from '#scene/goals/goal.ts';
+import type { LayerName } from '#scene/map/focus.ts';
+import { newRun } from '#session/opening.ts';
+import { limits, manifestFile, type Direction, type Script, type Step } from './script.ts';
+import { fail, mistakes } from './texts.ts';
+
+/** A scene as its author wrote it. */
+export interface SceneSource {
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly steps: string;
+  readonly manifest: string | undefined;
+}
+
+type Language = Script['language'];
+
+const stepKeys = ['say', 'show', 'highlight', 'layer', 'notes', 'until', 'hide'];
+/** The layers' code stays in the worker, so only their names are here. The compiler checks them. */
+const layers: Record<LayerName, true> = {
+  labels: true,
+  network: true,
+  resources: true,
+  status: true,
+  storage: true,
+};
+const undirected: Direction = { show: [], highlight: [], layer: 'status', notes: [] };
+
+function atMost(most: number, count: number, key: string, line: number): void {
+  if (count > most) fail(line, mistakes.tooMuch({ key, most }));
+}
+
+function oneOf<T extends string>(known: readonly T[], value: string, key: string, line = 0): T {
+  const found = known.find((each) => each === value);
+  return found ?? fail(line, mistakes.notOneOf({ key, value, known: known.join(', ') }));
+}
+
+/** The lessons' readers only speak English, so their usual messages are recognized here. */
+function throwFirst([problem]: readonly Problem[], stepLine: number, firstKey = ''): void {
+  if (problem === undefined) return;
+
+  const line = stepLine === 0 ? 0 : problem.line || stepLine;
+  const [, key = '', expected = ''] = /^(?:(\S+): )?(.*)$/s.exec(problem.message) ?? [];
+  const words = /(?:known here are|one of the words) (.*)/.exec(expected)?.[1];
+  if (words !== undefined) {
+    const known = key === '' ? `${words}, ${stepKeys.join(', ')}` : words;
+    fail(line, mistakes.unknownKey({ key: key || firstKey, known }));
+  }
+
+  if (expected === 'is missing') fail(line, mistakes.missing({ key }));
+  if (expected.includes('duration')) fail(line, mistakes.duration({ key }));
+  fail(line, mistakes.wrongValue({ key, expected }));
+}
+
+/** A text, or `{en: …, ko: …}`. */
+function readText(text: Reader, language: Language, most: number): string {
+  text.only(['en', 'ko']);
+
+  const chosen = [language, ...text.keys()].map((key) => text.field(key)).find((it) => it.exists);
+  const value = (chosen ?? text).text().trim();
+  atMost(most, value.length, text.path, text.line);
+  return value;
+}
+
+function readDirection(step: Reader, before: Direction, language: Language): Direction {
+  const names = (key: 'show' | 'highlight') => {
+    const field = step.field(key);
+    if (!field.exists) return before[key];
+
+    const words =
+      field.value === null
+        ? []
+        : field
+            .alternatives()
+            .join(' ')
+            .match(/[^\s,]+/g);
+    atMost(limits.names, words?.length ?? 0, key, field.line);
+    return (words ?? []).map((name) => ({ name, line: field.line }));
+  };
+
+  const [layer, notes] = [step.field('layer'), step.field('notes')];
+  if (notes.value && !isPlainMap(notes.value)) notes.fail('a map like {etcd: Text} is expected');
+  atMost(limits.notes, notes.keys().length, 'notes', notes.line);
+
+  const ownNotes = notes.keys().map((name) => ({
+    name,
+    line: notes.field(name).line,
+    text: readText(notes.field(name), language, limits.noteLength),
+  }));
+
+  return {
+    show: names('show'),
+    highlight: names('highlight'),
+    layer: oneOf(Object.keys(layers) as LayerName[], layer.text(before.layer), 'layer', layer.line),
+    notes: notes.exists ? ownNotes : before.notes,
+  };
+}
+
+const isPlainMap = (value: unknown): boolean => typeof value === 'object' && !Array.isArray(value);
+
+function readGoal(until: Reader): Goal | undefined {
+  if (!until.exists) return undefined;
+
+  const body = readBody(until);
+  if (['try', 'kept', 'lost'].includes(body.word))
+    fail(until.line, mistakes.trialGoal({ key: body.word }));
+  until.only([body.word, 'for']);
+
+  const plain = { id: 'until', withinMs: undefined, while: undefined, never: false, hold: false };
+  return withSettling({ ...plain, body, forMs: until.field('for').duration() });
+}
+
+function checkAction(action: Action, line: number, manifest: string | undefined): void {
+  if (action.do === 'one-of') for (const each of action.actions) checkAction(each, line, manifest);
+  if (action.do === 'traffic') atMost(limits.trafficRate, action.rate, 'rate', line);
+  if (action.do === 'wait' && action.ms > limits.stepMinutes * 60_000)
+    fail(line, mistakes.tooMuch({ key: 'wait', most: `${limits.stepMinutes}m` }));
+  if (action.do === 'apply' && (action.file !== manifestFile || manifest === undefined))
+    fail(line, mistakes.noManifest());
+}
+
+function parseYaml(text: string) {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines });
+  const lineAt = (offset = 0) => lines.linePos(offset).line;
+  const [error] = document.errors;
+  if (error !== undefined) fail(lineAt(error.pos[0]), mistakes.notYaml({ code: error.code }));
+
+  // A few aliases can expand to gigabytes.
+  visit(document, {
+    Alias: (_, { range }) => fail(lineAt(range?.[0]), mistakes.notYaml({ code: 'ALIAS' })),
+  });
+
+  return { lines, document };
+}
+
+function readStep(
+  node: Node,
+  lines: LineCounter,
+  before: Direction,
+  source: SceneSource,
+  language: Language,
+): Step {
+  const step = new Reader([], lines, node, '');
+  const { line, problems } = step;
+  if (!isMap(node)) fail(line, mistakes.notSteps());
+
+  // `readAction` takes a map with nothing but the action.
+  const actionKeys = step.keys().filter((key) => !stepKeys.includes(key) && key !== 'on');
+  const [action, second] = actionKeys.map((key) => {
+    const own = new YAMLMap();
+    own.items = node.items.filter((pair) => [key, 'on'].includes(String(pair.key)));
+
+    const [read] = readAction(new Reader(problems, lines, own, ''));
+    throwFirst(problems, step.field(key).line || line, key);
+    return read;
+  });
+  if (second !== undefined) fail(line, mistakes.twoActions({ key: actionKeys[1] ?? '' }));
+  if (action !== undefined) checkAction(action, line, source.manifest);
+
+  const say = step.field('say');
+  const read = {
+    ...readDirection(step, before, language),
+    line,
+    action,
+    say: say.exists ? readText(say, language, limits.captionLength) : undefined,
+    until: readGoal(step.field('until')),
+    isHidden: step.field('hide').value === true,
+  };
+  throwFirst(problems, line);
+  return read;
+}
+
+/** `notes` is written as in a step. Nothing here has a line. */
+function readAttributes({ attributes }: SceneSource, language: Language): Direction {
+  const { document } = parseYaml('{}');
+  for (const key of ['show', 'highlight', 'layer', 'notes']) {
+    const text = attributes[key];
+    if (text === undefined) continue;
+
+    atMost(limits.scriptLength, text.length, key, 0);
+    const value = key === 'notes' ? parseYaml(text).document.toJS() : text;
+    document.add(document.createPair(key, value));
+  }
+
+  const reader = new Reader([], new LineCounter(), document.contents, '');
+  const direction = readDirection(reader, undirected, language);
+  throwFirst(reader.problems, 0);
+  return direction;
+}
+
+function readRun({ attributes }: SceneSource): Run {
+  const whole = (key: string, min: number, max: number) => {
+    const value = attributes[key];
+    if (value === undefined) return undefined;
+
+    const isValid = /^\d+$/.test(value) && Number(value) >= min && Number(value) <= max;
+    return isValid ? Number(value) : fail(0, mistakes.notWhole({ key, value, min, max }));
+  };
+
+  const second = ['story', 'lesson', 'moment', 'figure'].find((key) => key in attributes);
+  if (second !== undefined) fail(0, mistakes.notWithSteps({ key: second }));
+
+  const preset = oneOf(presetNames, attributes['preset'] ?? 'default', 'preset');
+  return newRun(preset, whole('seed', 0, 2 ** 32), whole('nodes', 1, limits.nodes));
+}
+
+/**
+ * The scene's manifest and `command` become hidden steps at the start, unless a step applies the
+ * manifest itself. A scene with nothing to show gets one still step.
+ * @throws a `ScriptError` for the first mistake.
+ */
+export function parseScript(source: SceneSource, language: Language): Script {
+  const { manifest, attributes } = source;
+  atMost(limits.scriptLength, source.steps.length, 'steps', 0);
+  atMost(limits.manifestLength, manifest?.length ?? 0, 'yaml', 0);
+
+  const run = readRun(source);
+  const first = readAttributes(source, language);
+  const { lines, document } = parseYaml(source.steps);
+  const { contents } = document;
+  if (contents !== null && !isSeq(contents)) fail(1, mistakes.notSteps());
+
+  const steps: Step[] = [];
+  for (const node of contents?.items ?? []) {
+    const step = readStep(node, lines, steps.at(-1) ?? first, source, language);
+    atMost(limits.steps, steps.push(step), 'steps', step.line);
+  }
+
+  const plain = { ...first, line: 0, action: undefined, say: undefined, until: undefined };
+  if (steps.every(({ isHidden }) => isHidden)) steps.push({ ...plain, isHidden: false });
+
+  const setup: Action[] = [];
+  if (manifest !== undefined && !steps.some(({ action }) => action?.do === 'apply'))
+    setup.push({ do: 'apply', file: manifestFile });
+  if (attributes['command'])
+    setup.push({ do: 'run', machine: 'laptop', line: attributes['command'] });
+
+  const hidden = setup.map((action) => ({ ...plain, action, isHidden: true }));
+  return { run, manifest, language, steps: [...hidden, ...steps] };
+}

@@ -1,0 +1,149 @@
+// Looks up the names in `show`, `highlight` and `notes`: groups, components, machines and workloads.
+import { findMachine } from '#lesson/actions.ts';
+import type { MachineRecord, SceneRecord } from '#scene/history/records.ts';
+import { shortMachine } from '#scene/history/names.ts';
+import { jobOf } from '#scene/history/well-known.ts';
+import { controlPlaneId, rowId, type Focus, type Part } from '#scene/map/focus.ts';
+import { componentElementId, machineElementId, podElementId } from '#scene/story/story.ts';
+import type { ElementId } from '#scene/story/story.ts';
+import type { Direction, Name, Staging } from './script.ts';
+
+const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+const agents = ['kubelet', 'kube-proxy', 'containerd'];
+const aliases = new Map([
+  ['api-server', 'kube-apiserver'],
+  ['scheduler', 'kube-scheduler'],
+  ['controller-manager', 'kube-controller-manager'],
+  ['controllers', 'kube-controller-manager'],
+  ['runtime', 'containerd'],
+]);
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'CronJob', 'Job'];
+
+/** For an error message. */
+export const usualNames =
+  'control-plane, masters, workers, etcd, api-server, scheduler, controller-manager, kubelet, kube-proxy, runtime, kubectl, load-balancer';
+
+/** What a name stands for: the elements to light up or point at, and what the map must draw for it. */
+interface Found {
+  readonly ids: readonly ElementId[];
+  readonly parts?: readonly Part[];
+  readonly components?: readonly string[];
+  readonly machine?: MachineRecord;
+  readonly row?: ElementId;
+}
+
+const isNode = ({ role }: MachineRecord): boolean => role === 'worker';
+const isControl = ({ role }: MachineRecord): boolean => role === 'master' || role === 'etcd';
+const idsOf = (machines: readonly MachineRecord[]) =>
+  machines.map(({ name }) => machineElementId(name));
+
+function findComponent(name: string, machines: readonly MachineRecord[]): Found | undefined {
+  const program = aliases.get(name) ?? name;
+  const ids = machines.map((machine) => componentElementId(machine.name, program));
+  if (agents.includes(program)) return { ids, parts: ['workers', 'agents'], components: [program] };
+  if (!controlPlane.includes(program)) return undefined;
+
+  return { ids, parts: ['masters', 'control-plane'], components: [program] };
+}
+
+function findGroup(name: string, machines: readonly MachineRecord[]): Found | undefined {
+  const lane = {
+    parts: ['masters', 'control-plane'],
+    components: ['kube-apiserver', 'kubectl'],
+  } as const;
+  const ids = idsOf(machines.filter(isControl));
+
+  switch (name) {
+    case 'control-plane':
+      return { ids, parts: lane.parts, components: [...controlPlane, 'kubectl'] };
+    case 'masters':
+      return { ids, parts: ['masters'] };
+    case 'workers':
+      return { ids: idsOf(machines.filter(isNode)), parts: ['workers'] };
+    case 'kubectl':
+      return { ...lane, ids: idsOf(machines.filter(({ role }) => role === 'client')) };
+    case 'load-balancer':
+      return { ...lane, ids: idsOf(machines.filter((each) => jobOf(each) === name)) };
+    default:
+      return undefined;
+  }
+}
+
+/** `name` or `namespace/name`. A workload comes before a pod. */
+function findWorkload(name: string, records: readonly SceneRecord[]): Found | undefined {
+  const named = records.filter(
+    (each) => (each.table === 'object' || each.table === 'pod') && [each.name, `${each.namespace}/${each.name}`].includes(name),
+  );
+  const objects = named.filter((each) => each.table === 'object');
+
+  const workload = objects.find(({ kind }) => workloadKinds.includes(kind));
+  if (workload !== undefined) {
+    const row = rowId(workload.kind, workload.namespace, workload.name);
+    return { ids: [row], parts: ['workers'], row };
+  }
+
+  const pod = named.find((each) => each.table === 'pod');
+  return pod && { ids: [podElementId(`${pod.namespace}/${pod.name}`)], parts: ['workers'] };
+}
+
+/** Undefined if nothing has this name now. A component of one machine is `machine/component`. */
+export function findPart(name: string, records: readonly SceneRecord[]): Found | undefined {
+  const machines = records.filter((each) => each.table === 'machine');
+  const [first = '', component] = name.split('/');
+  const wanted = findMachine(first, { records: () => records });
+  const machine = machines.find((each) => [each.name, shortMachine(each.name)].includes(wanted));
+
+  if (machine === undefined)
+    return (
+      findGroup(name, machines) ?? findComponent(name, machines) ?? findWorkload(name, records)
+    );
+  if (component === undefined)
+    return { ids: idsOf([machine]), parts: [isControl(machine) ? 'masters' : 'workers'], machine };
+
+  const found = findComponent(component, [machine]);
+  return found && { ...found, machine };
+}
+
+/** A name that isn't found is taken for a workload that doesn't exist yet. */
+function focusOn(
+  show: readonly Name[],
+  records: readonly SceneRecord[],
+): Pick<Focus, 'only' | 'narrowed'> {
+  if (show.length === 0) return { only: ['masters', 'control-plane', 'workers', 'agents'] };
+
+  const found = show.map(
+    ({ name }): Found => findPart(name, records) ?? { ids: [], parts: ['workers'] },
+  );
+  const machines = found.flatMap(({ machine }) => machine ?? []);
+  const rows = found.flatMap(({ row }) => row ?? []);
+
+  // Naming a worker leaves out the other workers, but no master, and the other way around.
+  const hiddenMachines = records
+    .filter((each) => each.table === 'machine')
+    .filter((each) => !machines.includes(each) && machines.some(({ role }) => role === each.role))
+    .map(({ name }) => name);
+
+  return {
+    only: [...new Set(found.flatMap(({ parts = [] }) => parts))],
+    narrowed: {
+      components: found.flatMap(({ components = [] }) => components),
+      hiddenMachines,
+      rows: rows.length === 0 ? undefined : rows,
+    },
+  };
+}
+
+/** What a direction means at this moment. A highlighted workload's row opens. */
+export function stage(direction: Direction, records: readonly SceneRecord[]): Staging {
+  const highlighted = direction.highlight.flatMap(({ name }) => findPart(name, records) ?? []);
+  const subject = [controlPlaneId, ...highlighted.flatMap(({ row }) => row ?? [])];
+
+  return {
+    focus: { subject, folded: [], layer: direction.layer, ...focusOn(direction.show, records) },
+    lit: highlighted.flatMap(({ ids, row }) => (row === undefined ? ids : [])),
+    notes: direction.notes.map(({ name, text }) => ({
+      text,
+      targets: findPart(name, records)?.ids ?? [],
+    })),
+  };
+}

@@ -1,0 +1,111 @@
+// A scripted scene before it's played (`Script`) and after (`Recording`). Both are plain data.
+import type { Run } from '#actions/run.ts';
+import type { Action } from '#lesson/lesson.ts';
+import type { Goal } from '#scene/goals/goal.ts';
+import type { SceneDiff } from '#scene/history/records.ts';
+import type { MapDetails } from '#scene/map/details.ts';
+import type { Focus, LayerName } from '#scene/map/focus.ts';
+import type { ElementId } from '#scene/story/story.ts';
+import type { Dot, Motion } from '#session/protocol.ts';
+import type { Mistake } from './texts.ts';
+
+/** The time between two frames. A GIF counts in hundredths of a second. */
+export const frameMs = 80;
+/** The name of the author's manifest on the laptop. */
+export const manifestFile = 'my.yaml';
+
+/** Scripts are untrusted. Lengths are in characters. */
+export const limits = {
+  scriptLength: 20_000,
+  manifestLength: 200_000,
+  steps: 30,
+  captionLength: 240,
+  noteLength: 80,
+  notes: 4,
+  names: 20,
+  nodes: 20,
+  pods: 300,
+  trafficRate: 50,
+  playSeconds: 120,
+  /** Simulated minutes: for a command, for a goal or a wait, and for the whole scene. */
+  commandMinutes: 3,
+  stepMinutes: 10,
+  sceneMinutes: 30,
+} as const;
+
+/** A name that the author wrote, which `parts.ts` looks up. */
+export interface Name {
+  readonly name: string;
+  readonly line: number;
+}
+
+/** What the picture shows. A step inherits what it doesn't set. */
+export interface Direction {
+  readonly show: readonly Name[];
+  readonly highlight: readonly Name[];
+  readonly layer: LayerName;
+  readonly notes: readonly (Name & { readonly text: string })[];
+}
+
+export interface Step extends Direction {
+  readonly line: number;
+  readonly action: Action | undefined;
+  readonly say: string | undefined;
+  readonly until: Goal | undefined;
+  /** It prepares the cluster, and isn't shown. */
+  readonly isHidden: boolean;
+}
+
+export interface Script {
+  readonly run: Run;
+  readonly manifest: string | undefined;
+  readonly language: 'en' | 'ko';
+  readonly steps: readonly Step[];
+}
+
+/** A direction, with its names looked up at one moment. */
+export interface Staging {
+  readonly focus: Focus;
+  readonly lit: readonly ElementId[];
+  /** A note points at the first of its targets that the map draws. */
+  readonly notes: readonly { readonly text: string; readonly targets: readonly ElementId[] }[];
+}
+
+export interface RecordedFrame {
+  /** Counts the steps that are shown, from 1. */
+  readonly step: number;
+  /** The changes since the previous frame. The first frame adds every record. */
+  readonly diff: SceneDiff;
+  /** The simulated time that the map shows. */
+  readonly sceneMs: number;
+  /** The simulated time since the step began, once the step has skipped ahead. */
+  readonly laterMs: number | undefined;
+  readonly motion: Motion | undefined;
+  readonly dots: readonly Dot[];
+  readonly staging: Staging;
+  readonly details: MapDetails | undefined;
+  readonly caption: string;
+  /** The step's command, and the end of what it has printed. */
+  readonly command:
+    | { readonly line: string; readonly output: string; readonly hasFailed: boolean }
+    | undefined;
+}
+
+export interface Recording {
+  /** With the script's actions as its inputs. */
+  readonly run: Run;
+  readonly frames: readonly RecordedFrame[];
+  /** The commands that failed in a step without a goal. The figure shows their errors. */
+  readonly warnings: readonly Mistake[];
+}
+
+/** The page's message to a worker that does nothing else. */
+export interface RecordRequest {
+  readonly kind: 'record';
+  readonly script: Script;
+}
+
+/** The worker's answers: `first-frame`, and then one of the others. */
+export type RecordReply =
+  | { readonly kind: 'first-frame' | 'recorded'; readonly recording: Recording }
+  | { readonly kind: 'mistake'; readonly mistake: Mistake };

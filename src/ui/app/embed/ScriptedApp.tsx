@@ -1,0 +1,155 @@
+// The embedded page of a scripted scene (decision 830). It records the script once it's in view,
+// plays the recording, and tells the article how tall it is.
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { ChevronLeft, ChevronRight, ExternalLink, Pause, Play } from 'lucide-react';
+import { defineTexts } from '#actions/text.ts';
+import type { SceneSource } from '#figure/parse-script.ts';
+import { describeMistake } from '#figure/texts.ts';
+import { IconButton } from '../../design/Button.tsx';
+import { prefersReducedMotion } from '../../design/media.ts';
+import { useSize } from '../../design/use-size.ts';
+import { say } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import type { Projector } from '../../pictures/scripted/projector.ts';
+import { ScriptedFigure } from '../../pictures/scripted/ScriptedFigure.tsx';
+import { useProjector } from '../../pictures/scripted/use-projector.ts';
+import type { Address } from '../../store/address.ts';
+import type { EmbedOptions } from '../../store/embed-options.ts';
+import { useStoreState } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
+import { findAddressProblem } from './check-address.ts';
+import { post } from './host.ts';
+import { ScriptedHost } from './scripted-host.ts';
+import css from './embed.module.css';
+
+const texts = defineTexts('scripted', {
+  back: { en: 'Previous step', ko: '이전 단계' },
+  next: { en: 'Next step', ko: '다음 단계' },
+  play: { en: 'Play', ko: '재생' },
+  pause: { en: 'Pause', ko: '일시 정지' },
+  place: { en: '{{step}} of {{all}}', ko: '{{step}} / {{all}}' },
+});
+
+function sourceOf({ search, hash, yaml }: Address): SceneSource {
+  const attributes = Object.fromEntries(new URLSearchParams(search));
+  if (hash.startsWith('#run=')) attributes['moment'] = '';
+  return {
+    attributes,
+    steps: new URLSearchParams(hash.slice(1)).get('steps') ?? '',
+    manifest: yaml,
+  };
+}
+
+function useIsOnScreen(): boolean {
+  const [isOnScreen, setIsOnScreen] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) =>
+      setIsOnScreen(entries.at(-1)?.isIntersecting === true),
+    );
+    observer.observe(document.body);
+    return () => observer.disconnect();
+  }, []);
+
+  return isOnScreen;
+}
+
+export default function ScriptedApp({ options }: { readonly options: EmbedOptions }) {
+  const page = usePage();
+  const { t } = useTranslation();
+  const host = page.part(ScriptedHost);
+  const isStarted = useStoreState(host, (state) => state.isStarted);
+  const source = useMemo(() => sourceOf(page.address), [page]);
+  const badAttribute = findAddressProblem(page.address);
+  const { projector, isComplete, mistake } = useProjector(
+    isStarted && !badAttribute ? source : undefined,
+  );
+  const problem = badAttribute ?? (mistake && describeMistake(mistake, say));
+
+  const isOnScreen = useIsOnScreen();
+  useEffect(() => host.connect(), [host]);
+  useEffect(() => host.setOnScreen(isOnScreen), [host, isOnScreen]);
+  useEffect(() => {
+    if (problem !== undefined) host.fail(problem);
+    else if (isComplete && projector) host.present(projector);
+  }, [host, problem, projector, isComplete]);
+
+  const root = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(root);
+  const isSized = (projector ?? problem) !== undefined;
+  useEffect(() => {
+    if (isSized) post({ event: 'size', height: Math.ceil(height) });
+  }, [isSized, height]);
+
+  const hasButtons = options.controls.includes('subtitle');
+  const hasCaption = hasButtons || options.controls.includes('caption');
+  const waiting = isStarted ? (
+    <p role="status">{t('embed.starting')}</p>
+  ) : (
+    <button type="button" onClick={() => host.start()}>
+      {t('embed.start')}
+    </button>
+  );
+
+  return (
+    <div ref={root} className={css.scripted} data-embed-phase={isComplete ? 'running' : 'poster'}>
+      {options.heading !== undefined && <h1>{options.heading}</h1>}
+      {problem !== undefined && <p role="alert">{problem}</p>}
+      {!isSized && waiting}
+      {projector && (
+        <ScriptedFigure key={String(isComplete)} {...{ projector, width, hasCaption }}>
+          {!isComplete && source.steps !== '' && (
+            <span className={css.player} role="status">
+              {t('embed.starting')}
+            </span>
+          )}
+          {isComplete && hasButtons && source.steps !== '' && <Controls projector={projector} />}
+        </ScriptedFigure>
+      )}
+    </div>
+  );
+}
+
+function Controls({ projector }: { readonly projector: Projector }) {
+  const page = usePage();
+  const { t } = useTranslation();
+  const isPlaying = useStoreState(projector, (state) => state.isPlaying);
+  const step = useStoreState(projector, () => projector.frame.step);
+  const all = projector.stepCount;
+
+  const goTo = (wanted: number) => projector.goTo(wanted, prefersReducedMotion());
+  const openPage = () =>
+    open(
+      `${page.address.pageUrl}#run=${projector.linkTo(projector.frame) ?? ''}`,
+      '_blank',
+      'noopener',
+    );
+
+  return (
+    <div className={css.player}>
+      {all > 1 && <span>{say(texts.place({ step, all }))}</span>}
+      {all > 1 && (
+        <IconButton label={say(texts.back())} onClick={() => goTo(step - 1)}>
+          <ChevronLeft size={18} />
+        </IconButton>
+      )}
+      <IconButton
+        label={say(isPlaying ? texts.pause() : texts.play())}
+        onClick={() => (isPlaying ? projector.pause() : projector.play())}
+      >
+        {isPlaying ? (
+          <Pause size={16} fill="currentColor" />
+        ) : (
+          <Play size={16} fill="currentColor" />
+        )}
+      </IconButton>
+      {all > 1 && (
+        <IconButton label={say(texts.next())} onClick={() => goTo(step + 1)} data-next>
+          <ChevronRight size={18} />
+        </IconButton>
+      )}
+      <IconButton label={t('embed.open')} onClick={openPage}>
+        <ExternalLink size={15} />
+      </IconButton>
+    </div>
+  );
+}

@@ -1,0 +1,281 @@
+// Share → Figure: a scene's script beside the figure that it makes, and the figure's files.
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { Run } from '#actions/run.ts';
+import { defineTexts } from '#actions/text.ts';
+import { exampleIn, sceneOfRun } from '#figure/from-run.ts';
+import { findScenes } from '#figure/markup.ts';
+import { frameMs } from '#figure/script.ts';
+import { describeMistake, mistakes } from '#figure/texts.ts';
+import { Button } from '../../design/Button.tsx';
+import { download } from '../../design/download.ts';
+import { say } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { encodePicture, type Format } from '../../pictures/image/encode.ts';
+import { filmFigure, filmStep } from '../../pictures/scripted/film-figure.ts';
+import type { Projector } from '../../pictures/scripted/projector.ts';
+import { ScriptedFigure } from '../../pictures/scripted/ScriptedFigure.tsx';
+import { useProjector } from '../../pictures/scripted/use-projector.ts';
+import { isShop, shop } from '../../store/first-visit.ts';
+import type { Page } from '../../store/page.ts';
+import { useStoreState } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
+import { CopyButton } from './Copyable.tsx';
+import { figureExamples } from './figure-examples.ts';
+import { ScenePreview } from './ScenePreview.tsx';
+import css from './share.module.css';
+
+const texts = defineTexts('figureTab', {
+  script: { en: 'Script', ko: '스크립트' },
+  examples: { en: 'Start from', ko: '시작점' },
+  own: { en: 'What you just did', ko: '방금 한 작업' },
+  leftOut: {
+    en: 'Left out, because a script has no action for it: {{inputs}}.',
+    ko: '스크립트로 표현할 수 없어서 뺀 입력: {{inputs}}',
+  },
+  recording: { en: 'Running the script…', ko: '스크립트를 실행하는 중…' },
+  length: { en: 'It plays for {{seconds}} seconds.', ko: '{{seconds}}초 동안 재생돼요.' },
+  replay: { en: 'Play again', ko: '다시 재생' },
+  step: { en: 'Step {{step}}', ko: '{{step}}단계' },
+  download: { en: 'Download', ko: '다운로드' },
+  cancel: { en: 'Cancel', ko: '취소' },
+  copy: { en: 'Copy embed code', ko: '임베드 코드 복사' },
+  about: {
+    en: 'PNG and SVG save the step that is shown. Each file contains the commands and YAML of the script.',
+    ko: 'PNG와 SVG는 지금 보이는 단계를 저장해요. 파일에는 스크립트의 명령과 YAML이 들어 있어요.',
+  },
+});
+
+const width = 700;
+/** The script runs again once the typing has paused for this long. */
+const typingMs = 700;
+const formats: readonly Format[] = ['gif', 'animated', 'png', 'svg'];
+
+async function loadExample(page: Page, name: string): Promise<string> {
+  const response = await fetch(new URL(`figures/${name}.html`, page.address.pageUrl));
+  if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
+  return exampleIn(page.settings.state.language, await response.text());
+}
+
+/** The user's inputs as a scene. Each gets the conclusion of its story as its caption. */
+async function draftScene(page: Page, run: Run, momentMs: number) {
+  const stories = await page.session.query({ query: 'input-stories' });
+  const captions = stories?.map((sentence) => sentence && say(sentence)) ?? [];
+  return sceneOfRun(run, momentMs, isShop(run) ? shop.run.inputs.length : 0, captions);
+}
+
+function useSettled(text: string | undefined): string | undefined {
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), typingMs);
+    return () => clearTimeout(timer);
+  }, [text]);
+
+  return settled;
+}
+
+interface FigureTabProps {
+  readonly run: Run;
+  readonly momentMs: number;
+  /** The tag that loads `embed.js`. */
+  readonly script: string;
+  readonly warning: ReactNode;
+}
+
+export function FigureTab({ run, momentMs, script, warning }: FigureTabProps) {
+  const page = usePage();
+  const [origin, setOrigin] = useState('');
+  const [markup, setMarkup] = useState<string>();
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [figure, setFigure] = useState<HTMLElement>();
+
+  useEffect(() => {
+    let isCurrent = true;
+    const load = async () => {
+      const draft = origin === '' ? await draftScene(page, run, momentMs) : undefined;
+      const text = draft ? draft.markup : await loadExample(page, origin);
+      if (!isCurrent) return;
+
+      if (draft) setLeftOut(draft.leftOut);
+      if (text === undefined) setOrigin('election');
+      else setMarkup(text);
+    };
+
+    page.errors.catch(load());
+    return () => void (isCurrent = false);
+  }, [page, origin, run, momentMs]);
+
+  const settled = useSettled(markup);
+  const scene = useMemo(() => findScenes(settled ?? '')[0], [settled]);
+  const { projector, isComplete, mistake } = useProjector(scene);
+  const problem =
+    settled !== undefined && scene === undefined
+      ? { line: 0, sentence: mistakes.noScene() }
+      : (mistake ?? projector?.recording.warnings[0]);
+  const ready = isComplete && markup === settled ? projector : undefined;
+  const seconds = Math.round(((ready?.recording.frames.length ?? 0) * frameMs) / 1000);
+
+  return (
+    <div className={css.figureTab}>
+      <section>
+        <label className={css.row}>
+          {say(texts.examples())}
+          <select
+            value={origin}
+            onChange={({ target }) => setOrigin(target.value)}
+            data-figure-example
+          >
+            <option value="">{say(texts.own())}</option>
+            {Object.entries(figureExamples).map(([name, title]) => (
+              <option key={name} value={name}>
+                {say(title())}
+              </option>
+            ))}
+          </select>
+        </label>
+        <textarea
+          ref={field}
+          className={css.text}
+          aria-label={say(texts.script())}
+          spellCheck={false}
+          value={markup ?? ''}
+          onChange={({ target }) => setMarkup(target.value)}
+          data-figure-script
+        />
+        {leftOut.length > 0 && <p>{say(texts.leftOut({ inputs: leftOut.join(', ') }))}</p>}
+      </section>
+      <section>
+        <FigurePreview projector={projector} onFigure={setFigure} />
+        {problem ? (
+          <p role="alert">{describeMistake(problem, say, scene?.linesBefore)}</p>
+        ) : (
+          <p role="status">{say(ready ? texts.length({ seconds }) : texts.recording())}</p>
+        )}
+        {ready && figure && <Exports projector={ready} figure={figure} />}
+        <CopyButton
+          key={markup}
+          select={() => field.current?.select()}
+          label={say(texts.copy())}
+          text={`${script}\n${markup ?? ''}`}
+        />
+        {warning}
+      </section>
+    </div>
+  );
+}
+
+interface PreviewProps {
+  readonly projector: Projector | undefined;
+  /** Called with an element around the figure, which is at the top left of its own document. */
+  readonly onFigure: (figure: HTMLElement) => void;
+}
+
+function FigurePreview({ projector, onFigure }: PreviewProps) {
+  const page = usePage();
+  const [height, setHeight] = useState(320);
+  const [preview, setPreview] = useState<Document>();
+
+  useEffect(() => {
+    const figure = preview?.querySelector<HTMLElement>('[data-figure]');
+    if (!figure || !projector) return undefined;
+
+    const observer = new ResizeObserver(
+      () => figure.offsetHeight > 0 && setHeight(figure.offsetHeight),
+    );
+    observer.observe(figure);
+    onFigure(figure);
+    projector.play();
+    return () => observer.disconnect();
+  }, [preview, projector, onFigure]);
+
+  return (
+    <ScenePreview {...{ width, height }} theme={page.settings.state.theme} onReady={setPreview}>
+      {projector ? (
+        <ScriptedFigure key={projector.recording.frames.length} {...{ projector, width }} />
+      ) : (
+        false
+      )}
+    </ScenePreview>
+  );
+}
+
+function Exports({
+  projector,
+  figure,
+}: {
+  readonly projector: Projector;
+  readonly figure: HTMLElement;
+}) {
+  const page = usePage();
+  const { t } = useTranslation('panels');
+  const step = useStoreState(projector, () => projector.frame.step);
+  const [job, setJob] = useState<AbortController>();
+  const [percent, setPercent] = useState(0);
+  const [outcome, setOutcome] = useState('');
+  useEffect(() => () => job?.abort(), [job]);
+
+  const save = async (format: Format): Promise<void> => {
+    const abort = new AbortController();
+    const tracing = format === 'gif' ? 50 : 100;
+    const progress = (from: number, to: number) => (share: number) => {
+      abort.signal.throwIfAborted();
+      setPercent(Math.floor(from + share * (to - from)));
+    };
+
+    setJob(abort);
+    try {
+      await figure.ownerDocument.fonts.ready;
+
+      const moves = format === 'gif' || format === 'animated';
+      const film = await (moves
+        ? filmFigure(figure, projector, progress(0, tracing))
+        : filmStep(figure, projector));
+      const packed = projector.linkTo(projector.frame) ?? '';
+      const file = await encodePicture(film, format, packed, progress(tracing, 100));
+      download(file);
+      setOutcome(t('share.saved', { name: file.name, size: Math.ceil(file.size / 1000) }));
+    } catch (error) {
+      setOutcome(abort.signal.aborted ? '' : t('share.failed', { why: (error as Error).message }));
+    } finally {
+      setJob(undefined);
+    }
+  };
+
+  if (job !== undefined)
+    return (
+      <div className={css.row}>
+        <progress max={100} value={percent} aria-label={t('share.encoding')} />
+        <Button onClick={() => job.abort()} data-cancel-export>
+          {say(texts.cancel())}
+        </Button>
+      </div>
+    );
+
+  return (
+    <>
+      <div className={css.row}>
+        <Button onClick={() => projector.play()}>{say(texts.replay())}</Button>
+        <select
+          aria-label={say(texts.step({ step }))}
+          value={step}
+          onChange={({ target }) => projector.goTo(Number(target.value), true)}
+        >
+          {Array.from({ length: projector.stepCount }, (_, at) => (
+            <option key={at} value={at + 1}>
+              {say(texts.step({ step: at + 1 }))}
+            </option>
+          ))}
+        </select>
+      </div>
+      <div className={css.row}>
+        {say(texts.download())}
+        {formats.map((format) => (
+          <Button key={format} onClick={() => page.errors.catch(save(format))} data-save={format}>
+            {t(`share.format.${format}`)}
+          </Button>
+        ))}
+      </div>
+      <p role="status">{outcome || say(texts.about())}</p>
+    </>
+  );
+}

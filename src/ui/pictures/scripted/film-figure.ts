@@ -1,0 +1,90 @@
+// Traces a figure frame by frame. It sets the time of every animation itself, so the film doesn't
+// depend on how fast the machine is.
+import { flushSync } from 'react-dom';
+import { frameMs } from '#figure/script.ts';
+import type { Film, Frame } from '../image/film.ts';
+import { hexColor, traceShapes } from '../image/trace.ts';
+import type { Projector } from './projector.ts';
+
+/** Lets effects and input run. Unlike a timer, a message isn't slowed in a background tab. */
+function nextTask(): Promise<unknown> {
+  const { port1, port2 } = new MessageChannel();
+  port2.postMessage(0);
+  return new Promise((resolve) => (port1.onmessage = resolve)).finally(() => port1.close());
+}
+
+/** Holds the browser's animations in `root` at the film's time. */
+class AnimationClock {
+  private readonly startsMs = new WeakMap<Animation, number>();
+
+  constructor(private readonly root: Element) {}
+
+  setTime(nowMs: number): void {
+    for (const animation of this.root.getAnimations({ subtree: true })) {
+      const startMs = this.startsMs.get(animation) ?? nowMs;
+      this.startsMs.set(animation, startMs);
+
+      if (nowMs - startMs >= Number(animation.effect?.getComputedTiming().endTime))
+        animation.finish();
+      else {
+        animation.pause();
+        animation.currentTime = nowMs - startMs;
+      }
+    }
+  }
+}
+
+function filmOf(root: HTMLElement, { recording }: Projector, frames: readonly Frame[]): Film {
+  const captions = new Set(recording.frames.map(({ caption }) => caption));
+  return {
+    title: [...captions].join(' ').trim() || 'Terrarium',
+    width: root.offsetWidth,
+    height: root.offsetHeight,
+    background: hexColor(getComputedStyle(root).backgroundColor),
+    frames,
+  };
+}
+
+/** The result of the step that is shown, as a film of one frame. */
+export async function filmStep(root: HTMLElement, projector: Projector): Promise<Film> {
+  flushSync(() => projector.goTo(projector.frame.step, true));
+  await nextTask();
+  for (const animation of root.getAnimations({ subtree: true })) animation.finish();
+  return filmOf(root, projector, [{ shapes: traceShapes(root), durationMs: 0 }]);
+}
+
+/**
+ * `root` is the figure's element, at the top left of its document. `onFrame` gets the share of the
+ * frames that are done, and may throw to cancel.
+ */
+export async function filmFigure(
+  root: HTMLElement,
+  projector: Projector,
+  onFrame: (share: number) => void,
+): Promise<Film> {
+  const clock = new AnimationClock(root);
+  const travelers = new Map<Element, number>();
+  const frames: Frame[] = [];
+  const count = projector.recording.frames.length;
+
+  flushSync(() => projector.goTo(1, true));
+  flushSync(() => projector.seek(0));
+  for (const animation of root.getAnimations({ subtree: true })) animation.finish();
+
+  try {
+    for (let index = 0; index < count; index++) {
+      onFrame(index / count);
+      // React Flow moves its nodes a render later, and no animation may run in the meantime.
+      clock.setTime(index * frameMs);
+      await nextTask();
+      clock.setTime(index * frameMs);
+
+      frames.push({ shapes: traceShapes(root, travelers), durationMs: frameMs });
+      flushSync(() => projector.advance());
+    }
+  } finally {
+    for (const animation of root.getAnimations({ subtree: true })) animation.finish();
+  }
+
+  return filmOf(root, projector, frames);
+}

@@ -1,0 +1,105 @@
+// Shows the frames of a recording. The map reads a page's stores, so a figure has a page of its own,
+// which has no worker.
+import { frameMs, type RecordedFrame, type Recording } from '#figure/script.ts';
+import { encodeLinkIfItFits } from '#session/encode-link.ts';
+import { Page } from '../../store/page.ts';
+import { Store } from '../../store/store.ts';
+
+export interface ProjectorState {
+  /** The frame that is shown. */
+  readonly index: number;
+  readonly isPlaying: boolean;
+}
+
+export class Projector extends Store<ProjectorState> {
+  readonly page: Page;
+  readonly stepCount: number;
+  private timer: ReturnType<typeof setInterval> | undefined;
+
+  constructor(readonly recording: Recording) {
+    super({ index: 0, isPlaying: false });
+    this.stepCount = recording.frames.at(-1)?.step ?? 1;
+    this.page = new Page({
+      href: new URL('?embed=v1', location.href).href,
+      openPort: () => {
+        throw new Error('a figure has no worker');
+      },
+    });
+    this.seek(0);
+  }
+
+  get frame(): RecordedFrame {
+    return this.recording.frames[this.state.index] as RecordedFrame;
+  }
+
+  get isAtEnd(): boolean {
+    return this.state.index === this.recording.frames.length - 1;
+  }
+
+  /** The text after `#run=` that opens a frame's moment in the full page. Undefined if it's too long. */
+  linkTo({ sceneMs }: RecordedFrame): string | undefined {
+    const { run } = this.recording;
+    const inputs = run.inputs.filter(({ atMs }) => atMs < sceneMs);
+    return encodeLinkIfItFits({ run: { ...run, inputs }, momentMs: sceneMs });
+  }
+
+  /** Shows any frame, without the dots that were under way. */
+  seek(index: number): void {
+    const { run, frames } = this.recording;
+    this.page.run.restart(run, [], 0, true);
+    this.page.scene.restart([]);
+    this.page.scene.applyFrame(frames.slice(0, index).map(({ diff }) => diff));
+    this.show(index);
+  }
+
+  /** Shows the frame after the current one. */
+  advance(): void {
+    if (this.isAtEnd) return;
+
+    this.show(this.state.index + 1);
+    this.page.presentation.showDots(this.frame.dots);
+  }
+
+  private show(index: number): void {
+    const { run, scene, story } = this.page;
+    const { diff, sceneMs, motion, staging } = this.recording.frames[index] as RecordedFrame;
+    const times = { nowMs: sceneMs, endMs: sceneMs, playing: true, speed: 1, actualSpeed: 1 };
+
+    scene.applyFrame([diff]);
+    run.showFrames([{ ...times, seq: index, diff, dots: [], moments: [] }]);
+    story.showMotion(motion);
+    story.highlight(staging.lit);
+    this.setState({ index });
+  }
+
+  /** Plays to the end of step `lastStep`, or else of the figure. At the end, it starts over. */
+  play(lastStep = this.stepCount): void {
+    if (this.isAtEnd) this.seek(0);
+
+    clearInterval(this.timer);
+    this.timer = setInterval(() => {
+      const next = this.recording.frames[this.state.index + 1];
+      if (next === undefined || next.step > lastStep) this.pause();
+      else this.advance();
+    }, frameMs);
+    this.setState({ isPlaying: true });
+  }
+
+  pause(): void {
+    clearInterval(this.timer);
+    this.setState({ isPlaying: false });
+  }
+
+  /** Plays one step (1-based) from its start. With `isStill`, shows its result at once instead. */
+  goTo(step: number, isStill: boolean): void {
+    const { frames } = this.recording;
+    const wanted = Math.max(1, Math.min(step, this.stepCount));
+    const isInStep = (frame: RecordedFrame) => frame.step === wanted;
+
+    this.pause();
+    if (isStill || step > wanted) return this.seek(frames.findLastIndex(isInStep));
+
+    this.seek(frames.findIndex(isInStep));
+    this.play(wanted);
+  }
+}

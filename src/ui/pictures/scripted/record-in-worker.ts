@@ -1,0 +1,41 @@
+// Records a script in a worker of its own, which ends with the recording.
+import type { Recording, RecordReply, RecordRequest, Script } from '#figure/script.ts';
+import { mistakes, ScriptError } from '#figure/texts.ts';
+import type { FromSession } from '#session/protocol.ts';
+import { createWorker } from '../../store/worker-port.ts';
+
+/** The limits on simulated time don't stop a script that keeps the cluster very busy. */
+const maxRealMs = 180_000;
+
+/** Rejects with a `ScriptError`. Once `signal` aborts, it never settles. */
+export function recordInWorker(
+  script: Script,
+  signal: AbortSignal,
+  onFirstFrame: (recording: Recording) => void,
+): Promise<Recording> {
+  const worker = createWorker();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const end = () => {
+    clearTimeout(timer);
+    worker.terminate();
+  };
+
+  signal.addEventListener('abort', end);
+  return new Promise<Recording>((resolve, reject) => {
+    const stop = (why: string) =>
+      reject(new ScriptError({ line: 0, sentence: mistakes.stopped({ why }) }));
+    timer = setTimeout(
+      () => reject(new ScriptError({ line: 0, sentence: mistakes.tooSlow() })),
+      maxRealMs,
+    );
+
+    worker.addEventListener('error', ({ message }) => stop(message || 'Worker'));
+    worker.addEventListener('message', ({ data }: MessageEvent<RecordReply | FromSession>) => {
+      if (data.kind === 'first-frame') onFirstFrame(data.recording);
+      if (data.kind === 'recorded') resolve(data.recording);
+      if (data.kind === 'mistake') reject(new ScriptError(data.mistake));
+      if (data.kind === 'crashed') stop(data.message);
+    });
+    worker.postMessage({ kind: 'record', script } satisfies RecordRequest);
+  }).finally(end);
+}

@@ -1,0 +1,19 @@
+// Records a scripted scene. Only a worker that was started for that needs this code.
+import { recordScript } from '#figure/record.ts';
+import type { RecordReply, Script } from '#figure/script.ts';
+import { ScriptError } from '#figure/texts.ts';
+import { openCluster } from '#session/open-cluster.ts';
+
+function record(script: Script, reply: (reply: RecordReply) => void): void {
+  try {
+    const recording = recordScript(script, openCluster, (first) =>
+      reply({ kind: 'first-frame', recording: first }),
+    );
+    reply({ kind: 'recorded', recording });
+  } catch (error) {
+    if (!(error instanceof ScriptError)) throw error;
+    reply({ kind: 'mistake', mistake: error.mistake });
+  }
+}
+
+export default () => ({ record });
