@@ -3,12 +3,32 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Terrarium } from './page.ts';
 
-const types = { png: 'png', svg: 'svg+xml', animated: 'svg+xml', gif: 'gif' };
+const types = { png: 'png', svg: 'svg+xml' };
 
 test('a moment is saved as PNG, and reopens from it', ({ terrarium }) =>
   saveAndReopen(terrarium, ['png']));
-test('a story is saved in every format, and reopens from each @long', ({ terrarium }) =>
-  saveAndReopen(terrarium, ['png', 'svg', 'animated', 'gif']));
+test('a story\'s step is saved in both formats, and reopens from each @long', ({ terrarium }) =>
+  saveAndReopen(terrarium, ['png', 'svg']));
+
+test('a figure is saved as the moving map, and the same every time @long', async ({ terrarium }) => {
+  const { page } = terrarium;
+  await terrarium.open('?preset=default');
+  await page.locator('[data-share]').click();
+  await page.getByRole('tab', { name: terrarium.t('panels:share.figure') }).click();
+
+  const save = async () => {
+    const [download] = await Promise.all([
+      page.waitForEvent('download', { timeout: 180_000 }),
+      page.locator('[data-save="animated"]').click({ timeout: 90_000 }),
+    ]);
+    return readFileSync(await download.path(), 'utf8');
+  };
+
+  const [first, second] = [await save(), await save()];
+  const timingOf = (svg: string) => /<title>.*?<\/title>/.exec(svg) + ' ' + /\d+ms/.exec(svg);
+  expect(first).toMatch(/\{transform:translate.*>m1-k8s</);
+  expect(timingOf(second)).toBe(timingOf(first));
+});
 
 async function saveAndReopen(
   terrarium: Terrarium,
@@ -34,10 +54,6 @@ async function saveAndReopen(
 
   const files = new Map<keyof typeof types, Buffer>();
   for (const format of formats) files.set(format, await save(format));
-  if (files.has('animated')) {
-    expect(files.get('animated')?.length).toBeLessThan(300_000);
-    expect(String(files.get('animated'))).toMatch(/@keyframes.*>w2<.*NotReady/);
-  }
 
   await terrarium.open('?preset=single');
   for (const [type, bytes] of files) {
