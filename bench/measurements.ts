@@ -15,6 +15,7 @@ import { measureRecovery } from './recovery.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
+import { measureFigures } from './figures.ts';
 import { measureTutorial } from './tutorial.ts';
 import { measureUndoInPage } from './undo-in-page.ts';
 import { measureMap } from './map.ts';
@@ -258,6 +259,18 @@ export const measurements: readonly Measurement[] = [
     ],
     isUsual: true,
     measure: measureTutorial,
+  },
+  {
+    name: 'figures',
+    what: 'a 20-second figure as a GIF and as a gzipped SVG, the slower export, gzipped embed.js, and that with ten such posters',
+    figures: [
+      'figureGifKilobytes',
+      'figureSvgKilobytes',
+      'figureExportMs',
+      'figureScriptKilobytes',
+      'figureTenPostersKilobytes',
+    ],
+    measure: measureFigures,
   },
   {
     name: 'slow-start',

@@ -7,10 +7,12 @@ const types = { png: 'png', svg: 'svg+xml' };
 
 test('a moment is saved as PNG, and reopens from it', ({ terrarium }) =>
   saveAndReopen(terrarium, ['png']));
-test('a story\'s step is saved in both formats, and reopens from each @long', ({ terrarium }) =>
+test("a story's step is saved in both formats, and reopens from each @long", ({ terrarium }) =>
   saveAndReopen(terrarium, ['png', 'svg']));
 
-test('a figure is saved as the moving map, and the same every time @long', async ({ terrarium }) => {
+test('a figure is saved as the moving map, and the same every time @long', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open('?preset=default');
   await page.locator('[data-share]').click();

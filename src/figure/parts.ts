@@ -72,7 +72,9 @@ function findGroup(name: string, machines: readonly MachineRecord[]): Found | un
 /** `name` or `namespace/name`. A workload comes before a pod. */
 function findWorkload(name: string, records: readonly SceneRecord[]): Found | undefined {
   const named = records.filter(
-    (each) => (each.table === 'object' || each.table === 'pod') && [each.name, `${each.namespace}/${each.name}`].includes(name),
+    (each) =>
+      (each.table === 'object' || each.table === 'pod') &&
+      [each.name, `${each.namespace}/${each.name}`].includes(name),
   );
   const objects = named.filter((each) => each.table === 'object');
 

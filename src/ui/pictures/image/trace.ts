@@ -224,6 +224,11 @@ export function traceShapes(
     return [{ markup: markupOf(shapes), at: { id, x: round(box.x), y: round(box.y) } }];
   };
 
-  const front = visit(root, root.ownerDocument.body.getBoundingClientRect(), { x: 0, y: 0 });
-  return [...behind, ...front].filter(({ markup }) => markup !== '');
+  // The root's own background comes first, even before what has a negative z-index.
+  const [ground = { markup: '' }, ...front] = visit(
+    root,
+    root.ownerDocument.body.getBoundingClientRect(),
+    { x: 0, y: 0 },
+  );
+  return [ground, ...behind, ...front].filter(({ markup }) => markup !== '');
 }

@@ -8,7 +8,7 @@ import { elementIdOfPod, SceneStore, type SceneState } from '../../store/scene-s
 import { isSystem } from '../../store/system-pods.ts';
 import type { Fit, MapContent } from '../map/content.ts';
 import { margin, roomIn, sideOf } from '../map/fit.ts';
-import { bottom, clamp, midX, midY, right, type Point, type Rect } from '../map/geometry.ts';
+import { bottom, clamp, midX, right, type Point, type Rect } from '../map/geometry.ts';
 import { layoutMap } from '../map/layout.ts';
 import type { MapLayout } from '../map/plan.ts';
 import { rowsOf } from '../map/rows.ts';
@@ -149,7 +149,7 @@ function bandsOf(notes: Staging['notes'], layout: MapLayout, width: number) {
     .sort((a, b) => midX(a.target) - midX(b.target));
 
   const bandOf = (isAbove: boolean) => {
-    const own = aimed.filter(({ target }) => midY(target) <= layout.height * 0.55 === isAbove);
+    const own = aimed.filter(({ target }) => target.y <= layout.height * 0.55 === isAbove);
     const slot = width / own.length;
     const labels = own.map(({ text, target }, index) => {
       const lines = wrap(text, slot - 2 * note.paddingX - 8, true);
