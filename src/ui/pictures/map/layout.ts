@@ -67,7 +67,7 @@ function nodesOf(content: MapContent, sections: readonly Section[]): readonly Ma
     ({ name }) => workers.length === 0 || hosts.has(name),
   );
   if (shows(focus, 'workers')) return [...masters, ...workers];
-  if (!shows(focus, 'hosts')) return [];
+  if (focus.narrowed) return [];
 
   const busy = workers.filter(({ name }) => hosts.has(name));
   return busy.length > 0 ? busy : [...workers, ...masters].slice(0, 1);
