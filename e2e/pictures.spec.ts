@@ -23,6 +23,7 @@ test('a figure is saved as the moving map, and the same every time @long', async
       page.waitForEvent('download', { timeout: 180_000 }),
       page.locator('[data-save="animated"]').click({ timeout: 90_000 }),
     ]);
+
     return readFileSync(await download.path(), 'utf8');
   };
 

@@ -24,6 +24,7 @@ function stepsOf(command: Command): readonly object[] {
         command.machine === 'laptop'
           ? { run: command.line }
           : { run: command.line, on: command.machine };
+
       return command.file === undefined ? [run] : [write(command.file), run];
     }
     case 'save':

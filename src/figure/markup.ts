@@ -14,7 +14,8 @@ export interface FoundScene extends SceneSource {
 /** A fenced block that comes first is matched too, so that a scene quoted in it isn't. */
 const elements =
   /^(`{3,}|~{3,})[^]*?^\1|<terrarium-scene\b((?:"[^"]*"|'[^']*'|[^>"'])*)>([^]*?)<\/terrarium-scene>/gm;
-const blocks = /<script type=["']text\/(\w+)["']>([^]*?)<\/script>|^ *[`~]{3}(\w*).*(\n[^]*?)^ *[`~]{3}/gm;
+const blocks =
+  /<script type=["']text\/(\w+)["']>([^]*?)<\/script>|^ *[`~]{3}(\w*).*(\n[^]*?)^ *[`~]{3}/gm;
 const entities = { '&quot;': '"', '&#39;': "'", '&lt;': '<', '&gt;': '>', '&amp;': '&' };
 
 const countLines = (text: string): number => text.split('\n').length - 1;

@@ -185,6 +185,7 @@ function readAttributes({ attributes }: SceneSource, language: Language): Direct
     if (text === undefined) continue;
 
     atMost(limits.scriptLength, text.length, key, 0);
+
     const value = key === 'notes' ? parseYaml(text).document.toJS() : text;
     document.add(document.createPair(key, value));
   }

@@ -230,6 +230,7 @@ class Recorder {
     const isSettling =
       this.current.line !== '' &&
       pods.some(({ mark }) => ['creating', 'running', 'terminating'].includes(mark));
+
     return this.isCommandRunning || (isSettling && passedMs < settleMs);
   }
 
@@ -337,6 +338,7 @@ class Recorder {
     if (text === this.caption.text) return;
 
     this.holdUntil(this.caption.readAtFrame);
+
     const frameCount = text === '' ? 0 : Math.ceil(readingMs(text) / frameMs);
     this.caption = { text, readAtFrame: this.frames.length + frameCount };
   }

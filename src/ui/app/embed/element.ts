@@ -58,6 +58,7 @@ scriptedStyles.replaceSync(`
   button span { position: absolute; top: 6px; right: 6px; padding: 3px 10px; border-radius: 12px; background: #000a; color: #fff; font: 13px sans-serif; }
   button + iframe { position: absolute; top: 0; opacity: 0; pointer-events: none; }
 `);
+
 const posterTexts = {
   en: { start: '▶ Run it live', starting: 'Starting…' },
   ko: { start: '▶ 직접 실행하기', starting: '시작하는 중…' },
@@ -289,6 +290,7 @@ export class TerrariumScene extends HTMLElement {
     if (source !== this.#frame?.contentWindow || origin !== pageUrl.origin || data?.terrarium !== 1)
       return;
     if (data.event === 'size') this.#frame.style.height = `${data.height}px`;
+
     const isShown = this.#isScripted() ? data.event === 'step' : data.event === 'ready';
     if (isShown || data.event === 'error') this.#removePoster();
     if (data.event === 'ready') {

@@ -102,7 +102,9 @@ export function FigureTab({ run, momentMs, script, warning }: FigureTabProps) {
     };
 
     page.errors.catch(load());
-    return () => void (isCurrent = false);
+    return () => {
+      isCurrent = false;
+    };
   }, [page, origin, run, momentMs]);
 
   const settled = useSettled(markup);

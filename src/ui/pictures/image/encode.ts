@@ -33,6 +33,7 @@ async function* stillsOf(film: Film, onFrame?: (share: number) => void): AsyncIt
     if (body === bodies[index + 1]) continue;
 
     onFrame?.(index / bodies.length);
+
     const { data } = (await rasterize(film, body)).getImageData(0, 0, film.width, film.height);
     yield { pixels: new Uint32Array(data.buffer), durationMs };
     durationMs = 0;

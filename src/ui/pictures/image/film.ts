@@ -110,6 +110,7 @@ export function animatedSvg(film: Film): string {
     const keyframes = indexes
       .filter((at) => placeAt(at) !== placeAt(at - 1) || placeAt(at) !== placeAt(at + 1))
       .map((at) => `${starts[at]}{transform:${placeAt(at)}}`);
+
     return markupOf([last]).replace('<g', `<g class="${animate(keyframes, 'linear')}"`);
   };
 

@@ -230,5 +230,6 @@ export function traceShapes(
     root.ownerDocument.body.getBoundingClientRect(),
     { x: 0, y: 0 },
   );
+
   return [ground, ...behind, ...front].filter(({ markup }) => markup !== '');
 }

@@ -159,6 +159,7 @@ function bandsOf(notes: Staging['notes'], layout: MapLayout, width: number) {
         index * slot + 2,
         (index + 1) * slot - w - 2,
       );
+
       return { lines, target, isAbove, x, w, h: lines.length * lineHeight + 2 * note.paddingY };
     });
 
@@ -200,6 +201,7 @@ function shoot(
         x: clamp(x, label.x + 10, label.x + label.w - 10),
         y: isAbove ? y + label.h : y,
       };
+
       return { ...label, y, from, to };
     },
   );
@@ -226,5 +228,6 @@ export function planFigure(recording: Recording, width: number): FigurePlan {
       shoot(content, staging, fit, width, height),
     ]),
   );
+
   return { height, shots: contents.map((content) => shots.get(content) as Shot) };
 }

@@ -25,6 +25,7 @@ export function useProjector(source: SceneSource | undefined): Prepared {
     const abort = new AbortController();
     const showPoster = (first: Recording) =>
       setPrepared({ source, projector: new Projector(first) });
+
     const prepare = async () => {
       const recording = await recordInWorker(
         parseScript(source, language),
@@ -40,6 +41,7 @@ export function useProjector(source: SceneSource | undefined): Prepared {
       const unexpected = { line: 0, sentence: mistakes.stopped({ why: String(error) }) };
       setPrepared({ source, mistake: error instanceof ScriptError ? error.mistake : unexpected });
     });
+
     return () => abort.abort();
   }, [source, language]);
 
