@@ -36,6 +36,7 @@ async function findTarget(pressed: readonly string[]): Promise<Target | 'finishe
     const step = card?.querySelector<HTMLElement>('[data-step]')?.dataset['step'];
     for (const selector of [
       '[data-next]',
+      '[data-show-result]',
       '[data-check-order]',
       '[data-option]',
       '[data-show-me]',
@@ -106,7 +107,7 @@ test.describe('played', { tag: '@lessons' }, () => {
       await playToEnd(shared);
       if (!course.includes(id))
         await expect(shared.page.locator('[data-result]')).toContainText(/\d/);
-      if (id === tourId) await expect(shared.page.locator('[data-start-track]')).toHaveCount(3);
+      if (id === tourId) await expect(shared.page.locator('[data-start-track]')).toHaveCount(2);
       if (id === 'first-pod') {
         await expect(shared.page.locator('[data-key-terms]')).toContainText('desired state');
         await shared.disaster('worker-dies');

@@ -11,6 +11,7 @@ setup:
 steps:
   - id: defaults
     picture: machines
+    layer: resources
     holds: request
     lit: [m-k8s/kube-apiserver, Pod/plain]
     manifest: defaults.yaml
@@ -21,6 +22,7 @@ steps:
     solution: [{run: 'kubectl apply -f defaults.yaml && kubectl run plain --image=nginx:1.27'}, {wait: 30s}]
   - id: changed
     picture: terminal
+    opens: [Pod/plain]
     checks:
       - {id: limit, shown: 128Mi}
     hints:
@@ -37,10 +39,12 @@ steps:
       - {after: 45s, id: h1}
     solution: [{apply: policy.yaml}, {wait: 2s}, {run: 'kubectl run newest --image=nginx:latest'}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [m-k8s/kube-apiserver]
     ask: {options: [refused, empty, runs], answer: empty, shown-by: deployment}
   - id: deployment
     picture: apps
+    layer: status
     lit: [Deployment/blog]
     checks:
       - {id: told, printed: FailedCreate}
@@ -50,7 +54,8 @@ steps:
       - run: kubectl events --types=Warning
       - {wait: 10s}
   - id: webhook
-    picture: terminal
+    picture: machines
+    opens: [m-k8s/kube-apiserver]
     ask: {options: [pass, refused, wait], answer: refused}
   - id: now-you
     picture: apps

@@ -12,7 +12,7 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [kubelet, controllers], answer: controllers}
   - id: traffic
     picture: service
@@ -21,7 +21,7 @@ steps:
       - {id: flowing, http: {target: web.default, success: '>=99', seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [all, some, none], answer: none, shown-by: masters}
   - id: masters
     picture: machines

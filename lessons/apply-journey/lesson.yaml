@@ -10,10 +10,11 @@ setup:
   seed: 4
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    opens: [m-k8s]
     ask: {options: [scheduler, kubelet, controllers], answer: kubelet}
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [kubelet, scheduler, kubectl], answer: kubelet, shown-by: start}
   - id: apply
     picture: machines
@@ -30,8 +31,8 @@ steps:
     wrong:
       - {do: [{run: kubectl create namespace web}, {wait: 100ms}], stays-red: stored}
   - id: controllers
-    picture: loop
-    lit: [Deployment/web]
+    picture: machines
+    lit: [m-k8s/kube-controller-manager, Deployment/web]
     speed: 0.01
     pause: true
     checks:
@@ -53,7 +54,8 @@ steps:
       - {id: ready, pods: {selector: app=web, mark: ready, count: 1}}
     solution: [{wait: 10s}]
   - id: order
-    picture: terminal
+    picture: machines
+    opens: [m-k8s]
     ask: {options: [start, bind, store, address, pod], order: [store, pod, bind, address, start]}
   - id: messages
     picture: sequence

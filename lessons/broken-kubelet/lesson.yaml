@@ -18,7 +18,7 @@ setup:
 steps:
   - id: nodes
     picture: machines
-    draws: machines
+    draws: programs
     lit: [w1-k8s, w2-k8s]
     problems: false
     checks:
@@ -31,6 +31,7 @@ steps:
     ask: {options: [stopped, running], answer: running, shown-by: containers}
   - id: containers
     picture: terminal
+    opens: [w1-k8s/kubelet]
     problems: false
     checks:
       - {id: listed, printed: {text: Running, by: crictl}}

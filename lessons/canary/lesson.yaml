@@ -15,7 +15,8 @@ setup:
   until: {pods: {mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: apps
+    picture: machines
+    layer: labels
     lit: [Service/shop, Deployment/blue]
     ask: {options: [named, selected], answer: selected}
   - id: predict
@@ -32,7 +33,7 @@ steps:
       - {id: ready, ready: {deployment: green, count: 1}, for: 3s}
     solution: [{apply: green.yaml}, {wait: 30s}]
   - id: half
-    picture: apps
+    picture: service
     lit: [Service/shop, Deployment/blue, Deployment/green]
     checks:
       - {id: three, object: {kind: Deployment, name: green, summary: 3/3}}
@@ -60,6 +61,7 @@ steps:
     wrong:
       - {stays-red: only, do: [{run: kubectl set selector service shop app=shop}]}
   - id: now-you
+    picture: machines
     lit: [Service/shop, Deployment/blue, Deployment/green]
     checks:
       # Without the blue pods, even a rare green answer shows.

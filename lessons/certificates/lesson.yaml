@@ -10,7 +10,7 @@ setup:
   seed: 27
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [read, nothing], answer: nothing}
   - id: you
     picture: machines
@@ -26,7 +26,7 @@ steps:
       - {id: node, shown: 'system:node:w1-k8s'}
     solution: [{run: ssh w1-k8s kubectl --kubeconfig=/etc/kubernetes/kubelet.conf auth whoami}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [account, signed], answer: signed, shown-by: issue}
   - id: issue
     picture: machines

@@ -12,15 +12,16 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: read
-    picture: apps
-    lit: [ConfigMap/settings, Deployment/web]
+    picture: machines
+    layer: storage
+    lit: [Deployment/web]
     manifest: web.yaml
     marks: ['data:', 'envFrom:']
     checks:
       - {id: blue, printed: blue}
     solution: [{run: kubectl exec deploy/web -- printenv COLOR}, {wait: 5s}]
   - id: file
-    lit: [ConfigMap/settings, Deployment/web]
+    lit: [Deployment/web]
     manifest: web.yaml
     marks: ['volumes:', 'volumeMounts:']
     checks:
@@ -34,7 +35,7 @@ steps:
           - run: kubectl exec deploy/web -- printenv COLOR
           - wait: 3s
   - id: predict
-    lit: [ConfigMap/settings, Deployment/web]
+    lit: [Deployment/web]
     ask: {options: [both, file, none], answer: file, shown-by: compare}
   - id: change
     picture: config

@@ -9,17 +9,18 @@ setup:
   seed: 34
 steps:
   - id: predict
-    picture: terminal
+    picture: machines
     manifest: logs.yaml
     marks: ['kind:']
     ask: {options: [one, three, four], answer: three, shown-by: apply}
   - id: apply
-    picture: match
+    picture: machines
     lit: [DaemonSet/logs]
     checks:
       - {id: spread, placed: {selector: app=logs, nodes: 3}}
     solution: [{apply: logs.yaml}, {wait: 30s}]
   - id: select
+    layer: labels
     lit: [DaemonSet/logs]
     manifest: selected.yaml
     marks: ['nodeSelector:']
@@ -28,6 +29,7 @@ steps:
       - {id: exists, object: {kind: DaemonSet, name: logs}, hold: true}
     solution: [{apply: selected.yaml}, {wait: 30s}]
   - id: label
+    picture: match
     lit: [DaemonSet/logs]
     manifest: selected.yaml
     marks: ['nodeSelector:']
@@ -39,6 +41,8 @@ steps:
     solution: [{run: kubectl label node w2-k8s logs=wanted}, {wait: 30s}]
   - id: system
     picture: terminal
+    opens: [Namespace/kube-system]
+    layer: status
     checks:
       - {id: listed, printed: [kubernetes.io/os=linux, 'kubernetes.io/os: linux', daemonset.apps/kube-proxy]}
     hints:
@@ -47,7 +51,8 @@ steps:
     wrong:
       - {stays-red: listed, do: [{run: kubectl get pods -n kube-system}, {wait: 5s}]}
   - id: now-you
-    picture: match
+    picture: machines
+    layer: labels
     lit: [DaemonSet/logs]
     checks:
       - {id: two, pods: {selector: app=logs, not-node: w2-k8s, mark: ready, count: 2}, hold: true}

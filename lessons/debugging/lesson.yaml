@@ -15,11 +15,12 @@ setup:
   until: {pods: {selector: app=api, restarts: '>=1'}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    opens: []
     draws: machines
     ask: {options: [request, limit, quota], answer: limit}
   - id: overview
-    picture: apps
+    picture: machines
     lit: [Deployment/web, Deployment/api, Deployment/shop]
     problems: false
     checks:
@@ -58,6 +59,7 @@ steps:
     solution: [{run: kubectl set env deployment api DB_HOST=db}, {wait: 60s}]
   - id: top
     picture: terminal
+    layer: resources
     problems: false
     checks:
       - {id: numbers, printed: CPU(cores)}
@@ -66,11 +68,14 @@ steps:
     solution: [{run: kubectl top pods}, {wait: 10s}]
   - id: debug
     picture: terminal
+    opens: [Pod/bare]
+    layer: status
     checks:
       - {id: seen-inside, printed: pause}
     solution: [{run: 'kubectl debug -it bare --image=busybox:1.37 --target=app -- ps'}, {wait: 20s}]
   - id: old
     picture: terminal
+    opens: []
     manifest: old.yaml
     marks: ['apiVersion:', 'kind:']
     checks:

@@ -17,8 +17,7 @@ steps:
     lit: [Deployment/web]
     ask: {options: [gone, back, error], answer: back, shown-by: delete}
   - id: delete
-    picture: loop
-    holds: loop
+    picture: machines
     lit: [Deployment/web]
     manifest: web.yaml
     marks: ['selector:', 'labels:']
@@ -28,7 +27,6 @@ steps:
       - {after: 30s, id: h1}
     solution: [{run: kubectl delete pods -l app=web}, {wait: 45s}]
   - id: more
-    holds: loop
     lit: [Deployment/web]
     checks:
       - {id: five, ready: {deployment: web, count: 5}}
@@ -40,7 +38,6 @@ steps:
     wrong:
       - {do: [{run: kubectl scale deployment web --replicas=4}, {wait: 10s}], stays-red: five}
   - id: less
-    holds: loop
     lit: [Deployment/web]
     manifest: web.yaml
     marks: ['replicas:']
@@ -63,8 +60,7 @@ steps:
         do:
           - run: kubectl scale deployment web --replicas=2
   - id: now-you
-    picture: apps
-    holds: loop
+    picture: machines
     lit: [Deployment/blog]
     checks:
       - {id: three, ready: {deployment: blog, count: 3}}

@@ -12,8 +12,9 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: recall
-    picture: apps
-    lit: [Service/web]
+    picture: machines
+    layer: network
+    lit: [Service/web, Deployment/web]
     ask: {options: [process, rules], answer: rules}
   - id: name
     holds: path
@@ -29,7 +30,9 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- cat /etc/resolv.conf}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [Deployment/kube-system/coredns]
+    layer: status
     ask: {options: [all, addresses, nothing], answer: addresses, shown-by: address}
   - id: off
     picture: service
@@ -39,11 +42,13 @@ steps:
     solution: [{run: kubectl scale deployment coredns -n kube-system --replicas=0}, {wait: 20s}]
   - id: fails
     picture: terminal
+    opens: [Deployment/kube-system/coredns]
     checks:
       - {id: unresolved, printed: [exit code 6, Could not resolve host]}
     solution: [{run: 'kubectl exec deploy/web -- curl -sSI http://web'}, {wait: 20s}]
   - id: address
-    picture: apps
+    picture: machines
+    layer: network
     holds: path
     lit: [Service/web, Deployment/web]
     checks:
@@ -60,7 +65,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment coredns -n kube-system --replicas=2}, {wait: 60s}]
   - id: now-you
-    picture: apps
+    picture: machines
     lit: [Service/*, Deployment/web]
     checks:
       - id: answers

@@ -12,12 +12,13 @@ setup:
   until: {pods: {mark: ready, count: 4}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    opens: [Deployment/web]
     draws: machines
     ask: {options: [names, labels, images], answer: labels}
   - id: create
-    picture: apps
-    holds: match
+    picture: machines
+    layer: labels
     lit: [Service/web, Deployment/web]
     checks:
       - {id: there, object: {kind: Service, name: web, summary: 80/TCP}, for: 2s}
@@ -30,6 +31,7 @@ steps:
           - run: kubectl delete service web
           - wait: 2s
   - id: call
+    layer: network
     holds: path
     lit: [Deployment/client, Service/web, Deployment/web]
     checks:
@@ -57,7 +59,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl describe service api}, {wait: 10s}]
   - id: port
-    picture: apps
+    picture: machines
     holds: path
     lit: [Service/api, Deployment/api]
     manifest: api-service.yaml
@@ -94,7 +96,6 @@ steps:
           - run: kubectl exec deploy/client -- curl -sI web
           - wait: 3s
   - id: now-you
-    holds: annotated/ports
     lit: [Deployment/api, Service/api]
     checks:
       - id: outside

@@ -10,7 +10,7 @@ setup:
   seed: 42
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     draws: machines
     ask: {options: [describe, logs, exec], answer: describe}
   - id: apply
@@ -30,6 +30,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl explain pod.spec.containers}, {wait: 10s}]
   - id: generate
+    opens: [Pod/*]
     controls: files
     checks:
       - {id: ready, pods: {image: 'redis:7', mark: ready}}
@@ -63,7 +64,7 @@ steps:
       - apply: mail.yaml
     solution: [{run: 'sed -i ''s/^ *image/      image/'' mail.yaml && kubectl apply -f mail.yaml'}, {wait: 30s}]
   - id: now-you
-    picture: apps
+    picture: machines
     holds: annotated/env
     lit: [Pod/blog]
     manifest: pod.yaml

@@ -17,10 +17,10 @@ setup:
   until: {pods: {namespace: traefik, mark: ready}}
 steps:
   - id: recall
-    picture: terminal
+    picture: apps
     ask: {options: [pods, weight], answer: pods}
   - id: entrance
-    picture: terminal
+    picture: apps
     manifest: entrance.yaml
     marks: ['gatewayClassName:', 'listeners:']
     checks:

@@ -15,8 +15,7 @@ steps:
       - {id: values, printed: replicaCount}
     solution: [{run: helm create site && helm show values ./site}, {wait: 10s}]
   - id: install
-    picture: apps
-    follows: match
+    picture: machines
     lit: [Deployment/blog-site, Service/blog-site]
     checks:
       - {id: ready, ready: {deployment: blog-site, count: 1}}
@@ -24,7 +23,6 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: helm install blog ./site}, {wait: 40s}]
   - id: upgrade
-    holds: change/deployments
     lit: [Deployment/blog-site]
     checks:
       - {id: three, ready: {deployment: blog-site, count: 3}}
@@ -37,10 +35,11 @@ steps:
         do:
           - run: kubectl scale deployment blog-site --replicas=3
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [Deployment/blog-site]
     ask: {options: [three, one], answer: one, shown-by: forget}
   - id: forget
-    picture: apps
+    picture: machines
     holds: change/deployments
     lit: [Deployment/blog-site]
     checks:
@@ -54,7 +53,6 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: helm upgrade blog ./site --set image.tag=1.27}, {wait: 60s}]
   - id: rollback
-    holds: change/deployments
     lit: [Deployment/blog-site]
     checks:
       - {id: three, ready: {deployment: blog-site, count: 3}}
@@ -63,7 +61,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: helm rollback blog 2}, {wait: 60s}]
   - id: now-you
-    picture: terminal
+    picture: machines
+    opens: [Deployment/shop/*]
     checks:
       - {id: two, pods: {namespace: shop, image: 'nginx:1.28', mark: ready, count: 2}}
       - id: release

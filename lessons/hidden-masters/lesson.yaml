@@ -28,7 +28,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods -n kube-system}, {wait: 5s}]
   - id: balancer
-    picture: apps
+    picture: machines
+    layer: network
     lit: [Service/web, Deployment/web]
     checks:
       - {id: there, object: {kind: Service, name: web}}
@@ -39,13 +40,15 @@ steps:
       - run: kubectl get service web
       - {wait: 5s}
   - id: yours
-    picture: rollout
+    picture: machines
+    layer: status
     lit: [Deployment/web]
     checks:
       - {id: failing, pods: {selector: app=web, mark: failing}, for: 5s}
     solution: [{run: 'kubectl set image deployment web nginx=nginx:1.99'}, {wait: 40s}]
   - id: aks
     picture: machines
+    opens: [Namespace/kube-system]
     lit: [aks-*]
     cluster: aks
     checks:
@@ -53,6 +56,7 @@ steps:
     solution: [{run: kubectl get daemonsets -n kube-system}, {wait: 5s}]
   - id: gke
     picture: terminal
+    opens: [Namespace/kube-system]
     cluster: gke
     checks:
       - {id: listed, shown: pdcsi-node}
@@ -60,9 +64,12 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get daemonsets -n kube-system}, {wait: 5s}]
   - id: theirs
+    picture: machines
+    opens: []
     ask: {options: [deleted, etcd, policy], answer: etcd}
   - id: now-you
-    picture: apps
+    picture: machines
+    layer: network
     lit: [Service/blog, Deployment/blog]
     checks:
       - {id: ready, ready: {deployment: blog, count: '>=1'}}

@@ -20,7 +20,7 @@ steps:
       - {id: built, printed: naming to}
     solution: [{run: 'docker build -t ann/site:2 .'}, {wait: 30s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [laptop, etcd, registry], answer: registry, shown-by: run}
   - id: run
     picture: start
@@ -38,7 +38,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: 'docker push ann/site:2'}, {wait: 330s}]
   - id: predict-outage
-    picture: terminal
+    picture: machines
+    opens: [app=site]
     draws: programs
     ask: {options: [starts, waits], answer: starts, shown-by: cached}
   - id: outage

@@ -12,7 +12,7 @@ setup:
   until: {pods: {mark: ready, count: 2}}
 steps:
   - id: predict
-    picture: terminal
+    picture: apps
     ask: {options: [proxy, api, none], answer: none, shown-by: rule}
   - id: rule
     picture: apps
@@ -27,7 +27,7 @@ steps:
       - run: 'curl -sS -H ''Host: shop.example'' w1-k8s:30080'
       - {wait: 10s}
   - id: controller
-    picture: terminal
+    picture: apps
     manifest: ingress-nginx.yaml
     marks: ['controller: k8s.io', 'type: NodePort']
     checks:

@@ -16,6 +16,7 @@ setup:
 steps:
   - id: look
     picture: terminal
+    opens: [m-k8s/etcd]
     controls: etcd
     checks:
       - {id: found, shown: /registry/deployments/default/web}
@@ -25,7 +26,7 @@ steps:
       - run: kubectl exec -n kube-system etcd-m-k8s -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/deployments --prefix --keys-only
       - {wait: 5s}
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [last, first, both], answer: first, shown-by: collide}
   - id: copy
     picture: terminal

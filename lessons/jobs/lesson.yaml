@@ -10,19 +10,20 @@ setup:
   seed: 33
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [nothing, restart], answer: restart}
   - id: once
-    picture: loop
+    picture: machines
     lit: [Job/report]
     checks:
       - {id: done, object: {kind: Job, name: report, summary: 1/1}}
     solution: [{run: 'kubectl create job report --image=busybox:1.37 -- sleep 3'}, {wait: 30s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [Job/report]
     ask: {options: [two, three, endless], answer: three, shown-by: fail}
   - id: fail
-    picture: loop
+    picture: machines
     lit: [Job/broken]
     manifest: broken.yaml
     marks: ['backoffLimit:', 'restartPolicy:']
@@ -39,7 +40,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl logs job/broken}, {wait: 10s}]
   - id: cron
-    picture: loop
+    picture: machines
     lit: [CronJob/tick]
     checks:
       - {id: twice, objects: {kind: Job, count: '>=4'}}

@@ -25,6 +25,7 @@ steps:
       - {wait: 120s}
   - id: config
     picture: terminal
+    opens: [m1-k8s]
     checks:
       - {id: listed, printed: control-plane}
     hints:
@@ -35,6 +36,7 @@ steps:
       - run: kubectl get nodes
       - {wait: 10s}
   - id: predict
+    opens: [m1-k8s]
     ask: {options: [workers, network, time], answer: network, shown-by: network}
   - id: network
     picture: machines

@@ -13,7 +13,7 @@ setup:
     - {wait: 1s}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [never, spaces, labels], answer: spaces}
   - id: base
     manifest: base/kustomization.yaml
@@ -22,6 +22,7 @@ steps:
     solution: [{run: kubectl kustomize base}, {wait: 10s}]
   - id: overlay
     picture: terminal
+    opens: [Deployment/test/web]
     manifest: test/kustomization.yaml
     marks: ['resources:', 'namespace:', 'replicas:']
     checks:
@@ -48,7 +49,7 @@ steps:
         do:
           - run: kubectl set image deployment web -n test nginx=nginx:1.28
   - id: now-you
-    picture: apps
+    picture: machines
     lit: [Deployment/prod/web, Deployment/test/web]
     checks:
       - {id: three, ready: {deployment: web, namespace: prod, count: 3}}

@@ -10,15 +10,16 @@ setup:
   seed: 36
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    layer: status
     draws: machines
     ask: {options: [readiness, liveness], answer: liveness}
   - id: predict
-    picture: terminal
+    picture: machines
+    layer: resources
     ask: {options: [four, three], answer: three, shown-by: request}
   - id: request
     picture: machines
-    holds: choice
     lit: [app=big, w*]
     manifest: big.yaml
     marks: ['resources:']
@@ -42,7 +43,7 @@ steps:
       - {id: killed, pods: {selector: app=hungry, restarts: '>=1'}}
     solution: [{apply: hungry.yaml}, {wait: 60s}]
   - id: raise
-    holds: change
+    picture: machines
     lit: [Deployment/hungry]
     checks:
       - {id: calm, pods: {selector: app=hungry, mark: ready, restarts: =0}, for: 10s}
@@ -57,7 +58,6 @@ steps:
               kubectl patch deployment hungry -p '{"spec":{"template":{"spec":{"containers":[{"name":"hungry","resources":null}]}}}}'
   - id: now-you
     picture: machines
-    holds: choice
     lit: [app=big, w*]
     checks:
       - {id: four, ready: {deployment: big, count: 4}}

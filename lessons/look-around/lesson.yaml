@@ -32,6 +32,7 @@ steps:
     solution: [{run: kubectl get pods -o wide}, {wait: 10s}]
   - id: namespace
     picture: terminal
+    opens: [Namespace/default, Namespace/kube-system]
     checks:
       - {id: system, printed: coredns}
     hints:
@@ -44,7 +45,7 @@ steps:
       - {id: events, printed: 'Events:'}
     solution: [{run: kubectl describe pod web}, {wait: 10s}]
   - id: exec
-    holds: path
+    picture: terminal
     lit: [Pod/web]
     checks:
       - {id: files, printed: index.html}
@@ -52,11 +53,11 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec web -- ls /usr/share/nginx/html}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [Pod/report]
     ask: {options: [events, log, status], answer: log, shown-by: logs}
   - id: logs
-    picture: inside
-    holds: path
+    picture: terminal
     lit: [Pod/report]
     checks:
       - {id: read, shown: the last report is written}

@@ -12,15 +12,13 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: terminal
-    draws: machines
+    picture: machines
     ask: {options: [oldest, vote, you], answer: vote}
   - id: predict
     picture: machines
-    lit: [m*]
+    lit: [m*/etcd]
     ask: {options: [none, one, two], answer: one, shown-by: second}
   - id: first
-    draws: programs
     holds: election
     lit: [m*/etcd]
     checks:
@@ -60,7 +58,7 @@ steps:
       - {after: 30s, id: h1}
     solution: [{power-on: '@off'}, {wait: 60s}]
   - id: four
-    picture: terminal
+    picture: quorum
     ask: {options: [one, two, three], answer: one}
   - id: now-you
     picture: machines

@@ -12,12 +12,13 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [node, request], answer: request}
   - id: predict
+    layer: resources
     ask: {options: [busy, pending, slow], answer: pending, shown-by: node}
   - id: overflow
-    picture: choice
+    picture: machines
     lit: [app=web]
     manifest: web.yaml
     marks: ['resources:']
@@ -35,7 +36,7 @@ steps:
       - {id: ready, pods: {selector: app=web, mark: ready, count: 4}}
     solution: [{wait: 180s}]
   - id: predict-down
-    picture: terminal
+    picture: machines
     ask: {options: [seconds, ten, forever], answer: ten, shown-by: shrink}
   - id: shrink
     picture: machines

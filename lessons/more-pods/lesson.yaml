@@ -13,8 +13,7 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: create
-    picture: apps
-    holds: annotated/metrics
+    picture: machines
     lit: [Deployment/web, HorizontalPodAutoscaler/web]
     problems: false
     manifest: web.yaml
@@ -31,7 +30,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get hpa}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    layer: resources
     ask: {options: [two, four, eight], answer: four, shown-by: metrics}
   - id: metrics
     picture: scaling
@@ -41,7 +41,8 @@ steps:
       - {id: installed, ready: {deployment: metrics-server, namespace: kube-system}, hold: true}
     solution: [{apply: metrics-server.yaml}, {wait: 150s}]
   - id: predict-down
-    picture: terminal
+    picture: machines
+    layer: status
     ask: {options: [seconds, minutes, never], answer: minutes, shown-by: quiet}
   - id: quiet
     picture: scaling

@@ -12,14 +12,14 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: create
-    picture: terminal
+    picture: apps
     checks:
       - {id: there, object: {kind: Namespace, name: shop}}
     solution: [{run: kubectl create namespace shop}, {wait: 5s}]
   - id: predict
     ask: {options: [refused, replaced, both], answer: both, shown-by: twice}
   - id: twice
-    picture: apps
+    picture: machines
     lit: [Deployment/shop/web, Deployment/web]
     checks:
       - {id: shop, pods: {namespace: shop, selector: app=web, mark: ready, count: 1}}
@@ -28,6 +28,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl apply -f web.yaml -n shop}, {wait: 20s}]
   - id: call
+    layer: network
     holds: path
     lit: [Deployment/web, Service/shop/web]
     checks:
@@ -60,7 +61,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl events -n shop}, {wait: 10s}]
   - id: delete
-    picture: apps
+    picture: machines
+    layer: status
     lit: [Deployment/shop/web, Service/shop/web]
     checks:
       - {id: gone, object: {kind: Namespace, name: shop, exists: false}}

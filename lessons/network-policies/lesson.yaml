@@ -11,14 +11,15 @@ setup:
   until: {pods: {mark: ready, count: 4}}
 steps:
   - id: open
-    picture: apps
+    picture: machines
+    layer: network
     holds: path
     lit: [Deployment/blog, Service/pay, Deployment/pay]
     checks:
       - {id: answered, printed: {text: [200 OK, Welcome to nginx], by: blog}}
     solution: [{run: kubectl exec deploy/blog -- curl -sI -m 3 pay}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: machines
     manifest: allow-shop.yaml
     marks: ['podSelector:']
     ask: {options: [open, blocked], answer: blocked, shown-by: wall}

@@ -28,7 +28,7 @@ setup:
   until: {pods: {selector: app=web, node: none, count: 3}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [image, node], answer: node}
   - id: look
     picture: choice
@@ -39,6 +39,7 @@ steps:
     solution: [{run: kubectl events --types=Warning}, {wait: 5s}]
   - id: nodes
     picture: machines
+    layer: labels
     lit: [w*, app=web]
     problems: false
     checks:
@@ -53,7 +54,8 @@ steps:
           - run: kubectl uncordon w1-k8s; kubectl taint node w2-k8s w3-k8s repair-
       - {wait: 30s}
   - id: image
-    picture: apps
+    picture: machines
+    layer: status
     holds: change
     lit: [Deployment/web]
     problems: false
@@ -66,7 +68,7 @@ steps:
     also:
       - [{run: 'kubectl set image deployment web nginx=nginx:1.27'}, {wait: 60s}]
   - id: predict
-    picture: loop
+    picture: machines
     lit: [Deployment/web]
     problems: false
     ask: {options: [pods, users], answer: users}

@@ -15,11 +15,11 @@ setup:
     - wait: 30s
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     draws: machines
     ask: {options: [pod, deployment, service], answer: service}
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [master, one, spread], answer: spread, shown-by: apply}
   - id: apply
     picture: machines
@@ -47,7 +47,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment web --replicas=6}, {wait: 30s}]
   - id: predict-plug
-    picture: terminal
+    picture: machines
     ask: {options: [all, none, some], answer: some, shown-by: now-you}
   - id: now-you
     picture: machines

@@ -12,11 +12,11 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 2}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     draws: machines
     ask: {options: [controllers, scheduler, kubelet], answer: scheduler}
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [call, watch, etcd], answer: watch, shown-by: silence}
   - id: silence
     picture: machines

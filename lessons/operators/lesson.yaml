@@ -10,7 +10,7 @@ setup:
   seed: 39
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [once, loop], answer: loop}
   - id: define
     picture: terminal
@@ -20,7 +20,7 @@ steps:
       - {id: defined, object: {kind: CustomResourceDefinition, name: websites.example.com}, for: 1s}
     solution: [{apply: website-crd.yaml}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: apps
     ask: {options: [two, none], answer: none, shown-by: create}
   - id: create
     picture: apps

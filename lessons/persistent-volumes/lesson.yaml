@@ -15,13 +15,14 @@ setup:
 steps:
   - id: volume
     picture: terminal
+    layer: storage
     manifest: volume.yaml
     marks: ['storageClassName:', 'capacity:', 'local:']
     checks:
       - {id: there, object: {kind: PersistentVolume, name: disk}}
     solution: [{apply: volume.yaml}, {wait: 10s}]
   - id: predict
-    picture: terminal
+    picture: machines
     manifest: books.yaml
     marks: ['storageClassName:', 'requests:']
     ask: {options: [part, whole, nothing], answer: whole, shown-by: bind}

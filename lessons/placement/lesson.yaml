@@ -15,11 +15,11 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [full, taint, never], answer: taint}
   - id: taint
     picture: machines
-    holds: match
+    layer: labels
     lit: [w3-k8s, app=web]
     checks:
       - {id: moved, pods: {selector: app=web, mark: ready, not-node: w3-k8s, count: 3}}
@@ -29,13 +29,12 @@ steps:
           has: NoExecute
     solution: [{run: 'kubectl taint node w3-k8s gpu:NoExecute'}, {wait: 40s}]
   - id: predict
-    picture: terminal
+    picture: machines
     manifest: train.yaml
     marks: ['tolerations:']
     ask: {options: [gpu, any], answer: any, shown-by: tolerate}
   - id: tolerate
     picture: machines
-    holds: choice
     lit: [w3-k8s, app=train]
     manifest: train.yaml
     marks: ['tolerations:']

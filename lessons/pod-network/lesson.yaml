@@ -12,6 +12,7 @@ setup:
 steps:
   - id: addresses
     picture: terminal
+    layer: network
     checks:
       - {id: listed, shown: 10.244.}
     solution: [{run: kubectl get pods -o wide}, {wait: 5s}]
@@ -20,7 +21,7 @@ steps:
       - {id: route, printed: via 192.168.1.102}
     solution: [{run: ssh w1-k8s ip route}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [all, new, nothing], answer: new, shown-by: old}
   - id: remove
     picture: machines
@@ -44,7 +45,7 @@ steps:
       - run: kubectl exec deploy/left -- curl -sI $(kubectl get pods -l app=right -o jsonpath={..podIP})
       - {wait: 10s}
   - id: new
-    picture: start
+    picture: machines
     lit: [app=right, w2-k8s]
     checks:
       - {id: stuck, pods: {selector: app=right, status: ContainerCreating}, for: 8s}
@@ -58,7 +59,6 @@ steps:
     solution: [{run: ssh w2-k8s cp /root/10-calico.conflist /etc/cni/net.d/}, {wait: 90s}]
   - id: now-you
     picture: machines
-    holds: start
     lit: [w3-k8s, Pod/early]
     checks:
       - {id: unready, node: {name: w3-k8s, ready: false}, hold: true}

@@ -36,14 +36,3 @@ spec:
       containers:
         - name: nginx
           image: nginx:1.27
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: right
-spec:
-  selector:
-    app: right
-  ports:
-    - port: 80
-      targetPort: 80

@@ -15,7 +15,7 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [restart, quiet, replace], answer: quiet, shown-by: busy}
   - id: busy
     picture: service
@@ -50,7 +50,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- touch /tmp/stuck}, {wait: 90s}]
   - id: now-you
-    picture: apps
+    picture: machines
     holds: annotated/readinessProbe
     lit: [Deployment/api]
     manifest: api.yaml

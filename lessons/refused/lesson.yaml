@@ -12,7 +12,8 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 1}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    opens: [m-k8s]
     ask: {options: [kubelet, server, scheduler], answer: server}
   - id: who
     picture: machines
@@ -22,7 +23,7 @@ steps:
       - {id: unknown, printed: Unauthorized}
     solution: [{run: 'curl -k -H "Authorization: Bearer wrong" https://192.168.1.10:6443/api/v1/pods'}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [shown, forbidden, empty], answer: forbidden, shown-by: may}
   - id: may
     picture: request

@@ -12,7 +12,7 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 4}}
 steps:
   - id: update
-    picture: rollout
+    picture: machines
     lit: [Deployment/web]
     manifest: web.yaml
     marks: ['strategy:']
@@ -21,10 +21,10 @@ steps:
       - {id: served, never: {pods: {selector: app=web, mark: ready, count: <3}}}
     solution: [{run: 'kubectl set image deployment web nginx=nginx:1.28'}, {wait: 60s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [down, serve, refused], answer: serve, shown-by: bad}
   - id: bad
-    picture: rollout
+    picture: machines
     lit: [Deployment/web]
     checks:
       - {id: stuck, pods: {selector: app=web, status: ImagePullBackOff, count: '>=1'}}
@@ -41,6 +41,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl rollout undo deployment web}, {wait: 60s}]
   - id: stop
+    picture: rollout
     holds: annotated/lifecycle
     lit: [Deployment/web]
     manifest: prestop.yaml

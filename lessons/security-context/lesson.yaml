@@ -16,17 +16,19 @@ setup:
 steps:
   - id: who
     picture: terminal
+    opens: [Deployment/web]
     checks:
       - {id: root, printed: {text: uid=0, by: exec}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- id}, {wait: 10s}]
   - id: predict
+    picture: machines
     manifest: non-root.yaml
     marks: ['runAsNonRoot:']
     ask: {options: [other, refused, root], answer: refused, shown-by: forbid}
   - id: forbid
-    picture: apps
+    picture: machines
     holds: annotated/securityContext
     lit: [Deployment/web]
     manifest: non-root.yaml
@@ -35,7 +37,7 @@ steps:
       - {id: stuck, pods: {selector: app=web, status: CreateContainerConfigError}}
     solution: [{apply: non-root.yaml}, {wait: 30s}]
   - id: image
-    picture: terminal
+    picture: machines
     checks:
       - {id: ready, pods: {selector: app=web, image: 'nginxinc/nginx-unprivileged:1.27', mark: ready}}
     hints:

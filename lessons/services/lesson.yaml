@@ -13,12 +13,13 @@ setup:
 steps:
   - id: rules
     picture: service
+    layer: network
     lit: [Service/web, app=web]
     checks:
       - {id: found, shown: DNAT}
     solution: [{run: ssh w1-k8s iptables-save | grep default/web}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [never, until, always], answer: until, shown-by: stale}
   - id: freeze
     picture: machines
@@ -55,10 +56,13 @@ steps:
       - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{thaw: w1-k8s/kube-proxy}, {wait: 5s}, {run: kubectl exec deploy/client -- curl -sI -m 3 web}, {wait: 10s}]
   - id: modes
-    picture: terminal
+    picture: machines
+    opens: [w*/kube-proxy]
+    layer: status
     ask: {options: [same, stop], answer: stop}
   - id: now-you
     picture: terminal
+    opens: [DaemonSet/kube-system/kube-proxy]
     checks:
       - {id: new, repaired: {namespace: kube-system, selector: k8s-app=kube-proxy, count: 4}}
       - id: rules

@@ -10,10 +10,10 @@ setup:
   seed: 12
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [restart, quiet], answer: quiet}
   - id: apply
-    picture: start
+    picture: machines
     lit: [Pod/pair]
     manifest: pair.yaml
     marks: ['containers:']
@@ -21,7 +21,7 @@ steps:
       - {id: ready, pods: {selector: app=pair, mark: ready, count: 1}}
     solution: [{apply: pair.yaml}, {wait: 30s}]
   - id: localhost
-    picture: apps
+    picture: machines
     holds: path
     lit: [Pod/pair]
     checks:
@@ -35,7 +35,7 @@ steps:
           - run: kubectl exec pair -- curl -sI localhost
           - wait: 3s
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [fine, one, none], answer: one, shown-by: clash}
   - id: clash
     picture: inside

@@ -12,9 +12,12 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 3}}
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
+    opens: [m-k8s/etcd]
     ask: {options: [stop, serve], answer: serve}
   - id: save
+    picture: terminal
+    opens: [m-k8s/etcd]
     checks:
       - {id: saved, printed: Snapshot saved at /root/backup.db}
     hints:
@@ -30,7 +33,8 @@ steps:
       - {id: gone, pods: {selector: app=web, count: 0}}
     solution: [{run: 'kubectl create deployment blog --image=nginx:1.27 && kubectl delete deployment web'}, {wait: 40s}]
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [app=blog]
     ask: {options: [both, web, blog], answer: web, shown-by: start}
   - id: stop
     picture: machines

@@ -11,11 +11,12 @@ setup:
   equipped: true
 steps:
   - id: recall
-    picture: terminal
+    picture: machines
     ask: {options: [you, controller, kubelet], answer: controller}
   - id: apply
-    picture: loop
-    lit: [StatefulSet/db, PersistentVolumeClaim/data-db-*]
+    picture: machines
+    layer: storage
+    lit: [StatefulSet/db]
     manifest: db.yaml
     marks: ['volumeClaimTemplates:']
     checks:
@@ -24,11 +25,10 @@ steps:
       - {after: 30s, id: h1}
     solution: [{apply: db.yaml}, {wait: 120s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [same, next, random], answer: same, shown-by: delete}
   - id: delete
-    picture: loop
-    holds: loop
+    picture: machines
     lit: [StatefulSet/db]
     checks:
       - {id: back, repaired: {selector: statefulset.kubernetes.io/pod-name=db-1, count: 1}}
@@ -36,7 +36,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete pod db-1}, {wait: 60s}]
   - id: name
-    picture: apps
+    picture: machines
+    layer: network
     holds: path
     lit: [Service/db, Pod/db-0, Pod/db-1]
     manifest: db.yaml
@@ -47,8 +48,9 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec db-0 -- redis-cli -h db-1.db ping}, {wait: 5s}]
   - id: less
-    picture: loop
-    lit: [StatefulSet/db, PersistentVolumeClaim/data-db-*]
+    picture: machines
+    layer: storage
+    lit: [StatefulSet/db]
     checks:
       - {id: one, pods: {selector: app=db, count: 1}}
       - {id: first, pods: {selector: statefulset.kubernetes.io/pod-name=db-0, mark: ready, count: 1}, while: one}

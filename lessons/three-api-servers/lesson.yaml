@@ -16,7 +16,7 @@ steps:
       - {id: shown, shown: 192.168.1.9}
     solution: [{run: kubectl cluster-info}, {wait: 5s}]
   - id: predict
-    picture: terminal
+    picture: machines
     ask: {options: [nothing, read, all], answer: all, shown-by: write}
   - id: stop
     picture: machines

@@ -17,6 +17,7 @@ setup:
 steps:
   - id: pod
     picture: machines
+    opens: [Pod/hello]
     draws: hosts
     ask: {options: [you, node, nobody], answer: node, shown-by: kubelet}
   - id: kubelet
@@ -70,6 +71,7 @@ steps:
       - {traffic: {target: web.default, rate: 10}}
       - {wait: 15s}
   - id: predict-worker
+    opens: [w*/kubelet]
     ask: {options: [at-once, minutes, never], answer: minutes, shown-by: worker}
   - id: worker
     lit: [w*, m-k8s/kube-controller-manager, app=web]

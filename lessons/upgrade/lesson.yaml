@@ -16,6 +16,7 @@ setup:
 steps:
   - id: versions
     picture: terminal
+    opens: [m-k8s]
     checks:
       - {id: old, printed: v1.35}
     solution: [{run: kubectl get nodes}, {wait: 5s}]
@@ -51,7 +52,7 @@ steps:
       - run: kubectl drain m-k8s --ignore-daemonsets && ssh m-k8s 'apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.36.2-2.1 kubectl=1.36.2-2.1 && apt-mark hold kubelet kubectl && systemctl daemon-reload && systemctl restart kubelet' && kubectl uncordon m-k8s
       - {wait: 120s}
   - id: predict
-    picture: terminal
+    picture: machines
     manifest: web.yaml
     marks: ['minAvailable:']
     ask: {options: [moved, gap, refused], answer: refused, shown-by: blocked}
@@ -76,6 +77,7 @@ steps:
       - {wait: 60s}
   - id: now-you
     picture: terminal
+    opens: [w1-k8s/kubelet]
     checks:
       - id: kubeadm
         try:

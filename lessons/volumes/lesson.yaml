@@ -14,6 +14,7 @@ setup:
 steps:
   - id: write
     picture: terminal
+    layer: storage
     draws: machines
     checks:
       - {id: new, repaired: {selector: app=web}}
@@ -25,6 +26,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- ls /srv/note}, {wait: 5s}]
   - id: predict
+    picture: machines
     ask: {options: [now, pod, admin], answer: pod, shown-by: mount}
   - id: claim
     picture: volume
@@ -45,7 +47,8 @@ steps:
       - {after: 45s, id: h1}
     solution: [{apply: with-volume.yaml}, {wait: 90s}]
   - id: again
-    lit: [PersistentVolumeClaim/notes, Deployment/web]
+    picture: machines
+    lit: [Deployment/web]
     checks:
       - {id: new, repaired: {selector: app=web}}
       - id: written
@@ -56,6 +59,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/web -- touch /srv/note && kubectl delete pod -l app=web}, {wait: 40s}]
   - id: kept
+    picture: volume
     lit: [PersistentVolumeClaim/notes]
     checks:
       - id: there
@@ -66,7 +70,6 @@ steps:
     solution: [{run: kubectl exec deploy/web -- ls /srv}, {wait: 5s}]
   - id: node
     picture: machines
-    holds: choice
     lit: [app=web]
     checks:
       - {id: waits, pods: {selector: app=web, node: none}, for: 5s}

@@ -11,9 +11,11 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 2}}
 steps:
   - id: predict
-    picture: terminal
+    in-tour: true
+    picture: machines
     ask: {options: [none, waits, usual], answer: waits, shown-by: scheduler}
   - id: scheduler
+    in-tour: true
     picture: machines
     lit: [m-k8s/kube-scheduler, app=web]
     pause: true
@@ -25,6 +27,7 @@ steps:
       - {after: 50s, id: h2}
     solution: [{freeze: m-k8s/kube-scheduler}, {run: kubectl scale deployment web --replicas=3}, {wait: 5s}]
   - id: scheduler-back
+    in-tour: true
     lit: [m-k8s/kube-scheduler, app=web]
     checks:
       - {id: three, ready: {deployment: web, count: 3}}
@@ -32,7 +35,7 @@ steps:
       - {after: 30s, id: h1}
     solution: [{thaw: m-k8s/kube-scheduler}, {wait: 60s}]
   - id: predict-again
-    picture: terminal
+    picture: machines
     ask: {options: [none, waits, usual], answer: none, shown-by: controllers}
   - id: controllers
     picture: machines

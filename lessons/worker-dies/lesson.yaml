@@ -12,7 +12,8 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 6}}
 steps:
   - id: predict
-    picture: terminal
+    picture: machines
+    opens: [app=web]
     ask: {options: [at-once, one-minute, six-minutes], answer: six-minutes, shown-by: second-clock}
   - id: traffic
     picture: service
@@ -54,6 +55,7 @@ steps:
     solution: [{power-on: w2-k8s}, {wait: 120s}]
   - id: reason
     picture: terminal
+    layer: status
     checks:
       - {id: found, printed: for 300s}
     hints:

@@ -1,4 +1,5 @@
 // A parsed lesson as plain data: its setup, questions, checks, and the prose of each language.
+import type { LayerName } from '#scene/map/focus.ts';
 import type { PresetName } from '#actions/run.ts';
 import type { CheckBody, Goal } from '#scene/goals/goal.ts';
 import type { KeyMomentFilter } from '#scene/key-moment.ts';
@@ -287,6 +288,7 @@ export const stepPictures = [
   'volume',
   'clocks',
   'election',
+  'quorum',
   'lease',
   'request',
   'write',
@@ -316,6 +318,10 @@ export interface Staging {
   readonly holds: KeyMomentFilter | undefined;
   /** If undefined, the previous step's detail level is kept. */
   readonly draws: MapDetail | undefined;
+  /** If undefined, the previous step's layer is kept. */
+  readonly layer: LayerName | undefined;
+  /** What the map opens instead of `lit`, in the same notation. */
+  readonly opens: readonly string[] | undefined;
   /**
    * `Deployment/web`, `Service/shop/web`, `app=web`, `w1-k8s` or `m-k8s/etcd`. In a name, `*`
    * matches any text.
@@ -327,6 +333,8 @@ export interface Staging {
   readonly showsProblems: boolean;
   /** The page controls that this step introduces. */
   readonly controls: readonly LessonControl[];
+  /** The tour shows the same thing, so a learner who comes from there starts after this step. */
+  readonly isInTour: boolean;
 }
 
 /** `pictures` is the switch between Machines and Apps, and `time` is the bar with the clock. */

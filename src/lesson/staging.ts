@@ -12,6 +12,7 @@ import {
   podElementId,
   type ElementId,
 } from '#scene/story/story.ts';
+import type { LayerName } from '#scene/map/focus.ts';
 import type { Records } from '#scene/goals/measure.ts';
 import type { Watched } from '#session/protocol.ts';
 import type { Reader } from './reader.ts';
@@ -32,11 +33,14 @@ export const stagingWords = [
   'holds',
   'follows',
   'draws',
+  'layer',
+  'opens',
   'lit',
   'manifest',
   'marks',
   'problems',
   'controls',
+  'in-tour',
 ];
 
 /** The close-ups whose moment passes too quickly to see live. */
@@ -55,6 +59,14 @@ const heldCloseUps = [
   'start',
 ] as const;
 
+const layerNames: readonly LayerName[] = ['status', 'network', 'resources', 'storage', 'labels'];
+
+function readOneOf<T extends string>(field: Reader, names: readonly T[]): T | undefined {
+  const name = names.find((each) => each === field.value);
+  if (field.exists && name === undefined) field.fail(`one of ${names.join(', ')} is expected`);
+  return name;
+}
+
 /** Parses `loop`, or a name with its subject: `annotated/securityContext`. */
 function readHolds(field: Reader): Staging['holds'] {
   if (!field.exists) return undefined;
@@ -66,16 +78,6 @@ function readHolds(field: Reader): Staging['holds'] {
 }
 
 export function readStaging(step: Reader): Staging {
-  const named = step.field('picture');
-  const picture = stepPictures.find((each) => each === named.value);
-  if (named.exists && picture === undefined)
-    named.fail(`one of ${stepPictures.join(', ')} is expected`);
-
-  const detail = step.field('draws');
-  const draws = mapDetails.find((each) => each === detail.value);
-  if (detail.exists && draws === undefined)
-    detail.fail(`one of ${mapDetails.join(', ')} is expected`);
-
   const followed = readHolds(step.field('follows'));
   if (followed !== undefined && step.field('holds').exists)
     step.field('follows').fail('a step either holds a close-up or follows it');
@@ -89,9 +91,12 @@ export function readStaging(step: Reader): Staging {
     introduced.fail(`each of ${lessonControls.join(', ')} may be named once`);
   return {
     controls,
-    picture,
+    isInTour: step.field('in-tour').value === true,
+    picture: readOneOf(step.field('picture'), stepPictures),
     holds: followed === undefined ? readHolds(step.field('holds')) : { ...followed, isLive: true },
-    draws,
+    draws: readOneOf(step.field('draws'), mapDetails),
+    layer: readOneOf(step.field('layer'), layerNames),
+    opens: step.field('opens').exists ? step.field('opens').alternatives() : undefined,
     lit,
     manifest: file.exists
       ? { file: file.text(), marks: step.field('marks').alternatives() }
@@ -118,7 +123,7 @@ function matches(pattern: string, name: string): boolean {
   return end === undefined ? name === start : name.startsWith(start) && name.endsWith(end);
 }
 
-type Stored = SceneRecord & { readonly table: 'pod' | 'object' };
+export type Stored = SceneRecord & { readonly table: 'pod' | 'object' };
 
 const kindOf = (record: Stored): string => (record.table === 'pod' ? 'Pod' : record.kind);
 const elementIdOf = (record: Stored): ElementId =>
@@ -126,20 +131,20 @@ const elementIdOf = (record: Stored): ElementId =>
     ? podElementId(`${record.namespace}/${record.name}`)
     : objectElementId(refOf(record.kind, record.namespace, record.name));
 
-/**
- * The elements that a `lit` entry currently matches. An object includes what it owns, so a
- * Deployment highlights its pods.
- */
+/** The elements that a `lit` entry currently matches. */
 export function findLit(subject: string, view: Records): readonly ElementId[] {
-  const records = [...view.records()];
-  const stored = records.filter((record) => record.table === 'pod' || record.table === 'object');
+  if (/^[A-Z]|=/.test(subject)) return findStored(subject, view).map(elementIdOf);
+  return [...view.records()].flatMap((record) => findOnMachine(subject, record) ?? []);
+}
+
+/** The pods and objects that an entry matches. An object includes what it owns, such as its pods. */
+export function findStored(subject: string, view: Records): readonly Stored[] {
+  const stored = [...view.records()].filter(
+    (record) => record.table === 'pod' || record.table === 'object',
+  );
   const [key = '', value] = subject.split('=');
   if (value !== undefined)
-    return stored
-      .filter(({ table, labels }) => table === 'pod' && labels[key] === value)
-      .map(elementIdOf);
-  if (!/^[A-Z]/.test(subject))
-    return records.flatMap((record) => findOnMachine(subject, record) ?? []);
+    return stored.filter(({ table, labels }) => table === 'pod' && labels[key] === value);
 
   const [kind, ...path] = subject.split('/');
   const namespaces = path.length > 1 ? path.slice(0, 1) : ['default', ''];
@@ -153,7 +158,7 @@ export function findLit(subject: string, view: Records): readonly ElementId[] {
   );
   for (const { uid } of found)
     for (const each of stored) if (each.owner?.uid === uid) found.add(each);
-  return [...found].map(elementIdOf);
+  return [...found];
 }
 
 /** The kinds that each object close-up can show. */
@@ -211,13 +216,7 @@ export function findCloseUp(
   view: Records & { readonly watched?: Typed | undefined },
 ): Subject | undefined {
   const { lit } = step.staging;
-  const elementIds = lit.flatMap((subject) => findLit(subject, view));
-  const stored = [...view.records()].filter(
-    (each) => each.table === 'pod' || each.table === 'object',
-  );
-  const named = elementIds.flatMap(
-    (elementId) => stored.find((each) => elementIdOf(each) === elementId) ?? [],
-  );
+  const named = lit.flatMap((subject) => findStored(subject, view));
 
   switch (picture) {
     case 'machines':
@@ -246,6 +245,7 @@ export function findCloseUp(
     case 'clocks':
       return lit[0] === undefined ? undefined : { name: 'clocks', node: lit[0] };
     case 'election':
+    case 'quorum':
     case 'request':
     case 'write':
       return { name: picture };

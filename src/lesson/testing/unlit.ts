@@ -9,6 +9,9 @@ import type { HeadlessPage } from './headless-page.ts';
 
 const storyLagMs = 3000;
 
+/** The objects that Machines draws as a row or a line. */
+const onMap = /^object:(Deployment|StatefulSet|DaemonSet|Job|CronJob|Service)\//;
+
 const partsOf = ({ sets, runs, chips, fence }: Card) => [
   ...sets.flatMap(({ pods }) => pods),
   ...runs,
@@ -44,8 +47,8 @@ function isDrawn(
   if (picture !== undefined && findCloseUp(picture, step, page) !== undefined)
     return elementIds.length > 0;
   return (
-    picture === 'machines' &&
-    elementIds.some((elementId) => !elementId.startsWith(objectElementId('')))
+    (picture === 'machines' || picture === 'terminal') &&
+    elementIds.some((elementId) => !elementId.startsWith(objectElementId('')) || onMap.test(elementId))
   );
 }
 

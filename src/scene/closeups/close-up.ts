@@ -28,6 +28,7 @@ const models = {
   request: requestModel,
   write: writeModel,
   election: electionModel,
+  quorum: () => ({ name: 'quorum' as const }),
   lease: leaseModel,
   loop: loopModel,
   choice: choiceModel,

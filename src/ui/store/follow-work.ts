@@ -92,7 +92,9 @@ export function followWork(page: Dependencies): void {
 
   // Undo starts the same cluster again, and keeps the focus.
   run.subscribe(({ run: now }, { run: before }) => {
-    if (now?.seed !== before?.seed || now?.preset !== before?.preset) focus.reset();
+    const isOther = now?.seed !== before?.seed || now?.preset !== before?.preset;
+    // A lesson's step may have set its focus before its cluster arrives.
+    if (isOther && lesson.state.step === undefined) focus.reset();
   });
   lesson.subscribe((now, before) => now.lesson?.id !== before.lesson?.id && focus.reset());
 }

@@ -9,6 +9,14 @@ const texts = defineTexts('map.status', {
   running: { en: '{{name}}: running', ko: '{{name}}: 실행 중' },
   notReady: { en: '{{name}}: not ready', ko: '{{name}}: 준비 안 됨' },
   waiting: { en: '{{name}}: waiting', ko: '{{name}}: 대기 중' },
+  lone: {
+    en: {
+      zero: 'container {{image}}',
+      one: 'container {{image}}, 1 restart',
+      other: 'container {{image}}, {{count}} restarts',
+    },
+    ko: '컨테이너 {{image}}, 재시작 {{count}}번',
+  },
   noImage: { en: "{{name}}: can't pull {{image}}", ko: '{{name}}: {{image}} 풀 실패' },
   exited: {
     en: {
@@ -63,7 +71,14 @@ export const status: Layer = {
 
     const reason = containerStatuses[0]?.state?.waiting?.reason ?? '';
     const isPlain = facts.length === 1 && (facts[0]?.tone !== 'bad' || reason.startsWith('Create'));
-    if (isPlain || metadata.deletionTimestamp !== undefined) return [];
-    return facts.map((fact) => ({ ...fact, icon: 'container' }));
+    if (metadata.deletionTimestamp !== undefined) return [];
+    if (!isPlain) return facts.map((fact) => ({ ...fact, icon: 'container' }));
+
+    // A pod without an owner has no row header that names its image.
+    const [lone] = containerStatuses;
+    if (metadata.ownerReferences !== undefined || lone?.state?.running === undefined) return [];
+
+    const image = lone.image.replace(/^.*\//, '');
+    return [{ text: texts.lone({ image, count: lone.restartCount }), icon: 'container' }];
   },
 };

@@ -33,7 +33,9 @@ export function EndCard({
   const endedChapter = chapters.find(({ lessons }) => lessons.at(-1) === lesson.id);
   const nextChapter = chapters.find(({ lessons }) => lessons[0] === after?.id);
   const isTour = lesson.id === tourId;
-  const next = isShared ? lesson : after;
+  // The tour ends with a choice, so no lesson is the next one.
+  const following = isTour ? undefined : after;
+  const next = isShared ? lesson : following;
   // The button only has room for the subject, without the subtitle after the colon.
   const title = after?.prose[language]?.title.split(': ')[0];
   const onward = nextChapter === undefined ? t('nextLesson', { title }) : t('nextChapter');
@@ -113,7 +115,7 @@ export function EndCard({
   );
 }
 
-/** Offers the first lesson of each track. */
+/** Offers the two tracks that need nothing but the tour: using Kubernetes, and how it works. */
 function TrackChoice({ library }: { readonly library: Library }) {
   const page = usePage();
   const { t } = useTranslation('lesson');
@@ -126,7 +128,7 @@ function TrackChoice({ library }: { readonly library: Library }) {
   return (
     <div className={css.tracks}>
       <strong>{t('chooseTrack')}</strong>
-      {library.tracks.map(({ id, title, about, lessons }) => (
+      {library.tracks.slice(0, 2).map(({ id, title, about, lessons }) => (
         <button key={id} type="button" onClick={() => start(lessons)} data-start-track={id}>
           <b>{title[language]}</b>
           {about[language]}

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { hintsOf, mayNeedHint } from '#lesson/help.ts';
 import type { Guess, StepState } from '#lesson/lesson-checker.ts';
-import type { Lesson, LessonProse, StepProse } from '#lesson/lesson.ts';
+import { tourId, type Lesson, type LessonProse, type StepProse } from '#lesson/lesson.ts';
 import { nowYou } from '#lesson/staging.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
@@ -143,7 +143,7 @@ function Step({ lesson, prose, state, isFirst }: StepProps) {
       )}
       <Hints state={state} texts={texts} />
       <DemoEdits />
-      <Printed />
+      {lesson.id !== tourId && <Printed />}
       {hasGoals && <Goals state={state} texts={texts} />}
       <TutorBox />
       <Outcome state={state} prose={prose} texts={texts} mayExplain={hasActed && !isBlind} />
@@ -383,8 +383,15 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
   // An open story pauses the cluster and has its own controls, so Play is not offered.
   const hasStory = useStory((state) => state.openStory !== undefined);
   const isPlaying = useRun((run) => run.playing) || hasStory;
-  // Slow motion never blocks Next, but Next stands out only once the card has shown the result.
+  // During slow motion, the first press shows the result. The second always moves on.
   const isAheadOfMap = useShownStep()?.done !== isDone;
+  const index = useLesson((state) => state.stepIndex);
+  const [caughtUpAt, setCaughtUpAt] = useState<number>();
+  const showResult = (): void => {
+    setCaughtUpAt(index);
+    page.session.control({ control: 'catch-up' });
+  };
+
   if (!isDone && canCheck) return <CheckButton />;
   if (!isDone && !isPlaying)
     return (
@@ -403,9 +410,15 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
         {isSkipping ? t('skipping') : skipText}
       </Button>
     );
+  if (isAheadOfMap && caughtUpAt !== index)
+    return (
+      <Button onClick={showResult} disabled={isGuarded} data-show-result>
+        {t('showResult')}
+      </Button>
+    );
   return (
     <Button
-      kind={isAheadOfMap ? 'plain' : 'primary'}
+      kind="primary"
       disabled={!isDone || isGuarded}
       onClick={() => nextStep(page)}
       data-next

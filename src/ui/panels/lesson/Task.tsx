@@ -18,6 +18,11 @@ interface TaskProps {
   readonly children: React.ReactNode;
 }
 
+/** What the card scrolls into view must not end up behind the pinned instruction. */
+function keepClear(pinned: HTMLElement | null): void {
+  pinned?.parentElement?.style.setProperty('scroll-padding-top', `${pinned.offsetHeight}px`);
+}
+
 /** The buttons come before the text's commands if the solution begins with a fault or a repair. */
 export function Task({ blocks, solution, children }: TaskProps) {
   const isWide = useIsWide();
@@ -35,7 +40,9 @@ export function Task({ blocks, solution, children }: TaskProps) {
   const beginsWithCommand = ['run', 'apply', 'one-of'].includes(solution[0]?.do ?? '');
   return (
     <>
-      <Prose blocks={words} />
+      <div className={isWide ? css.pinned : undefined} ref={isWide ? keepClear : undefined} data-instruction>
+<Prose blocks={words} />
+</div>
       {isWide && children}
       {!beginsWithCommand && buttons}
       {commands.length > 0 && <Prose blocks={commands} />}

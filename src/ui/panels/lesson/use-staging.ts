@@ -1,10 +1,13 @@
 // Shows a step's picture, highlights its subject, and opens the terminal if the step needs one.
 import { useEffect, useLayoutEffect } from 'react';
+import { hasCommand, hasTerminalAt } from '#lesson/controls.ts';
 import type { Lesson, LessonStep, StepPicture } from '#lesson/lesson.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { findCloseUp, findLit, pictureAt } from '#lesson/staging.ts';
+import { focusAt } from '#lesson/step-focus.ts';
 import type { Subject } from '#scene/closeups/close-up.ts';
 import { sameData } from '#scene/history/diff.ts';
+import type { Focus } from '#scene/map/focus.ts';
 import { isWide } from '../../design/wide.ts';
 import { lessonView } from './lesson-cluster.ts';
 import { useLesson, usePage } from '../../store/use-page.ts';
@@ -17,6 +20,7 @@ const onMachines: readonly StepPicture[] = [
   'choice',
   'clocks',
   'election',
+  'quorum',
   'lease',
   'request',
   'write',
@@ -24,24 +28,43 @@ const onMachines: readonly StepPicture[] = [
 ];
 
 /** `index` is undefined while no step is on the card. */
-export function useStaging({ steps }: Lesson, index: number | undefined): void {
+export function useStaging(lesson: Lesson, index: number | undefined): void {
   const page = usePage();
   // Pictures differ in height. If this ran after the paint, the card would move under a finger.
   useLayoutEffect(() => {
-    const step = index === undefined ? undefined : steps[index];
-    const picture = pictureAt(steps, index ?? -1);
-    if (step === undefined || picture === undefined) return undefined;
+    const step = lesson.steps[index ?? -1];
+    const picture = pictureAt(lesson.steps, index ?? -1);
+    if (index === undefined || step === undefined || picture === undefined) return undefined;
 
-    const hasCommand = step.solution.some((action) => action.do === 'run' || action.do === 'apply');
-    if (isWide() && (hasCommand || picture === 'terminal')) page.view.openDrawer('terminal');
-    return direct(page, picture, step);
-  }, [page, steps, index]);
+    if (isWide() && !hasTerminalAt(lesson, index)) page.view.closeDrawer('terminal');
+    else if (isWide() && hasCommand(step)) page.view.openDrawer('terminal');
+
+    const stops = [directFocus(page, lesson, index), direct(page, picture, step)];
+    return () => stops.forEach((stop) => stop());
+  }, [page, lesson, index]);
 
   // The editor replaces the picture, so it closes when there is a result to see.
   const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
   useEffect(() => {
     if (isDone && isWide()) page.view.closeDrawer('files');
   }, [page, isDone]);
+}
+
+/** Opens the step's subject, also one that appears later. Returns a function that stops doing so. */
+function directFocus(page: Page, lesson: Lesson, index: number): () => void {
+  // In a task or an incident, the map follows the learner's work.
+  if ((lesson.task ?? lesson.incident) !== undefined) return () => undefined;
+
+  let directed: Focus | undefined;
+  const follow = (): void => {
+    const focus = focusAt(lesson, index, lessonView(page));
+    // Until the subject changes, what the learner has opened or folded stays so.
+    if (!sameData(focus, directed)) page.focus.direct(focus);
+    directed = focus;
+  };
+
+  follow();
+  return page.scene.subscribe(follow);
 }
 
 /**

@@ -11,6 +11,7 @@ import { Labels } from './Labels.tsx';
 import { Lease } from './Lease.tsx';
 import { Life } from './Life.tsx';
 import { Loop } from './Loop.tsx';
+import { Quorum } from './Quorum.tsx';
 import { Request } from './Request.tsx';
 import { Rollout } from './Rollout.tsx';
 import { Scaling } from './Scaling.tsx';
@@ -32,6 +33,7 @@ const views: {
   request: Request,
   write: Write,
   election: Election,
+  quorum: Quorum,
   lease: Lease,
   loop: Loop,
   choice: Choice,
