@@ -361,7 +361,9 @@ test.describe('by hand', () => {
     const { page } = terrarium;
     await terrarium.open('#progress=');
     await terrarium.up();
-    await page.locator('[data-shelf="write"]').click();
+    await terrarium.menu(terrarium.t('panels:class.title'));
+    await page.getByRole('tab', { name: terrarium.t('lesson:write.title') }).click();
+    await page.locator('[data-write-lesson]').click();
     await terrarium.press('lesson:write.record');
     await terrarium.type('kubectl create configmap hello; sleep 1; echo $((6 * 7))');
     await expect(terrarium.output('stdout').last()).toContainText('42');

@@ -1,7 +1,9 @@
 // Tests manifest excerpts, and the mistakes that an author can make in a step's staging.
 import { expect, it } from 'vitest';
+import { rowId } from '#scene/map/focus.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { excerpt, findCloseUp } from './staging.ts';
+import { focusAt } from './step-focus.ts';
 import { filesOf } from './testing/folders.ts';
 import { play } from './testing/play.ts';
 import { typed } from './testing/typed.ts';
@@ -30,10 +32,11 @@ it('shows a marked line with what it holds, what holds it, and its kind', () => 
 });
 
 it.each([
-  ['picture: loop', 'picture: map', 'one of machines'],
+  ['picture: machines', 'picture: map', 'one of machines'],
+  ['draws: machines', 'layer: wires', 'one of status'],
   ['manifest: web.yaml', 'manifest: other.yaml', 'is not in the lesson'],
   ["'selector:'", "'selektor:'", 'no line of web.yaml begins with'],
-  ['holds: loop', 'holds: loop\n    follows: loop', 'either holds a close-up or follows it'],
+  ['draws: machines', 'holds: loop\n    follows: loop', 'either holds a close-up or follows it'],
   ['docs: concepts', 'docs: //elsewhere.example', 'a path below kubernetes.io'],
 ])('refuses %s written as %s', (from, to, message) => {
   expect(changed(from, to).problems[0]?.message).toContain(message);
@@ -51,6 +54,26 @@ it('notices a subject that the picture does not draw', () => {
     'predict: the picture has no Service/web',
     'predict: the picture has no w1-k8s',
   ]);
+});
+
+it("opens a step's workload, and lets a step that names nothing borrow its neighbor's", () => {
+  const whole = parseLesson(filesOf('jobs')).value as Lesson;
+  const lesson = { ...whole, steps: whole.steps.slice(0, 5) };
+  const opened: Record<string, unknown> = {};
+  play(lesson, {
+    onStep: (step, page) => {
+      opened[step.id] = focusAt(lesson, lesson.steps.indexOf(step), page).subject;
+    },
+  });
+
+  const [report, broken] = ['report', 'broken'].map((name) => [rowId('Job', 'default', name)]);
+  expect(opened).toMatchObject({ once: report, predict: report, fail: broken, reason: broken });
+});
+
+it('keeps a layer until a step names another', () => {
+  const lesson = parseLesson(filesOf('expose')).value as Lesson;
+  const layers = [0, 1, 2, 3].map((index) => focusAt(lesson, index, { records: () => [] }).layer);
+  expect(layers).toEqual(['status', 'labels', 'network', 'network']);
 });
 
 it.each([

@@ -53,8 +53,8 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           kind="quiet"
           onClick={() =>
             page.errors.catch(
-              import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) =>
-                leaveLesson(page),
+              import('../panels/lesson/lesson-store.ts').then(({ openCourse }) =>
+                openCourse(page),
               ),
             )
           }

@@ -42,10 +42,32 @@ export function ClassDialog() {
           { title: t('class.assign'), body: <Assign lessons={lessons} /> },
           { title: t('class.handIn'), body: <HandIn /> },
           { title: t('class.collect'), body: <Collect lessons={lessons} /> },
+          { title: t('write.title', { ns: 'lesson' }), body: <Write /> },
         ]}
       />
       <OfflineChoice />
     </DialogFrame>
+  );
+}
+
+/** Recording needs the cluster in view, so the editor opens beside it. */
+function Write() {
+  const page = usePage();
+  const { t } = useTranslation('lesson');
+  const open = async (): Promise<void> => {
+    const { leaveLesson } = await import('../lesson/lesson-store.ts');
+    page.view.closeDialog();
+    page.lesson.chooseShelf('write');
+    leaveLesson(page);
+  };
+
+  return (
+    <>
+      <p>{t('write.about')}</p>
+      <Button kind="primary" onClick={() => page.errors.catch(open())} data-write-lesson>
+        {t('write.open')}
+      </Button>
+    </>
   );
 }
 

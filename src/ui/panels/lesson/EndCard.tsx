@@ -121,8 +121,11 @@ function TrackChoice({ library }: { readonly library: Library }) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const start = (ids: readonly string[]) => {
-    const first = ids.find((id) => id !== tourId);
-    if (first !== undefined) page.errors.catch(startLesson(page, first));
+    const first = library.lessons[ids.find((id) => id !== tourId) ?? ''];
+    if (first === undefined) return;
+
+    const firstNewStep = first.steps.findIndex(({ staging }) => !staging.isInTour);
+    page.errors.catch(startLesson(page, first.id, firstNewStep));
   };
 
   return (

@@ -28,12 +28,14 @@ export function Shelf() {
 
   // Writing a lesson records the teacher's actions, so the cluster has to stay in view.
   const isPage = shown !== 'write';
+  // Teachers get to Write from their own dialog.
+  const tabs = shelves.filter((name) => name !== 'write' || name === shown);
   return (
     <div className={isPage ? `${css.body} ${course.page}` : css.body} data-shown-shelf={shown}>
       <h2 className="visually-hidden">{t(`${shown}.title`)}</h2>
       <div className={course.top}>
         <div className={shelf.tabs}>
-          {shelves.map((name) => (
+          {tabs.map((name) => (
             <button
               key={name}
               type="button"

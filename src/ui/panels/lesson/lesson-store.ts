@@ -190,6 +190,13 @@ export function leaveLesson(page: Page, clusterStays = true): void {
   page.lesson.setProgress({ current: '' });
 }
 
+/** Learn opens on the course, unless the user is recording a lesson or was last at the exams. */
+export function openCourse(page: Page): void {
+  const isBusy = page.view.state.isRecording || page.lesson.state.shelf === 'exam';
+  if (!isBusy) page.lesson.chooseShelf('course');
+  leaveLesson(page);
+}
+
 function enter(
   page: Page,
   lesson: Lesson,
