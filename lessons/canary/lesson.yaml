@@ -16,6 +16,7 @@ setup:
 steps:
   - id: recall
     picture: machines
+    draws: workers
     layer: labels
     lit: [Service/shop, Deployment/blue]
     ask: {options: [named, selected], answer: selected}

@@ -13,6 +13,7 @@ setup:
 steps:
   - id: read
     picture: machines
+    draws: workers
     layer: storage
     lit: [Deployment/web]
     manifest: web.yaml

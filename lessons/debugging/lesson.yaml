@@ -16,8 +16,8 @@ setup:
 steps:
   - id: recall
     picture: machines
+    draws: workers
     opens: []
-    draws: machines
     ask: {options: [request, limit, quota], answer: limit}
   - id: overview
     picture: machines

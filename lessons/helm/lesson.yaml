@@ -11,6 +11,7 @@ setup:
 steps:
   - id: create
     picture: terminal
+    draws: workers
     checks:
       - {id: values, printed: replicaCount}
     solution: [{run: helm create site && helm show values ./site}, {wait: 10s}]

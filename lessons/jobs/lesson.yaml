@@ -14,6 +14,7 @@ steps:
     ask: {options: [nothing, restart], answer: restart}
   - id: once
     picture: machines
+    draws: workers
     lit: [Job/report]
     checks:
       - {id: done, object: {kind: Job, name: report, summary: 1/1}}

@@ -16,6 +16,7 @@ steps:
     picture: machines
     ask: {options: [never, spaces, labels], answer: spaces}
   - id: base
+    draws: workers
     manifest: base/kustomization.yaml
     checks:
       - {id: shown, printed: 'kind: Deployment'}

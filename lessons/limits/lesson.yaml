@@ -11,8 +11,8 @@ setup:
 steps:
   - id: recall
     picture: machines
+    draws: workers
     layer: status
-    draws: machines
     ask: {options: [readiness, liveness], answer: liveness}
   - id: predict
     picture: machines

@@ -14,6 +14,7 @@ setup:
 steps:
   - id: create
     picture: machines
+    draws: workers
     lit: [Deployment/web, HorizontalPodAutoscaler/web]
     problems: false
     manifest: web.yaml

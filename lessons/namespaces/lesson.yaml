@@ -13,6 +13,7 @@ setup:
 steps:
   - id: create
     picture: apps
+    draws: workers
     checks:
       - {id: there, object: {kind: Namespace, name: shop}}
     solution: [{run: kubectl create namespace shop}, {wait: 5s}]
@@ -20,6 +21,7 @@ steps:
     ask: {options: [refused, replaced, both], answer: both, shown-by: twice}
   - id: twice
     picture: machines
+    opens: [Namespace/default, Deployment/web, Deployment/shop/web]
     lit: [Deployment/shop/web, Deployment/web]
     checks:
       - {id: shop, pods: {namespace: shop, selector: app=web, mark: ready, count: 1}}
@@ -62,6 +64,7 @@ steps:
     solution: [{run: kubectl events -n shop}, {wait: 10s}]
   - id: delete
     picture: machines
+    opens: [Namespace/default]
     layer: status
     lit: [Deployment/shop/web, Service/shop/web]
     checks:

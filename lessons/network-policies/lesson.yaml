@@ -12,6 +12,7 @@ setup:
 steps:
   - id: open
     picture: machines
+    draws: workers
     layer: network
     holds: path
     lit: [Deployment/blog, Service/pay, Deployment/pay]

@@ -15,6 +15,7 @@ setup:
 steps:
   - id: volume
     picture: terminal
+    draws: workers
     layer: storage
     manifest: volume.yaml
     marks: ['storageClassName:', 'capacity:', 'local:']

@@ -19,6 +19,7 @@ steps:
     ask: {options: [full, taint, never], answer: taint}
   - id: taint
     picture: machines
+    draws: workers
     layer: labels
     lit: [w3-k8s, app=web]
     checks:

@@ -12,6 +12,7 @@ setup:
 steps:
   - id: addresses
     picture: terminal
+    draws: workers
     layer: network
     checks:
       - {id: listed, shown: 10.244.}

@@ -16,6 +16,7 @@ setup:
 steps:
   - id: predict
     picture: machines
+    draws: workers
     ask: {options: [restart, quiet, replace], answer: quiet, shown-by: busy}
   - id: busy
     picture: service

@@ -13,6 +13,7 @@ setup:
 steps:
   - id: update
     picture: machines
+    draws: workers
     lit: [Deployment/web]
     manifest: web.yaml
     marks: ['strategy:']

@@ -16,6 +16,7 @@ setup:
 steps:
   - id: who
     picture: terminal
+    draws: workers
     opens: [Deployment/web]
     checks:
       - {id: root, printed: {text: uid=0, by: exec}}

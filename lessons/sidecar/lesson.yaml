@@ -14,6 +14,7 @@ steps:
     ask: {options: [restart, quiet], answer: quiet}
   - id: apply
     picture: machines
+    draws: workers
     lit: [Pod/pair]
     manifest: pair.yaml
     marks: ['containers:']

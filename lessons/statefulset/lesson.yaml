@@ -15,6 +15,7 @@ steps:
     ask: {options: [you, controller, kubelet], answer: controller}
   - id: apply
     picture: machines
+    draws: workers
     layer: storage
     lit: [StatefulSet/db]
     manifest: db.yaml

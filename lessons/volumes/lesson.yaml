@@ -14,8 +14,8 @@ setup:
 steps:
   - id: write
     picture: terminal
+    draws: workers
     layer: storage
-    draws: machines
     checks:
       - {id: new, repaired: {selector: app=web}}
     solution: [{run: kubectl exec deploy/web -- touch /srv/note && kubectl delete pod -l app=web}, {wait: 40s}]

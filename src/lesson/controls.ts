@@ -40,6 +40,7 @@ export function detailAt(lesson: Lesson | undefined, index: number): MapDetail {
 export const partsOfDetail: Readonly<Record<MapDetail, readonly Part[] | undefined>> = {
   hosts: ['hosts'],
   agents: ['hosts', 'agents'],
+  workers: ['workers'],
   machines: ['masters', 'workers'],
   programs: undefined,
 };

@@ -304,7 +304,7 @@ export type StepPicture = (typeof stepPictures)[number];
  * agents: those workers with their kubelet, kube-proxy and runtime. machines: every machine, but
  * no Kubernetes components. programs: everything.
  */
-export const mapDetails = ['hosts', 'agents', 'machines', 'programs'] as const;
+export const mapDetails = ['hosts', 'agents', 'workers', 'machines', 'programs'] as const;
 export type MapDetail = (typeof mapDetails)[number];
 
 /** The first lesson of the course. It leads to every track. */

@@ -68,7 +68,8 @@ function sectionOf(
   const rows = folds ? all.filter(standsOut) : all;
   const foldedRows = folds && hasSquares ? all.filter((row) => !rows.includes(row)) : [];
   // A lesson that leaves things out hasn't introduced namespaces either.
-  const isUnnamed = namespace === '' || (focus.only !== undefined && namespace === 'default');
+  const isImplied = namespace === 'default' && !focus.subject.includes(namespaceId(namespace));
+  const isUnnamed = namespace === '' || (focus.only !== undefined && isImplied);
   const isEmpty = rows.length === 0 && foldedRows.length === 0;
 
   const heading = createRow('namespace', namespaceId(namespace), {
