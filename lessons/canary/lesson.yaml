@@ -17,10 +17,10 @@ steps:
   - id: recall
     picture: machines
     draws: workers
-    layer: labels
     lit: [Service/shop, Deployment/blue]
     ask: {options: [named, selected], answer: selected}
   - id: predict
+    layer: labels
     lit: [Service/shop, Deployment/blue]
     manifest: shop.yaml
     marks: ['selector:']
@@ -34,7 +34,7 @@ steps:
       - {id: ready, ready: {deployment: green, count: 1}, for: 3s}
     solution: [{apply: green.yaml}, {wait: 30s}]
   - id: half
-    picture: service
+    picture: machines
     lit: [Service/shop, Deployment/blue, Deployment/green]
     checks:
       - {id: three, object: {kind: Deployment, name: green, summary: 3/3}}

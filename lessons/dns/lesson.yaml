@@ -24,6 +24,7 @@ steps:
     solution: [{run: kubectl exec deploy/web -- getent hosts web}, {wait: 5s}]
   - id: search
     picture: terminal
+    draws: workers
     checks:
       - {id: read, printed: nameserver}
     hints:
@@ -31,7 +32,7 @@ steps:
     solution: [{run: kubectl exec deploy/web -- cat /etc/resolv.conf}, {wait: 10s}]
   - id: predict
     picture: machines
-    opens: [Deployment/kube-system/coredns]
+    opens: [Namespace/kube-system]
     layer: status
     ask: {options: [all, addresses, nothing], answer: addresses, shown-by: address}
   - id: off
@@ -42,7 +43,7 @@ steps:
     solution: [{run: kubectl scale deployment coredns -n kube-system --replicas=0}, {wait: 20s}]
   - id: fails
     picture: terminal
-    opens: [Deployment/kube-system/coredns]
+    opens: [Deployment/web, Deployment/kube-system/coredns]
     checks:
       - {id: unresolved, printed: [exit code 6, Could not resolve host]}
     solution: [{run: 'kubectl exec deploy/web -- curl -sSI http://web'}, {wait: 20s}]

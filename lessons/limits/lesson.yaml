@@ -12,11 +12,10 @@ steps:
   - id: recall
     picture: machines
     draws: workers
-    layer: status
+    layer: resources
     ask: {options: [readiness, liveness], answer: liveness}
   - id: predict
     picture: machines
-    layer: resources
     ask: {options: [four, three], answer: three, shown-by: request}
   - id: request
     picture: machines

@@ -12,7 +12,7 @@ setup:
   until: {pods: {selector: app=web, mark: ready, count: 4}}
 steps:
   - id: update
-    picture: machines
+    picture: rollout
     draws: workers
     lit: [Deployment/web]
     manifest: web.yaml

@@ -63,6 +63,8 @@ export function terminalSizeAt({ steps }: Lesson, index: number): TerminalSize {
   const lines = step?.solution.flatMap((action) => (action.do === 'run' ? action.line : [])) ?? [];
   const pictures = steps.slice(0, index + 1).flatMap(({ staging }) => staging.picture ?? []);
   if (pictures.at(-1) === 'terminal' && lines.length > 0) return 'medium';
+  // An election's circle doesn't fit above a larger terminal.
+  if (pictures.at(-1) === 'election') return 'small';
 
   const readsOutput = step?.checks.some(({ body }) => 'texts' in body) === true;
   const isBrief = lines.some((line) => /\b(curl|printenv|can-i|whoami)\b| -- (cat|ls) /.test(line));

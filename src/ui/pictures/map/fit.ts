@@ -33,7 +33,7 @@ export function sideOf({ rows, focus, details }: MapContent, width: number): num
   const own = rows.filter((row) => !isSystem(row));
   // A learner who has only just met pods doesn't know about their owners yet.
   const isBare = own.every(({ kind, lines }) => kind === 'unowned' && lines.length === 0);
-  if (isBare && details === undefined && !shows(focus, 'workers')) return 0;
+  if (isBare && (details?.layer ?? 'status') === 'status' && !shows(focus, 'workers')) return 0;
 
   const names = own.map(({ name }) => name);
   const longest = Math.max(0, ...names.map((name) => measure(name, true)));

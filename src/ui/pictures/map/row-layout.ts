@@ -359,12 +359,15 @@ function placeRowWithCards(
   const details = content.details?.rows[row.elementId];
   const { label } = placeLabel(row, prefix, y, context);
 
+  // A picture that leaves things out is about the pods, and not about their lack of an owner.
+  const hasFrame = isOpen && (row.kind !== 'unowned' || content.focus.only === undefined);
+
   const notes = isOpen
     ? [...placeSummary(details?.open?.summary ?? [], y + 2 + headerHeight, context)]
     : [];
   const headerBottom = bottomOfAll(notes, y + 2 + headerHeight);
   const marks: PodMark[] = [];
-  let tierY = isOpen ? headerBottom + 5 : y;
+  let tierY = hasFrame ? headerBottom + 5 : y;
   for (const tier of tiersOf(row, isOpen, details)) {
     const labelY = tierY === y ? bottom(label) : tierY + 3;
     const placed = placeTier(row, tier, tierY, labelY, isOpen, context);
@@ -376,11 +379,11 @@ function placeRowWithCards(
   const all = [...marks, ...notes];
   const labelBottom = bottomOfAll(
     all.filter(({ x }) => x < side),
-    isOpen ? headerBottom : bottom(label),
+    hasFrame ? headerBottom : bottom(label),
   );
   const cellsBottom = bottomOfAll(
     all.filter(({ x }) => x >= side),
-    (isOpen ? headerBottom : y) + podHeight,
+    (hasFrame ? headerBottom : y) + podHeight,
   );
   const { lines, facts, end } = placeLines(
     row,
@@ -391,7 +394,7 @@ function placeRowWithCards(
   );
 
   const placed = { row, y, label, marks, lines, timers: [], notes: [...notes, ...facts] };
-  if (!isOpen) return { ...placed, h: end - y + 3 };
+  if (!hasFrame) return { ...placed, h: end - y + 3 };
 
   const w = right(columns.at(-1) ?? { x: side, w: 0 }) + 2;
   const frame = { x: 0, y: y + 2, w, h: end + 2 - y, headerHeight: headerBottom - y - 2 };
