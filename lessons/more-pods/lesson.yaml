@@ -15,7 +15,7 @@ steps:
   - id: create
     picture: machines
     draws: workers
-    lit: [Deployment/web, HorizontalPodAutoscaler/web]
+    lit: [Deployment/web]
     problems: false
     manifest: web.yaml
     marks: ['resources:']

@@ -310,6 +310,9 @@ export type MapDetail = (typeof mapDetails)[number];
 /** The first lesson of the course. It leads to every track. */
 export const tourId = 'tour';
 
+/** The id of a lesson's last step, which states a goal but no command. */
+export const nowYou = 'now-you';
+
 /** The picture, highlights and manifest that a step shows beside its text. */
 export interface Staging {
   /** If undefined, the previous step's picture is kept. */

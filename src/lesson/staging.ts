@@ -19,14 +19,14 @@ import type { Reader } from './reader.ts';
 import {
   lessonControls,
   mapDetails,
+  nowYou,
   stepPictures,
   type LessonStep,
   type Staging,
   type StepPicture,
 } from './lesson.ts';
 
-/** The id of a lesson's last step, which states a goal but no command. */
-export const nowYou = 'now-you';
+export { nowYou };
 
 export const stagingWords = [
   'picture',

@@ -48,7 +48,9 @@ function isDrawn(
     return elementIds.length > 0;
   return (
     (picture === 'machines' || picture === 'terminal') &&
-    elementIds.some((elementId) => !elementId.startsWith(objectElementId('')) || onMap.test(elementId))
+    elementIds.some(
+      (elementId) => !elementId.startsWith(objectElementId('')) || onMap.test(elementId),
+    )
   );
 }
 

@@ -53,9 +53,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           kind="quiet"
           onClick={() =>
             page.errors.catch(
-              import('../panels/lesson/lesson-store.ts').then(({ openCourse }) =>
-                openCourse(page),
-              ),
+              import('../panels/lesson/lesson-store.ts').then(({ openCourse }) => openCourse(page)),
             )
           }
           data-lessons

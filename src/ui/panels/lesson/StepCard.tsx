@@ -417,12 +417,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
       </Button>
     );
   return (
-    <Button
-      kind="primary"
-      disabled={!isDone || isGuarded}
-      onClick={() => nextStep(page)}
-      data-next
-    >
+    <Button kind="primary" disabled={!isDone || isGuarded} onClick={() => nextStep(page)} data-next>
       {t(isLast ? 'finish' : 'next')}
     </Button>
   );

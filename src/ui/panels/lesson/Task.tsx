@@ -40,9 +40,13 @@ export function Task({ blocks, solution, children }: TaskProps) {
   const beginsWithCommand = ['run', 'apply', 'one-of'].includes(solution[0]?.do ?? '');
   return (
     <>
-      <div className={isWide ? css.pinned : undefined} ref={isWide ? keepClear : undefined} data-instruction>
-<Prose blocks={words} />
-</div>
+      <div
+        className={isWide ? css.pinned : undefined}
+        ref={isWide ? keepClear : undefined}
+        data-instruction
+      >
+        <Prose blocks={words} />
+      </div>
       {isWide && children}
       {!beginsWithCommand && buttons}
       {commands.length > 0 && <Prose blocks={commands} />}

@@ -4,6 +4,7 @@ import { lazy, useState } from 'react';
 import { ChevronDown, ChevronRight, Plus } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { Sentence } from '#actions/text.ts';
+import { nowYou } from '#lesson/lesson.ts';
 import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
 import { quorumOf } from '#scene/history/etcd-group.ts';
 import type { TrafficRecord } from '#scene/history/records.ts';
@@ -17,7 +18,7 @@ import { useTranslation } from '../../i18n/translate.ts';
 import type { SceneState } from '../../store/scene-store.ts';
 import { addWorker } from '../../store/actions.ts';
 import { isSystem } from '../../store/system-pods.ts';
-import { usePage, useScene } from '../../store/use-page.ts';
+import { useLesson, usePage, useScene } from '../../store/use-page.ts';
 import type { MapContent } from './content.ts';
 import { Countdown, useWait } from './Countdown.tsx';
 import { bottom, pathOf, rounded, styleOf, type Rect } from './geometry.ts';
@@ -39,7 +40,7 @@ type Note = readonly [sentence: Sentence, isBad: boolean];
 const mastersOf = ({ machines }: SceneState) =>
   [...machines.values()].filter(({ role }) => role === 'master');
 
-function etcdNote(scene: SceneState): Note | undefined {
+function etcdNote(scene: SceneState, isQuiz: boolean): Note | undefined {
   const members = etcdMembersOf(scene);
   const running = members.filter(({ runs }) => runs);
   const connected = running.filter(({ name }) => !etcdFactsAt(scene, name).lacksMajority);
@@ -51,6 +52,8 @@ function etcdNote(scene: SceneState): Note | undefined {
   const counts = { up: connected.length, all };
   if (members.length === 1) return [notes.member(), false];
   if (running.every(({ raft }) => raft?.role !== 'leader')) return [notes.noLeader(counts), true];
+  // The size of the quorum may be what a lesson is asking for.
+  if (isQuiz) return [notes.serving(counts), false];
   return [notes.quorum({ ...counts, quorum: quorumOf(members.length) }), false];
 }
 
@@ -86,11 +89,16 @@ const noteOf = { etcd: etcdNote, api: apiNote, loops: loopsNote };
 /** The first of these rows' notes that is a failure, or else the first. A takeover comes before both. */
 function RowNote({ rows }: { readonly rows: readonly Heading['row'][] }) {
   const { showInternals } = usePage().can;
+  const isQuiz = useLesson(
+    ({ step }) => step?.done === false && (step.step.ask !== undefined || step.step.id === nowYou),
+  );
   const [text, isBad] = useScene(
     useShallow((scene) => {
       // A real cluster's API doesn't say which etcd members run, or who leads them.
       const known = rows.filter((row) => row === 'loops' || showInternals);
-      const all = known.map((row) => noteOf[row](scene)).filter((note) => note !== undefined);
+      const all = known
+        .map((row) => noteOf[row](scene, isQuiz))
+        .filter((note) => note !== undefined);
       const note = all.find(([, isFailure]) => isFailure) ?? all[0];
       return [note && say(note[0]), note?.[1]] as const;
     }),
