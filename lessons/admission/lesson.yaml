@@ -11,7 +11,6 @@ setup:
 steps:
   - id: defaults
     picture: machines
-    layer: resources
     holds: request
     lit: [m-k8s/kube-apiserver, Pod/plain]
     manifest: defaults.yaml
@@ -22,6 +21,8 @@ steps:
     solution: [{run: 'kubectl apply -f defaults.yaml && kubectl run plain --image=nginx:1.27'}, {wait: 30s}]
   - id: changed
     picture: terminal
+    draws: workers
+    layer: resources
     opens: [Pod/plain]
     checks:
       - {id: limit, shown: 128Mi}
@@ -30,6 +31,8 @@ steps:
     solution: [{run: kubectl describe pod plain}, {wait: 10s}]
   - id: policy
     picture: request
+    draws: programs
+    layer: status
     lit: [m-k8s/kube-apiserver]
     manifest: policy.yaml
     marks: ['resources:', 'validations:']
@@ -44,7 +47,6 @@ steps:
     ask: {options: [refused, empty, runs], answer: empty, shown-by: deployment}
   - id: deployment
     picture: apps
-    layer: status
     lit: [Deployment/blog]
     checks:
       - {id: told, printed: FailedCreate}

@@ -18,7 +18,7 @@ setup:
 steps:
   - id: nodes
     picture: machines
-    draws: programs
+    draws: agents
     lit: [w1-k8s, w2-k8s]
     problems: false
     checks:
@@ -79,6 +79,7 @@ steps:
       - run: ssh w2-k8s 'sed -i s/ca.cert/ca.crt/ /var/lib/kubelet/config.yaml && systemctl restart kubelet'
       - {wait: 40s}
   - id: now-you
+    draws: machines
     lit: [m-k8s, app=web]
     checks:
       - {id: five, ready: {deployment: web, count: 5}}

@@ -13,7 +13,7 @@ setup:
 steps:
   - id: read
     picture: machines
-    draws: workers
+    draws: hosts
     layer: storage
     lit: [Deployment/web]
     manifest: web.yaml

@@ -24,6 +24,7 @@ steps:
     solution: [{run: kubectl exec deploy/web -- getent hosts web}, {wait: 5s}]
   - id: search
     picture: terminal
+    opens: [Namespace/kube-system]
     draws: workers
     checks:
       - {id: read, printed: nameserver}

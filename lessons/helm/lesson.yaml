@@ -24,6 +24,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: helm install blog ./site}, {wait: 40s}]
   - id: upgrade
+    holds: change/deployments
     lit: [Deployment/blog-site]
     checks:
       - {id: three, ready: {deployment: blog-site, count: 3}}
@@ -54,6 +55,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: helm upgrade blog ./site --set image.tag=1.27}, {wait: 60s}]
   - id: rollback
+    holds: change/deployments
     lit: [Deployment/blog-site]
     checks:
       - {id: three, ready: {deployment: blog-site, count: 3}}

@@ -28,8 +28,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods -n kube-system}, {wait: 5s}]
   - id: balancer
-    picture: machines
-    layer: network
+    picture: apps
     lit: [Service/web, Deployment/web]
     checks:
       - {id: there, object: {kind: Service, name: web}}
@@ -41,7 +40,6 @@ steps:
       - {wait: 5s}
   - id: yours
     picture: machines
-    layer: status
     lit: [Deployment/web]
     checks:
       - {id: failing, pods: {selector: app=web, mark: failing}, for: 5s}
@@ -68,8 +66,7 @@ steps:
     opens: []
     ask: {options: [deleted, etcd, policy], answer: etcd}
   - id: now-you
-    picture: machines
-    layer: network
+    picture: apps
     lit: [Service/blog, Deployment/blog]
     checks:
       - {id: ready, ready: {deployment: blog, count: '>=1'}}

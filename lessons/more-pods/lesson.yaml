@@ -32,7 +32,6 @@ steps:
     solution: [{run: kubectl get hpa}, {wait: 5s}]
   - id: predict
     picture: machines
-    layer: resources
     ask: {options: [two, four, eight], answer: four, shown-by: metrics}
   - id: metrics
     picture: scaling
@@ -43,7 +42,6 @@ steps:
     solution: [{apply: metrics-server.yaml}, {wait: 150s}]
   - id: predict-down
     picture: machines
-    layer: status
     ask: {options: [seconds, minutes, never], answer: minutes, shown-by: quiet}
   - id: quiet
     picture: scaling

@@ -29,6 +29,7 @@ setup:
 steps:
   - id: recall
     picture: machines
+    opens: []
     ask: {options: [image, node], answer: node}
   - id: look
     picture: choice
@@ -39,7 +40,6 @@ steps:
     solution: [{run: kubectl events --types=Warning}, {wait: 5s}]
   - id: nodes
     picture: machines
-    layer: labels
     lit: [w*, app=web]
     problems: false
     checks:
@@ -55,7 +55,6 @@ steps:
       - {wait: 30s}
   - id: image
     picture: machines
-    layer: status
     holds: change
     lit: [Deployment/web]
     problems: false
@@ -68,7 +67,7 @@ steps:
     also:
       - [{run: 'kubectl set image deployment web nginx=nginx:1.27'}, {wait: 60s}]
   - id: predict
-    picture: machines
+    picture: loop
     lit: [Deployment/web]
     problems: false
     ask: {options: [pods, users], answer: users}

@@ -62,7 +62,7 @@ steps:
     ask: {options: [same, stop], answer: stop}
   - id: now-you
     picture: terminal
-    opens: [DaemonSet/kube-system/kube-proxy]
+    opens: [w*/kube-proxy]
     checks:
       - {id: new, repaired: {namespace: kube-system, selector: k8s-app=kube-proxy, count: 4}}
       - id: rules

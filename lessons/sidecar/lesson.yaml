@@ -37,6 +37,7 @@ steps:
           - wait: 3s
   - id: predict
     picture: machines
+    opens: [Pod/pair]
     ask: {options: [fine, one, none], answer: one, shown-by: clash}
   - id: clash
     picture: inside

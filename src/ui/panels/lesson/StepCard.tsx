@@ -391,6 +391,11 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     setCaughtUpAt(index);
     page.session.control({ control: 'catch-up' });
   };
+  // The rest of this step's replay would otherwise play beside the next step's text.
+  const moveOn = (): void => {
+    page.session.control({ control: 'catch-up' });
+    nextStep(page);
+  };
 
   if (!isDone && canCheck) return <CheckButton />;
   if (!isDone && !isPlaying)
@@ -417,7 +422,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
       </Button>
     );
   return (
-    <Button kind="primary" disabled={!isDone || isGuarded} onClick={() => nextStep(page)} data-next>
+    <Button kind="primary" disabled={!isDone || isGuarded} onClick={moveOn} data-next>
       {t(isLast ? 'finish' : 'next')}
     </Button>
   );
