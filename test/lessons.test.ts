@@ -2,6 +2,6 @@
 import { expect, it } from 'vitest';
 import { runCommand } from './testing/run-command.ts';
 
-it('every lesson and incident is solved by its solution', async () => {
+it('every lesson and incident is solved by its solution, and sampled mistakes get their replies', async () => {
   expect(await runCommand('npm run -s lessons -- --once')).toMatch(/^[1-9]\d* passed, 0 failed$/m);
 });

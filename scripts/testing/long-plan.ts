@@ -39,7 +39,10 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       `npm run -s lessons -- --thorough ${sample(lessons)}`,
       `npm run -s tasks -- --thorough --seeds ${day}..${day + Math.ceil(scale / 8) - 1} ${sample(tasks)}`,
     ],
-    tutor: [`npm run -s tutor -- --seed ${day} --percent ${Math.min(100, 10 * scale)}`],
+    tutor: [
+      `npm run -s lessons -- --once ${lessons.join(' ')}`,
+      `npm run -s tutor -- --seed ${day} --percent ${Math.min(100, 10 * scale)}`,
+    ],
     seeds: [`${simulate} --mixed ${seeds(250 * scale)}`],
     presets: [
       `${simulate} --mixed --stored ${seeds(25 * scale)}`,

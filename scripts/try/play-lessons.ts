@@ -1,7 +1,8 @@
 // `npm run lessons -- [ids]` checks that each lesson is solved by its full solution, and by nothing
 // less. See docs/writing-lessons.md.
 //   --verbose   prints what the learner's terminal shows
-//   --once      plays the solutions once and tries nothing else: the quick check, which CI runs
+//   --once      plays the solutions once, and each mistake that has a reply. Without ids, as in CI,
+//               it plays the mistakes of a sample of the lessons
 //   --thorough  also plays more seeds, a slow learner and a slow page
 //   --printed   runs the commands that the text prints, and tries nothing else. Part of --thorough
 //   --slow      plays the lesson as the page does, at one frame a second, and tries nothing else
@@ -18,12 +19,20 @@ import { playSlowly } from '#lesson/testing/learner.ts';
 import { commandsIn, play, type Played } from '#lesson/testing/play.ts';
 import { findBrokenCommands } from '#lesson/testing/printed-commands.ts';
 import { watchLit } from '#lesson/testing/unlit.ts';
+import { watchReplies } from '#lesson/testing/verify-replies.ts';
+import { readCommit, sampleLessons } from '../testing/lesson-sample.ts';
 
 const flag = { type: 'boolean', default: false } as const;
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { verbose: flag, once: flag, thorough: flag, slow: flag, stamp: flag, printed: flag },
 });
+
+/** Playing every likely mistake takes several minutes, so CI plays those of a few lessons. */
+const withExamples =
+  positionals.length > 0
+    ? positionals
+    : sampleLessons([...folders.keys()], { ...readCommit(), changed: [] });
 
 /**
  * Commands that someone might try without looking for the cause. They must not solve any incident.
@@ -95,8 +104,12 @@ function* findFailures(lesson: Lesson): Iterable<string> {
 
   for (const seed of seedsOf(lesson)) {
     const { onStep, unlit } = watchLit(lesson);
-    yield* failuresOf(`seed ${seed}`, play(lesson, { seed, probes: !values.once, onStep }));
+    const { hooks, failures } = watchReplies(lesson, withExamples.includes(lesson.id));
+    // The probes make mistakes in the lesson's own cluster, which would get replies.
+    const options = values.once ? hooks : { probes: true };
+    yield* failuresOf(`seed ${seed}`, play(lesson, { ...options, seed, onStep }));
     yield* unlit;
+    yield* failures;
   }
 
   if (values.once) return;

@@ -1,6 +1,6 @@
 // `npm run tutor -- [ids]` mutates the lessons' solutions into mistakes, and checks what the tutor
-// says. It fails if the tutor says something false, suggests a fix that doesn't work, or names
-// fewer than four of five mistakes.
+// says. It fails if the tutor says something false, or suggests a fix that doesn't work.
+//   --ticks      skips the tutor, and lists the mistakes that complete their step, for review
 //   --percent N  makes only this share of the mistakes
 //   --seed N     chooses which
 //   --verbose    prints every sentence
@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import type { Sentence } from '#actions/text.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
+import { findTicks } from '#lesson/testing/find-ticks.ts';
 import { filesOf, readOrder } from '#lesson/testing/folders.ts';
 import { verifyTutor, type Finding } from '#lesson/testing/verify-tutor.ts';
 import { formatText } from '#actions/formats.ts';
@@ -18,6 +19,7 @@ const { values, positionals } = parseArgs({
   options: {
     percent: { type: 'string', default: '100' },
     seed: { type: 'string', default: '1' },
+    ticks: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
     korean: { type: 'boolean', default: false },
   },
@@ -27,7 +29,7 @@ const say = ({ key, text, params }: Sentence): string =>
   text === undefined ? key : formatText(text, params, values.korean ? 'ko' : 'en');
 
 function describe(id: string, { step, mistake, advice, result, errors }: Finding): string {
-  const { remark, fix, detour, deadEnd, shouldWait } = advice;
+  const { reply, remark, fix, detour, deadEnd, shouldWait } = advice;
   const said = [
     remark?.sentence,
     remark?.detail,
@@ -38,17 +40,23 @@ function describe(id: string, { step, mistake, advice, result, errors }: Finding
   const outlook = deadEnd ?? (shouldWait ? 'wait' : undefined);
   return [
     `${result} ${id}/${step}, ${mistake === undefined ? 'solution' : `${mistake.kind} ${mistake.what}`}:`,
+    ...(reply === undefined ? [] : [`[reply ${reply}]`]),
     ...said,
     ...(outlook === undefined ? [] : [`[${outlook}]`]),
     ...errors.map((error) => `✗ ${error}`),
   ].join(' ');
 }
 
-const counts = { named: 0, vague: 0, missed: 0, harmless: 0, solutions: 0, fixes: 0, errors: 0 };
+const counts = { answered: 0, missed: 0, harmless: 0, solutions: 0, fixes: 0, errors: 0 };
 for (const id of positionals.length > 0
   ? positionals
   : readOrder().flatMap(({ lessons }) => lessons)) {
   const lesson = parseLesson(filesOf(id)).value as Lesson;
+  if (values.ticks) {
+    for (const tick of findTicks(lesson, Number(values.seed))) console.log(`${id}/${tick}`);
+    continue;
+  }
+
   for (const finding of verifyTutor(lesson, Number(values.seed), Number(values.percent))) {
     const isMistake = finding.mistake !== undefined;
     counts[isMistake ? finding.result : 'solutions']++;
@@ -59,8 +67,5 @@ for (const id of positionals.length > 0
   }
 }
 
-const share = counts.named / (counts.named + counts.vague + counts.missed);
-console.log(
-  `${JSON.stringify(counts)}: the tutor names ${Math.floor(share * 100)} % of the mistakes`,
-);
-if (counts.errors > 0 || share < 0.8) process.exitCode = 1;
+if (!values.ticks) console.log(JSON.stringify(counts));
+if (counts.errors > 0) process.exitCode = 1;

@@ -1,7 +1,7 @@
 // A parsed lesson as plain data: its setup, questions, checks, and the prose of each language.
 import type { LayerName } from '#scene/map/focus.ts';
 import type { PresetName } from '#actions/run.ts';
-import type { CheckBody, Goal } from '#scene/goals/goal.ts';
+import type { CheckBody, Comparison, Goal } from '#scene/goals/goal.ts';
 import type { KeyMomentFilter } from '#scene/key-moment.ts';
 import type { Problem } from './problem.ts';
 
@@ -118,8 +118,48 @@ export interface LessonStep {
   readonly demo: readonly DemoAction[];
   /** Other correct solutions. */
   readonly also: readonly (readonly Action[])[];
-  /** Plausible but wrong solutions. The named check must stay red. */
-  readonly wrong: readonly { readonly do: readonly Action[]; readonly staysRed: string }[];
+  readonly wrong: readonly WrongMove[];
+}
+
+/** A likely mistake. It has a reply, or a goal that must stay red, or both. */
+export interface WrongMove {
+  /** An example, which only the tests play. */
+  readonly do: readonly Action[];
+  readonly staysRed: string | undefined;
+  readonly reply: Reply | undefined;
+}
+
+/** The card shows the step's text `id` while all the conditions hold. */
+export interface Reply {
+  readonly id: string;
+  readonly when: readonly Condition[];
+}
+
+/** A goal's body is about the cluster as it is now, and `printed` about the last command. */
+export type Condition =
+  | CheckBody
+  | FaultCondition
+  | { readonly word: 'not'; readonly condition: Condition }
+  /** This many virtual milliseconds have passed since the learner's last action. */
+  | { readonly word: 'idle'; readonly ms: number }
+  | { readonly word: 'met'; readonly goal: string }
+  /** If `saw` isn't empty, the goal's script must have printed one of its texts. */
+  | { readonly word: 'unmet'; readonly goal: string; readonly saw: readonly string[] };
+
+export const faultKinds = ['power-off', 'isolate', 'freeze', 'kill'] as const;
+/** The role of an etcd member, or `standby` for a process that is waiting for a Lease. */
+export const standings = ['leader', 'follower', 'standby'] as const;
+
+/** Counts the learner's faults of this step that are still in effect. An empty list allows any. */
+export interface FaultCondition {
+  readonly word: 'fault';
+  readonly kinds: readonly (typeof faultKinds)[number][];
+  /** Names or roles of machines. */
+  readonly on: readonly string[];
+  readonly processes: readonly string[];
+  /** What the target was when the step began. */
+  readonly was: readonly (typeof standings)[number][];
+  readonly count: Comparison;
 }
 
 /**

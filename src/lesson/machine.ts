@@ -21,6 +21,7 @@ import {
   graceMs,
   isUnassistedStep,
   longestWaitMs,
+  longWaitMs,
   mayNeedHint,
   speedOfWait,
 } from './help.ts';
@@ -33,7 +34,7 @@ import {
 import type { Action, DemoAction, Lesson, LessonStep } from './lesson.ts';
 import { actionsBetween, mayChange, OutageLog } from './on-call.ts';
 import { trialOf, verdictOf } from './trial.ts';
-import { noAdvice } from './tutor/remark.ts';
+import { noAdvice, type Advice } from './tutor/remark.ts';
 import { Tutor } from './tutor/tutor.ts';
 import { sameData } from '#scene/history/diff.ts';
 
@@ -321,7 +322,7 @@ export class LessonMachine {
     // something may wait.
     const mayWait =
       this.lesson.incident === undefined
-        ? advice.shouldWait
+        ? advice.shouldWait || this.isCountingDown(state.step, advice)
         : actionsBetween(view.moments, this.attemptState.stepStartedMs, Infinity).some(mayChange);
     const canSkip = mayWait && !isOver(state);
     const before = this.attemptState;
@@ -331,6 +332,21 @@ export class LessonMachine {
       !sameData(advice, before.advice)
     )
       this.updateState({ canSkip, hasActed, advice });
+  }
+
+  /** The learner has started one of the cluster's timers, in a step that has a long wait. */
+  private isCountingDown(step: LessonStep, { reply, deadEnd }: Advice): boolean {
+    if ((reply ?? deadEnd) !== undefined || longestWaitMs(step) < longWaitMs) return false;
+
+    const [first] = actionsBetween(
+      this.view.moments,
+      this.attemptState.stepStartedMs,
+      Infinity,
+    ).filter(mayChange);
+    if (first === undefined) return false;
+    return [...this.view.records()].some(
+      (each) => each.table === 'wait' && !each.isRoutine && each.untilMs >= first.atMs + longWaitMs,
+    );
   }
 
   private save({ checker, step, start }: CurrentStep): void {
@@ -470,6 +486,8 @@ export class LessonMachine {
     if (
       current === undefined ||
       attemptState.isShowing ||
+      // A hint assumes that nothing has gone wrong yet, so it could contradict the reply.
+      attemptState.advice.reply !== undefined ||
       attemptState.step === undefined ||
       !mayNeedHint(attemptState.step)
     )

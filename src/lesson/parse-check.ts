@@ -9,7 +9,7 @@ const none: Comparison = { op: '=', value: 0 };
 /** How long a trial may take, in virtual milliseconds. */
 const tryLimit = { usualMs: 180_000, mostMs: 1_800_000 };
 
-const modifiers = ['id', 'within', 'for', 'while', 'never', 'hold'];
+const modifiers = ['id', 'within', 'for', 'while', 'never', 'hold', 'meter'];
 
 export function readCheck(check: Reader): Goal {
   const never = check.field('never');
@@ -23,6 +23,7 @@ export function readCheck(check: Reader): Goal {
     while: check.field('while').exists ? check.field('while').text() : undefined,
     never: isNeverBody || flag('never'),
     hold: flag('hold'),
+    ...(check.field('meter').value === false ? { hidesMeter: true } : {}),
   };
 }
 
@@ -123,13 +124,16 @@ export function readBody(check: Reader): CheckBody {
       body.only(['name', 'ready']);
       return { word, name: body.field('name').text(), ready: readiness(body.field('ready')) };
     case 'object':
-      body.only(['kind', 'namespace', 'name', 'summary', 'exists']);
+      body.only(['kind', 'namespace', 'name', 'summary', 'replicas', 'exists']);
       return {
         word,
         kind: body.field('kind').text(),
         namespace: body.field('namespace').text(''),
         name: body.field('name').text(),
         summary: body.field('summary').text(''),
+        ...(body.field('replicas').exists
+          ? { replicas: body.field('replicas').comparison(atLeastOne) }
+          : {}),
         exists: body.field('exists').value !== false,
       };
     case 'objects':
@@ -228,7 +232,7 @@ function readPrinted(body: Reader): CheckBody {
   return {
     word: 'printed',
     texts: body.field('text').alternatives(),
-    command: { by: body.field('by').text(''), lacks: body.field('lacks').alternatives() },
+    command: { by: body.field('by').alternatives(), lacks: body.field('lacks').alternatives() },
   };
 }
 

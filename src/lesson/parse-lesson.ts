@@ -16,6 +16,7 @@ import { toldIdsOf } from './trial-feedback.ts';
 import { readAction, readDemoAction } from './parse-action.ts';
 import { readBody, readCheck, withSettling } from './parse-check.ts';
 import { parseProse } from './parse-prose.ts';
+import { readWrong } from './parse-wrong.ts';
 import type { Problem } from './problem.ts';
 import { lessonFile as file, Reader } from './reader.ts';
 import { excerpt, readStaging, stagingWords } from './staging.ts';
@@ -160,7 +161,7 @@ function checkTried(lesson: Lesson, root: Reader): void {
       lesson.steps[0]?.checks.length === 0)
   )
     steps.fail('a task has one step with goals, and its setup has no "until"');
-  for (const { checks, wrong } of lesson.steps) {
+  for (const { checks } of lesson.steps) {
     for (const { id, body, never, hold, withinMs, forMs, while: during } of checks.filter((check) =>
       isTried(lesson, check),
     )) {
@@ -169,10 +170,6 @@ function checkTried(lesson: Lesson, root: Reader): void {
       if (['printed', 'shown', 'moment', 'repaired'].includes(body.word))
         steps.fail(`a task has no goal "${body.word}"`);
     }
-
-    for (const { staysRed } of wrong)
-      if (!checks.some(({ id }) => id === staysRed))
-        steps.fail(`stays-red names no goal: "${staysRed}"`);
   }
 }
 
@@ -217,7 +214,7 @@ function readAllProse(
   return prose;
 }
 
-/** Checks that every language has every step, and a text for every option, check and hint. */
+/** Checks that every language has every step, and a text for every option, check, hint and reply. */
 function checkProse(lesson: Lesson, problems: Problem[]): void {
   if (Object.keys(lesson.prose).length === 0)
     problems.push({ file: 'en.md', line: 0, message: 'is missing' });
@@ -233,6 +230,7 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
       const wanted = step.ask === undefined ? [] : [...step.ask.options, 'why'];
       if (step.checks.length > 0) wanted.push('seen');
       for (const { id } of [...step.checks, ...step.hints]) wanted.push(id);
+      wanted.push(...step.wrong.flatMap(({ reply }) => reply?.id ?? []));
       wanted.push(...step.checks.flatMap(({ body }) => toldIdsOf(body)));
       for (const id of wanted)
         if ((section.texts[id] ?? []).length === 0)
@@ -286,6 +284,7 @@ function readStep(step: Reader, isTask: boolean): LessonStep {
   const speed = step.field('speed');
   const pause = step.field('pause').value === true;
   const checks = step.field('checks').items().map(readCheck);
+  const hints = step.field('hints').items().map(readHint);
   return {
     id: step.field('id').text(),
     cluster: step.field('cluster').exists ? readPreset(step.field('cluster')) : undefined,
@@ -296,20 +295,14 @@ function readStep(step: Reader, isTask: boolean): LessonStep {
     checks: pause || isTask ? checks : checks.map(withSettling),
     speed: speed.exists ? speed.number() : undefined,
     pause,
-    hints: step.field('hints').items().map(readHint),
+    hints,
     solution: step.field('solution').items().flatMap(readAction),
     demo: step.field('demo').items().flatMap(readDemoAction),
     also: step
       .field('also')
       .items()
       .map((each) => each.items().flatMap(readAction)),
-    wrong: step
-      .field('wrong')
-      .items()
-      .map((each) => ({
-        do: each.field('do').items().flatMap(readAction),
-        staysRed: each.field('stays-red').text(),
-      })),
+    wrong: readWrong(step.field('wrong'), checks, hints),
   };
 }
 

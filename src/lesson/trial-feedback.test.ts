@@ -1,6 +1,5 @@
-// Tests that the checker reports what it did, what it expected and what it saw, in both languages.
+// Tests that the checker reports how it tested, what it expected and what it saw, in both languages.
 import { expect, it } from 'vitest';
-import type { NetChange } from '#scene/goals/changes.ts';
 import type { CheckBody } from '#scene/goals/goal.ts';
 import { formatText } from '#actions/formats.ts';
 import { describeTry, splitOutput } from './trial-feedback.ts';
@@ -21,27 +20,19 @@ const tryOf = (script: string, fields: Partial<Try> = {}): Try => ({
   ...fields,
 });
 
-function say(body: Try, value: string, changes: readonly object[] = [], language = 'en'): string {
-  const found = { value, isLate: false, changes: changes as readonly NetChange[] };
-  return describeTry(body, { kind: 'output', ...found })
+function say(body: Try, value: string, language = 'en'): string {
+  return describeTry(body, { kind: 'output', value, isLate: false })
     .map(({ text, params }) => formatText(text!, params, language))
     .join(' ');
 }
 
-it('tells of its own changes, and not of those that controllers made', () => {
+it('says how it tested, and nothing about its own preparations', () => {
   const script = `kubectl patch configmap mode -p '{"data":{"MODE":"winter"}}'
     kubectl delete pods --all; kubectl exec deploy/shop -- printenv MODE`;
   const body = tryOf(script, { is: 'winter' });
-  const changes = [
-    { kind: 'ConfigMap', name: 'mode', what: 'changed', fields: { 'data.MODE': 'winter' } },
-    { kind: 'Pod', name: 'shop-1', what: 'deleted', isOwned: true, fields: {} },
-    { kind: 'Lease', name: 'w1-k8s', what: 'changed', fields: {} },
-  ];
-  expect(say(body, 'summer', changes)).toBe(
-    'The check changed the ConfigMap `mode` to `winter`. The check replaced the pods. Tested from inside a pod. Expected `winter`. Actual output:',
-  );
-  expect(say(body, 'summer', changes, 'ko')).toBe(
-    '`mode` 컨피그맵을 `winter` 값으로 바꿨어요. 파드를 교체했어요. 파드 안에서 확인했어요. 기대한 결과: `winter` 실제 결과:',
+  expect(say(body, 'summer')).toBe('Tested from inside a pod. Expected `winter`. Actual output:');
+  expect(say(body, 'summer', 'ko')).toBe(
+    '파드 안에서 확인했어요. 기대한 결과: `winter` 실제 결과:',
   );
 });
 

@@ -1,27 +1,9 @@
-// Describes a failed goal check: what the checker did, what it expected and what it saw.
+// Describes a failed goal check: how the checker tested it, what it expected and what it saw.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { NetChange } from '#scene/goals/changes.ts';
 import type { CheckBody } from '#scene/goals/goal.ts';
 import type { CurrentValue } from '#scene/goals/measure.ts';
 
 const texts = defineTexts('judge', {
-  set: {
-    en: 'The check changed the {{kind}} `{{name}}` to `{{value}}`.',
-    ko: '`{{name}}` {{kind, kind, 을}} `{{value}}` 값으로 바꿨어요.',
-  },
-  changed: {
-    en: 'The check changed the {{kind}} `{{name}}`.',
-    ko: '`{{name}}` {{kind, kind, 을}} 바꿨어요.',
-  },
-  created: {
-    en: 'The check created the {{kind}} `{{name}}`.',
-    ko: '`{{name}}` {{kind, kind, 을}} 만들었어요.',
-  },
-  deleted: {
-    en: 'The check deleted the {{kind}} `{{name}}`.',
-    ko: '`{{name}}` {{kind, kind, 을}} 삭제했어요.',
-  },
-  replaced: { en: 'The check replaced the pods.', ko: '파드를 교체했어요.' },
   request: { en: 'Tested with a request.', ko: '요청을 보내서 확인했어요.' },
   lookup: { en: 'Tested with a DNS lookup.', ko: 'DNS 조회로 확인했어요.' },
   permission: {
@@ -57,16 +39,6 @@ const methods = [
   [/kubectl logs/, texts.log],
   [/\bssh /, texts.node],
 ] as const;
-const maxChanges = 2;
-
-/** A change that the script doesn't mention came from a controller, and is omitted. */
-function describeChange({ kind, name, what, isOwned, fields }: NetChange, script: string) {
-  if (isOwned || !script.includes(name)) return [];
-  if (what !== 'changed') return texts[what]({ kind, name });
-
-  const value = Object.values(fields).findLast((each) => each.length > 1 && script.includes(each));
-  return value === undefined ? texts.changed({ kind, name }) : texts.set({ kind, name, value });
-}
 
 function describeExpected({ is, has, lacks, exit }: CheckBody & { word: 'try' }, output: string) {
   if (is !== undefined) return is === '' ? texts.expectedNothing() : texts.expected({ text: is });
@@ -101,20 +73,14 @@ export function splitOutput(body: CheckBody | undefined, output: string) {
 /** The sentences shown before the script's output. */
 export function describeTry(
   body: CheckBody & { readonly word: 'try' },
-  { value, isLate, changes = [] }: CurrentValue & { readonly kind: 'output' },
+  { value, isLate }: CurrentValue & { readonly kind: 'output' },
 ): readonly Sentence[] {
   const { script } = body;
-  const hasReplaced =
-    /delete pod|rollout|drain/.test(script) &&
-    changes.some(({ kind, what, isOwned }) => kind === 'Pod' && what === 'deleted' && isOwned);
-  const said = changes.flatMap((change) => describeChange(change, script)).slice(0, maxChanges);
-  if (hasReplaced) said.push(texts.replaced());
-
   // If an object is missing, the script exits before sending its request or running its command in
   // a pod.
   const hasEndedEarly = /^Error from server \(NotFound\)/m.test(value);
   const method = hasEndedEarly ? undefined : methods.find(([pattern]) => pattern.test(script))?.[1];
-  said.push((method ?? texts.api)());
+  const said = [(method ?? texts.api)()];
   // If the script reports what is wrong, there is no need to compare outputs.
   if (splitOutput(body, value).told.length === 0) said.push(describeExpected(body, value));
   if (isLate) said.push(texts.late());

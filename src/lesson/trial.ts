@@ -101,7 +101,7 @@ export function verdictOf(lesson: Lesson, { checks }: LessonStep, outcome: Trial
 }
 
 /** The learner sees this many lines and characters from the end of a script's output. */
-const shown = { lines: 3, characters: 200, changes: 12 };
+const shown = { lines: 3, characters: 200 };
 
 /**
  * Whether a line is only noise: kubectl exec's own messages, or a warning about a field that the
@@ -113,7 +113,7 @@ const isAside = (line: string): boolean =>
 
 function checkTry(
   { exit, has, lacks, is, visitors }: Body<'try'>,
-  { exitCode, output, changes, served }: ScriptResult,
+  { exitCode, output, served }: ScriptResult,
 ): Measured {
   const text = output
     .split('\n')
@@ -135,8 +135,7 @@ function checkTry(
       ? `${line.slice(0, shown.characters).replace(/ \S*$/, '')} …`
       : line;
   const tail = text.split('\n').slice(-shown.lines).map(shorten).join('\n');
-  const now = { kind: 'output', value: tail, isLate: exitCode === undefined } as const;
-  return { met, now: met ? now : { ...now, changes: changes.slice(0, shown.changes) } };
+  return { met, now: { kind: 'output', value: tail, isLate: exitCode === undefined } };
 }
 
 function checkVisits(allowed: Comparison, { ok, lost, wasStopped }: Served): Measured {

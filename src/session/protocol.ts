@@ -425,8 +425,6 @@ export interface ScriptResult {
   /** Undefined if the script did not end in time. */
   readonly exitCode: number | undefined;
   readonly output: string;
-  /** The changes made while the script ran. */
-  readonly changes: readonly NetChange[];
   readonly served?: Served;
 }
 /** The number of visitor requests that succeeded and failed. */

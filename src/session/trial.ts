@@ -135,7 +135,6 @@ function* attempt(copy: Copy, { script, limitMs, visitors }: Try): Work<ScriptRe
 /** Runs a script on the copy's laptop, and kills it after `limitMs` of virtual time. */
 export function* runScript(copy: Copy, script: string, limitMs: number): Work<ScriptResult> {
   let output = '';
-  const sinceMs = copy.nowMs;
   const shell = copy.world.spawn('laptop', {
     program: 'bash',
     args: ['-c', script],
@@ -147,7 +146,7 @@ export function* runScript(copy: Copy, script: string, limitMs: number): Work<Sc
 
   const exitCode = shell.exit?.code;
   if (exitCode === undefined) shell.signal('SIGKILL');
-  return { exitCode, output, changes: changesSince(copy.scene.keys, sinceMs) };
+  return { exitCode, output };
 }
 
 /** A replay that advances in slices. */

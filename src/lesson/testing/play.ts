@@ -1,5 +1,6 @@
 // Plays a lesson as a fast learner would, and reports where they got stuck or where a goal was met
 // that shouldn't have been.
+import type { LearnerCommand } from '#session/protocol.ts';
 import { withActions, withSetupAt } from '../actions.ts';
 import { settlingMs } from '../help.ts';
 import { LessonChecker, type StepState } from '../lesson-checker.ts';
@@ -28,6 +29,13 @@ export interface PlayOptions {
   readonly probes?: boolean;
   /** Simulates a slow learner: this much virtual time passes before each step's first action. */
   readonly readingMs?: number;
+  /** Called before a step's first action. */
+  readonly onStepStart?: (step: LessonStep, page: HeadlessPage) => void;
+  readonly onFrame?: (
+    state: StepState,
+    turns: readonly LearnerCommand[],
+    page: HeadlessPage,
+  ) => void;
   /** Called when a step's actions have finished. */
   readonly onStep?: (step: LessonStep, page: HeadlessPage) => void;
   readonly actionsFor?: (step: LessonStep) => readonly Action[];
@@ -39,6 +47,8 @@ export function play(
     seed = lesson.setup.seed,
     probes = false,
     readingMs = 0,
+    onStepStart,
+    onFrame,
     onStep,
     actionsFor = (step) => step.solution,
   }: PlayOptions = {},
@@ -52,6 +62,7 @@ export function play(
   let state: StepState | undefined;
   const look = (): void => {
     state = run.update(page);
+    if (state !== undefined) onFrame?.(state, run.turns, page);
   };
 
   /** The verdict if the learner also performed these actions. The page's cluster is unchanged. */
@@ -85,6 +96,7 @@ export function play(
       run = new LessonChecker(lesson, run.place);
     }
 
+    onStepStart?.(step, page);
     page.control({ control: 'watch', watch: run.begin(page) });
     page.control({ control: 'play' });
     page.speed = step.speed;
@@ -121,6 +133,8 @@ export function play(
         return stuck(`${step.id}: no command of the hints prints a clue`);
       noteIfSolved('without any action');
       for (const wrong of step.wrong) {
+        if (wrong.staysRed === undefined) continue;
+
         const isOnCopy = step.checks.some(
           (check) => check.id === wrong.staysRed && isTried(lesson, check),
         );

@@ -86,7 +86,7 @@ export function* verifyTask(
   if (!isThorough) return;
   if (redAfter('the start', []).size === 0) yield 'is solved at the start';
   for (const [at, { do: actions, staysRed }] of step.wrong.entries())
-    if (!redAfter(`near miss ${at + 1}`, actions).has(staysRed))
+    if (staysRed !== undefined && !redAfter(`near miss ${at + 1}`, actions).has(staysRed))
       yield `near miss ${at + 1} makes ${staysRed} green`;
   for (const [how, actions] of Object.entries(blindTries))
     if (redAfter(how, actions).size === 0) yield `is solved by ${how}`;

@@ -10,24 +10,19 @@ import { noAdvice, type Advice, type Fix, type Remark } from '../tutor/remark.ts
 import { escapeRegExp } from '../tutor/words.ts';
 import { createDice } from '../variants.ts';
 import { Learner } from './learner.ts';
-import { makeMistakes, type Mistake, type Surroundings } from './mistakes.ts';
+import { makeMistakes, surroundingsOf, type Mistake, type Surroundings } from './mistakes.ts';
 
 export interface Finding {
   readonly step: string;
   /** Undefined for a correct solution. */
   readonly mistake: Mistake | undefined;
   readonly advice: Advice;
-  /** harmless: the goals were met anyway. vague: a remark that does not quote the mistake. */
-  readonly result: 'named' | 'vague' | 'missed' | 'harmless';
+  /** harmless: the goals were met anyway. */
+  readonly result: 'answered' | 'missed' | 'harmless';
   /** The tutor's false claims, and the dead ends that it failed to report. */
   readonly errors: readonly string[];
 }
 
-/** These sentences name a kind of mistake without quoting it. */
-const namingKeys: Partial<Record<Mistake['kind'], string>> = {
-  namespace: 'tutor.namespace',
-  command: 'tutor.skipped',
-};
 /** These parameters quote the learner. */
 const quotes = ['word', 'value', 'label'];
 /** These sentences quote what is missing instead. */
@@ -85,39 +80,6 @@ function findMisquotes({ sentence }: Remark, { made, learner }: Attempt): readon
   return parts.filter((part) => !typed.includes(part)).map((part) => `nobody typed "${part}"`);
 }
 
-/** Whether the remark is about this mistake, and not only about one of its effects. */
-function isNaming({ sentence, detail }: Remark, fix: Fix | undefined, mistake: Mistake): boolean {
-  const { kind, changed } = mistake;
-  if (sentence.key === namingKeys[kind]) return true;
-  // Repeating the whole command quotes the mistake without pointing it out.
-  if (sentence.key === 'tutor.ran') return false;
-
-  const split = (text: string) => text.toLowerCase().split(/[^a-z\d]+/);
-  const said = [sentence, detail, fix?.sentence].flatMap((each) =>
-    Object.values(each?.params ?? {}),
-  );
-  const quoted = split(said.join(' '));
-  return split(changed).some((word) => word !== '' && quoted.includes(word));
-}
-
-function surroundingsOf({ page }: Learner, roll: Surroundings['roll']): Surroundings {
-  const names = new Map<string, string[]>();
-  for (const record of page.records()) {
-    if (record.table !== 'pod' && record.table !== 'object') continue;
-    if (record.namespace !== 'default' || /^(default|kube)/.test(record.name)) continue;
-
-    const kind = record.table === 'pod' ? 'Pod' : record.kind;
-    names.set(kind, [...(names.get(kind) ?? []), record.name]);
-  }
-
-  const files = Object.entries(page.files).map(([path, text]) => [
-    path.slice(home.length + 1),
-    text,
-  ]);
-
-  return { files: Object.fromEntries(files), names, roll };
-}
-
 function tryMistake(
   learner: Learner,
   step: LessonStep,
@@ -126,18 +88,17 @@ function tryMistake(
   { files }: Surroundings,
 ): Finding {
   const attempt = new Attempt(learner, step);
-  const hasSpoken = () => attempt.advice.remark !== undefined;
+  const hasSpoken = () => (attempt.advice.reply ?? attempt.advice.remark) !== undefined;
   attempt.play(mistake.moves, hasSpoken);
 
   const { advice } = attempt;
   const { remark, deadEnd, shouldWait } = advice;
   const errors = remark === undefined ? [] : [...findMisquotes(remark, attempt)];
   const finding = { step: step.id, mistake, advice, errors };
-  let result: Finding['result'] = 'missed';
-  if (remark !== undefined) result = isNaming(remark, advice.fix, mistake) ? 'named' : 'vague';
+  const result = hasSpoken() ? 'answered' : 'missed';
 
   const turns = learner.page.watched?.turns ?? [];
-  if (remark !== undefined && deadEnd === undefined && turns.every(isHarmless))
+  if (result === 'answered' && deadEnd === undefined && turns.every(isHarmless))
     return { ...finding, result };
   if (attempt.finish()) {
     const hasFailed = turns.some(({ exitCode = 0 }) => exitCode !== 0);
@@ -213,8 +174,8 @@ function disguise(moves: readonly SolutionCommand[]): readonly SolutionCommand[]
   });
 }
 
-const isCritical = ({ remark, deadEnd, detour }: Advice): boolean =>
-  (remark ?? deadEnd ?? detour) !== undefined;
+const isCritical = ({ reply, remark, deadEnd, detour }: Advice): boolean =>
+  (reply ?? remark ?? deadEnd ?? detour) !== undefined;
 
 function trySolution(
   learner: Learner,
@@ -251,7 +212,7 @@ export function* verifyTutor(lesson: Lesson, seed: number, percent: number): Ite
     if (step.ask === undefined && step.checks.length > 0) {
       const start = learner.saved as SavedStep;
       const moves = movesOf(lesson, step, page, page.run.seed);
-      const around = surroundingsOf(learner, roll);
+      const around = surroundingsOf(page, roll);
       for (const mistake of makeMistakes(moves, around).filter(() => roll(100) < percent)) {
         const finding = tryMistake(learner, step, moves, mistake, around);
         if (finding.advice.fix === undefined) yield finding;

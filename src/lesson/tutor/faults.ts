@@ -114,7 +114,7 @@ export interface FaultContext {
   readonly visible: string;
 }
 
-const roleOf = (name: string, records: readonly SceneRecord[]) =>
+export const roleOf = (name: string, records: readonly SceneRecord[]) =>
   records.flatMap((each) => (each.table === 'machine' && each.name === name ? each.role : []))[0];
 
 /** Whether two faults differ at most in which machine of a role they hit. */

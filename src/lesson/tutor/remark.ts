@@ -31,6 +31,8 @@ export interface Remark {
 
 /** All the tutor output that the card shows. */
 export interface Advice {
+  /** The id of the step's text that its author wrote for this mistake. */
+  readonly reply?: string | undefined;
   readonly remark: Remark | undefined;
   /** The one of the remark's candidates that worked on a copy of the cluster. */
   readonly fix?: Fix | undefined;

@@ -47,10 +47,6 @@ export const ruleTexts = defineTexts('tutor', {
     en: 'Nothing changed, because the cluster already matches what you applied.',
     ko: '적용한 내용이 클러스터의 상태와 같아서 바뀐 것이 없어요.',
   },
-  otherReading: {
-    en: 'That command worked, but it doesn’t show what this step asks for.',
-    ko: '명령은 잘 실행됐지만, 이 단계에서 찾는 내용은 나오지 않아요.',
-  },
   skipped: {
     en: 'That’s the right command, but you skipped something before it.',
     ko: '맞는 명령이지만, 그 앞의 일을 건너뛰었어요.',
@@ -107,8 +103,6 @@ export interface Evidence {
   readonly hasChecked: boolean;
   /** The learner is meant to find the cause alone, until a fix of theirs has failed. */
   readonly isUnaided: boolean;
-  /** The step changes nothing, and a goal is still waiting for terminal output. */
-  readonly isReadOnlyStep: boolean;
   /** The solution's command lines. */
   readonly wanted: readonly string[];
   readonly solution: readonly Command[];
@@ -162,7 +156,7 @@ const rules: readonly Rule[] = [
   ),
   // The sample solution.
   ...ifWaitingFails(
-    ...withSuggestion(differsFromSolution, outputNotAskedFor),
+    ...withSuggestion(differsFromSolution),
     skippedCommand,
     solutionHadNoEffect,
     solutionDoesMore,
@@ -221,9 +215,7 @@ function mistakeInCommand(evidence: Evidence): Remark | undefined {
   if (lastCommand === undefined || lastCommand.isSymptom) return undefined;
 
   // With nothing to correct in it, the learner probably needs a different command.
-  const isOtherCommand = /^tutor\.(otherReading|noOption|noCommand)$/.test(
-    lastCommand.sentence.key,
-  );
+  const isOtherCommand = /^tutor\.(noOption|noCommand)$/.test(lastCommand.sentence.key);
   if (!isOtherCommand || lastCommand.candidates?.length) return lastCommand;
   return { ...lastCommand, suggestion: suggestNextMove(evidence) };
 }
@@ -406,11 +398,6 @@ function differsFromSolution(evidence: Evidence): Remark | undefined {
   if (evidence.progress.last === undefined) return undefined;
   if (!hasFinishedAttempt(evidence) && unreachable.length === 0) return undefined;
   return difference ?? compareLastCommand(evidence) ?? describeClick(evidence);
-}
-
-function outputNotAskedFor(evidence: Evidence): Remark | undefined {
-  const hasRead = hasFinishedAttempt(evidence) && evidence.progress.last?.exitCode === 0;
-  return hasRead && evidence.isReadOnlyStep ? { sentence: texts.otherReading() } : undefined;
 }
 
 function skippedCommand({ progress }: Evidence): Remark | undefined {

@@ -28,6 +28,7 @@ import {
 import { rehearse, Rehearser, settleTimeoutMs, wait, withMoves } from './rehearsal.ts';
 import type { RehearsalResult, Rehearsing, StepInProgress, TrialRunner } from './rehearsal.ts';
 import { noAdvice, visibleText, type Advice, type Fix, type Remark } from './remark.ts';
+import { findReply, isAboutOutput } from './replies.ts';
 import { findRemark, ruleTexts as texts, type Evidence, type Review } from './rules.ts';
 import { suggestChange } from './suggestion.ts';
 import { commandsOf, compareWords, mentions, normalize } from './words.ts';
@@ -144,11 +145,11 @@ export class Tutor {
       this.advice = this.adviseOnResult(situation, progress);
     } else if (this.lesson.task === undefined) {
       this.updateReview(situation, progress);
-      this.advice = this.withTestedFix(this.advise(situation, progress), situation);
+      this.advice = this.withReply(this.advise(situation, progress), situation, progress);
     } else {
       // In a task, only a failed command gets a remark. Anything more would be a hint.
       const remark = this.remarkOnLastTurn(situation, progress);
-      this.advice = this.withTestedFix({ ...noAdvice, remark }, situation);
+      this.advice = this.withReply({ ...noAdvice, remark }, situation, progress);
     }
   }
 
@@ -169,7 +170,8 @@ export class Tutor {
       remark,
       detour: detour?.sentence,
       nextLine: next !== undefined && this.visible.includes(next) ? next : undefined,
-      shouldWait: deadEnd === undefined && review.shouldWait === true,
+      shouldWait:
+        deadEnd === undefined && (review.shouldWait ?? this.expectsWait(situation, progress)),
       deadEnd,
       undoCount: countInputsFrom((detour ?? culprit)?.input, situation),
       brokenGoals: Object.fromEntries(
@@ -207,13 +209,26 @@ export class Tutor {
         state.trial === 'made' &&
         step.checks.every((each) => each.never || isTried(this.lesson, each)),
       isUnaided: step.id === nowYou,
-      isReadOnlyStep: awaitsText(state) && this.reference?.changes.length === 0,
       wanted: this.wanted,
       solution: this.moves.flatMap(({ command }) => command ?? []),
       faults: this.faults,
       visible: this.visible,
       readFailure: (turn) => this.readFailure(turn, turns),
     };
+  }
+
+  /** A written reply replaces the general remark, unless that explains a new error. */
+  private withReply(advice: Advice, situation: Situation, progress: Progress): Advice {
+    const { state, turns } = situation;
+    const { view } = this.dependencies;
+    const reply = findReply({ state, turns, view, before: this.faults.before });
+    if (reply === undefined) return this.withTestedFix(advice, situation);
+
+    const hasNewError = (turns.at(-1)?.exitCode ?? 0) !== 0 && !isAboutOutput(reply);
+    const failure = hasNewError ? this.remarkOnLastTurn(situation, progress) : undefined;
+    const remark = failure?.isSymptom ? undefined : failure;
+    const { fix } = this.withTestedFix({ ...advice, remark }, situation);
+    return { ...advice, reply: reply.id, remark, fix };
   }
 
   /** Adds the remark's best candidate once it has been tested, and until then nothing. */
@@ -290,7 +305,10 @@ export class Tutor {
     const isGuided = lesson.task === undefined && step.id !== nowYou;
     if (failure !== undefined || !isGuided || !isHarmless(turn) || !awaitsText(state))
       return failure;
-    return this.describeOtherReading(line, turn, progress);
+    // The step's text may offer a command that its solution doesn't need.
+    return this.visible.includes(`\`${line.trim()}\``)
+      ? undefined
+      : this.describeOtherReading(line);
   }
 
   /** One of the solution's own commands can still fail, such as when it's run too early. */
@@ -312,19 +330,10 @@ export class Tutor {
   }
 
   /** The command changed nothing, and didn't print what the step is waiting for. */
-  private describeOtherReading(
-    line: string,
-    { exitCode }: LearnerCommand,
-    { remaining }: Progress,
-  ): Remark | undefined {
+  private describeOtherReading(line: string): Remark | undefined {
     const { wanted, visible } = this;
     const words = compareWords(line, wanted);
-    const isOnlyReading = remaining.length === 1 && wanted.length === 1;
-    return (
-      (words && describeWords(words, visible)) ??
-      describePart(line, { wanted, visible }) ??
-      (isOnlyReading && exitCode === 0 ? { sentence: texts.otherReading() } : undefined)
-    );
+    return (words && describeWords(words, visible)) ?? describePart(line, { wanted, visible });
   }
 
   private printsGoal({ command, output }: LearnerCommand): boolean {
@@ -372,7 +381,7 @@ export class Tutor {
   // ------------------------------------------------------------ rehearsals
 
   private updateReview(situation: Situation, progress: Progress): void {
-    const { last, remaining, waitMs } = progress;
+    const { last, remaining } = progress;
     const { state, now } = situation;
     const sinceMs = now.atMs - (last?.atMs ?? this.start.atMs);
     const isRunning = last?.isRunning === true;
@@ -381,8 +390,7 @@ export class Tutor {
 
     const isOverdue = isOver && (hasSettled || (last !== undefined && awaitsText(state)));
     if (this.followsTestedSolution(progress) && !isOverdue) {
-      const isWaiting = isOver || isRunning || sinceMs < waitMs;
-      this.review = { key: '', shouldWait: waitMs >= longWaitMs && isWaiting };
+      this.review = { key: '' };
       return;
     }
 
@@ -402,10 +410,21 @@ export class Tutor {
    * `npm run lessons` has tested the solution, so a learner who follows it needs no rehearsal. If
    * they deviated in an earlier step, one rehearsal of the solution confirms that it still works.
    */
-  private followsTestedSolution({ last, deviations, hasSkipped }: Progress): boolean {
+  private followsTestedSolution(progress: Progress): boolean {
     const isTested = !this.hadDeviated || this.reference?.openGoals.length === 0;
-    const isOnPath = deviations.length === 0 && !hasSkipped && !this.isResumed;
-    return isTested && isOnPath && (last?.exitCode ?? 0) === 0;
+    return isTested && this.isOnPath(progress);
+  }
+
+  private isOnPath({ last, deviations, hasSkipped }: Progress): boolean {
+    return deviations.length === 0 && !hasSkipped && !this.isResumed && (last?.exitCode ?? 0) === 0;
+  }
+
+  /** The learner has reached one of the solution's long waits. This needs no rehearsal. */
+  private expectsWait({ now }: Situation, progress: Progress): boolean {
+    const { last, remaining, waitMs } = progress;
+    const sinceMs = now.atMs - (last?.atMs ?? this.start.atMs);
+    const isWaiting = remaining.length === 0 || last?.isRunning === true || sinceMs < waitMs;
+    return this.isOnPath(progress) && waitMs >= longWaitMs && isWaiting;
   }
 
   /** Once the step is done, all that's left to check is whether the next one still works. */

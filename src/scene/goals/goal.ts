@@ -15,6 +15,8 @@ export interface Goal {
   readonly never: boolean;
   /** The condition must keep holding. Without this, a check stays green once it has passed. */
   readonly hold: boolean;
+  /** The card doesn't draw the wanted value, because the learner has to work it out. */
+  readonly hidesMeter?: boolean;
 }
 
 /** A condition on a number, such as `>= 3`. */
@@ -75,6 +77,8 @@ export type CheckBody =
       readonly namespace: string;
       readonly name: string;
       readonly summary: string;
+      /** The number of pods that a workload asks for, whether or not they exist yet. */
+      readonly replicas?: Comparison;
       readonly exists: boolean;
     }
   /** The number of objects of a kind in a namespace. */
@@ -92,10 +96,10 @@ export type CheckBody =
       readonly word: 'printed' | 'shown';
       readonly texts: readonly string[];
       /**
-       * If set, the text must come from one finished command whose command line contains `by` and
-       * whose output contains none of `lacks`.
+       * If set, the text must come from one finished command whose command line contains one of `by`,
+       * if there are any, and whose output contains none of `lacks`.
        */
-      readonly command?: { readonly by: string; readonly lacks: readonly string[] };
+      readonly command?: { readonly by: readonly string[]; readonly lacks: readonly string[] };
     }
   /**
    * A moment with this key and these parameters has appeared on the timeline since the step began.

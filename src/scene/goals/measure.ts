@@ -1,6 +1,5 @@
 // Evaluates one check against the current cluster, using only the scene's records.
 import type { ObjectRecord, PodRecord, SceneRecord, TrafficRecord } from '../history/records.ts';
-import type { NetChange } from './changes.ts';
 import type { CheckBody, Comparison } from './goal.ts';
 
 /** A goal's measured value, as data that the page renders as text. */
@@ -23,8 +22,6 @@ export type CurrentValue =
       readonly kind: 'output';
       readonly value: string;
       readonly isLate: boolean;
-      /** The changes that a failed script had made by then. */
-      readonly changes?: readonly NetChange[];
     }
   | {
       readonly kind: 'lost';
@@ -81,7 +78,9 @@ export function measure(body: CheckBody, view: Records): Measured {
           (body.namespace === '' || namespace === body.namespace),
       );
       const found = named.some(
-        ({ summary }) => body.summary === '' || ` ${summary} `.includes(` ${body.summary} `),
+        ({ summary, wantedPods = 0 }) =>
+          (body.summary === '' || ` ${summary} `.includes(` ${body.summary} `)) &&
+          (body.replicas === undefined || compare(wantedPods, body.replicas)),
       );
 
       return {

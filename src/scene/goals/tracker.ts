@@ -55,9 +55,10 @@ export function untracked({ never }: Goal): Tracked {
 export function isPrintedBy(body: CheckBody, line: string, output: string): boolean {
   if (!('texts' in body)) return false;
 
-  const { by = '', lacks = [] } = body.command ?? {};
+  const { by = [], lacks = [] } = body.command ?? {};
   const isThere = (text: string) => output.includes(text);
-  return line.includes(by) && body.texts.some(isThere) && !lacks.some(isThere);
+  const isBy = by.length === 0 || by.some((text) => line.includes(text));
+  return isBy && body.texts.some(isThere) && !lacks.some(isThere);
 }
 
 /** The initial memory for a tracker that starts now. */

@@ -77,7 +77,8 @@ export function Goals({
               )}
               {check.id === current &&
                 !isSpoilt(check.id) &&
-                step.checks[index]?.never === false && (
+                step.checks[index]?.never === false &&
+                !step.checks[index].hidesMeter && (
                   <GoalPicture body={(step.checks[index] as Goal).body} now={check.now} />
                 )}
               <GoalEvidence

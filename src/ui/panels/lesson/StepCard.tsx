@@ -202,7 +202,7 @@ function Instructions({ lesson, state: { step, done, answered }, section }: Inst
 
 function Hints({ state, texts }: { readonly state: StepState; readonly texts: StepTexts }) {
   const hintsShown = useLesson(({ hintsShown }) => hintsShown);
-  const hasRemark = useLesson(({ advice }) => advice.remark !== undefined);
+  const hasRemark = useLesson(({ advice }) => (advice.reply ?? advice.remark) !== undefined);
   if (!mayNeedHint(state)) return null;
 
   // The generic hint would push the tutor's more specific remark out of view.

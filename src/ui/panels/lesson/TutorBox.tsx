@@ -10,7 +10,7 @@ import type { LessonState } from '../../store/lesson-state.ts';
 import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 import { restartStep, undoMistake } from './lesson-store.ts';
-import { plainText, scrollTo } from './Prose.tsx';
+import { Inlines, plainText, scrollTo } from './Prose.tsx';
 
 const texts = defineTexts('tutorBox', {
   lost: {
@@ -43,13 +43,22 @@ function goalToQuote({ lesson, step, advice }: LessonState, language: string): s
   return plainText(lesson && step && proseOf(lesson, language)?.steps[step.step.id]?.texts[id]);
 }
 
+/** The text that the lesson's author wrote for this mistake, if there is one. */
+function replyOf({ lesson, step, advice, hasLeftLessonRun }: LessonState, language: string) {
+  if (!lesson || !step || advice.reply === undefined || hasLeftLessonRun) return undefined;
+  return proseOf(lesson, language)?.steps[step.step.id]?.texts[advice.reply];
+}
+
 /** What the mistake means for the rest of the lesson, if anything. */
 function outlookOf(
-  { deadEnd, detour, remark, undoCount }: Advice,
+  { deadEnd, detour, reply, remark, undoCount }: Advice,
   goal: string,
 ): Sentence | undefined {
   if (deadEnd === undefined) return detour;
   if (deadEnd === 'lost') return texts.lost({ goal });
+
+  // A reply has already named the way out.
+  if (reply !== undefined) return undefined;
 
   // Without a remark or anything to undo, it wasn't the learner who changed the cluster.
   return remark === undefined && undoCount === 0 ? texts.changed() : texts.blocked();
@@ -79,6 +88,7 @@ export function TutorBox() {
   const isStuck = useLesson((state) => state.isStuck && state.step?.done === false);
   const language = useSettings((settings) => settings.language);
   const goal = useLesson((state) => goalToQuote(state, language));
+  const reply = useLesson((state) => replyOf(state, language));
   const [fixingId, setFixingId] = useState<string>();
 
   const advice: Advice = isStuck ? { ...given, deadEnd: 'blocked' } : given;
@@ -89,12 +99,12 @@ export function TutorBox() {
     ? { facts: [], sentences: [texts.elsewhere()] }
     : feedbackOf(advice, goal, outlook);
   const [first, ...rest] = sentences;
-  const id = JSON.stringify([first?.key, first?.params]);
+  const id = JSON.stringify([advice.reply, first?.key, first?.params]);
 
   // The dead end and its buttons come after the sentence, and may push the box out of view.
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => scrollTo(box.current), [id, deadEnd, recovery, fix?.line]);
-  if (first === undefined) return null;
+  if ((first ?? reply) === undefined) return null;
 
   // A learner who is fixing a mistake by hand still needs its description, but not the recovery
   // buttons.
@@ -103,9 +113,16 @@ export function TutorBox() {
 
   return (
     <div key={id} className={css.tutor} role="status" ref={box} data-dead-end={deadEnd}>
-      <p data-tutor={first.key}>
-        <Marked text={[...facts.map((fact) => `${say(fact)}.`), say(first)].join(' ')} />
-      </p>
+      {reply && (
+        <p data-tutor="reply" data-reply={advice.reply}>
+          <Inlines inlines={reply} />
+        </p>
+      )}
+      {first && (
+        <p data-tutor={first.key}>
+          <Marked text={[...facts.map((fact) => `${say(fact)}.`), say(first)].join(' ')} />
+        </p>
+      )}
       {rest
         .filter((each) => !isFixing || each !== outlook)
         .map((sentence) => (
