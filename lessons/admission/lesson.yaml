@@ -16,19 +16,37 @@ steps:
     manifest: defaults.yaml
     marks: ['limits:']
     checks:
-      - {id: range, object: {kind: LimitRange, name: defaults}}
+      - {id: range, object: {kind: LimitRange, namespace: default, name: defaults}}
       - {id: ready, pods: {selector: run=plain, mark: ready}}
     solution: [{run: 'kubectl apply -f defaults.yaml && kubectl run plain --image=nginx:1.27'}, {wait: 30s}]
+    wrong:
+      - id: too-early
+        do: [{run: 'kubectl run plain --image=nginx:1.27'}]
+        when: [{pods: {names: [plain]}}, {object: {kind: LimitRange, name: defaults, exists: false}}]
   - id: changed
     picture: terminal
     draws: workers
     layer: resources
     opens: [Pod/plain]
     checks:
-      - {id: limit, shown: 128Mi}
+      - {id: limit, shown: ['memory:  128Mi', 'memory: 128Mi']}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl describe pod plain}, {wait: 10s}]
+    wrong:
+      - id: summary
+        do: [{run: kubectl get pod plain}]
+        when: {printed: RESTARTS}
+      - id: range
+        do: [{run: kubectl describe limitrange defaults}]
+        when: [{ran: [limitrange, limits, defaults.yaml]}, {not: {printed: [error, Error]}}]
+      - id: too-early
+        do:
+          - {run: kubectl delete limitrange defaults}
+          - {run: kubectl delete pod plain --now}
+          - {run: 'kubectl run plain --image=nginx:1.27'}
+          - {run: kubectl describe pod plain}
+        when: {printed: BestEffort}
   - id: policy
     picture: request
     draws: programs
@@ -41,6 +59,13 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{apply: policy.yaml}, {wait: 2s}, {run: 'kubectl run newest --image=nginx:latest'}, {wait: 10s}]
+    wrong:
+      - id: no-policy
+        do: [{run: 'kubectl run newest --image=nginx:latest'}]
+        when: [{pods: {names: [newest]}}, {objects: {kind: ValidatingAdmissionPolicy, namespace: '', count: 0}}]
+      - id: allowed
+        do: [{apply: policy.yaml}, {wait: 2s}, {run: kubectl run newest --image=nginx}]
+        when: [{pods: {names: [newest]}}, {pods: {names: [newest], image: 'nginx:latest', count: 0}}]
   - id: predict
     picture: machines
     opens: [m-k8s/kube-apiserver]
@@ -55,6 +80,13 @@ steps:
       - {wait: 2s}
       - run: kubectl events --types=Warning
       - {wait: 10s}
+    wrong:
+      - id: no-pod
+        do: [{run: 'kubectl create deployment blog --image=nginx:latest'}, {run: kubectl get pods}]
+        when:
+          - {ran: [get po, describe po, logs]}
+          - {object: {kind: Deployment, name: blog}}
+          - {pods: {selector: app=blog, count: 0}}
   - id: webhook
     picture: machines
     opens: [m-k8s/kube-apiserver]
@@ -80,6 +112,15 @@ steps:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: 'kubectl set image deployment blog nginx=nginx:1.27'}, {wait: 40s}]
     wrong:
+      - id: weakened
+        do: [{run: kubectl delete -f policy.yaml}]
+        when: {objects: {kind: ValidatingAdmissionPolicyBinding, namespace: '', count: 0}}
+      - id: retried
+        do: [{run: kubectl rollout restart deployment blog}]
+        when: [{printed: {text: [restarted, scaled]}}, {pods: {selector: app=blog, count: 0}}]
+      - id: standalone
+        do: [{run: 'kubectl run blog --image=nginx:1.27'}]
+        when: [{pods: {names: [blog]}}, {pods: {selector: app=blog, count: 0}}]
       # The policy is away for a moment.
       - stays-red: again
         do:

@@ -29,6 +29,9 @@ steps:
       - {after: 30s, id: h1}
     solution: [{apply: web.yaml}, {wait: 500ms}]
     wrong:
+      - id: standalone
+        do: [{run: 'kubectl run web --image=nginx:1.27'}]
+        when: {pods: {names: [web]}}
       - {do: [{run: kubectl create namespace web}, {wait: 100ms}], stays-red: stored}
   - id: controllers
     picture: machines
@@ -92,7 +95,17 @@ steps:
           EOF
       - {wait: 3s}
     wrong:
-      # The scheduler chooses the only node that is left.
-      - stays-red: alone
+      - id: scheduled
+        stays-red: alone
         do:
           - run: kubectl run direct --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"kubernetes.io/hostname":"w3-k8s"}}}'
+        when: {unmet: alone, saw: Scheduled}
+      - id: other-node
+        do: [{run: 'kubectl run direct --image=nginx:1.27 --overrides=''{"spec":{"nodeName":"w3"}}'''}]
+        when: [{pods: {names: [direct], not-node: none}}, {pods: {names: [direct], node: w3-k8s, count: 0}}]
+      - id: flag
+        do: [{run: 'kubectl run direct --image=nginx:1.27 --node=w3-k8s'}]
+        when: {printed: 'unknown flag: --node'}
+      - id: no-scheduler
+        do: [{freeze: m-k8s/kube-scheduler}]
+        when: [{fault: {process: kube-scheduler}}, {pods: {names: [direct], not-node: none, count: 0}}]

@@ -98,3 +98,7 @@ steps:
     solution:
       - run: kubectl scale deployment web --replicas=5 && ssh m-k8s sed -i s/schedular/scheduler/ /etc/kubernetes/manifests/kube-scheduler.yaml
       - {wait: 120s}
+    wrong:
+      - id: mirror
+        do: [{run: kubectl delete pod kube-scheduler-m-k8s -n kube-system}]
+        when: {printed: {text: deleted, by: kube-scheduler}}

@@ -77,8 +77,12 @@ steps:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: kubectl set selector service shop version=blue}, {wait: 10s}]
     wrong:
-      # Green is only outnumbered.
-      - stays-red: blue
+      - id: outnumbered
+        stays-red: blue
         do:
           - run: kubectl set selector service shop app=shop
           - run: kubectl scale deployment blue --replicas=40
+        when: {unmet: blue, saw: 'Version: 2'}
+      - id: removed
+        do: [{run: kubectl scale deployment green --replicas=0}]
+        when: {object: {kind: Deployment, name: green, replicas: <3}}

@@ -79,6 +79,9 @@ steps:
       - run: ssh m-k8s kubeadm kubeconfig user --client-name=bob > bob.conf && kubectl create rolebinding bob --clusterrole=view --user=bob
       - {wait: 3s}
     wrong:
+      - id: no-binding
+        do: [{run: ssh m-k8s kubeadm kubeconfig user --client-name=bob > bob.conf}]
+        when: [{met: name}, {unmet: pods, saw: Forbidden}]
       # Bob gets the administrator's key, and is asked to act as bob.
       - stays-red: name
         do:

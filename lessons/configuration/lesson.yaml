@@ -159,3 +159,10 @@ steps:
       - {wait: 60s}
     also:
       - [{run: kubectl set env deployment web --from=secret/db --prefix=DB_}, {wait: 60s}]
+    wrong:
+      - id: literal
+        do: [{run: kubectl set env deployment web DB_PASSWORD=hunter2}, {wait: 20s}]
+        when: {unmet: hidden, saw: hunter2}
+      - id: wrong-key
+        do: [{run: 'kubectl patch deployment web -p ''{"spec":{"template":{"spec":{"containers":[{"name":"nginx","env":[{"name":"DB_PASSWORD","valueFrom":{"secretKeyRef":{"name":"db","key":"DB_PASSWORD"}}}]}]}}}}'''}]
+        when: [{pods: {selector: app=web, status: CreateContainerConfigError}}, {unmet: new}]

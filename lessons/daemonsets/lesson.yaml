@@ -62,6 +62,9 @@ steps:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: kubectl label nodes w1-k8s w3-k8s logs=wanted && kubectl label node w2-k8s logs-}, {wait: 30s}]
     wrong:
+      - id: pod-deleted
+        do: [{run: kubectl delete pods -l app=logs}]
+        when: [{printed: {text: deleted, by: delete po}}, {unmet: gone}]
       # The collectors come and go again.
       - stays-red: two
         do:

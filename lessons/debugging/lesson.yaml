@@ -120,13 +120,17 @@ steps:
       - run: kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"port":8080}}}]}}}}'
       - {wait: 60s}
     wrong:
+      - id: old-file
+        stays-red: web
+        do:
+          - run: kubectl apply -f apps.yaml
+        when: {unmet: web}
+      - id: restarted
+        do: [{run: kubectl rollout restart deployment shop}]
+        when: [{printed: {text: [restarted, deleted], by: shop}}, {ready: {deployment: shop, count: 0}}]
       # The check is away until a pod is ready, and comes back as wrong as it was.
       - stays-red: probe
         do:
           - run: kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":null}]}}}}'
           - wait: 15s
           - run: kubectl rollout undo deployment shop
-      # The file still has the typing error.
-      - stays-red: web
-        do:
-          - run: kubectl apply -f apps.yaml

@@ -26,6 +26,16 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{run: kubectl delete pods -l app=web}, {wait: 45s}]
+    wrong:
+      - id: owner
+        do: [{run: kubectl delete deployment web}]
+        when: {object: {kind: Deployment, name: web, exists: false}}
+      - id: zero
+        do: [{run: kubectl scale deployment web --replicas=0}]
+        when: {object: {kind: Deployment, name: web, replicas: <3}}
+      - id: only-one
+        do: [{run: kubectl delete $(kubectl get pods -o name | head -1)}]
+        when: [{printed: {text: deleted, by: delete}}, {ready: {deployment: web, count: 3}}, {idle: 8s}]
   - id: more
     lit: [Deployment/web]
     checks:
@@ -36,7 +46,18 @@ steps:
     also:
       - [{run: 'kubectl patch deployment web -p ''{"spec":{"replicas":5}}'''}, {wait: 30s}]
     wrong:
-      - {do: [{run: kubectl scale deployment web --replicas=4}, {wait: 10s}], stays-red: five}
+      - id: total
+        stays-red: five
+        do: [{run: kubectl scale deployment web --replicas=4}, {wait: 10s}]
+        when:
+          - {object: {kind: Deployment, name: web, replicas: '!=5'}}
+          - {object: {kind: Deployment, name: web, replicas: '!=3'}}
+      - id: standalone
+        do: [{run: 'kubectl run web-4 --image=nginx:1.27'}]
+        when: {printed: {text: created, by: kubectl run}}
+      - id: replica-set
+        do: [{run: kubectl scale replicaset -l app=web --replicas=5}]
+        when: {printed: {text: replicaset.apps/, by: scale}}
   - id: less
     lit: [Deployment/web]
     manifest: web.yaml
@@ -56,16 +77,39 @@ steps:
       - apply: web.yaml
     solution: [{run: 'sed -i ''s/replicas:.*/replicas: 2/'' web.yaml && kubectl apply -f web.yaml'}, {wait: 45s}]
     wrong:
-      - stays-red: file
+      - id: not-in-file
+        stays-red: file
         do:
           - run: kubectl scale deployment web --replicas=2
+        when: {unmet: file}
+      - id: pods
+        do: [{run: kubectl delete pods -l app=web}]
+        when: [{printed: {text: deleted, by: delete po}}, {object: {kind: Deployment, name: web, replicas: '>2'}}]
+      - id: count
+        do: [{run: kubectl apply -f web.yaml}]
+        when:
+          - {printed: {text: deployment.apps/web, by: apply}}
+          - {object: {kind: Deployment, name: web, replicas: '!=2'}}
   - id: now-you
     picture: machines
     lit: [Deployment/blog]
     checks:
       - {id: three, ready: {deployment: blog, count: 3}}
-      - {id: image, pods: {image: 'httpd:2.4', mark: ready}}
+      - {id: image, pods: {image: 'httpd:2.4', mark: ready}, while: three}
       - {id: web, ready: {deployment: web, count: 2}, hold: true}
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: 'kubectl create deployment blog --image=httpd:2.4 --replicas=3'}, {wait: 40s}]
+    wrong:
+      - id: same-name
+        do: [{run: 'sed ''s/nginx:1.27/httpd:2.4/; s/replicas: 2/replicas: 3/'' web.yaml | kubectl apply -f -'}]
+        when: {object: {kind: Deployment, name: web, replicas: '!=2'}}
+      - id: standalone
+        do: [{run: 'kubectl run blog --image=httpd:2.4'}]
+        when: [{pods: {names: [blog]}}, {object: {kind: Deployment, name: blog, exists: false}}]
+      - id: count
+        do: [{run: 'kubectl create deployment blog --image=httpd:2.4'}]
+        when: {object: {kind: Deployment, name: blog, replicas: '!=3'}}
+      - id: other-image
+        do: [{run: kubectl create deployment blog --image=httpd --replicas=3}]
+        when: [{pods: {selector: app=blog}}, {pods: {image: 'httpd:2.4', count: 0}}]

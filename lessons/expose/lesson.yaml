@@ -24,6 +24,11 @@ steps:
       - {id: there, object: {kind: Service, name: web, summary: 80/TCP}, for: 2s}
     solution: [{run: kubectl expose deployment web --port=80}, {wait: 10s}]
     wrong:
+      - id: port
+        do: [{run: kubectl expose deployment web --port=8080}]
+        when:
+          - {object: {kind: Service, name: web}}
+          - {object: {kind: Service, name: web, summary: 80/TCP, exists: false}}
       - stays-red: there
         do:
           - run: kubectl expose deployment web --port=8
@@ -35,10 +40,20 @@ steps:
     holds: path
     lit: [Deployment/client, Service/web, Deployment/web]
     checks:
-      - {id: answered, printed: {text: [200 OK, Welcome to nginx], by: client}}
+      - {id: answered, printed: {text: [200 OK, Welcome to nginx], by: [web, '10.']}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec deploy/client -- curl -sI web}, {wait: 10s}]
+    wrong:
+      - id: outside
+        do: [{run: curl -I web}]
+        when: [{printed: Could not resolve host}, {not: {ran: exec}}]
+      - id: no-name
+        do: [{run: kubectl exec deploy/client -- curl -sI service/web}]
+        when: {printed: exit code 6}
+      - id: localhost
+        do: [{run: kubectl exec deploy/client -- curl -sI localhost}]
+        when: {printed: {text: 200 OK, by: [localhost, 127.0.0.1]}}
   - id: wrong
     holds: path
     lit: [Service/api, Deployment/api]
@@ -49,6 +64,10 @@ steps:
       - {id: there, object: {kind: Service, name: api}}
       - {id: refused, printed: exit code 7}
     solution: [{apply: api-service.yaml}, {wait: 2s}, {run: kubectl exec deploy/client -- curl -sS api}, {wait: 10s}]
+    wrong:
+      - id: no-service
+        do: [{run: kubectl exec deploy/client -- curl -sS api}]
+        when: [{printed: exit code 6}, {unmet: there}]
   - id: endpoints
     picture: service
     lit: [Service/api, Deployment/api]
@@ -58,6 +77,16 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl describe service api}, {wait: 10s}]
+    wrong:
+      - id: other-service
+        do: [{run: kubectl describe service web}]
+        when: {printed: 'Endpoints:'}
+      - id: other-kind
+        do: [{run: kubectl describe deployment api}]
+        when: {printed: {text: 'Events:', by: describe}}
+      - id: summary
+        do: [{run: kubectl get service api}]
+        when: {printed: CLUSTER-IP}
   - id: port
     picture: machines
     holds: path
@@ -80,6 +109,16 @@ steps:
       - {wait: 2s}
       - run: kubectl exec deploy/client -- curl -sS api
       - {wait: 10s}
+    wrong:
+      - id: client-port
+        do: [{run: 'sed -i ''s/ port: 80/ port: 8080/'' api-service.yaml && kubectl apply -f api-service.yaml'}]
+        when: {object: {kind: Service, name: api, summary: 8080/TCP}}
+      - id: pod-port
+        do: [{run: 'kubectl exec deploy/client -- curl -sS -m 2 api:8080'}]
+        when: {printed: {text: exit code, by: 'api:8080'}}
+      - id: refused
+        do: [{run: kubectl exec deploy/client -- curl -sS api}]
+        when: {printed: {text: exit code 7, by: api}}
   - id: outside
     holds: path
     lit: [Service/public, Deployment/web]
@@ -91,10 +130,18 @@ steps:
       - {after: 45s, id: h1}
     solution: [{apply: public.yaml}, {wait: 2s}, {run: 'curl -I w1-k8s:30080'}, {wait: 10s}]
     wrong:
-      - stays-red: answered
+      - id: no-service
+        do: [{run: 'curl -I w1-k8s:30080'}]
+        when: [{printed: {text: 'curl: ('}}, {object: {kind: Service, name: public, exists: false}}]
+      - id: service-port
+        do: [{apply: public.yaml}, {run: 'curl -I w1-k8s:80'}]
+        when: [{printed: Failed to connect}, {not: {printed: '30080'}}]
+      - id: inside
+        stays-red: answered
         do:
           - run: kubectl exec deploy/client -- curl -sI web
           - wait: 3s
+        when: {printed: {text: 200 OK, by: exec}}
   - id: now-you
     lit: [Deployment/api, Service/api]
     checks:
@@ -131,3 +178,18 @@ steps:
                 nodePort: 30090
           EOF
       - {wait: 3s}
+    wrong:
+      - id: no-type
+        do: [{run: 'sed ''s/targetPort:.*/&\n      nodePort: 30090/'' api-service.yaml | kubectl apply -f -'}]
+        when: {printed: may not be used when}
+      - id: as-port
+        do: [{run: 'sed ''s/ port: 80/ port: 30090/'' api-service.yaml | kubectl apply -f -'}]
+        when: {object: {kind: Service, name: api, summary: 30090/TCP}}
+      - id: random-port
+        do: [{run: 'kubectl patch service api -p ''{"spec":{"type":"NodePort"}}'''}]
+        when:
+          - {object: {kind: Service, name: api, summary: NodePort}}
+          - {object: {kind: Service, name: api, summary: '80:30090/TCP', exists: false}}
+      - id: web-pods
+        do: [{run: sed 's/30080/30090/' public.yaml | kubectl apply -f -}]
+        when: {unmet: outside, saw: [nginx, </html>]}

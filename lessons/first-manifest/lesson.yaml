@@ -20,6 +20,10 @@ steps:
     checks:
       - {id: ready, pods: {image: 'nginx:1.27', mark: ready}}
     solution: [{apply: pod.yaml}, {wait: 30s}]
+    wrong:
+      - id: only-read
+        do: [{run: cat pod.yaml}]
+        when: [{printed: {text: 'kind: Pod', by: cat}}, {pods: {count: 0}}]
   - id: explain
     picture: terminal
     manifest: pod.yaml
@@ -29,6 +33,13 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl explain pod.spec.containers}, {wait: 10s}]
+    wrong:
+      - id: too-high
+        do: [{run: kubectl explain pod.spec}]
+        when: [{ran: explain}, {not: {printed: 'error:'}}]
+      - id: no-field
+        do: [{run: kubectl explain pod.spec.container}]
+        when: {printed: {text: does not exist, by: explain}}
   - id: generate
     opens: [Pod/*]
     controls: files
@@ -45,11 +56,28 @@ steps:
       - {wait: 2s}
       - run: kubectl apply -f cache.yaml
       - {wait: 30s}
+    wrong:
+      - id: no-file
+        do: [{run: kubectl apply -f cache.yaml}]
+        when: {printed: '"cache.yaml" does not exist'}
+      - id: other-file
+        do: [{run: kubectl apply -f pod.yaml}]
+        when: {printed: {text: pod/web, by: apply}}
+      - id: not-saved
+        do: [{run: 'kubectl run cache --image=redis:7 --dry-run=client -o yaml'}]
+        when: {printed: {text: 'kind: Pod', by: dry-run}}
+      - id: no-manifest
+        do: [{run: 'kubectl run cache --image=redis:7'}]
+        when: {unmet: file}
   - id: broken
     manifest: mail.yaml
     checks:
       - {id: refused, printed: error parsing}
     solution: [{apply: mail.yaml}, {wait: 10s}]
+    wrong:
+      - id: fixed-early
+        do: [{run: sed -i 's/^ *image/      image/' mail.yaml && kubectl apply -f mail.yaml}]
+        when: {pods: {names: [mail]}}
   - id: mend
     manifest: mail.yaml
     marks: ['image:']
@@ -63,6 +91,10 @@ steps:
           'image:': '  image:'
       - apply: mail.yaml
     solution: [{run: 'sed -i ''s/^ *image/      image/'' mail.yaml && kubectl apply -f mail.yaml'}, {wait: 30s}]
+    wrong:
+      - id: still-broken
+        do: [{run: kubectl apply -f mail.yaml}]
+        when: {printed: {text: error parsing mail.yaml}}
   - id: now-you
     picture: machines
     holds: annotated/env
@@ -100,7 +132,22 @@ steps:
           EOF
       - {wait: 30s}
     wrong:
-      # There is no manifest.
-      - stays-red: written
+      - id: imperative
+        stays-red: written
         do:
           - run: kubectl run blog --image=httpd:2.4 --env=MODE=draft
+        when: {unmet: written}
+      - id: same-name
+        do: [{run: 'sed ''s/nginx:1.27/httpd:2.4/; s/COLOR/MODE/'' pod.yaml | kubectl apply -f -'}]
+        when: {printed: 'Pod "web" is invalid'}
+      - id: env-map
+        do: [{run: 'sed ''s/name: web/name: blog/; /value:/d; s/- name: COLOR/MODE: draft/'' pod.yaml | kubectl apply -f -'}]
+        when: {printed: [EnvVar, 'env[0].MODE']}
+      - id: immutable
+        do:
+          - {run: 'sed ''s/name: web/name: blog/'' pod.yaml | kubectl apply -f -'}
+          - {run: 'sed ''s/name: web/name: blog/; s/COLOR/MODE/'' pod.yaml | kubectl apply -f -'}
+        when: {printed: pod updates may not change}
+      - id: no-mode
+        do: [{run: 'sed ''s/name: web/name: blog/; s/nginx:1.27/httpd:2.4/'' pod.yaml | kubectl apply -f -'}]
+        when: [{unmet: mode}, {pods: {names: [blog], mark: ready}}]

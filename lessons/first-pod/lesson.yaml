@@ -25,18 +25,36 @@ steps:
     checks:
       - {id: back, pods: {names: [web], mark: ready, restarts: '>=1'}}
     solution: [{run: kubectl exec web -- kill 1}, {wait: 40s}]
+    wrong:
+      - id: deleted
+        do: [{run: kubectl delete pod web}]
+        when: {pods: {names: [web], count: 0}}
   - id: run
     picture: machines
     lit: [Pod/*]
     checks:
       - {id: ready, pods: {names: [cache], image: 'redis:7', mark: ready}}
     solution: [{run: 'kubectl run cache --image=redis:7'}, {wait: 30s}]
+    wrong:
+      - id: docker
+        do: [{run: 'docker run -d redis:7'}]
+        when: {ran: docker run}
+      - id: image
+        do: [{run: kubectl run cache --image=redis}]
+        when: [{pods: {names: [cache]}}, {pods: {names: [cache], image: 'redis:7', count: 0}}]
+      - id: name
+        do: [{run: 'kubectl run redis --image=redis:7'}]
+        when: [{pods: {image: 'redis:7'}}, {pods: {names: [cache], count: 0}}]
   - id: where
     draws: machines
     lit: [m-k8s, w*, Pod/*]
     checks:
       - {id: listed, printed: control-plane}
     solution: [{run: kubectl get nodes}, {wait: 10s}]
+    wrong:
+      - id: pods
+        do: [{run: kubectl get pods}]
+        when: {printed: RESTARTS}
   - id: now-you
     lit: [Pod/*]
     checks:
@@ -45,3 +63,19 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: 'kubectl run blog --image=httpd:2.4'}, {wait: 30s}]
+    wrong:
+      - id: docker
+        do: [{run: 'docker run -d --name blog httpd:2.4'}]
+        when: {ran: docker run}
+      - id: image
+        do: [{run: kubectl run blog --image=httpd}, {run: 'kubectl run blog --image=httpd:2.4'}]
+        when: [{pods: {names: [blog]}}, {pods: {names: [blog], image: 'httpd:2.4', count: 0}}]
+      - id: deployment
+        do: [{run: 'kubectl create deployment blog --image=httpd:2.4'}]
+        when: [{object: {kind: Deployment, name: blog}}, {pods: {names: [blog], count: 0}}]
+      - id: name
+        do: [{run: 'kubectl run httpd --image=httpd:2.4'}]
+        when: [{pods: {image: 'httpd:2.4'}}, {pods: {names: [blog], count: 0}}]
+      - id: removed
+        do: [{run: kubectl delete pod cache}]
+        when: {pods: {names: [web, cache], count: <2}}

@@ -97,3 +97,7 @@ steps:
                     port: 80
           EOF
       - {wait: 3s}
+    wrong:
+      - id: same-name
+        do: [{run: sed 's/shop.example/beta.example/' route.yaml | kubectl apply -f -}]
+        when: [{unmet: shop}, {objects: {kind: HTTPRoute, count: 1}}]

@@ -77,3 +77,12 @@ steps:
     solution:
       - run: kubectl create namespace shop && helm install shop ./site -n shop --set replicaCount=2,image.tag=1.28
       - {wait: 40s}
+    wrong:
+      - id: no-namespace
+        do: [{run: helm install shop ./site -n shop}]
+        when: {printed: namespaces "shop" not found}
+      - id: installed
+        do:
+          - {run: helm install shop ./site -n shop --create-namespace}
+          - {run: helm install shop ./site -n shop --set replicaCount=2}
+        when: {printed: name that is still in use}

@@ -82,3 +82,9 @@ steps:
     solution:
       - run: kubectl create deployment blog --image=nginx:1.27 && kubectl expose deployment blog --port=80 --type=LoadBalancer
       - {wait: 60s}
+    wrong:
+      - id: internal
+        do:
+          - {run: 'kubectl create deployment blog --image=nginx:1.27'}
+          - {run: kubectl expose deployment blog --port=80}
+        when: {object: {kind: Service, name: blog, summary: ClusterIP}}

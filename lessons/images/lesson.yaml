@@ -77,3 +77,7 @@ steps:
       - {wait: 20s}
       - run: echo Open now > index.html && docker build -t ann/site:3 . && docker push ann/site:3 && kubectl set image deployment site site=ann/site:3
       - {wait: 90s}
+    wrong:
+      - id: not-pushed
+        do: [{run: 'kubectl set image deployment site site=ann/site:3'}]
+        when: {pods: {image: 'ann/site:3', mark: failing}}

@@ -72,7 +72,8 @@ steps:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: 'kubectl create ingress news --class=nginx --rule=''shop.example/news*=blog:80'''}, {wait: 3s}]
     wrong:
-      # The rule fits one path.
-      - stays-red: news
+      - id: exact
+        stays-red: news
         do:
           - run: kubectl create ingress news --class=nginx --rule=shop.example/news/today=blog:80
+        when: {unmet: news, saw: 'may: Hostname: shop'}

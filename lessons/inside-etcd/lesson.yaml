@@ -25,6 +25,10 @@ steps:
     solution:
       - run: kubectl exec -n kube-system etcd-m-k8s -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/deployments --prefix --keys-only
       - {wait: 5s}
+    wrong:
+      - id: api
+        do: [{run: kubectl get deployments}]
+        when: {printed: UP-TO-DATE}
   - id: predict
     picture: machines
     ask: {options: [last, first, both], answer: first, shown-by: collide}
@@ -33,6 +37,10 @@ steps:
     checks:
       - {id: copied, printed: 'resourceVersion:'}
     solution: [{run: kubectl get deployment web -o yaml > mine.yaml && grep resourceVersion mine.yaml}, {wait: 5s}]
+    wrong:
+      - id: no-file
+        do: [{run: grep resourceVersion mine.yaml}]
+        when: {printed: No such file}
   - id: colleague
     picture: write
     lit: [app=web, m-k8s/etcd]
@@ -41,16 +49,24 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment web --replicas=2}, {wait: 20s}]
+    wrong:
+      - id: total
+        do: [{run: kubectl scale deployment web --replicas=3}]
+        when: {object: {kind: Deployment, name: web, replicas: '>2'}}
   - id: collide
     picture: request
     lit: [laptop, m-k8s/kube-apiserver, m-k8s/etcd]
     checks:
       - {id: conflict, printed: the object has been modified}
     solution: [{run: kubectl replace -f mine.yaml}, {wait: 5s}]
+    wrong:
+      - id: no-conflict
+        do: [{run: kubectl get deployment web -o yaml > mine.yaml}, {run: kubectl replace -f mine.yaml}]
+        when: {printed: [web replaced, web configured]}
   - id: again
     picture: terminal
     checks:
-      - {id: replaced, printed: [web replaced, web edited, web configured]}
+      - {id: replaced, printed: {text: [web replaced, web configured], by: mine.yaml, lacks: deleted}}
     hints:
       - {after: 45s, id: h1}
     solution:
@@ -58,6 +74,16 @@ steps:
       - {wait: 2s}
       - run: kubectl replace -f mine.yaml
       - {wait: 5s}
+    wrong:
+      - id: stale
+        do: [{run: kubectl replace -f mine.yaml}]
+        when: {printed: the object has been modified}
+      - id: create
+        do: [{run: kubectl create -f mine.yaml}]
+        when: {printed: {text: [error, Error], by: create}}
+      - id: forced
+        do: [{run: kubectl replace --force -f mine.yaml}]
+        when: {printed: {text: deleted, by: force}}
   - id: now-you
     picture: config
     lit: [ConfigMap/team]
@@ -78,3 +104,16 @@ steps:
       - {wait: 3s}
     also:
       - [{run: 'kubectl patch configmap team -p ''{"data":{"you":"shop"}}'''}, {wait: 3s}]
+    wrong:
+      - id: stale
+        do: [{run: kubectl replace -f team.yaml}]
+        when: {printed: the object has been modified}
+      - id: overwritten
+        do: [{run: sed /resourceVersion/d team.yaml | kubectl replace -f -}]
+        when: {unmet: theirs}
+      - id: key-lost
+        do: [{run: kubectl get configmap team -o yaml > team.yaml}, {run: kubectl replace -f team.yaml}]
+        when:
+          - {printed: {text: team replaced}}
+          - {object: {kind: ConfigMap, name: team, summary: DATA 2}}
+          - {unmet: yours}

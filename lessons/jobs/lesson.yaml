@@ -81,3 +81,12 @@ steps:
                     command: [sleep, '3']
           EOF
       - {wait: 60s}
+    wrong:
+      - id: replicas
+        do: [{run: 'sed ''s/broken/thumbs/; s/completions: 1/replicas: 4/'' broken.yaml | kubectl apply -f -'}]
+        when: {printed: '"spec.replicas"'}
+      - id: immutable
+        do:
+          - {run: 'kubectl create job thumbs --image=busybox:1.37 -- sleep 3'}
+          - {run: sed 's/broken/thumbs/' broken.yaml | kubectl apply -f -}
+        when: {printed: field is immutable}

@@ -81,8 +81,9 @@ steps:
       - run: 'cp -r test prod && sed -i ''s/test/prod/; s/count: 2/count: 3/; s/1.28/1.27/'' prod/kustomization.yaml && kubectl apply -k prod'
       - {wait: 40s}
     wrong:
-      # The command names the namespace, and the overlay does not.
-      - stays-red: overlay
+      - id: flag
+        stays-red: overlay
         do:
           - run: |-
               cp -r test prod && sed -i '/namespace/d; s/count: 2/count: 3/' prod/kustomization.yaml && kubectl apply -k prod -n prod
+        when: {unmet: overlay}

@@ -89,3 +89,10 @@ steps:
     solution:
       - run: kubectl create role deployment-reader --verb=list --resource=deployments && kubectl create rolebinding status-deployments --role=deployment-reader --serviceaccount=default:status
       - {wait: 3s}
+    wrong:
+      - id: too-much
+        do: [{run: 'kubectl create rolebinding status-edit --clusterrole=edit --serviceaccount=default:status'}]
+        when: {unmet: little}
+      - id: unbound
+        do: [{run: kubectl create role deployment-reader --verb=list --resource=deployments}]
+        when: {unmet: lists, saw: Forbidden}

@@ -67,3 +67,10 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: kubectl set resources deployment big --requests=cpu=1}, {wait: 60s}]
+    wrong:
+      - id: fewer
+        do: [{run: kubectl scale deployment big --replicas=3}]
+        when: {object: {kind: Deployment, name: big, replicas: <4}}
+      - id: unit
+        do: [{run: kubectl set resources deployment big --requests=cpu=1m}, {wait: 40s}]
+        when: {unmet: one, saw: m;}

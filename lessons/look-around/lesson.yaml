@@ -21,8 +21,12 @@ steps:
     draws: machines
     lit: [Pod/*]
     checks:
-      - {id: listed, printed: Running}
+      - {id: listed, printed: RESTARTS}
     solution: [{run: kubectl get pods}, {wait: 10s}]
+    wrong:
+      - id: nodes
+        do: [{run: kubectl get nodes}]
+        when: {printed: ROLES}
   - id: wide
     lit: [Pod/*]
     checks:
@@ -30,6 +34,16 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods -o wide}, {wait: 10s}]
+    wrong:
+      - id: plain
+        do: [{run: kubectl get pods}]
+        when: {printed: RESTARTS}
+      - id: node-list
+        do: [{run: kubectl get nodes -o wide}]
+        when: {printed: ROLES}
+      - id: whole
+        do: [{run: kubectl get pods -o yaml}]
+        when: {printed: {text: qosClass, by: get}}
   - id: namespace
     picture: terminal
     opens: [Namespace/default, Namespace/kube-system]
@@ -38,12 +52,26 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods -n kube-system}, {wait: 10s}]
+    wrong:
+      - id: default
+        do: [{run: kubectl get pods -n default}]
+        when: {printed: {text: mail-1, by: get}}
+      - id: empty
+        do: [{run: kubectl get pods -n system}]
+        when: {printed: {text: No resources found, lacks: [kube-system, default]}}
+      - id: list
+        do: [{run: kubectl get namespaces}]
+        when: {printed: {text: Active, by: get}}
   - id: describe
     picture: inside
     lit: [Pod/web]
     checks:
-      - {id: events, printed: 'Events:'}
+      - {id: events, printed: 'Restart Count:'}
     solution: [{run: kubectl describe pod web}, {wait: 10s}]
+    wrong:
+      - id: summary
+        do: [{run: kubectl get pod web}]
+        when: {printed: RESTARTS}
   - id: exec
     picture: terminal
     lit: [Pod/web]
@@ -52,6 +80,19 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl exec web -- ls /usr/share/nginx/html}, {wait: 10s}]
+    wrong:
+      - id: laptop
+        do: [{run: ls /usr/share/nginx/html}]
+        when: [{printed: {text: No such file, by: nginx}}, {not: {ran: exec}}]
+      - id: no-program
+        do: [{run: kubectl exec web -- /usr/share/nginx/html}]
+        when: {ran: -- /usr/share}
+      - id: other-pod
+        do: [{run: kubectl exec cache -- ls /usr/share/nginx/html}]
+        when: [{printed: {text: No such file, by: exec}}, {not: {ran: web}}]
+      - id: root
+        do: [{run: kubectl exec web -- ls}]
+        when: {printed: {text: proc, by: exec}}
   - id: predict
     picture: machines
     opens: [Pod/report]
@@ -60,10 +101,20 @@ steps:
     picture: terminal
     lit: [Pod/report]
     checks:
-      - {id: read, shown: the last report is written}
+      - {id: read, printed: {text: the last report is written, by: logs}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl logs report}, {wait: 10s}]
+    wrong:
+      - id: events
+        do: [{run: kubectl describe pod report}]
+        when: {printed: {text: 'Events:', by: describe}}
+      - id: with-type
+        do: [{run: kubectl logs pod report}]
+        when: {printed: {text: ['"pod" not found', '"pods" not found'], by: logs}}
+      - id: other-pod
+        do: [{run: kubectl logs mail-1}]
+        when: [{ran: [logs mail-, logs web, logs blog, logs cache]}, {not: {printed: [NotFound]}}]
   - id: delete
     picture: machines
     lit: [Pod/report]
@@ -72,12 +123,35 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete pod report}, {wait: 20s}]
+    wrong:
+      - id: other-pod
+        do: [{run: kubectl delete pod cache}]
+        when: {pods: {names: [web, cache, blog, mail-1, mail-2, mail-3, mail-4], count: <7}}
+      - id: killed
+        do: [{run: kubectl exec report -- kill 1}]
+        when: [{ran: kill}, {not: {printed: [not found, unknown]}}]
   - id: now-you
     lit: [Pod/mail-*]
     checks:
-      - {id: read, shown: the mailbox is full}
+      - {id: read, printed: {text: the mailbox is full, by: logs}}
       - {id: gone, pods: {selector: run=mail-2, count: 0}}
       - {id: others, never: {pods: {mark: ready, names: [mail-1, mail-3, mail-4], count: <3}}}
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: kubectl logs mail-2 && kubectl delete pod mail-2}, {wait: 20s}]
+    wrong:
+      - id: healthy-gone
+        do: [{run: kubectl delete pod mail-1}]
+        when: {unmet: others}
+      - id: unread
+        do: [{run: kubectl delete pod mail-2}]
+        when: [{pods: {names: [mail-2], count: 0}}, {unmet: read}]
+      - id: events
+        do: [{run: kubectl describe pod mail-1}]
+        when: [{printed: {text: ['Events:', LAST SEEN]}}, {unmet: read}]
+      - id: status
+        do: [{run: kubectl get pods}]
+        when: [{printed: RESTARTS}, {unmet: read}]
+      - id: fine
+        do: [{run: kubectl logs mail-1}]
+        when: [{printed: {text: mails, by: logs}}, {unmet: read}]

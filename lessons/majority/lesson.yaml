@@ -26,6 +26,15 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{power-off: '@etcd-follower'}, {wait: 10s}]
+    also:
+      - [{power-off: '@etcd-leader'}, {wait: 10s}]
+    wrong:
+      - id: too-many
+        do: [{power-off: m1-k8s}, {power-off: m2-k8s}]
+        when: {machines: {role: master, on: false, count: '>=2'}}
+      - id: worker
+        do: [{power-off: w1-k8s}]
+        when: [{fault: {on: worker}}, {machines: {role: master, on: false, count: 0}}]
   - id: second
     holds: election
     lit: [m*/etcd]
@@ -34,6 +43,13 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{power-off: '@etcd-follower'}, {wait: 15s}]
+    wrong:
+      - id: worker
+        do: [{power-off: w1-k8s}]
+        when: [{fault: {on: worker}}, {machines: {role: master, on: false, count: 1}}]
+      - id: all-on
+        do: [{power-on: '@off'}]
+        when: {machines: {role: master, on: false, count: 0}}
   - id: read
     picture: election
     lit: [laptop, m*/etcd]
@@ -42,12 +58,20 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods}, {wait: 70s}]
+    wrong:
+      - id: quorum-back
+        do: [{power-on: '@off'}]
+        when: {machines: {role: master, on: false, count: <2}}
   - id: users
     picture: machines
     lit: [m*/etcd, app=web]
     checks:
       - {id: flowing, http: {target: web.default, success: '>=99', seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
+    wrong:
+      - id: kubectl
+        do: [{run: kubectl get pods}]
+        when: {printed: [Error from server, Unable to connect, was refused]}
   - id: back
     picture: machines
     follows: election
@@ -57,6 +81,10 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{power-on: '@off'}, {wait: 60s}]
+    wrong:
+      - id: last-one
+        do: [{power-off: m1-k8s}, {power-off: m2-k8s}, {power-off: m3-k8s}]
+        when: {machines: {role: master, count: 0}}
   - id: four
     picture: quorum
     ask: {options: [one, two, three], answer: one}
@@ -66,8 +94,21 @@ steps:
     holds: election
     lit: [m*/etcd]
     checks:
-      - {id: most, machines: {role: master, on: false, count: '>=2'}}
+      - {id: most, machines: {role: master, on: false, count: 2}, hold: true, meter: false}
       - {id: works, etcd: {healthy: 3, agreed: true}, for: 5s, while: most}
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{power-off: m4-k8s}, {power-off: m5-k8s}, {wait: 20s}]
+    wrong:
+      - id: too-many
+        do: [{power-off: m3-k8s}, {power-off: m4-k8s}, {power-off: m5-k8s}]
+        when: {machines: {role: master, count: 2}}
+      - id: far-too-many
+        do: [{power-off: m2-k8s}, {power-off: m3-k8s}, {power-off: m4-k8s}, {power-off: m5-k8s}]
+        when: {machines: {role: master, count: <2}}
+      - id: worker
+        do: [{power-off: w1-k8s}]
+        when: [{fault: {on: worker}}, {machines: {role: master, on: false, count: <2}}]
+      - id: too-few
+        do: [{power-off: m5-k8s}]
+        when: [{machines: {role: master, on: false, count: 1}}, {idle: 10s}]

@@ -87,3 +87,13 @@ steps:
     solution:
       - run: kubectl create namespace blog && kubectl create quota team --hard=pods=3 -n blog && kubectl apply -f web.yaml -n blog
       - {wait: 30s}
+    wrong:
+      - id: no-namespace
+        do: [{run: kubectl apply -f web.yaml -n blog}]
+        when: {printed: namespaces "blog" not found}
+      - id: in-default
+        do: [{run: kubectl create quota team --hard=pods=3}]
+        when:
+          - {printed: created}
+          - {objects: {kind: ResourceQuota, namespace: default}}
+          - {objects: {kind: ResourceQuota, namespace: blog, count: 0}}

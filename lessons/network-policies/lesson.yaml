@@ -98,3 +98,7 @@ steps:
                         app: audit
           EOF
       - {wait: 3s}
+    wrong:
+      - id: replaced
+        do: [{run: 'sed ''s/app: shop/app: audit/'' allow-shop.yaml | kubectl apply -f -'}]
+        when: [{met: audit}, {unmet: shop}]

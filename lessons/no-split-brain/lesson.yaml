@@ -23,6 +23,16 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{isolate: '@etcd-leader'}, {wait: 30s}]
+    wrong:
+      - id: powered-off
+        do: [{power-off: '@etcd-leader'}]
+        when: {unmet: powered}
+      - id: too-many
+        do: [{isolate: '@etcd-follower'}, {isolate: '@etcd-leader'}]
+        when: {fault: {kind: isolate, on: master, count: '>=2'}}
+      - id: follower
+        do: [{isolate: '@etcd-follower'}]
+        when: [{fault: {kind: isolate, was: follower}}, {unmet: elected}]
   - id: alone
     picture: election
     lit: [m*/etcd]
@@ -31,6 +41,10 @@ steps:
     solution:
       - {on: '@isolated', run: 'kubectl create configmap color --from-literal=is=red --server=https://$(hostname):6443'}
       - {wait: 70s}
+    wrong:
+      - id: majority-side
+        do: [{run: kubectl create configmap color --from-literal=is=red}]
+        when: {object: {kind: ConfigMap, name: color}}
   - id: write
     picture: write
     lit: [m*/etcd]
@@ -39,6 +53,10 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl create configmap color --from-literal=is=blue}, {wait: 30s}]
+    wrong:
+      - id: name
+        do: [{run: kubectl create configmap blue --from-literal=is=blue}]
+        when: {printed: {text: created, lacks: [configmap/color]}}
   - id: heal
     picture: machines
     follows: election
@@ -48,6 +66,10 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{heal-all: {}}, {wait: 30s}]
+    wrong:
+      - id: powered-off
+        do: [{power-off: '@isolated'}]
+        when: {fault: {kind: power-off}}
   - id: now-you
     holds: election
     lit: [m*/etcd]
@@ -56,3 +78,13 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{isolate: m1-k8s}, {isolate: m2-k8s}, {wait: 20s}]
+    wrong:
+      - id: stopped
+        do: [{power-off: m1-k8s}]
+        when: [{fault: {kind: [power-off, freeze], on: master}}, {etcd: {healthy: <3}}]
+      - id: worker
+        do: [{isolate: w1-k8s}]
+        when: [{fault: {on: worker}}, {fault: {on: master, count: 0}}]
+      - id: too-few
+        do: [{isolate: m1-k8s}]
+        when: [{fault: {kind: isolate, on: master, count: 1}}, {idle: 10s}]

@@ -89,6 +89,9 @@ steps:
       - {after: 4m, tries: 16, id: h2}
     solution: [{apply: web.yaml}, {wait: 40s}]
     wrong:
+      - id: restarted
+        do: [{run: kubectl rollout restart deployment web}]
+        when: [{printed: {text: [restarted, deleted], by: [restart, delete po]}}, {unmet: well}]
       # A stand-in answers.
       - stays-red: own
         do:

@@ -32,12 +32,20 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{apply: web.yaml}, {wait: 20s}]
+    wrong:
+      - id: standalone
+        do: [{run: 'kubectl run web --image=nginx:1.27'}]
+        when: [{pods: {names: [web]}}, {object: {kind: Deployment, name: web, exists: false}}]
   - id: use
     picture: service
     lit: [Service/web, Deployment/web]
     checks:
       - {id: flowing, http: {target: web.default, success: '>=99', seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
+    wrong:
+      - id: outside
+        do: [{run: curl web.default}]
+        when: {printed: Could not resolve host}
   - id: more
     picture: machines
     lit: [app=web]
@@ -46,6 +54,15 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment web --replicas=6}, {wait: 30s}]
+    wrong:
+      - id: total
+        do: [{run: kubectl scale deployment web --replicas=9}]
+        when:
+          - {object: {kind: Deployment, name: web, replicas: '!=6'}}
+          - {object: {kind: Deployment, name: web, replicas: '!=3'}}
+      - id: service
+        do: [{run: kubectl scale service web --replicas=6}]
+        when: {ran: [scale service, scale svc]}
   - id: predict-plug
     picture: machines
     ask: {options: [all, none, some], answer: some, shown-by: now-you}
@@ -61,3 +78,15 @@ steps:
     solution: [{power-off: w2-k8s}, {wait: 420s}]
     also:
       - [{power-off: w1-k8s}, {wait: 420s}]
+    wrong:
+      - id: control-plane
+        do: [{power-off: m-k8s}]
+        when: {fault: {kind: power-off, on: master}}
+      - id: too-many
+        do: [{power-off: w1-k8s}, {power-off: w2-k8s}]
+        when: {machines: {role: worker, on: false, count: '>=2'}}
+      - id: no-failure
+        do: [{run: kubectl cordon w2-k8s}]
+        when:
+          - {printed: {text: [cordoned, drained, deleted], lacks: [uncordoned]}}
+          - {machines: {role: worker, on: false, count: 0}}

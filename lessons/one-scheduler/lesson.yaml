@@ -24,6 +24,18 @@ steps:
     hints:
       - {after: 40s, id: h1}
     solution: [{freeze: '@scheduler-leader/kube-scheduler'}, {wait: 40s}]
+    wrong:
+      - id: powered-off
+        do: [{power-off: '@scheduler-leader'}]
+        when: {unmet: powered}
+      - id: standby
+        do: [{freeze: m1-k8s/kube-scheduler}, {freeze: m2-k8s/kube-scheduler}, {freeze: m3-k8s/kube-scheduler}]
+        when: {fault: {kind: freeze, process: kube-scheduler, was: standby}}
+      - id: other
+        do: [{freeze: '@etcd-leader/etcd'}]
+        when:
+          - {fault: {process: [etcd, kube-controller-manager, kube-apiserver]}}
+          - {fault: {process: kube-scheduler, count: 0}}
   - id: thaw
     follows: lease
     lit: [m*]
@@ -32,14 +44,25 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{thaw: '@frozen/kube-scheduler'}, {wait: 60s}]
+    wrong:
+      - id: new-leader
+        do: [{freeze: '@scheduler-leader/kube-scheduler'}]
+        when: {fault: {kind: freeze, process: kube-scheduler}}
   - id: leases
     picture: lease
     lit: [m*/kube-scheduler, m*/kube-controller-manager]
     checks:
-      - {id: listed, printed: HOLDER}
+      - {id: listed, printed: {text: kube-scheduler, by: lease, lacks: Error}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get leases -n kube-system}, {wait: 10s}]
+    wrong:
+      - id: namespace
+        do: [{run: kubectl get leases}]
+        when: {printed: {text: [No resources found, w1-k8s], by: lease}}
+      - id: pods
+        do: [{run: kubectl get pods -n kube-system}]
+        when: {printed: RESTARTS}
   - id: now-you
     picture: machines
     holds: lease
@@ -50,3 +73,16 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{freeze: '@controllers-leader/kube-controller-manager'}, {wait: 40s}]
+    wrong:
+      - id: powered-off
+        do: [{power-off: '@controllers-leader'}]
+        when: {unmet: powered}
+      - id: standby
+        do:
+          - {freeze: m1-k8s/kube-controller-manager}
+          - {freeze: m2-k8s/kube-controller-manager}
+          - {freeze: m3-k8s/kube-controller-manager}
+        when: {fault: {kind: freeze, process: kube-controller-manager, was: standby}}
+      - id: other
+        do: [{freeze: '@scheduler-leader/kube-scheduler'}]
+        when: [{fault: {process: [etcd, kube-scheduler]}}, {fault: {process: kube-controller-manager, count: 0}}]

@@ -29,6 +29,16 @@ steps:
     hints:
       - {after: 40s, id: h1}
     solution: [{freeze: m-k8s/kube-apiserver}, {run: kubectl scale deployment web --replicas=4}, {wait: 15s}]
+    wrong:
+      - id: too-early
+        do: [{run: kubectl scale deployment web --replicas=4}]
+        when: {printed: scaled}
+      - id: other
+        do: [{freeze: m-k8s/etcd}]
+        when: {fault: {kind: freeze, process: [etcd, kube-scheduler, kube-controller-manager]}}
+      - id: killed
+        do: [{kill: m-k8s/kube-apiserver}]
+        when: {fault: {kind: kill, process: kube-apiserver}}
   - id: users
     picture: machines
     lit: [m-k8s/kube-apiserver, app=web]
@@ -36,6 +46,10 @@ steps:
     checks:
       - {id: flowing, http: {target: web.default, success: '>=99', seconds: 5}}
     solution: [{traffic: {target: web.default, rate: 10}}, {wait: 15s}]
+    wrong:
+      - id: kubectl
+        do: [{run: kubectl get pods}]
+        when: {printed: Unable to connect to the server}
   - id: back
     picture: machines
     lit: [m-k8s/kube-apiserver, app=web]
@@ -44,6 +58,21 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{thaw: m-k8s/kube-apiserver}, {wait: 5s}, {run: kubectl scale deployment web --replicas=4}, {wait: 180s}]
+    wrong:
+      - id: still-frozen
+        do: [{run: kubectl scale deployment web --replicas=4}]
+        when:
+          - {printed: Unable to connect to the server}
+          - {process: {machine: m-k8s, name: kube-apiserver, state: frozen}}
+      - id: total
+        do: [{thaw: m-k8s/kube-apiserver}, {wait: 5s}, {run: kubectl scale deployment web --replicas=2}]
+        when: [{printed: scaled}, {object: {kind: Deployment, name: web, replicas: '!=4'}}]
+      - id: not-retried
+        do: [{thaw: m-k8s/kube-apiserver}]
+        when:
+          - {process: {machine: m-k8s, name: kube-apiserver}}
+          - {object: {kind: Deployment, name: web, replicas: 2}}
+          - {idle: 12s}
   - id: now-you
     lit: [m-k8s]
     checks:
@@ -53,3 +82,18 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{freeze: m-k8s/etcd}, {wait: 15s}]
+    wrong:
+      - id: api-server
+        do: [{freeze: m-k8s/kube-apiserver}]
+        when: {fault: {kind: freeze, process: kube-apiserver}}
+      - id: client
+        do: [{freeze: m-k8s/kube-scheduler}]
+        when:
+          - {fault: {process: [kube-scheduler, kube-controller-manager, kubelet]}}
+          - {fault: {process: etcd, count: 0}}
+      - id: whole-node
+        do: [{power-off: m-k8s}]
+        when: {fault: {kind: power-off, on: master}}
+      - id: killed
+        do: [{kill: m-k8s/etcd}]
+        when: [{fault: {kind: kill, process: etcd}}, {unmet: stopped}]

@@ -19,6 +19,10 @@ steps:
     checks:
       - {id: defined, object: {kind: CustomResourceDefinition, name: websites.example.com}, for: 1s}
     solution: [{apply: website-crd.yaml}, {wait: 10s}]
+    wrong:
+      - id: no-type
+        do: [{apply: cats.yaml}]
+        when: {printed: no matches for kind}
   - id: predict
     picture: apps
     ask: {options: [two, none], answer: none, shown-by: create}
@@ -31,6 +35,13 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{apply: cats.yaml}, {wait: 10s}]
+    wrong:
+      - id: definition
+        do: [{apply: website-crd.yaml}]
+        when: {printed: {text: customresourcedefinition, by: apply}}
+      - id: subcommand
+        do: [{run: kubectl create website cats}]
+        when: {printed: {text: [error, Error], by: create website}}
   - id: operator
     lit: [Deployment/operator, Website/cats, Deployment/cats]
     manifest: operator.yaml
@@ -39,6 +50,10 @@ steps:
       - {id: two, pods: {selector: app=cats, mark: ready, count: 2}}
       - {id: running, ready: {deployment: operator}, hold: true}
     solution: [{apply: operator.yaml}, {wait: 60s}]
+    wrong:
+      - id: by-hand
+        do: [{run: 'kubectl create deployment cats --image=nginx:1.27 --replicas=2'}]
+        when: [{object: {kind: Deployment, name: cats}}, {object: {kind: Deployment, name: operator, exists: false}}]
   - id: repair
     lit: [Website/cats, Deployment/cats]
     checks:
@@ -47,6 +62,16 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete deployment cats}, {wait: 40s}]
+    wrong:
+      - id: website
+        do: [{run: kubectl delete website cats}]
+        when: {object: {kind: Website, name: cats, exists: false}}
+      - id: pods
+        do: [{run: kubectl delete pods -l app=cats}]
+        when: [{printed: {text: deleted, by: delete po}}, {unmet: deleted}]
+      - id: no-operator
+        do: [{run: kubectl delete deployment operator}]
+        when: {object: {kind: Deployment, name: operator, exists: false}}
   - id: now-you
     lit: [Website/*, Deployment/dogs]
     checks:
@@ -71,3 +96,18 @@ steps:
             copies: 3
           EOF
       - {wait: 60s}
+    wrong:
+      - id: by-hand
+        do: [{run: 'kubectl create deployment dogs --image=nginx:1.27 --replicas=3'}]
+        when: [{object: {kind: Deployment, name: dogs}}, {object: {kind: Website, name: dogs, exists: false}}]
+      - id: field
+        do: [{run: 'sed ''s/cats/dogs/; s/copies: 2/replicas: 3/'' cats.yaml | kubectl apply -f -'}]
+        when: {printed: [spec.replicas, spec.copies]}
+      - id: count
+        do: [{run: sed 's/cats/dogs/' cats.yaml | kubectl apply -f -}]
+        when:
+          - {printed: {text: [website.example.com/dogs created, scaled]}}
+          - {object: {kind: Deployment, name: dogs, replicas: '!=3'}}
+      - id: same-name
+        do: [{run: 'sed ''s/copies: 2/copies: 3/'' cats.yaml | kubectl apply -f -'}]
+        when: [{printed: cats configured}, {object: {kind: Website, name: dogs, exists: false}}]

@@ -95,3 +95,10 @@ steps:
       - {wait: 2s}
       - {apply: archive.yaml}
       - {wait: 90s}
+    wrong:
+      - id: deletes
+        do:
+          - {run: 'kubectl get storageclass -o json | jq ''.items[0] | .metadata = {name: "keep"}'' | kubectl apply -f -'}
+          - {apply: archive.yaml}
+          - {wait: 30s}
+        when: {unmet: class, saw: Delete}

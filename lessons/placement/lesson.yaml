@@ -90,6 +90,9 @@ steps:
       - run: kubectl patch deployment db -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"gpu","operator":"Exists"}]}}}}'
       - {wait: 60s}
     wrong:
+      - id: untainted
+        do: [{run: kubectl taint node w3-k8s gpu-}]
+        when: {printed: untainted}
       # The taint is away for a moment.
       - stays-red: stays
         do:

@@ -17,10 +17,21 @@ steps:
     checks:
       - {id: listed, shown: 10.244.}
     solution: [{run: kubectl get pods -o wide}, {wait: 5s}]
+    wrong:
+      - id: plain
+        do: [{run: kubectl get pods}]
+        when: {printed: RESTARTS}
+      - id: nodes
+        do: [{run: kubectl get nodes -o wide}]
+        when: {printed: INTERNAL-IP}
   - id: routes
     checks:
       - {id: route, printed: via 192.168.1.102}
     solution: [{run: ssh w1-k8s ip route}, {wait: 5s}]
+    wrong:
+      - id: other-node
+        do: [{run: ssh w2-k8s ip route}]
+        when: {printed: {text: [default via, dev eth0], by: ip r}}
   - id: predict
     picture: machines
     ask: {options: [all, new, nothing], answer: new, shown-by: old}
@@ -30,6 +41,13 @@ steps:
     checks:
       - {id: unready, node: {name: w2-k8s, ready: false}}
     solution: [{run: ssh w2-k8s mv /etc/cni/net.d/10-calico.conflist /root/}, {wait: 60s}]
+    wrong:
+      - id: other-node
+        do: [{run: ssh w1-k8s mv /etc/cni/net.d/10-calico.conflist /root/}]
+        when: {node: {name: w1-k8s, ready: false}}
+      - id: whole-node
+        do: [{power-off: w2-k8s}]
+        when: {fault: {kind: [power-off, isolate], on: w2-k8s}}
   - id: old
     holds: path
     lit: [app=left, app=right]
@@ -45,6 +63,13 @@ steps:
     solution:
       - run: kubectl exec deploy/left -- curl -sI $(kubectl get pods -l app=right -o jsonpath={..podIP})
       - {wait: 10s}
+    wrong:
+      - id: node-address
+        do: [{run: kubectl exec deploy/left -- curl -sI 192.168.1.102}]
+        when: {printed: {text: exit code, by: 192.168.1.}}
+      - id: itself
+        do: [{run: kubectl exec deploy/left -- curl -sI localhost}]
+        when: {printed: {text: exit code, by: localhost}}
   - id: new
     picture: machines
     lit: [app=right, w2-k8s]
@@ -53,11 +78,21 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment right --replicas=2}, {wait: 30s}]
+    wrong:
+      - id: other
+        do: [{run: kubectl scale deployment left --replicas=2}]
+        when:
+          - {object: {kind: Deployment, name: left, replicas: '>1'}}
+          - {object: {kind: Deployment, name: right, replicas: 1}}
   - id: back
     lit: [app=right, w2-k8s]
     checks:
       - {id: two, pods: {selector: app=right, mark: ready, count: 2}}
     solution: [{run: ssh w2-k8s cp /root/10-calico.conflist /etc/cni/net.d/}, {wait: 90s}]
+    wrong:
+      - id: new-pod
+        do: [{run: kubectl delete pods -l app=right --field-selector status.phase=Pending --wait=false}]
+        when: [{printed: {text: [deleted, restarted]}}, {node: {name: w2-k8s, ready: false}}]
   - id: now-you
     picture: machines
     lit: [w3-k8s, Pod/early]
@@ -87,3 +122,16 @@ steps:
                 image: nginx:1.27
           EOF
       - {wait: 60s}
+    wrong:
+      - id: unscheduled
+        do:
+          - {run: ssh w3-k8s mv /etc/cni/net.d/10-calico.conflist /root/}
+          - {wait: 15s}
+          - {run: 'kubectl run early --image=nginx:1.27'}
+        when: [{pods: {names: [early], not-node: none}}, {pods: {names: [early], node: w3-k8s, count: 0}}]
+      - id: pod-address
+        do:
+          - {run: 'kubectl run early --image=nginx:1.27 --overrides=''{"spec":{"nodeName":"w3-k8s"}}'''}
+          - {wait: 10s}
+          - {run: ssh w3-k8s mv /etc/cni/net.d/10-calico.conflist /root/}
+        when: {unmet: host, saw: at 10.244.}

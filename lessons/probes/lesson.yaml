@@ -93,3 +93,9 @@ steps:
                         port: 8080
           EOF
       - {wait: 60s}
+    wrong:
+      - id: not-ready
+        do:
+          - {run: 'kubectl patch deployment api -p ''{"spec":{"template":{"spec":{"containers":[{"name":"api","readinessProbe":{"httpGet":{"port":80}}}]}}}}'''}
+          - {wait: 10s}
+        when: [{pods: {selector: app=api, mark: running}}, {unmet: ready}, {idle: 20s}]

@@ -22,6 +22,13 @@ steps:
     checks:
       - {id: unknown, printed: Unauthorized}
     solution: [{run: 'curl -k -H "Authorization: Bearer wrong" https://192.168.1.10:6443/api/v1/pods'}, {wait: 5s}]
+    wrong:
+      - id: anonymous
+        do: [{run: 'curl -k https://192.168.1.10:6443/api/v1/pods'}]
+        when: {printed: 'system:anonymous'}
+      - id: tls
+        do: [{run: 'curl https://192.168.1.10:6443/api/v1/pods'}]
+        when: {printed: 'curl: (60)'}
   - id: predict
     picture: machines
     ask: {options: [shown, forbidden, empty], answer: forbidden, shown-by: may}
@@ -33,6 +40,13 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl get pods --as=jane}, {wait: 5s}]
+    wrong:
+      - id: admin
+        do: [{run: kubectl get pods}]
+        when: {printed: RESTARTS}
+      - id: asked
+        do: [{run: kubectl auth can-i list pods --as=jane}]
+        when: {printed: {text: 'no', by: can-i}}
   - id: valid
     lit: [m-k8s/kube-apiserver]
     manifest: broken.yaml
@@ -40,6 +54,13 @@ steps:
     checks:
       - {id: invalid, printed: is invalid}
     solution: [{run: kubectl apply -f broken.yaml}, {wait: 5s}]
+    wrong:
+      - id: as-jane
+        do: [{run: kubectl apply -f broken.yaml --as=jane}]
+        when: {printed: Forbidden}
+      - id: fixed-early
+        do: [{run: 'sed ''s/app: web/app: shop/'' broken.yaml | kubectl apply -f -'}]
+        when: {object: {kind: Deployment, name: shop}}
   - id: fixed
     controls: files
     lit: [m-k8s/kube-apiserver, m-k8s/etcd, app=shop]
@@ -55,6 +76,13 @@ steps:
           'app: web': 'app: shop'
       - apply: broken.yaml
     solution: [{run: 'sed -i ''s/app: web/app: shop/'' broken.yaml && kubectl apply -f broken.yaml'}, {wait: 5s}]
+    wrong:
+      - id: mismatch
+        do: [{run: kubectl apply -f broken.yaml}]
+        when: {printed: does not match template}
+      - id: not-stored
+        do: [{run: kubectl label deployment shop app=shop}]
+        when: {printed: '"shop" not found'}
   - id: now-you
     lit: [m-k8s/kube-apiserver, app=blog]
     checks:
@@ -77,7 +105,17 @@ steps:
       - run: 'sed -i ''s/name: Blog/name: blog/; s/80000/80/'' blog.yaml && kubectl apply -f blog.yaml'
       - {wait: 30s}
     wrong:
-      # The file is left as it is.
-      - stays-red: file
+      - id: bypassed
+        stays-red: file
         do:
           - run: kubectl create deployment blog --image=nginx:1.27
+        when: [{unmet: file}, {object: {kind: Deployment, name: blog}}]
+      - id: name
+        do: [{run: sed 's/80000/80/' blog.yaml | kubectl apply -f -}]
+        when: {printed: {text: metadata.name, lacks: [containerPort]}}
+      - id: port
+        do: [{run: sed 's/Blog/blog/' blog.yaml | kubectl apply -f -}]
+        when: {printed: {text: between 1 and 65535, lacks: [metadata.name]}}
+      - id: not-stored
+        do: [{run: kubectl edit deployment blog}]
+        when: {printed: ['"blog" not found', '"Blog" not found']}

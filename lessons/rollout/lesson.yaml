@@ -77,3 +77,7 @@ steps:
     solution:
       - run: 'sed -i ''s/maxUnavailable:.*/maxUnavailable: 0/'' web.yaml && kubectl apply -f web.yaml'
       - {wait: 90s}
+    wrong:
+      - id: dipped
+        do: [{apply: web.yaml}]
+        when: {unmet: served}

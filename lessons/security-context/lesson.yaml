@@ -101,6 +101,9 @@ steps:
           EOF
       - {wait: 3s}
     wrong:
+      - id: weakened
+        do: [{run: kubectl label namespace safe pod-security.kubernetes.io/enforce=baseline --overwrite}]
+        when: {unmet: strict, saw: created}
       # An old version of the rules forbids less.
       - stays-red: strict
         do:

@@ -18,6 +18,10 @@ steps:
     checks:
       - {id: found, shown: DNAT}
     solution: [{run: ssh w1-k8s iptables-save | grep default/web}, {wait: 5s}]
+    wrong:
+      - id: other-place
+        do: [{run: iptables-save}]
+        when: [{ran: iptables}, {not: {ran: ssh}}]
   - id: predict
     picture: machines
     ask: {options: [never, until, always], answer: until, shown-by: stale}
@@ -27,12 +31,26 @@ steps:
     checks:
       - {id: frozen, process: {machine: w1-k8s, name: kube-proxy, state: frozen}}
     solution: [{freeze: w1-k8s/kube-proxy}, {wait: 1s}]
+    wrong:
+      - id: other-node
+        do: [{freeze: w2-k8s/kube-proxy}]
+        when: {fault: {process: kube-proxy, on: [m-k8s, w2-k8s, w3-k8s]}}
+      - id: kubelet
+        do: [{freeze: w1-k8s/kubelet}]
+        when: {fault: {kind: freeze, process: [kubelet, containerd]}}
+      - id: killed
+        do: [{kill: w1-k8s/kube-proxy}]
+        when: {fault: {kind: kill, process: kube-proxy}}
   - id: call
     holds: path
     lit: [w1-k8s/kube-proxy, app=client, app=web]
     checks:
       - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{run: kubectl exec deploy/client -- curl -sI -m 3 web}, {wait: 10s}]
+    wrong:
+      - id: outside
+        do: [{run: curl -I web}]
+        when: [{printed: 'curl: ('}, {not: {ran: exec}}]
   - id: replace
     picture: service
     lit: [Service/web, app=web]
@@ -41,12 +59,23 @@ steps:
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete pods -l app=web}, {wait: 40s}]
+    wrong:
+      - id: no-match
+        do: [{run: kubectl delete pods -l web}]
+        when: {printed: No resources found}
+      - id: owner
+        do: [{run: kubectl delete deployment web}]
+        when: {object: {kind: Deployment, name: web, exists: false}}
   - id: stale
     holds: path
     lit: [Service/web, app=web]
     checks:
-      - {id: failed, printed: exit code}
+      - {id: failed, printed: {text: [exit code 7, exit code 28], by: web}}
     solution: [{run: kubectl exec deploy/client -- curl -sI -m 3 web}, {wait: 10s}]
+    wrong:
+      - id: updated
+        do: [{thaw: w1-k8s/kube-proxy}]
+        when: {process: {machine: w1-k8s, name: kube-proxy}}
   - id: thaw
     picture: machines
     holds: path
@@ -55,6 +84,10 @@ steps:
       - {id: running, process: {machine: w1-k8s, name: kube-proxy}}
       - {id: answered, printed: [200 OK, Welcome to nginx]}
     solution: [{thaw: w1-k8s/kube-proxy}, {wait: 5s}, {run: kubectl exec deploy/client -- curl -sI -m 3 web}, {wait: 10s}]
+    wrong:
+      - id: still-frozen
+        do: [{run: kubectl exec deploy/client -- curl -sI -m 3 web}]
+        when: [{printed: exit code}, {unmet: running}]
   - id: modes
     picture: machines
     opens: [w*/kube-proxy]
@@ -84,3 +117,13 @@ steps:
     solution:
       - run: kubectl -n kube-system get configmap kube-proxy -o yaml | sed -E 's/( mode:.).*/\1nftables/' | kubectl replace -f - && kubectl -n kube-system rollout restart daemonset kube-proxy
       - {wait: 90s}
+    wrong:
+      - id: namespace
+        do: [{run: kubectl get configmap kube-proxy}]
+        when: [{printed: '"kube-proxy" not found'}, {not: {ran: kube-system}}]
+      - id: old-mode
+        do: [{run: kubectl rollout restart daemonset kube-proxy -n kube-system}, {wait: 60s}]
+        when: {unmet: rules}
+      - id: not-restarted
+        do: [{run: 'kubectl -n kube-system get configmap kube-proxy -o yaml | sed -E ''s/( mode:.).*/\1nftables/'' | kubectl replace -f -'}]
+        when: [{printed: {text: configmap/kube-proxy, lacks: [restarted]}}, {idle: 10s}]

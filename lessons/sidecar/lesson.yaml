@@ -121,12 +121,13 @@ steps:
           EOF
       - {wait: 3s}
     wrong:
-      # The page is written by hand.
-      - stays-red: page
+      - id: not-shared
+        stays-red: page
         do:
           - run: kubectl run hello --image=nginx:1.27 --overrides='{"spec":{"initContainers":[{"name":"idle","image":"busybox:1.37","command":["true"]}]}}'
           - wait: 20s
           - run: kubectl exec hello -- sh -c 'echo Good morning > /usr/share/nginx/html/index.html'
+        when: [{unmet: page, saw: [nginx, </html>]}, {met: init}]
       # nginx's own container writes the page.
       - stays-red: page
         do:

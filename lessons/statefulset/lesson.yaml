@@ -77,7 +77,8 @@ steps:
       - {after: 2m, tries: 8, id: h1}
     solution: [{run: kubectl delete pvc data-db-1 && kubectl scale statefulset db --replicas=2}, {wait: 30s}]
     wrong:
-      # db-1 gets its old claim back.
-      - stays-red: fresh
+      - id: reused
+        stays-red: fresh
         do:
           - run: kubectl scale statefulset db --replicas=2
+        when: {unmet: fresh, saw: old-claim}

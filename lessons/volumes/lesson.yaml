@@ -147,3 +147,7 @@ steps:
                         mountPath: /srv
           EOF
       - {wait: 90s}
+    wrong:
+      - id: unused
+        do: [{run: 'sed ''s/name: .*/name: posts/; s/storage: .*/storage: 2Gi/'' claim.yaml | kubectl apply -f -'}]
+        when: [{object: {kind: PersistentVolumeClaim, name: posts, summary: Pending}}, {idle: 12s}]

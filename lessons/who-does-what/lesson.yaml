@@ -26,6 +26,22 @@ steps:
       - {after: 40s, id: h1}
       - {after: 50s, id: h2}
     solution: [{freeze: m-k8s/kube-scheduler}, {run: kubectl scale deployment web --replicas=3}, {wait: 5s}]
+    wrong:
+      - id: too-early
+        do: [{run: kubectl scale deployment web --replicas=3}]
+        when: [{pods: {selector: app=web, not-node: none, count: '>=3'}}, {unmet: waiting}]
+      - id: other
+        do: [{freeze: m-k8s/kube-controller-manager}]
+        when: {fault: {kind: freeze, process: [kube-controller-manager, kube-apiserver, etcd]}}
+      - id: killed
+        do: [{kill: m-k8s/kube-scheduler}]
+        when: {fault: {kind: kill, process: kube-scheduler}}
+      - id: whole-node
+        do: [{power-off: m-k8s}]
+        when: {fault: {kind: [power-off, isolate], on: master}}
+      - id: count
+        do: [{freeze: m-k8s/kube-scheduler}, {run: kubectl scale deployment web --replicas=4}]
+        when: {object: {kind: Deployment, name: web, replicas: '>3'}}
   - id: scheduler-back
     in-tour: true
     lit: [m-k8s/kube-scheduler, app=web]
@@ -34,6 +50,12 @@ steps:
     hints:
       - {after: 30s, id: h1}
     solution: [{thaw: m-k8s/kube-scheduler}, {wait: 60s}]
+    wrong:
+      - id: new-pod
+        do: [{run: kubectl delete pods --field-selector status.phase=Pending}]
+        when:
+          - {printed: {text: [deleted, scaled, restarted]}}
+          - {process: {machine: m-k8s, name: kube-scheduler, state: frozen}}
   - id: predict-again
     picture: machines
     ask: {options: [none, waits, usual], answer: none, shown-by: controllers}
@@ -52,11 +74,27 @@ steps:
       - {wait: 2s}
       - run: kubectl scale deployment web --replicas=5
       - {wait: 6s}
+    wrong:
+      - id: too-early
+        do: [{run: kubectl scale deployment web --replicas=5}]
+        when: {pods: {selector: app=web, count: '>=4'}}
+      - id: other
+        do: [{freeze: m-k8s/kube-scheduler}]
+        when: {fault: {kind: freeze, process: [kube-scheduler, kube-apiserver, etcd]}}
+      - id: total
+        do: [{freeze: m-k8s/kube-controller-manager}, {run: kubectl scale deployment web --replicas=2}]
+        when:
+          - {object: {kind: Deployment, name: web, replicas: '!=5'}}
+          - {object: {kind: Deployment, name: web, replicas: '!=3'}}
   - id: controllers-back
     lit: [m-k8s/kube-controller-manager, app=web]
     checks:
       - {id: five, ready: {deployment: web, count: 5}}
     solution: [{thaw: m-k8s/kube-controller-manager}, {wait: 120s}]
+    wrong:
+      - id: again
+        do: [{run: kubectl scale deployment web --replicas=5}]
+        when: [{printed: scaled}, {process: {machine: m-k8s, name: kube-controller-manager, state: frozen}}]
   - id: now-you
     lit: [w*, app=web]
     checks:
@@ -65,3 +103,24 @@ steps:
     hints:
       - {after: 2m, tries: 8, id: h1}
     solution: [{freeze: w1-k8s/kubelet}, {wait: 2s}, {run: kubectl scale deployment web --replicas=9}, {wait: 20s}]
+    also:
+      - [{freeze: w2-k8s/kubelet}, {wait: 2s}, {run: kubectl scale deployment web --replicas=10}, {wait: 20s}]
+    wrong:
+      - id: control-plane
+        do: [{freeze: m-k8s/kube-scheduler}]
+        when: {fault: {on: master}}
+      - id: whole-node
+        do: [{power-off: w1-k8s}]
+        when: {fault: {kind: power-off}}
+      - id: proxy
+        do: [{freeze: w1-k8s/kube-proxy}]
+        when: [{fault: {process: kube-proxy}}, {fault: {process: kubelet, count: 0}}]
+      - id: runtime
+        do: [{freeze: w1-k8s/containerd}]
+        when: [{fault: {process: containerd}}, {fault: {process: kubelet, count: 0}}]
+      - id: nothing-stopped
+        do: [{run: kubectl scale deployment web --replicas=6}]
+        when: [{printed: scaled}, {fault: {count: 0}}]
+      - id: no-new-pod
+        do: [{freeze: w1-k8s/kubelet}]
+        when: [{fault: {kind: freeze, process: kubelet}}, {unmet: waits}, {idle: 10s}]
