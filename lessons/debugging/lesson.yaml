@@ -120,11 +120,6 @@ steps:
       - run: kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":{"httpGet":{"port":8080}}}]}}}}'
       - {wait: 60s}
     wrong:
-      - id: old-file
-        stays-red: web
-        do:
-          - run: kubectl apply -f apps.yaml
-        when: {unmet: web}
       - id: restarted
         do: [{run: kubectl rollout restart deployment shop}]
         when: [{printed: {text: [restarted, deleted], by: shop}}, {ready: {deployment: shop, count: 0}}]
@@ -134,3 +129,7 @@ steps:
           - run: kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","readinessProbe":null}]}}}}'
           - wait: 15s
           - run: kubectl rollout undo deployment shop
+      # The file still has the typing error.
+      - stays-red: web
+        do:
+          - run: kubectl apply -f apps.yaml

@@ -79,5 +79,9 @@ steps:
       - {wait: 90s}
     wrong:
       - id: not-pushed
-        do: [{run: 'kubectl set image deployment site site=ann/site:3'}]
+        do:
+          - {power-on: docker.io}
+          - {wait: 20s}
+          - {run: 'kubectl set image deployment site site=ann/site:3'}
+          - {wait: 10s}
         when: {pods: {image: 'ann/site:3', mark: failing}}

@@ -89,7 +89,7 @@ steps:
       - {wait: 30s}
     wrong:
       - id: no-namespace
-        do: [{run: kubectl apply -f web.yaml -n blog}]
+        do: [{wait: 60s}, {run: kubectl apply -f web.yaml -n blog}]
         when: {printed: namespaces "blog" not found}
       - id: in-default
         do: [{run: kubectl create quota team --hard=pods=3}]

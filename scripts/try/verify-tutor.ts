@@ -37,10 +37,9 @@ function describe(id: string, { step, mistake, advice, result, errors }: Finding
     fix?.sentence,
     detour,
   ].flatMap((each) => (each ? say(each) : []));
-  const outlook = deadEnd ?? (shouldWait ? 'wait' : undefined);
+  const outlook = deadEnd ?? (reply && `reply ${reply}`) ?? (shouldWait ? 'wait' : undefined);
   return [
     `${result} ${id}/${step}, ${mistake === undefined ? 'solution' : `${mistake.kind} ${mistake.what}`}:`,
-    ...(reply === undefined ? [] : [`[reply ${reply}]`]),
     ...said,
     ...(outlook === undefined ? [] : [`[${outlook}]`]),
     ...errors.map((error) => `✗ ${error}`),
