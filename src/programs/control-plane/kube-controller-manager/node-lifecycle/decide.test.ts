@@ -11,7 +11,13 @@ import {
 const prefix = 'node.kubernetes.io/';
 
 const nodeOf = (conditions: object[], spec: object = {}) =>
-  ({ metadata: { name: 'w1' }, spec, status: { conditions } }) as Node;
+  ({
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name: 'w1' },
+    spec,
+    status: { conditions },
+  }) as Node;
 
 it.each([
   ['nothing new', 't1', 't1', 't1', [0, 0]],
