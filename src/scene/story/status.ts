@@ -16,11 +16,11 @@ import { stateOf } from './states/states.ts';
 
 /** These are joined into one heading, so no two share a parameter. */
 const texts = defineTexts('end.status', {
-  off: { en: 'Powered off: {{off, and}}.', ko: '전원 꺼짐: {{off, and}}.' },
-  gone: { en: 'Deleted: {{gone, and}}.', ko: '삭제됨: {{gone, and}}.' },
-  stored: { en: 'Stored: {{stored, and}}.', ko: '저장됨: {{stored, and}}.' },
-  statuses: { en: '{{statuses}}.', ko: '{{statuses}}.' },
-  lost: { en: 'Failed requests: {{lost, number}}.', ko: '실패한 요청: {{lost}}개.' },
+  off: { en: 'Powered off: {{off, and}}.', ko: '{{off, and}} 전원이 꺼져 있어요.' },
+  gone: { en: 'Deleted: {{gone, and}}.', ko: '{{gone, and, 이}} 삭제됐어요.' },
+  stored: { en: 'Stored: {{stored, and}}.', ko: '{{stored, and, 이}} 저장됐어요.' },
+  statuses: { en: '{{statuses}}.', ko: '현재 {{statuses}} 상태예요.' },
+  lost: { en: 'Failed requests: {{lost, number}}.', ko: '실패한 요청은 {{lost}}개예요.' },
 });
 
 const maxStatuses = 3;
@@ -41,7 +41,7 @@ export interface Subjects {
 }
 
 interface Status {
-  /** In kubectl's words, so it reads the same in both languages. */
+  /** In kubectl's words, in both languages. */
   readonly text: string;
   readonly isSettled: boolean;
 }
