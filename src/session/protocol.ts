@@ -317,7 +317,7 @@ export type Query =
    * playback.
    */
   | { readonly query: 'story'; readonly root: EventId }
-  /** For each input, its story's conclusion or else its title. */
+  /** For each input, its story's conclusion, if the story has ended. */
   | { readonly query: 'input-stories' }
   | { readonly query: 'run' }
   | { readonly query: 'hash' }

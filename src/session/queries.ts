@@ -82,7 +82,7 @@ const answerers: Answerers = {
     live.run.inputs.map((_, input) => {
       const root = live.rootOf(input, 0);
       const story = root === undefined ? undefined : live.scene.story(root);
-      return story?.end?.sentence ?? story?.title;
+      return story?.end?.sentence;
     }),
   run: (live) => live.run,
   hash: (live) => live.world.hash,
