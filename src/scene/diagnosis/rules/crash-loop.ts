@@ -57,6 +57,8 @@ export const crashLoop: Rule = {
         end === undefined ||
         // The machine lost power, so the program isn't at fault.
         end.reason === 'Unknown' ||
+        // The kubelet stopped it, as in an eviction, and won't restart it.
+        (end.exitCode === 0 && object.status?.phase === 'Failed') ||
         (end.exitCode === 0 && (isInit || object.spec?.restartPolicy !== 'Always'))
       )
         return false;
