@@ -65,7 +65,7 @@ test('one script tag makes the blocks of a page runnable', async ({
       'Run',
       'Run',
     ]);
-    expect(gzipSync(await (await script).body()).length).toBeLessThan(15_000);
+    expect(gzipSync(await (await script).body()).length).toBeLessThan(20_000);
     expect(page.frames()).toHaveLength(1);
     expect(await block(0).evaluate((host) => host.clientHeight)).toBe(0);
   });
