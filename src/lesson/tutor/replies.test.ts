@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { parseLesson } from '../parse-lesson.ts';
 import { filesOf } from '../testing/folders.ts';
-import { open } from '../testing/open-step.ts';
+import { openWithReplies } from '../testing/open-step.ts';
 
 it('replies without a rehearsal, until the mistake is fixed', () => {
-  const learner = open('declare', 'more');
+  const learner = openWithReplies('declare', 'more');
   learner.holdTrials();
   learner.type('kubectl scale deployment web --replicas=2');
   expect(learner.machine.state.advice).toMatchObject({ reply: 'total', remark: undefined });
@@ -20,7 +20,7 @@ it('replies without a rehearsal, until the mistake is fixed', () => {
 });
 
 it('offers to skip a countdown before any rehearsal has finished', () => {
-  const learner = open('one-computer', 'now-you');
+  const learner = openWithReplies('one-computer', 'now-you');
   learner.holdTrials();
   // The solution powers off another worker.
   learner.perform({ do: 'power', machine: 'w3-k8s', on: false });

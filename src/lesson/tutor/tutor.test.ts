@@ -98,7 +98,6 @@ it('does not take a list of everything for a selection', () => {
   const learner = open('labels', 'select');
   learner.type('kubectl get pods');
   expect(learner.machine.state.step?.done).toBe(false);
-  expect(learner.machine.state.advice.remark).toBeDefined();
   learner.type('kubectl get pods --selector env=prod');
   expect(learner.machine.state.step?.done).toBe(true);
 });
