@@ -1,7 +1,6 @@
 // The page controls and map elements that a lesson has introduced so far. The page shows only
 // those.
 import type { Part } from '#scene/map/focus.ts';
-import { tourId } from './lesson.ts';
 import type { Lesson, LessonControl, LessonStep, MapDetail } from './lesson.ts';
 
 /**
@@ -47,12 +46,6 @@ export const partsOfDetail: Readonly<Record<MapDetail, readonly Part[] | undefin
 
 export const hasCommand = ({ solution }: LessonStep): boolean =>
   solution.some((action) => action.do === 'run' || action.do === 'apply');
-
-/** The terminal comes with a lesson's first command. The tour has nothing to type or to read there. */
-export function hasTerminalAt({ id, steps, task, incident }: Lesson, index: number): boolean {
-  if ((task ?? incident) !== undefined) return true;
-  return id !== tourId && steps.slice(0, index + 1).some(hasCommand);
-}
 
 /** How much of the stage the terminal gets. The picture has the rest. */
 export type TerminalSize = 'small' | 'medium';

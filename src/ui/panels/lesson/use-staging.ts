@@ -1,7 +1,7 @@
 // Shows a step's picture, highlights its subject, and opens the terminal if the step needs one.
 import { useEffect, useLayoutEffect } from 'react';
-import { hasCommand, hasTerminalAt } from '#lesson/controls.ts';
-import type { Lesson, LessonStep, StepPicture } from '#lesson/lesson.ts';
+import { hasCommand } from '#lesson/controls.ts';
+import { tourId, type Lesson, type LessonStep, type StepPicture } from '#lesson/lesson.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { findCloseUp, findLit, pictureAt } from '#lesson/staging.ts';
 import { focusAt } from '#lesson/step-focus.ts';
@@ -36,7 +36,8 @@ export function useStaging(lesson: Lesson, index: number | undefined): void {
     const picture = pictureAt(lesson.steps, index ?? -1);
     if (index === undefined || step === undefined || picture === undefined) return undefined;
 
-    if (isWide() && !hasTerminalAt(lesson, index)) page.view.closeDrawer('terminal');
+    // The tour has nothing to type or to read there.
+    if (isWide() && lesson.id === tourId) page.view.closeDrawer('terminal');
     else if (isWide() && hasCommand(step)) page.view.openDrawer('terminal');
 
     const stops = [directFocus(page, lesson, index), direct(page, picture, step)];
