@@ -121,6 +121,7 @@ function isIllustration(text: string): boolean {
   const ellipsis = /(^ *(- |# *)?|: )[[(]?(\.{3,}|…)[\])]?,? *$/m;
   const printed =
     /^ +"?resourceVersion"?: "\d|^ {2}(uid: "?\w{8}-|creationTimestamp: "?\d|managedFields:)|^# Source: \S+\/templates\//m;
+
   return ellipsis.test(text) || printed.test(text);
 }
 
@@ -279,6 +280,7 @@ function isOnlyShown(block: Block, source: BlockSource, above: readonly (Block |
   const [root = ''] = block.name.split('/');
   const generates = (command: string) =>
     command.includes(root) && /\bhelm (create|pull)|\bgit clone| > /.test(command);
+
   return helmTemplate.test(block.text) || allCommands(above).some(generates);
 }
 

@@ -81,6 +81,7 @@ export class PageFiles {
     const [only, ...others] = [...(await this.read()).keys()].filter((each) =>
       each.endsWith(`/${name}`),
     );
+
     return only !== undefined && others.length === 0 ? only : name;
   }
 

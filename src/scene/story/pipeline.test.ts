@@ -168,6 +168,7 @@ it('gives each failed call to the input that broke the place where it stopped', 
     ratePerSecond: 1,
     meanMs: 1,
   } as const;
+
   const fail = (atMs: number, call: object) => {
     watch.noteFailure({ type: 'traffic.failed', name: 'c', error: '' }, call as FailedCall);
     return [...watch.see(atMs, { ...second, ok: 0, failed: 1 })].map(([root]) => root);

@@ -74,6 +74,7 @@ export function splitIntoSteps(source: MarkdownBlock, block: Block | undefined):
     const notes = [
       "it's a change to make by hand. If it's for a file, name that in the paragraph above",
     ];
+
     return [{ line, title: firstLine(text), notes, isManual: true }];
   }
 
@@ -82,5 +83,6 @@ export function splitIntoSteps(source: MarkdownBlock, block: Block | undefined):
 
   const title =
     block.kind === 'manifest' ? 'apply the manifest' : `${verbs[block.kind]} ${block.name}`;
+
   return [{ line, title, block, notes: [] }];
 }

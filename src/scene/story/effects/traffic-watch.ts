@@ -99,6 +99,7 @@ export class TrafficWatch {
     if (!isRule && removed.length === 0) return;
 
     this.harm = cause;
+
     const { kind, namespace, name } = parseRef(effect.workload ?? '');
     if (kind === 'Service') this.services.set(`${namespace}/${name}`, root);
     if (kind === 'NetworkPolicy') this.policies.set(namespace, root);

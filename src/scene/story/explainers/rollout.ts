@@ -203,6 +203,7 @@ export const rolloutComplete = defineExplainer({
       story.effects.some(
         ({ object, workload }) => workload === effect.workload && object?.startsWith('ReplicaSet/'),
       );
+
     return after !== undefined && isComplete(after) && hasScaled() && isRollout(effect, story);
   },
   key: ({ object = '' }) => object,

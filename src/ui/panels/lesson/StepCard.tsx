@@ -391,6 +391,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     setCaughtUpAt(index);
     page.session.control({ control: 'catch-up' });
   };
+
   // The rest of this step's replay would otherwise play beside the next step's text.
   const moveOn = (): void => {
     page.session.control({ control: 'catch-up' });
