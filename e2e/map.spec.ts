@@ -256,3 +256,15 @@ test('with reduced motion, components light up and nothing travels', async ({
   expect(await acting()).not.toEqual([]);
   expect(await dots()).toEqual([]);
 });
+
+test('a failing row among 25 is scrolled into view @long', async ({ terrarium, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await terrarium.open('?preset=default');
+  await terrarium.up();
+  await terrarium.type(
+    'for n in $(seq 10 34); do kubectl create deployment app$n --image=nginx$([ $n = 30 ] && echo :nope); done',
+  );
+
+  await expect(terrarium.pods('failing', 'default/app30-')).toBeInViewport({ timeout: 120_000 });
+  await expect(page.locator('[data-workload="default/app10"]')).not.toBeInViewport();
+});

@@ -1,6 +1,7 @@
 // Tests that Share's pictures are valid images, and that each reopens its run when dropped on the
 // page.
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { expect, test, type Terrarium } from './page.ts';
 
 const types = { png: 'png', svg: 'svg+xml' };
@@ -30,6 +31,7 @@ test('a figure is saved as the moving map, and the same every time @long', async
   const [first, second] = [await save(), await save()];
   const timingOf = (svg: string) => /<title>.*?<\/title>/.exec(svg) + ' ' + /\d+ms/.exec(svg);
   expect(first).toMatch(/\{transform:translate.*>m1-k8s</);
+  expect(gzipSync(first).length).toBeLessThan(150_000);
   expect(timingOf(second)).toBe(timingOf(first));
 });
 
