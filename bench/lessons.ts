@@ -38,7 +38,7 @@ export const measureLessons = (): Promise<Record<string, number>> =>
         times.push({ id, ms: await page.evaluate(timeClick, id) });
         cpuTimes.push(await cpuMs());
         await page.locator('[data-lessons]').click();
-        await page.locator(`[data-shelf="${shelf}"]`).waitFor();
+        await page.locator(`[data-shelf="${shelf}"]`).click();
       }
     }
 
