@@ -25,6 +25,7 @@ import type { Subject } from '../closeups/close-up.ts';
 import { withoutUsual } from '../closeups/usual-values.ts';
 import { paginate, sectionsOf } from './reference/sections.ts';
 import { drawsSubject } from './picture.ts';
+import { nameOfView, subjectOf } from './views.ts';
 import { elementIdOf } from './step.ts';
 import { stateOf } from './states/states.ts';
 import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
@@ -284,14 +285,15 @@ function stateSteps(
   change: ReturnType<typeof findChangedState>,
   { drafts, endMs }: Outcome,
 ): readonly StoryStep[] {
-  if (change?.closeUp === undefined) return [];
+  const closeUp = change?.closeUp && subjectOf(change.closeUp, change.object);
+  if (change === undefined || closeUp === undefined) return [];
 
-  const { ref, sentence, about, closeUp } = change;
+  const { ref, sentence, about } = change;
   // Many steps use the text close-up, each for something else.
   const isShown = ({ closeUp: shown }: Draft) =>
     closeUp.name === 'annotated'
       ? sameJson(shown, closeUp)
-      : (typeof shown === 'string' ? shown : shown?.name) === closeUp.name;
+      : shown !== undefined && nameOfView(shown) === closeUp.name;
   if (drafts.some(isShown)) return [];
 
   const step = { id: `state:${ref}`, event: 0, atMs: endMs, beat: 'result', arrows: [] };

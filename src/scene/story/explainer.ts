@@ -6,10 +6,10 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
 import { matchModel } from '../closeups/match/match.ts';
 import type { Snapshot } from '../view/snapshot.ts';
-import type { Subject } from '../closeups/close-up.ts';
 import type { Beat } from './beats.ts';
 import { effectsOf, type Effect, type EffectType } from './effects/effect.ts';
 import { shortList, spokenName } from '../history/names.ts';
+import type { View } from './views.ts';
 import type { Arrow, ElementId } from './story.ts';
 import type { Offer } from '../view/offer.ts';
 
@@ -36,24 +36,22 @@ export interface StoryContext {
   at(instant: Instant): Snapshot;
 }
 
-/**
- * A close-up of the step's own record, which `step.ts` builds: the diff of its write, or its pod's
- * startup, life or scheduling. The explainer chooses neither the object nor the moment.
- */
-type View = 'diff' | 'start' | 'life' | 'choice';
-
 /** A step before the outline assigns its id and defaults. */
 export interface Draft {
   readonly sentence: Sentence;
   /** The definition of the step's term, which is marked `**like this**`. */
   readonly about?: Sentence | undefined;
-  /** A `Subject` is for a picture that comes with its sentence, such as a state or a path's hop. */
-  readonly closeUp: View | Subject | undefined;
+  readonly closeUp: View | undefined;
   /**
    * The step's record, or one stage of its request. Without one, the step is about the whole group,
    * and shows its first object after its last effect.
    */
   readonly at?: Effect | Required<Instant> | undefined;
+  /**
+   * What the sentence is about, if that isn't the record's own object: its workload, for example.
+   * The close-up draws it, and `change` draws its latest write.
+   */
+  readonly object?: Ref | undefined;
   readonly beat?: Beat;
   /** Defaults to the actors and objects of the group's effects. */
   readonly highlighted?: readonly ElementId[];
@@ -141,33 +139,26 @@ export const isFollowed = ({ object }: Effect, { followed }: StoryContext): bool
 export const isInFocus = ({ workload }: Effect, { followed }: StoryContext): boolean =>
   followed.workload === undefined || workload === followed.workload;
 
-/** `focus` is the word that the step is about. A long diff keeps the items that contain it. */
-export const changeOf = ({ data, event, actor }: Effect<'write'>, focus?: string): Subject => ({
-  name: 'change',
-  key: data.key,
-  event,
-  actor,
-  focus,
-});
-
 export const deletedByUser = ({ effects }: StoryContext): readonly Ref[] =>
   effectsOf(effects, 'write').flatMap(({ actor, data, object = '' }) =>
     actor === 'user' && data.action === 'delete' ? object : [],
   );
 
 /** What depends on the object whose deletion this write belongs to. If nothing does, the write itself. */
-export function deletionOf(effect: Effect<'write'>, story: StoryContext): Subject {
+export function deletionOf(
+  effect: Effect<'write'>,
+  story: StoryContext,
+): Pick<Draft, 'closeUp' | 'object'> {
   const first = effectsOf(story.effects, 'write').find(
     ({ object, data }) =>
       data.action === 'delete' && [effect.workload, effect.object].includes(object),
   );
-  if (first?.object === undefined) return changeOf(effect);
+  if (first?.object === undefined) return { closeUp: 'change' };
 
-  const alsoDeleted = deletedByUser(story);
-  const subject = { name: 'match', ref: first.object, deletedMs: first.atMs, alsoDeleted } as const;
-  return matchModel(story.at(effect), subject).candidates.shown.length > 1
-    ? subject
-    : changeOf(effect);
+  const { object, atMs: deletedMs } = first;
+  const closeUp = { name: 'match', deletedMs, alsoDeleted: deletedByUser(story) } as const;
+  const { candidates } = matchModel(story.at(effect), { ...closeUp, ref: object });
+  return candidates.shown.length > 1 ? { closeUp, object } : { closeUp: 'change' };
 }
 
 /** Offers `kubectl WORDS` in an object's namespace. */

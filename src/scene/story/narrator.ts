@@ -248,12 +248,14 @@ export class Narrator {
 
   private *tellGroup(siblings: Siblings): Iterable<ToldStep> {
     const { id, explainer, group } = siblings;
-    const drafts = this.explain(siblings);
+    const context = this.contextOf(siblings.command, lastOf(group));
+    const drafts = this.explain(siblings, context);
     const anchor = anchorOf(siblings, this.contextOf(siblings.command));
     if (drafts.length > 0) this.told.set(id, siblings);
     for (const [index, draft] of drafts.entries()) {
       const step = toStep(`${id}#${index}`, explainer.beat, draft, group, {
-        at: this.sources.at,
+        at: context.at,
+        effects: context.effects,
         pods: this.pods,
       });
       const firstEvent = Math.min(step.event, anchor.event);
@@ -267,8 +269,7 @@ export class Narrator {
   }
 
   /** A bug in one explainer must not break the whole story. Tests check `Story.errors`. */
-  private explain({ explainer, group, command }: Siblings): readonly Draft[] {
-    const context = this.contextOf(command, lastOf(group));
+  private explain({ explainer, group }: Siblings, context: StoryContext): readonly Draft[] {
     try {
       return [...explainer.explain(group, context)];
     } catch (error) {

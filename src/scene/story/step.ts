@@ -1,11 +1,9 @@
 // Fills in an explainer's draft with the defaults for that type of step: highlights and arrows.
 import { verbatim } from '#actions/text.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
-import { hasType, type Effect } from './effects/effect.ts';
+import { effectsOf, hasType, type Effect } from './effects/effect.ts';
 import { programOf } from './effects/read-effect.ts';
 import {
-  changeOf,
-  keyOf,
   lastOf,
   nameOf,
   type Draft,
@@ -14,9 +12,9 @@ import {
   type StoryContext,
 } from './explainer.ts';
 import { drawsSubject } from './picture.ts';
+import { nameOfView, subjectOf } from './views.ts';
 import { machineElementId, objectElementId, componentElementId, podElementId } from './story.ts';
 import type { Arrow, StoryStep, ElementId } from './story.ts';
-import type { Subject } from '../closeups/close-up.ts';
 
 const maxHighlighted = 12;
 
@@ -63,22 +61,26 @@ function arrowsOf(effect: Effect): readonly Arrow[] {
   return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
 }
 
-/** The pods that a story has written, and the cluster at any moment. */
-interface Known extends Pick<StoryContext, 'at'> {
+/** The pods that a story has written, and what its explainer knew. */
+interface Known extends Pick<StoryContext, 'at' | 'effects'> {
   readonly pods: ReadonlySet<Ref>;
 }
 
 /** A drawing that lacks the pods of its sentence gives way to the record's diff. Texts quote their source. */
-function closeUpFor({ closeUp: view, sentence }: Draft, record: Effect, at: Instant, known: Known) {
-  const diff = hasType(record, 'write') ? changeOf(record) : undefined;
-  if (view === 'diff') return diff;
+function closeUpFor(draft: Draft, record: Effect, at: Instant, known: Known) {
+  const { closeUp: view, sentence, object = record.object ?? '' } = draft;
+  if (view === undefined) return undefined;
 
-  const picture: Subject | undefined =
-    typeof view === 'string' ? record.pod && { name: view, pod: keyOf(record) } : view;
+  const isOthersChange = nameOfView(view) === 'change' && object !== record.object;
+  const drawn = isOthersChange
+    ? effectsOf(known.effects, 'write').findLast((write) => write.object === object)
+    : record;
+  const picture = subjectOf(view, object, drawn);
   if (picture === undefined || picture.name === 'annotated' || picture.name === 'change')
     return picture;
 
-  return drawsSubject(picture, sentence, known.pods, known.at(at)) ? picture : diff;
+  const isDrawn = drawsSubject(picture, sentence, known.pods, known.at(at));
+  return isDrawn ? picture : subjectOf('change', object, record);
 }
 
 /**
@@ -97,7 +99,8 @@ export function toStep(
   const { sentence, about, at = lastOf(group), arrows = arrowsOf(group[0]) } = draft;
   const closeUp = known && closeUpFor(draft, record, at, known);
 
-  const involved = group.slice(0, maxHighlighted).flatMap((effect) => {
+  const distinct = new Map(group.map((effect) => [`${effect.actor} ${effect.object}`, effect]));
+  const involved = [...distinct.values()].slice(0, maxHighlighted).flatMap((effect) => {
     const refs = [effect.object, effect.workload].filter((ref) => ref !== undefined);
     // A list or a review names no object.
     const named = refs.filter((ref) => parseRef(ref).name !== '');

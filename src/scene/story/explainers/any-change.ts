@@ -48,7 +48,7 @@ export const anyChange = defineExplainer({
     yield {
       sentence: text({ actor, kind, ...objectsOf(group) }),
       about: aboutKind(kind),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
   summarize: summarizeWrite,

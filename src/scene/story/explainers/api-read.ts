@@ -2,7 +2,7 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { valueAt } from '../../view/relations.ts';
 import { fitLines } from '../../closeups/annotated.ts';
-import type { Subject } from '../../closeups/close-up.ts';
+import type { View } from '../views.ts';
 import { findStream, hasFailed, wasStopped } from '../printed.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, type Draft } from '../explainer.ts';
@@ -133,7 +133,7 @@ const texts = defineTexts('explain.api-read', {
 
 const readVerbs = ['get', 'list', 'watch'];
 const parameter = ({ query }: Request, name: string) => query.find(([key]) => key === name)?.[1];
-const closeUpOf = ({ data }: Effect<'answer'>): Subject => ({
+const closeUpOf = ({ data }: Effect<'answer'>): View => ({
   name: 'request',
   arrival: data.request.id,
 });

@@ -8,11 +8,10 @@ import { shorten } from '../../closeups/annotated.ts';
 import { diffFields, type DiffLine } from '../../closeups/change.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { ofType } from '../../view/snapshot.ts';
-import type { Subject } from '../../closeups/close-up.ts';
+import type { View } from '../views.ts';
 import { writeModel } from '../../closeups/write.ts';
 import { effectsOf, isHelmRecord, versionsOf, type Effect } from '../effects/effect.ts';
 import {
-  changeOf,
   defineExplainer,
   deletionOf,
   type Draft,
@@ -243,7 +242,7 @@ function mutationOf(write: Effect<'write'>, story: StoryContext): Sentence | und
 }
 
 /** The written objects, plus the objects that each one references or selects. */
-function listOf(group: Group<'write'>): Subject {
+function listOf(group: Group<'write'>): View {
   const labelsOf = (object: ApiObject) => {
     const template = templateFields[object.kind];
     return template && (valueAt(object, [...template, 'metadata', 'labels']) as Labels | undefined);
@@ -421,10 +420,10 @@ export const apiWrite = defineExplainer({
       for (const stage of stages)
         yield { ...stage, isRoutine: stage.sentence.key !== mutation?.key };
     } else {
-      const closeUp = first.data.isGone ? deletionOf(first, story) : changeOf(first);
+      const picture = first.data.isGone ? deletionOf(first, story) : { closeUp: 'change' as const };
       // The garbage collector may start before the command has deleted its last object.
       const at = first.data.isGone ? first : undefined;
-      yield { ...describe(group, story), at, closeUp, details: stages };
+      yield { ...describe(group, story), ...picture, at, details: stages };
     }
   },
 });

@@ -10,11 +10,10 @@ import {
   type Draft,
   type StoryContext,
 } from '../explainer.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { podElementId } from '../story.ts';
 import { aboutKind } from './kinds.ts';
 import { isHelmRecord, type Effect } from '../effects/effect.ts';
-import type { Pod } from '#api/generated/core-v1.ts';
 
 const texts = defineTexts('explain.configuration', {
   stale: {
@@ -73,13 +72,13 @@ export const configChange = defineExplainer({
     (data.action === 'update' || followed.workload === undefined),
   key: ({ object = '', data }) => (data.action === 'update' ? object : ''),
   *explain([effect], story) {
-    const closeUp = { name: 'config', ref: effect.object ?? '' } as const;
-    const model = configModel(story.at(effect), closeUp);
+    const { object: ref = '' } = effect;
+    const model = configModel(story.at(effect), { name: 'config', ref });
     if (model === undefined || isHelmRecord(effect)) return;
 
     const { kind, pod, uses } = model;
     if (pod === undefined) {
-      const unused = stateOf(closeUp.ref, story.at(effect));
+      const unused = stateStep(ref, effect, story);
       if (unused !== undefined) yield { ...unused, arrows: [] };
       return;
     }
@@ -90,7 +89,8 @@ export const configChange = defineExplainer({
     yield {
       sentence: (stale.length > 0 ? texts.stale : texts.unaffected)({ pod: pod.name }),
       about: texts.aboutStale({ kind }),
-      closeUp,
+      at: effect,
+      closeUp: 'config',
       highlighted: [podElementId(pod.key)],
       arrows: [],
       waitMs: stale.some(({ how }) => how === 'file') ? syncMs : 0,
@@ -108,12 +108,13 @@ export const volumeRefresh = defineExplainer({
     const ref =
       story.effects.findLast(({ object = '' }) => effect.data.sources.includes(object))?.object ??
       '';
-    const closeUp = { name: 'config', ref, pod: effect.data.pod } as const;
-    const stale = configModel(story.at(effect), closeUp)?.uses.shown.find(({ isStale }) => isStale);
+    const model = configModel(story.at(effect), { name: 'config', ref, pod: keyOf(effect) });
+    const stale = model?.uses.shown.find(({ isStale }) => isStale);
     const sentence = stale
       ? texts.partlySynced({ target: stale.target })
       : texts.synced({ pod: nameOf(effect.object) });
-    yield { at: effect, sentence, about: stale ? texts.aboutSync() : texts.aboutDelay(), closeUp };
+    const about = stale ? texts.aboutSync() : texts.aboutDelay();
+    yield { at: effect, object: ref, closeUp: 'config', sentence, about };
   },
   summarize: () => ({ text: texts.did }),
 });
@@ -124,26 +125,22 @@ export const configInjection = defineExplainer({
   beat: 'kubelet',
   matches: (effect, story) =>
     isFollowed(effect, story) && effect.pod?.spec.containers.at(-1)?.name === effect.data.container,
-  explain: ([effect], story) => configSteps(effect.pod, effect, story),
+  explain: ([effect], story) => configSteps(effect, story),
 });
 
 /**
  * Where the values in a pod's containers come from. With `text`, only the values that appear in it.
  */
-export function* configSteps(
-  pod: Pod | undefined,
-  effect: Effect,
-  story: StoryContext,
-  text?: string,
-): Iterable<Draft> {
+export function* configSteps(effect: Effect, story: StoryContext, text?: string): Iterable<Draft> {
+  const { pod } = effect;
   const refs = new Set((pod ? referencesOf(pod) : []).map(({ target }) => target));
   const sources = [...refs].filter(
     (ref) => /^(ConfigMap|Secret)\//.test(ref) && !ref.endsWith('/kube-root-ca.crt'),
   );
 
   for (const ref of [...sources.slice(0, 2), `Pod/${keyOf(effect)}`]) {
-    const closeUp = { name: 'config', ref, pod: keyOf(effect) } as const;
-    const model = configModel(story.at(effect), closeUp);
+    const step = { at: effect, object: ref, closeUp: 'config' } as const;
+    const model = configModel(story.at(effect), { name: 'config', ref, pod: keyOf(effect) });
     const { shown = [], more = 0 } = model?.uses ?? {};
     const listed = shown.map((use) => `\`${use.target}\``);
     const targets = (more > 0 ? [...listed, `+${more}`] : listed).join(', ');
@@ -159,13 +156,12 @@ export function* configSteps(
         name: model.source,
       });
       const about = stale.how === 'file' ? texts.aboutDelay() : texts.aboutSync();
-      yield { at: effect, sentence, about, closeUp };
+      yield { ...step, sentence, about };
     } else if (targets)
       yield {
-        at: effect,
+        ...step,
         sentence: texts.injects({ targets, kind: model.kind, name: model.source }),
         about: model.kind === 'Pod' ? texts.aboutDownward() : aboutKind(model.kind),
-        closeUp,
       };
   }
 }

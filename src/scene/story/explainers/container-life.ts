@@ -177,6 +177,7 @@ export const containerKill = defineExplainer({
   *explain([effect]) {
     const waitMs = 1000 * ((effect.pod?.spec.terminationGracePeriodSeconds ?? 0) + 3);
     yield {
+      at: effect,
       sentence: texts.kills({ message: effect.data.message }),
       about: texts.aboutGrace(),
       closeUp: 'life',

@@ -4,7 +4,7 @@ import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { shorten } from '../../closeups/annotated.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
-import { defineExplainer, keyOf, nameOf, objectsOf } from '../explainer.ts';
+import { defineExplainer, lastOf, keyOf, nameOf, objectsOf } from '../explainer.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
 import {
   duringStream,
@@ -15,7 +15,7 @@ import {
   wasStopped,
 } from '../printed.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { aboutStandIn } from '../states/workloads.ts';
 import { elementIdOf } from '../step.ts';
 import { commandCloseUp, lineOfProgram, quoteWords } from './client.ts';
@@ -189,8 +189,8 @@ function describeStream(stream: Stream, story: StoryContext): Omit<Draft, 'close
   };
 }
 
-/** The pod's settings that show up in the command or in its output. */
-function* settingSteps(stream: Stream, story: StoryContext): Iterable<Draft> {
+/** The pod's settings that show up in the command or in its output, as they are when that is printed. */
+function* settingSteps(stream: Stream, printed: Effect, story: StoryContext): Iterable<Draft> {
   const { request, pod, container, words, text } = stream;
   const { subresource } = request.data.request;
   const main = pod.spec.containers.find(({ name }) => name === container);
@@ -213,11 +213,11 @@ function* settingSteps(stream: Stream, story: StoryContext): Iterable<Draft> {
   for (const step of steps.slice(0, 2)) yield { ...step, beat: 'config' };
 
   const mount = main?.volumeMounts?.find(({ mountPath }) => ran.join(' ').includes(mountPath));
-  const claim = mount && stateOf(claimOf(pod, mount.name), story.at(request));
+  const claim = mount && stateStep(claimOf(pod, mount.name), printed, story);
   if (claim !== undefined) yield { ...claim, beat: 'storage' };
 
-  for (const step of configSteps(pod, request, story, seen))
-    yield { ...step, at: undefined, beat: 'config' };
+  const record = { ...printed, object: request.object, pod };
+  for (const step of configSteps(record, story, seen)) yield { ...step, beat: 'config' };
 }
 
 export const containerOutput = defineExplainer({
@@ -227,7 +227,7 @@ export const containerOutput = defineExplainer({
   isToldAtEnd: true,
   matches: (effect, { command: effects }) =>
     findStream(effects) !== undefined && duringStream(effects).includes(effect),
-  *explain(_, story) {
+  *explain(group, story) {
     const { command: effects } = story;
     const stream = readStream(story);
     if (stream === undefined) return;
@@ -252,6 +252,6 @@ export const containerOutput = defineExplainer({
     const isRequest = effects.some(({ data }) => data.type.startsWith('net.'));
     if (story.followed.pod !== undefined || isRequest) return;
 
-    for (const step of settingSteps(stream, story)) yield { ...step, highlighted };
+    for (const step of settingSteps(stream, lastOf(group), story)) yield { ...step, highlighted };
   },
 });

@@ -50,7 +50,7 @@ export const apiEviction = defineExplainer({
     yield {
       sentence: texts.evicts(objectsOf(group)),
       about: texts.about(),
-      closeUp: 'diff',
+      closeUp: 'change',
       next: offerKubectl(offers.uncordon({ node: shortMachine(node) }), `uncordon ${node}`),
     };
   },
@@ -83,10 +83,8 @@ export const blockedEviction = defineExplainer({
         ...objectsOf(group.filter((each) => budgetOf(each) === budget)),
       }),
       about: kindTerms.PodDisruptionBudget(),
-      closeUp: {
-        name: 'match',
-        ref: refOf('PodDisruptionBudget', group[0].data.request.namespace, budget),
-      },
+      object: refOf('PodDisruptionBudget', group[0].data.request.namespace, budget),
+      closeUp: 'match',
     };
   },
   summarize: () => ({ text: texts.didBlock, actor: 'kube-apiserver' }),
@@ -105,7 +103,7 @@ export const pressureEviction = defineExplainer({
     yield {
       sentence: texts.pressure({ node, ...objectsOf(group) }),
       about: texts.aboutPressure(),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
   summarize: () => ({ text: texts.did }),

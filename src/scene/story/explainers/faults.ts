@@ -7,7 +7,6 @@ import { leaseModel } from '../../closeups/lease.ts';
 import { isUsersPod, podsOn, outageOf, replicaNodesOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { elected } from '../../closeups/subject.ts';
-import type { Subject } from '../../closeups/close-up.ts';
 import { firstSideOf } from '../../history/etcd-group.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
@@ -141,10 +140,8 @@ const repairWaitMs = 30_000;
 const yearMs = 365 * 86_400_000;
 const agents = ['kubelet', 'containerd', 'kube-apiserver', 'kube-proxy', 'calico-node'] as const;
 
-const machineView = (machine: string): Subject => ({
-  name: 'match',
-  ref: refOf('Machine', '', machine),
-});
+const machineView = (machine: string) =>
+  ({ object: refOf('Machine', '', machine), closeUp: 'match' }) as const;
 
 function aboutLoss(process: string): Sentence | undefined {
   const agent = agents.find((name) => name === programOf(process));
@@ -216,7 +213,8 @@ function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft
   yield {
     sentence: text({ nodes: shortList(ready.map(shortMachine)) }),
     about: texts.aboutHeartbeat(),
-    closeUp: { name: 'clocks', node, sinceMs: now.atMs, focus: 'node' },
+    object: refOf('Node', '', node),
+    closeUp: { name: 'clocks', sinceMs: now.atMs, focus: 'node' },
     highlighted: ready.map(machineElementId),
   };
 }
@@ -249,7 +247,7 @@ export const fault = defineExplainer({
       beat: isRepair ? 'recovery' : 'fault',
       sentence,
       about: aboutFault(first, now, lost),
-      closeUp: machineView(hit[0] ?? ''),
+      ...machineView(hit[0] ?? ''),
       highlighted: process
         ? [componentElementId(first.place.machine, programOf(process))]
         : hit.map(machineElementId),
@@ -293,7 +291,7 @@ export const componentProcess = defineExplainer({
   *explain([{ data, place }]) {
     const params = { program: data.name, node: shortMachine(place.machine) };
     const step = {
-      closeUp: machineView(place.machine),
+      ...machineView(place.machine),
       highlighted: [componentElementId(place.machine, data.name)],
     };
     if (data.type === 'process.exited')

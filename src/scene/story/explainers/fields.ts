@@ -7,13 +7,7 @@ import { templateFields } from '../../view/relations.ts';
 import { diffFields } from '../../closeups/change.ts';
 import { ofType } from '../../view/snapshot.ts';
 import { effectsOf, isHelmRecord, type Effect } from '../effects/effect.ts';
-import {
-  changeOf,
-  defineExplainer,
-  isInFocus,
-  type Draft,
-  type StoryContext,
-} from '../explainer.ts';
+import { defineExplainer, isInFocus, type Draft, type StoryContext } from '../explainer.ts';
 import { shortList, spokenName } from '../../history/names.ts';
 import { namesField } from '../../view/request.ts';
 import { paginate, sectionsOf, type Section } from '../reference/sections.ts';
@@ -224,6 +218,6 @@ export const notableFields = defineExplainer({
     const added = diffFields(before?.metadata, object.metadata).filter(({ sign }) => sign === '+');
     for (const [key, text] of Object.entries(wellKnown))
       if (added.some(({ path }) => path[1] === key))
-        yield { at: effect, sentence: text(), closeUp: changeOf(effect), arrows: [] };
+        yield { at: effect, sentence: text(), closeUp: 'change', arrows: [] };
   },
 });

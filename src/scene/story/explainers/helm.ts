@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { refOf } from '../../view/catalog.ts';
 import { effectsOf, isHelmRecord } from '../effects/effect.ts';
-import { changeOf, defineExplainer, type StoryContext } from '../explainer.ts';
+import { defineExplainer, type StoryContext } from '../explainer.ts';
 import { hasFailed, printedBy } from '../printed.ts';
 import { commandCloseUp, otherPrograms } from './client.ts';
 
@@ -184,7 +184,7 @@ export const helmRecord = defineExplainer({
         name: effect.data.object.metadata.name,
       }),
       about: isUninstall ? others.aboutUninstall() : others.aboutRecord(),
-      closeUp: changeOf(effect),
+      closeUp: 'change',
     };
   },
 });

@@ -1,7 +1,7 @@
 // What a component is not doing yet, and what it is waiting for. That is often the lesson.
 import { defineTexts } from '#actions/text.ts';
 import { shortPod } from '../../history/names.ts';
-import { defineExplainer, isInFocus, keyOf } from '../explainer.ts';
+import { defineExplainer, isInFocus } from '../explainer.ts';
 
 const texts = defineTexts('explain.hold', {
   'previous-pod': {
@@ -45,8 +45,8 @@ export const hold = defineExplainer({
   matches: isInFocus,
   key: ({ data, workload }) => `${data.hold.waitsFor} ${workload}`,
   *explain([effect]) {
-    const { hold: held, workload: ref } = effect.data;
-    const step = { at: effect, closeUp: { name: 'rollout', ref } } as const;
+    const { hold: held, workload: object } = effect.data;
+    const step = { at: effect, object, closeUp: 'rollout' } as const;
     const about = texts.aboutAvailable();
     switch (held.waitsFor) {
       case 'settings':
@@ -55,7 +55,7 @@ export const hold = defineExplainer({
           beat: 'kubelet',
           sentence: texts.settings({ message: held.message }),
           about: texts.aboutSettings(),
-          closeUp: { name: 'start', pod: keyOf(effect) },
+          closeUp: 'start',
         };
       case 'old-pods':
         return yield { ...step, sentence: texts['old-pods']() };
@@ -63,7 +63,7 @@ export const hold = defineExplainer({
         return yield { ...step, sentence: texts['new-pods']({ count: held.oldPods }), about };
       default: {
         const sentence = texts[held.waitsFor]({ pod: shortPod(held.pod), next: held.next });
-        yield { ...step, beat: 'controllers', closeUp: { name: 'loop', ref }, sentence, about };
+        yield { ...step, beat: 'controllers', closeUp: 'loop', sentence, about };
       }
     }
   },

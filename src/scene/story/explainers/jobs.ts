@@ -3,8 +3,8 @@ import { defineTexts } from '#actions/text.ts';
 import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import { isAction, versionsOf } from '../effects/effect.ts';
-import { changeOf, defineExplainer, lastOf, nameOf, offerKubectl } from '../explainer.ts';
-import { stateOf } from '../states/states.ts';
+import { defineExplainer, lastOf, nameOf, offerKubectl } from '../explainer.ts';
+import { stateStep } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
 import { reconciliationOf } from './replicas.ts';
 
@@ -93,7 +93,12 @@ export const jobProgress = defineExplainer({
       done: status?.succeeded ?? 0,
       total: spec?.completions ?? 0,
     });
-    yield { at: effect, sentence, about: kindTerms.Job(), closeUp: changeOf(effect, 'succeeded') };
+    yield {
+      at: effect,
+      sentence,
+      about: kindTerms.Job(),
+      closeUp: { name: 'change', focus: 'succeeded' },
+    };
   },
 });
 
@@ -131,7 +136,7 @@ export const jobGivesUp = defineExplainer({
     yield {
       at: effect,
       sentence: texts.stopping({ name: nameOf(effect.object), message }),
-      closeUp: changeOf(effect, 'FailureTarget'),
+      closeUp: { name: 'change', focus: 'FailureTarget' },
     };
   },
 });
@@ -152,7 +157,7 @@ export const jobEnd = defineExplainer({
     const ttlMs = 1000 * ((job?.spec.ttlSecondsAfterFinished ?? 0) + 2);
     const step = {
       at: effect,
-      closeUp: changeOf(effect, type),
+      closeUp: { name: 'change', focus: type },
       waitMs: ttlMs < longestWaitMs ? ttlMs : 0,
     } as const;
     const count = job?.status?.failed ?? 0;
@@ -189,12 +194,13 @@ export const cronSchedule = defineExplainer({
     const { schedule = '', timeZone, suspend } = versionsOf(effect, 'CronJob').after?.spec ?? {};
     const step = {
       about: kindTerms.CronJob(),
-      closeUp: { name: 'loop', ref },
+      at: effect,
+      closeUp: 'loop',
       arrows: [],
     } as const;
 
     if (suspend === true) {
-      const state = stateOf(ref, story.at(effect));
+      const state = stateStep(ref, effect, story);
       if (state !== undefined) yield { ...step, ...state };
       return;
     }
@@ -232,12 +238,12 @@ export const cronRun = defineExplainer({
   beat: 'controllers',
   matches: (effect) => effect.actor === 'cronjob-controller' && isAction(effect, 'create', 'Job'),
   *explain([effect]) {
-    const { object, workload: ref = '' } = effect;
     yield {
       at: effect,
-      sentence: texts.due({ name: nameOf(object) }),
+      sentence: texts.due({ name: nameOf(effect.object) }),
       about: kindTerms.CronJob(),
-      closeUp: { name: 'loop', ref },
+      object: effect.workload,
+      closeUp: 'loop',
     };
   },
 });

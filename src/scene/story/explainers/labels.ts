@@ -3,7 +3,7 @@ import { defineTexts } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { labelTexts } from '../../closeups/match/table.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, lastOf } from '../explainer.ts';
+import { defineExplainer, lastOf } from '../explainer.ts';
 import { shortList, spokenName } from '../../history/names.ts';
 
 const texts = defineTexts('explain.labels', {
@@ -59,7 +59,8 @@ export const labelChange = defineExplainer({
       sentence:
         names === '' ? texts.nothing({ selector, kind }) : texts.matches({ selector, names }),
       about: texts[kind](),
-      closeUp: kind === 'Pod' ? { name: 'labels', namespace, selector } : changeOf(effect),
+      at: effect,
+      closeUp: kind === 'Pod' ? { name: 'labels', namespace, selector } : 'change',
       arrows: [],
     };
   },

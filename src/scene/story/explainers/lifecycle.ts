@@ -4,7 +4,7 @@ import { parseRef } from '../../view/catalog.ts';
 import { isUsersPod, podsOn } from '../../closeups/match/nodes.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
+import { defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../../history/names.ts';
 import { isBuiltIn } from './removal.ts';
 
@@ -77,7 +77,7 @@ export const garbageCollection = defineExplainer({
     yield {
       sentence: texts.collects({ kind, ...objectsOf(group) }),
       about: texts.aboutCascade(),
-      closeUp: deletionOf(group[0], story),
+      ...deletionOf(group[0], story),
     };
   },
 });
@@ -98,7 +98,7 @@ export const podCollection = defineExplainer({
   key: ({ actor }) => actor,
   *explain(group, story) {
     const [first] = group;
-    const step = { about: texts.aboutSweep(), closeUp: changeOf(first) };
+    const step = { about: texts.aboutSweep(), closeUp: 'change' } as const;
     const name = first.pod?.spec.nodeName ?? first.data.object.metadata.name;
     const node = shortMachine(name);
     if (first.actor !== 'user')
@@ -122,7 +122,7 @@ export const namespaceDeletion = defineExplainer({
     const [first = group[0], ...rest] = [...own, ...group.filter(isBuiltIn)];
     const names = namesOf([first, ...rest]);
     const sentence = texts.empties({ namespace: namespaceOf(first), names });
-    yield { sentence, about: texts.aboutEmpty(), closeUp: changeOf(first) };
+    yield { sentence, about: texts.aboutEmpty(), object: first.object, closeUp: 'change' };
   },
 });
 
@@ -137,7 +137,7 @@ export const finalizers = defineExplainer({
   *explain(group, story) {
     const [{ data, object = '' }] = group;
     const finalizer = data.object.metadata.finalizers?.[0];
-    const step = { about: texts.aboutFinalizer(), closeUp: deletionOf(group[0], story) };
+    const step = { about: texts.aboutFinalizer(), ...deletionOf(group[0], story) };
     if (data.isGone)
       yield { ...step, sentence: texts.finalizes({ names: namesOf(group), count: group.length }) };
     else if (finalizer)

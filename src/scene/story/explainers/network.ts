@@ -268,7 +268,8 @@ function* allowingPolicies(call: Call, dial: Dial, story: StoryContext): Iterabl
     beat: 'policy',
     sentence: (selecting.length > 0 ? texts.allowed : texts.unrestricted)(params),
     about: kindTerms.NetworkPolicy(),
-    closeUp: { name: 'match', ref: shown.ref },
+    object: shown.ref,
+    closeUp: 'match',
     highlighted: [podElementId(key)],
   };
 }
@@ -369,7 +370,8 @@ export const tunnelEnd = defineExplainer({
     yield {
       sentence,
       about: aboutResponder(story.at(stream), pod) ?? texts.arrival(),
-      closeUp: { name: 'path', stream: 'portforward', server: stream.data.request.server, pod },
+      object: stream.object,
+      closeUp: { name: 'path', stream: 'portforward', server: stream.data.request.server },
       highlighted: [podElementId(pod)],
       answer: sentence,
     };
@@ -458,7 +460,7 @@ export const podStream = defineExplainer({
         beat: beats[kind],
         sentence,
         about: texts[kind](),
-        closeUp: { ...subject, hop },
+        closeUp: { name: 'path', stream, server, hop },
         highlighted: stops.slice(hop, hop + 2),
         arrows: hop < 2 ? [arrow(stops[hop] ?? '', stops[hop + 1] ?? '', stream)] : [],
       }),
@@ -486,7 +488,8 @@ export const portForward = defineExplainer({
     yield {
       sentence: texts.forwards({ local, remote, pod: shortPod(pod) }),
       about: isPicked ? texts.aboutPicked({ target }) : texts.aboutTunnel(),
-      closeUp: { name: 'path', stream: 'portforward', server, pod },
+      object: `Pod/${pod}`,
+      closeUp: { name: 'path', stream: 'portforward', server },
       highlighted: [actorElementId(effect), podElementId(pod)],
     };
   },

@@ -1,8 +1,9 @@
 // A node's conditions, as reported by its kubelet or inferred by the node controller.
 import { defineTexts } from '#actions/text.ts';
+import { refOf } from '../../view/catalog.ts';
 import { ofType } from '../../view/snapshot.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
-import { changeOf, defineExplainer, objectsOf } from '../explainer.ts';
+import { defineExplainer, objectsOf } from '../explainer.ts';
 
 const texts = defineTexts('explain.node-status', {
   Unknown: {
@@ -68,7 +69,10 @@ export const nodeStatus = defineExplainer({
     const [first] = group;
     const condition = conditionChange(first) ?? '';
     const { names } = objectsOf(group);
-    const closeUp = changeOf(first, condition.endsWith('Pressure') ? condition : 'Ready');
+    const closeUp = {
+      name: 'change',
+      focus: condition.endsWith('Pressure') ? condition : 'Ready',
+    } as const;
     if (condition === 'True' || condition === 'False')
       return yield { sentence: texts[condition]({ names }), about: texts.aboutReady(), closeUp };
     if (condition !== 'Unknown')
@@ -86,7 +90,6 @@ export const nodeStatus = defineExplainer({
       about: texts.aboutUnknown(),
       closeUp: {
         name: 'clocks',
-        node: first.data.object.metadata.name,
         sinceMs: story.root.atMs,
         focus: 'node',
       },
@@ -109,7 +112,8 @@ export const massOutage = defineExplainer({
       yield {
         sentence: texts.holdsBack(),
         about: texts.aboutHoldBack(),
-        closeUp: { name: 'clocks', node, sinceMs: root.atMs },
+        object: refOf('Node', '', node),
+        closeUp: { name: 'clocks', sinceMs: root.atMs },
       };
   },
 });

@@ -68,7 +68,6 @@ export const permissions = defineExplainer({
     if (state === undefined) return;
     yield {
       ...state,
-
       highlighted: [apiServerElementId(data.server)],
       arrows: [],
     };

@@ -2,7 +2,6 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, Container } from '#api/generated/core-v1.ts';
-import type { Subject } from '../../closeups/close-up.ts';
 import { describeProbe } from '../../apps/pod-interior.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
 import {
@@ -144,7 +143,6 @@ const offers = defineTexts('offer.pod-start', {
   delete: { en: 'Delete {{pod}}', ko: '{{pod}} 삭제하기' },
 });
 
-const startOf = (effect: Effect): Subject => ({ name: 'start', pod: keyOf(effect) });
 const inRuntime = (effect: Effect) => [
   componentElementId(effect.place.machine, 'containerd'),
   podElementId(keyOf(effect)),
@@ -219,7 +217,8 @@ export const imagePull = defineExplainer({
       sentence: texts.pulls({ image, registry }),
       about: texts.aboutImage(),
       isRoutine: true,
-      closeUp: startOf(request),
+      object: request.object,
+      closeUp: 'start',
       highlighted: inRuntime(request),
       arrows: [arrow(machineElementId(registry), actorElementId(effect), image)],
     };
@@ -309,7 +308,8 @@ export const podReady = defineExplainer({
       sentence: texts.ready(objectsOf(told)),
       about: probe ? texts.aboutProbe({ probe: describeProbe(probe) }) : texts.aboutNoProbe(),
       isRoutine: probe === undefined,
-      closeUp: startOf(shown),
+      object: shown.object,
+      closeUp: 'start',
       arrows: [arrow(actorElementId(shown), apiServerElementId(shown.data.server), 'Ready')],
       next:
         followed && followed.workload !== followed.object

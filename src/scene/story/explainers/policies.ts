@@ -6,9 +6,9 @@ import { parseRef } from '../../view/catalog.ts';
 import { valueAt } from '../../view/relations.ts';
 import { summarizeWrite } from '../cause-tree.ts';
 import { effectsOf, versionsOf } from '../effects/effect.ts';
-import { changeOf, defineExplainer, lastOf, nameOf } from '../explainer.ts';
+import { defineExplainer, lastOf, nameOf } from '../explainer.ts';
 import { policyDirections, selectedByPolicy } from '../states/policies.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { podElementId } from '../story.ts';
 import { kindTerms } from './kinds.ts';
 import { securityTable } from '../../closeups/match/pod-security.ts';
@@ -47,7 +47,7 @@ export const networkPolicy = defineExplainer({
     const pods = selectedByPolicy(policy, snapshot);
     const highlighted = pods.map(({ pod }) => podElementId(pod?.key ?? ''));
     for (const state of policyDirections(policy, snapshot))
-      yield { ...state, highlighted, arrows: [], waitMs: 10_000 };
+      yield { ...state, at: effect, highlighted, arrows: [], waitMs: 10_000 };
   },
 });
 
@@ -63,7 +63,7 @@ export const policyStatus = defineExplainer({
   key: ({ data }) => data.object.kind,
   *explain(group, story) {
     const effect = lastOf(group);
-    const state = stateOf(effect.object ?? '', story.at(effect));
+    const state = stateStep(effect.object ?? '', effect, story);
     if (state !== undefined) yield state;
   },
 });
@@ -86,7 +86,8 @@ export const podSecurity = defineExplainer({
     yield {
       sentence: texts.security(params),
       about: texts.aboutSecurity(),
-      closeUp: pods.length > 0 ? { name: 'match', ref: effect.object ?? '' } : changeOf(effect),
+      at: effect,
+      closeUp: pods.length > 0 ? 'match' : 'change',
       arrows: [],
     };
   },
@@ -105,7 +106,8 @@ export const newResourceType = defineExplainer({
       yield {
         sentence: texts.serving({ name: data.definition }),
         about: kindTerms.CustomResourceDefinition(),
-        closeUp: changeOf(write),
+        object: write.object,
+        closeUp: 'change',
       };
   },
 });
@@ -122,7 +124,7 @@ export const certificateSigning = defineExplainer({
     yield {
       sentence: texts.signed(),
       about: kindTerms.CertificateSigningRequest(),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
   summarize: summarizeWrite,

@@ -5,7 +5,6 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { isSystemNamespace } from '../../view/application.ts';
 import { refOf, type Ref } from '../../view/catalog.ts';
 import { fitLines, shorten } from '../../closeups/annotated.ts';
-import type { Snapshot } from '../../view/snapshot.ts';
 import type { ApiResult } from '../effects/api-result.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import type { Draft, StoryContext } from '../explainer.ts';
@@ -13,7 +12,7 @@ import { shortList, spokenName } from '../../history/names.ts';
 import { kindTerms } from './kinds.ts';
 import { describeColumn } from '../reference/columns.ts';
 import { sectionsOf, type Section } from '../reference/sections.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { elementIdOf } from '../step.ts';
 import { otherPrograms } from './client.ts';
 import { sectionSteps, wellKnown } from './fields.ts';
@@ -248,8 +247,8 @@ function eventTableStep(result: ApiResult): Draft {
 }
 
 /** What the object does, which its fields and columns only hint at. */
-function* stateSteps(ref: Ref | undefined, snapshot: Snapshot): Iterable<Draft> {
-  const state = stateOf(ref ?? '', snapshot);
+function* stateSteps(ref: Ref | undefined, read: Effect, story: StoryContext): Iterable<Draft> {
+  const state = stateStep(ref ?? '', read, story);
   if (state?.closeUp !== undefined) yield { ...state, highlighted: [elementIdOf(ref ?? '')] };
 }
 
@@ -277,7 +276,7 @@ function* stepsOf(read: Effect<'result'>, isMain: boolean, story: StoryContext):
     yield tableStep(result, output === 'wide');
     // After a pipe, the example row may not be among those that the user sees.
     if (isMain && (result.count === 1 || otherPrograms(effects).length === 0))
-      yield* stateSteps(refsIn(result)[exampleRow(result)], story.at(read));
+      yield* stateSteps(refsIn(result)[exampleRow(result)], read, story);
   } else if (request.kind === 'Event') {
     const filter = otherPrograms(effects).flatMap(([, ...words]) => words);
     if (filter.length === 0 || filter.some((word) => /\bEvents\b/i.test(word)))
@@ -300,7 +299,7 @@ function* stepsOf(read: Effect<'result'>, isMain: boolean, story: StoryContext):
       ...askedSteps(first, filter),
     ];
     if (asked.length > 0) return yield* asked;
-    if (template === '') yield* stateSteps(refsIn(result)[0], story.at(read));
+    if (template === '') yield* stateSteps(refsIn(result)[0], read, story);
     if (filter === '') yield* objectSteps(first);
   }
 }

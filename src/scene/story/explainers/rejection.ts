@@ -8,7 +8,6 @@ import { ofType } from '../../view/snapshot.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
 import {
   defineExplainer,
-  keyOf,
   nameOf,
   type Draft,
   type Group,
@@ -194,7 +193,7 @@ function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<D
       at: effect,
       sentence: texts.stream({ subresource: request.subresource, what: subjectOf(effect) }),
       about: texts.aboutStream({ message }),
-      closeUp: { name: 'life', pod: keyOf(effect) },
+      closeUp: 'life',
       isFailure: story.root.data.type === 'gateway.request',
     };
 
@@ -246,11 +245,8 @@ function* explain([effect]: Group<'rejection'>, story: StoryContext): Iterable<D
       beat: 'policy',
       sentence: texts.quota({ name: metadata.name }),
       about: kindTerms.ResourceQuota(),
-      closeUp: {
-        name: 'match',
-        ref: refOf('ResourceQuota', request.namespace, metadata.name),
-        requested,
-      },
+      object: refOf('ResourceQuota', request.namespace, metadata.name),
+      closeUp: { name: 'match', requested },
     };
 }
 

@@ -1,7 +1,7 @@
 // What stops applying when the user deletes an object that controls no pods.
 import { defineText, defineTexts } from '#actions/text.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
-import { defineExplainer, deletionOf, keyOf, nameOf } from '../explainer.ts';
+import { defineExplainer, deletionOf, nameOf } from '../explainer.ts';
 import { isAction, isHelmRecord, type Effect } from '../effects/effect.ts';
 
 const texts = defineTexts('explain.removal', {
@@ -74,7 +74,7 @@ export const removal = defineExplainer({
   *explain([effect], story) {
     if (isBuiltIn(effect)) {
       const sentence = recreated({ name: kindAndName(effect.object ?? '') });
-      return yield { at: effect, sentence, closeUp: 'diff' };
+      return yield { at: effect, sentence, closeUp: 'change' };
     }
 
     const text = byKind.get(effect.data.object.kind);
@@ -82,7 +82,7 @@ export const removal = defineExplainer({
       yield {
         at: effect,
         sentence: text({ name: nameOf(effect.object) }),
-        closeUp: effect.pod ? { name: 'life', pod: keyOf(effect) } : deletionOf(effect, story),
+        ...(effect.pod ? { closeUp: 'life' } : deletionOf(effect, story)),
         arrows: [],
       };
   },
@@ -110,6 +110,6 @@ export const mirrorPod = defineExplainer({
     effects.some(({ actor, object }) => actor === 'user' && object === effect.object),
   *explain([effect]) {
     const sentence = mirror.recreates({ name: nameOf(effect.object) });
-    yield { sentence, about: mirror.about(), closeUp: 'diff' };
+    yield { sentence, about: mirror.about(), closeUp: 'change' };
   },
 });

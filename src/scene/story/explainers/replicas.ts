@@ -110,14 +110,15 @@ export function reconciliationOf(effect: Effect<'write'>, story: StoryContext) {
   );
 
   const decision = decided?.data.decision;
-  const diff = { decision, step: { at: effect, closeUp: 'diff' } } as const;
+  const diff = { decision, step: { at: effect, closeUp: 'change' } } as const;
   if (decided === undefined || decision === undefined || decision.says.startsWith('delete-'))
     return diff;
 
-  const closeUp = { name: 'loop', ref: refOf(kind, namespace, name), decision } as const;
-  if (loopModel(story.at(decided), closeUp) === undefined) return diff;
+  const object = refOf(kind, namespace, name);
+  const closeUp = { name: 'loop', decision } as const;
+  if (loopModel(story.at(decided), { ...closeUp, ref: object }) === undefined) return diff;
 
-  return { decision, step: { at: decided, closeUp } };
+  return { decision, step: { at: decided, object, closeUp } };
 }
 
 function plainly(group: Group<'write'>): Sentence {
@@ -190,7 +191,8 @@ export const statefulPods = defineExplainer({
     const created = { says: 'create', kind: 'Pod', name } as const;
     yield {
       at: effect,
-      closeUp: { name: 'loop', ref: effect.workload ?? '', decision: created },
+      object: effect.workload,
+      closeUp: { name: 'loop', decision: created },
       sentence: previous === undefined ? plainly(group) : texts.next({ previous, name }),
       about: texts.aboutIdentity(),
     };
@@ -219,7 +221,7 @@ export const daemonPods = defineExplainer({
         const { before, after } = versionsOf(each, 'DaemonSet');
         return before && after && !sameJson(before.spec?.template, after.spec?.template);
       });
-    const table = { at: first, closeUp: { name: 'match', ref } } as const;
+    const table = { at: first, object: ref, closeUp: 'match' } as const;
     yield {
       ...(isUpdate ? reconciliationOf(first, story).step : table),
       sentence,
@@ -246,7 +248,7 @@ export const ownership = defineExplainer({
     };
     const release = actor === 'generic-garbage-collector' ? texts.orphaned : texts.released;
     const sentence = ownerOf(data.object) ? texts.adopted(params) : release(params);
-    yield { sentence, about: texts.aboutOwner(), closeUp: 'diff' };
+    yield { sentence, about: texts.aboutOwner(), closeUp: 'change' };
   },
   summarize: ({ data }) => ({ text: ownerOf(data.object) ? texts.didAdopt : texts.didRelease }),
 });

@@ -9,7 +9,6 @@ import { rolloutModel } from '../../closeups/rollout.ts';
 import { scalingModel } from '../../closeups/scaling.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
-  changeOf,
   defineExplainer,
   isInFocus,
   lastOf,
@@ -152,15 +151,14 @@ export const replicaSets = defineExplainer({
         at: effect,
         sentence: isNew ? creates : scales,
         about: kindTerms.ReplicaSet(),
-        closeUp: { name: 'loop', ref: effect.object ?? '', decision },
+        closeUp: { name: 'loop', decision },
         isRoutine: isFirst,
       };
     }
 
     const isReused = replicasOf(data.before) === 0;
     const resizes = isReused ? texts.reuses({ name: nameOf(effect.object) }) : scales;
-    const closeUp = { name: 'rollout', ref } as const;
-    const limits = rolloutModel(story.at(effect), closeUp)?.limits;
+    const limits = rolloutModel(story.at(effect), { name: 'rollout', ref })?.limits;
     const shrinks = replicasOf(data.object) < replicasOf(data.before);
     const aboutLimit = shrinks ? texts.aboutUnavailable : texts.aboutSurge;
     // The picture counts pods, so it doesn't show a change to a ReplicaSet whose pods have failed.
@@ -170,7 +168,7 @@ export const replicaSets = defineExplainer({
       beat: 'rollout',
       sentence: isNew ? texts.another() : resizes,
       about: limits === undefined ? texts.aboutRecreate() : aboutLimit(limits),
-      closeUp: isUnseen ? 'diff' : closeUp,
+      ...(isUnseen ? { closeUp: 'change' } : { object: ref, closeUp: 'rollout' }),
       next: offerKubectl(offers.undo({ name }), `rollout undo deployment/${name}`, ref),
     };
   },
@@ -208,12 +206,11 @@ export const rolloutComplete = defineExplainer({
   },
   key: ({ object = '' }) => object,
   *explain([effect], story) {
-    const { object: ref = '', data } = effect;
     yield {
       at: effect,
-      sentence: texts.complete({ count: replicasOf(data.object) }),
+      sentence: texts.complete({ count: replicasOf(effect.data.object) }),
       about: aboutAssumedImage(effect, story) ?? texts.aboutHistory(),
-      closeUp: { name: 'rollout', ref },
+      closeUp: 'rollout',
     };
   },
 });
@@ -232,7 +229,7 @@ export const partitionedUpdate = defineExplainer({
         at: effect,
         sentence: texts.partition({ partition }),
         about: texts.aboutPartition(),
-        closeUp: 'diff',
+        closeUp: 'change',
       };
   },
 });
@@ -257,10 +254,10 @@ export const autoscaling = defineExplainer({
         to: replicasOf(data.object),
       };
 
-      return yield { sentence: texts.autoscales(params), about, closeUp: 'diff' };
+      return yield { sentence: texts.autoscales(params), about, closeUp: 'change' };
     }
 
-    const chart = { name: 'scaling', ref } as const;
+    const hasChart = scalingModel(story.at(effect), { name: 'scaling', ref }) !== undefined;
     yield {
       sentence: texts.watches({
         name: spec.scaleTargetRef.name,
@@ -268,7 +265,8 @@ export const autoscaling = defineExplainer({
         max: spec.maxReplicas,
       }),
       about,
-      closeUp: scalingModel(story.at(effect), chart) === undefined ? changeOf(effect) : chart,
+      at: effect,
+      closeUp: hasChart ? 'scaling' : 'change',
       arrows: [],
       waitMs: 35_000,
     };

@@ -1,8 +1,7 @@
 // The scheduler filters and scores nodes, and may preempt pods.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { choiceModel, type ChoiceModel, type FeasibleNode } from '../../closeups/choice.ts';
-import type { Subject } from '../../closeups/close-up.ts';
-import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
+import { effectsOf, hasType, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
   defineExplainer,
   isFollowed,
@@ -141,20 +140,33 @@ function aboutFilters({ refused, pod }: ChoiceModel): Sentence | undefined {
   return texts.aboutRefused({ nodes, reason: row.reason });
 }
 
-function describeChoice(effect: Effect<'scheduler.decided'>, story: StoryContext): Draft {
+/** Whether the scheduler writes a node into a pod. */
+function isBinding(effect: Effect<'write'>): boolean {
+  const { before, after } = versionsOf(effect, 'Pod');
+  return effect.actor === 'kube-scheduler' && !before?.spec.nodeName && !!after?.spec.nodeName;
+}
+
+/** A decision is told once it's stored, because only then does the map show the pod on its node. */
+const bindingOf = (decision: Effect, group: Group): Effect =>
+  effectsOf(group, 'write').find(({ object }) => object === decision.object) ?? decision;
+
+function describeChoice(
+  effect: Effect<'scheduler.decided'>,
+  group: Group,
+  story: StoryContext,
+): Draft {
   const { pod, node, feasibleCount } = effect.data;
-  const closeUp = { name: 'choice', pod } as const;
   let text = feasibleCount === 1 ? texts.only : texts.best;
-  const model = choiceModel(story.at(effect), closeUp);
+  const model = choiceModel(story.at(effect), { name: 'choice', pod });
   if (model?.isTie) text = texts.tie;
   return {
-    at: effect,
+    at: bindingOf(effect, group),
     sentence: text({ pod: shortPod(pod), node: shortMachine(node) }),
     about:
       feasibleCount === 1
         ? texts.aboutBinding()
         : ((model && aboutScores(model)) ?? texts.aboutScore()),
-    closeUp,
+    closeUp: 'choice',
     highlighted: [actorElementId(effect), podElementId(pod), machineElementId(node)],
     arrows: [
       arrow(
@@ -197,10 +209,14 @@ function withKubeletStage(step: Draft, group: Group): Draft {
 
 export const scheduling = defineExplainer({
   name: 'scheduling',
-  on: ['scheduler.decided', 'kubelet.pod-seen'],
+  on: ['scheduler.decided', 'write', 'kubelet.pod-seen'],
   beat: 'scheduler',
-  matches: ({ data }, { followed }) =>
-    data.type === 'scheduler.decided' ? data.node !== '' : followed.pod === undefined,
+  matches(effect, { followed }) {
+    if (hasType(effect, 'write')) return isBinding(effect);
+    return hasType(effect, 'scheduler.decided')
+      ? effect.data.node !== ''
+      : followed.pod === undefined;
+  },
   key: (effect, story) => (isLate(effect, story) ? 'late' : String(isInFocus(effect, story))),
   *explain(group, story) {
     if (!isInFocus(group[0], story) && !isLate(group[0], story)) return;
@@ -222,10 +238,10 @@ export const scheduling = defineExplainer({
         isRoutine: isRoutine && aboutOwnFilter === undefined,
         sentence: texts.filters({ pod: shortPod(pod), feasible, total: feasible + refusedCount }),
         about: aboutOwnFilter ?? texts.aboutFilter(),
-        closeUp: { name: 'choice', pod, isFiltering: true },
+        closeUp: { name: 'choice', isFiltering: true },
         arrows: [{ ...watch, isWatch: true }],
       };
-      yield { ...describeChoice(followed, story), isRoutine };
+      yield { ...describeChoice(followed, group, story), isRoutine };
     }
 
     const others = decisions.filter((each) => each !== followed);
@@ -235,18 +251,19 @@ export const scheduling = defineExplainer({
     // A pod that the story follows gets steps of its own for its kubelet.
     const fold = (step: Draft) =>
       followed ? { ...step, isRoutine } : withKubeletStage(step, group);
-    if (others.length === 1) return yield fold(describeChoice(last, story));
+    if (others.length === 1) return yield fold(describeChoice(last, group, story));
 
     // The earlier steps of a new pod or a fault have already said which nodes are out.
     const isKnown = followed !== undefined || story.effects[0]?.data.type === 'fault';
-    const closeUp = { name: 'choice', pod: first.data.pod } as const;
-    const model = isKnown ? undefined : choiceModel(story.at(last), closeUp);
+    const choice = { name: 'choice', pod: first.data.pod } as const;
+    const model = isKnown ? undefined : choiceModel(story.at(last), choice);
     const nodes = shortList(others.map(({ data }) => shortMachine(data.node)));
     yield fold({
-      at: last,
+      at: bindingOf(last, group),
       sentence: texts.several({ ...objectsOf(others), nodes }),
       about: (model && aboutFilters(model)) ?? texts.aboutBinding(),
-      closeUp,
+      object: first.object,
+      closeUp: 'choice',
       arrows: [arrow(actorElementId(last), apiServerElementId(last.place.machine), `→ ${nodes}`)],
     });
   },
@@ -274,11 +291,6 @@ export const unschedulable = defineExplainer({
   summarize: () => ({ text: texts.didNot }),
 });
 
-function waitingPod({ effects }: StoryContext): Subject | undefined {
-  const waiting = effectsOf(effects, 'scheduler.decided').find(({ data }) => data.node === '');
-  return waiting && { name: 'choice', pod: waiting.data.pod };
-}
-
 export const preemption = defineExplainer({
   name: 'preemption',
   on: ['write'],
@@ -288,7 +300,7 @@ export const preemption = defineExplainer({
     yield {
       sentence: texts.preempts(objectsOf(group)),
       about: texts.aboutPreemption(),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
 });
@@ -305,6 +317,8 @@ export const nodeScaleUp = defineExplainer({
     ],
     story,
   ) {
-    yield { sentence: texts.grows({ from, to }), closeUp: waitingPod(story), waitMs: 180_000 };
+    const decisions = effectsOf(story.effects, 'scheduler.decided');
+    const { object } = decisions.find(({ data }) => data.node === '') ?? {};
+    yield { sentence: texts.grows({ from, to }), object, closeUp: 'choice', waitMs: 180_000 };
   },
 });

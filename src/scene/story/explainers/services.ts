@@ -10,7 +10,6 @@ import { serviceModel } from '../../closeups/service.ts';
 import { serviceTable } from '../../closeups/match/selectors.ts';
 import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
 import {
-  changeOf,
   defineExplainer,
   deletedByUser,
   keyOf,
@@ -20,7 +19,7 @@ import {
 } from '../explainer.ts';
 import { shortAddress, shortList, shortPod } from '../../history/names.ts';
 import { aboutExposure, exposureOf } from '../states/network.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
 
 const texts = defineTexts('explain.services', {
@@ -113,18 +112,16 @@ export const serviceType = defineExplainer({
     if (hasNewPods && type === 'ClusterIP') return;
 
     const table = serviceTable(story.at(effect), namespace, name);
-    const closeUp =
-      table === undefined || hasNewPods ? changeOf(effect) : ({ name: 'match', ref } as const);
     const step = {
       at: effect,
-      closeUp,
+      closeUp: table === undefined || hasNewPods ? 'change' : 'match',
       arrows: [],
       beat: hasNewPods ? 'etcd' : 'service',
     } as const;
     yield { ...step, sentence: texts[type]({ name, address }), about: aboutExposure[type]() };
 
     const isUnmatched = table?.candidates.every(({ verdict }) => verdict === 'neutral');
-    const state = isUnmatched && !hasNewPods ? stateOf(ref, story.at(effect)) : undefined;
+    const state = isUnmatched && !hasNewPods ? stateStep(ref, effect, story) : undefined;
     if (state !== undefined) yield { ...step, ...state };
   },
 });
@@ -178,7 +175,7 @@ const endpoints = (change: 'added' | 'removed') =>
       };
       const { namespace, name } = parseRef(ref);
       const spec = story.at(lastOf(group)).get<Service>('Service', namespace, name)?.spec;
-      const closeUp = { name: 'service', ref, focus: 'slice', changed: podsOf(shown) } as const;
+      const closeUp = { name: 'service', focus: 'slice', changed: podsOf(shown) } as const;
       const isWritten = story.effects.some((each) => each.actor === 'user' && each.object === ref);
       yield {
         // The step about its rules will show the same pods.
@@ -187,7 +184,9 @@ const endpoints = (change: 'added' | 'removed') =>
         about: emptied
           ? texts.aboutNoneLeft({ name: nameOf(emptied.workload) })
           : kindTerms.EndpointSlice(),
-        closeUp: spec?.selector ? closeUp : changeOf(shown),
+        ...(spec?.selector
+          ? { object: ref, closeUp }
+          : { object: shown.object, closeUp: 'change' }),
       };
     },
     summarize(effect) {
@@ -228,15 +227,15 @@ export const proxyRules = defineExplainer({
     );
     if (write?.object === undefined) return;
 
-    const closeUp = { name: 'service', ref: write.object, focus: 'rules' } as const;
-    const model = serviceModel(story.at(lastOf(group)), closeUp);
+    const closeUp = { name: 'service', focus: 'rules' } as const;
+    const model = serviceModel(story.at(lastOf(group)), { ...closeUp, ref: write.object });
     const count = model?.rules.backends ?? 0;
     // The step is told once, so it waits for the pods that are about to join.
     const isFilling = model?.selected.shown.some(({ pod }) => pod.state === 'creating');
     if (count === 0 || isFilling) return;
 
     const sentence = texts.rules({ name: nameOf(write.object), count });
-    yield { sentence, about: texts.aboutRules(), closeUp };
+    yield { sentence, about: texts.aboutRules(), object: write.object, closeUp };
   },
 });
 
@@ -260,7 +259,7 @@ export const externalAddress = defineExplainer({
     yield {
       sentence: texts.external(params),
       about: object.kind === 'Service' ? aboutExposure.LoadBalancer() : kindTerms.Ingress(),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
   summarize: () => ({ text: texts.didAssign }),
@@ -278,7 +277,9 @@ export const ingressRules = defineExplainer({
       yield {
         sentence: texts.ingress({ name: nameOf(ref) }),
         about: kindTerms.Ingress(),
-        closeUp: stateOf(ref, story.at(effect))?.closeUp ?? changeOf(write),
+        at: effect,
+        object: ref,
+        closeUp: stateStep(ref, effect, story)?.closeUp ?? 'change',
       };
   },
 });

@@ -7,7 +7,7 @@ import { withoutUsual } from '../../closeups/usual-values.ts';
 import { summarizeWrite } from '../cause-tree.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, nameOf } from '../explainer.ts';
-import { stateOf } from '../states/states.ts';
+import { stateStep } from '../states/states.ts';
 import { sectionsOf } from '../reference/sections.ts';
 import { sectionSteps } from './fields.ts';
 import { kindTerms } from './kinds.ts';
@@ -66,7 +66,7 @@ export const newClaim = defineExplainer({
   *explain([effect], story) {
     const { actor, object: ref = '' } = effect;
     const name = nameOf(ref);
-    const step = { at: effect, closeUp: { name: 'volume', ref } } as const;
+    const step = { at: effect, closeUp: 'volume' } as const;
     if (actor !== 'user')
       return yield {
         ...step,
@@ -77,8 +77,8 @@ export const newClaim = defineExplainer({
     // A new claim has a state only if it waits for a pod.
     const state = versionsOf(effect, 'PersistentVolumeClaim').after?.spec?.volumeName
       ? undefined
-      : stateOf(ref, story.at(effect));
-    if (state !== undefined) yield { ...step, ...state, arrows: [] };
+      : stateStep(ref, effect, story);
+    if (state !== undefined) yield { ...state, arrows: [] };
   },
 });
 
@@ -92,7 +92,7 @@ export const provisioning = defineExplainer({
     yield {
       sentence: texts.provisions({ name }),
       about: texts.aboutProvisioning(),
-      closeUp: 'diff',
+      closeUp: 'change',
     };
   },
   summarize: (effect) => {
@@ -118,11 +118,10 @@ export const binding = defineExplainer({
     );
   },
   *explain([effect]) {
-    const { object: ref = '' } = effect;
     yield {
-      sentence: texts.binds({ name: nameOf(ref) }),
+      sentence: texts.binds({ name: nameOf(effect.object) }),
       about: kindTerms.PersistentVolumeClaim(),
-      closeUp: { name: 'match', ref },
+      closeUp: 'match',
     };
   },
   summarize: () => ({ text: texts.did }),
@@ -150,8 +149,8 @@ export const claimMount = defineExplainer({
     // If this story has bound the claim, it has already shown it.
     if (story.effects.some(({ object }) => object === ref)) return;
 
-    const state = stateOf(ref, story.at(effect));
-    if (state !== undefined) yield { ...state, at: effect };
+    const state = stateStep(ref, effect, story);
+    if (state !== undefined) yield state;
   },
 });
 
@@ -188,7 +187,8 @@ export const dataAfterDeletion = defineExplainer({
         at: effect,
         sentence: texts.claimStays({ name: claim.name }),
         about: kindTerms.PersistentVolume(),
-        closeUp: { name: 'volume', ref },
+        object: ref,
+        closeUp: 'volume',
         arrows: [],
       };
     else if (pod !== undefined && scratch !== undefined) {
@@ -217,7 +217,7 @@ export const volumePhase = defineExplainer({
     yield {
       sentence: texts[phase]({ name: nameOf(effect.object) }),
       about: policy === 'Retain' || policy === 'Delete' ? texts[policy]() : undefined,
-      closeUp: 'diff',
+      closeUp: 'change',
       waitMs: phase === 'Released' ? 20_000 : 0,
     };
   },

@@ -125,7 +125,7 @@ export const taints = defineExplainer({
     const { now, added, removed } = taintChange(effect);
     const { name } = effect.data.object.metadata;
     const node = shortMachine(name);
-    const step = { at: effect, closeUp: { name: 'match', ref: effect.object ?? '' } } as const;
+    const step = { at: effect, closeUp: 'match' } as const;
     if (added === undefined) {
       if (removed)
         yield {
@@ -154,10 +154,9 @@ export const taints = defineExplainer({
       // A later command of the line may have removed it again.
       const latest = story.at(story.effects.at(-1) ?? effect).get<Node>('Node', '', name);
       const isKept = latest?.spec?.taints?.some(({ key }) => key === added.key);
-      const closeUp = { ...step.closeUp, taint: formatTaint(added) };
       return yield {
         ...step,
-        closeUp,
+        closeUp: { name: 'match', taint: formatTaint(added) },
         beat: 'scheduler',
         sentence,
         about: texts.aboutNoSchedule(),
@@ -210,13 +209,13 @@ export const taintEviction = defineExplainer({
   key: (effect, story) => `${effect.pod?.spec.nodeName} ${evictionOf(effect, story).seconds}`,
   *explain(group, story) {
     const { node, taint, seconds } = evictionOf(group[0], story);
-    const closeUp = { name: 'match', ref: refOf('Node', '', node) } as const;
     const params = { ...objectsOf(group), seconds };
     const sentence = seconds === 0 ? texts.evicts(params) : texts.expires(params);
     yield {
       sentence,
       about: texts.aboutNoExecute(),
-      closeUp,
+      object: refOf('Node', '', node),
+      closeUp: 'match',
       next: taint && untaint(node, taint),
     };
 

@@ -138,7 +138,8 @@ function describeEmpty({ call, snapshot, service }: Failure): Draft | undefined 
   return {
     sentence: isStillEmpty ? texts.empty(params) : texts.gap(params),
     about: texts.aboutEmpty(),
-    closeUp: isStillEmpty ? { name: 'match', ref: service.ref } : pathOf(call),
+    object: service.ref,
+    closeUp: isStillEmpty ? 'match' : pathOf(call),
     highlighted: [visitors, elementIdOf(service.ref)],
   };
 }
@@ -150,7 +151,8 @@ function describeDropped([policy]: readonly string[]): Draft | undefined {
   return {
     sentence: texts.dropped({ policy: nameOf(ref) }),
     about: kindTerms.NetworkPolicy(),
-    closeUp: { name: 'match', ref },
+    object: ref,
+    closeUp: 'match',
   };
 }
 
@@ -228,7 +230,8 @@ export const traffic = defineExplainer({
       return yield {
         sentence: texts[state]({ target }),
         about: state === 'unaffected' ? texts.aboutDataPlane() : undefined,
-        closeUp: entrance && { name: 'match', ref: entrance.ref },
+        object: entrance?.ref,
+        closeUp: entrance && 'match',
       };
     }
 

@@ -76,8 +76,7 @@ export const labelOf = (named?: { readonly kind: string; readonly name: string }
   `${named?.kind} ${named?.name}`;
 
 export const permissionState: DescribeState = ({ ref }, snapshot) => {
-  const closeUp = { name: 'access', ref } as const;
-  const model = accessModel(snapshot, closeUp);
+  const model = accessModel(snapshot, { name: 'access', ref });
   if (model === undefined) return undefined;
 
   const { subject, binding, role, namespace } = model;
@@ -87,7 +86,7 @@ export const permissionState: DescribeState = ({ ref }, snapshot) => {
   else if (binding === undefined) text = rbacTexts.unbound;
 
   const sentence = text({ subject: labelOf(subject), role: labelOf(role), namespace });
-  return { sentence, about: rbacTexts.about(), closeUp };
+  return { sentence, about: rbacTexts.about(), closeUp: 'access' };
 };
 
 export const certificateState: DescribeState = ({ kind, name, object }) => {

@@ -32,12 +32,11 @@ const texts = defineTexts('state.configuration', {
 
 export const configState: DescribeState<'ConfigMap' | 'Secret'> = (entry, snapshot) => {
   const { ref, namespace, object } = entry;
-  const closeUp = { name: 'config', ref } as const;
-  const model = configModel(snapshot, closeUp);
+  const model = configModel(snapshot, { name: 'config', ref });
   if (model === undefined) return undefined;
 
   const { kind, source: name, pod, podCount: count, uses } = model;
-  const step = { about: texts.aboutKeys(), closeUp };
+  const step = { about: texts.aboutKeys(), closeUp: 'config' } as const;
   // A typed Secret is usually read by something other than a pod: an Ingress, the kubelet or Helm.
   // So are the system's own objects, which components read through the API.
   const isTyped = 'type' in object && object.type !== 'Opaque';

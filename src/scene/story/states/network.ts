@@ -72,7 +72,7 @@ export function exposureOf({ spec }: Service) {
 }
 
 export const serviceState: DescribeState<'Service'> = (entry, snapshot) => {
-  const { name, ref, object } = entry;
+  const { name, object } = entry;
   const [type] = exposureOf(object);
   if (object.spec.selector === undefined || type === 'ExternalName') return undefined;
 
@@ -84,14 +84,14 @@ export const serviceState: DescribeState<'Service'> = (entry, snapshot) => {
     return {
       sentence: texts.empty({ name }),
       about: kindTerms.EndpointSlice(),
-      closeUp: { name: 'match', ref },
+      closeUp: 'match',
     };
 
   const text = type === 'Headless' ? texts.resolves : texts.routes;
   return {
     sentence: text({ name, names: shortList(pods.map(shortPod)) }),
     about: aboutExposure[type](),
-    closeUp: { name: 'service', ref },
+    closeUp: 'service',
   };
 };
 
@@ -100,7 +100,7 @@ export const endpointsState: DescribeState = ({ namespace, name, object }, snaps
   const serviceName = object.metadata.labels?.['kubernetes.io/service-name'] ?? name;
   const service = snapshot.application().catalog.get('Service', namespace, serviceName);
   const state = service && serviceState(service, snapshot);
-  return state && { ...state, about: kindTerms.EndpointSlice() };
+  return state && { ...state, object: service.ref, about: kindTerms.EndpointSlice() };
 };
 
 export const ingressState: DescribeState<'Ingress'> = ({ namespace, name, object }, snapshot) => {

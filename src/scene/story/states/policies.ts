@@ -58,10 +58,10 @@ export const selectedByPolicy = ({ namespace, name }: Entry<unknown>, snapshot: 
 
 /** One state for each direction that the policy covers. */
 export function policyDirections(entry: Entry<NetworkPolicy>, snapshot: Snapshot): ObjectState[] {
-  const { name, ref, object: policy } = entry;
+  const { name, object: policy } = entry;
   const step = {
     about: enforcesPolicies(snapshot.application()) ? kindTerms.NetworkPolicy() : texts.ignored(),
-    closeUp: { name: 'match', ref },
+    closeUp: 'match',
   } as const;
   const pods = shortList(selectedByPolicy(entry, snapshot).map((each) => each.name));
   if (pods === '') return [{ ...step, sentence: texts.nobody({ name }) }];
@@ -75,7 +75,7 @@ export function policyDirections(entry: Entry<NetworkPolicy>, snapshot: Snapshot
 export const networkPolicyState: DescribeState<'NetworkPolicy'> = (entry, snapshot) =>
   policyDirections(entry, snapshot)[0];
 
-export const budgetState: DescribeState<'PodDisruptionBudget'> = ({ ref, object: { status } }) => ({
+export const budgetState: DescribeState<'PodDisruptionBudget'> = ({ object: { status } }) => ({
   sentence: (status?.observedGeneration && !status.expectedPods && !status.currentHealthy
     ? texts.unusedBudget
     : texts.budget)({
@@ -84,10 +84,10 @@ export const budgetState: DescribeState<'PodDisruptionBudget'> = ({ ref, object:
     allowed: status?.disruptionsAllowed ?? 0,
   }),
   about: kindTerms.PodDisruptionBudget(),
-  closeUp: { name: 'match', ref },
+  closeUp: 'match',
 });
 
-export const quotaState: DescribeState<'ResourceQuota'> = ({ namespace, name, ref, object }) => {
+export const quotaState: DescribeState<'ResourceQuota'> = ({ namespace, name, object }) => {
   const limited = Object.keys(object.spec?.hard ?? {});
   if (limited.length === 0) return undefined;
 
@@ -96,7 +96,7 @@ export const quotaState: DescribeState<'ResourceQuota'> = ({ namespace, name, re
   return {
     sentence: texts.quota({ name, namespace, resources }),
     about: limitsCompute ? texts.aboutRequired() : kindTerms.ResourceQuota(),
-    closeUp: { name: 'match', ref },
+    closeUp: 'match',
   };
 };
 

@@ -2,11 +2,8 @@
 import type { Entry, ObjectOf } from '../../view/catalog.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import type { Draft } from '../explainer.ts';
-import type { Subject } from '../../closeups/close-up.ts';
 
-export interface ObjectState extends Pick<Draft, 'sentence' | 'about'> {
-  readonly closeUp: Subject | undefined;
-}
+export type ObjectState = Pick<Draft, 'sentence' | 'about' | 'closeUp' | 'object'>;
 
 /** Returns undefined if there's nothing to say, or if it's a problem, which the diagnosis explains. */
 export type DescribeState<Kind extends string = string> = (

@@ -1,13 +1,18 @@
 import { expect, it } from 'vitest';
 import { LiteralHistory, ownedBy } from '../../closeups/testing/literal-history.ts';
 import { say } from '../testing/words.ts';
+import { nameOfView } from '../views.ts';
 import { stateOf } from './states.ts';
 
 /** The sentence, the term and the close-up's name. */
 function describe(ref: string, history: LiteralHistory) {
   const state = stateOf(ref, history.snapshot());
   return (
-    state && [say('en', state.sentence), state.about && say('en', state.about), state.closeUp?.name]
+    state && [
+      say('en', state.sentence),
+      state.about && say('en', state.about),
+      state.closeUp && nameOfView(state.closeUp),
+    ]
   );
 }
 

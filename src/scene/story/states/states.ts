@@ -1,6 +1,8 @@
 // The state of any object. It explains a read, and heads the summary of a write.
 import { parseRef, type Ref } from '../../view/catalog.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
+import type { Effect } from '../effects/effect.ts';
+import type { Draft, StoryContext } from '../explainer.ts';
 import { certificateState, permissionState } from './access.ts';
 import { namespaceState, nodeState } from './cluster.ts';
 import { configState } from './configuration.ts';
@@ -52,12 +54,20 @@ const byKind = new Map(
 );
 
 /** Undefined for a custom resource, for an object that is gone, and for one that's being deleted. */
-export function stateOf(ref: Ref, snapshot: Snapshot): ObjectState | undefined {
+export function stateOf(ref: Ref, snapshot: Snapshot): (ObjectState & { object: Ref }) | undefined {
   const { kind, namespace, name } = parseRef(ref);
   const { catalog } = snapshot.application();
   // The catalog has no Endpoints objects. Each belongs to the Service with its name.
   const entry = catalog.get(kind === 'Endpoints' ? 'Service' : kind, namespace, name);
   if (entry === undefined || entry.object.metadata.deletionTimestamp !== undefined)
     return undefined;
-  return (byKind.get(kind) as DescribeState | undefined)?.(entry, snapshot);
+
+  const state = (byKind.get(kind) as DescribeState | undefined)?.(entry, snapshot);
+  return state && { ...state, object: state.object ?? entry.ref };
+}
+
+/** A step that tells an object's state at `effect`, which is also the moment of its picture. */
+export function stateStep(ref: Ref, effect: Effect, story: StoryContext): Draft | undefined {
+  const state = stateOf(ref, story.at(effect));
+  return state && { ...state, at: effect };
 }

@@ -54,12 +54,11 @@ const shortVolume = (name: string) => spokenName('PersistentVolume', name);
 
 export const claimState: DescribeState<'PersistentVolumeClaim'> = (entry, snapshot) => {
   const { name, ref, object } = entry;
-  const closeUp = { name: 'volume', ref } as const;
-  const model = volumeModel(snapshot, closeUp);
+  const model = volumeModel(snapshot, { name: 'volume', ref });
   const pods = shortList(model?.pods.shown.map((pod) => pod.name) ?? []);
   if (model?.claim.phase === 'Pending' && model.storageClass?.waitsForPod && pods === '') {
     const about = describeValue('volumeBindingMode', 'WaitForFirstConsumer');
-    return { sentence: texts.waits({ name }), about, closeUp };
+    return { sentence: texts.waits({ name }), about, closeUp: 'volume' };
   }
 
   if (model?.claim.phase !== 'Bound') return undefined;
@@ -68,7 +67,7 @@ export const claimState: DescribeState<'PersistentVolumeClaim'> = (entry, snapsh
   return {
     sentence: (pods === '' ? texts.bound : texts.used)({ name, volume, pods }),
     about: describeValue('accessModes', object.spec?.accessModes),
-    closeUp,
+    closeUp: 'volume',
   };
 };
 
@@ -84,7 +83,8 @@ export const volumeState: DescribeState<'PersistentVolume'> = ({ name: fullName,
   return {
     sentence: texts[policy]({ name, claim }),
     about: texts.aboutReclaim(),
-    closeUp: { name: 'volume', ref: refOf('PersistentVolumeClaim', namespace, claim) },
+    closeUp: 'volume',
+    object: refOf('PersistentVolumeClaim', namespace, claim),
   };
 };
 

@@ -131,10 +131,9 @@ export const podState: DescribeState<'Pod'> = (entry, snapshot) => {
   const { spec, status } = entry.object;
   if (!spec.nodeName) return undefined;
 
-  const pod = `${entry.namespace}/${entry.name}`;
   const params = { name: shortPod(entry.name), node: shortMachine(spec.nodeName) };
   const phase = status?.phase;
-  const closeUp = { name: phase === 'Pending' ? 'start' : 'life', pod } as const;
+  const closeUp = phase === 'Pending' ? 'start' : 'life';
   if (phase === 'Succeeded' || phase === 'Failed')
     return { sentence: texts[phase](params), about: texts.aboutEnded(), closeUp };
 
@@ -147,11 +146,10 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
   entry,
   snapshot,
 ) => {
-  const { kind, name, ref, object } = entry;
+  const { kind, name, object } = entry;
   const { catalog } = snapshot.application();
   const owners: readonly Entry<unknown>[] = [entry, ...catalog.ownedBy(entry, 'ReplicaSet')];
   const pods = owners.flatMap((owner) => catalog.ownedBy(owner, 'Pod')).filter(isAlive);
-  const closeUp = { name: 'loop', ref } as const;
   const isRevision = kind === 'ReplicaSet' && object.metadata.ownerReferences !== undefined;
 
   const image = object.spec.template?.spec?.containers[0]?.image ?? '';
@@ -160,7 +158,7 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
   if (kind === 'ReplicaSet' && !isRevision && wasEdited && outdated.length > 0) {
     const names = shortList(outdated.map((pod) => shortPod(pod.name)));
     const sentence = texts.outdated({ name, image, pods: names });
-    return { sentence, about: texts.aboutTemplate(), closeUp };
+    return { sentence, about: texts.aboutTemplate(), closeUp: 'loop' };
   }
 
   const count = pods.filter(isReady).length;
@@ -169,38 +167,38 @@ export const replicasState: DescribeState<'Deployment' | 'ReplicaSet' | 'Statefu
   if (desired === 0 && pods.length === 0) text = texts.noPods;
 
   const about = isRevision ? texts.aboutRevision() : kindTerms[kind as 'Deployment']();
-  return { sentence: text({ kind, name, count, desired }), about, closeUp };
+  return { sentence: text({ kind, name, count, desired }), about, closeUp: 'loop' };
 };
 
 export const daemonSetState: DescribeState<'DaemonSet'> = (entry, snapshot) => {
-  const { namespace, name, ref, object } = entry;
+  const { namespace, name, object } = entry;
   const nodes = daemonSetTable(snapshot, namespace, name)?.candidates ?? [];
   const eligible = nodes.filter(({ verdict }) => verdict === 'good').length;
   const ready = object.status?.numberReady ?? 0;
   return {
     sentence: texts.daemons({ name, eligible, ready, total: nodes.length }),
     about: kindTerms.DaemonSet(),
-    closeUp: { name: 'match', ref },
+    closeUp: 'match',
   };
 };
 
-export const jobState: DescribeState<'Job'> = ({ name, ref, object }) => {
+export const jobState: DescribeState<'Job'> = ({ name, object }) => {
   const { succeeded = 0, failed = 0, active = 0, completionTime } = object.status ?? {};
   const text = completionTime === undefined ? texts.job : texts.done;
   return {
     sentence: text({ name, succeeded, failed, active }),
     about: kindTerms.Job(),
-    closeUp: { name: 'loop', ref },
+    closeUp: 'loop',
   };
 };
 
-export const cronJobState: DescribeState<'CronJob'> = ({ name, ref, object: { spec } }) => ({
+export const cronJobState: DescribeState<'CronJob'> = ({ name, object: { spec } }) => ({
   sentence: (spec?.suspend ? texts.suspended : texts.scheduled)({
     name,
     schedule: spec?.schedule ?? '',
   }),
   about: kindTerms.CronJob(),
-  closeUp: { name: 'loop', ref },
+  closeUp: 'loop',
 });
 
 export const autoscalerState: DescribeState<'HorizontalPodAutoscaler'> = (entry, snapshot) => {
@@ -208,11 +206,11 @@ export const autoscalerState: DescribeState<'HorizontalPodAutoscaler'> = (entry,
   if (object.spec === undefined) return undefined;
 
   const { scaleTargetRef, minReplicas: min = 1, maxReplicas: max } = object.spec;
-  const chart = { name: 'scaling', ref } as const;
+  const hasChart = scalingModel(snapshot, { name: 'scaling', ref }) !== undefined;
   const uses = [refOf(scaleTargetRef.kind, namespace, scaleTargetRef.name)];
   return {
     sentence: texts.autoscaler({ target: scaleTargetRef.name, min, max }),
     about: kindTerms.HorizontalPodAutoscaler(),
-    closeUp: scalingModel(snapshot, chart) ? chart : { name: 'match', objects: [{ ref, uses }] },
+    closeUp: hasChart ? 'scaling' : { name: 'match', objects: [{ ref, uses }] },
   };
 };

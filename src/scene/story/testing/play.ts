@@ -212,7 +212,11 @@ const annotatedText = ({ lines, output }: AnnotatedModel): readonly string[] => 
 
 /** What the close-up is about, and what the map highlights. Event ids are left out. */
 function focusText({ closeUp, highlighted, details = [] }: StoryStep): string {
-  const subject = Object.entries(closeUp ?? {}).flatMap(([key, value]) => {
+  const isObject = ([key]: [string, unknown]) => /^(ref|pod|node|key|actor)$/.test(key);
+  const fields = Object.entries(closeUp ?? {});
+  const objectFirst = [...fields.filter(isObject), ...fields.filter((field) => !isObject(field))];
+
+  const subject = objectFirst.flatMap(([key, value]) => {
     if (['name', 'event', 'arrival'].includes(key) || value === 0) return [];
     if (typeof value === 'string') return value;
     return typeof value === 'number' || value === true
