@@ -52,19 +52,20 @@ export function StepCard({ lesson, prose }: CardProps) {
   const isForeign = useLesson((state) => state.isForeign);
 
   // The Next button becomes disabled, which drops keyboard focus. Move focus to the new step's
-  // heading.
+  // heading. The step's state, which disables the button, can arrive later than its index.
   const heading = useRef<HTMLHeadingElement>(null);
+  const stepId = step?.step.id;
   useEffect(() => {
     if (index > 0 && document.activeElement?.matches('body, :disabled') === true)
       heading.current?.focus({ preventScroll: true });
-  }, [index]);
+  }, [index, stepId]);
   useStaging(lesson, step && index);
 
   return (
     <>
       <CardBody
         key={index}
-        data-step={step?.step.id}
+        data-step={stepId}
         heading={
           <>
             <Bars count={lesson.steps.length} at={index} />
