@@ -6,7 +6,7 @@ import { IconButton } from '../design/Button.tsx';
 import { useTranslation } from '../i18n/translate.ts';
 import { useNeedsGuide } from '../panels/story/PlayCard.tsx';
 import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
-import { useApps, useLesson, usePage, useStory, useView } from '../store/use-page.ts';
+import { useApps, useLesson, usePage, useView } from '../store/use-page.ts';
 import type { Drawer } from '../store/view-store.ts';
 import { Card, useCardName } from './Card.tsx';
 import { Tool, useShownDrawers } from './Dock.tsx';
@@ -42,13 +42,19 @@ export function useLeftContent(): LeftContent | undefined {
 
 /** Each step of a story comes to the front, also if the user has opened a tool meanwhile. */
 export function useStoryInFront(): void {
-  const { view } = usePage();
+  const { view, story } = usePage();
   const hasStory = usePanelSize() !== undefined;
-  const stepCount = useStory(({ openStory }) => openStory?.story.steps.length);
 
+  // A subscription, because a hook would render the whole desk again at each step.
   useLayoutEffect(() => {
-    if (hasStory) view.showStory();
-  }, [view, hasStory, stepCount]);
+    if (!hasStory) return undefined;
+
+    view.showStory();
+    return story.subscribe((now, before) => {
+      const count = now.openStory?.story.steps.length;
+      if (count !== undefined && count !== before.openStory?.story.steps.length) view.showStory();
+    });
+  }, [view, story, hasStory]);
 }
 
 export function LeftPanel({ content }: { readonly content: LeftContent }) {

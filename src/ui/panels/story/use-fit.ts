@@ -21,8 +21,7 @@ export function useFit(content: unknown) {
       }
     };
 
-    fit();
-
+    // An observer also reports the first size, once the panes have theirs and before the paint.
     const resizes = new ResizeObserver(fit);
     resizes.observe(box, { box: 'border-box' });
 
