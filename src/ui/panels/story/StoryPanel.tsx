@@ -141,7 +141,11 @@ function Body({ closeUp, hasStep, isStill }: BodyProps) {
   return (
     <div ref={ref} className={css.body} tabIndex={0}>
       {closeUp !== undefined && <PageCloseUp model={closeUp} />}
-      {closeUp === undefined && hasStep && <p className={css.onMap}>{words(texts.onMap())}</p>}
+      {closeUp === undefined && hasStep && (
+        <p className={css.onMap} data-on-map>
+          {words(texts.onMap())}
+        </p>
+      )}
     </div>
   );
 }
