@@ -1,4 +1,4 @@
-// The tests that run in Node, split into four projects. test/README.md lists which command runs
+// The tests that run in Node, split into three projects. test/README.md lists which command runs
 // each.
 import { availableParallelism, totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
@@ -13,7 +13,6 @@ const minutes = 60_000;
 const commandTimeout = 30 * minutes;
 const bytesPerWorker = 1.5 * 2 ** 30;
 
-const checks = 'test/checks.test.ts';
 /** `npm test` runs this too, even though it builds a cluster. */
 const sample = 'test/cluster/boot.test.ts';
 /** These need no cluster, but are too slow for `npm test`. */
@@ -25,7 +24,7 @@ const slowFiles = [
   'src/programs/tools/shell/shell.test.ts',
   'src/ui/store/saved/cluster-saver.test.ts',
 ];
-const others = findTests().filter((file) => ![checks, sample, ...slowFiles].includes(file));
+const others = findTests().filter((file) => ![sample, ...slowFiles].includes(file));
 const needs = others.map(needsOf);
 const needing = (need: ReturnType<typeof needsOf>) => others.filter((_, at) => needs[at] === need);
 
@@ -63,10 +62,9 @@ export default defineConfig({
       reporter: ['text-summary', 'html'],
       reportsDirectory: '.cache/coverage',
     },
-    // Projects start in name order. The first two have the longest-running files, so no core sits
+    // Projects start in name order. The first has the longest-running files, so no core sits
     // idle waiting for them at the end.
     projects: [
-      { extends: true, test: { name: 'checks', include: [checks], testTimeout: commandTimeout } },
       {
         extends: true,
         test: {

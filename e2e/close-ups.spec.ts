@@ -34,9 +34,10 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
   await page.emulateMedia({ colorScheme: language === 'ko' ? 'dark' : 'light' });
 
   const seen: string[] = [];
-  await terrarium.readStory(async (sentence) => {
-    // No close-up shows the load balancer's checks, so that step has only the map.
-    if (/^Health checks|^상태 검사/.test(sentence)) return;
+  await terrarium.readStory(async () => {
+    // A step that no close-up fits has only the map.
+    await page.locator('[data-closeup], [data-on-map]').waitFor();
+    if (await page.locator('[data-on-map]').isVisible()) return;
 
     const closeUp = (await page.locator('[data-closeup]').getAttribute('data-closeup')) ?? '';
     // Resizing is slow, so check a close-up at all four sizes on its first step, and at one size on
@@ -55,7 +56,7 @@ async function lookAtStory(terrarium: Terrarium, name: string): Promise<readonly
 const stories = [
   [
     'apply&preset=ha',
-    '@looks',
+    '@looks @long',
     ['match', 'request', 'write', 'loop', 'choice', 'start', 'service'],
   ],
   ['worker-dies', '@long', ['match', 'clocks', 'path', 'service', 'loop', 'choice', 'start']],

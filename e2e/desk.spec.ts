@@ -357,7 +357,7 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   expect(terrarium.foreign.splice(0)).toEqual([`${raw}a.yaml`, `${raw}closed.yaml`]);
 });
 
-test('a served page brings no frame, a file asks before it replaces, and a large one comes in', async ({
+test('a served page brings no frame, a file asks before it replaces, and a large one comes in @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

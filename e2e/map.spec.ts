@@ -221,7 +221,7 @@ test('an impatient user loses no key, and the map ends in the true state @long',
   await expect(page.locator('[data-workload="default/regret"]')).toHaveCount(0);
 });
 
-test('a typed command ends the replay before it prints, and the log stays', async ({
+test('a typed command ends the replay before it prints, and the log stays @long', async ({
   terrarium,
   page,
 }) => {

@@ -1,7 +1,7 @@
 // Tests nodes that run low on memory, disk or CPU, and how the page reports it.
 import { expect, test } from './page.ts';
 
-test('the menu exhausts memory and disk, and the page says why pods were evicted or wait', async ({
+test('the menu exhausts memory and disk, and the page says why pods were evicted or wait @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

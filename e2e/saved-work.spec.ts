@@ -131,7 +131,7 @@ test('no address, link, story, lesson or second tab takes work away, and My clus
   await expect(terrarium.terminal).not.toContainText('second');
 });
 
-test('damaged progress, a large Secret, full storage, a crashed worker and a dead tab each leave a way to the work', async ({
+test('damaged progress, a large Secret, full storage, a crashed worker and a dead tab each leave a way to the work @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

@@ -6,7 +6,7 @@ import { rmSync } from 'node:fs';
 const vitest = 'npx vitest run --reporter=default --reporter=json --outputFile="$REPORT"';
 const playwright = 'PLAYWRIGHT_JSON_OUTPUT_FILE="$REPORT" npx playwright test --reporter list,json';
 const suites = {
-  unit: `${vitest} --project checks --project unit`,
+  unit: `${vitest} --project unit`,
   smoke: `${playwright} --project desktop-en --grep @smoke`,
   cluster: `SAMPLE_TESTS=1 ${vitest} --project child-processes --project cluster`,
   browser: `${playwright} --grep-invert "desktop-en.*@smoke"`,

@@ -26,9 +26,9 @@ export const readCommit = (): Commit => ({
 export const startOf = ({ hash }: Commit, every: number): number =>
   Number.parseInt(hash.slice(0, 6) || '0', 16) % every;
 
-/** The lessons that the commit changed, and every 23rd, from a start that its hash picks. */
-export function sampleLessons(ids: readonly string[], commit: Commit): string[] {
-  const start = startOf(commit, stride);
+/** The lessons that the commit changed, and every `every`th, from a start that its hash picks. */
+export function sampleLessons(ids: readonly string[], commit: Commit, every = stride): string[] {
+  const start = startOf(commit, every);
   const isChanged = (id: string) => commit.changed.some((path) => path.includes(`/${id}/`));
-  return ids.filter((id, place) => place % stride === start || isChanged(id));
+  return ids.filter((id, place) => place % every === start || isChanged(id));
 }

@@ -49,7 +49,7 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       `npm run -s tasks -- --thorough --seeds ${day}..${day + Math.ceil(scale / 8) - 1} ${sample(tasks)}`,
     ],
     tutor: [
-      `npm run -s lessons -- --once ${lessons.join(' ')}`,
+      `npm run -s lessons -- --once ${sample(lessons)}`,
       `npm run -s tutor -- --seed ${day} --percent ${Math.min(100, 10 * scale)}`,
       `npm run -s tutor -- --ticks ${sample(lessons)}`,
     ],

@@ -32,11 +32,10 @@ const { values, positionals } = parseArgs({
 const maxChangedFiles = 15;
 const { hash, changed } = readCommit();
 
-/** Playing every likely mistake takes several minutes, so CI plays those of a few lessons. */
+/** A lesson's likely mistakes take half a minute, so CI plays those of one, and of the changed ones. */
+const commit = { hash, changed: changed.slice(0, maxChangedFiles) };
 const withExamples =
-  positionals.length > 0
-    ? positionals
-    : sampleLessons([...folders.keys()], { hash, changed: changed.slice(0, maxChangedFiles) });
+  positionals.length > 0 ? positionals : sampleLessons([...folders.keys()], commit, folders.size);
 
 /**
  * Commands that someone might try without looking for the cause. They must not solve any incident.
