@@ -68,6 +68,8 @@ const repeatedMs = 30_000;
 const pauseMs = 25_000;
 /** Of a run of equal errors, one is kept in this time. */
 const sampleMs = 1000;
+/** A program that gives up exits this soon after its error. */
+const lastWordsMs = 5000;
 const refusalMs = 300_000;
 const maxLineLength = 300;
 
@@ -115,7 +117,7 @@ const isSameError = (one: LoggedError, other: LoggedError): boolean =>
 export class ComponentLog {
   /** These three are keyed by `<machine>/<program>`. An error without text marks a start. */
   private readonly errors = new Logs<LoggedError>(200);
-  private readonly failedRuns = new Logs<{ readonly lastLines: readonly string[] }>(16);
+  private readonly lastRuns = new Logs<{ readonly lastLines: readonly string[] }>(16);
   private readonly unmounted = new Logs<{ readonly paths: readonly string[] }>(16);
   /** These are keyed by machine. */
   private readonly emptied = new Logs<{ readonly dataDir?: string }>(16);
@@ -139,8 +141,7 @@ export class ComponentLog {
         if (data.name === 'etcd') this.emptied.add(machine, atMs, {});
         return;
       case 'containerd.exited':
-        if (data.exitCode !== 0 && lastingPrograms.has(data.name))
-          this.failedRuns.add(`${machine}/${data.name}`, atMs, { lastLines: data.lastLines });
+        if (lastingPrograms.has(data.name)) this.seeExit(`${machine}/${data.name}`, atMs, data);
         return;
       case 'containerd.sandbox':
         if (data.change === 'created')
@@ -191,6 +192,19 @@ export class ComponentLog {
     }
   }
 
+  /** A program may give up with exit code 0, as a removed etcd member does. It logs an error first. */
+  private seeExit(
+    key: string,
+    atMs: number,
+    { exitCode, lastLines }: { readonly exitCode: number; readonly lastLines: readonly string[] },
+  ): void {
+    if (exitCode !== 0) return this.lastRuns.add(key, atMs, { lastLines });
+
+    const error = this.errors.latest(key);
+    const hasGivenUp = error?.text && atMs - error.atMs <= lastWordsMs;
+    this.lastRuns.add(key, atMs, { lastLines: hasGivenUp ? [error.text] : [] });
+  }
+
   private addError(atMs: number, error: LoggedError): void {
     const subject = subjectOf(error.author, error.text);
     if (subject === undefined) return;
@@ -224,7 +238,10 @@ export class ComponentLog {
         const error = this.errors.latest(`${machine}/${program}`, atMs);
         return error?.text === '' ? undefined : error;
       },
-      lastFailureOf: (machine, program) => this.failedRuns.latest(`${machine}/${program}`, atMs),
+      lastFailureOf: (machine, program) => {
+        const run = this.lastRuns.latest(`${machine}/${program}`, atMs);
+        return run?.lastLines.length === 0 ? undefined : run;
+      },
       unmountedPathsOf: (machine, program) =>
         this.unmounted.latest(`${machine}/${program}`, atMs)?.paths ?? [],
       emptiedDataDirOf: (machine) => this.emptied.latest(machine, atMs)?.dataDir,

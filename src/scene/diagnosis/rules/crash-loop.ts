@@ -98,7 +98,7 @@ export const crashLoop: Rule = {
             : texts.title({ name: workload.name }),
         sentence: textFor(isDone, hasFailed)(params),
         ...cause,
-        evidence: cause.evidence ?? (code === 0 ? undefined : quoteStaticPod(app, pod.object)),
+        evidence: cause.evidence ?? quoteStaticPod(app, pod.object),
         why: closeUpOfPod('life', pod, finishedAt),
         commands: [
           kubectl(
