@@ -51,14 +51,16 @@ export function StepCard({ lesson, prose }: CardProps) {
   const index = useLesson((state) => state.rebuildsTo ?? state.stepIndex);
   const isForeign = useLesson((state) => state.isForeign);
 
-  // The Next button becomes disabled, which drops keyboard focus. Move focus to the new step's
-  // heading. The step's state, which disables the button, can arrive later than its index.
+  // Until the new step is done, Next is disabled or replaced, now or a moment later, which would drop
+  // keyboard focus. Move focus to the step's heading.
   const heading = useRef<HTMLHeadingElement>(null);
   const stepId = step?.step.id;
   useEffect(() => {
-    if (index > 0 && document.activeElement?.matches('body, :disabled') === true)
+    const isDone = page.lesson.state.step?.done === true;
+    const losesFocus = isDone ? 'body, :disabled' : `body, :disabled, .${css.footer} button`;
+    if (index > 0 && document.activeElement?.matches(losesFocus) === true)
       heading.current?.focus({ preventScroll: true });
-  }, [index, stepId]);
+  }, [page, index, stepId]);
   useStaging(lesson, step && index);
 
   return (
