@@ -198,11 +198,9 @@ export class ComponentLog {
     atMs: number,
     { exitCode, lastLines }: { readonly exitCode: number; readonly lastLines: readonly string[] },
   ): void {
-    if (exitCode !== 0) return this.lastRuns.add(key, atMs, { lastLines });
-
     const error = this.errors.latest(key);
-    const hasGivenUp = error?.text && atMs - error.atMs <= lastWordsMs;
-    this.lastRuns.add(key, atMs, { lastLines: hasGivenUp ? [error.text] : [] });
+    const lastWords = error?.text && atMs - error.atMs <= lastWordsMs ? [error.text] : [];
+    this.lastRuns.add(key, atMs, { lastLines: exitCode === 0 ? lastWords : lastLines });
   }
 
   private addError(atMs: number, error: LoggedError): void {
