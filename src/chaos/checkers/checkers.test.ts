@@ -511,6 +511,12 @@ const cases: readonly Case[] = [
       "a person's mistake": [
         refusedAsInvalid('kubectl/v1.36.2', 'spec.replicas: Invalid value: -1'),
       ],
+      'a status patch that arrives after a newer one': [
+        refusedAsInvalid(
+          'kubelet/v1.36.2',
+          'status.podIPs: Invalid value: [{"IP":"10.0.0.8"},{"IP":"10.0.0.16"}]: may specify no more than one IP for each IP family',
+        ),
+      ],
       'a replaced object': [
         refusedAsInvalid('kubelet/v1.36.2', 'metadata.uid: Invalid value: "a": field is immutable'),
       ],

@@ -204,17 +204,20 @@ export function noProgramPanics(): Checker {
 }
 
 /**
- * Checks that our components agree on what is valid. A changed uid only means that the object was
- * replaced in the meantime.
+ * These only mean that a request was overtaken. The object was replaced, or a kubelet's status patch
+ * was held up by a fault, and would add the pod's old address beside its new one.
  */
+const overtaken =
+  /metadata\.uid: Invalid value|status\.podIPs: Invalid value: \[[^\]]*\]: may specify no more than one IP for each IP family$/;
+
+/** Checks that our components agree on what is valid. */
 export function componentsSendValidObjects(): Checker {
   return {
     name: 'no component is refused as invalid by another',
     sees: ['apiserver.refused'],
     see(event) {
       const data = read(event);
-      if (data.type !== 'apiserver.refused' || /metadata\.uid: Invalid value/.test(data.message))
-        return undefined;
+      if (data.type !== 'apiserver.refused' || overtaken.test(data.message)) return undefined;
 
       const [sender = ''] = data.userAgent?.split('/') ?? [];
       return sender !== 'kubectl' && controlPlane.test(sender)
