@@ -120,13 +120,17 @@ export function cutWords(): string[] {
     const range = document.createRange();
     const holder = node.parentElement?.closest('button, [data-object]');
     if (!holder?.checkVisibility({ opacityProperty: true })) continue;
+
+    // A machine's role is placed outside its button, at the other end of the header.
+    const isPlaced = getComputedStyle(node.parentElement ?? holder).position === 'absolute';
+    const bounds = (isPlaced && holder.closest('[data-machine]')) || holder;
     for (const { 0: word, index } of (node.textContent ?? '').matchAll(/\S+/g)) {
       range.setStart(node, index);
       range.setEnd(node, index + word.length);
 
       const { left, right } = range.getBoundingClientRect();
-      const clips = [holder, node.parentElement].flatMap((each) =>
-        each === holder || (each && getComputedStyle(each).overflowX !== 'visible')
+      const clips = [bounds, node.parentElement].flatMap((each) =>
+        each === bounds || (each && getComputedStyle(each).overflowX !== 'visible')
           ? each.getBoundingClientRect()
           : [],
       );
