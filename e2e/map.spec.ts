@@ -259,13 +259,14 @@ test('a failure in the caption gives way to the recovery that follows it @long',
   // Beside a lesson's card, the caption tells how the latest change ended.
   await terrarium.open('?lesson=worker-dies');
   await terrarium.up(['w1-k8s']);
-  await terrarium.speed(10);
 
   const captions = await record(page, '[data-caption] p[title]', 'title');
   const failsAtFirst = `"test \\$(date +%s) -gt $(($(date +%s) + 100)) && sleep 9999"`;
   await terrarium.type(`kubectl run late --image=busybox -- sh -c ${failsAtFirst}`);
   await expect.poll(captions).toContain('The kubelet waits 10 seconds before retrying late.');
 
+  // Only now, or the pod could recover before the caption has told its failure.
+  await terrarium.speed(10);
   await expect(page.locator('[data-caption] p')).toHaveText('Pod default/late is ready now.');
 });
 
