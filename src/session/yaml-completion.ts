@@ -58,6 +58,9 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
   const path = pathTo(lines, at, keyColumn, dash[2] !== '');
   const home = definition === undefined ? undefined : walk(definition, path);
   if (valueOf !== null) return offerValues(home, valueOf[1] as string, path.length === 0);
+  // A field can't begin inside a comment or a value.
+  if (!/^[\s-]*\w*$/.test(current)) return [];
+
   if (definition === undefined)
     return path.length > 0
       ? []
