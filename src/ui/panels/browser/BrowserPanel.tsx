@@ -103,7 +103,7 @@ function Sites({ sites }: { readonly sites: readonly Site[] }) {
   const [, name, namespace, port = '80'] = /^(.*)\.([^.:]*)(?::(\d+))?$/.exec(target ?? '') ?? [];
   if (sites.length > 0)
     return (
-      <ul className={css.text}>
+      <ul className={`${css.text} ${css.sites}`}>
         {sites.map(({ address, object }) => (
           <li key={address}>
             <button type="button" onClick={() => page.errors.catch(openSite(page, address))}>

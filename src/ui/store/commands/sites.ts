@@ -4,6 +4,7 @@ import type { Service } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { shellWord } from '#api/meta/shell-word.ts';
+import { demoNamespace } from '#scene/view/demo.ts';
 
 export interface Site {
   /** As a user would type it: `shop.example.com`, `192.168.1.101:30080/api`. */
@@ -58,11 +59,13 @@ function behind(
   return { address: addressOf(host.replace('*', 'www'), port) + path, object, via };
 }
 
-/** `node` is the address of a machine that serves node ports. */
+const isDemo = ({ metadata }: ApiObject): boolean => metadata.namespace === demoNamespace;
+
+/** The user's own Services come before the demo's. `node` is the address of a machine that serves node ports. */
 export function sitesOf(objects: readonly ApiObject[], node: string | undefined): readonly Site[] {
   const all = <T extends { readonly kind?: string }>(kind: string) =>
     objects.filter((object): object is ApiObject & T => object.kind === kind);
-  const services = all<Service>('Service');
+  const services = all<Service>('Service').sort((a, b) => Number(isDemo(a)) - Number(isDemo(b)));
   const isController = ({ metadata }: Service): boolean =>
     /^(ingress-nginx(-controller)?|traefik)$/.test(metadata?.name ?? '');
   // A controller without a load balancer publishes a node's address, even though it only listens on
