@@ -233,6 +233,9 @@ const repairEvents = new Set(['machine.on', 'process.thawed', 'fault.removed']);
 
 const senderOf = ({ machine, process }: TraceEvent): string => `${machine}/${process}`;
 
+const callKey = ({ source, remote, target }: Omit<Connection, 'path'>): string =>
+  `${source} ${remote} ${target}`;
+
 interface OpenConnection extends Connection {
   /** The client, as `<machine>/<process>`. */
   readonly sender: string;
@@ -673,8 +676,8 @@ export class Observations {
     if (this.refusals.latest(object)?.message) this.refusals.add(object, atMs, { message: '' });
   }
 
-  private count({ source, remote, target }: Omit<Connection, 'path'>, atMs: number) {
-    const key = `${source} ${remote} ${target}`;
+  private count(call: Omit<Connection, 'path'>, atMs: number) {
+    const key = callKey(call);
     const startMs = atMs - (atMs % 1000);
     const last = this.seconds.latest(key);
     return last?.atMs === startMs ? last : this.seconds.add(key, startMs, { sent: 0, failed: 0 });
@@ -697,10 +700,17 @@ export class Observations {
     const afterChangeOf = (kind: RuleKind) => Math.max(atMs - rememberedMs, lastChangeMs(kind) + 1);
     const routesChangedMs = afterChangeOf('route');
     const endMs = atMs - (atMs % 1000);
+
+    // A database's client connects once, and keeps that connection.
+    const open = new Set([...this.connections.values()].map(callKey));
+    const calls = recent(this.seconds, 0).filter(
+      (call) => call.atMs >= atMs - rememberedMs || open.has(call.key),
+    );
+
     return {
       listenersOf: (ip) => this.listeners.latest(ip, atMs)?.addresses,
       factsOf: (podUid, container) => this.facts.latest(`${podUid}/${container}`, atMs),
-      calls: recent(this.seconds).map(({ key }) => {
+      calls: calls.map(({ key }) => {
         const [source = '', remote = '', target = ''] = key.split(' ');
         const seconds = this.seconds
           .until(key, endMs - 1)
