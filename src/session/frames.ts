@@ -137,6 +137,7 @@ export class Frames {
       dots: this.takeDots(live, realMs),
       motion: player.slowMotion?.takeUpdate(),
       moments: live.scene.takeMoments(),
+      isSkipping: player.isSkipping,
       skippedMs: player.skippedMs,
       watched: player.watch?.takeReport(),
       ...(story === undefined ? {} : { story }),

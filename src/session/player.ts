@@ -105,6 +105,10 @@ export class Player {
     return this.target !== undefined || this.head.kind === 'awaiting';
   }
 
+  get isSkipping(): boolean {
+    return this.target?.kind === 'moment' || this.target?.kind === 'time';
+  }
+
   touch(): void {
     this.isDirty = true;
   }

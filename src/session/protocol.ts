@@ -554,7 +554,9 @@ export interface Frame {
   readonly dots: readonly Dot[];
   /** The effects of the latest change, if they differ from the last frame's. */
   readonly motion?: Motion | undefined;
-  /** Set in the frame that ends "Skip the wait": the virtual time that was skipped. */
+  /** Whether the run is going at full speed because the user asked to skip. */
+  readonly isSkipping?: boolean;
+  /** Set in the frame that ends "Skip ahead": the virtual time that was skipped. */
   readonly skippedMs?: number | undefined;
   readonly moments: readonly Moment[];
   /** The watch, if it has changed since the last frame. */

@@ -26,6 +26,7 @@ const texts = defineTexts('caption', {
   },
   replay: { en: 'Replay', ko: '다시 보기' },
   behind: { en: 'Replay, {{time}} behind', ko: '다시 보기, {{time}} 전' },
+  skipping: { en: 'Skipping ahead…', ko: '건너뛰는 중…' },
   paused: { en: 'Paused', ko: '일시 정지' },
   pausedAgo: { en: 'Paused, {{time}} ago', ko: '일시 정지, {{time}} 전' },
 });
@@ -62,6 +63,7 @@ export function Caption({ tellsStep = false, isCompact = false, notices, childre
     >
       {isReplay && !isQuiet && <ReplayBadge isShort={isCompact} />}
       {!isCompact && <PausedBadge />}
+      <SkippingBadge />
       <div className={css.words}>
         {(!hasMessage && banner) || (!isQuiet && <Words hasHint={!isCompact} />)}
         {tellsStep && <StepSentence />}
@@ -84,6 +86,12 @@ function PausedBadge() {
       {say(agoMs === 0 ? texts.paused() : texts.pausedAgo({ time: timeLeft(agoMs) }))}
     </span>
   );
+}
+
+function SkippingBadge() {
+  const say = useSay();
+  const isSkipping = useRun((run) => run.isSkipping);
+  return isSkipping && <span className={css.replay}>{say(texts.skipping())}</span>;
 }
 
 function StepSentence() {
@@ -140,6 +148,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const recovery = useRecovery();
   const { can } = usePage();
   const isReplay = useIsReplay();
+  const isSkipping = useRun((run) => run.isSkipping);
   const isTold = useIsToldByCard();
 
   const current = motion?.hop?.sentence ?? (isReplay ? latest?.sentence : undefined);
@@ -154,7 +163,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
     : (recovery?.sentence ?? motion?.conclusion ?? latest?.sentence);
   if (sentence !== undefined && !isFromEarlierStep) return <CaptionSentence text={say(sentence)} />;
 
-  const isAtRest = motion === undefined || motion.conclusion !== undefined;
+  const isAtRest = !isSkipping && (motion === undefined || motion.conclusion !== undefined);
   return (
     (hasHint || isListed) &&
     isAtRest &&

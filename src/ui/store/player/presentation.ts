@@ -16,6 +16,8 @@ const crowdGapMs = 110;
  * and the worker needs the CPU.
  */
 const crowdSpeed = 100;
+/** A shorter skip gets no notice, which would cover the caption of what it skipped to. */
+const notableSkipMs = 10_000;
 
 type DotListener = (dots: readonly Dot[]) => void;
 
@@ -72,7 +74,7 @@ export class Presentation {
    */
   receiveFrame(frame: Frame): void {
     this.showDots(frame.dots);
-    if (frame.skippedMs !== undefined)
+    if (frame.skippedMs !== undefined && frame.skippedMs >= notableSkipMs)
       this.notices.showNews(t('time.skipped', { ns: 'page', span: span(frame.skippedMs) }));
     this.pendingFrames.push(frame);
     if (frame.story !== undefined) return this.showStory(frame.story);

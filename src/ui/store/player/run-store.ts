@@ -36,6 +36,7 @@ export interface RunState {
   /** The earliest moment that can still be shown. */
   readonly oldestMs: number;
   readonly playing: boolean;
+  readonly isSkipping: boolean;
   /**
    * The speed that the page last requested. Frames don't set it, because a stale frame would undo a
    * keypress.
@@ -65,6 +66,7 @@ const fresh: RunState = {
   endMs: 0,
   oldestMs: 0,
   playing: true,
+  isSkipping: false,
   speed: 1,
   actualSpeed: 0,
   foldIdle: false,
@@ -173,6 +175,7 @@ export class RunStore extends Store<RunState> {
       endMs: last.endMs,
       oldestMs: last.oldestMs ?? 0,
       playing: last.playing,
+      isSkipping: last.isSkipping === true,
       actualSpeed: last.actualSpeed,
       watched: frames.findLast((frame) => frame.watched !== undefined)?.watched ?? state.watched,
       past: last.nowMs < last.endMs - 0.0005,
