@@ -5,6 +5,7 @@ import { deriveGraph } from '#scene/apps/derive-graph.ts';
 import { applicationIn } from '#scene/apps/testing/situations.ts';
 import { layOutApps } from './layout.ts';
 import { expectTidyLayout, type } from './testing/tidy-layout.ts';
+import { placeGraph } from './place-graph.ts';
 
 const { spaces } = deriveGraph(applicationIn('healthy'));
 
@@ -18,3 +19,16 @@ it('keeps the full card of a single workload within a phone', () => {
 it.each(['shop', 'notes', 'blog', 'ticket-shop', 'voting-app'])('lays out %s', (namespace) =>
   expectTidyLayout(spaces.filter(({ name, isSystem }) => isSystem || name === namespace)),
 );
+
+it('narrows a row whose boxes all call something', () => {
+  const ids = ['a', 'b', 'c', 'd'];
+  const boxes = ['front', ...ids, ...ids.map((id) => `${id}-db`)].map((id) => ({
+    id,
+    width: 180,
+    height: 60,
+  }));
+  const link = (from: string, to: string) => ({ id: to, from, to, labelWidth: 0 });
+  const links = ids.flatMap((id) => [link('front', id), link(id, `${id}-db`)]);
+
+  expect(placeGraph(boxes, links, 640, false).width).toBeLessThanOrEqual(640);
+});

@@ -68,8 +68,8 @@ function runDagre(
 }
 
 /**
- * Moves boxes without outgoing connections from overfull rows into the next row. Undefined if all
- * rows fit.
+ * Moves boxes from overfull rows into the next row, first those with nothing below them. Undefined
+ * if all rows fit.
  */
 function relieveRows(
   boxes: readonly Box[],
@@ -80,6 +80,18 @@ function relieveRows(
 ) {
   const rowOf = new Map(before);
   const rowsOf = ({ from, to }: Link) => [rowOf.get(from) ?? 0, rowOf.get(to) ?? 0] as const;
+  const below = (id: string) =>
+    links
+      .filter(({ from, to }) => from === id || to === id)
+      .map(({ from, to }) => (from === id ? to : from))
+      .filter((other) => (before.get(other) ?? 0) > (before.get(id) ?? 0));
+
+  const lower = (id: string, row: number): void => {
+    if ((rowOf.get(id) ?? 0) >= row) return;
+    rowOf.set(id, row);
+    for (const other of below(id)) lower(other, row + 1);
+  };
+
   let hasMoved = false;
   for (let row = 1; row <= Math.max(...rowOf.values()); row++)
     for (;;) {
@@ -91,14 +103,9 @@ function relieveRows(
         (sum, box) => sum + box.width + boxGap,
         lanes * (laneWidth + laneGap) - boxGap,
       );
-      const leaf = inRow.findLast(
-        ({ id }) =>
-          !links.some(
-            (link) => (link.from === id || link.to === id) && Math.max(...rowsOf(link)) > row,
-          ),
-      );
-      if (width <= maxWidth || inRow.length <= leastInRow || leaf === undefined) break;
-      rowOf.set(leaf.id, row + 1);
+      const moved = inRow.findLast(({ id }) => below(id).length === 0) ?? inRow.at(-1);
+      if (width <= maxWidth || inRow.length <= leastInRow || moved === undefined) break;
+      lower(moved.id, row + 1);
       hasMoved = true;
     }
 
