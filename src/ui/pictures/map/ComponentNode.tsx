@@ -112,7 +112,13 @@ export function Component({ machine, program, width, height }: ComponentProps) {
         <Face {...face} />
       </button>
       {hasTag && (
-        <span className={css.tag} data-of={program} data-tone={tone} aria-hidden="true">
+        <span
+          className={css.tag}
+          data-of={program}
+          data-is-tiny={width < 36}
+          data-tone={tone}
+          aria-hidden="true"
+        >
           {shortNames[program] ?? name}
         </span>
       )}
@@ -132,14 +138,14 @@ const fits = (label: string, width: number, hasMark: boolean) =>
   measure(label, true) * 0.96 <= width - 3 - (hasMark ? 22 : 0);
 
 /** The longest name that fits beside the tile's mark. Undefined if none does. */
-function labelOf({ program, name, process, tone, wait, hasPeers, width }: FaceProps, say: Say) {
+function labelOf({ program, name, process, tone, hasPeers, width }: FaceProps, say: Say) {
   // The other members already say etcd, so a tile with room for one word names the leader.
   const isNarrowLeader =
     process?.raft?.role === 'leader' && tone === 'working' && width < 104 && hasPeers;
   const names = [isNarrowLeader ? say(roles.leader()) : undefined, name, shortNames[program]];
 
-  // A failing component needs its name more than its warning sign.
-  const hasMark = wait !== undefined || (program === 'etcd' && width >= 66);
+  // A component needs its name more than a warning sign or a ring.
+  const hasMark = program === 'etcd' && width >= 66;
   return names.find((each) => each !== undefined && fits(each, width, hasMark));
 }
 
@@ -155,6 +161,7 @@ function Face(props: FaceProps) {
   const isPlain = wait === undefined && tone !== 'failing';
   const hasIcon = label === undefined ? isPlain || width >= 44 : isPlain && isEtcd && width >= 66;
   const hasWarning = wait === undefined && !isPlain && (!label || fits(label, width, true));
+  const isRingOnCorner = label !== undefined && !(isEtcd && width >= 66);
   const [isTall, isWide] = [height >= 40, width >= 140];
   const hasRole = isEtcd && (isWide || (isTall && width >= 104));
 
@@ -163,7 +170,14 @@ function Face(props: FaceProps) {
       {program === 'kubelet' && tone === 'working' && width >= 68 && (
         <i className={css.pulse} data-pulse />
       )}
-      {wait !== undefined && <CountdownRing wait={wait} size={isEtcd ? 20 : 15} />}
+      {wait !== undefined && !isRingOnCorner && (
+        <CountdownRing wait={wait} size={isEtcd ? 20 : 15} />
+      )}
+      {wait !== undefined && isRingOnCorner && (
+        <i className={css.corner}>
+          <CountdownRing wait={wait} size={15} />
+        </i>
+      )}
       {hasWarning && <TriangleAlert size={14} aria-hidden="true" />}
       {hasIcon && (
         <i className={css.icon}>
