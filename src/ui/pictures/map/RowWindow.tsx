@@ -38,7 +38,10 @@ function useReveal(
 ): void {
   const layout = useLayout();
   const [first, last] = [rows[0], rows.at(-1)];
-  const most = first && first.y - layout.window.y;
+  // Without their namespace's heading, the rows would seem to belong to System, which is above them.
+  const previous = first && layout.rows[layout.rows.indexOf(first) - 1];
+  const start = rows.length > 1 && previous?.heading?.isFolded === false ? previous : first;
+  const most = start && start.y - layout.window.y;
   const least = last && stopFor(layout, bottom(last) - layout.window.y);
 
   useEffect(() => {
