@@ -138,7 +138,12 @@ test('1 apply, scale, make a typo, fix it, change the image and roll back @every
   await expect(terrarium.output('stderr').last()).toContainText('unknown field "spec.replica"');
   await terrarium.panel('activity');
 
+  const unknownKind = await visit.apply(hello.replace('Deployment', 'Pot'), /Failed|실패/);
+  await expect(unknownKind).toContainText('Pot');
+  await expect(page.locator('[data-editor]')).toContainText('Pot');
+
   await visit.apply(withReplicas(2), '2/2 Ready');
+  await expect(page.locator('[data-health]')).toHaveAttribute('data-health', 'well');
   await visit.apply(withReplicas(2).replace('nginx', 'nginx:1.27'), '2/2 Ready');
 
   await page.locator('[data-workload="default/hello"]').click();

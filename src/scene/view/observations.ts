@@ -261,6 +261,8 @@ export class Observations {
   private routeFailure: RouteFailure | undefined;
   private readonly ruleChanges = new Logs<object>(400);
   private readonly refusals = new Logs<Omit<Refusal, 'object'>>(16);
+  /** The objects that each file or Helm release had when it was last read. */
+  private readonly manifests = new Map<string, readonly Ref[]>();
   private readonly visitors = new Logs<Visitors>(4000);
   /** One entry for each second, for as long as a story can last. */
   private readonly lost = new Logs<Omit<LostRequests, 'count'> & { count: number }>(1200);
@@ -370,12 +372,31 @@ export class Observations {
     }
   }
 
+  /** A fix may change an object's kind, name or namespace, or remove it, which also ends its rejection. */
+  private replaceManifest(
+    data: TracedEvent & { readonly type: 'kubectl.loaded' | 'helm.rendered' },
+    atMs: number,
+  ): void {
+    const source = data.type === 'helm.rendered' ? `release ${data.release}` : data.source;
+    if (source === '-') return;
+
+    for (const ref of this.manifests.get(source) ?? []) this.clearRefusal(ref, atMs);
+
+    const objects = [...data.objects, ...('rejected' in data ? data.rejected : [])];
+    remember(
+      this.manifests,
+      source,
+      objects.map(({ kind, namespace, name }) => refOf(kind, namespace, name)),
+    );
+  }
+
   /** The user's manifests, the visitors, and denied requests. */
   private seeClient(event: TraceEvent, data: TracedEvent): void {
     const { atMs } = event;
     switch (data.type) {
       case 'kubectl.loaded':
       case 'helm.rendered':
+        this.replaceManifest(data, atMs);
         for (const { kind, namespace, name } of data.objects)
           for (const ref of this.refusals.keys()) {
             // Match any namespace if none is given: kubectl can't tell whether an unknown kind is

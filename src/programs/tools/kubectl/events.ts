@@ -22,6 +22,8 @@ interface KubectlReported {
  */
 interface KubectlLoaded {
   readonly type: 'kubectl.loaded';
+  /** The values of -f or -k, with commas between them. `-` is standard input. */
+  readonly source: string;
   readonly objects: readonly {
     readonly kind: string;
     readonly resource: string;

@@ -115,6 +115,7 @@ export function* readFiles(
   }));
   k.host.trace.emit<KubectlEvent>({
     type: 'kubectl.loaded',
+    source: options.kustomize || options.filenames.join(),
     objects,
     rejected,
     unreadable: errors.length,
