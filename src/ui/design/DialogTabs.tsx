@@ -1,5 +1,6 @@
 // The tabs of a dialog or panel. Only the selected one is mounted.
-import { useRef, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { Tabs } from 'radix-ui';
 import css from './field.module.css';
 
@@ -14,12 +15,18 @@ interface TabsProps {
 
 export function DialogTabs({ tabs, first = 0, isCompact = false, scrollsUp = false }: TabsProps) {
   const root = useRef<HTMLDivElement>(null);
-  const reveal = () => scrollsUp && root.current?.scrollIntoView({ block: 'nearest' });
+  const [hasRoom, setHasRoom] = useState(false);
+  const reveal = () => {
+    if (!scrollsUp) return;
+
+    flushSync(() => setHasRoom(true));
+    root.current?.scrollIntoView({ block: 'nearest' });
+  };
 
   return (
     <Tabs.Root
       ref={root}
-      data-scrolls-up={scrollsUp}
+      data-has-room={hasRoom}
       defaultValue={String(first)}
       className={isCompact ? css.compact : undefined}
     >
