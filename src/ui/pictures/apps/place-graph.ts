@@ -28,6 +28,8 @@ export interface Placed extends Size {
 }
 
 const boxGap = 18;
+/** A connection runs straight for this long, so that it enters its arrowhead from behind. */
+const arrowheadLength = 8;
 const laneWidth = 4;
 const laneGap = 8;
 const rowGaps = {
@@ -255,7 +257,7 @@ export function placeGraph(
         ...through.flatMap(({ row, seat }) =>
           [bandOf(row).entry, bandOf(row).bottom].map((y) => ({ x: xOf(seat), y })),
         ),
-        { x: endX, y: below.entry },
+        { x: endX, y: Math.min(below.entry, below.top - arrowheadLength) },
         { x: endX, y: below.top },
       ];
 
