@@ -59,6 +59,7 @@ export function useTheme(theme: 'light' | 'dark'): void {
       'editor.foreground': color('--text'),
       'editorLineNumber.foreground': color('--text-faint'),
       'editor.lineHighlightBackground': color('--surface'),
+      'scrollbarSlider.background': color('--line'),
     },
   });
   monaco.editor.setTheme('terrarium');
