@@ -590,6 +590,14 @@ function resultOf(story: StoryContext, end: EndState): Result | undefined {
   );
 }
 
+/** The result so far of a command whose objects are known to be broken. Otherwise undefined. */
+export function failingResult(story: StoryContext, atMs: number): Result | undefined {
+  if (!hasUserWrite(story.effects)) return undefined;
+
+  const end = inspectEnd(story, atMs);
+  return end.ownProblems.some(({ level }) => level === 'broken') ? resultOf(story, end) : undefined;
+}
+
 /** The result of a story that rested, once nothing blocks it. It's final when its pods have settled. */
 function resumedResult(story: StoryContext, nowMs: number): Result | undefined {
   const end = inspectEnd(story, nowMs);

@@ -1,5 +1,8 @@
 // Runs the stages of one story: effects, outline, explainers, summary. It runs only when the story
 // is requested, and its result depends only on the run, not on when or how often it's requested.
+import { isReady } from '#api/core/pod-state.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import { sameJson } from '#api/meta/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
 import { isSystemNamespace } from '../view/application.ts';
@@ -8,7 +11,14 @@ import { CauseTree } from './cause-tree.ts';
 import { Commands, isClientSide, type LineCommand } from './commands.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
 import { findBlockers, findRequestBlocker, isRepairedBy } from './find-blockers.ts';
-import { bringUpToDate, conclude, remedyOf, titleOf, type Conclusion } from './conclusion.ts';
+import {
+  bringUpToDate,
+  conclude,
+  failingResult,
+  remedyOf,
+  titleOf,
+  type Conclusion,
+} from './conclusion.ts';
 import { longestStoryMs } from './effects/effect-log.ts';
 import {
   createsWorkload,
@@ -21,6 +31,7 @@ import { justBefore, lastOf, type Draft, type Explainer, type StoryContext } fro
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
+import { justBeforeMs } from './hops.ts';
 import { patienceMs } from './pending.ts';
 import { faultResult, waitingResult } from './result.ts';
 import { toStep } from './step.ts';
@@ -108,7 +119,9 @@ export class Narrator {
   private nextBurstMs = 0;
   private latestNewsMs: number;
   private timersEndMs = 0;
-  private endMs: number;
+  private plannedEndMs: number;
+  /** Set if the command's objects were broken at the latest check. */
+  private failing: Story['result'];
   private story: Story | undefined;
 
   constructor(recording: Recording, sources: NarratorSources, part?: Effect) {
@@ -120,7 +133,7 @@ export class Narrator {
     this.isRunning = root.data.type === 'shell.line';
     this.hidesSystemPods = recording.effects[0]?.data.type === 'fault';
     this.latestNewsMs = root.atMs;
-    this.endMs = root.atMs + commandPatienceMs;
+    this.plannedEndMs = root.atMs + commandPatienceMs;
   }
 
   /** The story up to a virtual time. Returns the same object as long as nothing changes. */
@@ -165,6 +178,10 @@ export class Narrator {
     }
 
     return this.story;
+  }
+
+  private get endMs(): number {
+    return Math.min(this.plannedEndMs, (this.recording.replacedMs ?? Infinity) - justBeforeMs);
   }
 
   private isForeign({ earlierInput }: Effect): boolean {
@@ -213,6 +230,8 @@ export class Narrator {
   private checkUntil(untilMs: number): void {
     while (this.nextCheckMs < untilMs) {
       const atMs = this.nextCheckMs;
+      if (atMs >= (this.recording.replacedMs ?? Infinity)) return;
+
       const request = this.isRunning ? this.findRequestBlocker(atMs) : undefined;
       const wasBlocked = this.blockers.length > 0;
       const isChange = this.effects.some(
@@ -224,10 +243,22 @@ export class Narrator {
       const burst = this.blockers.map((blocker) => this.inferred(blocker, atMs));
       this.tellBurst(burst.filter((each) => this.take(each)));
       if (wasBlocked && burst.length === 0) this.planEnd(atMs + recheckMs);
+      this.checkFailure(atMs);
 
       const dueMs = atMs + (request ? stallMs : recheckMs);
       this.nextCheckMs = atMs < this.endMs ? Math.min(dueMs, this.endMs) : Infinity;
     }
+  }
+
+  /** The story waits for a failing pod's retries, but its result needn't. */
+  private checkFailure(atMs: number): void {
+    const isUnready = (object: ApiObject) => object.kind === 'Pod' && !isReady(object as Pod);
+    const failing = [...this.objects.values()].some(isUnready)
+      ? failingResult(this.contextOf(this.commands.latest), atMs)
+      : undefined;
+
+    if (!sameJson(failing, this.failing)) this.story = undefined;
+    this.failing = failing;
   }
 
   /** The time of the first effect whose burst hasn't ended yet. */
@@ -334,7 +365,7 @@ export class Narrator {
     const delayedMs = isDelayed ? lastMs + recheckMs : 0;
     const wantedMs = Math.max(this.latestNewsMs + waitMs, this.timersEndMs, delayedMs);
     const actedMs = this.effects.findLast(({ actor }) => actor === 'user')?.atMs ?? lastMs;
-    this.endMs = Math.max(lastMs, Math.min(wantedMs, actedMs + longestStoryMs));
+    this.plannedEndMs = Math.max(lastMs, Math.min(wantedMs, actedMs + longestStoryMs));
     this.story = undefined;
   }
 
@@ -435,7 +466,9 @@ export class Narrator {
       hasFailed: end?.hasFailed ?? false,
       end: end?.end,
       rows: end?.rows ?? [],
-      result: end ? end.result : (faultResult(context) ?? waitingResult(this.blockers[0])),
+      result: end
+        ? end.result
+        : (faultResult(context) ?? waitingResult(this.blockers[0]) ?? this.failing),
       blockers: effectsOf(
         [...this.told.values()].map(({ group }) => group[0]),
         'blocked',

@@ -1,6 +1,7 @@
 // Stage 1 of a story: records the effects of each input as they arrive, because the trace soon
 // discards its events. Nothing here depends on how an effect will be explained.
 import { rebootSentence } from '#actions/kinds/reboot.ts';
+import { sameJson } from '#api/meta/equality.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { HttpFrame } from '#wire/http.ts';
@@ -10,6 +11,7 @@ import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
 import type { ObjectChange } from '../../history/reducers/etcd.ts';
 import { parseRef } from '../../view/catalog.ts';
 import { demoNamespace } from '../../view/demo.ts';
+import { remember } from '../../view/logs.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, hasType } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
@@ -97,6 +99,14 @@ function isPartOfCall({ process }: TraceEvent, data: TracedEvent): boolean {
   }
 }
 
+/** Uncordoning a node doesn't stop what its drain began, and neither does a new label. */
+function changesDesiredState({ data: { action, before, object } }: Effect<'write'>): boolean {
+  if (object.kind === 'Node') return false;
+
+  const ignored = { metadata: null, status: null };
+  return action !== 'update' || !sameJson({ ...before, ...ignored }, { ...object, ...ignored });
+}
+
 const userEffect = (event: TraceEvent): Effect => ({ ...plainEffect(event), actor: 'user' });
 
 export class EffectLog {
@@ -114,6 +124,8 @@ export class EffectLog {
   private latestFault: Input | undefined;
   /** The root of each terminal's latest command, by `machine/process`. */
   private readonly commands = new Map<string, EventId>();
+  /** The root of the command that last changed each object, by its key in etcd. */
+  private readonly authors = new Map<string, EventId>();
   /** A read whose response will be the next message that its API server sends. */
   private answered: Effect<'answer'> | undefined;
   /** The next output belongs to no command, because it's from a background job. */
@@ -460,8 +472,20 @@ export class EffectLog {
     // Each controller gets its ServiceAccount when it first has work to do.
     if (effect.actor === 'kube-controller-manager' && resource === 'serviceaccounts') return;
     requests?.store(effect);
+    this.noteAuthor(root, effect);
     this.timeouts.noteWrite(root, effect);
     this.attribute(root, effect);
+  }
+
+  /** Once a command is overridden, what happens to its objects is the later command's result. */
+  private noteAuthor(root: EventId, write: Effect<'write'>): void {
+    if (write.actor !== 'user' || !changesDesiredState(write)) return;
+
+    const { key } = write.data;
+    const earlier = this.inputs.get(this.authors.get(key) ?? 0);
+    if (earlier !== undefined && earlier.root.id < root && !earlier.requests.isRunning)
+      earlier.replacedMs ??= write.atMs;
+    remember(this.authors, key, root);
   }
 
   /**
@@ -499,7 +523,7 @@ export class EffectLog {
 
   private append(root: EventId, effect: Effect): void {
     const input = this.inputs.get(root);
-    if (input === undefined) return;
+    if (input === undefined || input.replacedMs !== undefined) return;
     if (effect.actor === 'user') input.activeMs = effect.atMs;
     if (effect.atMs > input.activeMs + longestStoryMs) return;
     input.isIncomplete = input.effects.length >= limits.effectsOfInput;

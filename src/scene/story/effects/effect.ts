@@ -161,6 +161,8 @@ export interface Recording {
   readonly attempts?: readonly Attempt[];
   /** Whether effects were dropped to stay within the memory limit. */
   isIncomplete: boolean;
+  /** When a later command first changed or deleted an object that this one wrote. */
+  replacedMs?: number;
 }
 
 export const hasType = <Type extends EffectType>(
