@@ -84,9 +84,14 @@ export function useFoundMarks(file: OpenFile): Marks {
     [objects, stored],
   );
   const placed = useMemo(() => {
-    const notes: Note[] = [];
     const related: number[] = [];
     const own = mistakes.filter((each) => appliesTo(path, kind, each));
+    const notes = own.map((mistake): Note => ({
+      ...mistake,
+      message: t(`problem.${mistake.key}`, { ...mistake.params, defaultValue: mistake.message }),
+    }));
+    if (own.some(({ key }) => isUnreadable(key))) return { notes, related };
+
     for (const { rule, title, sentence, level, places } of problems) {
       // A refusal is about the text as it was applied, and a mistake says it better.
       const isRefusal = rule === 'refused';
@@ -100,18 +105,14 @@ export function useFoundMarks(file: OpenFile): Marks {
       const message = isRefusal
         ? String(sentence.params['message'])
         : say(title).replaceAll('`', '');
-      if (line !== undefined)
+      // A line that has been changed since is no longer the one that the cluster has trouble with.
+      if (line !== undefined && (isRefusal || !differing.includes(line)))
         notes.push({ line, message, severity: level === 'broken' ? 'error' : 'warning' });
       related.push(...others);
     }
 
-    for (const mistake of own)
-      notes.push({
-        ...mistake,
-        message: t(`problem.${mistake.key}`, { ...mistake.params, defaultValue: mistake.message }),
-      });
     return { notes, related };
-  }, [problems, objects, mistakes, path, kind, isEdited, t]);
+  }, [problems, objects, mistakes, differing, path, kind, isEdited, t]);
 
   return useMemo(
     () => ({ path, objects, differing, ...placed }),
