@@ -1,5 +1,5 @@
 // The close-up of a request: the API server's stages, and what each of them did to the object.
-import { strictErrorsIn } from '../view/strict-errors.ts';
+import { decodingErrorIn } from '../view/strict-errors.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { EventId } from '#kernel/host.ts';
 import { spokenName } from '../history/names.ts';
@@ -141,7 +141,7 @@ export function requestModel(
     lines,
     refusal: refusal && {
       code: refusal.code,
-      message: strictErrorsIn(refusal.message) ?? refusal.message,
+      message: decodingErrorIn(refusal.message) ?? refusal.message,
     },
   };
 }

@@ -1,6 +1,6 @@
 // The recorded portion of a command's output.
 import { fitLines, shorten, type Output } from '../closeups/annotated.ts';
-import { strictErrorsIn } from '../view/strict-errors.ts';
+import { decodingErrorIn } from '../view/strict-errors.ts';
 import { effectsOf, type Effect } from './effects/effect.ts';
 
 const maxLineLength = 160;
@@ -60,14 +60,18 @@ export function outputOf(label: string, text: string, rows: number): Output | un
   return { label, lines, wraps, isCut: all.length > lines.length };
 }
 
+/** What kubectl says before it gets to the mistake in a manifest. */
+const manifestPreamble =
+  /^(.*error converting YAML to JSON: |.*?error when creating "[^"]*": |.*resource mapping not found .*": (?=no matches)|The \w+ "[^"]*" is invalid: (?=\S))/;
+
 /** The first line of the command's error, or ''. Warnings and notes come before it. */
 export function errorOf(effects: readonly Effect[]): string {
   const stderr = printedBy(duringStream(effects), 'stderr');
   // The recorded output may end before a long error gets to its point.
-  const [strict] = effectsOf(effects, 'rejection').flatMap(({ actor, data }) =>
-    actor === 'user' ? (strictErrorsIn(data.message) ?? []) : [],
+  const [decoding] = effectsOf(effects, 'rejection').flatMap(({ actor, data }) =>
+    actor === 'user' ? (decodingErrorIn(data.message) ?? []) : [],
   );
-  if (strict !== undefined && stderr !== '') return strict;
+  if (decoding !== undefined && stderr !== '') return decoding;
 
   const lines = stderr.split('\n');
   const others = lines.filter((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
@@ -80,7 +84,7 @@ export function errorOf(effects: readonly Effect[]): string {
     others.find((line) => !line.startsWith('Terrarium:')) ??
     others[0];
 
-  return shorten(error ?? '', 140);
+  return shorten((error ?? '').replace(manifestPreamble, ''), 140);
 }
 
 export const hasEnded = (effects: readonly Effect[]): boolean =>

@@ -1,7 +1,7 @@
 // The API server rejected an object in a manifest, or the client couldn't send it.
 import { defineTexts } from '#actions/text.ts';
 import { parseRef } from '../../view/catalog.ts';
-import { strictErrorsIn } from '../../view/strict-errors.ts';
+import { decodingErrorIn } from '../../view/strict-errors.ts';
 import type { Rule } from '../problem.ts';
 
 const texts = defineTexts('problem.refused', {
@@ -12,6 +12,9 @@ const texts = defineTexts('problem.refused', {
     ko: '`{{name}}` {{kind, kind, 이}} 적용되지 않았어요: `{{message}}`',
   },
 });
+
+/** The examples and the regular expression that follow the rule for a name. */
+const namingRule = / \((e\.g\. .*?)?regex used for validation is '.*?'\)/g;
 
 export const refused: Rule = {
   name: 'refused',
@@ -38,7 +41,10 @@ export const refused: Rule = {
         sentence: texts.usual({
           kind: about.kind,
           name: about.name,
-          message: (strictErrorsIn(message) ?? words).replaceAll('`', ''),
+          message: (decodingErrorIn(message) ?? words.replaceAll(namingRule, '')).replaceAll(
+            '`',
+            '',
+          ),
         }),
         commands: [],
       };

@@ -31,7 +31,9 @@ export function Links({ entry, isOver }: { readonly entry: Entry; readonly isOve
 
   return (
     <li className={css.links} data-entry-links>
-      {entry.file !== undefined && entry.result?.tone !== 'good' && <GoToLine file={entry.file} />}
+      {entry.file !== undefined && entry.result?.tone !== 'good' && (
+        <GoToLine file={entry.file} isTold={entry.end?.sentence.key === 'end.error'} />
+      )}
       {isOver && entry.line !== '' && entry.result?.tone === 'bad' && <Evidence />}
       <ShowOnMap entry={entry} />
       {isOver && <Suggestion entry={entry} />}
@@ -55,8 +57,8 @@ function ShowOnMap({ entry }: { readonly entry: Entry }) {
   );
 }
 
-/** The link says what is wrong, because the story may not: its pods can be Ready all the same. */
-function GoToLine({ file }: { readonly file: string }) {
+/** Says what is wrong, unless that `isTold` already. A story's pods can be Ready despite a problem. */
+function GoToLine({ file, isTold }: { readonly file: string; readonly isTold: boolean }) {
   const page = usePage();
   const say = useSay();
   const [note] = useMarks(pathOf(file)).notes;
@@ -69,7 +71,7 @@ function GoToLine({ file }: { readonly file: string }) {
 
   return (
     <button type="button" onClick={go} data-go-to-line>
-      {note.column === undefined && <span>{note.message}. </span>}
+      {note.column === undefined && !isTold && <span>{note.message}. </span>}
       {say(texts.goToLine({ line: note.line }))}
     </button>
   );

@@ -1,0 +1,70 @@
+// Tests that an entry has its own result when the user makes a mistake and then corrects it.
+import { expect, it } from 'vitest';
+import { diagnose } from '#scene/diagnosis/diagnose.ts';
+import { say } from '#scene/story/testing/words.ts';
+import { Activity } from './activity.ts';
+import { LiveRun } from './live-run.ts';
+import { openCluster } from './open-cluster.ts';
+import { newRun, openingMs } from './opening.ts';
+import type { Entry } from './protocol.ts';
+
+const correct = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: hello}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: hello}}
+  template:
+    metadata: {labels: {app: hello}}
+    spec: {containers: [{name: web, image: nginx}]}
+`;
+
+function startVisit() {
+  const live = new LiveRun(openCluster, newRun('default'));
+  live.advance(openingMs('default'));
+
+  const activity = new Activity(live);
+  const entries = new Map<number, Entry>();
+
+  return (text: string, waitMs: number) => {
+    const file = { name: 'app.yaml', text };
+    live.perform({ do: 'run', machine: 'laptop', line: 'kubectl apply -f app.yaml', file });
+    live.advance(live.nowMs + waitMs);
+    for (const entry of activity.takeChanges()) entries.set(entry.root, entry);
+
+    const all = [...entries.values()];
+    return {
+      results: all.map(({ result }) => result && `${result.tone}: ${say('en', result.label)}`),
+      endings: all.map(({ end }) => end && say('en', end.sentence)),
+      problems: diagnose(live.scene.applicationAt(live.nowMs)).problems,
+    };
+  };
+}
+
+it.each([
+  ['nginx', 'ngnix', '0/2 Ready'],
+  ['nginx', 'busybox', '0/2 Ready'],
+  ['nginx', 'nginx, resources: {requests: {cpu: 100}}', '0/2 Ready'],
+  ['Deployment', 'deployment', 'Failed'],
+  ['name: hello', 'name: Hello', 'Rejected'],
+  ['name: hello', 'name: hello, namespace: missing', 'Failed'],
+])(
+  '"%s" written as "%s" keeps the result %s, and the fix ends its problem',
+  (right, wrong, result) => {
+    const apply = startVisit();
+    expect(apply(correct.replace(right, wrong), 10_000).results).toEqual([`bad: ${result}`]);
+    expect(apply(correct, 90_000)).toMatchObject({
+      results: [`bad: ${result}`, 'good: 2/2 Ready'],
+      problems: [],
+    });
+  },
+);
+
+it("quotes why a patch couldn't be decoded, and not the patch", () => {
+  const apply = startVisit();
+  apply(correct, 10_000);
+
+  const { endings } = apply(correct.replace('replicas: 2', 'replicas: two'), 10_000);
+  expect(endings[1]).toMatchInlineSnapshot(`"The command failed: \`unrecognized type: int32\`"`);
+});
