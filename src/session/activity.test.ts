@@ -20,9 +20,10 @@ spec:
     spec: {containers: [{name: web, image: nginx}]}
 `;
 
-function startVisit() {
+function startVisit(offMachine?: string) {
   const live = new LiveRun(openCluster, newRun('default'));
   live.advance(openingMs('default'));
+  if (offMachine !== undefined) live.perform({ do: 'power', machine: offMachine, on: false });
 
   const activity = new Activity(live);
   const entries = new Map<number, Entry>();
@@ -67,4 +68,12 @@ it("quotes why a patch couldn't be decoded, and not the patch", () => {
 
   const { endings } = apply(correct.replace('replicas: 2', 'replicas: two'), 10_000);
   expect(endings[1]).toMatchInlineSnapshot(`"The command failed: \`unrecognized type: int32\`"`);
+});
+
+it('stops waiting for a change that a later one has replaced', () => {
+  const apply = startVisit('w2-k8s');
+  expect(apply(correct.replace('replicas: 2', 'replicas: 6'), 10_000).results[1]).toBe(
+    'waiting: Waiting for w2',
+  );
+  expect(apply(correct, 10_000).results[1]).toBe('neutral: Replaced');
 });

@@ -42,6 +42,7 @@ import {
   lostWorkersResult,
   nodeResult,
   repairResult,
+  replacedResult,
   waitingResult,
   writeResult,
 } from './result.ts';
@@ -57,6 +58,10 @@ const texts = defineTexts('end', {
   interrupted: {
     en: 'The command ran until it was stopped.',
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
+  },
+  replaced: {
+    en: 'A later command replaced this change before it was complete.',
+    ko: '이 변경이 끝나기 전에 다음 명령이 덮어썼어요.',
   },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
   unchanged: {
@@ -590,12 +595,14 @@ function resultOf(story: StoryContext, end: EndState): Result | undefined {
   );
 }
 
-/** The result so far of a command whose objects are known to be broken. Otherwise undefined. */
-export function failingResult(story: StoryContext, atMs: number): Result | undefined {
+/** The result so far of a command whose objects have settled, or are known to be broken. Otherwise undefined. */
+export function interimResult(story: StoryContext, atMs: number): Result | undefined {
   if (!hasUserWrite(story.effects)) return undefined;
 
   const end = inspectEnd(story, atMs);
-  return end.ownProblems.some(({ level }) => level === 'broken') ? resultOf(story, end) : undefined;
+  const result = resultOf(story, end);
+  const isBroken = end.ownProblems.some(({ level }) => level === 'broken');
+  return isBroken || result?.tone === 'good' ? result : undefined;
 }
 
 /** The result of a story that rested, once nothing blocks it. It's final when its pods have settled. */
@@ -649,4 +656,13 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
   );
 
   return isSame ? told : { ...told, result, remedy, end: { ...end, next, latest } };
+}
+
+/** Gives a story that rested its last result, because a later command replaced its change at `atMs`. */
+export function stopWaiting(told: Story, story: StoryContext, atMs: number): Story {
+  const last = bringUpToDate(told, story, atMs);
+  if (last.end === undefined || last.result?.tone !== 'waiting') return last;
+
+  const end = { ...last.end, next: undefined, latest: texts.replaced() };
+  return { ...last, end, result: replacedResult(), remedy: undefined };
 }

@@ -1,7 +1,5 @@
 // Runs the stages of one story: effects, outline, explainers, summary. It runs only when the story
 // is requested, and its result depends only on the run, not on when or how often it's requested.
-import { isReady } from '#api/core/pod-state.ts';
-import type { Pod } from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -14,8 +12,9 @@ import { findBlockers, findRequestBlocker, isRepairedBy } from './find-blockers.
 import {
   bringUpToDate,
   conclude,
-  failingResult,
+  interimResult,
   remedyOf,
+  stopWaiting,
   titleOf,
   type Conclusion,
 } from './conclusion.ts';
@@ -120,8 +119,8 @@ export class Narrator {
   private latestNewsMs: number;
   private timersEndMs = 0;
   private plannedEndMs: number;
-  /** Set if the command's objects were broken at the latest check. */
-  private failing: Story['result'];
+  /** The command's result at the latest check. */
+  private interim: Story['result'];
   private story: Story | undefined;
 
   constructor(recording: Recording, sources: NarratorSources, part?: Effect) {
@@ -167,6 +166,14 @@ export class Narrator {
 
     const isOver = this.consumed >= effects.length && nowMs > this.endMs;
     if (this.story?.isOver !== isOver) this.story = this.assemble(isOver);
+
+    const { replacedMs } = this.recording;
+    if (isOver && replacedMs !== undefined && this.story.result?.tone === 'waiting')
+      this.story = stopWaiting(
+        this.story,
+        this.contextOf(this.commands.latest),
+        replacedMs - justBeforeMs,
+      );
 
     const { updated } = this;
     const fault = this.sources.latestFault?.();
@@ -243,22 +250,21 @@ export class Narrator {
       const burst = this.blockers.map((blocker) => this.inferred(blocker, atMs));
       this.tellBurst(burst.filter((each) => this.take(each)));
       if (wasBlocked && burst.length === 0) this.planEnd(atMs + recheckMs);
-      this.checkFailure(atMs);
+      this.checkResult(atMs);
 
       const dueMs = atMs + (request ? stallMs : recheckMs);
       this.nextCheckMs = atMs < this.endMs ? Math.min(dueMs, this.endMs) : Infinity;
     }
   }
 
-  /** The story waits for a failing pod's retries, but its result needn't. */
-  private checkFailure(atMs: number): void {
-    const isUnready = (object: ApiObject) => object.kind === 'Pod' && !isReady(object as Pod);
-    const failing = [...this.objects.values()].some(isUnready)
-      ? failingResult(this.contextOf(this.commands.latest), atMs)
-      : undefined;
+  /** The story may wait minutes for retries and probes, but its result needn't. */
+  private checkResult(atMs: number): void {
+    const isDue = !this.isRunning && this.plannedEndMs - atMs > recheckMs;
+    if (!isDue && this.interim === undefined) return;
 
-    if (!sameJson(failing, this.failing)) this.story = undefined;
-    this.failing = failing;
+    const interim = interimResult(this.contextOf(this.commands.latest), atMs);
+    if (!sameJson(interim, this.interim)) this.story = undefined;
+    this.interim = interim;
   }
 
   /** The time of the first effect whose burst hasn't ended yet. */
@@ -468,7 +474,7 @@ export class Narrator {
       rows: end?.rows ?? [],
       result: end
         ? end.result
-        : (faultResult(context) ?? waitingResult(this.blockers[0]) ?? this.failing),
+        : (faultResult(context) ?? waitingResult(this.blockers[0]) ?? this.interim),
       blockers: effectsOf(
         [...this.told.values()].map(({ group }) => group[0]),
         'blocked',

@@ -17,6 +17,8 @@ const texts = defineTexts('title.result', {
   unchanged: { en: 'Unchanged', ko: '변경 없음' },
   deleted: { en: 'Deleted', ko: '삭제됨' },
   stored: { en: 'Stored', ko: '저장됨' },
+  problem: { en: 'Has a problem', ko: '문제 있음' },
+  replaced: { en: 'Replaced', ko: '대체됨' },
   someReady: { en: '{{ready}} of {{count}} Ready', ko: '{{count}}개 중 {{ready}}개 Ready' },
   tookOver: { en: '{{machines, and}} took over', ko: '{{machines, and, 이}} 이어받음' },
   quorumLost: { en: 'Quorum lost', ko: '쿼럼 상실' },
@@ -51,6 +53,8 @@ export function waitingResult(blocker: Blocker | undefined): Result | undefined 
   return { tone: 'waiting', label };
 }
 
+export const replacedResult = (): Result => ({ tone: 'neutral', label: texts.replaced() });
+
 /** The result of a command that ended in an error. A 5xx status is a failure, and no verdict on the request. */
 export function errorResult(command: readonly Effect[]): Result {
   const last = effectsOf(command, 'rejection').findLast(({ actor }) => actor === 'user');
@@ -74,11 +78,14 @@ export function writeResult(
   const workloads = all.filter(({ ref }) => !/^(Node|PersistentVolume(Claim)?)\//.test(ref));
   const statuses = workloads.length > 0 ? workloads : all;
   const [first] = statuses;
+  const isDeleted = [...objects.values()].every(({ isGone }) => isGone);
+  // "Stored" or "3/3 Ready" would leave it to the color to say that something is wrong.
+  if (hasProblem && !isDeleted && statuses.every(({ isSettled }) => isSettled))
+    return { tone: 'bad', label: texts.problem() };
+
   const plainTone = hasProblem ? 'bad' : 'neutral';
-  if (first === undefined) {
-    const isDeleted = [...objects.values()].every(({ isGone }) => isGone);
+  if (first === undefined)
     return { tone: plainTone, label: isDeleted ? texts.deleted() : texts.stored() };
-  }
 
   const ready = statuses.filter(({ isSettled }) => isSettled).length;
   const tone = ready === statuses.length && !hasProblem ? 'good' : plainTone;
