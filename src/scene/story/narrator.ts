@@ -262,6 +262,10 @@ export class Narrator {
     const isDue = !this.isRunning && this.plannedEndMs - atMs > recheckMs;
     if (!isDue && this.interim === undefined) return;
 
+    // Without an effect of this command, it was another input that undid a success.
+    const isIdle = atMs - (this.effects.at(-1)?.atMs ?? 0) > recheckMs;
+    if (isIdle && this.interim?.tone === 'good') return;
+
     const interim = interimResult(this.contextOf(this.commands.latest), atMs);
     if (!sameJson(interim, this.interim)) this.story = undefined;
     this.interim = interim;
