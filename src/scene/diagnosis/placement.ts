@@ -54,8 +54,8 @@ const texts = defineTexts('problem.placement', {
   },
 });
 
-/** A field of the pod's spec, and how it rules out the nodes. */
-type Obstacle = readonly [field: keyof PodSpec, sentence: Sentence];
+/** A field of the pod's spec, and how it rules out the nodes. No field is at fault for a node's state. */
+type Obstacle = readonly [field: keyof PodSpec | undefined, sentence: Sentence];
 
 type Placed = Pick<Pod, 'metadata' | 'spec'>;
 
@@ -105,9 +105,9 @@ function checkTaints({ tolerations }: PodSpec, nodes: readonly Node[]): Obstacle
 
   const { node } = closest;
   const { key, value, effect } = closest.taints[0];
-  if (key === 'node.kubernetes.io/unschedulable') return ['tolerations', texts.cordoned({ node })];
+  if (key === 'node.kubernetes.io/unschedulable') return [undefined, texts.cordoned({ node })];
   return [
-    'tolerations',
+    key.startsWith('node.kubernetes.io/') ? undefined : 'tolerations',
     texts.taint({ node, taint: `${key}${value ? `=${value}` : ''}:${effect}` }),
   ];
 }

@@ -49,7 +49,7 @@ export const noNodeFits: Rule = {
         title: (workload.pods.some(isReady) ? texts.partly : texts.title)({ name }),
         sentence: sentence ?? texts.usual({ name, message }),
         evidence: sentence && { source: 'status', text: message },
-        field: [...template, 'spec', ...(field === undefined ? [] : [field])],
+        field: field && [...template, 'spec', field],
         why: closeUpOfPod('choice', pod),
         commands: [describe(pod), 'kubectl get nodes --show-labels'],
       };

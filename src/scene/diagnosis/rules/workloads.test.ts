@@ -85,7 +85,7 @@ describe('a pod that requests too much', () => {
 
 describe("a pod that can't be scheduled", () => {
   const sentenceOf = ({ problems: [problem], explanation }: ReturnType<typeof pending>) =>
-    `${problem?.places[0]?.field.at(-1)}: ${explanation.replace('broken no-node-fits: ', '')}`;
+    `${problem?.places[0]?.field.at(-1) ?? 'no field'}: ${explanation.replace('broken no-node-fits: ', '')}`;
   const labelSelector = { matchLabels: { app: 'db' } };
   const term = { labelSelector, topologyKey: 'zone' };
   const spread = (whenUnsatisfiable: string) => ({
@@ -108,12 +108,12 @@ describe("a pod that can't be scheduled", () => {
   `));
   it('for a reason of its own', () =>
     expect(pending('Too many pods.').report).toMatchInlineSnapshot(`
-    "broken no-node-fits: web can’t be scheduled
-    A \`web\` pod is Pending. The scheduler reports: \`Too many pods.\`
-    at: Deployment/team/web POD
-    run: kubectl describe pod web-0 -n team; kubectl get nodes --show-labels
-    close-up: choice team/web-0"
-  `));
+      "broken no-node-fits: web can’t be scheduled
+      A \`web\` pod is Pending. The scheduler reports: \`Too many pods.\`
+      at: Deployment/team/web
+      run: kubectl describe pod web-0 -n team; kubectl get nodes --show-labels
+      close-up: choice team/web-0"
+    `));
 
   it('needs a node affinity', () => {
     const nodeSelectorTerms = [
@@ -150,10 +150,17 @@ describe("a pod that can't be scheduled", () => {
     );
   });
 
+  it("blames no field for the nodes' health", () => {
+    const lost = { taints: [taint('node.kubernetes.io/unreachable')] };
+    expect(pending('').node('w1', lost).node('w2', lost).report).toMatch(
+      /^at: Deployment\/team\/web *$/m,
+    );
+  });
+
   it('finds the nodes cordoned', () => {
     const cordoned = { taints: [taint('node.kubernetes.io/unschedulable')] };
     expect(sentenceOf(pending('').node('w1', cordoned).node('w2', cordoned))).toMatchInlineSnapshot(
-      `"tolerations: Every node that the pod could use is cordoned or tainted. The closest, \`w1\`, is cordoned."`,
+      `"no field: Every node that the pod could use is cordoned or tainted. The closest, \`w1\`, is cordoned."`,
     );
   });
 
