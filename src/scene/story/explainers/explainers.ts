@@ -53,6 +53,7 @@ import {
 } from './services.ts';
 import {
   connection,
+  lateError,
   localPort,
   lookup,
   machineLookup,
@@ -173,6 +174,7 @@ export const explainers: readonly Explainer[] = [
   ingressRules,
   localPort,
   connection,
+  lateError,
   lookup,
   machineLookup,
   podStream,

@@ -295,6 +295,23 @@ const isProxied = ({ target }: Call, story: StoryContext): boolean =>
     .map((dial) => pathModel(story.at(dial), { name: 'path', call: callOf(dial, story) }))
     .some((model) => model?.hops.some(({ kind }) => kind === 'proxy'));
 
+/** A server's error response, if it made lookups or calls of its own first. Those are told before it. */
+function lateErrorOf(dial: Dial, story: StoryContext): Effect | undefined {
+  const { data } = dial;
+  const response = effectsOf(story.effects, 'response').find(
+    (each) => data.type === 'net.opened' && each.data.connection === data.connection,
+  );
+  if (response === undefined || response.data.status < 500) return undefined;
+
+  const between = story.effects.filter(({ event }) => event > dial.event && event < response.event);
+  const callers = [
+    ...between.filter(isDial).map((each) => each.data.source),
+    ...effectsOf(between, 'coredns.answered').map((each) => each.data.from),
+  ];
+
+  return callers.map(hostOf).includes(hostOf(data.target)) ? response : undefined;
+}
+
 export const connection = defineExplainer({
   name: 'connection',
   on: dials,
@@ -304,10 +321,11 @@ export const connection = defineExplainer({
   *explain([dial], story) {
     const call = callOf(dial, story);
     const steps = [...hopsOf(call, dial, story)];
+    const failsLater = lateErrorOf(dial, story) !== undefined;
     if (story.effects.find((each) => isDial(each) && !isToKubectl(each)) === dial) {
       const answer = steps.at(-1)?.sentence;
       // A proxy responds only after its own call, which the next steps show.
-      const shown = isProxied(call, story) ? steps.slice(0, -1) : steps;
+      const shown = failsLater || isProxied(call, story) ? steps.slice(0, -1) : steps;
       for (const step of shown) yield { ...step, answer };
       return yield* allowingPolicies(call, dial, story);
     }
@@ -315,6 +333,7 @@ export const connection = defineExplainer({
     // A server's own downstream calls work the same way, so each is one expandable step.
     const { hops = [], stops = [] } = pathModel(story.at(dial), { name: 'path', call }) ?? {};
     yield* steps.filter((_, hop) => hops[hop]?.kind === 'proxy');
+    if (failsLater) return;
 
     const about = texts.caller({ name: stops[0]?.title ?? '' });
     for (const last of steps.slice(-1)) yield { ...last, about, details: steps.slice(0, -1) };
@@ -326,6 +345,18 @@ export const connection = defineExplainer({
       dial.data.type === 'net.dropped' ? dial.data.from.process : dial.place.process,
     ),
   }),
+});
+
+export const lateError = defineExplainer({
+  name: 'late-error',
+  on: ['response'],
+  beat: 'response',
+  matches: ({ data }) => data.status >= 500,
+  key: ({ place }) => place.process,
+  *explain([response], story) {
+    const dial = story.effects.filter(isDial).find((each) => lateErrorOf(each, story) === response);
+    if (dial !== undefined) yield* [...hopsOf(callOf(dial, story), response, story)].slice(-1);
+  },
 });
 
 export const localPort = defineExplainer({
