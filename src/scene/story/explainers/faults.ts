@@ -34,6 +34,10 @@ const texts = defineTexts('explain.faults', {
     },
     ko: '{{machines, and, 이}} 클러스터의 나머지와 단절돼요.',
   },
+  partlyCut: {
+    en: "{{machines, and}} can't reach some other nodes, but can still reach an API server.",
+    ko: '{{machines, and, 이}} 일부 노드와 단절되지만, API 서버에는 여전히 연결돼요.',
+  },
   didCut: {
     en: 'Disrupted the network of {{names, and}}',
     ko: '{{names, and}}의 네트워크에 장애 주입',
@@ -200,17 +204,22 @@ function* quorumSteps(earlier: Snapshot, now: Snapshot): Iterable<Draft> {
   yield { ...step, sentence: text(params), about: texts.aboutQuorum() };
 }
 
+/** A partition may leave a worker on the same side as the load balancer. */
+const isSilent = (now: Snapshot, worker: string): boolean =>
+  outageOf(now, worker) === 'off' ||
+  findBlockedWay(now.application().infrastructure, worker).length > 0;
+
+const isReportingWorker = (now: Snapshot, machine: string): boolean =>
+  now.records('machine').some(({ name, role }) => name === machine && role === 'worker') &&
+  !isSilent(now, machine);
+
 function* heartbeatSteps(now: Snapshot, lost: readonly string[]): Iterable<Draft> {
   const workers = now
     .records('machine')
     .filter(({ name, role }) => role === 'worker' && lost.includes(name));
-  // A partition may leave a worker on the same side as the load balancer.
-  const isSilent = (name: string) =>
-    outageOf(now, name) === 'off' ||
-    findBlockedWay(now.application().infrastructure, name).length > 0;
   const ready = workers
     .map(({ name }) => name)
-    .filter(isSilent)
+    .filter((name) => isSilent(now, name))
     .filter((name) => isReady(now.get<Node>('Node', '', name)));
   const [node] = ready;
   if (node === undefined) return;
@@ -254,7 +263,10 @@ export const fault = defineExplainer({
     let { sentence } = first.data;
     if (what.type === 'machine.on') sentence = texts.on(params);
     if (first.data.undo?.do === 'power' && lost.length > 0) sentence = texts.off(params);
-    if (what.type === 'fault.added' && lost.length > 0) sentence = texts.cut(params);
+    if (what.type === 'fault.added' && lost.length > 0)
+      sentence = (lost.every((each) => isReportingWorker(now, each)) ? texts.partlyCut : texts.cut)(
+        params,
+      );
 
     const process = processOf(what);
     yield {
