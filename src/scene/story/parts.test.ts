@@ -304,7 +304,20 @@ describe('a timeout', () => {
   /** The faults are inputs 1, 2 and so on. Each is a machine, or `machine/process`. */
   function after(...faults: string[]) {
     const timeouts = new Timeouts({
-      get: (id: string) => ({ table: 'machine', role: roles[id.slice(8)] }) as SceneRecord,
+      records: () =>
+        Object.entries(roles).flatMap(([name, role]) => [
+          { table: 'machine', name, role },
+          ...(name === 'e1'
+            ? [
+                {
+                  table: 'process',
+                  name: 'etcd',
+                  machine: name,
+                  state: faults.includes(name) ? 'exited' : 'running',
+                },
+              ]
+            : []),
+        ]) as SceneRecord[],
     });
 
     for (const [at, fault] of faults.entries()) {
@@ -322,15 +335,21 @@ describe('a timeout', () => {
 
   it.each([
     ['etcd', ['m1', 'w1', 'lb'], 1],
-    ['etcd', ['m1', 'e1'], 2],
-    ['kube-scheduler', ['e1', 'lb', 'w1'], 2],
+    ['etcd', ['m1', 'e1'], 1],
+    ['kube-scheduler', ['e1', 'lb', 'w1'], 1],
     ['kube-scheduler', ['lb', 'm1'], 2],
     ['kube-scheduler', ['m1/kube-scheduler', 'm1/kube-controller-manager'], 1],
     ['kube-scheduler', ['m1/etcd'], 1],
     ['kube-scheduler', ['m1/kube-apiserver'], 1],
     ['kube-scheduler', ['w1'], 0],
-  ])('of %s after %j belongs to input %i', (program, faults, root) =>
-    expect(after(...faults).ofControlPlane(program)).toBe(root),
+  ])('of %s on m1 after %j belongs to input %i', (program, faults, root) =>
+    expect(
+      after(...faults).ofControlPlane({
+        machine: 'm1',
+        process: program,
+        data: { type: 'lease.lost' },
+      } as never),
+    ).toBe(root),
   );
 
   const node = (status: string) => ({
@@ -339,7 +358,7 @@ describe('a timeout', () => {
   });
   const pod = { metadata: { name: 'web' }, spec: { nodeName: 'w1' } };
   it.each([
-    ["a node's return", effect({ type: 'controller.node-back', node: 'w1' }), 3],
+    ["a node's return", effect({ type: 'controller.node-back', node: 'w3' }), 5],
     [
       'a silent node without a fault of its own',
       effect({ type: 'controller.node-silent', node: 'w2' }),
@@ -372,7 +391,8 @@ describe('a timeout', () => {
     ],
     ["the user's own change", write('update', node('Unknown'), {}, node('True')), undefined],
   ])('attributes %s', (_, happened, root) => {
-    const timeouts = after('w1', 'm1', 'w1/kubelet', 'w1/app/web');
+    const timeouts = after('w1', 'lb', 'w1/kubelet', 'w1/app/web');
+    timeouts.disturb(5, { machine: 'w3', data: { type: 'machine.on' } } as never);
     timeouts.noteWrite(11, write('update', { kind: 'ConfigMap' }, { object: 'ConfigMap/a/b' }));
     timeouts.noteWrite(12, write('update', { kind: 'Secret' }, { object: 'Secret/a/b' }));
     timeouts.noteWrite(13, write('delete', { kind: 'Node' }, { object: 'Node//w1' }));

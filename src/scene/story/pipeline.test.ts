@@ -109,7 +109,7 @@ it('gives every explainer its own name', () =>
   expect(new Set(explainers.map(({ name }) => name)).size).toBe(explainers.length));
 
 it('links a silent node to the fault on that node, not to the latest fault', () => {
-  const timeouts = new Timeouts({ get: () => undefined });
+  const timeouts = new Timeouts({ records: () => [] });
   timeouts.disturb(1, traced(1, 'w1', { type: 'machine.off', name: 'w1' }));
   timeouts.disturb(2, traced(2, 'w2', { type: 'process.frozen', pid: 7, name: 'kubelet' }));
   timeouts.disturb(3, traced(3, 'w2', { type: 'process.frozen', pid: 8, name: 'nginx/web' }));

@@ -186,6 +186,14 @@ export class EffectLog {
     this.latestFault = this.inputs.get(root.id);
     this.latestFaultEvent = root.id;
     this.timeouts.disturb(root.id, root);
+
+    // A reboot includes its own repair, and one input may remove several network faults.
+    for (let id = root.id + 1; id <= this.stores.trace.last; id++) {
+      const event = this.stores.trace.event(id);
+      if (event?.data.type === 'machine.on' || event?.data.type === 'fault.removed')
+        this.timeouts.disturb(root.id, event);
+    }
+
     if (fault.isRepair && this.latestFault?.root === root)
       this.repairs = [...this.repairs, this.latestFault].slice(-limits.repairs);
 
@@ -211,7 +219,8 @@ export class EffectLog {
       case 'lb.backend-down':
       case 'lb.backend-up':
         if (event.process.includes('/')) return;
-        return this.add(this.timeouts.ofControlPlane(event.process), plainEffect(event));
+        this.unhandled.noteLeader(root, event);
+        return this.add(this.timeouts.ofControlPlane(event), plainEffect(event));
       case 'apiserver.refused':
         return this.seeRefusal(event, data, root);
       case 'output.background':
@@ -237,10 +246,11 @@ export class EffectLog {
   private seeRestart(event: TraceEvent, program: string, traced: EventId): void {
     const fault = (isComponent(program) && this.timeouts.stopperOf(event.machine, program)) || 0;
     const isCommand = (root: EventId) => this.inputs.get(root)?.root.data.type === 'shell.line';
+    if (fault !== 0 && event.data.type === 'process.started' && !isCommand(traced))
+      this.timeouts.disturb(fault, event);
     if (fault === 0 || isCommand(fault) || isCommand(traced))
       return this.seeConsequence(event, event.data as TracedEvent, traced);
 
-    if (event.data.type === 'process.started') this.timeouts.disturb(fault, event);
     this.add(fault, { ...plainEffect(event), isRestart: true });
   }
 
@@ -248,7 +258,7 @@ export class EffectLog {
   private seeRefusal(event: TraceEvent, data: Traced<'apiserver.refused'>, root: EventId): void {
     const isOutage = data.code === 401 || (data.code >= 500 && data.stage === 'store');
     const isCommand = this.inputs.get(root)?.requests.isRunning === true;
-    const cause = isOutage && !isCommand ? this.timeouts.ofControlPlane('etcd') : root;
+    const cause = isOutage && !isCommand ? this.timeouts.ofControlPlane(event) : root;
 
     this.add(cause, this.inputs.get(cause)?.requests.reject(event, data));
   }

@@ -118,7 +118,7 @@ export class TrafficWatch {
   culpritOf({ failure, service = '', machine }: FailedCall): EventId | undefined {
     switch (failure.kind) {
       case 'unreachable':
-        return this.timeouts.blocking(failure.machine, '');
+        return this.timeouts.blocking(failure.machine);
       case 'dropped':
         return this.policies.get(failure.policies[0]?.split('/')[0] ?? '');
       case 'no-endpoints':
@@ -127,7 +127,7 @@ export class TrafficWatch {
         return this.services.get(service);
       case 'closed-port':
       case 'unused-address':
-        return this.timeouts.blocking(machine, '') ?? this.services.get(service);
+        return this.timeouts.blocking(machine) ?? this.services.get(service);
       default:
         return undefined;
     }

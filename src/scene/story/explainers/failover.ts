@@ -103,7 +103,9 @@ export const balancerHealth = defineExplainer({
   name: 'balancer-health',
   on: ['lb.backend-down', 'lb.backend-up'],
   beat: 'failover',
-  key: ({ data }) => data.type,
+  // Servers fail their checks at different moments, and each of them has to be named.
+  key: ({ data, atMs }) =>
+    data.type === 'lb.backend-down' ? String(Math.round(atMs / 100)) : 'up',
   *explain(group, story) {
     const [first] = group;
     const isDown = first.data.type === 'lb.backend-down';

@@ -1,0 +1,77 @@
+// Tests that, of several overlapping inputs, only the one that caused a timeout tells it.
+import { expect, it } from 'vitest';
+import { shopRun } from '#session/opening.ts';
+import { Workbench } from '../apps/testing/workbench.ts';
+import { parseAction } from './testing/play.ts';
+import { say } from './testing/words.ts';
+
+/** The inputs, two seconds apart, each with what only its story may tell. m1 has every leader. */
+const cases: readonly (readonly [seconds: number, inputs: Record<string, readonly RegExp[]>])[] = [
+  [
+    20,
+    {
+      'off m1-k8s': [/checks of .*m1/],
+      'off m2-k8s': [/checks of .*m2/, /checks of .*m3/, /m3 asks for votes/],
+    },
+  ],
+  [
+    20,
+    {
+      'off m2-k8s': [/checks of .*m2/],
+      'off m3-k8s': [/m1 can't renew/],
+      'freeze m1-k8s/kube-scheduler': [],
+    },
+  ],
+  [
+    370,
+    {
+      'off w1-k8s': [/marks .*w1/, /cart.* evicted/],
+      'cut w2-k8s': [/marks .*w2/, /catalog.* evicted/],
+    },
+  ],
+  [90, { 'off m1-k8s': [/marks .*m1/, /scheduler .* acquires/], 'off w2-k8s': [/marks .*w2/] }],
+  [
+    70,
+    {
+      'cut m3-k8s m1-k8s,m2-k8s,w1-k8s,w2-k8s,w3-k8s,load-balancer': [/checks of m3/, /marks .*m3/],
+      'off w2-k8s': [/marks .*w2/],
+    },
+  ],
+  [
+    30,
+    { 'freeze m1-k8s/kube-scheduler': [/scheduler .* acquires/], 'off m3-k8s': [/checks of m3/] },
+  ],
+  [
+    40,
+    {
+      'off m1-k8s': [/checks of m1/, /manager .* acquires/],
+      'kubectl -n shop scale deployment web --replicas=4': [/from 3 to 4/],
+    },
+  ],
+  [15, { 'cut m2-k8s m3-k8s': [], 'off m2-k8s': [/checks of m2/] }],
+  [70, { '{do: reboot, machine: w2-k8s}': [], 'off w2-k8s': [/marks .*w2/] }],
+  [40, { 'off m1-k8s': [/wins a majority/, /on m[23] acquires/], 'on m1-k8s': [/m1 .* rejoins/] }],
+];
+
+for (const [seconds, inputs] of cases)
+  it(Object.keys(inputs).join(', then '), () => {
+    const bench = new Workbench(shopRun());
+    const started = Object.keys(inputs).map((action) => {
+      bench.wait(2);
+      return { action, root: bench.live.perform(parseAction(action)).event };
+    });
+    bench.wait(seconds);
+
+    const tellersOf = (pattern: RegExp) =>
+      started
+        .filter(({ root }) =>
+          bench.live.scene
+            .story(root)
+            ?.steps.some(({ sentence }) => pattern.test(say('en', sentence))),
+        )
+        .map(({ action }) => action);
+
+    for (const [action, patterns] of Object.entries(inputs))
+      for (const pattern of patterns)
+        expect.soft(tellersOf(pattern), String(pattern)).toEqual([action]);
+  });
