@@ -1,7 +1,6 @@
 // Finds an input's undone work in the trace and the stored objects, and then checks the component
 // that has to do it. Work whose component is healthy isn't blocked, however long it takes.
 import { isActive, isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
-import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -21,7 +20,7 @@ import { stages, type Blocker, type Obstacle, type Stage } from './blocker.ts';
 import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, type Effect } from './effects/effect.ts';
 import { machinesOf } from './effects/timeouts.ts';
-import { reconciledKinds } from './effects/unhandled.ts';
+import { isRollingOut, reconciledKinds } from './effects/unhandled.ts';
 
 const down = (outages: readonly Outage[]): Obstacle | undefined =>
   outages.length > 0 ? { state: 'down', outages } : undefined;
@@ -153,14 +152,6 @@ function* tasksOfEndpoints({ object = '', data }: Effect<'write'>, now: Snapshot
   }
 }
 
-/** A Deployment that still has pods of an old template needs its controller for each next step. */
-function isRollingOut({ data }: Effect<'write'>, now: Snapshot): boolean {
-  if (data.object.kind !== 'Deployment') return false;
-
-  const { spec, status } = now.versionsOf<Deployment>(data.key).at(-1)?.object ?? {};
-  return spec?.paused !== true && (status?.updatedReplicas ?? 0) < (status?.replicas ?? 0);
-}
-
 /** A kube-proxy that froze before a Service's endpoints changed still has the old rules. */
 function* tasksOfProxies(write: Effect<'write'>, now: Snapshot): Iterable<Task> {
   const { added, removed } = endpointChange(write);
@@ -217,7 +208,8 @@ function* tasksOf(effects: readonly Effect[], now: Snapshot): Iterable<Task> {
     if (actor === 'user') {
       if (isUnreconciled(write, now))
         yield { stage: 'controller', work: 'reconcile', object: workload };
-      else if (isRollingOut(write, now)) yield { stage: 'controller', work: 'roll-out', object };
+      else if (isRollingOut(now.versionsOf<ApiObject>(data.key).at(-1)?.object))
+        yield { stage: 'controller', work: 'roll-out', object };
       yield* tasksOfReplicas(write, now);
       yield* tasksOfEndpoints(write, now);
     }
@@ -331,13 +323,11 @@ export function findBlockers(effects: readonly Effect[], now: Snapshot): readonl
     .sort((a, b) => stages.indexOf(a.stage) - stages.indexOf(b.stage));
 }
 
-/** Whether one of these effects is the repair of something that the blocker waits for. */
-export function isRepairedBy({ outages }: Blocker, effects: readonly Effect[]): boolean {
+/** Whether one of these effects is the fault behind an outage, or its repair. */
+export function isAbout({ rule, machines }: Outage, effects: readonly Effect[]): boolean {
   return effectsOf(effects, 'fault').some(({ data: { what }, place }) =>
-    outages.some(({ rule, machines }) =>
-      'rule' in what
-        ? sameJson(rule, what.rule)
-        : rule === undefined && machines.includes(place.machine),
-    ),
+    'rule' in what
+      ? sameJson(rule, what.rule)
+      : rule === undefined && machines.includes(place.machine),
   );
 }

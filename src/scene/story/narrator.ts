@@ -8,7 +8,7 @@ import { parseRef, type Ref } from '../view/catalog.ts';
 import { CauseTree } from './cause-tree.ts';
 import { Commands, isClientSide, type LineCommand } from './commands.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
-import { findBlockers, findRequestBlocker, isRepairedBy } from './find-blockers.ts';
+import { findBlockers, findRequestBlocker, isAbout } from './find-blockers.ts';
 import {
   bringUpToDate,
   conclude,
@@ -223,7 +223,8 @@ export class Narrator {
       );
 
       for (const blocker of findBlockers(own, before)) {
-        if (!needsRepair(blocker) || !isRepairedBy(blocker, [effect])) continue;
+        const isRepaired = blocker.outages.some((outage) => isAbout(outage, [effect]));
+        if (!needsRepair(blocker) || !isRepaired) continue;
 
         this.resumed.add(input);
         all.push(this.inferred({ type: 'resumed', blocker }, atMs, event));

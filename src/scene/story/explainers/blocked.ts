@@ -14,6 +14,7 @@ import type { Beat } from '../beats.ts';
 import { needsRepair, type Blocker, type Stage } from '../blocker.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, nameOf, type Draft, type StoryContext } from '../explainer.ts';
+import { isAbout } from '../find-blockers.ts';
 import { apiServerElementId, arrow, elementIdOf } from '../step.ts';
 import { componentElementId, machineElementId, type Arrow, type ElementId } from '../story.ts';
 
@@ -222,6 +223,7 @@ function viewOf(blocker: Blocker): Pick<Draft, 'closeUp' | 'object'> {
 function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly Arrow[] {
   const { stage, work, outages } = data;
   const [machine = ''] = data.machines;
+  const [server] = readControlPlane(now.application().infrastructure).servers;
   const client = machineElementId(place.machine);
   const stopped = (from: ElementId, to: ElementId, label: string) => [
     { ...arrow(from, to, label, true), isLostAtEnd: true },
@@ -236,18 +238,20 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
       return stopped(apiServerElementId(machine), componentElementId(machine, 'etcd'), work);
     case 'kubelet':
     case 'kube-proxy': {
-      const [server] = readControlPlane(now.application().infrastructure).servers;
       if (server === undefined) return [];
 
       const label = work === 'stream' ? 'request' : 'watch';
       return stopped(apiServerElementId(server.machine), componentElementId(machine, stage), label);
     }
     default: {
-      // If the leader's whole machine is lost, so is the API server that would notify it.
       const program = programOf(data);
+      const stoppedOn = (name: string, label: string) =>
+        stopped(apiServerElementId(name), componentElementId(name, program), label);
       const leader = outages.find((each) => each.program === program)?.machines[0];
-      if (leader === undefined) return [];
-      return stopped(apiServerElementId(leader), componentElementId(leader, program), 'watch');
+      if (leader !== undefined) return stoppedOn(leader, 'watch');
+
+      // The leader's API server is lost too, so the change gets only as far as a standby.
+      return server && data.state === 'failover' ? stoppedOn(server.machine, 'standby') : [];
     }
   }
 }
@@ -278,13 +282,17 @@ export const blocked = defineExplainer({
       highlighted: data.objects.slice(0, 12).map(elementIdOf),
     };
 
-    const sentence = describeObstacle(data, now);
     const earlier = effectsOf(story.effects, 'blocked').findLast((each) => each !== effect);
-    if (
-      earlier === undefined ||
-      !sameJson(sentence, describeObstacle(earlier.data, story.at(earlier)))
-    )
-      yield { ...step, ...viewOf(data), sentence, highlighted: broken };
+    const said = earlier && describeObstacle(earlier.data, story.at(earlier));
+    if (sameJson(said, describeObstacle(data, now))) return;
+
+    // A fault's own story has begun with it.
+    const faults = effectsOf(story.effects, 'fault').filter((each) => !each.data.isRepair);
+    const outages = data.outages.every((each) => isAbout(each, faults)) ? [] : data.outages;
+    if (outages.length === 0 && describeState(data, now) === undefined) return;
+
+    const sentence = describeObstacle({ ...data, outages }, now);
+    yield { ...step, ...viewOf(data), sentence, highlighted: broken };
   },
 });
 
