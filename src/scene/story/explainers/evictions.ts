@@ -1,5 +1,6 @@
 // The Eviction API, which respects disruption budgets, and the kubelet's own evictions, which don't.
-import { defineTexts } from '#actions/text.ts';
+import { joinSentences } from '#actions/formats.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import { refOf } from '../../view/catalog.ts';
@@ -29,12 +30,27 @@ const texts = defineTexts('explain.evictions', {
     en: '**Node-pressure eviction** ignores disruption budgets.',
     ko: '**노드 압박 축출**은 PDB를 따르지 않아요.',
   },
+  dataLost: {
+    en: 'The emptyDir data of {{names, and}} is lost.',
+    ko: '{{names, and}}의 emptyDir 데이터는 사라져요.',
+  },
   did: { en: 'Evicted {{names, and}}', ko: '{{names, and}} 축출' },
   didBlock: { en: 'Refused to evict {{names, and}}', ko: '{{names, and}} 축출 거부' },
 });
 const offers = defineTexts('offer.evictions', {
   uncordon: { en: 'Uncordon {{node}}', ko: '{{node}} uncordon하기' },
 });
+
+/** Adds the data that goes with the pods, to the sentence of an eviction that nobody asked for. */
+export function withLostData(sentence: Sentence, evicted: readonly Effect[]): Sentence {
+  const losers = evicted.filter(
+    ({ pod }) => pod?.status?.startTime && pod.spec.volumes?.some(({ emptyDir }) => emptyDir),
+  );
+
+  return losers.length > 0
+    ? joinSentences([sentence, texts.dataLost(objectsOf(losers))])
+    : sentence;
+}
 
 export const apiEviction = defineExplainer({
   name: 'api-eviction',
@@ -101,7 +117,7 @@ export const pressureEviction = defineExplainer({
   *explain(group) {
     const node = shortMachine(group[0].place.machine);
     yield {
-      sentence: texts.pressure({ node, ...objectsOf(group) }),
+      sentence: withLostData(texts.pressure({ node, ...objectsOf(group) }), group),
       about: texts.aboutPressure(),
       closeUp: 'change',
     };

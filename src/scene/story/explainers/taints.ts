@@ -13,6 +13,7 @@ import {
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { withLostData } from './evictions.ts';
 import { kindTerms } from './kinds.ts';
 import { elementIdOf } from '../step.ts';
 
@@ -248,7 +249,7 @@ export const taintEviction = defineExplainer({
     const params = { ...objectsOf(group), seconds };
     const sentence = seconds === 0 ? texts.evicts(params) : texts.expires(params);
     yield {
-      sentence,
+      sentence: withLostData(sentence, group),
       about: texts.aboutNoExecute(),
       object: refOf('Node', '', node),
       closeUp: 'match',
