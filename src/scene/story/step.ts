@@ -1,5 +1,5 @@
 // Fills in an explainer's draft with the defaults for that type of step: highlights and arrows.
-import { verbatim } from '#actions/text.ts';
+import { verbatim, type Sentence } from '#actions/text.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
 import { effectsOf, hasType, type Effect } from './effects/effect.ts';
 import { programOf } from './effects/read-effect.ts';
@@ -35,10 +35,16 @@ export const apiServerElementId = (machine: string): ElementId =>
   componentElementId(machine, 'kube-apiserver');
 
 /** An arrow whose label needs no translation. */
-export const arrow = (from: ElementId, to: ElementId, label: string, lost = false): Arrow => ({
+/** A plain string is a name or an API term, which isn't translated. */
+export const arrow = (
+  from: ElementId,
+  to: ElementId,
+  label: string | Sentence,
+  lost = false,
+): Arrow => ({
   from,
   to,
-  text: verbatim(label),
+  text: typeof label === 'string' ? verbatim(label) : label,
   lost,
 });
 

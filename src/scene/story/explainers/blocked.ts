@@ -220,12 +220,17 @@ function viewOf(blocker: Blocker): Pick<Draft, 'closeUp' | 'object'> {
 }
 
 /** The message that doesn't get through, so that the map's token stops at the stage. */
+const labels = defineTexts('letter.blocked', {
+  request: { en: 'request', ko: '요청' },
+  standby: { en: 'standby', ko: '대기' },
+});
+
 function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly Arrow[] {
   const { stage, work, outages } = data;
   const [machine = ''] = data.machines;
   const [server] = readControlPlane(now.application().infrastructure).servers;
   const client = machineElementId(place.machine);
-  const stopped = (from: ElementId, to: ElementId, label: string) => [
+  const stopped = (from: ElementId, to: ElementId, label: string | Sentence) => [
     { ...arrow(from, to, label, true), isLostAtEnd: true },
   ];
 
@@ -240,18 +245,18 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
     case 'kube-proxy': {
       if (server === undefined) return [];
 
-      const label = work === 'stream' ? 'request' : 'watch';
+      const label = work === 'stream' ? labels.request() : 'watch';
       return stopped(apiServerElementId(server.machine), componentElementId(machine, stage), label);
     }
     default: {
       const program = programOf(data);
-      const stoppedOn = (name: string, label: string) =>
+      const stoppedOn = (name: string, label: string | Sentence) =>
         stopped(apiServerElementId(name), componentElementId(name, program), label);
       const leader = outages.find((each) => each.program === program)?.machines[0];
       if (leader !== undefined) return stoppedOn(leader, 'watch');
 
       // The leader's API server is lost too, so the change gets only as far as a standby.
-      return server && data.state === 'failover' ? stoppedOn(server.machine, 'standby') : [];
+      return server && data.state === 'failover' ? stoppedOn(server.machine, labels.standby()) : [];
     }
   }
 }

@@ -1,5 +1,5 @@
 // Leader election among etcd members.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { Effect } from '../effects/effect.ts';
 import { justBefore, defineExplainer, type StoryContext } from '../explainer.ts';
 import { shortMachine } from '../../history/names.ts';
@@ -67,11 +67,16 @@ const terms = {
   isolated: texts.aboutMinority,
   follows: texts.aboutCatchUp,
 };
+const labels = defineTexts('letter.raft', {
+  preVote: { en: 'pre-vote', ko: '사전 투표' },
+  vote: { en: 'vote', ko: '투표' },
+  heartbeat: { en: 'heartbeat', ko: '하트비트' },
+});
 const messages = {
-  preVote: 'pre-vote',
-  isolated: 'pre-vote',
-  campaigns: 'vote',
-  wins: 'heartbeat',
+  preVote: labels.preVote,
+  isolated: labels.preVote,
+  campaigns: labels.vote,
+  wins: labels.heartbeat,
 };
 
 function phaseOf(effect: Effect<'etcd.role'>, story: StoryContext): keyof typeof terms | undefined {
@@ -109,7 +114,7 @@ export const election = defineExplainer({
       leader: shortMachine(effect.data.leader),
       term: effect.data.term,
     };
-    const sendTo = (peer: string, label: string) =>
+    const sendTo = (peer: string, label: Sentence) =>
       arrow(
         actorElementId(effect),
         componentElementId(peer, 'etcd'),
@@ -125,7 +130,7 @@ export const election = defineExplainer({
       arrows:
         phase === 'stepsDown' || phase === 'follows'
           ? []
-          : peers.map((peer) => sendTo(peer, messages[phase])),
+          : peers.map((peer) => sendTo(peer, messages[phase]())),
     };
   },
   summarize: ({ data, place }) =>
