@@ -156,6 +156,16 @@ describe('a chart', () => {
     expect(draw('chart').revisions[0]?.given.shown).toEqual(['greeting: hello', 'password: ••••']);
   });
 
+  it.each(['hunter', 'db://ann:hunter@db', 'aHVudGVy'])(
+    "hides %s, a copy of another Secret's value",
+    (copy) => {
+      bench.run('helm create site; kubectl create secret generic db --from-literal=a=hunter');
+      bench.run(`helm install blog ./site --set a=${copy},replicaCount=2`);
+      expect(draw('chart').revisions[0]?.given.shown).toEqual(['a: ••••', 'replicaCount: 2']);
+      expect(JSON.stringify(draw('chart'))).not.toContain(copy);
+    },
+  );
+
   const head = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n';
   it.each([
     ['directly', `${head}  image: {{ .Values.a }}`],

@@ -61,6 +61,8 @@ const readTemplates = (files: readonly (readonly [string, string])[]) =>
       .sort(([a], [b]) => ascending(a, b)),
   );
 
+export const isRelease = ({ type }: Secret): boolean => type === 'helm.sh/release.v1';
+
 /** Like Helm, this skips a Secret that it can't read. */
 const readRevision = memoizeByIdentity(({ data }: Secret): readonly Revision[] => {
   const bytes = decodeBase64Bytes(decodeBase64(data?.['release'] ?? '') ?? '') ?? [];
@@ -92,9 +94,7 @@ export function revisionsOf(
   release: ReleaseName | undefined,
   count: number,
 ): readonly Revision[] {
-  const secrets = snapshot
-    .list<Secret>('Secret', '')
-    .filter(({ type }) => type === 'helm.sh/release.v1');
+  const secrets = snapshot.list<Secret>('Secret', '').filter(isRelease);
   const newest = secrets.at(-1)?.metadata;
   const { namespace, name } = release ?? {
     namespace: newest?.namespace,

@@ -3,9 +3,17 @@
 //
 // A template can transform any value on its way into a Secret, so there's no telling which ones end
 // up there. A chart that may have a Secret therefore shows only what the map shows too: the values
-// that become a workload's replica count or image.
+// that become a workload's replica count or image. So does a chart with a copy of any Secret's value.
+import type { Secret } from '#api/generated/core-v1.ts';
+import { decodeBase64 } from '#api/meta/base64.ts';
 import type { Snapshot } from '../view/snapshot.ts';
-import { chartOnDisk, revisionsOf, type ChartSource, type ReleaseName } from './chart-source.ts';
+import {
+  chartOnDisk,
+  isRelease,
+  revisionsOf,
+  type ChartSource,
+  type ReleaseName,
+} from './chart-source.ts';
 import { truncate, type Truncated } from './pod-tile.ts';
 
 /** The default is the release with the newest revision, or else the chart that was last written. */
@@ -59,6 +67,20 @@ const documentsOf = ({ chart, documents }: ChartSource, file: string) =>
 /** Until a chart is rendered, we don't know what its helpers and subcharts produce. */
 const mayHaveSecret = ({ templates, documents }: ChartSource): boolean =>
   documents.length === 0 || [...templates.values(), ...documents].some(mentionsSecret);
+
+/** The values in the cluster's Secrets, plain and encoded, except a bootstrap token's `true` flags. */
+const secretValuesIn = (snapshot: Snapshot): readonly string[] =>
+  snapshot
+    .list<Secret>('Secret', '')
+    .filter((secret) => !isRelease(secret))
+    .flatMap(({ data }) => Object.values(data ?? {}))
+    .flatMap((encoded) => [encoded, decodeBase64(encoded)?.trim() ?? ''])
+    .filter((value) => value !== '' && value !== 'true');
+
+const containsAny = (source: ChartSource, secrets: readonly string[]): boolean =>
+  [...valuesOf(source).values(), ...source.documents].some((text) =>
+    secrets.some((secret) => text.includes(secret)),
+  );
 
 /** The first `field: {{ … }}` line that prints each value and is safe to show, by the value's path. */
 function findUses(source: ChartSource, isGuarded: boolean) {
@@ -128,8 +150,11 @@ export function chartModel(snapshot: Snapshot, { release }: ChartSubject): Chart
   const source = revisions.at(-1) ?? (release === undefined ? chartOnDisk(snapshot) : undefined);
   if (source === undefined) return undefined;
 
+  const secrets = secretValuesIn(snapshot);
   // One revision's Secret may hold a value that another revision lists too.
-  const isGuarded = [source, ...revisions].some(mayHaveSecret);
+  const isGuarded = [source, ...revisions].some(
+    (each) => mayHaveSecret(each) || containsAny(each, secrets),
+  );
 
   return {
     name: 'chart',
