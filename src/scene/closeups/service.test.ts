@@ -46,6 +46,17 @@ it('lists the selected pods with their endpoints, and one near miss', () => {
   });
 });
 
+it('lists no near miss if its workload is scaled to zero', () => {
+  const history = new LiteralHistory()
+    .put('Service', 'web', { spec: { selector } })
+    .pod('db', { metadata: { labels: { app: 'db' } } });
+  expect(modelOf(history)?.others).toHaveLength(1);
+
+  const template = { metadata: { labels: selector } };
+  history.put('Deployment', 'web', { spec: { replicas: 0, template } });
+  expect(modelOf(history)?.others).toEqual([]);
+});
+
 it('has no cluster IP if it is headless', () => {
   expect(modelOf(service('None'))).toMatchObject({ clusterIP: undefined });
 });

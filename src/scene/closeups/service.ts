@@ -1,5 +1,6 @@
 // The close-up of a Service: from its selector, through the EndpointSlice, to the rules on the
 // nodes.
+import type { Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
@@ -175,6 +176,13 @@ export function serviceModel(
     .map(rowOf)
     .sort((a, b) => b.labels.length - a.labels.length);
 
+  // If the Service's own workload is scaled to zero, near misses would wrongly blame the labels.
+  const isScaledDown = (['Deployment', 'StatefulSet'] as const)
+    .flatMap((kind) => snapshot.list<Deployment | StatefulSet>(kind, namespace))
+    .filter((each) => each.spec.replicas === 0)
+    .some((each) => matchesMap(selector, each.spec.template.metadata?.labels));
+  const nearMisses = isScaledDown ? 0 : 3;
+
   return {
     name: 'service',
     service: name,
@@ -187,7 +195,7 @@ export function serviceModel(
     selector: Object.entries(selector).map(([key, value]) => `${key}=${value}`),
     bias: biasOf(spec),
     selected: truncate(selected, maxRows, isKept),
-    others: others.slice(0, selected.length === 0 ? 3 : 1),
+    others: others.slice(0, selected.length === 0 ? nearMisses : 1),
     rules: {
       backends: latest.length,
       nodes: rules.filter((addresses) => addresses.join() === latest.join()).length,

@@ -132,9 +132,12 @@ export function Service({ model }: { readonly model: ServiceModel }) {
           <code>
             {model.host} → <b>{clusterIP ?? say(texts.headless())}</b>
           </code>
-          {model.ports.slice(0, 2).map((port, at) => (
-            <span key={at}>{say(texts.port(port))}</span>
-          ))}
+          {/* A port that serves both TCP and UDP is listed once. */}
+          {[...new Set(model.ports.slice(0, 2).map((port) => say(texts.port(port))))].map(
+            (text) => (
+              <span key={text}>{text}</span>
+            ),
+          )}
           {ingresses.length > 0 && (
             <span>{say(texts.ingress({ names: ingresses.join(', ') }))}</span>
           )}
