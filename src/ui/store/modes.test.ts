@@ -158,8 +158,12 @@ const actions = {
   /** Leaves a lesson at the step that slows the cluster to a hundredth. */
   async lesson(visit) {
     const { page } = visit;
+    page.terminal.choose('w1-k8s');
     await startLesson(page, 'apply-journey');
     await visit.pass(1000);
+    expect(page.terminal.state.tabs, 'a tab stays with its cluster').toEqual(['laptop']);
+
+    page.terminal.choose('w1-k8s');
     for (let step = 1; step < 3; step++) {
       answer(page, ['kubelet']);
       nextStep(page);
@@ -169,6 +173,7 @@ const actions = {
     expect(visit.sessionSpeed).toBe(0.01);
     returnToWorkspace(page);
     while (page.saver.state.purpose !== 'own') await visit.pass(50);
+    expect(page.terminal.state.tabs, 'a tab stays with its cluster').toEqual(['laptop']);
   },
 } satisfies Record<string, (visit: Visit) => void | Promise<void>>;
 

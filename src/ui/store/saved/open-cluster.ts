@@ -32,6 +32,7 @@ export async function openCluster(
 
   const { place, isElsewhere, crashedLastTime } = opened;
   page.view.setCard('play');
+  page.terminal.resetTabs();
   if (isElsewhere === true) page.notices.showNews(t('clusters:elsewhere'));
   if (snapshot?.picture !== undefined && page.address.view === undefined)
     page.apps.showPicture(snapshot.picture);

@@ -43,6 +43,7 @@ export function startRun(
   const untilMs = options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset, run.nodes);
   // Lessons and built-in disasters start on the Machines picture.
   if (purpose !== 'own') page.apps.showPicture(page.apps.pinnedPicture ?? 'machines');
+  page.terminal.resetTabs();
   page.saver.begin({ run, atMs: untilMs, landmark: options.landmark }, purpose, {
     address: options.address ?? options.link?.hash,
     attempt: options.attempt,

@@ -231,6 +231,11 @@ export class TerminalStore extends Store<TerminalState> {
     if (active !== undefined) this.setState({ tabs, active, beside });
   }
 
+  /** Leaves only the laptop's tab. Another cluster's machines may have the same names as these. */
+  resetTabs(): void {
+    this.setState({ tabs: ['laptop'], active: 'laptop', beside: undefined });
+  }
+
   /**
    * Prints a button's equivalent shell command in the laptop's terminal, so that users can learn
    * the command for every action.
