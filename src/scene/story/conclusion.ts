@@ -64,6 +64,7 @@ const texts = defineTexts('end', {
     ko: '이 변경이 끝나기 전에 다음 명령이 덮어썼어요.',
   },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
+  finished: { en: 'The command finished.', ko: '명령 실행이 끝났어요.' },
   unchanged: {
     en: 'No object in the cluster changed.',
     ko: '클러스터에서 바뀐 오브젝트는 없어요.',
@@ -366,6 +367,11 @@ function readOnlyOutcome(effects: readonly Effect[], end: Snapshot): Sentence {
   const result = mainResult(effects);
   const isApply = effectsOf(effects, 'kubectl.reported').length > 0;
   const commands = effectsOf(effects, 'kubectl.parsed').map(({ data }) => data.command);
+  // A node may react to a changed file in its next periodic check, which no story can trace.
+  const usesApi =
+    commands.length > 0 || effects.some(({ data }) => ['answer', 'rejection'].includes(data.type));
+  if (!usesApi) return texts.finished();
+
   // `delete -l`, `cluster-info` and kubeadm read objects too, but the user didn't ask for those.
   const isAskedFor = commands.some((command) => /^(get|describe|events|top)\b/.test(command));
   const isLookup = !isAskedFor && (commands.length === 0 || result?.request.verb === 'list');

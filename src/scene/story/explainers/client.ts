@@ -203,8 +203,8 @@ const texts = defineTexts('explain.client', {
     ko: '셸이 출력을 터미널 대신 `{{path}}` 파일에 써요.',
   },
   didSave: {
-    en: 'The output is in `{{path}}`. Nothing in the cluster changed.',
-    ko: '출력은 `{{path}}` 파일에 있어요. 클러스터에서 바뀐 것은 없어요.',
+    en: 'The output is in `{{path}}`.',
+    ko: '출력은 `{{path}}` 파일에 있어요.',
   },
   aboutSaved: {
     en: 'A **file** on your machine has no effect on the cluster until you apply it.',
