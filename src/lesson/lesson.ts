@@ -362,6 +362,8 @@ export const nowYou = 'now-you';
 export interface Staging {
   /** If undefined, the previous step's picture is kept. */
   readonly picture: StepPicture | undefined;
+  /** The close-up that replaces the picture once the step is done, or its question is answered. */
+  readonly reveals: StepPicture | undefined;
   /** After an action, the picture freezes at the moment when this mechanism acted on it. */
   readonly holds: KeyMomentFilter | undefined;
   /** If undefined, the previous step's detail level is kept. */

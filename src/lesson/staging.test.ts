@@ -33,6 +33,7 @@ it('shows a marked line with what it holds, what holds it, and its kind', () => 
 
 it.each([
   ['picture: machines', 'picture: map', 'one of machines'],
+  ['draws: machines', 'reveals: apps', 'one of '],
   ['draws: machines', 'layer: wires', 'one of status'],
   ['manifest: web.yaml', 'manifest: other.yaml', 'is not in the lesson'],
   ["'selector:'", "'selektor:'", 'no line of web.yaml begins with'],
@@ -45,12 +46,13 @@ it.each([
 it('notices a subject that the picture does not draw', () => {
   const whole = changed(
     'machines\n    draws: machines\n    lit: [Deployment/web]',
-    'apps\n    lit: [Deployment/web, Service/web, w1-k8s]',
+    'apps\n    reveals: volume\n    lit: [Deployment/web, Service/web, w1-k8s]',
   ).value as Lesson;
   const lesson = { ...whole, steps: whole.steps.slice(0, 1) };
   const { onStep, unlit } = watchLit(lesson);
   play(lesson, { onStep });
   expect(unlit).toEqual([
+    'predict: the solution leaves no volume to reveal',
     'predict: the picture has no Service/web',
     'predict: the picture has no w1-k8s',
   ]);

@@ -32,6 +32,7 @@ export { nowYou };
 
 export const stagingWords = [
   'picture',
+  'reveals',
   'holds',
   'follows',
   'draws',
@@ -61,6 +62,10 @@ const heldCloseUps = [
   'request',
   'start',
 ] as const;
+
+const liveCloseUps = stepPictures.filter(
+  (each) => !['machines', 'apps', 'sequence', 'manifest', 'terminal'].includes(each),
+);
 
 function readOneOf<T extends string>(field: Reader, names: readonly T[]): T | undefined {
   const name = names.find((each) => each === field.value);
@@ -97,6 +102,7 @@ export function readStaging(step: Reader): Staging {
     controls,
     isInTour: step.field('in-tour').value === true,
     picture: readOneOf(step.field('picture'), stepPictures),
+    reveals: readOneOf(step.field('reveals'), liveCloseUps),
     holds: followed === undefined ? readHolds(step.field('holds')) : { ...followed, isLive: true },
     draws: readOneOf(step.field('draws'), mapDetails),
     layer: readOneOf(step.field('layer'), layerNames),

@@ -67,8 +67,14 @@ export function watchLit({ steps }: Lesson) {
 
   const onStep = (step: LessonStep, page: HeadlessPage): void => {
     const index = steps.indexOf(step);
-    const drawn = [...before, ...drawnAt(index, page)];
-    for (const subject of step.staging.lit)
+    const { lit, holds, reveals } = step.staging;
+    const closeUp = reveals && findCloseUp(reveals, step, page);
+    if (reveals !== undefined && (closeUp && page.closeUp(closeUp)) === undefined)
+      unlit.push(`${step.id}: the solution leaves no ${reveals} to reveal`);
+
+    const revealed = lit.filter((subject) => isDrawn(subject, step, reveals, page));
+    const drawn = [...before, ...drawnAt(index, page), ...revealed];
+    for (const subject of lit)
       if (!drawn.includes(subject)) unlit.push(`${step.id}: the picture has no ${subject}`);
     const picture = pictureAt(steps, index);
     if (step.checks.length > 0 && needsNoSubject(picture)) {
@@ -77,7 +83,6 @@ export function watchLit({ steps }: Lesson) {
         unlit.push(`${step.id}: the solution leaves no ${picture} to show`);
     }
 
-    const { holds } = step.staging;
     if (holds !== undefined)
       held.set(step.id, { ...holds, fromMs: step.cluster ? 0 : startMs, toMs: page.nowMs });
     startMs = page.nowMs;

@@ -61,7 +61,7 @@ export function StepCard({ lesson, prose }: CardProps) {
     if (index > 0 && document.activeElement?.matches(losesFocus) === true)
       heading.current?.focus({ preventScroll: true });
   }, [page, index, stepId]);
-  useStaging(lesson, step && index);
+  useStaging(lesson, step && index, step?.done === true);
 
   return (
     <>

@@ -32,20 +32,22 @@ const onMachines: readonly StepPicture[] = [
   'terminal',
 ];
 
-/** `index` is undefined while no step is on the card. */
-export function useStaging(lesson: Lesson, index: number | undefined): void {
+/** `index` is undefined while no step is on the card. `showsResult` is whether it looks done. */
+export function useStaging(lesson: Lesson, index: number | undefined, showsResult: boolean): void {
   const page = usePage();
+  const revealed = showsResult ? lesson.steps[index ?? -1]?.staging.reveals : undefined;
+
   // Pictures differ in height. If this ran after the paint, the card would move under a finger.
   useLayoutEffect(() => {
     const step = lesson.steps[index ?? -1];
-    const picture = pictureAt(lesson.steps, index ?? -1);
+    const picture = revealed ?? pictureAt(lesson.steps, index ?? -1);
     if (index === undefined || step === undefined || picture === undefined) return undefined;
 
     stageTabs(page, step, picture);
 
     const stops = [directFocus(page, lesson, index), direct(page, lesson, picture, step)];
     return () => stops.forEach((stop) => stop());
-  }, [page, lesson, index]);
+  }, [page, lesson, index, revealed]);
 
   // The editor replaces the picture, so it closes when there is a result to see.
   const isDone = useLesson(({ step }) => step?.done === true && step.checks.length > 0);
@@ -89,7 +91,7 @@ function directFocus(page: Page, lesson: Lesson, index: number): () => void {
  * Shows the step's picture, highlights and close-up. Returns a function that removes the last two.
  */
 function direct(page: Page, lesson: Lesson, picture: StepPicture, step: LessonStep): () => void {
-  const manifest = manifestCloseUp(lesson, step);
+  const manifest = picture === 'manifest' ? manifestCloseUp(lesson, step) : undefined;
   let isOver = false;
   let shown: Subject | undefined;
   const follow = (): void => {
