@@ -174,6 +174,19 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-manifest] mark')).toHaveText(/^ +targetPort: 80$/);
   });
 
+  test('a question reveals its close-up only once it is answered', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('?lesson=dns');
+    await expect(page.locator('[data-step="recall"]')).toBeVisible();
+    await expect(page.locator('[data-closeup]')).toHaveCount(0);
+
+    await page.locator('[data-option]').first().click();
+    await expect(page.locator('[data-closeup="service"]')).toBeVisible();
+
+    await taken(page, 'dns').locator('[data-next]:enabled').click();
+    await expect(page.locator('[data-closeup]')).toHaveCount(0);
+  });
+
   test('a reload keeps the work inside a step, and the step can still start again @long', async ({
     terrarium,
   }) => {

@@ -40,6 +40,7 @@ steps:
     lit: [m-k8s/kube-controller-manager, Deployment/web]
     speed: 0.01
     pause: true
+    reveals: loop
     checks:
       - {id: pod, pods: {selector: app=web, node: none, count: 1}}
     solution: [{wait: 100ms}]

@@ -18,6 +18,7 @@ steps:
     picture: machines
     draws: workers
     lit: [Service/shop, Deployment/blue]
+    reveals: match
     ask: {options: [named, selected], answer: selected}
   - id: predict
     layer: labels

@@ -10,8 +10,9 @@ setup:
   seed: 27
 steps:
   - id: recall
-    picture: machines
-    lit: [laptop, m-k8s/kube-apiserver]
+    picture: manifest
+    manifest: admins.yaml
+    marks: ['subjects:', 'roleRef:']
     ask: {options: [read, nothing], answer: nothing}
   - id: you
     picture: identity

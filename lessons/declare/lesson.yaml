@@ -21,6 +21,7 @@ steps:
     lit: [Deployment/web]
     manifest: web.yaml
     marks: ['selector:', 'labels:']
+    reveals: loop
     checks:
       - {id: repaired, repaired: {selector: app=web, count: '>=2'}, meter: false}
     hints:

@@ -15,6 +15,7 @@ steps:
     picture: machines
     layer: network
     lit: [Service/web, Deployment/web]
+    reveals: service
     ask: {options: [process, rules], answer: rules}
   - id: name
     holds: path
@@ -63,8 +64,9 @@ steps:
         when: {object: {kind: Deployment, name: coredns, replicas: 1}}
   - id: fails
     picture: machines
-    lit: [Deployment/web, Deployment/kube-system/coredns]
+    lit: [Deployment/web, Deployment/kube-system/coredns, Service/kube-system/kube-dns]
     opens: [Namespace/kube-system]
+    reveals: service
     checks:
       - {id: unresolved, printed: [exit code 6, Could not resolve host]}
     solution: [{run: 'kubectl exec deploy/web -- curl -sSI http://web'}, {wait: 20s}]
@@ -109,8 +111,11 @@ steps:
           - {object: {kind: Deployment, name: coredns, replicas: '!=2'}}
           - {object: {kind: Deployment, name: coredns, replicas: '>0'}}
   - id: now-you
-    picture: apps
-    lit: [Service/*, Deployment/web]
+    picture: manifest
+    lit: [Service/frontend]
+    manifest: legacy.yaml
+    marks: ['command:']
+    reveals: service
     checks:
       - id: answers
         try:

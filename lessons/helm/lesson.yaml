@@ -72,6 +72,7 @@ steps:
   - id: now-you
     picture: machines
     opens: [Deployment/shop/*]
+    reveals: chart
     checks:
       - {id: two, pods: {namespace: shop, image: 'nginx:1.28', mark: ready, count: 2}}
       - id: release

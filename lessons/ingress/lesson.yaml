@@ -12,7 +12,9 @@ setup:
   until: {pods: {mark: ready, count: 2}}
 steps:
   - id: predict
-    picture: apps
+    picture: manifest
+    manifest: ingress.yaml
+    marks: ['rules:']
     ask: {options: [proxy, api, none], answer: none, shown-by: rule}
   - id: rule
     picture: apps

@@ -51,6 +51,7 @@ steps:
   - id: cron
     picture: machines
     lit: [CronJob/tick]
+    reveals: loop
     checks:
       - {id: twice, objects: {kind: Job, count: '>=4'}}
       - {id: there, object: {kind: CronJob, namespace: default, name: tick}}

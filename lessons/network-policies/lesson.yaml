@@ -35,8 +35,9 @@ steps:
       - {id: timeout, printed: [exit code 28, timed out]}
     solution: [{apply: allow-shop.yaml}, {wait: 2s}, {run: kubectl exec deploy/blog -- curl -sI -m 3 pay}, {wait: 10s}]
   - id: shop
-    holds: path
     lit: [Deployment/shop, Service/pay, Deployment/pay, NetworkPolicy/allow-shop]
+    manifest: allow-shop.yaml
+    marks: ['from:']
     checks:
       - {id: answered, printed: {text: [200 OK, Welcome to nginx], by: shop}}
     hints:

@@ -17,6 +17,7 @@ steps:
   - id: recall
     picture: machines
     lit: [m-k8s, app=web]
+    reveals: choice
     ask: {options: [full, taint, never], answer: taint}
   - id: taint
     picture: machines

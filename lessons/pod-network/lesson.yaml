@@ -79,6 +79,7 @@ steps:
   - id: new
     picture: machines
     lit: [app=right, w2-k8s]
+    reveals: start
     checks:
       - {id: stuck, pods: {selector: app=right, status: ContainerCreating}, for: 8s}
     hints:

@@ -46,6 +46,7 @@ steps:
   - id: scheduler-back
     in-tour: true
     lit: [m-k8s/kube-scheduler, app=web]
+    reveals: start
     checks:
       - {id: three, ready: {deployment: web, count: 3}}
     hints:
@@ -90,6 +91,7 @@ steps:
           - {object: {kind: Deployment, name: web, replicas: '!=3'}}
   - id: controllers-back
     lit: [m-k8s/kube-controller-manager, app=web]
+    holds: loop
     checks:
       - {id: five, ready: {deployment: web, count: 5}}
     solution: [{thaw: m-k8s/kube-controller-manager}, {wait: 120s}]
