@@ -1,5 +1,5 @@
 // Measures how long a learner waits after clicking a lesson, an incident or a task. All are opened
-// in sequence in the same page.
+// in sequence in the same page. Also measures how soon a step's close-up follows its text.
 import { startCpuWatch, withPage } from './browser.ts';
 
 const every = Number(process.env['BENCH_EVERY'] ?? 8);
@@ -51,4 +51,42 @@ export const measureLessons = (): Promise<Record<string, number>> =>
       lessonReadyCpuMs: cpuTimes.sort((a, b) => a - b)[cpuTimes.length >> 1] ?? NaN,
       lessonReadyWorstMs: times[0]?.ms ?? NaN,
     };
+  });
+
+/** For each result, a step that opens with that close-up. */
+export const closeUpSteps = {
+  serviceStepMs: 'lesson=expose&step=5',
+  identityStepMs: 'lesson=certificates&step=3',
+  backupsStepMs: 'lesson=snapshot&step=4',
+  imagesStepMs: 'lesson=images&step=2',
+  chartStepMs: 'lesson=helm&step=4',
+};
+
+/** Runs in the page. It leaves out the replay of the earlier steps, which differs by lesson. */
+async function reportCloseUp(): Promise<void> {
+  const timeOf = async (selector: string): Promise<number> => {
+    while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame);
+    return performance.now();
+  };
+
+  const began = await timeOf('[data-lesson-phase="running"] [data-step]');
+  console.log(`drawn ${(await timeOf('[data-closeup]')) - began}`);
+}
+
+export const measureCloseUpSteps = (): Promise<Record<string, number>> =>
+  withPage(async (browser, url) => {
+    const best: Record<string, number> = {};
+    for (let round = 0; round < 3; round++)
+      for (const [name, query] of Object.entries(closeUpSteps)) {
+        const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+        page.setDefaultTimeout(120_000);
+        await page.addInitScript(reportCloseUp);
+
+        const report = page.waitForEvent('console', (each) => each.text().startsWith('drawn '));
+        await page.goto(`${url}?${query}`, { waitUntil: 'commit' });
+        best[name] = Math.min(best[name] ?? Infinity, Number((await report).text().split(' ')[1]));
+        await page.close();
+      }
+
+    return best;
   });

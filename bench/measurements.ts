@@ -7,7 +7,7 @@ import { measureClusterStart, measurePackageStart } from './cluster-start.ts';
 import { measureProxy } from './api-proxy.ts';
 import { measureIdle } from './idle.ts';
 import { measureKernel } from './kernel.ts';
-import { measureLessons } from './lessons.ts';
+import { closeUpSteps, measureCloseUpSteps, measureLessons } from './lessons.ts';
 import { measureApps } from './apps.ts';
 import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
@@ -128,6 +128,12 @@ export const measurements: readonly Measurement[] = [
     figures: ['lessonReadyMs', 'lessonReadyCpuMs', 'lessonReadyWorstMs'],
     isUsual: true,
     measure: measureLessons,
+  },
+  {
+    name: 'step-pictures',
+    what: "From a lesson step's text until its close-up is there: the best of three first visits. None should be slower than the Service's",
+    figures: Object.keys(closeUpSteps),
+    measure: measureCloseUpSteps,
   },
   {
     name: 'days-page',
