@@ -161,7 +161,6 @@ function Face(props: FaceProps) {
   const isPlain = wait === undefined && tone !== 'failing';
   const hasIcon = label === undefined ? isPlain || width >= 44 : isPlain && isEtcd && width >= 66;
   const hasWarning = wait === undefined && !isPlain && (!label || fits(label, width, true));
-  const isRingOnCorner = label !== undefined && !(isEtcd && width >= 66);
   const [isTall, isWide] = [height >= 40, width >= 140];
   const hasRole = isEtcd && (isWide || (isTall && width >= 104));
 
@@ -170,14 +169,7 @@ function Face(props: FaceProps) {
       {program === 'kubelet' && tone === 'working' && width >= 68 && (
         <i className={css.pulse} data-pulse />
       )}
-      {wait !== undefined && !isRingOnCorner && (
-        <CountdownRing wait={wait} size={isEtcd ? 20 : 15} />
-      )}
-      {wait !== undefined && isRingOnCorner && (
-        <i className={css.corner}>
-          <CountdownRing wait={wait} size={15} />
-        </i>
-      )}
+      <Ring {...props} hasLabel={label !== undefined} />
       {hasWarning && <TriangleAlert size={14} aria-hidden="true" />}
       {hasIcon && (
         <i className={css.icon}>
@@ -193,6 +185,15 @@ function Face(props: FaceProps) {
       {raft && isWide && <Log raft={raft} isSmall={!isTall} />}
     </>
   );
+}
+
+/** A countdown goes on the tile's corner, so that its name stays. etcd's takes the place of its icon. */
+function Ring({ wait, program, width, hasLabel }: FaceProps & { readonly hasLabel: boolean }) {
+  if (wait === undefined) return null;
+  if (program === 'etcd' && width >= 66) return <CountdownRing wait={wait} size={20} />;
+
+  const ring = <CountdownRing wait={wait} size={15} />;
+  return hasLabel ? <i className={css.corner}>{ring}</i> : ring;
 }
 
 const shownEntries = 4;
