@@ -100,7 +100,30 @@ test('a Korean scene of Apps is exported in Korean from the English page, with o
 
   const svg = String(await saveFigure(terrarium, 'svg'));
   expect(svg).toMatch(/>네임스페이스<.*>web</);
-  expect(svg).toMatch(/@font-face\{font-family:"?Pretendard[^}]*data:font\/woff2/);
+  expect(gzipSync(svg).length).toBeLessThan(25_000);
+
+  // A word is as wide in the embedded fonts as in the page's.
+  const [embedded, original] = await terrarium.page.evaluate(async (file) => {
+    const rules = file.match(/@font-face\{.*?\}/g)!.join('');
+    const style = document.head.appendChild(document.createElement('style'));
+    style.textContent = rules.replaceAll('Pretendard Variable', 'Embedded');
+
+    const words = [...file.matchAll(/font-weight="(\d+)"[^>]*>(네임스페이스|web)</g)];
+    const canvas = document.createElement('canvas').getContext('2d')!;
+    const widthsIn = (family: string) =>
+      Promise.all(
+        words.map(async ([, weight, word = '']) => {
+          const font = `${weight} 1000px "${family}"`;
+          await document.fonts.load(font, word);
+          canvas.font = font;
+          return canvas.measureText(word).width / 1000;
+        }),
+      );
+
+    return [await widthsIn('Embedded'), await widthsIn('Pretendard Variable')] as const;
+  }, svg);
+  expect(embedded.length).toBeGreaterThan(1);
+  expect(embedded).toEqual(original.map((ems) => expect.closeTo(ems, 2)));
 });
 
 test('a figure is saved as the moving map, and the same every time @long', async ({

@@ -10,7 +10,8 @@ function policyFor(html: string): string {
 
   return [
     "default-src 'self'",
-    `script-src 'self' ${hashes.join(' ')}`,
+    // An SVG export subsets its fonts with WebAssembly. This doesn't allow `eval`.
+    `script-src 'self' 'wasm-unsafe-eval' ${hashes.join(' ')}`,
     // Monaco and React Flow use inline styles.
     "style-src 'self' 'unsafe-inline'",
     // Share renders the picture through an SVG with embedded fonts. A tutorial shows images from

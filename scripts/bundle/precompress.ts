@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
 
-const compressible = /^assets\/.*\.(js|css|ttf)$/;
+const compressible = /^assets\/.*\.(js|css|ttf|wasm)$/;
 /** What a first visit waits for gets Brotli's best quality, which is too slow for all the rest. */
 const firstDownload = /^assets\/(index|page|common|simulation|shop)-/;
 

@@ -9,9 +9,6 @@ import { paintShape, parseShapes } from './paint.ts';
 
 export type Format = 'png' | 'svg' | 'animated' | 'gif';
 
-/** An animated SVG should stay below 150 kB when it's compressed. */
-const maxAnimatedFontBytes = 110_000;
-
 /** A narrow GIF is for phones, whose screens have at least two pixels for each CSS pixel. */
 const gifScaleOf = ({ width }: Film): number => (width < 480 ? 2 : 1);
 
@@ -74,7 +71,7 @@ export async function encodePicture(
       );
     case 'animated':
       return new File(
-        [svgWithRun(animatedSvg(film, await embedFonts(film, maxAnimatedFontBytes)), packed)],
+        [svgWithRun(animatedSvg(film, await embedFonts(film)), packed)],
         'terrarium-figure.svg',
         {
           type: 'image/svg+xml',

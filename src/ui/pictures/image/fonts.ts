@@ -1,6 +1,7 @@
 // The page's fonts for an exported picture: loaded for a canvas, or embedded in an SVG file.
 import type { Film } from './film.ts';
 import { fontOf, parseShapes } from './paint.ts';
+import type { FontUse } from './subset-font.ts';
 
 function textsIn({ frames }: Film): readonly Element[] {
   const distinct = new Set(frames.flatMap(({ shapes }) => shapes.map(({ markup }) => markup)));
@@ -21,13 +22,26 @@ function covers({ style }: CSSFontFaceRule, letter: string): boolean {
   );
 }
 
-/** The letters that each of the page's font files supplies. */
-function lettersByFace(texts: readonly Element[]): ReadonlyMap<CSSFontFaceRule, string> {
+const familyOf = ({ style }: CSSFontFaceRule): string => style.getPropertyValue('font-family');
+
+function emptyUseOf(face: CSSFontFaceRule): FontUse {
+  const [, path = ''] = /url\("?([^")]+)/.exec(face.style.getPropertyValue('src')) ?? [];
+  return {
+    url: new URL(path, face.parentStyleSheet?.href ?? location.href),
+    codePoints: new Set(),
+    weights: new Set(),
+    // Code is set without ligatures.
+    features: familyOf(face).includes('JetBrains') ? [] : ['kern', 'calt'],
+  };
+}
+
+/** What the texts need from each of the page's font files. */
+function usesByFace(texts: readonly Element[]): ReadonlyMap<CSSFontFaceRule, FontUse> {
   const faces = [...document.styleSheets]
     .filter(({ href }) => href?.startsWith(location.origin) ?? true)
     .flatMap(({ cssRules }) => [...cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);
-  const letters = new Map<CSSFontFaceRule, string>();
+  const uses = new Map<CSSFontFaceRule, FontUse>();
 
   for (const isMono of [false, true]) {
     const own = texts.filter(({ classList }) => classList.contains('mono') === isMono);
@@ -36,49 +50,33 @@ function lettersByFace(texts: readonly Element[]): ReadonlyMap<CSSFontFaceRule, 
     for (const letter of new Set(own.map(({ textContent }) => textContent).join(''))) {
       const [face] = families.flatMap(
         (family) =>
-          faces.findLast(
-            (each) =>
-              each.style.getPropertyValue('font-family').includes(family) && covers(each, letter),
-          ) ?? [],
+          faces.findLast((each) => familyOf(each).includes(family) && covers(each, letter)) ?? [],
       );
-      if (face !== undefined) letters.set(face, (letters.get(face) ?? '') + letter);
+      if (face === undefined) continue;
+
+      const use = uses.get(face) ?? emptyUseOf(face);
+      uses.set(face, use);
+      use.codePoints.add(letter.codePointAt(0) ?? 0);
+      for (const text of own.filter(({ textContent }) => textContent.includes(letter)))
+        use.weights.add(Number(text.getAttribute('font-weight')));
     }
   }
 
-  return letters;
+  return uses;
 }
 
-async function embed({ style, parentStyleSheet }: CSSFontFaceRule, letters: string) {
-  const [, path = ''] = /url\("?([^")]+)/.exec(style.getPropertyValue('src')) ?? [];
-  let url = path;
-  if (!path.startsWith('data:')) {
-    const response = await fetch(new URL(path, parentStyleSheet?.href ?? location.href));
-    if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
+/** The `@font-face` rules with the glyphs of a film's text. Rejects if a download fails. */
+export async function embedFonts(film: Film): Promise<string> {
+  const uses = usesByFace(textsIn(film));
+  const { subsetFonts } = await import('./subset-font.ts');
+  const files = await subsetFonts([...uses.values()]);
 
-    const bytes = new Uint8Array(await response.arrayBuffer());
-    url = `data:font/woff2;base64,${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))}`;
-  }
+  const rules = [...uses].map(([face, { codePoints }], at) => {
+    const base64 = btoa(Array.from(files[at] ?? [], (byte) => String.fromCharCode(byte)).join(''));
+    const range = Array.from(codePoints, (code) => `U+${code.toString(16)}`).join();
+    const weight = face.style.getPropertyValue('font-weight');
+    return `@font-face{font-family:${familyOf(face)};font-weight:${weight};unicode-range:${range};src:url(data:font/woff;base64,${base64})}`;
+  });
 
-  const range = Array.from(letters, (letter) => `U+${letter.codePointAt(0)?.toString(16)}`).join();
-  const names = ['font-family', 'font-weight'].map(
-    (name) => `${name}:${style.getPropertyValue(name)}`,
-  );
-
-  return `@font-face{${names.join(';')};unicode-range:${range};src:url(${url})}`;
-}
-
-/**
- * The `@font-face` rules for a film's text. If their files are larger than `maxBytes`, which takes a
- * few Korean sentences, only ASCII is embedded. Rejects if a font can't be downloaded.
- */
-export async function embedFonts(film: Film, maxBytes = Infinity): Promise<string> {
-  const needed = [...lettersByFace(textsIn(film))];
-  const embedAll = async (faces: typeof needed) =>
-    (await Promise.all(faces.map(([face, letters]) => letters && embed(face, letters)))).join('');
-
-  const rules = await embedAll(needed);
-  const bytesPerCharacter = 3 / 4;
-  if (rules.length * bytesPerCharacter <= maxBytes) return rules;
-
-  return embedAll(needed.map(([face, letters]) => [face, letters.replace(/[^ -~]/gu, '')]));
+  return rules.join('');
 }
