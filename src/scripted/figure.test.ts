@@ -96,6 +96,13 @@ spec:
 
   const recording = play(scene(steps).replace('<script', `${manifest}<script`));
   expect(lastPods(recording)).toEqual(['db-0 running', 'db-1 ready']);
+
+  // The label tells when the pod turned unready, not when the recorder was sure of it.
+  const frames = recording.frames.filter(({ step }) => step === 2);
+  const unready = frames.find(({ diff }) =>
+    diff.updated.some((each) => each.table === 'pod' && each.mark === 'running'),
+  );
+  expect(Number(frames.at(-1)?.laterMs) - Number(unready?.laterMs)).toBeLessThan(1000);
 });
 
 test("a failing pod's row opens, and an output waits for the map", () => {

@@ -91,6 +91,8 @@ class Recorder {
   private staleMotion: Motion | undefined;
   private caption = { text: '', readAtFrame: 0 };
   private addOnsCheckedMs = 0;
+  /** The simulated time of the last frame in which a pod changed. */
+  private newsMs = 0;
 
   constructor(
     private readonly script: Script,
@@ -279,6 +281,19 @@ class Recorder {
     return isLatched || (isSteady && now?.kind === 'count' && compare(now.value, now.comparison));
   }
 
+  /** How long the step has taken. Making sure that a count is steady is our delay, not the cluster's. */
+  private elapsedMs({ until, action }: Step): number {
+    const { sceneMs, watched } = this.cluster;
+    const { startMs, busyMs } = this.current;
+    const { now, sinceMs } = this.measured;
+    const isRight = now?.kind === 'count' && compare(now.value, now.comparison);
+    if (!isRight || watched?.memory.tracked[0]?.[1].isLatched || action?.do === 'wait')
+      return sceneMs - startMs;
+
+    const reachedMs = Math.max(sinceMs + (until?.forMs ?? 0), this.newsMs, busyMs);
+    return Math.min(sceneMs, reachedMs) - startMs;
+  }
+
   private tick({ line }: Step): void {
     if (this.isCommandRunning) this.current.busyMs = this.cluster.nowMs;
     if (this.cluster.nowMs - this.addOnsCheckedMs > addOnCheckMs) this.checkAddOns();
@@ -385,6 +400,7 @@ class Recorder {
       if (playedMs > maxReplayMs && cluster.isReplaying) cluster.control({ control: 'catch-up' });
 
       this.advance(step, ticks);
+      if (cluster.hasNews) this.newsMs = cluster.sceneMs;
       if (stepMoments === undefined) this.capture(step);
       else this.captureMoment(step, stepMoments);
       stillMs = cluster.isReplaying || cluster.hasNews ? 0 : stillMs + frameMs;
@@ -556,7 +572,7 @@ class Recorder {
       step: current.number,
       diff,
       sceneMs: cluster.sceneMs,
-      laterMs: current.hasSkipped ? cluster.sceneMs - current.startMs : undefined,
+      laterMs: current.hasSkipped ? this.elapsedMs(step) : undefined,
       motion: this.motion ?? this.stoppedRequest,
       dots: cluster.dots.splice(0),
       calls: this.callsAfter(last),
