@@ -168,6 +168,23 @@ test("a step's still has the path of its own request, to the pod that answered",
   expect(command?.output).toBe(`Hostname: ${reached?.pods[0].name}`);
 });
 
+test('a narrow layer keeps its addresses whole, and a still is as tall as its own step', () => {
+  const steps = `- run: kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80
+- run: kubectl scale deploy web --replicas=6`;
+  const recording = play(scene(steps, 'show="web" layer="network"'));
+  const { shots, height } = planMap(recording, 340);
+  const { nodeNotes = [], rows = [] } = shots.at(-1)?.layout ?? {};
+  const lines = [...nodeNotes, ...rows.flatMap(({ notes, marks }) => [...notes, ...marks])]
+    .flatMap(({ texts }) => texts)
+    .flatMap((text) => text.lines);
+
+  // Two for each node, one for each pod, and the Service's.
+  expect(lines.filter((line) => /(\d+\.){3}\d/.test(line))).toHaveLength(13);
+
+  const still = recording.frames.findLastIndex(({ step }) => step === 1);
+  expect(planMap(recording, 340, still).height).toBeLessThan(height);
+});
+
 test('a mistake is also told in Korean', () => {
   expect(mistakeIn('- say: a\n- wait: 5', 'ko')).toMatch(/^2번째 줄: wait에는/);
 });

@@ -39,15 +39,15 @@ interface FigureProps extends Framing {
   readonly children?: ReactNode;
 }
 
-function usePlan({ recording }: Projector, width: number) {
+function usePlan({ recording }: Projector, width: number, only: number | undefined) {
   const measured = useMeasure();
   // The map has its own table of widths, so it needn't be laid out again when a font loads.
   const measure = recording.frames[0]?.apps && measured;
 
   return useMemo(() => {
     const t = translatorOf('apps', undefined, sayIn[recording.language]);
-    return measure ? planApps(recording, width, { t, measure }) : planMap(recording, width);
-  }, [recording, width, measure]);
+    return measure ? planApps(recording, width, { t, measure }) : planMap(recording, width, only);
+  }, [recording, width, measure, only]);
 }
 
 export function ScriptedFigure({
@@ -60,7 +60,8 @@ export function ScriptedFigure({
 }: FigureProps) {
   const { frames, language } = projector.recording;
   const index = useStoreState(projector, (state) => state.index);
-  const plan = usePlan(projector, width - 2 * padding);
+  const isCropped = useStoreState(projector, (state) => state.isCropped);
+  const plan = usePlan(projector, width - 2 * padding, isCropped ? index : undefined);
   const shot = plan.shots[index] as MapShot | AppsShot;
 
   return (
@@ -70,6 +71,7 @@ export function ScriptedFigure({
         style={{ width }}
         lang={language}
         data-figure={!isBlank || undefined}
+        data-cropped={isCropped}
         data-step={projector.frame.step}
       >
         {heading !== undefined && <h1>{heading}</h1>}

@@ -52,16 +52,15 @@ function filmOf(root: HTMLElement, { recording }: Projector, frames: readonly Fr
 /** The result of the step that is shown, as a film of one frame. */
 export async function filmStep(root: HTMLElement, projector: Projector): Promise<Film> {
   flushSync(() => projector.goTo(projector.frame.step, true));
-  await nextTask();
-  finishAnimations(root);
+  flushSync(() => projector.crop(true));
 
-  // A still needs no room for the other steps' longer captions.
-  const lastLine = root.querySelector('figcaption div[data-current="true"] > :last-child');
-  const spare =
-    (lastLine?.parentElement?.getBoundingClientRect().bottom ?? 0) -
-    (lastLine?.getBoundingClientRect().bottom ?? 0);
-  const film = filmOf(root, projector, [{ shapes: traceShapes(root), durationMs: 0 }]);
-  return { ...film, height: film.height - Math.floor(spare) };
+  try {
+    await nextTask();
+    finishAnimations(root);
+    return filmOf(root, projector, [{ shapes: traceShapes(root), durationMs: 0 }]);
+  } finally {
+    projector.crop(false);
+  }
 }
 
 /**

@@ -34,6 +34,10 @@ export interface MapShot extends Shot {
 }
 
 const maxZoom = 1.3;
+/** The map's text is then 10 pixels tall. */
+const minZoomPercent = 80;
+/** Labels this wide have room for a Service's address. */
+const addressSide = 108;
 /** A magnified figure keeps columns this wide, which is enough for two pods with their signs. */
 const columnWidth = 166;
 /** More rows than this scroll. */
@@ -133,6 +137,35 @@ function fitFor(contents: readonly MapContent[], width: number): Fit {
   };
 }
 
+/** The number of lines that end inside a name or an address. A port may have a line of its own. */
+function countSplitWords({ nodeNotes, rows }: MapLayout): number {
+  return [...nodeNotes, ...rows.flatMap(({ notes, marks }) => [...notes, ...marks])]
+    .flatMap(({ texts }) => texts.filter(({ isStatus }) => !isStatus))
+    .flatMap(({ lines }) => lines.slice(0, -1))
+    .filter((line) => !/([ :=]|\D\/)$/.test(line)).length;
+}
+
+/** A layer's facts are the point of its figure. This is the largest fit that splits the fewest. */
+function keepWordsWhole(contents: readonly MapContent[], width: number, usual: Fit): Fit {
+  const layered = contents.filter(({ focus }) => focus.layer !== 'status');
+  let best = { fit: usual, count: Infinity };
+
+  for (let percent = Math.round(usual.zoom * 100); percent >= minZoomPercent; percent -= 5)
+    for (const side of new Set([usual.side, Math.max(usual.side, addressSide)])) {
+      const fit = { ...usual, zoom: percent / 100, side };
+      const room = roomIn({ width, height: maxMapHeight }, fit.zoom);
+      const count = layered.reduce(
+        (sum, each) => sum + countSplitWords(layoutMap(each, room, fit)),
+        0,
+      );
+
+      if (count === 0) return fit;
+      if (count < best.count) best = { fit, count };
+    }
+
+  return best.fit;
+}
+
 /** Where the map draws an element. */
 function rectOf({ tiles, boxes, columns, rows }: MapLayout, id: ElementId): Rect | undefined {
   return (
@@ -202,23 +235,25 @@ function shoot(
   return { content, layout, top, height: Math.ceil(layout.height * zoom), notes, requests };
 }
 
-/** `width` is in CSS pixels. */
-export function planMap(recording: Recording, width: number): FigurePlan<MapShot> {
+/** `width` is in CSS pixels. With `only`, the height is that of the frame with this index. */
+export function planMap(recording: Recording, width: number, only?: number): FigurePlan<MapShot> {
   const contents = contentsOf(recording);
   const frames = new Map(
     contents.map((content, at) => [content, recording.frames[at] as RecordedFrame]),
   );
-  const fit = fitFor([...frames.keys()], width);
+  const distinct = [...frames.keys()];
+  const fit = keepWordsWhole(distinct, width, fitFor(distinct, width));
 
-  const height = Math.ceil(
-    Math.max(...[...frames].map(([content, frame]) => shoot(content, frame, fit, width).height)),
-  );
+  const measured = [...frames]
+    .filter(([content]) => only === undefined || content === contents[only])
+    .map(([content, frame]) => shoot(content, frame, fit, width));
+  const height = Math.max(...measured.map((shot) => shot.height));
   const shots = new Map(
     [...frames].map(([content, frame]) => [content, shoot(content, frame, fit, width, height)]),
   );
 
-  const hasEntrance = [...shots.values()].some(({ requests }) =>
-    requests.some(({ line }) => line.some(({ y }) => y > height)),
+  const hasEntrance = measured.some((shot) =>
+    shot.requests.some(({ line }) => line.some(({ y }) => y > shot.height)),
   );
 
   return {

@@ -10,6 +10,8 @@ export interface ProjectorState {
   /** The frame that is shown. */
   readonly index: number;
   readonly isPlaying: boolean;
+  /** Leaves no room for what the other frames show. */
+  readonly isCropped: boolean;
 }
 
 export class Projector extends Store<ProjectorState> {
@@ -18,7 +20,7 @@ export class Projector extends Store<ProjectorState> {
   private timer: ReturnType<typeof setInterval> | undefined;
 
   constructor(readonly recording: Recording) {
-    super({ index: 0, isPlaying: false });
+    super({ index: 0, isPlaying: false, isCropped: false });
     this.stepCount = recording.frames.at(-1)?.step ?? 1;
     this.page = new Page({
       href: new URL('?embed=v1', location.href).href,
@@ -93,6 +95,10 @@ export class Projector extends Store<ProjectorState> {
       else this.advance();
     }, frameMs);
     this.setState({ isPlaying: true });
+  }
+
+  crop(isCropped: boolean): void {
+    this.setState({ isCropped });
   }
 
   pause(): void {
