@@ -7,6 +7,7 @@ import type { SceneRecord } from '#scene/history/records.ts';
 import { rowId } from '#scene/map/focus.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { figureExamples } from '#ui/panels/share/figure-examples.ts';
+import { margin } from '#ui/pictures/map/fit.ts';
 import { planMap } from '#ui/pictures/scripted/plan-map.ts';
 import { exampleIn } from './from-run.ts';
 import { findScenes, type FoundScene } from './markup.ts';
@@ -183,6 +184,16 @@ test('a narrow layer keeps its addresses whole, and a still is as tall as its ow
 
   const still = recording.frames.findLastIndex(({ step }) => step === 1);
   expect(planMap(recording, 340, still).height).toBeLessThan(height);
+});
+
+test('a request through an Ingress starts at that Ingress', () => {
+  const steps = `- run: kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80; kubectl create ingress site --class=nginx --rule='/*=web:80'
+  hide: true
+- run: curl -s localhost/`;
+  const { requests, layout } = planMap(play(scene(steps, 'show="web"')), 680).shots.at(-1) ?? {};
+  const { x = 0, w = 0 } = layout?.rows[0]?.lines[0]?.handle ?? {};
+
+  expect(requests?.map(({ line }) => line[0]?.x)).toEqual([margin + x + w]);
 });
 
 test('a mistake is also told in Korean', () => {

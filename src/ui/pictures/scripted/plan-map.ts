@@ -12,7 +12,7 @@ import { margin, roomIn, sideOf } from '../map/fit.ts';
 import { clamp, right, type Line, type Rect } from '../map/geometry.ts';
 import { layoutMap } from '../map/layout.ts';
 import type { MapLayout } from '../map/plan.ts';
-import { endsOf, routeOfCall } from '../map/routes.ts';
+import { endsOf, routeOfCall, type CallEnds } from '../map/routes.ts';
 import { rowsOf, type Row } from '../map/rows.ts';
 import { strayProcessesOf, strayRowOf } from '../map/stray-pods.ts';
 import { failingMachines, hasVisitors } from '../map/use-content.ts';
@@ -181,6 +181,19 @@ function rectOf({ tiles, boxes, columns, rows }: MapLayout, id: ElementId): Rect
   );
 }
 
+/** An Ingress controller usually isn't drawn, so its call starts at the row's Ingress. */
+function routeFromIngress({ rows }: MapLayout, { from }: Call, ends: CallEnds): Line | undefined {
+  if (ends.caller !== undefined || !/\/(ingress-nginx|traefik)-/.test(from.process))
+    return undefined;
+
+  for (const { hasIngress, lead, stubs } of rows.flatMap(({ lines }) => lines)) {
+    const stub = stubs.find(({ mark }) => mark.pods.some(({ id }) => id === ends.callee?.id));
+    if (hasIngress && stub) return [...lead, ...(ends.failure ? stub.line.slice(0, 1) : stub.line)];
+  }
+
+  return undefined;
+}
+
 /** One line for each path, however many calls took it. */
 function placeRequests(
   calls: readonly Call[],
@@ -192,7 +205,9 @@ function placeRequests(
   const visitorsY = layout.visitorsY ?? layout.height + entranceHeight / 2 / zoom;
 
   const requests = calls.flatMap((call) => {
-    const route = routeOfCall({ ...layout, visitorsY }, endsOf(call, pods));
+    const ends = endsOf(call, pods);
+    const route =
+      routeFromIngress(layout, call, ends) ?? routeOfCall({ ...layout, visitorsY }, ends);
     if (route === undefined || route.length < 2) return [];
 
     const { role } = content.machines.find(({ name }) => name === call.from.machine) ?? {};
