@@ -47,6 +47,8 @@ const addOnCheckMs = 10_000;
 const lastFrameMs = 1200;
 const noChange: SceneDiff = { added: [], updated: [], removed: [] };
 
+const repeat = (frame: RecordedFrame): RecordedFrame => ({ ...frame, diff: noChange, dots: [] });
+
 /** The URL in a client's error can fill several lines. */
 const withoutPaths = (output: string): string =>
   output.replace(/("https:\/\/[^/"]+\/)[^"]{20,}/g, '$1…');
@@ -500,8 +502,26 @@ class Recorder {
   /** Repeats the last frame, without advancing the cluster. */
   private holdUntil(frameCount: number): void {
     const last = this.frames.at(-1);
-    while (last !== undefined && this.frames.length < frameCount)
-      this.frames.push({ ...last, diff: noChange, dots: [] });
+    while (last !== undefined && this.frames.length < frameCount) this.frames.push(repeat(last));
+  }
+
+  /**
+   * A hop that is under way when a moment ends belongs to the next caption. So the time to read
+   * this one goes to the hops before it.
+   */
+  private holdAfterHops(): void {
+    const { frames, caption } = this;
+    const hopAt = (index: number) => frames[index]?.motion?.hop?.number;
+    if (this.stepMoments === undefined || hopAt(frames.length - 1) === undefined) return;
+
+    const first = frames.findLastIndex((frame) => frame.caption !== caption.text) + 1;
+    const ends = frames
+      .slice(0, -1)
+      .filter((_, at) => at >= first && hopAt(at) !== undefined && hopAt(at) !== hopAt(at + 1));
+    const length = Math.ceil((caption.readAtFrame - frames.length) / ends.length);
+
+    for (const end of ends)
+      frames.splice(frames.indexOf(end) + 1, 0, ...Array.from({ length }, () => repeat(end)));
   }
 
   private captionOf({ say, action }: Step): string {
@@ -516,6 +536,7 @@ class Recorder {
   private updateCaption(text: string): void {
     if (text === this.caption.text) return;
 
+    this.holdAfterHops();
     this.holdUntil(this.caption.readAtFrame);
 
     const frameCount = Math.ceil(readingMs(text) / frameMs);
