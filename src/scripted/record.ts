@@ -14,7 +14,7 @@ import type { ElementId } from '#scene/story/story.ts';
 import { isSystemNamespace } from '#scene/view/application.ts';
 import type { OpenWorld } from '#session/open-world.ts';
 import { openingMs } from '#session/opening.ts';
-import type { Motion } from '#session/protocol.ts';
+import type { Dot, Motion } from '#session/protocol.ts';
 import { addOnKinds, findNeededAddOns } from '#tutorial/needed-add-ons.ts';
 import { claimsOf } from '#tutorial/claims.ts';
 import { Cluster } from './cluster.ts';
@@ -49,9 +49,13 @@ const noChange: SceneDiff = { added: [], updated: [], removed: [] };
 
 const repeat = (frame: RecordedFrame): RecordedFrame => ({ ...frame, diff: noChange, dots: [] });
 
-/** The URL in a client's error can fill several lines. */
-const withoutPaths = (output: string): string =>
-  output.replace(/("https:\/\/[^/"]+\/)[^"]{20,}/g, '$1…');
+/** The URL in a client's error can fill several lines, and kubectl's last line starts in mid-sentence. */
+const shorten = (output: string): string =>
+  output.replace(/^from server for: ".*?": /, '').replace(/("https:\/\/[^/"]+\/)[^"]{20,}/g, '$1…');
+
+/** System pods are drawn with the agents. Without them, a DNS query would seem to go to the first row. */
+const hasTarget = (dot: Dot, focus: Focus): boolean =>
+  dot.kind !== 'call' || !dot.service?.startsWith('kube-system/') || shows(focus, 'agents');
 
 function diffBetween(before: ReadonlyMap<string, SceneRecord>, after: typeof before): SceneDiff {
   const changed = [...after.values()].filter((record) => before.get(record.id) !== record);
@@ -488,7 +492,7 @@ class Recorder {
     const line = others.length === 0 ? first : `${first} …`;
     return {
       line: line.slice(0, 200),
-      output: this.stepMoments?.current.key === 'start' ? '' : withoutPaths(output).slice(0, 200),
+      output: this.stepMoments?.current.key === 'start' ? '' : shorten(output).slice(0, 200),
       hasFailed: failed !== undefined,
     };
   }
@@ -595,7 +599,7 @@ class Recorder {
       sceneMs: cluster.sceneMs,
       laterMs: current.hasSkipped ? this.elapsedMs(step) : undefined,
       motion: this.motion ?? this.stoppedRequest,
-      dots: cluster.dots.splice(0),
+      dots: cluster.dots.splice(0).filter((dot) => hasTarget(dot, staging.focus)),
       calls: this.callsAfter(last),
       staging,
       details: this.detailsFor({ staging, diff }, last),
