@@ -109,7 +109,9 @@ function RowNote({ rows }: { readonly rows: readonly Heading['row'][] }) {
     }),
   );
   const takeover = useWait(({ reason }) => rows.includes('loops') && reason === 'lease');
-  if (takeover !== undefined) return <Countdown wait={takeover} className={css.takeover} />;
+  // A standby that lost the race keeps counting until it next reads the Lease.
+  if (takeover !== undefined && isBad)
+    return <Countdown wait={takeover} className={css.takeover} />;
 
   return (
     <span data-bad={isBad} title={text}>
