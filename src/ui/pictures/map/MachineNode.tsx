@@ -61,7 +61,7 @@ function MachineBox({ machine, box }: BoxProps) {
   const { name, role, on, address, zone } = machine;
   const light = useMachineLight(name);
   const isCutOff = useScene((scene) => sideOf(scene.faults.values(), name) === 'small');
-  const facts = useScene(useShallow((scene) => nodeFactsOf(scene.nodes.get(name))));
+  const facts = useScene(useShallow((scene) => nodeFactsOf(scene.nodes.get(name), box.hasBars)));
   const { state, tag } = machineLook(machine, facts, isCutOff);
   const isChosen = useView(
     (view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`,

@@ -201,7 +201,9 @@ export function layoutMap(content: MapContent, room: Size, fit: Fit): MapLayout 
 
   // The rows only need the columns' x ranges, and then decide their height.
   const rowsY = nodesY + heights.toRows;
-  const columnsOf = (h: number) => places.map((place) => createColumn(place, nodesY, h, heights));
+  const hasBars = content.details?.layer === 'resources';
+  const columnsOf = (h: number) =>
+    places.map((place) => ({ ...createColumn(place, nodesY, h, heights), hasBars }));
   const ranges = columnsOf(0);
   const placed = placeRows(sections, rowsY, {
     content,

@@ -52,13 +52,13 @@ export type NodeFacts = Pick<NodeRecord, 'ready' | 'unschedulable' | 'pressure'>
 const nearlyFull = 80;
 
 /** Only what the map shows, because the whole record changes with every pod. */
-export function nodeFactsOf(node: NodeRecord | undefined): NodeFacts | undefined {
+export function nodeFactsOf(node: NodeRecord | undefined, hasBars = false): NodeFacts | undefined {
   if (node === undefined) return undefined;
 
   const { ready, unschedulable, pressure, taints, requested, capacity } = node;
   const [cpuPercent, memoryPercent] = (['cpuMilli', 'memoryBytes'] as const)
     .map((resource) => Math.round((100 * requested[resource]) / (capacity[resource] || Infinity)))
-    .map((percent) => (percent >= nearlyFull ? percent : undefined));
+    .map((percent) => (percent >= nearlyFull && !hasBars ? percent : undefined));
   const hasTaint = taints.length > 0;
   return {
     ready,

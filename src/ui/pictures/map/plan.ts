@@ -25,6 +25,8 @@ export interface Box extends Rect {
   readonly crossingX?: number;
   /** A master that is drawn without its components. */
   readonly isPlain?: boolean;
+  /** Whether the layer already shows how full the node is. */
+  readonly hasBars?: boolean;
 }
 
 /** A `node` or `shared` box. */
