@@ -10,8 +10,8 @@ import css from './class.module.css';
 const texts = defineTexts('offline', {
   save: { en: 'Save for offline use', ko: '오프라인용으로 저장하기' },
   unsaved: {
-    en: 'To work without a network, save Terrarium and all lessons on this device (under 20 MB).',
-    ko: '네트워크 없이 쓰려면 Terrarium과 모든 수업을 이 기기에 저장하세요(20MB 미만).',
+    en: 'To work without a network, save Terrarium and all lessons on this device (about 20 MB).',
+    ko: '네트워크 없이 쓰려면 Terrarium과 모든 수업을 이 기기에 저장하세요(약 20MB).',
   },
   saving: {
     en: 'Downloading… You can keep working.',
