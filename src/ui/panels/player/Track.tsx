@@ -7,6 +7,8 @@ import { Scrubber } from './Scrubber.tsx';
 import css from './track.module.css';
 
 const maxMarks = 40;
+/** Each gliding mark is a layer of its own, and dozens of them slow down the page. */
+const maxGliding = 8;
 
 export const Track = memo(function Track() {
   const entries = useActivity((state) => state.entries);
@@ -28,7 +30,7 @@ export const Track = memo(function Track() {
   );
 
   return (
-    <div className={css.track}>
+    <div className={css.track} data-glides={marks.length <= maxGliding}>
       <Progress axis={axis} />
       {oldestMs > 0 && (
         <span
