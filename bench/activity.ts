@@ -1,8 +1,8 @@
 // Measures whether a long visit slows down the editor and Apply.
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import type { Run } from '#actions/run.ts';
 import { encodeLink } from '#session/encode-link.ts';
-import { readShop, withPage } from './browser.ts';
+import { readShop, startCpuWatch, withPage } from './browser.ts';
 import { clickToFrameMs } from './map.ts';
 
 const firstInputMs = 70_000;
@@ -20,6 +20,18 @@ function shopWithEntries(count: number): Run {
   return { ...shop, inputs: [...shop.inputs, ...inputs] };
 }
 
+/** After a link has opened, the spare world replays it too, which a visit would have done on the way. */
+async function waitUntilCalm(browser: Browser, page: Page): Promise<void> {
+  const sampleMs = 4000;
+  for (let tries = 0; tries < 30; tries++) {
+    const cpuMs = await startCpuWatch(browser);
+    await page.waitForTimeout(sampleMs);
+    if ((await cpuMs()) < sampleMs / 2) return;
+  }
+
+  throw new Error('the page stays busy');
+}
+
 async function visit(browser: Browser, url: string, count: number) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   page.setDefaultTimeout(300_000);
@@ -32,8 +44,7 @@ async function visit(browser: Browser, url: string, count: number) {
 
   const play = page.getByRole('button', { name: 'Play', exact: true });
   if (await play.isVisible()) await play.click();
-  // The spare world is built.
-  await page.waitForTimeout(20_000);
+  await waitUntilCalm(browser, page);
   await page.locator('[data-editor]').click();
   await page.keyboard.press('Control+End');
   await page.keyboard.press('Enter');
