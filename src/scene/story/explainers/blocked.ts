@@ -236,9 +236,9 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
 
   switch (stage) {
     case 'balancer':
-      return stopped(client, machineElementId(machine), 'request');
+      return stopped(client, machineElementId(machine), labels.request());
     case 'api-server':
-      return stopped(client, apiServerElementId(machine), 'request');
+      return stopped(client, apiServerElementId(machine), labels.request());
     case 'etcd':
       return stopped(apiServerElementId(machine), componentElementId(machine, 'etcd'), work);
     case 'kubelet':
