@@ -51,7 +51,7 @@ export function Chart({ model }: { readonly model: ChartModel }) {
 
   return (
     <div className={css.chart}>
-      <div className={css.inputs}>
+      <div className={css.inputs} data-is-installed={release !== undefined}>
         <Place
           title={say(texts.values())}
           note={say(texts.some({ chart, shown: values.length, all: values.length + more }))}
