@@ -168,7 +168,7 @@ const repairsOf = (blocker: Blocker | undefined): readonly Command[] =>
 
 /** Undoes the story's faults that are still active at `atMs`. A command offers those that block it. */
 export function remedyOf(
-  { effects, at }: StoryContext,
+  { effects, at }: Pick<StoryContext, 'effects' | 'at'>,
   atMs: number,
   blocker?: Blocker,
 ): Offer | undefined {
@@ -639,6 +639,8 @@ function currentStatus(story: StoryContext, now: Snapshot, blocker: Blocker | un
 export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): Story {
   const { end } = told;
   if (end === undefined) {
+    if (story.effects.length === 0) return told;
+
     const remedy = told.remedy && remedyOf(story, nowMs);
     return sameJson(remedy, told.remedy) ? told : { ...told, remedy };
   }

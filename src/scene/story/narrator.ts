@@ -484,7 +484,9 @@ export class Narrator {
         [...this.told.values()].map(({ group }) => group[0]),
         'blocked',
       ).map(({ data }) => data),
-      remedy: end ? end.remedy : remedyOf(context, this.latestNewsMs),
+      remedy: end
+        ? end.remedy
+        : remedyOf({ at: context.at, effects: recording.effects }, this.latestNewsMs),
       subjects: [...new Set(written.flatMap(({ object }) => object ?? []))],
       objectStories:
         workloads.length > 1

@@ -93,7 +93,12 @@ const EntryRow = memo(function EntryRow({
   const say = useSay();
   const { root, atMs, result, steps } = entry;
   const isGone = useRun(({ oldestMs }) => atMs < oldestMs);
-  const canStep = isOpen && steps.length > 0 && !isGone;
+  // Its steps can only come once time passes, which stepping does too.
+  const awaitsPlay = useRun(
+    ({ playing, playhead }) =>
+      isOpen && entry.end === undefined && !playing && playhead.kind === 'live',
+  );
+  const canStep = isOpen && (steps.length > 0 || awaitsPlay) && !isGone;
   const choose = () => {
     if (!isTold && page.story.state.openStory !== undefined) leaveStory(page);
     page.activity.choose(root);
@@ -127,9 +132,7 @@ const EntryRow = memo(function EntryRow({
         )}
       </div>
       {isTold && <Steps entry={entry} />}
-      {isOpen && !isTold && (
-        <Log entry={entry} isMoving={isMoving} isAheadOfMap={isAheadOfMap} isGone={isGone} />
-      )}
+      {isOpen && !isTold && <Log {...{ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }} />}
     </li>
   );
 });

@@ -37,9 +37,11 @@ interface LogProps {
   readonly isMoving: boolean;
   readonly isAheadOfMap: boolean;
   readonly isGone: boolean;
+  /** Whether the cluster is paused before the story's end. */
+  readonly awaitsPlay: boolean;
 }
 
-export function Log({ entry, isMoving, isAheadOfMap, isGone }: LogProps) {
+export function Log({ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }: LogProps) {
   const say = useSay();
   const motion = useStory((state) => (isMoving ? state.motion : undefined));
   const isPast = useRun((run) => run.past);
@@ -64,8 +66,8 @@ export function Log({ entry, isMoving, isAheadOfMap, isGone }: LogProps) {
           isCurrent={line.sentence === motion?.hop?.sentence}
         />
       ))}
-      {all.length === 0 && entry.file !== undefined && conclusion === undefined && (
-        <li className={css.waiting}>{say(texts.running())}</li>
+      {all.length === 0 && (awaitsPlay || entry.file !== undefined) && conclusion === undefined && (
+        <li className={css.waiting}>{say(awaitsPlay ? texts.paused() : texts.running())}</li>
       )}
       {isCaughtUp && conclusion !== undefined && !isRepeated && (
         <li className={css.end} data-conclusion>

@@ -16,6 +16,10 @@ export const texts = defineTexts('activity', {
   article: { en: 'Read: How Kubernetes works', ko: '읽기: 쿠버네티스의 동작 원리' },
   applied: { en: 'You applied {{file}}', ko: '{{file}} 파일을 적용했어요' },
   running: { en: 'Waiting for an answer…', ko: '응답을 기다리고 있어요…' },
+  paused: {
+    en: 'The cluster is paused. Press Play to see what happens.',
+    ko: '클러스터가 일시 정지 상태예요. 재생을 누르면 결과를 볼 수 있어요.',
+  },
   restoring: {
     en: 'Restoring your cluster and its history. Anything that you do now runs afterward.',
     ko: '클러스터와 기록을 복원하고 있어요. 지금 하는 작업은 복원이 끝난 뒤에 실행돼요.',
