@@ -4,7 +4,6 @@ import { onDemand } from '../../design/on-demand.tsx';
 import { Part } from '../../design/Part.tsx';
 import { Activity } from '../../panels/activity/Activity.tsx';
 import { FilesPanel } from '../../panels/editor/FilesPanel.tsx';
-import { Problems } from '../../panels/story/Problems.tsx';
 import type { Tab } from '../../store/frame/tabs.ts';
 import { Card } from './Card.tsx';
 
@@ -15,7 +14,7 @@ export const TerminalButtons = onDemand(async () => (await loadTerminal()).Termi
 const panels = {
   activity: Activity,
   files: FilesPanel,
-  problems: Problems,
+  problems: onDemand(async () => (await import('../../panels/story/Problems.tsx')).Problems),
   browser: onDemand(
     async () => (await import('../../panels/browser/BrowserPanel.tsx')).BrowserPanel,
   ),

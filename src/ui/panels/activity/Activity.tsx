@@ -1,14 +1,16 @@
 // The Activity tab: what the user did and what came of it. The welcome is its empty state.
+import { onDemand } from '../../design/on-demand.tsx';
 import { useTranslation } from '../../i18n/translate.ts';
 import { isStepping } from '../../store/activity/story-store.ts';
 import { useActivity, usePage, useRun, useStory } from '../../store/use-page.ts';
-import { BareGuide } from '../story/BareGuide.tsx';
 import { Entries } from './Entries.tsx';
 import { Welcome } from './Welcome.tsx';
 import css from './activity.module.css';
 import { say } from '../../i18n/say.ts';
 import { canUndo } from '../../store/player/controls.ts';
 import { texts } from './texts.ts';
+
+const BareGuide = onDemand(async () => (await import('../story/BareGuide.tsx')).BareGuide);
 
 export function Activity() {
   const { address } = usePage();
