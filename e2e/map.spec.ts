@@ -142,7 +142,7 @@ test('a worker that is powered off by keyboard fails requests, and its countdown
 
   await terrarium.press('page:time.play');
   await expect.poll(failures).toContain('unreachable');
-  await page.locator('[data-skip-countdown]').click();
+  await terrarium.skipCountdown();
   await expect(stubs).toHaveCount(2);
   await expect(page.locator('[data-service="shop/cart"]')).toHaveAttribute('data-empty', 'true');
   await expect(page.locator('#cluster [data-countdown="toleration"]')).toHaveCount(2);

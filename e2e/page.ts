@@ -121,6 +121,14 @@ export class Terrarium {
   async toggleSystemPods(): Promise<void> {
     await this.page.locator('[data-system-pods], [data-namespace="kube-system"]').first().click();
   }
+  /** The button becomes Go live whenever slow motion starts, so it's found and clicked in one task. */
+  async skipCountdown(): Promise<void> {
+    await this.page.waitForFunction(() => {
+      const button = document.querySelector<HTMLElement>('[data-skip-countdown]');
+      button?.click();
+      return button !== null;
+    });
+  }
   /** Opens the story of the latest change. */
   async explain(): Promise<void> {
     await this.panel('activity');
