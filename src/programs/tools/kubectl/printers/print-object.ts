@@ -1,14 +1,13 @@
 // `-o`: one printer per format, chosen by the flags (cli-runtime's PrintFlags).
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { goValue } from '#api/meta/go-value.ts';
-import { ExecError } from '#api/template/template.ts';
 import { CommandError, InputError, messageOf } from '../errors.ts';
 import { inStructOrder } from '../go-order.ts';
 import { goJson, goJsonIndent, goSyntax, quote } from '#api/meta/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { printCustomColumns } from './custom-columns.ts';
-import { compileGoTemplate } from './go-template.ts';
+import goTemplates from './go-template.deferred.ts';
 import { JsonPath, printJsonPath } from './jsonpath.ts';
 import { kyaml } from './kyaml.ts';
 import { itemsOfList } from '../objects.ts';
@@ -98,6 +97,7 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
   if (kind === 'jsonpath' || kind === 'jsonpath-as-json')
     return jsonPathPrinter(k, template, kind === 'jsonpath-as-json');
 
+  const { compileGoTemplate, ExecError } = goTemplates();
   const print = compileGoTemplate(
     template,
     !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'),

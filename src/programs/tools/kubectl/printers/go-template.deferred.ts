@@ -1,0 +1,5 @@
+// Go's templates, for `-o go-template`.
+import { ExecError } from '#api/template/template.ts';
+import { compileGoTemplate } from './go-template.ts';
+
+export default () => ({ compileGoTemplate, ExecError });
