@@ -74,7 +74,7 @@ describe('an image', () => {
     expect(broken.controlPlane().machine('quay.io', { role: 'registry', on: false }).report)
       .toMatchInlineSnapshot(`
         "broken image-not-pulled: Can’t pull the image for db
-        quay.io is powered off / \`db\` uses image \`quay.io/b\`, but the registry isn’t responding.
+        quay.io is powered off / \`db\` uses image \`quay.io/b\`, but the registry didn’t answer the last pull.
         evidence: (status) Back-off pulling image
         consequences: \`db\` is affected / \`web\` is affected
         at: Deployment/team/db POD.containers.0.image

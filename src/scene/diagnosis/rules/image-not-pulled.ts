@@ -8,8 +8,8 @@ import { closeUpOfPod, setField, containersWhere, describe, type Rule } from '..
 const texts = defineTexts('problem.image-not-pulled', {
   title: { en: 'Can’t pull the image for {{name}}', ko: '{{name}}의 이미지를 받을 수 없어요' },
   usual: {
-    en: '`{{name}}` uses image `{{image}}`, but the registry isn’t responding.',
-    ko: '`{{name}}`에서 `{{image}}` 이미지를 쓰는데, 레지스트리가 응답하지 않아요.',
+    en: '`{{name}}` uses image `{{image}}`, but the registry didn’t answer the last pull.',
+    ko: '`{{name}}`에서 `{{image}}` 이미지를 쓰는데, 마지막 요청에 레지스트리가 응답하지 않았어요.',
   },
   meant: {
     en: '`{{name}}` uses image `{{image}}`, which doesn’t exist. Did you mean `{{meant}}`?',
