@@ -51,6 +51,9 @@ const cases: readonly (readonly [seconds: number, inputs: Record<string, readonl
   [15, { 'cut m2-k8s m3-k8s': [], 'off m2-k8s': [/checks of m2/] }],
   [70, { '{do: reboot, machine: w2-k8s}': [], 'off w2-k8s': [/marks .*w2/] }],
   [40, { 'off m1-k8s': [/wins a majority/, /on m[23] acquires/], 'on m1-k8s': [/m1 .* rejoins/] }],
+  [20, { 'off m2-k8s': [], 'cut m1-k8s': [/checks of .*m3/] }],
+  [20, { 'cut m1-k8s': [], 'off m2-k8s': [], heal: [/quorum again/, /starts term 5/] }],
+  [70, { 'off w3-k8s': [/succeed again/], 'off docker.io': [] }],
 ];
 
 for (const [seconds, inputs] of cases)

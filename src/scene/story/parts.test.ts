@@ -445,12 +445,7 @@ describe('visitor traffic', () => {
     [`.F${' '.repeat(18)}x`, ['1 failing at 20']],
     [
       '.FxFxR....',
-      [
-        '1 failing at 2',
-        '1 recovered at 8 after 3000',
-        '3 recovered at 8 after 3000',
-        '5 recovered at 8 after 3000',
-      ],
+      ['1 failing at 2', '1 recovered at 8 after 3000', '5 recovered at 8 after 3000'],
     ],
     [
       `.RF${'x'.repeat(5)}${'.'.repeat(9)}`,

@@ -225,17 +225,18 @@ export class Timeouts {
     return found?.root ?? 0;
   }
 
-  /** A change of quorum belongs to the input that touched the members that left or joined. */
+  /** A change of quorum belongs to the last input that touched the majority that it ends or forms. */
   private updateQuorum(): void {
     const { quorum } = this;
     const { members, together, needed } = etcdAfter(this.store.records(), {});
     const isLost = members.length > 0 && together.length < needed;
-    const moved = members
-      .filter((member) => !(isLost ? together : quorum.together).includes(member))
-      .map((machine) => ({ machine, programs: ['etcd'], peers: members }));
+    // Before the first fault, all members were together.
+    const before = quorum.together.length > 0 ? quorum.together : members;
+    const majority = isLost ? before : together;
+    const parties = majority.map((machine) => ({ machine, programs: ['etcd'], peers: members }));
 
     const kind = isLost ? 'stop' : 'repair';
-    if (isLost !== quorum.isLost) quorum[kind] = this.latest(kind, moved);
+    if (isLost !== quorum.isLost) quorum[kind] = this.latest(kind, parties);
     Object.assign(quorum, { together, isLost });
   }
 

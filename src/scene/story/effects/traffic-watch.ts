@@ -13,7 +13,7 @@ interface Cause {
 }
 interface Outage {
   readonly atMs: number;
-  /** The inputs whose stories have told of it, plus any faults and repairs during it. */
+  /** The inputs whose stories have told of it, plus any repairs during it. */
   readonly roots: EventId[];
   lastFailureMs: number;
   /** The places that have been reported, by the input that broke them. */
@@ -160,7 +160,7 @@ export class TrafficWatch {
     atMs: number,
     { name, target }: Traced<'traffic.second'>,
   ): Iterable<AttributedChange> {
-    const { harm, fault } = this;
+    const { harm } = this;
     const recentRoot =
       harm !== undefined && atMs - harm.atMs < 2 * timeoutMs ? harm.root : undefined;
     const ongoing = this.outages.get(name);
@@ -172,8 +172,6 @@ export class TrafficWatch {
     };
     this.outages.set(name, outage);
     outage.lastFailureMs = atMs;
-
-    if (fault !== undefined) outage.roots.push(fault.root);
     this.fault = undefined;
 
     const { error = '', calls = new Map<string, FailedCall>() } = this.failures.get(name) ?? {};
