@@ -1,11 +1,13 @@
-// Tests that an entry has its own result when the user makes a mistake and then corrects it.
+// Tests that an entry has its own result when mistakes, corrections, faults and repairs overlap.
 import { expect, it } from 'vitest';
+import { Workbench } from '#scene/apps/testing/workbench.ts';
 import { diagnose } from '#scene/diagnosis/diagnose.ts';
+import { parseAction } from '#scene/story/testing/play.ts';
 import { say } from '#scene/story/testing/words.ts';
 import { Activity } from './activity.ts';
 import { LiveRun } from './live-run.ts';
 import { openCluster } from './open-cluster.ts';
-import { newRun, openingMs } from './opening.ts';
+import { newRun, openingMs, shopRun } from './opening.ts';
 import type { Entry } from './protocol.ts';
 
 const correct = `
@@ -76,4 +78,52 @@ it('stops waiting for a change that a later one has replaced', () => {
     'waiting: Waiting for w2',
   );
   expect(apply(correct, 10_000).results[1]).toBe('neutral: Replaced');
+});
+
+/** Performs the inputs ten seconds apart on the first visit's cluster. A number waits that many seconds more. */
+function startShop() {
+  const bench = new Workbench(shopRun());
+  const activity = new Activity(bench.live);
+  const entries = new Map<number, Entry>();
+
+  return (...inputs: readonly (string | number)[]) => {
+    for (const input of inputs) {
+      if (typeof input === 'string') bench.live.perform(parseAction(input));
+      bench.wait(typeof input === 'string' ? 10 : input);
+      for (const entry of activity.takeChanges()) entries.set(entry.root, entry);
+    }
+
+    return [...entries.values()].map(({ result }) => result && say('en', result.label));
+  };
+}
+
+const create = 'kubectl create deployment hello --image=httpd --replicas=3';
+const scale = 'kubectl scale deployment hello --replicas=4';
+const restart = 'kubectl rollout restart deployment hello';
+
+it.each([
+  ['off w2-k8s', scale, 'w2', 'on w2-k8s', '4/4'],
+  ['freeze w2-k8s/kubelet', scale, 'w2', 'thaw w2-k8s/kubelet', '4/4'],
+  ['off docker.io', scale, 'the registry', 'on docker.io', '4/4'],
+  ['off docker.io', restart, 'the registry', 'on docker.io', '3/3'],
+])('after "%s", "%s" takes over the wait for %s', (fault, change, awaited, repair, ready) => {
+  const perform = startShop();
+  expect(perform(fault, create, change).at(-1)).toBe(`Waiting for ${awaited}`);
+  expect(perform(repair, 60)).toEqual(['Undone', 'Replaced', `${ready} Ready`, 'Repaired']);
+});
+
+it('lists a typed command while its request hangs', () => {
+  expect(startShop()('off load-balancer', create).at(-1)).toBe('Waiting for the load balancer');
+});
+
+it("doesn't give a command the damage of a later fault", () => {
+  const perform = startShop();
+  expect(perform(`${create} -- sleep 3600`, 'off w2-k8s', 70)).toEqual([
+    '3/3 Ready',
+    'w2 NotReady',
+  ]);
+});
+
+it.each(['kill w2-k8s/kubelet', '{do: reboot, machine: w2-k8s}'])('"%s" has a result', (fault) => {
+  expect(startShop()(fault)).toEqual(['Restarted']);
 });

@@ -7,7 +7,8 @@ import type { EventId } from '#kernel/host.ts';
 import type { TracedEvent } from '#scene/history/describe-event.ts';
 import type { Moment } from '#scene/history/moments.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
-import type { Story } from '#scene/story/story.ts';
+import narration from '#scene/story/narration.deferred.ts';
+import { mayChange, type Story } from '#scene/story/story.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import type { LiveRun } from './live-run.ts';
 import { openingMs } from './opening.ts';
@@ -17,9 +18,11 @@ import type { Entry } from './protocol.ts';
 const maxFollowed = 12;
 /** A later input may resolve a fault or a blocked story, which is followed for this long after each. */
 const resumeWithinMs = 600_000;
+/** A line that ends sooner needs no story to decide whether it's listed. */
+const usualAnswerMs = 1000;
 
 const isUnresolved = ({ remedy, result }: Entry | Story): boolean =>
-  remedy !== undefined || result?.tone === 'waiting';
+  remedy !== undefined || mayChange(result);
 
 export class Activity {
   private readonly entries = new Map<EventId, Entry>();
@@ -74,7 +77,7 @@ export class Activity {
       if (isUnresolved(entry)) this.followed.set(entry.root, undefined);
   }
 
-  /** A line gets an entry once it changes something or fails. Any other input gets one at once. */
+  /** A line gets an entry once it changes something, fails or is blocked. Any other input gets one at once. */
   private decide(moment: Moment): void {
     const { effects, stories } = this.live.scene;
     const recording = effects.get(moment.id);
@@ -85,11 +88,21 @@ export class Activity {
       line === '' ||
       recording === undefined ||
       hasFailed ||
+      this.isBlocked(moment) ||
       stories.isChange(moment.id) ||
       this.appliedFileOf(moment) !== undefined;
 
     if (isListed || exit !== undefined) this.undecided.delete(moment);
     if (isListed && !isAside(line)) this.add(moment);
+  }
+
+  /** A request that gets no answer may take minutes to fail. */
+  private isBlocked({ id, atMs }: Moment): boolean {
+    const { scene, nowMs } = this.live;
+    const { progress = 'answered' } = scene.effects.get(id)?.attempts?.at(-1) ?? {};
+    if (nowMs - atMs < usualAnswerMs || progress === 'answered') return false;
+
+    return (scene.story(id)?.blockers ?? []).length > 0;
   }
 
   private addAsked(root: EventId): void {
@@ -121,25 +134,30 @@ export class Activity {
     const story = scene.story(root);
     if (entry === undefined || story === undefined) return void this.followed.delete(root);
 
-    if (story !== this.followed.get(root))
-      this.store({
-        ...entry,
-        steps: story.steps.map(({ sentence, atMs }, index) => ({
-          sentence,
-          step: index + 1,
-          afterMs: Math.max(0, atMs - entry.atMs),
-        })),
-        result: story.result,
-        end: story.end && {
-          sentence: story.end.latest ?? story.end.sentence,
-          next: story.end.next,
-        },
-        remedy: entry.isFault ? this.unusedRemedy(story) : undefined,
-      });
+    if (story !== this.followed.get(root)) this.update(entry, story);
 
     const mayResume = isUnresolved(story) && nowMs < this.latestInputMs + resumeWithinMs;
     if (story.isOver && !mayResume) this.followed.delete(root);
     else this.followed.set(root, story);
+  }
+
+  private update(entry: Entry, story: Story): void {
+    const remedy = entry.isFault ? this.unusedRemedy(story) : undefined;
+    const first = this.live.scene.effects.get(entry.root)?.effects[0]?.data;
+    const canUndo = entry.isFault && first?.type === 'fault' && first.undo !== undefined;
+    const isUndone = canUndo && remedy === undefined;
+
+    this.store({
+      ...entry,
+      steps: story.steps.map(({ sentence, atMs }, index) => ({
+        sentence,
+        step: index + 1,
+        afterMs: Math.max(0, atMs - entry.atMs),
+      })),
+      result: story.result ?? (isUndone ? narration().undoneResult() : undefined),
+      end: story.end && { sentence: story.end.latest ?? story.end.sentence, next: story.end.next },
+      remedy,
+    });
   }
 
   /** If a fault was repaired and then injected again, only its newer entry offers the repair. */

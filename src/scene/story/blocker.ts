@@ -42,6 +42,7 @@ export interface Blocker extends Obstacle {
     | 'stream'
     | 'reconcile'
     | 'roll-out'
+    | 'clean-up'
     | 'detect'
     | 'schedule'
     | 'start'

@@ -14,7 +14,7 @@ import { effectsOf, isHelmRecord, type Effect } from './effects/effect.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
 import { justBefore, nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
 import { shortList, shortMachine } from '../history/names.ts';
-import type { Result, Row, Story, StoryStep } from './story.ts';
+import { mayChange, type Result, type Row, type Story, type StoryStep } from './story.ts';
 import type { Offer } from '../view/offer.ts';
 import { problemsOf, rowOf, elementIdsOf, type Diagnosed } from './verdict.ts';
 import type { Command } from '#actions/command.ts';
@@ -460,8 +460,13 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
 
   const written = [...subjects.keys()];
   const touched = effectsOf(effects, 'write').flatMap(({ workload }) => workload ?? []);
-  const ownProblems = isFault ? [] : problemsOf(diagnosed, [...new Set([...written, ...touched])]);
+  // Whatever is in a deleted namespace is meant to stop working.
+  const lasting = [...new Set([...written, ...touched])].filter((ref) => {
+    const namespace = app.catalog.get('Namespace', '', parseRef(ref).namespace);
+    return written.includes(ref) || namespace?.object.metadata.deletionTimestamp === undefined;
+  });
 
+  const ownProblems = isFault ? [] : problemsOf(diagnosed, lasting);
   const readProblems = problemsRead(effects, diagnosed);
 
   return { snapshot, diagnosed, isFault, rows, touched, ownProblems, readProblems };
@@ -488,12 +493,17 @@ function impactOf(
   return { visitors, outageCauses: describeLost(own).slice(0, maxOutageCauses) };
 }
 
-/** The requests lost during the story. One without a culprit counts if the story told of an outage. */
+/**
+ * The requests lost during the story. One without a culprit counts if the story told of an outage,
+ * and no other input is known to have caused one.
+ */
 function splitLost({ root, effects }: StoryContext, end: Snapshot) {
   const roots = [root.id, ...effectsOf(effects, 'fault').map(({ event }) => event)];
   const hasOutage = effectsOf(effects, 'traffic').some(({ data }) => data.state === 'failing');
   const all = end.application().observed.lostRequests(end.atMs - root.atMs);
-  const own = all.filter(({ culprit }) => hasOutage && (!culprit || roots.includes(culprit)));
+
+  const isAlone = all.every(({ culprit }) => !culprit || roots.includes(culprit));
+  const own = all.filter(({ culprit }) => hasOutage && (isAlone || roots.includes(culprit ?? 0)));
   return { own, others: all.filter((each) => !own.includes(each)) };
 }
 
@@ -596,19 +606,46 @@ function resultOf(story: StoryContext, end: EndState): Result | undefined {
 
   // A command such as `systemctl stop kubelet` is a fault too.
   const ofNodes = hasUserWrite(story.effects) ? undefined : nodeResult(story.effects);
-  return (
-    ofNodes ?? writeResult(story, findObjects(story, end.snapshot), end.snapshot, hasProblem(end))
-  );
+  return ofNodes ?? objectsResult(story, end);
 }
 
-/** The result so far of a command whose objects have settled, or are known to be broken. Otherwise undefined. */
+const isBroken = ({ ownProblems }: EndState): boolean =>
+  ownProblems.some(({ level }) => level === 'broken');
+
+const wasHeldUp = ({ effects }: StoryContext): boolean => effectsOf(effects, 'blocked').length > 0;
+
+/** The status of a command's objects. While they are still on their way, it isn't final. */
+function objectsResult(
+  story: StoryContext,
+  end: EndState,
+  hasWaited = wasHeldUp(story),
+): Result | undefined {
+  const { snapshot, ownProblems, rows } = end;
+  const objects = findObjects(story, snapshot);
+  const isSettled = statusesOf(objects, snapshot).every(
+    (status) => status.isSettled || status.ref.startsWith('Node/'),
+  );
+
+  // What a fault has broken is that fault's result, also while its node is still coming back.
+  const isOfFault = ({ object, outages = [] }: Problem) =>
+    outages.length > 0 || (parseRef(object).kind === 'Node' && !objects.has(object));
+  const isFaultsDamage = ownProblems.length > 0 && ownProblems.every(isOfFault);
+  const result = writeResult(story, objects, snapshot, hasProblem(end) && !isFaultsDamage);
+  if (result === undefined || isSettled) return result;
+
+  const isStarting = ownProblems.length === 0 && rows.some(({ state }) => state === 'waiting');
+  if (!hasWaited && !isStarting && !isFaultsDamage) return result;
+  if (isBroken(end) && !isFaultsDamage) return { ...result, isProvisional: true };
+  return { ...result, tone: 'waiting' };
+}
+
+/** The result so far of a command whose objects have settled, are broken or were held up. Otherwise undefined. */
 export function interimResult(story: StoryContext, atMs: number): Result | undefined {
   if (!hasUserWrite(story.effects)) return undefined;
 
   const end = inspectEnd(story, atMs);
   const result = resultOf(story, end);
-  const isBroken = end.ownProblems.some(({ level }) => level === 'broken');
-  return isBroken || result?.tone === 'good' ? result : undefined;
+  return isBroken(end) || wasHeldUp(story) || result?.tone === 'good' ? result : undefined;
 }
 
 /** The result of a story that rested, once nothing blocks it. It's final when its pods have settled. */
@@ -616,10 +653,7 @@ function resumedResult(story: StoryContext, nowMs: number): Result | undefined {
   const end = inspectEnd(story, nowMs);
   if (end.isFault) return lostWorkersResult(findLostWorkers(story.effects, end.snapshot));
 
-  const result = resultOf(story, end);
-  const statuses = statusesOf(findObjects(story, end.snapshot), end.snapshot);
-  const isSettled = statuses.every(({ ref, isSettled }) => isSettled || ref.startsWith('Node/'));
-  return result && !isSettled ? { ...result, tone: 'waiting' } : result;
+  return objectsResult(story, end, true);
 }
 
 /** What a story that rested still waits for, and the status of its objects. */
@@ -645,7 +679,7 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
     return sameJson(remedy, told.remedy) ? told : { ...told, remedy };
   }
 
-  const isWaiting = told.result?.tone === 'waiting';
+  const isWaiting = mayChange(told.result);
   if (!isWaiting && end.next === undefined) return told;
 
   const now = story.at({ atMs: nowMs });
@@ -669,6 +703,8 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
 /** Gives a story that rested its last result, because a later command replaced its change at `atMs`. */
 export function stopWaiting(told: Story, story: StoryContext, atMs: number): Story {
   const last = bringUpToDate(told, story, atMs);
+  if (last.result?.isProvisional)
+    return { ...last, result: { tone: 'bad', label: last.result.label } };
   if (last.end === undefined || last.result?.tone !== 'waiting') return last;
 
   const end = { ...last.end, next: undefined, latest: texts.replaced() };

@@ -116,7 +116,6 @@ function isUnreconciled({ workload = '', object, data }: Effect<'write'>, now: S
     return active < Number(valueAt(owner?.object, ['spec', 'replicas']) ?? 0);
   }
 
-  if (kind === 'Namespace') return stored !== undefined && isTerminating(stored);
   if (kind === 'Job') return stored !== undefined && !valueAt(stored, ['status', 'startTime']);
   if (!reconciledKinds.includes(kind)) return false;
   if (stored !== undefined)
@@ -171,19 +170,27 @@ function* tasksOfProxies(write: Effect<'write'>, now: Snapshot): Iterable<Task> 
       yield { stage: 'kube-proxy', work: 'sync', object, machine };
 }
 
-/** A pod on a NotReady node still counts as a replica, which keeps its workload from being ready. */
+/**
+ * A workload's earlier pods count as replicas too, so a change to it also waits for those that have
+ * yet to start, or are on a NotReady node.
+ */
 function* tasksOfReplicas({ object, data }: Effect<'write'>, now: Snapshot): Iterable<Task> {
+  const isSame = (...field: string[]) =>
+    sameJson(valueAt(data.before, field), valueAt(data.object, field));
   if (data.action !== 'update' || !reconciledKinds.includes(data.object.kind)) return;
+  if (isSame('spec')) return;
 
   const silent = now
     .records('node')
     .flatMap(({ name, ready }) => (ready === 'Unknown' ? name : []));
-  if (silent.length === 0) return;
+  // A rollout replaces the earlier pods, instead of waiting for them to start.
+  const keepsPods = isSame('spec', 'template');
 
   const { pods = [] } = now.application().workloads.find(({ ref }) => ref === object) ?? {};
-  for (const { ref, object: pod } of pods) {
+  for (const { ref, object: pod } of pods.filter((each) => isActive(each.object))) {
     const { nodeName: machine = '' } = pod.spec;
-    if (silent.includes(machine) && isActive(pod) && pod.status?.phase === 'Running')
+    if (keepsPods) yield* tasksOfPod(pod, ref, now);
+    if (silent.includes(machine) && pod.status?.phase === 'Running')
       yield { stage: 'kubelet', work: 'report', object: ref, machine };
   }
 }
@@ -206,10 +213,12 @@ function* tasksOf(effects: readonly Effect[], now: Snapshot): Iterable<Task> {
   for (const write of effectsOf(effects, 'write')) {
     const { actor, object = '', workload = '', pod, data } = write;
     if (actor === 'user') {
-      if (isUnreconciled(write, now))
+      const current = now.versionsOf<ApiObject>(data.key).at(-1)?.object;
+      if (data.object.kind === 'Namespace' && current !== undefined && isTerminating(current))
+        yield { stage: 'controller', work: 'clean-up', object };
+      else if (isUnreconciled(write, now))
         yield { stage: 'controller', work: 'reconcile', object: workload };
-      else if (isRollingOut(now.versionsOf<ApiObject>(data.key).at(-1)?.object))
-        yield { stage: 'controller', work: 'roll-out', object };
+      else if (isRollingOut(current)) yield { stage: 'controller', work: 'roll-out', object };
       yield* tasksOfReplicas(write, now);
       yield* tasksOfEndpoints(write, now);
     }

@@ -32,10 +32,10 @@ import { blocked } from './explainers/blocked.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
 import { justBeforeMs } from './hops.ts';
 import { patienceMs } from './pending.ts';
-import { faultResult, waitingResult } from './result.ts';
+import { faultResult, repairResult, waitingResult } from './result.ts';
 import { toStep } from './step.ts';
 import { StepList, type ToldStep } from './step-list.ts';
-import type { Burst, Story } from './story.ts';
+import { mayChange, type Burst, type Story } from './story.ts';
 import { wavesOf } from './waves.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
@@ -108,6 +108,7 @@ export class Narrator {
   private readonly resumed = new Set<Recording>();
   /** What was blocked at the latest check. */
   private blockers: readonly Blocker[] = [];
+  private checkedMs = 0;
   private nextCheckMs = Infinity;
   /** The latest `bringUpToDate`, which may read every object, and so isn't done for each frame. */
   private updated: { atMs: number; fault?: EventId | undefined; story?: Story } = { atMs: 0 };
@@ -168,7 +169,7 @@ export class Narrator {
     if (this.story?.isOver !== isOver) this.story = this.assemble(isOver);
 
     const { replacedMs } = this.recording;
-    if (isOver && replacedMs !== undefined && this.story.result?.tone === 'waiting')
+    if (isOver && replacedMs !== undefined && mayChange(this.story.result))
       this.story = stopWaiting(
         this.story,
         this.contextOf(this.commands.latest),
@@ -177,7 +178,7 @@ export class Narrator {
 
     const { updated } = this;
     const fault = this.sources.latestFault?.();
-    const isOpen = this.story.result?.tone === 'waiting' || this.story.remedy !== undefined;
+    const isOpen = mayChange(this.story.result) || this.story.remedy !== undefined;
     const isStale = isOpen && nowMs - updated.atMs >= stallMs;
     if (isStale || fault !== updated.fault || this.story !== updated.story) {
       this.story = bringUpToDate(this.story, this.contextOf(this.commands.latest), nowMs);
@@ -239,6 +240,13 @@ export class Narrator {
     while (this.nextCheckMs < untilMs) {
       const atMs = this.nextCheckMs;
       if (atMs >= (this.recording.replacedMs ?? Infinity)) return;
+      if (this.isOvertakenAt(atMs)) {
+        this.plannedEndMs = Math.max(this.checkedMs, this.effects.at(-1)?.atMs ?? 0);
+        this.nextCheckMs = Infinity;
+        return;
+      }
+
+      this.checkedMs = atMs;
 
       const request = this.isRunning ? this.findRequestBlocker(atMs) : undefined;
       const wasBlocked = this.blockers.length > 0;
@@ -258,6 +266,14 @@ export class Narrator {
     }
   }
 
+  /** A command that has succeeded stops waiting for probes when a fault begins, whose damage isn't its result. */
+  private isOvertakenAt(atMs: number): boolean {
+    if (this.interim?.tone !== 'good' || this.isRunning) return false;
+
+    const { outages, epochMs } = this.sources.at({ atMs }).application().infrastructure;
+    return outages.some(({ sinceMs }) => sinceMs - epochMs >= this.checkedMs);
+  }
+
   /** The story may wait minutes for retries and probes, but its result needn't. */
   private checkResult(atMs: number): void {
     const isDue = !this.isRunning && this.plannedEndMs - atMs > recheckMs;
@@ -267,7 +283,8 @@ export class Narrator {
     const isIdle = atMs - (this.effects.at(-1)?.atMs ?? 0) > recheckMs;
     if (isIdle && this.interim?.tone === 'good') return;
 
-    const interim = interimResult(this.contextOf(this.commands.latest), atMs);
+    const context = this.contextOf(this.commands.latest);
+    const interim = this.blockers.length > 0 ? undefined : interimResult(context, atMs);
     if (!sameJson(interim, this.interim)) this.story = undefined;
     this.interim = interim;
   }
@@ -479,7 +496,10 @@ export class Narrator {
       rows: end?.rows ?? [],
       result: end
         ? end.result
-        : (faultResult(context) ?? waitingResult(this.blockers[0]) ?? this.interim),
+        : (faultResult(context) ??
+          waitingResult(this.blockers[0]) ??
+          repairResult(context) ??
+          this.interim),
       blockers: effectsOf(
         [...this.told.values()].map(({ group }) => group[0]),
         'blocked',

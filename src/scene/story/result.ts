@@ -1,6 +1,7 @@
 // An input's result in about three words, for a list of inputs.
+import { rebootSentence } from '#actions/kinds/reboot.ts';
 import { defineTexts, verbatim } from '#actions/text.ts';
-import { isReady } from '#api/core/pod-state.ts';
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { etcdGroupOf } from '../closeups/members.ts';
 import { shortList, shortMachine } from '../history/names.ts';
@@ -25,6 +26,8 @@ const texts = defineTexts('title.result', {
   down: { en: 'Control plane down', ko: '컨트롤 플레인 중단' },
   restored: { en: 'Control plane back', ko: '컨트롤 플레인 복구' },
   repaired: { en: 'Repaired', ko: '복구됨' },
+  restarted: { en: 'Restarted', ko: '재시작됨' },
+  undone: { en: 'Undone', ko: '되돌림' },
   unnoticed: { en: 'Not noticed yet', ko: '아직 감지 안 됨' },
   quorumKept: { en: 'Quorum kept', ko: '쿼럼 유지' },
   quorumBack: { en: 'Quorum restored', ko: '쿼럼 회복' },
@@ -89,6 +92,11 @@ export function writeResult(
 
   const ready = statuses.filter(({ isSettled }) => isSettled).length;
   const tone = ready === statuses.length && !hasProblem ? 'good' : plainTone;
+  // An object that is being deleted isn't meant to become Ready.
+  const isDeleting = [...objects.values()].some(
+    ({ object, isGone }) => !isGone && isTerminating(object),
+  );
+  if (workloads.length > 1 && isDeleting) return { tone, label: verbatim('Terminating') };
   if (workloads.length > 1)
     return { tone, label: texts.someReady({ ready, count: workloads.length }) };
 
@@ -121,8 +129,12 @@ export function faultResult({ root, effects, at }: StoryContext): Result | undef
   const { together: after } = etcdGroupOf(at({ atMs: fault.atMs }));
   const elected = effectsOf(effects, 'etcd.role').filter(({ data }) => data.role === 'leader');
   const { together: latest } = etcdGroupOf(at({ atMs: effects.at(-1)?.atMs ?? fault.atMs }));
-  const isRestarted = after.length < needed && effectsOf(effects, 'process.started').length > 0;
-  if ((fault.data.isRepair ? before.length < needed : isRestarted) && latest.length >= needed)
+  const startsMember = effectsOf(effects, 'process.started').some(
+    ({ data }) => data.name === 'etcd',
+  );
+  const addsMember = startsMember || after.length > before.length;
+  const wasLost = (fault.data.isRepair ? before : after).length < needed;
+  if (wasLost && addsMember && latest.length >= needed)
     return { tone: 'good', label: needed > 1 ? texts.quorumBack() : texts.restored() };
   if (fault.data.isRepair || before.length < needed)
     return nodeResult(effects, fault.data.isRepair);
@@ -137,15 +149,25 @@ export function faultResult({ root, effects, at }: StoryContext): Result | undef
   return nodeResult(effects);
 }
 
-/** For a repair that has ended without anything more specific to report. */
+/** For a repair, a reboot or a component's restart, with nothing more specific to report. */
 export function repairResult({ effects }: StoryContext): Result | undefined {
-  const isRepair = effectsOf(effects, 'fault').at(-1)?.data.isRepair === true;
-  return isRepair ? { tone: 'neutral', label: texts.repaired() } : undefined;
+  const fault = effectsOf(effects, 'fault').at(-1)?.data;
+  if (fault === undefined) return undefined;
+  if (fault.isRepair) return { tone: 'neutral', label: texts.repaired() };
+
+  const isReboot = fault.sentence.key === rebootSentence({ machine: '' }).key;
+  const isRestarted =
+    isReboot || effectsOf(effects, 'process.started').some(({ isRestart }) => isRestart);
+
+  return isRestarted ? { tone: 'neutral', label: texts.restarted() } : undefined;
 }
+
+/** For a fault that was repaired before it had any other result. */
+export const undoneResult = (): Result => ({ tone: 'neutral', label: texts.undone() });
 
 /** For workers that were lost while no controller could notice. */
 export function lostWorkersResult(nodes: readonly Node[]): Result {
-  if (nodes.length === 0) return { tone: 'neutral', label: texts.repaired() };
+  if (nodes.length === 0) return undoneResult();
   if (nodes.some(isReady)) return { tone: 'waiting', label: texts.unnoticed() };
 
   const names = shortList(nodes.map(({ metadata }) => shortMachine(metadata.name)));

@@ -24,8 +24,8 @@ const texts = defineTexts('end.status', {
   statuses: { en: '{{statuses}}.', ko: '현재 {{statuses}} 상태예요.' },
   lost: { en: 'Failed requests: {{lost, number}}.', ko: '실패한 요청은 {{lost}}개예요.' },
   lostToOthers: {
-    en: '{{others, number}} more failed for other reasons.',
-    ko: '다른 원인으로 {{others}}개가 더 실패했어요.',
+    en: '{{others, number}} more failed for other or unknown reasons.',
+    ko: '원인이 다르거나 불분명한 실패가 {{others}}개 더 있어요.',
   },
 });
 

@@ -103,7 +103,12 @@ export interface Row {
 export interface Result {
   readonly tone: 'good' | 'waiting' | 'bad' | 'neutral';
   readonly label: Sentence;
+  /** A `bad` result that may change too, because the work was held up and may yet recover. */
+  readonly isProvisional?: true;
 }
+
+export const mayChange = (result: Result | undefined): boolean =>
+  result?.tone === 'waiting' || result?.isProvisional === true;
 
 /**
  * The step-by-step explanation of one command or fault, covering what has happened so far. It is

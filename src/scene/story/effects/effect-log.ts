@@ -503,8 +503,10 @@ export class EffectLog {
    * input.
    */
   private attribute(traced: EventId, effect: Effect): void {
-    const requester = this.unhandled.track(traced, effect);
-    const isFromCommand = this.inputs.get(traced)?.root.data.type === 'shell.line';
+    const input = this.inputs.get(traced);
+    const isReplaced = input?.replacedMs !== undefined;
+    const requester = this.unhandled.track(traced, effect, isReplaced);
+    const isFromCommand = input?.root.data.type === 'shell.line' && !isReplaced;
     const root = this.timeouts.ofNode(effect) || (isFromCommand ? traced : (requester ?? traced));
     if (root !== traced) this.stores.trace.setRoot(effect.event, root);
     this.add(root, effect);

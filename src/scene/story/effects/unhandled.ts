@@ -37,8 +37,11 @@ export class Unhandled {
       this.takeover = root;
   }
 
-  /** Call it for every effect. Returns the input whose change a controller is handling late. */
-  track(root: EventId, effect: Effect): EventId | undefined {
+  /**
+   * Call it for every effect. Returns the input whose change a controller is handling late.
+   * `isReplaced` means that a later command has overridden the one that the trace leads to.
+   */
+  track(root: EventId, effect: Effect, isReplaced = false): EventId | undefined {
     const { workload = '', actor, place } = effect;
     if (!hasType(effect, 'write')) return undefined;
 
@@ -57,7 +60,7 @@ export class Unhandled {
     if (place.process !== 'kube-controller-manager' || actor === 'node-controller')
       return undefined;
 
-    const resumed = root === this.takeover ? this.rollouts.get(workload) : undefined;
+    const resumed = root === this.takeover || isReplaced ? this.rollouts.get(workload) : undefined;
     const requester = this.requesters.get(workload) ?? resumed;
     const isObserved =
       effect.object === workload &&

@@ -52,6 +52,10 @@ const undone = defineTexts('explain.blocked', {
     en: "The rollout of {{names, and}} can't go on without its controller.",
     ko: '컨트롤러가 없어서 {{names, and}}의 롤아웃이 진행되지 않아요.',
   },
+  'clean-up': {
+    en: "The deletion of {{names, and}} can't finish without its controller.",
+    ko: '컨트롤러가 없어서 {{names, and}} 삭제가 끝나지 않아요.',
+  },
   reconcile: {
     en: 'The change is stored, but no controller has acted on {{names, and}} yet.',
     ko: '변경은 저장됐지만 아직 어떤 컨트롤러도 {{names, and, 을}} 처리하지 않았어요.',
@@ -261,6 +265,10 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
   }
 }
 
+/** Enough to reconnect or to elect leaders. Noticing a silent node takes a grace period more. */
+const resumeMs = 45_000;
+const noticeMs = 55_000;
+
 export const blocked = defineExplainer({
   name: 'blocked',
   on: ['blocked'],
@@ -285,15 +293,19 @@ export const blocked = defineExplainer({
       closeUp: pod === undefined ? undefined : 'life',
       ...(pod !== undefined && { object: pod }),
       highlighted: data.objects.slice(0, 12).map(elementIdOf),
+      waitMs: data.work === 'detect' && !needsRepair(data) ? resumeMs + noticeMs : 0,
     };
 
     const earlier = effectsOf(story.effects, 'blocked').findLast((each) => each !== effect);
     const said = earlier && describeObstacle(earlier.data, story.at(earlier));
     if (sameJson(said, describeObstacle(data, now))) return;
 
-    // A fault's own story has begun with it.
+    // A fault's own story has begun with it, and another stage may just have named it.
     const faults = effectsOf(story.effects, 'fault').filter((each) => !each.data.isRepair);
-    const outages = data.outages.every((each) => isAbout(each, faults)) ? [] : data.outages;
+    const isTold =
+      data.outages.every((each) => isAbout(each, faults)) ||
+      (earlier?.atMs === effect.atMs && sameJson(earlier.data.outages, data.outages));
+    const outages = isTold ? [] : data.outages;
     if (outages.length === 0 && describeState(data, now) === undefined) return;
 
     const sentence = describeObstacle({ ...data, outages }, now);
@@ -305,10 +317,6 @@ export const blocked = defineExplainer({
 export const hasWaitedForRepair = ({ object = '' }: Effect, story: StoryContext): boolean =>
   story.root.data.type !== 'shell.line' &&
   effectsOf(story.effects, 'resumed').some(({ data }) => data.blocker.objects.includes(object));
-
-/** Enough to reconnect or to elect leaders. Noticing a silent node takes a grace period more. */
-const resumeMs = 45_000;
-const noticeMs = 55_000;
 
 /** The work of an earlier input that a repair lets go on. Its effects follow in the repair's story. */
 export const resumed = defineExplainer({
