@@ -153,7 +153,21 @@ function Title({ entry: { file, line, actions } }: { readonly entry: Entry }) {
   if (line === '') return <b>{actions.map(withShortName).map(say).join(' ').replace(/\.$/, '')}</b>;
 
   const start = line.slice(0, maxLineLength).split('\n')[0];
-  return <code>{start === line ? line : `${start}…`}</code>;
+  const words = (start === line ? line : `${start}…`).split(/( +)/);
+
+  return (
+    <code>
+      {words.map((word, at) =>
+        word.startsWith('-') ? (
+          <span key={at} className={css.flag}>
+            {word}
+          </span>
+        ) : (
+          word
+        ),
+      )}
+    </code>
+  );
 }
 
 /** A total is only known once the story is over. */
