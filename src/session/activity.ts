@@ -18,8 +18,6 @@ import type { Entry } from './protocol.ts';
 const maxFollowed = 12;
 /** A later input may resolve a fault or a blocked story, which is followed for this long after each. */
 const resumeWithinMs = 600_000;
-/** A line that ends sooner needs no story to decide whether it's listed. */
-const usualAnswerMs = 1000;
 
 const isUnresolved = ({ remedy, result }: Entry | Story): boolean =>
   remedy !== undefined || mayChange(result);
@@ -88,21 +86,12 @@ export class Activity {
       line === '' ||
       recording === undefined ||
       hasFailed ||
-      this.isBlocked(moment) ||
+      stories.isBlocked(moment.id, this.live.nowMs) ||
       stories.isChange(moment.id) ||
       this.appliedFileOf(moment) !== undefined;
 
     if (isListed || exit !== undefined) this.undecided.delete(moment);
     if (isListed && !isAside(line)) this.add(moment);
-  }
-
-  /** A request that gets no answer may take minutes to fail. */
-  private isBlocked({ id, atMs }: Moment): boolean {
-    const { scene, nowMs } = this.live;
-    const { progress = 'answered' } = scene.effects.get(id)?.attempts?.at(-1) ?? {};
-    if (nowMs - atMs < usualAnswerMs || progress === 'answered') return false;
-
-    return (scene.story(id)?.blockers ?? []).length > 0;
   }
 
   private addAsked(root: EventId): void {

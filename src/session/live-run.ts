@@ -137,10 +137,13 @@ export class LiveRun extends RecordedRun {
     return this.run.inputs[this.originOf(root)?.input ?? -1]?.command;
   }
 
-  /** The root of the user's latest input after the event `after` that has changed something. */
+  /** The root of the user's latest input after the event `after` that has changed something, or is blocked. */
   latestChange(after: EventId): TraceEvent | undefined {
+    const { stories } = this.scene;
+    const isShown = (id: EventId) => stories.isChange(id) || stories.isBlocked(id, this.nowMs);
+
     return this.recentRoots.findLast(
-      (root) => root.id > after && isUsers(root) && this.scene.stories.isChange(root.id),
+      (root) => root.id > after && isUsers(root) && isShown(root.id),
     );
   }
 

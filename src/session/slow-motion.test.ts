@@ -51,6 +51,16 @@ describe('slow motion', () => {
     expect(motionOf(driver)?.line).toContain('deployment web');
   });
 
+  it('plays a request that gets no answer, up to where it stops', () => {
+    const driver = started(true, [{ do: 'power', machine: 'm-k8s', on: false }]);
+    driver.command(create);
+    playUntil(driver, 'request');
+
+    expect(motionOf(driver)?.hop?.arrows).toMatchObject([
+      { to: 'part:m-k8s/kube-apiserver', isLostAtEnd: true },
+    ]);
+  });
+
   it('plays the chapters in order, and shows no result before its hop', () => {
     const driver = started();
     driver.command(create);

@@ -11,6 +11,8 @@ import type { Story } from './story.ts';
 
 /** An evicted narrator produces the same story when it's recreated. */
 const maxNarrators = 24;
+/** A request is usually answered much sooner, so until then its story isn't narrated to find out. */
+const usualAnswerMs = 1000;
 
 export class Stories {
   private readonly narrators = new Map<EventId, Narrator>();
@@ -80,6 +82,17 @@ export class Stories {
         ? !['get', 'list', 'watch'].includes(data.request.verb)
         : data.type === 'write' || data.type === 'fault',
     );
+  }
+
+  /** Whether a fault keeps the command's request from being answered. It may take minutes to fail. */
+  isBlocked(event: EventId, nowMs: number): boolean {
+    const recording = this.log.get(event);
+    if (recording === undefined || nowMs - recording.root.atMs < usualAnswerMs) return false;
+
+    const attempt = recording.attempts?.at(-1);
+    if (attempt === undefined || attempt.progress === 'answered') return false;
+
+    return (this.get(event, nowMs)?.blockers ?? []).length > 0;
   }
 
   /** The time of the first effect that the last `get` couldn't narrate yet, if there is one. */
