@@ -140,17 +140,29 @@ const EntryRow = memo(function EntryRow({
 /** The terminal has all of a longer line. */
 const maxLineLength = 90;
 
-/** The lines below it say `w2`, and not `w2-k8s`. */
-function withShortName(action: Sentence): Sentence {
-  const { machine } = action.params;
-  if (typeof machine !== 'string') return action;
-  return { ...action, params: { ...action.params, machine: shortMachine(machine) } };
+/** The same action on several machines is one sentence. The lines below it say `w2`, and not `w2-k8s`. */
+function mergeActions(actions: readonly Sentence[]): readonly Sentence[] {
+  const merged = new Map<string, Sentence>();
+  for (const action of actions) {
+    const { machine, ...others } = action.params;
+    const id = JSON.stringify([action.key, others]);
+    if (typeof machine !== 'string') {
+      merged.set(id, action);
+      continue;
+    }
+
+    const earlier = merged.get(id)?.params['machine'];
+    const names = earlier ? `${earlier}, ${shortMachine(machine)}` : shortMachine(machine);
+    merged.set(id, { ...action, params: { ...others, machine: names } });
+  }
+
+  return [...merged.values()];
 }
 
 function Title({ entry: { file, line, actions } }: { readonly entry: Entry }) {
   const say = useSay();
   if (file !== undefined) return <b>{say(texts.applied({ file }))}</b>;
-  if (line === '') return <b>{actions.map(withShortName).map(say).join(' ').replace(/\.$/, '')}</b>;
+  if (line === '') return <b>{mergeActions(actions).map(say).join(' ').replace(/\.$/, '')}</b>;
 
   const start = line.slice(0, maxLineLength).split('\n')[0];
   const words = (start === line ? line : `${start}…`).split(/( +)/);
