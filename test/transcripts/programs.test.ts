@@ -15,9 +15,12 @@ import {
 } from './transcript.ts';
 
 const maxAttempts = 120;
+const cronPeriodSeconds = 300;
 
 async function replay(program: string, path: string, context: TestContext): Promise<void> {
-  const { kubeconfig, stop } = await serve(['--preset', 'conformance']);
+  // A recorded CronJob must not come due during its replay, so the clock starts just after a due time.
+  const startsAgo = `${cronPeriodSeconds + (Math.floor(Date.now() / 1000) % cronPeriodSeconds)}s`;
+  const { kubeconfig, stop } = await serve(['--preset', 'conformance', '--starts-ago', startsAgo]);
   context.onTestFinished(stop);
   for (const step of readTranscript(path)) {
     const attempt = async () => actualOf(step, await runKubectl(program, kubeconfig, step));
