@@ -9,7 +9,7 @@ export const pauseMs = 250;
 const longestBurstMs = 1000;
 
 /** After a longer gap, the same effect counts as the next round of a rollout, not as a sibling. */
-const siblingGapMs = 150;
+export const siblingGapMs = 150;
 
 /**
  * Returns where the burst starting at index `from` ends, and the time at which that becomes

@@ -78,3 +78,23 @@ for (const [seconds, inputs] of cases)
       for (const pattern of patterns)
         expect.soft(tellersOf(pattern), String(pattern)).toEqual([action]);
   });
+
+it.each([
+  ['off m1-k8s', 'off m2-k8s', /m2 loses? power/],
+  ['on m1-k8s', 'on m2-k8s', /m2 powers? on/],
+  ['freeze w1-k8s/kubelet', 'freeze w2-k8s/kubelet', /froze kubelet on w2/],
+])('the story of "%s" also tells "%s" half a second later', (first, second, pattern) => {
+  const bench = new Workbench(shopRun());
+  const { live } = bench;
+  for (const action of [first, second].filter((each) => each.startsWith('on ')))
+    live.perform(parseAction(action.replace('on ', 'off ')));
+  bench.wait(5);
+
+  const root = live.perform(parseAction(first)).event;
+  live.advance(live.nowMs + 500);
+  live.perform(parseAction(second));
+  bench.wait(3);
+
+  const steps = live.scene.story(root)?.steps ?? [];
+  expect(steps.map(({ sentence }) => say('en', sentence)).join(' ')).toMatch(pattern);
+});

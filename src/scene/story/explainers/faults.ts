@@ -9,7 +9,7 @@ import type { Snapshot } from '../../view/snapshot.ts';
 import { elected } from '../../closeups/subject.ts';
 import { firstSideOf } from '../../history/etcd-group.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
-import { effectsOf, hasType, type Effect } from '../effects/effect.ts';
+import { effectsOf, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
 import { machinesOf, processOf } from '../effects/timeouts.ts';
 import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
@@ -17,6 +17,7 @@ import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
 import { etcdGroupOf } from '../../closeups/members.ts';
 import { findBlockedWay } from '../../diagnosis/control-plane.ts';
+import { siblingGapMs } from '../outline.ts';
 
 const texts = defineTexts('explain.faults', {
   off: {
@@ -242,12 +243,20 @@ const hasSilentNode = (now: Snapshot): boolean =>
     .records('node')
     .some(({ ready, machine }) => ready === 'Unknown' && outageOf(now, machine) !== 'off');
 
+/** Machines that fail at the same moment share a step. Any other fault of the story has its own. */
+function firstOfSameMoment(effect: Effect<'fault'>, effects: readonly Effect[]): Effect {
+  if (processOf(effect.data.what) !== '') return effect;
+
+  return (
+    effectsOf(effects, 'fault').find(({ atMs }) => effect.atMs - atMs < siblingGapMs) ?? effect
+  );
+}
+
 export const fault = defineExplainer({
   name: 'fault',
   on: ['fault'],
   beat: 'fault',
-  key: ({ event }, { effects }) =>
-    String(effects.findLast((each) => hasType(each, 'fault'))?.event ?? event),
+  key: (effect, { effects }) => String(firstOfSameMoment(effect, effects).event),
   *explain(group, story) {
     const [first] = group;
     const { what, isRepair } = first.data;
