@@ -34,7 +34,6 @@ export function actorElementId({ actor, place }: Effect): ElementId {
 export const apiServerElementId = (machine: string): ElementId =>
   componentElementId(machine, 'kube-apiserver');
 
-/** An arrow whose label needs no translation. */
 /** A plain string is a name or an API term, which isn't translated. */
 export const arrow = (
   from: ElementId,

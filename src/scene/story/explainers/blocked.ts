@@ -2,7 +2,7 @@
 import { joinSentences } from '#actions/formats.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
-import type { Node } from '#api/generated/core-v1.ts';
+import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { readControlPlane } from '../../diagnosis/control-plane.ts';
@@ -251,6 +251,11 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
 
       const label = work === 'stream' ? labels.request() : 'watch';
       return stopped(apiServerElementId(server.machine), componentElementId(machine, stage), label);
+    }
+    case 'registry': {
+      const pod = now.application().catalog.find(data.objects[0] ?? '')?.object as Pod | undefined;
+      const runtime = componentElementId(pod?.spec.nodeName ?? '', 'containerd');
+      return stopped(runtime, machineElementId(machine), 'pull');
     }
     default: {
       const program = programOf(data);
