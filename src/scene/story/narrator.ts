@@ -225,10 +225,13 @@ export class Narrator {
 
       for (const blocker of findBlockers(own, before)) {
         const isRepaired = blocker.outages.some((outage) => isAbout(outage, [effect]));
-        if (!needsRepair(blocker) || !isRepaired) continue;
+        // A leader that is thawed before a standby takes over does the work itself.
+        const endsDelay = data.what.type === 'process.thawed' && blocker.work !== 'detect';
+        if (!isRepaired || !(needsRepair(blocker) || endsDelay)) continue;
 
         this.resumed.add(input);
-        all.push(this.inferred({ type: 'resumed', blocker }, atMs, event));
+        if (needsRepair(blocker))
+          all.push(this.inferred({ type: 'resumed', blocker }, atMs, event));
       }
     }
 
