@@ -631,7 +631,11 @@ function objectsResult(
     outages.length > 0 || (parseRef(object).kind === 'Node' && !objects.has(object));
   const isFaultsDamage = ownProblems.length > 0 && ownProblems.every(isOfFault);
   const result = writeResult(story, objects, snapshot, hasProblem(end) && !isFaultsDamage);
-  if (result === undefined || isSettled) return result;
+  if (result === undefined) return undefined;
+
+  // After a repair, the pods may be Ready before all that they depend on is.
+  if (isSettled)
+    return hasWaited && result.tone === 'bad' ? { ...result, isProvisional: true } : result;
 
   const isStarting = ownProblems.length === 0 && rows.some(({ state }) => state === 'waiting');
   if (!hasWaited && !isStarting && !isFaultsDamage) return result;

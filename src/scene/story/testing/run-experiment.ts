@@ -72,9 +72,16 @@ export function runExperiment(experiment: Experiment) {
   const perform = (command: Command) => live.perform(command).event;
   const wrong: string[] = [];
 
-  /** A story about a lost worker goes on until the eviction, which most experiments don't need. */
-  function storyWithin(root: number, limitSeconds: number): Story | undefined {
-    for (let n = 0; n < limitSeconds && scene.story(root)?.isOver === false; n++) bench.wait(1);
+  /**
+   * A story about a lost worker goes on until the eviction, which most experiments don't need.
+   * Like Activity, this keeps asking for the `earlier` story, whose result may settle at any moment.
+   */
+  function storyWithin(root: number, limitSeconds: number, earlier = 0): Story | undefined {
+    for (let n = 0; n < limitSeconds && scene.story(root)?.isOver === false; n++) {
+      bench.wait(1);
+      scene.story(earlier);
+    }
+
     return scene.story(root);
   }
 
@@ -96,7 +103,7 @@ export function runExperiment(experiment: Experiment) {
 
   const { remedy } = scene.story(faultRoot) ?? {};
   const [repairRoot = 0] = (remedy ? [remedy.command, ...(remedy.then ?? [])] : []).map(perform);
-  const repair = storyWithin(repairRoot, 100);
+  const repair = storyWithin(repairRoot, 100, root);
   const stories = { fault: scene.story(faultRoot), followUp: next, repair };
   const later = scene.story(root);
   if (stories.fault?.remedy !== undefined) wrong.push('still offers the repair');
