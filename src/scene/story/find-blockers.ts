@@ -183,13 +183,13 @@ function* tasksOfReplicas({ object, data }: Effect<'write'>, now: Snapshot): Ite
   const silent = now
     .records('node')
     .flatMap(({ name, ready }) => (ready === 'Unknown' ? name : []));
-  // A rollout replaces the earlier pods, instead of waiting for them to start.
-  const keepsPods = isSame('spec', 'template');
+  // Only a StatefulSet's rollout waits for earlier pods to start. The others just replace them.
+  const awaitsStart = isSame('spec', 'template') || data.object.kind === 'StatefulSet';
 
   const { pods = [] } = now.application().workloads.find(({ ref }) => ref === object) ?? {};
   for (const { ref, object: pod } of pods.filter((each) => isActive(each.object))) {
     const { nodeName: machine = '' } = pod.spec;
-    if (keepsPods) yield* tasksOfPod(pod, ref, now);
+    if (awaitsStart) yield* tasksOfPod(pod, ref, now);
     if (silent.includes(machine) && pod.status?.phase === 'Running')
       yield { stage: 'kubelet', work: 'report', object: ref, machine };
   }
