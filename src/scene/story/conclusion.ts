@@ -60,8 +60,8 @@ const texts = defineTexts('end', {
     ko: '명령은 중단할 때까지 계속 실행됐어요.',
   },
   replaced: {
-    en: 'A later command replaced this change before it was complete.',
-    ko: '이 변경이 끝나기 전에 다음 명령이 덮어썼어요.',
+    en: 'A later command overrode this change, or a part of it, before it was complete.',
+    ko: '이 변경이 끝나기 전에 다음 명령이 전부 또는 일부를 덮어썼어요.',
   },
   running: { en: 'The command is still running.', ko: '명령이 아직 실행 중이에요.' },
   finished: { en: 'The command finished.', ko: '명령 실행이 끝났어요.' },
