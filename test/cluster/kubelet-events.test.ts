@@ -465,6 +465,17 @@ it('of two manifests of one static pod, the backup wins', () => {
   until('kubectl exec twin-minikube -- env', /F=a.yaml.bak/, 30);
 });
 
+it('a pod stays Ready while its kubelet restarts, also if the API server answers before the runtime', () => {
+  const master = laptopOf(createCluster('default', { seed: 1 }).world);
+  const pods = 'pods -n kube-system -l k8s-app=kube-dns';
+  const readySince = `kubectl get ${pods} -o jsonpath='{..conditions[?(@.type=="Ready")].lastTransitionTime}'`;
+  master.until(`kubectl get ${pods} --no-headers`, /^(.* 1\/1 .*\n){2}$/);
+
+  const before = master.sh(readySince);
+  master.sh('sleep 20; ssh m-k8s systemctl restart kubelet; sleep 15');
+  expect(master.sh(readySince)).toBe(before);
+});
+
 it('a kubelet without clusterDNS gives pods the name server of the node', () => {
   const configure = (script: string) =>
     sh(`ssh minikube "sed -i ${script} /var/lib/kubelet/config.yaml; systemctl restart kubelet"`);

@@ -191,6 +191,9 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (container !== undefined) this.probes.trigger(container);
     }
 
+    // A restarted kubelet may hear of the pod before its first list of containers, which `#begin` polls for.
+    if (event === undefined) this.#rememberProbes(this.#kubelet.runtime.pod(this.uid));
+
     // Publish sandbox changes immediately. Container changes wait for the next sync, so that a
     // container replaced within one sync never appears missing.
     if (event?.container === undefined) this.report.publish();
