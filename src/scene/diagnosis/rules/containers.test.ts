@@ -665,6 +665,12 @@ describe('a probe', () => {
       );
     });
 
+    it("isn't blamed for a failure from before the pod was last Ready", () => {
+      const conditions = [condition('Ready', 'False', '', 1)];
+      const probe = { httpGet, periodSeconds: 2 };
+      expect(failing(status(503), { status: { conditions } }, probe).verdict).toBe('');
+    });
+
     it('is fine once it passes', () =>
       expect(failing(status(500), { app: { ready: true } }).verdict).toBe(''));
 

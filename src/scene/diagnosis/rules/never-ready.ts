@@ -1,5 +1,6 @@
 // A container is running, but its readiness probe keeps failing.
 import { defineTexts } from '#actions/text.ts';
+import { findCondition } from '#api/meta/conditions.ts';
 import { explainRequest, findRepeated } from '../exit-causes.ts';
 import { findProbeFailure, probeTexts, repairProbe } from '../probes.ts';
 import { closeUpOfPod, containersWhere, describe, type Rule } from '../problem.ts';
@@ -49,6 +50,14 @@ export const neverReady: Rule = {
         app.since(status.state?.running?.startedAt) <= patienceMs
       )
         continue;
+
+      // A failure from before the pod was last Ready, such as one at its start, says nothing yet.
+      // But events are rate-limited, so if the pod stays unready, it may be the only one there is.
+      const unreadyMs = app.since(
+        findCondition(pod.object.status?.conditions, 'Ready')?.lastTransitionTime,
+      );
+      const isStale = app.nowMs - failure.atMs > unreadyMs + 1000 * periodSeconds;
+      if (isStale && unreadyMs <= patienceMs) continue;
 
       // A readiness check may return 5xx because a Service that the program calls is down.
       const isServerError = failure.params.answer.startsWith('5');
