@@ -65,6 +65,7 @@ for (const id of positionals.length > 0
     continue;
   }
 
+  const errorsBefore = counts.errors;
   for (const finding of verifyTutor(lesson, Number(values.seed), Number(values.percent))) {
     const isMistake = finding.mistake !== undefined;
     counts[isMistake ? finding.result : 'solutions']++;
@@ -73,6 +74,8 @@ for (const id of positionals.length > 0
     if (finding.errors.length > 0 || (values.verbose && isMistake))
       console.log(describe(id, finding));
   }
+
+  console.log(`${counts.errors === errorsBefore ? '✓' : '✗'} ${id}`);
 }
 
 if (!values.ticks) console.log(JSON.stringify(counts));
