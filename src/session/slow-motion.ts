@@ -1,4 +1,4 @@
-// A second display clock. After an input that changes something, it holds the map back and plays
+// A second display clock. After an input that changes something or is blocked, it holds the map back and plays
 // the input's effects hop by hop. It never touches the simulation, which keeps running.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
