@@ -367,14 +367,22 @@ class Recorder {
     return motion?.root === this.staleMotion?.root ? undefined : motion;
   }
 
-  /** Slow motion only plays changes, so this draws a request that didn't get that far. */
+  /** Whether the command is still trying to get past a fault. Its retries would all look alike. */
+  private get isRetrying(): boolean {
+    if (!this.isCommandRunning || this.stepMoments?.current.key !== 'start') return false;
+
+    const { blockers = [], subjects = [] } = this.cluster.latestStory() ?? {};
+    return blockers.length > 0 && subjects.length === 0;
+  }
+
+  /** Where a failed command's request stopped. It stays in the picture for as long as its caption. */
   private get stoppedRequest(): Motion | undefined {
     const { cluster, stepMoments } = this;
     if (stepMoments?.current.key !== 'failed' || cluster.motion === undefined) return undefined;
 
     const step = cluster
       .latestStory()
-      ?.steps.findLast(({ arrows }) => arrows.some(({ lost }) => lost));
+      ?.steps.findLast(({ arrows }) => arrows.some(({ isLostAtEnd }) => isLostAtEnd));
     if (step === undefined) return undefined;
 
     const { beat, sentence, arrows } = step;
@@ -552,6 +560,11 @@ class Recorder {
     // An earlier step's story may go on, but it isn't drawn, so it mustn't take any time.
     if (this.motion === undefined && cluster.motion?.hop) cluster.control({ control: 'catch-up' });
 
+    if (this.isRetrying && moments.current.playedMs >= momentMs) {
+      cluster.dots = [];
+      return;
+    }
+
     const isNew = moments.update(cluster.records(), this.motion, this.command?.hasFailed === true);
     const caption = step.captions?.[moments.current.key];
     const isOverlong = moments.current.playedMs > maxMomentMs && cluster.motion?.hop !== undefined;
@@ -598,7 +611,7 @@ class Recorder {
       diff,
       sceneMs: cluster.sceneMs,
       laterMs: current.hasSkipped ? this.elapsedMs(step) : undefined,
-      motion: this.motion ?? this.stoppedRequest,
+      motion: this.stoppedRequest ?? this.motion,
       dots: cluster.dots.splice(0).filter((dot) => hasTarget(dot, staging.focus)),
       calls: this.callsAfter(last),
       staging,
