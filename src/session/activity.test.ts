@@ -86,10 +86,11 @@ function startShop() {
   const activity = new Activity(bench.live);
   const entries = new Map<number, Entry>();
 
-  return (...inputs: readonly (string | number)[]) => {
+  return (...inputs: readonly (string | readonly string[] | number)[]) => {
     for (const input of inputs) {
-      if (typeof input === 'string') bench.live.perform(parseAction(input));
-      bench.wait(typeof input === 'string' ? 10 : input);
+      const actions = typeof input === 'number' ? [] : [input].flat();
+      for (const action of actions) bench.live.perform(parseAction(action));
+      bench.wait(typeof input === 'number' ? input : 10);
       for (const entry of activity.takeChanges()) entries.set(entry.root, entry);
     }
 
@@ -126,4 +127,22 @@ it("doesn't give a command the damage of a later fault", () => {
 
 it.each(['kill w2-k8s/kubelet', '{do: reboot, machine: w2-k8s}'])('"%s" has a result', (fault) => {
   expect(startShop()(fault)).toEqual(['Restarted']);
+});
+
+it('follows a write that timed out, and that etcd commits after the repair', () => {
+  const perform = startShop();
+  // m1 still takes itself for the leader, and is the only server that the load balancer can use.
+  perform('cut load-balancer m2-k8s,m3-k8s', 'kubectl get pods');
+
+  expect(perform(['off m2-k8s', 'off m3-k8s', create], 60).at(-1)).toBe('Failed');
+  expect(perform('on m2-k8s', 60).slice(-2)).toEqual(['Stored after all', 'Quorum restored']);
+});
+
+it.each([
+  ['cut w2-k8s', 'kubectl -n shop logs -l app=web', 'w2', 'heal'],
+  ['off load-balancer', 'helm list', 'the load balancer', 'on load-balancer'],
+])('after "%s", "%s" waits for %s, and is answered', (fault, read, awaited, repair) => {
+  const perform = startShop();
+  expect(perform(fault, read).at(-1)).toBe(`Waiting for ${awaited}`);
+  expect(perform(repair, 30).at(-2)).toBe('Answered');
 });

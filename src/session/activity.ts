@@ -4,9 +4,9 @@ import { isAside } from '#actions/aside.ts';
 import type { Command } from '#actions/command.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { EventId } from '#kernel/host.ts';
-import type { TracedEvent } from '#scene/history/describe-event.ts';
 import type { Moment } from '#scene/history/moments.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
+import { lineOf } from '#scene/story/effects/unanswered.ts';
 import narration from '#scene/story/narration.deferred.ts';
 import { mayChange, type Story } from '#scene/story/story.ts';
 import type { Offer } from '#scene/view/offer.ts';
@@ -19,9 +19,6 @@ const maxFollowed = 12;
 /** A later input may resolve a fault or a blocked story, which is followed for this long after each. */
 const resumeWithinMs = 600_000;
 
-const isUnresolved = ({ remedy, result }: Entry | Story): boolean =>
-  remedy !== undefined || mayChange(result);
-
 export class Activity {
   private readonly entries = new Map<EventId, Entry>();
   private readonly changed = new Set<EventId>();
@@ -29,6 +26,8 @@ export class Activity {
   private readonly undecided = new Set<Moment>();
   /** The entries that may still change, each with the story that it was last made from. */
   private readonly followed = new Map<EventId, Story | undefined>();
+  /** The commands with a write that etcd didn't confirm, and may still commit after a repair. */
+  private readonly unconfirmed = new Set<EventId>();
   private seenMoments = 0;
   private latestInputMs = 0;
   /** Whether some entries are still waiting for their turn, even if no time passes. */
@@ -72,7 +71,7 @@ export class Activity {
     for (const moment of inputs) this.undecided.add(moment);
     this.latestInputMs = this.live.nowMs;
     for (const entry of this.entries.values())
-      if (isUnresolved(entry)) this.followed.set(entry.root, undefined);
+      if (this.isUnresolved(entry)) this.followed.set(entry.root, undefined);
   }
 
   /** A line gets an entry once it changes something, fails or is blocked. Any other input gets one at once. */
@@ -124,10 +123,16 @@ export class Activity {
     if (entry === undefined || story === undefined) return void this.followed.delete(root);
 
     if (story !== this.followed.get(root)) this.update(entry, story);
+    if (story.hasFailed && story.blockers?.some(({ work }) => work === 'commit'))
+      this.unconfirmed.add(root);
 
-    const mayResume = isUnresolved(story) && nowMs < this.latestInputMs + resumeWithinMs;
+    const mayResume = this.isUnresolved(story) && nowMs < this.latestInputMs + resumeWithinMs;
     if (story.isOver && !mayResume) this.followed.delete(root);
     else this.followed.set(root, story);
+  }
+
+  private isUnresolved({ root, remedy, result }: Entry | Story): boolean {
+    return remedy !== undefined || mayChange(result) || this.unconfirmed.has(root);
   }
 
   private update(entry: Entry, story: Story): void {
@@ -165,8 +170,8 @@ export class Activity {
   }
 
   private lineOf({ id }: Pick<Moment, 'id'>): string {
-    const data = this.live.scene.effects.get(id)?.root.data as TracedEvent | undefined;
-    return data?.type === 'shell.line' ? data.line : '';
+    const recording = this.live.scene.effects.get(id);
+    return recording === undefined ? '' : lineOf(recording);
   }
 
   /** Only a button sends a file along with its command. */

@@ -22,9 +22,18 @@ export interface Obstacle {
    * - `down`: it, or the way to it, has one of the `outages`.
    * - `no-quorum`, `electing`: etcd can't commit anything.
    * - `failover`: no instance is the leader, but one is about to be.
+   * - `not-ready`: an API server has all that it needs again, but doesn't serve yet.
+   * - `health-checks`: an API server works, but the load balancer doesn't use it yet.
    * - `no-node`: every worker is NotReady.
    */
-  readonly state: 'down' | 'no-quorum' | 'electing' | 'failover' | 'no-node';
+  readonly state:
+    | 'down'
+    | 'no-quorum'
+    | 'electing'
+    | 'failover'
+    | 'not-ready'
+    | 'health-checks'
+    | 'no-node';
   readonly outages: readonly Outage[];
 }
 
@@ -59,4 +68,4 @@ export interface Blocker extends Obstacle {
 
 /** Whether the cluster can't get past it by itself. */
 export const needsRepair = ({ state }: Obstacle): boolean =>
-  state !== 'electing' && state !== 'failover';
+  state === 'down' || state === 'no-quorum' || state === 'no-node';

@@ -12,6 +12,7 @@ import { describeLost } from '../diagnosis/lost-requests.ts';
 import type { Problem } from '../diagnosis/problem.ts';
 import { effectsOf, isHelmRecord, type Effect } from './effects/effect.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
+import { hasLateWrite } from './effects/unanswered.ts';
 import { justBefore, nameOf, objectsOf, type Draft, type StoryContext } from './explainer.ts';
 import { shortList, shortMachine } from '../history/names.ts';
 import { mayChange, type Result, type Row, type Story, type StoryStep } from './story.ts';
@@ -37,6 +38,7 @@ import { needsRepair, type Blocker } from './blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
 import { findBlockers, findLostWorkers } from './find-blockers.ts';
 import {
+  answeredResult,
   errorResult,
   faultResult,
   lostWorkersResult,
@@ -54,6 +56,10 @@ const texts = defineTexts('end', {
     ko: '명령이 종료 코드 {{code, 으로}} 끝났어요.',
   },
   blocked: { en: 'The command failed.', ko: '명령이 실패했어요.' },
+  storedLate: {
+    en: 'The command failed, but its write was committed later.',
+    ko: '명령은 실패했지만, 쓰기는 나중에 커밋됐어요.',
+  },
   unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
   interrupted: {
     en: 'The command ran until it was stopped.',
@@ -569,11 +575,14 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
     end.isFault || isFailure || blocker ? undefined : findChangedState(story, snapshot);
   const remedy = remedyOf(story, endMs, blocker);
   const stop = error && findStop(story);
-  const next = remedy ?? remedyOf(story, endMs, stop) ?? nextOfferOf(outcome, end);
+  const next = remedy ?? remedyOf(story, endMs, stop?.data) ?? nextOfferOf(outcome, end);
 
   const waiting = waitingResult(blocker);
   let sentence = error ?? headingOf(story, outcome, snapshot, summary);
-  if (stop) sentence = joinSentences([texts.blocked(), describeObstacle(stop, snapshot)]);
+  if (stop)
+    sentence = joinSentences([texts.blocked(), describeObstacle(stop.data, story.at(stop))]);
+  if (error && hasLateWrite(story.command))
+    sentence = joinSentences([texts.storedLate(), headingOf(story, outcome, snapshot, summary)]);
   if (waiting) sentence = joinSentences([waiting.label, sentence], '. ');
 
   return {
@@ -587,9 +596,9 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
 }
 
 /** Where the command's last request was when it gave up. */
-function findStop({ effects }: StoryContext): Blocker | undefined {
+function findStop({ effects }: StoryContext): Effect<'blocked'> | undefined {
   const exit = effectsOf(effects, 'exit').at(-1);
-  return effectsOf(effects, 'blocked').find(({ event }) => event === exit?.event)?.data;
+  return effectsOf(effects, 'blocked').find(({ event }) => event === exit?.event);
 }
 
 const hasProblem = ({ ownProblems, rows }: EndState): boolean =>
@@ -601,12 +610,20 @@ function unnoticedResult({ effects }: StoryContext, { snapshot }: EndState): Res
   return hasWaited ? lostWorkersResult(findLostWorkers(effects, snapshot)) : undefined;
 }
 
+/** A read is listed with a result only if it had to wait. */
+function readResult({ effects }: StoryContext): Result | undefined {
+  const blockedAt = effects.findLastIndex(({ data }) => data.type === 'blocked');
+  const isAnswered = blockedAt >= 0 && effectsOf(effects.slice(blockedAt), 'answer').length > 0;
+
+  return isAnswered ? answeredResult() : undefined;
+}
+
 function resultOf(story: StoryContext, end: EndState): Result | undefined {
   if (end.isFault) return faultResult(story) ?? repairResult(story) ?? unnoticedResult(story, end);
 
   // A command such as `systemctl stop kubelet` is a fault too.
   const ofNodes = hasUserWrite(story.effects) ? undefined : nodeResult(story.effects);
-  return ofNodes ?? objectsResult(story, end);
+  return ofNodes ?? objectsResult(story, end) ?? readResult(story);
 }
 
 const isBroken = ({ ownProblems }: EndState): boolean =>

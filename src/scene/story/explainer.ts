@@ -92,6 +92,8 @@ export interface Explainer<Type extends EffectType = EffectType> {
   summarize?(effect: Effect<NoInfer<Type>>): SummaryEntry | undefined;
   /** A group is normally narrated at its first effect. Set this to narrate it at its last. */
   readonly isToldAtEnd?: true;
+  /** No other explainer gets an effect that it matches. */
+  readonly isExclusive?: true;
   /** Its steps only supplement others, so they don't suppress a last-resort explainer. */
   readonly isAside?: true;
   /**

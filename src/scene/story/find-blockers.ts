@@ -41,11 +41,32 @@ function checkServers(infrastructure: Infrastructure, only?: string): Obstacle |
   );
 }
 
+/** While one API server recovers, the faults that others still have aren't what a change waits for. */
+function checkRecovery(infrastructure: Infrastructure, only?: string): Obstacle | undefined {
+  const { etcd, servers } = readControlPlane(infrastructure);
+  if (etcd.state !== 'led') return undefined;
+
+  const isRecovering = infrastructure
+    .processesOf('kube-apiserver')
+    .filter(({ machine }) => machine === (only ?? machine))
+    .filter((server) => !servers.includes(server) && server.refusesCertificates !== true)
+    .some(({ machine }) => checkServers(infrastructure, machine) === undefined);
+
+  return isRecovering ? { state: 'not-ready', outages: [] } : undefined;
+}
+
+/** Why the load balancer has no API server to forward to. */
+function checkBackends(infrastructure: Infrastructure, client: string): Obstacle | undefined {
+  const hasServer = readControlPlane(infrastructure).servers.length > 0;
+  const isReachable = hasServer && findBlockedWay(infrastructure, client).length === 0;
+  if (isReachable) return { state: 'health-checks', outages: [] };
+
+  return checkRecovery(infrastructure) ?? checkServers(infrastructure);
+}
+
 /** Where a request without an answer is. Undefined if nothing is known to be wrong there. */
 export function findRequestBlocker(attempt: Attempt, now: Snapshot): Blocker | undefined {
   const { progress, client, isWrite, pod } = attempt;
-  if (progress === 'answered') return undefined;
-
   const { infrastructure } = now.application();
   const { balancer } = readControlPlane(infrastructure);
   const at = (stage: Stage, work: Blocker['work'], machine: string, obstacle?: Obstacle) =>
@@ -58,7 +79,7 @@ export function findRequestBlocker(attempt: Attempt, now: Snapshot): Blocker | u
     const obstacle = checkWay(client, balancer, 'load-balancer');
     if (obstacle !== undefined) return at('balancer', 'connect', balancer, obstacle);
     if (progress === 'refused')
-      return at('balancer', 'forward', balancer, checkServers(infrastructure));
+      return at('balancer', 'forward', balancer, checkBackends(infrastructure, client));
     if (progress === 'accepted')
       return at('balancer', 'dial', balancer, checkServers(infrastructure));
     if (attempt.server === '') return undefined;
@@ -71,7 +92,7 @@ export function findRequestBlocker(attempt: Attempt, now: Snapshot): Blocker | u
     '';
   const obstacle = checkWay(balancer ?? client, server, 'kube-apiserver');
   if (obstacle !== undefined || progress !== 'received')
-    return at('api-server', 'answer', server, obstacle);
+    return at('api-server', 'answer', server, obstacle ?? checkRecovery(infrastructure, server));
 
   const ofEtcd = checkServers(infrastructure, server);
   const node = pod && now.get<Pod>('Pod', pod.namespace, pod.name)?.spec.nodeName;
@@ -262,8 +283,12 @@ function checkLeader(now: Snapshot, program: ElectedProgram): Obstacle | undefin
     ...infrastructure.outagesOf(machine, program),
     ...(checkServers(infrastructure, machine)?.outages ?? []),
   ];
-  if (leadership === 'none')
-    return down(infrastructure.processesOf(program).flatMap(({ machine }) => outagesOn(machine)));
+
+  if (leadership === 'none') {
+    const outages = infrastructure.processesOf(program).map(({ machine }) => outagesOn(machine));
+    const hasIntact = outages.some((ofInstance) => ofInstance.length === 0);
+    return hasIntact ? checkRecovery(infrastructure) : down(outages.flat());
+  }
 
   const holder = leaseModel(now, { name: 'lease', program })?.holder ?? '';
   return { state: 'failover', outages: outagesOn(holder) };
@@ -296,7 +321,8 @@ function checkStage({ stage, machine = '' }: Task, now: Snapshot): Obstacle | un
   // Repairing the control plane doesn't help a pod whose own node is down.
   const ofNode = stage === 'kubelet' ? down(outagesOfKubelet(infrastructure, machine)) : undefined;
   if (ofNode !== undefined) return ofNode;
-  if (readControlPlane(infrastructure).servers.length === 0) return checkServers(infrastructure);
+  if (readControlPlane(infrastructure).servers.length === 0)
+    return checkRecovery(infrastructure) ?? checkServers(infrastructure);
   if (stage === 'kubelet') return undefined;
   if (stage === 'scheduler') return checkLeader(now, 'kube-scheduler') ?? checkWorkers(now);
   return checkLeader(now, 'kube-controller-manager');

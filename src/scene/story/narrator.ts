@@ -26,6 +26,7 @@ import {
   type Effect,
   type Recording,
 } from './effects/effect.ts';
+import { findUnanswered, lineOf } from './effects/unanswered.ts';
 import { justBefore, lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
@@ -201,11 +202,10 @@ export class Narrator {
   }
 
   private findRequestBlocker(atMs: number): Blocker | undefined {
-    const attempt = this.recording.attempts?.findLast(
-      (each) => each.atMs > this.exitedMs && each.atMs <= atMs,
-    );
+    const attempt = findUnanswered(this.recording, atMs);
+    if (attempt === undefined || attempt.atMs <= this.exitedMs) return undefined;
 
-    return attempt && findRequestBlocker(attempt, this.sources.at({ atMs }));
+    return findRequestBlocker(attempt, this.sources.at({ atMs }));
   }
 
   /** Adds where the request of a failed command stopped, and what had been waiting for a repair. */
@@ -214,28 +214,36 @@ export class Narrator {
     const stop = data.type === 'exit' ? this.findRequestBlocker(atMs) : undefined;
     if (data.type === 'exit') this.exitedMs = atMs;
     if (stop !== undefined) return [this.inferred(stop, atMs, event), effect];
-    if (data.type !== 'fault' || !data.isRepair) return [effect];
+    if (!hasType(effect, 'fault') || !effect.data.isRepair) return [effect];
 
-    const all = [effect];
-    const before = this.sources.at(justBefore(effect));
-    for (const input of this.sources.earlierInputs?.() ?? []) {
-      const own = input.effects.filter(
-        (each) => each.atMs < atMs && each.earlierInput === undefined,
-      );
+    const earlier = this.sources.earlierInputs?.() ?? [];
+    const resumed = earlier.flatMap((input) => [...this.resume(input, effect)]);
+    return [effect, ...resumed.map((each) => this.inferred(each, atMs, event))];
+  }
 
-      for (const blocker of findBlockers(own, before)) {
-        const isRepaired = blocker.outages.some((outage) => isAbout(outage, [effect]));
-        // A leader that is thawed before a standby takes over does the work itself.
-        const endsDelay = data.what.type === 'process.thawed' && blocker.work !== 'detect';
-        if (!isRepaired || !(needsRepair(blocker) || endsDelay)) continue;
+  /** Follows an earlier input if the repair lets it go on. Yields what of it was waiting. */
+  private *resume(input: Recording, repair: Effect<'fault'>): Iterable<Effect<'resumed'>['data']> {
+    const before = this.sources.at(justBefore(repair));
+    const own = input.effects.filter(
+      (each) => each.atMs < repair.atMs && each.earlierInput === undefined,
+    );
+    const isRepaired = ({ outages }: Blocker) => outages.some((each) => isAbout(each, [repair]));
 
-        this.resumed.add(input);
-        if (needsRepair(blocker))
-          all.push(this.inferred({ type: 'resumed', blocker }, atMs, event));
-      }
+    const attempt = findUnanswered(input, repair.atMs);
+    const request = attempt && findRequestBlocker(attempt, before);
+    if (attempt !== undefined && request !== undefined && isRepaired(request)) {
+      // A command that has given up is followed too, because its write may still be committed.
+      const isHanging = effectsOf(own, 'exit').every(({ atMs }) => atMs < attempt.atMs);
+      if (isHanging || attempt.isWrite) this.resumed.add(input);
+      if (isHanging) yield { type: 'resumed', blocker: request, line: lineOf(input) };
     }
 
-    return all;
+    for (const blocker of findBlockers(own, before).filter(isRepaired)) {
+      // A leader that is thawed before a standby takes over does the work itself.
+      const endsDelay = repair.data.what.type === 'process.thawed' && blocker.work !== 'detect';
+      if (needsRepair(blocker) || endsDelay) this.resumed.add(input);
+      if (needsRepair(blocker)) yield { type: 'resumed', blocker };
+    }
   }
 
   /** Runs the checks for blocked work that are due before this time, and tells what is new. */

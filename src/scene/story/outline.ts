@@ -53,7 +53,9 @@ export function groupSiblings(
     const suffix = isClientSide(effect) && command.index > 0 ? `@${command.index}` : '';
     const accepts = (each: Explainer) =>
       each.on.includes(effect.data.type) && (each.matches?.(effect, story) ?? true);
-    const matching = explainers.filter(accepts);
+    const accepting = explainers.filter(accepts);
+    const exclusive = accepting.find(({ isExclusive }) => isExclusive);
+    const matching = exclusive ? [exclusive] : accepting;
     for (const explainer of matching.length > 0 ? matching : [fallback].filter(accepts)) {
       const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}${suffix}`;
       const known = latest.get(id);

@@ -8,6 +8,7 @@ import { shortList, shortMachine } from '../history/names.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Blocker } from './blocker.ts';
 import { effectsOf, versionsOf, type Effect } from './effects/effect.ts';
+import { hasLateWrite } from './effects/unanswered.ts';
 import { justBefore, type StoryContext } from './explainer.ts';
 import { statusesOf, type Subjects } from './status.ts';
 import type { Result } from './story.ts';
@@ -15,6 +16,8 @@ import type { Result } from './story.ts';
 const texts = defineTexts('title.result', {
   rejected: { en: 'Rejected', ko: '거부됨' },
   failed: { en: 'Failed', ko: '실패' },
+  storedLate: { en: 'Stored after all', ko: '뒤늦게 저장됨' },
+  answered: { en: 'Answered', ko: '응답 받음' },
   unchanged: { en: 'Unchanged', ko: '변경 없음' },
   deleted: { en: 'Deleted', ko: '삭제됨' },
   stored: { en: 'Stored', ko: '저장됨' },
@@ -58,8 +61,13 @@ export function waitingResult(blocker: Blocker | undefined): Result | undefined 
 
 export const replacedResult = (): Result => ({ tone: 'neutral', label: texts.replaced() });
 
+/** For a read that had to wait. Any other read has no result. */
+export const answeredResult = (): Result => ({ tone: 'neutral', label: texts.answered() });
+
 /** The result of a command that ended in an error. A 5xx status is a failure, and no verdict on the request. */
 export function errorResult(command: readonly Effect[]): Result {
+  if (hasLateWrite(command)) return { tone: 'neutral', label: texts.storedLate() };
+
   const last = effectsOf(command, 'rejection').findLast(({ actor }) => actor === 'user');
   const isRejected = last !== undefined && last.data.code < 500 && last.data.code !== 404;
   return { tone: 'bad', label: isRejected ? texts.rejected() : texts.failed() };

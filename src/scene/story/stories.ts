@@ -4,6 +4,7 @@ import { callOf, type Call } from '../causes/call.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import type { EffectLog } from './effects/effect-log.ts';
 import type { Recording } from './effects/effect.ts';
+import { findUnanswered } from './effects/unanswered.ts';
 import type { StoryContext } from './explainer.ts';
 import narration from './narration.deferred.ts';
 import type { Narrator, NarratorSources } from './narrator.ts';
@@ -45,7 +46,7 @@ export class Stories {
       );
       const { explainers, Narrator: StoryNarrator } = narration();
       const isFirstCreation = !this.log.hasEarlierCreation(recording.root.id);
-      const earlierInputs = () => this.log.before(recording.root.id);
+      const earlierInputs = () => this.log.before(recording.root);
       const sources = { ...this.sources, explainers, isFirstCreation, earlierInputs };
       narrator = new StoryNarrator(recording, sources, part);
 
@@ -88,9 +89,7 @@ export class Stories {
   isBlocked(event: EventId, nowMs: number): boolean {
     const recording = this.log.get(event);
     if (recording === undefined || nowMs - recording.root.atMs < usualAnswerMs) return false;
-
-    const attempt = recording.attempts?.at(-1);
-    if (attempt === undefined || attempt.progress === 'answered') return false;
+    if (findUnanswered(recording, nowMs) === undefined) return false;
 
     return (this.get(event, nowMs)?.blockers ?? []).length > 0;
   }

@@ -12,6 +12,7 @@ import type { ObjectChange } from '../../history/reducers/etcd.ts';
 import { parseRef } from '../../view/catalog.ts';
 import { demoNamespace } from '../../view/demo.ts';
 import { remember } from '../../view/logs.ts';
+import { isClientSide } from '../commands.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, hasType } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
@@ -20,6 +21,7 @@ import { readResult } from './api-result.ts';
 import { ownerOfPod, plainEffect, senderOf, tracedEffect, writeEffect } from './read-effect.ts';
 import { isComponent, Timeouts } from './timeouts.ts';
 import { TrafficWatch } from './traffic-watch.ts';
+import { asRequestOutcome, findUnanswered } from './unanswered.ts';
 import { Unhandled } from './unhandled.ts';
 import { Unstarted } from './unstarted.ts';
 import { Watches } from './watches.ts';
@@ -144,13 +146,14 @@ export class EffectLog {
     return this.inputs.get(root);
   }
 
-  /** The latest inputs before this one that did more than read. */
-  before(root: EventId): readonly Recording[] {
+  /** The latest inputs before this one that had by then changed something, or had no answer. */
+  before({ id, atMs }: TraceEvent): readonly Recording[] {
+    const isChange = ({ event, data }: Effect) =>
+      event < id && (data.type === 'write' || data.type === 'fault');
+
     return [...new Set(this.inputs.values())]
-      .filter((input) => input.root.id < root)
-      .filter(({ effects }) =>
-        effects.some(({ data }) => data.type === 'write' || data.type === 'fault'),
-      )
+      .filter((input) => input.root.id < id)
+      .filter((input) => input.effects.some(isChange) || findUnanswered(input, atMs))
       .slice(-limits.earlierInputs);
   }
 
@@ -526,11 +529,16 @@ export class EffectLog {
   /** The narrator keeps such an effect only if its input had been waiting for that repair. */
   private offerToRepairs(root: EventId, owner: EventId, effect: Effect): void {
     const earlierInput = this.inputs.get(owner);
-    if (earlierInput === undefined || effect.actor === 'user' || hasType(effect, 'traffic')) return;
+    if (earlierInput === undefined || hasType(effect, 'traffic')) return;
 
-    for (const repair of this.repairs)
-      if (owner < repair.root.id && repair !== this.inputs.get(root))
-        this.append(repair.root.id, { ...effect, earlierInput });
+    for (const repair of this.repairs) {
+      if (owner >= repair.root.id || repair === this.inputs.get(root)) continue;
+
+      const isRequest = effect.actor === 'user' && findUnanswered(earlierInput, repair.root.atMs);
+      const offered = isRequest ? asRequestOutcome(effect, earlierInput) : effect;
+      if (offered !== undefined && !isClientSide(offered))
+        this.append(repair.root.id, { ...offered, earlierInput });
+    }
   }
 
   private append(root: EventId, effect: Effect): void {

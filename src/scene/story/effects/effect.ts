@@ -112,12 +112,23 @@ interface Watched {
 interface Resumed {
   readonly type: 'resumed';
   readonly blocker: Blocker;
+  /** The command, if it's its request that waits. */
+  readonly line?: string;
+}
+
+/** What became of a request that had no answer when a repair began. */
+export interface RequestOutcome {
+  readonly type: 'request-outcome';
+  readonly line: string;
+  /** `stored-late` means that its command had already ended. */
+  readonly outcome: 'answered' | 'stored' | 'stored-late' | 'failed';
 }
 
 /** Nothing traces what doesn't happen, so the narrator adds `Blocker` and `Resumed` itself. */
 export type EffectData =
   | Blocker
   | Resumed
+  | RequestOutcome
   | Watched
   | Exit
   | ApiResult

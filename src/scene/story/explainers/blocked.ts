@@ -119,6 +119,14 @@ const texts = defineTexts('explain.obstacle', {
     en: 'The next {{program, part}} has to wait for the Lease to expire',
     ko: '다음 {{program, part, 은}} 리스가 만료되기를 기다려야 해요',
   },
+  notReady: {
+    en: "etcd has a leader, but the API server isn't ready yet",
+    ko: 'etcd에는 리더가 있지만, API 서버가 아직 준비되지 않았어요',
+  },
+  healthChecks: {
+    en: "An API server is up, but hasn't passed the load balancer's health checks yet",
+    ko: 'API 서버는 동작하지만, 아직 로드 밸런서의 헬스 체크를 통과하지 못했어요',
+  },
   noNode: { en: 'No worker is Ready', ko: 'Ready 상태인 워커가 없어요' },
   looksReady: {
     en: 'The scheduler still sees {{nodes, and}} as Ready',
@@ -196,6 +204,10 @@ function describeState(blocker: Blocker, now: Snapshot): Sentence | undefined {
       return texts.electing();
     case 'failover':
       return texts.failover({ program: programOf(blocker) });
+    case 'not-ready':
+      return texts.notReady();
+    case 'health-checks':
+      return texts.healthChecks();
     case 'no-node':
       return texts.noNode();
     case 'down':
@@ -271,7 +283,7 @@ function arrowsOf({ data, place }: Effect<'blocked'>, now: Snapshot): readonly A
 }
 
 /** Enough to reconnect or to elect leaders. Noticing a silent node takes a grace period more. */
-const resumeMs = 45_000;
+export const resumeMs = 45_000;
 const noticeMs = 55_000;
 
 export const blocked = defineExplainer({
@@ -290,18 +302,21 @@ export const blocked = defineExplainer({
     );
     const pod = data.work === 'stop' ? data.objects[0] : undefined;
     const step = { beat: beats[data.stage], arrows: arrowsOf(effect, now) };
-
-    yield {
-      ...step,
-      sentence: undone[data.work](paramsOf(data)),
-      about: data.work === 'commit' ? texts.aboutTimeout() : undefined,
-      closeUp: pod === undefined ? undefined : 'life',
-      ...(pod !== undefined && { object: pod }),
-      highlighted: data.objects.slice(0, 12).map(elementIdOf),
-      waitMs: data.work === 'detect' && !needsRepair(data) ? resumeMs + noticeMs : 0,
-    };
-
     const earlier = effectsOf(story.effects, 'blocked').findLast((each) => each !== effect);
+    // A request that stays where it is, for a new reason, needs only that reason.
+    const isRepeat = data.objects.length === 0 && earlier?.data.work === data.work;
+
+    if (!isRepeat)
+      yield {
+        ...step,
+        sentence: undone[data.work](paramsOf(data)),
+        about: data.work === 'commit' ? texts.aboutTimeout() : undefined,
+        closeUp: pod === undefined ? undefined : 'life',
+        ...(pod !== undefined && { object: pod }),
+        highlighted: data.objects.slice(0, 12).map(elementIdOf),
+        waitMs: data.work === 'detect' && !needsRepair(data) ? resumeMs + noticeMs : 0,
+      };
+
     const said = earlier && describeObstacle(earlier.data, story.at(earlier));
     if (sameJson(said, describeObstacle(data, now))) return;
 
@@ -328,6 +343,7 @@ export const resumed = defineExplainer({
   name: 'resumed',
   on: ['resumed'],
   beat: 'recovery',
+  matches: ({ data }) => data.line === undefined,
   key: ({ data }) => String(data.blocker.work === 'detect'),
   *explain(group, story) {
     const [first] = group;

@@ -87,6 +87,7 @@ import { storedCopies } from './copies.ts';
 import { rejectedIdentity, whoAmI } from './identity.ts';
 import { hold } from './holds.ts';
 import { watchedChange } from './watch.ts';
+import { hangingCommand, lateWrite, requestOutcome } from './unanswered.ts';
 
 export const explainers: readonly Explainer[] = [
   clientWork,
@@ -186,6 +187,9 @@ export const explainers: readonly Explainer[] = [
   quorumBack,
   blocked,
   resumed,
+  hangingCommand,
+  requestOutcome,
+  lateWrite,
   nodeStatus,
   massOutage,
   election,

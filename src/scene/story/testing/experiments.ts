@@ -169,6 +169,8 @@ export interface Experiment {
   /** The time from the fault to the follow-up, or to the repair if there is none. */
   readonly seconds: number;
   readonly expected: Outcome;
+  /** The time from the follow-up to the repair. By default, that waits until the story rests. */
+  readonly repairSeconds?: number;
 }
 
 export const experiments = Object.entries(faults).flatMap(([name, fault]): Experiment[] => {
@@ -189,3 +191,14 @@ export const experiments = Object.entries(faults).flatMap(([name, fault]): Exper
     ...possible.flatMap((each) => [experiment(5, each), experiment(90, each)]),
   ];
 });
+
+/** Each command that is held up, again with a user who repairs as soon as they see that. */
+export const earlyRepairs = experiments
+  .filter(({ followUp, expected }) => followUp !== 'worker' && expected !== 'succeeds')
+  .flatMap((experiment): Experiment[] =>
+    [2, 8].map((repairSeconds) => ({
+      ...experiment,
+      title: `${experiment.title}, repaired ${repairSeconds} s later`,
+      repairSeconds,
+    })),
+  );

@@ -2,6 +2,7 @@
 import type { Command } from '#actions/command.ts';
 import { newRun, shopRun } from '#session/opening.ts';
 import { Workbench } from '../../apps/testing/workbench.ts';
+import { hasEnded, printedBy } from '../printed.ts';
 import type { Story } from '../story.ts';
 import { findDisagreements } from './disagreements.ts';
 import { followUps, type Experiment } from './experiments.ts';
@@ -63,9 +64,32 @@ function* checkFollowUp(story: Story, bench: Workbench, experiment: Experiment):
   if (told && told !== readinessByKubectl(bench, experiment)) yield `kubectl doesn't say ${told}`;
 }
 
+/** Whether the command succeeds depends on kubectl's retries, but both stories must say what it did. */
+function* checkEarlyRepair(
+  { result }: Story,
+  repair: string,
+  wasHanging: boolean,
+  bench: Workbench,
+  experiment: Experiment,
+): Iterable<string> {
+  const hasFailed = bench.live.terminals.take().some(({ exitCode }) => exitCode);
+  const isRead = experiment.followUp === 'get';
+
+  const label = result && say('en', result.label);
+  const success = isRead ? 'Answered' : readinessByKubectl(bench, experiment);
+  if (label !== (hasFailed ? 'Failed' : success) || result?.tone === 'waiting')
+    yield `ends as ${label}, ${result?.tone}`;
+
+  if (/waiting for an answer/.test(repair) !== wasHanging) yield `wasHanging is ${wasHanging}`;
+  if (/fails anyway/.test(repair) !== (wasHanging && hasFailed)) yield `hasFailed is ${hasFailed}`;
+
+  const rest = isRead ? /gets its answer/ : /stores its change.*Ready/s;
+  if (wasHanging && !hasFailed && !rest.test(repair)) yield "the repair doesn't tell the rest";
+}
+
 /** Returns the stories, and one line for each thing that is wrong with them. */
 export function runExperiment(experiment: Experiment) {
-  const { fault, followUp, seconds, expected } = experiment;
+  const { fault, followUp, seconds, expected, repairSeconds } = experiment;
   const bench = openShop(fault);
   const { live } = bench;
   const { scene } = live;
@@ -97,18 +121,26 @@ export function runExperiment(experiment: Experiment) {
   const root = followUp
     ? perform(parseAction(followUps[followUp].replace('POD', pod?.name ?? '')))
     : 0;
-  const next = storyWithin(root, followUp === 'worker' ? 90 : 600);
+  if (repairSeconds !== undefined) bench.wait(repairSeconds);
+
+  const limitSeconds = followUp === 'worker' ? 90 : 600;
+  const next = repairSeconds === undefined ? storyWithin(root, limitSeconds) : undefined;
   if (next !== undefined) wrong.push(...checkFollowUp(next, bench, experiment));
-  else if (followUp !== undefined) wrong.push('has no story');
+  if (followUp !== undefined && scene.story(root) === undefined) wrong.push('has no story');
+
+  const { effects = [] } = scene.effects.get(root) ?? {};
+  const wasHanging = !hasEnded(effects) && printedBy(effects, 'stdout') === '';
 
   const { remedy } = scene.story(faultRoot) ?? {};
   const [repairRoot = 0] = (remedy ? [remedy.command, ...(remedy.then ?? [])] : []).map(perform);
   const repair = storyWithin(repairRoot, 100, root);
-  const stories = { fault: scene.story(faultRoot), followUp: next, repair };
   const later = scene.story(root);
+  const stories = { fault: scene.story(faultRoot), followUp: next ?? later, repair };
   if (stories.fault?.remedy !== undefined) wrong.push('still offers the repair');
 
-  if (expected.startsWith('waits')) {
+  if (later !== undefined && repairSeconds !== undefined)
+    wrong.push(...checkEarlyRepair(later, textOf(repair), wasHanging, bench, experiment));
+  else if (expected.startsWith('waits')) {
     const label = later?.result && say('en', later.result.label);
     const status = followUp === 'worker' ? 'w3 NotReady' : readinessByKubectl(bench, experiment);
     const rest =

@@ -1,0 +1,58 @@
+// A request that a fault holds up may still get through after the repair, even if its command has
+// given up by then.
+import type { TracedEvent } from '../../history/describe-event.ts';
+import { failureCodeOf } from '../printed.ts';
+import type { Attempt } from './attempts.ts';
+import { effectsOf, type Effect, type Recording, type RequestOutcome } from './effect.ts';
+
+/** The command's latest request up to that time, unless it had been answered. */
+export function findUnanswered({ attempts }: Recording, atMs: number): Attempt | undefined {
+  const attempt = attempts?.findLast((each) => each.atMs <= atMs);
+  return attempt?.progress === 'answered' ? undefined : attempt;
+}
+
+/** Whether it's a write that etcd committed only after its command had failed or was stopped. */
+export function isLateWrite({ actor, event, data }: Effect, effects: readonly Effect[]): boolean {
+  if (actor !== 'user' || data.type !== 'write') return false;
+
+  return effectsOf(effects, 'exit').some(
+    (exit) => exit.data.exitCode !== 0 && data.arrival < exit.event && exit.event < event,
+  );
+}
+
+export const hasLateWrite = (effects: readonly Effect[]): boolean =>
+  effects.some((each) => isLateWrite(each, effects));
+
+/** What the user typed, or '' for any other input. */
+export function lineOf({ root }: Pick<Recording, 'root'>): string {
+  const data = root.data as TracedEvent;
+  return data.type === 'shell.line' ? data.line : '';
+}
+
+function outcomeOf(effect: Effect, command: Recording): RequestOutcome['outcome'] | undefined {
+  const { data, atMs } = effect;
+  switch (data.type) {
+    case 'write':
+      return isLateWrite(effect, command.effects) ? 'stored-late' : 'stored';
+    case 'answer':
+      // Discovery is answered without etcd, so it doesn't show that the way is open.
+      return data.request.resource === '' ? undefined : 'answered';
+    case 'rejection':
+      return data.code < 500 ? 'answered' : undefined;
+    case 'exit':
+      if (findUnanswered(command, atMs) === undefined) return 'answered';
+      return failureCodeOf([effect]) === 0 ? undefined : 'failed';
+    default:
+      return undefined;
+  }
+}
+
+/** One of a command's own effects as a repair sees it. Undefined if it doesn't decide a request. */
+export function asRequestOutcome(effect: Effect, command: Recording): Effect | undefined {
+  const outcome = outcomeOf(effect, command);
+  if (outcome === undefined) return undefined;
+
+  const { event, atMs, object } = effect;
+  const data = { type: 'request-outcome', line: lineOf(command), outcome } as const;
+  return { event, atMs, object, actor: 'cluster', place: command.root, data };
+}
