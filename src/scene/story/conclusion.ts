@@ -472,7 +472,8 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
     return written.includes(ref) || namespace?.object.metadata.deletionTimestamp === undefined;
   });
 
-  const ownProblems = isFault ? [] : problemsOf(diagnosed, lasting);
+  const isOwn = ({ rule }: Problem) => rule !== 'requests-fail' || !isOthersOutage(story, snapshot);
+  const ownProblems = isFault ? [] : problemsOf(diagnosed, lasting).filter(isOwn);
   const readProblems = problemsRead(effects, diagnosed);
 
   return { snapshot, diagnosed, isFault, rows, touched, ownProblems, readProblems };
@@ -511,6 +512,12 @@ function splitLost({ root, effects }: StoryContext, end: Snapshot) {
   const isAlone = all.every(({ culprit }) => !culprit || roots.includes(culprit));
   const own = all.filter(({ culprit }) => hasOutage && (isAlone || roots.includes(culprit ?? 0)));
   return { own, others: all.filter((each) => !own.includes(each)) };
+}
+
+/** Whether another input is known to have caused the requests lost during the story. */
+function isOthersOutage(story: StoryContext, end: Snapshot): boolean {
+  const { own, others } = splitLost(story, end);
+  return own.length === 0 && others.some(({ culprit }) => culprit && culprit !== story.root.id);
 }
 
 function summarize(
