@@ -64,6 +64,10 @@ export function outputOf(label: string, text: string, rows: number): Output | un
 const manifestPreamble =
   /^(.*error converting YAML to JSON: |.*?error when creating "[^"]*": |.*resource mapping not found .*": (?=no matches)|The \w+ "[^"]*" is invalid: (?=\S))/;
 
+/** If `apply` can't read an object, it describes that object for three lines before it says why. */
+const readPreamble =
+  /error when retrieving current configuration of:\n[^]*?from server for: "[^"]*": /;
+
 /** The first line of the command's error, or ''. Warnings and notes come before it. */
 export function errorOf(effects: readonly Effect[]): string {
   const stderr = printedBy(duringStream(effects), 'stderr');
@@ -73,7 +77,7 @@ export function errorOf(effects: readonly Effect[]): string {
   );
   if (decoding !== undefined && stderr !== '') return decoding;
 
-  const lines = stderr.split('\n');
+  const lines = stderr.replace(readPreamble, '').split('\n');
   const others = lines.filter((line) => line !== '' && !/^(Warning|Defaulted|\()/.test(line));
   // A command that retries prints other errors before the `error:` with which it gives up.
   const errors = lines.filter((line) => /^error\b/i.test(line));
