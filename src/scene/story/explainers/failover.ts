@@ -2,7 +2,9 @@
 import { parseAddress } from '#wire/address.ts';
 import { defineTexts } from '#actions/text.ts';
 import { elected } from '../../closeups/subject.ts';
-import { defineExplainer } from '../explainer.ts';
+import { readControlPlane } from '../../diagnosis/control-plane.ts';
+import { effectsOf, type Effect } from '../effects/effect.ts';
+import { defineExplainer, type StoryContext } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { actorElementId, apiServerElementId } from '../step.ts';
 
@@ -35,7 +37,15 @@ const texts = defineTexts('explain.failover', {
   },
   down: {
     en: 'Health checks of {{nodes, and}} fail, so the load balancer sends no API requests there.',
-    ko: '상태 검사가 실패해서 로드 밸런서가 {{nodes, and, 으로}} API 요청을 보내지 않아요.',
+    ko: '헬스 체크가 실패해서 로드 밸런서가 {{nodes, and, 으로}} API 요청을 보내지 않아요.',
+  },
+  noQuorum: {
+    en: 'Health checks of {{nodes, and}} fail, because an API server needs etcd to have a quorum.',
+    ko: 'API 서버에는 etcd 쿼럼이 필요해서 {{nodes, and}}의 헬스 체크가 실패해요.',
+  },
+  alsoUp: {
+    en: '{{nodes, and}} can now get API requests too.',
+    ko: '이제 {{nodes, and}}도 API 요청을 받을 수 있어요.',
   },
   up: {
     en: 'The load balancer sends API requests to {{nodes, and}} again.',
@@ -99,13 +109,26 @@ export const leaderLease = defineExplainer({
   },
 });
 
+function healthText(check: Effect, servers: readonly string[], story: StoryContext) {
+  if (check.data.type === 'lb.backend-up')
+    return effectsOf(story.effects, 'lb.backend-up')[0] === check ? texts.up : texts.alsoUp;
+
+  const { infrastructure } = story.at(check).application();
+  const outages = servers.flatMap((server) => [
+    ...infrastructure.outagesOf(server, 'kube-apiserver'),
+    ...infrastructure.cutsBetween(check.place.machine, server),
+  ]);
+  const hasQuorum = readControlPlane(infrastructure).etcd.state !== 'no-majority';
+
+  return hasQuorum || outages.length > 0 ? texts.down : texts.noQuorum;
+}
+
 export const balancerHealth = defineExplainer({
   name: 'balancer-health',
   on: ['lb.backend-down', 'lb.backend-up'],
   beat: 'failover',
-  // Servers fail their checks at different moments, and each of them has to be named.
-  key: ({ data, atMs }) =>
-    data.type === 'lb.backend-down' ? String(Math.round(atMs / 100)) : 'up',
+  // Servers fail and pass their checks at different moments, and each of them has to be named.
+  key: ({ data, atMs }) => `${data.type} ${Math.round(atMs / 100)}`,
   *explain(group, story) {
     const [first] = group;
     const isDown = first.data.type === 'lb.backend-down';
@@ -116,7 +139,11 @@ export const balancerHealth = defineExplainer({
       .filter(({ name, address }) => backends.includes(address) || backends.includes(name))
       .map(({ name }) => name);
     yield {
-      sentence: (isDown ? texts.down : texts.up)({ nodes: shortList(machines.map(shortMachine)) }),
+      sentence: healthText(
+        first,
+        machines,
+        story,
+      )({ nodes: shortList(machines.map(shortMachine)) }),
       about: texts.aboutBalancer(),
       closeUp: {
         name: 'annotated',
