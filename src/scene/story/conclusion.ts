@@ -7,6 +7,7 @@ import { parseRef, refOf, type Ref } from '../view/catalog.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
 import { visitorBuckets } from '../closeups/visitors.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
+import { firstSideOf } from '../history/etcd-group.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import { describeLost } from '../diagnosis/lost-requests.ts';
 import type { Problem } from '../diagnosis/problem.ts';
@@ -59,6 +60,10 @@ const texts = defineTexts('end', {
   storedLate: {
     en: 'The command failed, but its write was committed later.',
     ko: '명령은 실패했지만, 쓰기는 나중에 커밋됐어요.',
+  },
+  back: {
+    en: { one: '{{machines}} is back.', other: '{{machines, and}} are back.' },
+    ko: '{{machines, and, 이}} 복구됐어요.',
   },
   unsuccessful: { en: "The request didn't succeed.", ko: '요청이 성공하지 못했어요.' },
   interrupted: {
@@ -289,6 +294,21 @@ function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['object
   return objects;
 }
 
+/** The machines of the story's faults or repairs that have no fault left. */
+function recoveredStatus({ effects }: StoryContext, now: Snapshot): Sentence | undefined {
+  const machines = effectsOf(effects, 'fault').flatMap(({ data: { what }, place }) => {
+    if ('rule' in what) return firstSideOf(what.rule);
+    return what.type === 'machine.off' || what.type === 'machine.on' ? place.machine : [];
+  });
+
+  const outages = now.application().infrastructure.outages.flatMap((each) => each.machines);
+  const back = [...new Set(machines)].filter((name) => !outages.includes(name)).map(shortMachine);
+
+  return back.length > 0
+    ? texts.back({ machines: shortList(back), count: back.length })
+    : undefined;
+}
+
 /** A write or a fault ends with the status of its objects, and a read with what it returned. */
 function headingOf(
   story: StoryContext,
@@ -313,7 +333,7 @@ function headingOf(
 
   const status = statusHeading({ objects, machines, lostRequests }, end);
   if (status !== undefined) return status;
-  if (machines.length > 0) return titleOf(story).title;
+  if (machines.length > 0) return recoveredStatus(story, end) ?? titleOf(story).title;
 
   return wasStopped(command) ? texts.interrupted() : readOnlyOutcome(effects, end);
 }
@@ -688,7 +708,9 @@ function resumedResult(story: StoryContext, nowMs: number): Result | undefined {
 function currentStatus(story: StoryContext, now: Snapshot, blocker: Blocker | undefined) {
   const machines = findLostWorkers(story.effects, now).map(({ metadata }) => metadata.name);
   const objects = findObjects(story, now);
-  const status = statusHeading({ objects, machines, lostRequests: undefined }, now);
+  const status =
+    statusHeading({ objects, machines, lostRequests: undefined }, now) ??
+    recoveredStatus(story, now);
 
   const waiting = waitingResult(blocker);
   return status && waiting ? joinSentences([waiting.label, status], '. ') : status;

@@ -35,6 +35,13 @@ const texts = defineTexts('explain.faults', {
     },
     ko: '{{machines, and, 이}} 클러스터의 나머지와 단절돼요.',
   },
+  reconnected: {
+    en: {
+      one: '{{machines}} is connected again.',
+      other: '{{machines, and}} are connected again.',
+    },
+    ko: '{{machines, and, 이}} 다시 연결돼요.',
+  },
   partlyCut: {
     en: "{{machines, and}} can't reach some other nodes, but can still reach an API server.",
     ko: '{{machines, and, 이}} 일부 노드와 단절되지만, API 서버에는 여전히 연결돼요.',
@@ -264,13 +271,15 @@ export const fault = defineExplainer({
     const named = group.flatMap(({ data, place }) =>
       'rule' in data.what ? machinesOf(data.what.rule) : [place.machine],
     );
-    const lost = named.filter(
-      (machine) => outageOf(now, machine) !== outageOf(earlier, machine) && !isRepair,
+    const changed = named.filter(
+      (machine) => outageOf(now, machine) !== outageOf(earlier, machine),
     );
-    const hit = lost.length > 0 ? lost : named;
+    const lost = isRepair ? [] : changed;
+    const hit = changed.length > 0 ? changed : named;
     const params = { machines: shortList(hit.map(shortMachine)), count: hit.length };
     let { sentence } = first.data;
     if (what.type === 'machine.on') sentence = texts.on(params);
+    if (what.type === 'fault.removed' && changed.length > 0) sentence = texts.reconnected(params);
     if (first.data.undo?.do === 'power' && lost.length > 0) sentence = texts.off(params);
     if (what.type === 'fault.added' && lost.length > 0)
       sentence = (lost.every((each) => isReportingWorker(now, each)) ? texts.partlyCut : texts.cut)(
