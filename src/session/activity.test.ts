@@ -110,7 +110,7 @@ it.each([
 ])('after "%s", "%s" takes over the wait for %s', (fault, change, awaited, repair, ready) => {
   const perform = startShop();
   expect(perform(fault, create, change).at(-1)).toBe(`Waiting for ${awaited}`);
-  expect(perform(repair, 60)).toEqual(['Undone', 'Replaced', `${ready} Ready`, 'Repaired']);
+  expect(perform(repair, 60)).toEqual(['Fault ended', 'Replaced', `${ready} Ready`, 'Repaired']);
 });
 
 it('lists a typed command while its request hangs', () => {

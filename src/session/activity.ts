@@ -139,7 +139,7 @@ export class Activity {
     const remedy = entry.isFault ? this.unusedRemedy(story) : undefined;
     const first = this.live.scene.effects.get(entry.root)?.effects[0]?.data;
     const canUndo = entry.isFault && first?.type === 'fault' && first.undo !== undefined;
-    const isUndone = canUndo && remedy === undefined;
+    const isRepaired = canUndo && remedy === undefined;
 
     this.store({
       ...entry,
@@ -148,7 +148,7 @@ export class Activity {
         step: index + 1,
         afterMs: Math.max(0, atMs - entry.atMs),
       })),
-      result: story.result ?? (isUndone ? narration().undoneResult() : undefined),
+      result: story.result ?? (isRepaired ? narration().faultEndedResult() : undefined),
       end: story.end && { sentence: story.end.latest ?? story.end.sentence, next: story.end.next },
       remedy,
     });

@@ -30,7 +30,7 @@ const texts = defineTexts('title.result', {
   restored: { en: 'Control plane back', ko: '컨트롤 플레인 복구' },
   repaired: { en: 'Repaired', ko: '복구됨' },
   restarted: { en: 'Restarted', ko: '재시작됨' },
-  undone: { en: 'Undone', ko: '되돌림' },
+  ended: { en: 'Fault ended', ko: '장애 종료' },
   unnoticed: { en: 'Not noticed yet', ko: '아직 감지 안 됨' },
   quorumKept: { en: 'Quorum kept', ko: '쿼럼 유지' },
   quorumBack: { en: 'Quorum restored', ko: '쿼럼 회복' },
@@ -171,11 +171,11 @@ export function repairResult({ effects }: StoryContext): Result | undefined {
 }
 
 /** For a fault that was repaired before it had any other result. */
-export const undoneResult = (): Result => ({ tone: 'neutral', label: texts.undone() });
+export const faultEndedResult = (): Result => ({ tone: 'neutral', label: texts.ended() });
 
 /** For workers that were lost while no controller could notice. */
 export function lostWorkersResult(nodes: readonly Node[]): Result {
-  if (nodes.length === 0) return undoneResult();
+  if (nodes.length === 0) return faultEndedResult();
   if (nodes.some(isReady)) return { tone: 'waiting', label: texts.unnoticed() };
 
   const names = shortList(nodes.map(({ metadata }) => shortMachine(metadata.name)));
