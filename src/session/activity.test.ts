@@ -146,3 +146,12 @@ it.each([
   expect(perform(fault, read).at(-1)).toBe(`Waiting for ${awaited}`);
   expect(perform(repair, 30).at(-2)).toBe('Answered');
 });
+
+it('credits the quorum only to the repair that completes it', () => {
+  const perform = startShop();
+  perform(['off m1-k8s', 'off m2-k8s', 'off m3-k8s'], 'off w2-k8s');
+
+  const results = perform('on m1-k8s', 'on m2-k8s', 90);
+  expect(results.filter((each) => each === 'Quorum restored')).toHaveLength(1);
+  expect(results.at(-1)).toBe('Quorum restored');
+});

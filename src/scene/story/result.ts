@@ -136,11 +136,10 @@ export function faultResult({ root, effects, at }: StoryContext): Result | undef
   const { together: before, needed } = etcdGroupOf(at(justBefore(root)));
   const { together: after } = etcdGroupOf(at({ atMs: fault.atMs }));
   const elected = effectsOf(effects, 'etcd.role').filter(({ data }) => data.role === 'leader');
-  const { together: latest } = etcdGroupOf(at({ atMs: effects.at(-1)?.atMs ?? fault.atMs }));
-  const startsMember = effectsOf(effects, 'process.started').some(
-    ({ data }) => data.name === 'etcd',
-  );
-  const addsMember = startsMember || after.length > before.length;
+  // A later repair may complete the quorum, so this counts only up to the story's own member.
+  const start = effectsOf(effects, 'process.started').findLast(({ data }) => data.name === 'etcd');
+  const { together: latest } = etcdGroupOf(at({ atMs: Math.max(start?.atMs ?? 0, fault.atMs) }));
+  const addsMember = start !== undefined || after.length > before.length;
   const wasLost = (fault.data.isRepair ? before : after).length < needed;
   if (wasLost && addsMember && latest.length >= needed)
     return { tone: 'good', label: needed > 1 ? texts.quorumBack() : texts.restored() };
