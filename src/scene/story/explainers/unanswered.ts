@@ -1,6 +1,7 @@
 // What becomes of a command's request that still had no answer at a repair.
-import { defineTexts } from '#actions/text.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
 import { shorten } from '../../closeups/annotated.ts';
+import type { RequestOutcome } from '../effects/effect.ts';
 import { isLateWrite, lineOf } from '../effects/unanswered.ts';
 import { defineExplainer } from '../explainer.ts';
 import { machineElementId } from '../story.ts';
@@ -30,6 +31,11 @@ const texts = defineTexts('explain.unanswered', {
     ko: '클라이언트는 잠깐 동안만 **재시도**해요. 실패한 명령은 저절로 다시 실행되지 않아요.',
   },
 });
+
+const definitions: Partial<Record<RequestOutcome['outcome'], () => Sentence>> = {
+  failed: texts.aboutRetry,
+  'stored-late': texts.aboutLate,
+};
 
 const quote = (line: string) => ({ line: shorten(line, 50) });
 
@@ -62,8 +68,7 @@ export const requestOutcome = defineExplainer({
     yield {
       at: effect,
       sentence: texts[outcome](quote(line)),
-      ...(outcome === 'failed' && { about: texts.aboutRetry() }),
-      ...(outcome === 'stored-late' && { about: texts.aboutLate() }),
+      about: definitions[outcome]?.(),
       closeUp: undefined,
       highlighted: [machineElementId(effect.place.machine)],
       waitMs: outcome.startsWith('stored') ? resumeMs : 0,
