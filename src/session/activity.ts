@@ -4,9 +4,9 @@ import { isAside } from '#actions/aside.ts';
 import type { Command } from '#actions/command.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { EventId } from '#kernel/host.ts';
+import type { TracedEvent } from '#scene/history/describe-event.ts';
 import type { Moment } from '#scene/history/moments.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
-import { lineOf } from '#scene/story/effects/unanswered.ts';
 import narration from '#scene/story/narration.deferred.ts';
 import { mayChange, type Story } from '#scene/story/story.ts';
 import type { Offer } from '#scene/view/offer.ts';
@@ -170,8 +170,8 @@ export class Activity {
   }
 
   private lineOf({ id }: Pick<Moment, 'id'>): string {
-    const recording = this.live.scene.effects.get(id);
-    return recording === undefined ? '' : lineOf(recording);
+    const data = this.live.scene.effects.get(id)?.root.data as TracedEvent | undefined;
+    return data?.type === 'shell.line' ? data.line : '';
   }
 
   /** Only a button sends a file along with its command. */

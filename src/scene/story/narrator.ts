@@ -26,7 +26,7 @@ import {
   type Effect,
   type Recording,
 } from './effects/effect.ts';
-import { findUnanswered, lineOf } from './effects/unanswered.ts';
+import { commandNameOf, findUnanswered } from './effects/unanswered.ts';
 import { justBefore, lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
@@ -235,7 +235,7 @@ export class Narrator {
       // A command that has given up is followed too, because its write may still be committed.
       const isHanging = effectsOf(own, 'exit').every(({ atMs }) => atMs < attempt.atMs);
       if (isHanging || attempt.isWrite) this.resumed.add(input);
-      if (isHanging) yield { type: 'resumed', blocker: request, line: lineOf(input) };
+      if (isHanging) yield { type: 'resumed', blocker: request, command: commandNameOf(own) };
     }
 
     for (const blocker of findBlockers(own, before).filter(isRepaired)) {

@@ -112,14 +112,14 @@ interface Watched {
 interface Resumed {
   readonly type: 'resumed';
   readonly blocker: Blocker;
-  /** The command, if it's its request that waits. */
-  readonly line?: string;
+  /** The command's name, if it's its request that waits. */
+  readonly command?: string;
 }
 
 /** What became of a request that had no answer when a repair began. */
 export interface RequestOutcome {
   readonly type: 'request-outcome';
-  readonly line: string;
+  readonly command: string;
   /** `stored-late` means that its command had already ended. */
   readonly outcome: 'answered' | 'stored' | 'stored-late' | 'failed';
 }

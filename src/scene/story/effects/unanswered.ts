@@ -1,6 +1,5 @@
 // A request that a fault holds up may still get through after the repair, even if its command has
 // given up by then.
-import type { TracedEvent } from '../../history/describe-event.ts';
 import { failureCodeOf } from '../printed.ts';
 import type { Attempt } from './attempts.ts';
 import { effectsOf, type Effect, type Recording, type RequestOutcome } from './effect.ts';
@@ -23,10 +22,21 @@ export function isLateWrite({ actor, event, data }: Effect, effects: readonly Ef
 export const hasLateWrite = (effects: readonly Effect[]): boolean =>
   effects.some((each) => isLateWrite(each, effects));
 
-/** What the user typed, or '' for any other input. */
-export function lineOf({ root }: Pick<Recording, 'root'>): string {
-  const data = root.data as TracedEvent;
-  return data.type === 'shell.line' ? data.line : '';
+/** The latest command among these effects, without its arguments: `kubectl rollout undo`. */
+export function commandNameOf(effects: readonly Effect[]): string {
+  for (const { data } of effects.toReversed()) {
+    if (data.type === 'kubectl.parsed') return `kubectl ${data.command}`;
+    if (data.type === 'helm.parsed') return `helm ${data.command}`;
+  }
+
+  // One that runs behind ssh isn't recorded as parsed.
+  return 'kubectl';
+}
+
+/** For a write, the command that sent it may no longer be the line's latest. */
+export function senderNameOf({ event, data }: Effect, effects: readonly Effect[]): string {
+  const sent = data.type === 'write' ? data.arrival : event;
+  return commandNameOf(effects.filter((each) => each.event <= sent));
 }
 
 function outcomeOf(effect: Effect, command: Recording): RequestOutcome['outcome'] | undefined {
@@ -53,6 +63,10 @@ export function asRequestOutcome(effect: Effect, command: Recording): Effect | u
   if (outcome === undefined) return undefined;
 
   const { event, atMs, object } = effect;
-  const data = { type: 'request-outcome', line: lineOf(command), outcome } as const;
+  const data = {
+    type: 'request-outcome',
+    command: senderNameOf(effect, command.effects),
+    outcome,
+  } as const;
   return { event, atMs, object, actor: 'cluster', place: command.root, data };
 }

@@ -343,7 +343,7 @@ export const resumed = defineExplainer({
   name: 'resumed',
   on: ['resumed'],
   beat: 'recovery',
-  matches: ({ data }) => data.line === undefined,
+  matches: ({ data }) => data.command === undefined,
   key: ({ data }) => String(data.blocker.work === 'detect'),
   *explain(group, story) {
     const [first] = group;

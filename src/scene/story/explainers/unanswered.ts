@@ -1,27 +1,29 @@
 // What becomes of a command's request that still had no answer at a repair.
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { shorten } from '../../closeups/annotated.ts';
 import type { RequestOutcome } from '../effects/effect.ts';
-import { isLateWrite, lineOf } from '../effects/unanswered.ts';
+import { isLateWrite, senderNameOf } from '../effects/unanswered.ts';
 import { defineExplainer } from '../explainer.ts';
 import { machineElementId } from '../story.ts';
 import { resumeMs } from './blocked.ts';
 
 const texts = defineTexts('explain.unanswered', {
   hanging: {
-    en: '`{{line}}` is still waiting for an answer.',
-    ko: '`{{line}}` 명령이 아직 응답을 기다리고 있어요.',
+    en: '`{{command}}` is still waiting for an answer.',
+    ko: '`{{command}}` 명령이 아직 응답을 기다리고 있어요.',
   },
-  answered: { en: '`{{line}}` now gets its answer.', ko: '`{{line}}` 명령이 이제 응답을 받아요.' },
+  answered: {
+    en: '`{{command}}` now gets its answer.',
+    ko: '`{{command}}` 명령이 이제 응답을 받아요.',
+  },
   stored: {
-    en: '`{{line}}` gets through, and etcd stores its change.',
-    ko: '`{{line}}` 명령이 처리되고, 변경 내용이 etcd에 저장돼요.',
+    en: '`{{command}}` gets through, and etcd stores its change.',
+    ko: '`{{command}}` 명령이 처리되고, 변경 내용이 etcd에 저장돼요.',
   },
   'stored-late': {
-    en: '`{{line}}` has already ended, but etcd now commits its write.',
-    ko: '`{{line}}` 명령은 이미 끝났지만, etcd가 이제 그 쓰기를 커밋해요.',
+    en: '`{{command}}` has already ended, but etcd now commits its write.',
+    ko: '`{{command}}` 명령은 이미 끝났지만, etcd가 이제 그 쓰기를 커밋해요.',
   },
-  failed: { en: '`{{line}}` fails anyway.', ko: '`{{line}}` 명령은 결국 실패해요.' },
+  failed: { en: '`{{command}}` fails anyway.', ko: '`{{command}}` 명령은 결국 실패해요.' },
   aboutLate: {
     en: "A **timeout** only means that the client stopped waiting. It doesn't cancel the write.",
     ko: '**타임아웃**은 클라이언트가 기다리기를 그만뒀다는 뜻일 뿐, 쓰기를 취소하지는 않아요.',
@@ -37,17 +39,15 @@ const definitions: Partial<Record<RequestOutcome['outcome'], () => Sentence>> = 
   'stored-late': texts.aboutLate,
 };
 
-const quote = (line: string) => ({ line: shorten(line, 50) });
-
 export const hangingCommand = defineExplainer({
   name: 'hanging-command',
   on: ['resumed'],
   beat: 'recovery',
-  matches: ({ data }) => data.line !== undefined,
-  key: ({ data }) => data.line ?? '',
+  matches: ({ data }) => data.command !== undefined,
+  key: ({ data }) => data.command ?? '',
   *explain([{ data }]) {
     yield {
-      sentence: texts.hanging(quote(data.line ?? '')),
+      sentence: texts.hanging({ command: data.command ?? '' }),
       closeUp: undefined,
       highlighted: data.blocker.machines.map(machineElementId),
       waitMs: resumeMs,
@@ -60,14 +60,15 @@ export const requestOutcome = defineExplainer({
   on: ['request-outcome'],
   beat: 'recovery',
   // Most commands read before they write, and both make one step.
-  key: ({ data: { line, outcome } }) => `${line} ${outcome === 'stored' ? 'answered' : outcome}`,
+  key: ({ data: { command, outcome } }) =>
+    `${command} ${outcome === 'stored' ? 'answered' : outcome}`,
   *explain(group) {
     const effect = group.find(({ data }) => data.outcome === 'stored') ?? group[0];
-    const { line, outcome } = effect.data;
+    const { command, outcome } = effect.data;
 
     yield {
       at: effect,
-      sentence: texts[outcome](quote(line)),
+      sentence: texts[outcome]({ command }),
       about: definitions[outcome]?.(),
       closeUp: undefined,
       highlighted: [machineElementId(effect.place.machine)],
@@ -83,9 +84,9 @@ export const lateWrite = defineExplainer({
   beat: 'etcd',
   isExclusive: true,
   matches: (effect, { effects }) => isLateWrite(effect, effects),
-  *explain(_, story) {
+  *explain([write], story) {
     yield {
-      sentence: texts['stored-late'](quote(lineOf(story))),
+      sentence: texts['stored-late']({ command: senderNameOf(write, story.effects) }),
       about: texts.aboutLate(),
       closeUp: 'change',
       arrows: [],
