@@ -55,7 +55,8 @@ export function waitingResult(blocker: Blocker | undefined): Result | undefined 
   const { stage, state, machines } = blocker;
   let label = waits[stage]({ machines: shortList(machines.map(shortMachine).sort()) });
   if (state === 'no-node') label = waits.node();
-  if (state === 'no-quorum') label = waits.etcd();
+  if (state === 'no-quorum' || state === 'electing') label = waits.etcd();
+  if (state === 'not-ready') label = waits['api-server']();
   return { tone: 'waiting', label };
 }
 
