@@ -151,6 +151,7 @@ export class Activity {
       result: story.result ?? (isRepaired ? narration().faultEndedResult() : undefined),
       end: story.end && { sentence: story.end.latest ?? story.end.sentence, next: story.end.next },
       remedy,
+      awaitedRepair: entry.line === '' ? undefined : story.remedy,
     });
   }
 

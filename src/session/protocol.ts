@@ -507,6 +507,8 @@ export interface Entry {
   readonly end?: Pick<NonNullable<Story['end']>, 'sentence' | 'next'> | undefined;
   /** The repairs of a fault that the user hasn't made yet. */
   readonly remedy?: Offer | undefined;
+  /** The repair that a command waits for, also while it hangs and its story has no end yet. */
+  readonly awaitedRepair?: Offer | undefined;
 }
 
 /** What the latest change has done, as far as the map has shown it. */

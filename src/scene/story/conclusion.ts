@@ -174,6 +174,8 @@ function offerRepairs(repairs: readonly Command[], now: Snapshot): Offer | undef
   return { label: command.do === 'heal' ? offers.reconnect() : offers.undo(), command, then };
 }
 
+const commandsOf = ({ command, then = [] }: Offer): readonly Command[] => [command, ...then];
+
 const repairsOf = (blocker: Blocker | undefined): readonly Command[] =>
   blocker?.outages.flatMap(({ remedy }) => remedy?.command ?? []) ?? [];
 
@@ -725,7 +727,7 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
   if (end === undefined) {
     if (story.effects.length === 0) return told;
 
-    const remedy = told.remedy && remedyOf(story, nowMs);
+    const remedy = told.remedy && offerRepairs(commandsOf(told.remedy), story.at({ atMs: nowMs }));
     return sameJson(remedy, told.remedy) ? told : { ...told, remedy };
   }
 
@@ -737,7 +739,7 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
   const result = isWaiting ? (waitingResult(blocker) ?? resumedResult(story, nowMs)) : told.result;
   const remedy = told.remedy || blocker ? remedyOf(story, nowMs, blocker) : undefined;
 
-  const offered = end.next === undefined ? [] : [end.next.command, ...(end.next.then ?? [])];
+  const offered = end.next === undefined ? [] : commandsOf(end.next);
   const isCurrent = offered.every((command) => isStillNeeded(command, now));
   const next = remedy ?? (isCurrent ? end.next : offerRepairs(offered, now));
 

@@ -517,7 +517,11 @@ export class Narrator {
       ).map(({ data }) => data),
       remedy: end
         ? end.remedy
-        : remedyOf({ at: context.at, effects: recording.effects }, this.latestNewsMs),
+        : remedyOf(
+            { at: context.at, effects: recording.effects },
+            Math.max(this.latestNewsMs, this.checkedMs),
+            this.blockers.find(needsRepair),
+          ),
       subjects: [...new Set(written.flatMap(({ object }) => object ?? []))],
       objectStories:
         workloads.length > 1

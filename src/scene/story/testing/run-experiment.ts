@@ -129,7 +129,10 @@ export function runExperiment(experiment: Experiment) {
   if (followUp !== undefined && scene.story(root) === undefined) wrong.push('has no story');
 
   const { effects = [] } = scene.effects.get(root) ?? {};
-  const wasHanging = !hasEnded(effects) && printedBy(effects, 'stdout') === '';
+  const wasHanging =
+    repairSeconds !== undefined && !hasEnded(effects) && printedBy(effects, 'stdout') === '';
+
+  if (wasHanging && scene.story(root)?.remedy === undefined) wrong.push('hangs without a remedy');
 
   const { remedy } = scene.story(faultRoot) ?? {};
   const [repairRoot = 0] = (remedy ? [remedy.command, ...(remedy.then ?? [])] : []).map(perform);

@@ -74,7 +74,7 @@ export function Log({ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }: LogPr
           <Marked text={conclusion} />
         </li>
       )}
-      {!isPast && <Links entry={entry} isOver={isCaughtUp && conclusion !== undefined} />}
+      {!isPast && <Links entry={entry} isCaughtUp={isCaughtUp} />}
     </ol>
   );
 }
@@ -98,7 +98,7 @@ export function Steps({ entry }: { readonly entry: Entry }) {
       {earlier.map(lineOf)}
       <OpenStep told={told} />
       {later.map(lineOf)}
-      {told.isAtEnd && <Links entry={entry} isOver />}
+      {told.isAtEnd && <Links entry={entry} isCaughtUp />}
     </ol>
   );
 }

@@ -22,12 +22,21 @@ import { texts } from './texts.ts';
 import css from './activity.module.css';
 import { findOnMap, type MapOffer } from '../../store/picture/show-on-map.ts';
 
-export function Links({ entry, isOver }: { readonly entry: Entry; readonly isOver: boolean }) {
+interface LinksProps {
+  readonly entry: Entry;
+  /** Whether the map has shown all of the entry's steps so far. */
+  readonly isCaughtUp: boolean;
+}
+
+export function Links({ entry, isCaughtUp }: LinksProps) {
   const isNewest = useActivity(({ entries }) => entries.at(-1) === entry);
   // A lesson has its own way forward.
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const hasAdded = useApps(({ addedBy }) => addedBy === entry.root);
   if (!isNewest || isInLesson) return null;
+
+  const isOver = isCaughtUp && entry.end !== undefined;
+  const isWaiting = isCaughtUp && entry.awaitedRepair !== undefined;
 
   return (
     <li className={css.links} data-entry-links>
@@ -36,7 +45,7 @@ export function Links({ entry, isOver }: { readonly entry: Entry; readonly isOve
       )}
       {isOver && entry.line !== '' && entry.result?.tone === 'bad' && <Evidence />}
       <ShowOnMap entry={entry} />
-      {isOver && <Suggestion entry={entry} />}
+      {(isOver || isWaiting) && <Suggestion entry={entry} />}
       {hasAdded && <AddedAddOns />}
     </li>
   );
@@ -95,7 +104,8 @@ function Evidence() {
   );
 }
 
-function Suggestion({ entry: { actions, end, remedy, file, result } }: { readonly entry: Entry }) {
+function Suggestion({ entry }: { readonly entry: Entry }) {
+  const { actions, end, remedy, awaitedRepair, file, result } = entry;
   const page = usePage();
   const say = useSay();
   const [action] = actions;
@@ -108,7 +118,7 @@ function Suggestion({ entry: { actions, end, remedy, file, result } }: { readonl
   );
 
   // A fault's remedy is already in its heading.
-  const offer = harder ?? first ?? (remedy === undefined ? end?.next : undefined);
+  const offer = awaitedRepair ?? harder ?? first ?? (remedy === undefined ? end?.next : undefined);
   if (offer === undefined) return null;
 
   return (
