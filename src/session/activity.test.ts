@@ -155,3 +155,20 @@ it('credits the quorum only to the repair that completes it', () => {
   expect(results.filter((each) => each === 'Quorum restored')).toHaveLength(1);
   expect(results.at(-1)).toBe('Quorum restored');
 });
+
+it("says that a namespace's deletion waits for its controller", () => {
+  const perform = startShop();
+  const freezes = ['m1', 'm2', 'm3'].map((name) => `freeze ${name}-k8s/kube-controller-manager`);
+
+  const results = perform(freezes, 'kubectl delete namespace shop');
+  expect(results.at(-1)).toBe('Waiting for the controllers');
+});
+
+it("says that a StatefulSet's new template waits for an earlier pod to start", () => {
+  const apply = startVisit('docker.io');
+  const set = correct.replace('Deployment', 'StatefulSet');
+  apply(set, 5000);
+
+  const { results } = apply(set.replace('nginx', 'httpd'), 5000);
+  expect(results.at(-1)).toBe('waiting: Waiting for the registry');
+});

@@ -85,6 +85,11 @@ function* checkEarlyRepair(
 
   const rest = isRead ? /gets its answer/ : /stores its change.*Ready/s;
   if (wasHanging && !hasFailed && !rest.test(repair)) yield "the repair doesn't tell the rest";
+
+  // No standby has taken over this soon, so a thawed leader does the work itself.
+  const isThaw = experiment.fault.actions.some((action) => action.startsWith('freeze'));
+  if ((isThaw || experiment.expected.startsWith('waits')) && !/Ready/.test(repair))
+    yield "the repair doesn't tell the work that waited";
 }
 
 /** Returns the stories, and one line for each thing that is wrong with them. */
