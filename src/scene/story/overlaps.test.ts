@@ -1,6 +1,6 @@
 // Tests that, of several overlapping inputs, only the one that caused a timeout tells it.
 import { expect, it } from 'vitest';
-import { shopRun } from '#session/opening.ts';
+import { newRun, shopRun } from '#session/opening.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
 import { parseAction } from './testing/play.ts';
 import { say } from './testing/words.ts';
@@ -97,4 +97,19 @@ it.each([
 
   const steps = live.scene.story(root)?.steps ?? [];
   expect(steps.map(({ sentence }) => say('en', sentence)).join(' ')).toMatch(pattern);
+});
+
+it('a repair that lets a whole application go on repeats no sentence', () => {
+  const bench = new Workbench(newRun(shopRun().preset));
+  const actions = ['off load-balancer', 'kubectl apply -f - < demo-shop.yaml', 'on load-balancer'];
+  const roots = actions.map((action) => {
+    bench.wait(5);
+    return bench.live.perform(parseAction(action)).event;
+  });
+  bench.wait(30);
+
+  const { steps = [] } = bench.live.scene.story(roots.at(-1) ?? 0) ?? {};
+  const sentences = steps.map(({ sentence }) => say('en', sentence));
+  expect(sentences).toEqual([...new Set(sentences)]);
+  expect(sentences.join(' ')).toMatch(/gets through.*creates ReplicaSets for .*cart/);
 });

@@ -19,6 +19,7 @@ import {
 import { kindTerms } from './kinds.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { aboutStandIn } from '../states/workloads.ts';
+import { shortList } from '../../history/names.ts';
 
 const texts = defineTexts('explain.rollout', {
   first: {
@@ -28,6 +29,10 @@ const texts = defineTexts('explain.rollout', {
   missing: {
     en: 'No ReplicaSet has the current pod template, so the Deployment controller creates one.',
     ko: '현재 파드 템플릿에 맞는 레플리카셋이 없어서 디플로이먼트 컨트롤러가 새로 만들어요.',
+  },
+  several: {
+    en: 'The Deployment controller creates ReplicaSets for {{names, and}}.',
+    ko: '디플로이먼트 컨트롤러가 {{names, and}}의 레플리카셋을 만들어요.',
   },
   another: {
     en: 'The pod template changed, so the Deployment controller creates a new ReplicaSet.',
@@ -123,8 +128,18 @@ export const replicaSets = defineExplainer({
     actor === 'deployment-controller' &&
     data.object.kind === 'ReplicaSet' &&
     replicasOf(data.before) !== replicasOf(data.object),
-  key: ({ object = '' }) => object,
+  // A repair follows no workload of its own, and may let a whole application go on at once.
+  key: ({ object = '', earlierInput, data }) =>
+    earlierInput && data.action === 'create' ? String(earlierInput.root.id) : object,
   *explain(group, story) {
+    const names = [...new Set(group.map(({ workload }) => nameOf(workload)))];
+    if (names.length > 1)
+      return yield {
+        sentence: texts.several({ names: shortList(names) }),
+        about: kindTerms.ReplicaSet(),
+        closeUp: undefined,
+      };
+
     const [effect] = group;
     const { workload: ref = '', data } = effect;
     const rolls = isRollout(effect, story) || hasOtherPods(effect, story);
