@@ -68,5 +68,6 @@ export function asRequestOutcome(effect: Effect, command: Recording): Effect | u
     command: senderNameOf(effect, command.effects),
     outcome,
   } as const;
+
   return { event, atMs, object, actor: 'cluster', place: command.root, data };
 }
