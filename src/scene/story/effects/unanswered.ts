@@ -39,6 +39,12 @@ export function senderNameOf({ event, data }: Effect, effects: readonly Effect[]
   return commandNameOf(effects.filter((each) => each.event <= sent));
 }
 
+/** The command that ends with `exit` may be another one of the line, such as a `sleep`. */
+function hasSentRequest(exit: Effect, { effects, attempts = [] }: Recording): boolean {
+  const previous = effectsOf(effects, 'exit').findLast(({ event }) => event < exit.event);
+  return attempts.some(({ atMs }) => atMs > (previous?.atMs ?? -1));
+}
+
 function outcomeOf(effect: Effect, command: Recording): RequestOutcome['outcome'] | undefined {
   const { data, atMs } = effect;
   switch (data.type) {
@@ -50,6 +56,7 @@ function outcomeOf(effect: Effect, command: Recording): RequestOutcome['outcome'
     case 'rejection':
       return data.code < 500 ? 'answered' : undefined;
     case 'exit':
+      if (!hasSentRequest(effect, command)) return undefined;
       if (findUnanswered(command, atMs) === undefined) return 'answered';
       return failureCodeOf([effect]) === 0 ? undefined : 'failed';
     default:
