@@ -312,7 +312,8 @@ export class Observations {
         if (data.family !== 'data') return;
 
         const isFromComponent = lastingPrograms.has(event.process);
-        const connection = { ...data, isNew: true, isFromComponent, sender: senderOf(event) };
+        // This runs for every connection, and V8 is slow to add properties after a leading spread.
+        const connection = { isNew: true, isFromComponent, sender: senderOf(event), ...data };
         this.count(remember(this.connections, data.connection, connection), atMs).sent++;
         return;
       }
@@ -585,7 +586,7 @@ export class Observations {
           error: status >= 400 ? String(status) : '',
         };
         this.httpErrors.note(`${client} ${host}${path}`, atMs, result);
-        this.noteLast({ ...result, step: 'response' }, atMs);
+        this.noteLast({ step: 'response', ...result }, atMs);
       }
     }
 
