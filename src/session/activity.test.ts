@@ -172,3 +172,15 @@ it("says that a StatefulSet's new template waits for an earlier pod to start", (
   const { results } = apply(set.replace('nginx', 'httpd'), 5000);
   expect(results.at(-1)).toBe('waiting: Waiting for the registry');
 });
+
+it("gives a running app its result while its Service waits, without waiting for the app's probes", () => {
+  const probe = 'livenessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 120}';
+  const service = `
+apiVersion: v1
+kind: Service
+metadata: {name: hello}
+spec: {type: LoadBalancer, selector: {app: hello}, ports: [{port: 80}]}`;
+
+  const app = `${correct.replace('nginx', `nginx, ${probe}`)}---${service}`;
+  expect(startVisit()(app, 40_000).results).toEqual(['bad: Has a problem']);
+});

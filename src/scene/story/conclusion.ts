@@ -695,7 +695,12 @@ export function interimResult(story: StoryContext, atMs: number): Result | undef
 
   const end = inspectEnd(story, atMs);
   const result = resultOf(story, end);
-  return isBroken(end) || wasHeldUp(story) || result?.tone === 'good' ? result : undefined;
+  if (isBroken(end) || wasHeldUp(story) || result?.tone === 'good') return result;
+
+  // Every workload is up, and something else waits, such as a Service for its external IP.
+  const statuses = statusesOf(findObjects(story, end.snapshot), end.snapshot);
+  const isUp = statuses.length > 0 && statuses.every(({ isSettled }) => isSettled);
+  return isUp && end.ownProblems.length > 0 ? result : undefined;
 }
 
 /** The result of a story that rested, once nothing blocks it. It's final when its pods have settled. */
