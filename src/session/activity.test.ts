@@ -129,13 +129,16 @@ it.each(['kill w2-k8s/kubelet', '{do: reboot, machine: w2-k8s}'])('"%s" has a re
   expect(startShop()(fault)).toEqual(['Restarted']);
 });
 
-it('follows a write that timed out, and that etcd commits after the repair', () => {
+it.each([
+  [create, 'Failed', 'Stored after all'],
+  [`timeout 3 ${create}`, 'Interrupted', '3/3 Ready'],
+])('follows "%s", whose write etcd commits after the repair', (line, first, last) => {
   const perform = startShop();
   // m1 still takes itself for the leader, and is the only server that the load balancer can use.
   perform('cut load-balancer m2-k8s,m3-k8s', 'kubectl get pods');
 
-  expect(perform(['off m2-k8s', 'off m3-k8s', create], 60).at(-1)).toBe('Failed');
-  expect(perform('on m2-k8s', 60).slice(-2)).toEqual(['Stored after all', 'Quorum restored']);
+  expect(perform(['off m2-k8s', 'off m3-k8s', line], 60).at(-1)).toBe(first);
+  expect(perform('on m2-k8s', 60).slice(-2)).toEqual([last, 'Quorum restored']);
 });
 
 it.each([

@@ -123,8 +123,7 @@ export class Activity {
     if (entry === undefined || story === undefined) return void this.followed.delete(root);
 
     if (story !== this.followed.get(root)) this.update(entry, story);
-    if (story.hasFailed && story.blockers?.some(({ work }) => work === 'commit'))
-      this.unconfirmed.add(root);
+    if (story.blockers?.some(({ work }) => work === 'commit')) this.unconfirmed.add(root);
 
     const mayResume = this.isUnresolved(story) && nowMs < this.latestInputMs + resumeWithinMs;
     if (story.isOver && !mayResume) this.followed.delete(root);

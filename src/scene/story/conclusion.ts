@@ -42,6 +42,7 @@ import {
   answeredResult,
   errorResult,
   faultResult,
+  interruptedResult,
   lostWorkersResult,
   nodeResult,
   repairResult,
@@ -603,12 +604,12 @@ export function conclude(story: StoryContext, outcome: Outcome): Conclusion {
   const change =
     end.isFault || isFailure || blocker ? undefined : findChangedState(story, snapshot);
   const remedy = remedyOf(story, endMs, blocker);
-  const stop = error && findStop(story);
+  const stop = error || wasStopped(story.command) ? findStop(story) : undefined;
   const next = remedy ?? remedyOf(story, endMs, stop?.data) ?? nextOfferOf(outcome, end);
 
   const waiting = waitingResult(blocker);
   let sentence = error ?? headingOf(story, outcome, snapshot, summary);
-  if (stop)
+  if (error && stop)
     sentence = joinSentences([texts.blocked(), describeObstacle(stop.data, story.at(stop))]);
   if (error && hasLateWrite(story.command))
     sentence = joinSentences([texts.storedLate(), headingOf(story, outcome, snapshot, summary)]);
@@ -639,12 +640,13 @@ function unnoticedResult({ effects }: StoryContext, { snapshot }: EndState): Res
   return hasWaited ? lostWorkersResult(findLostWorkers(effects, snapshot)) : undefined;
 }
 
-/** A read is listed with a result only if it had to wait. */
-function readResult({ effects }: StoryContext): Result | undefined {
+/** A command that stored nothing has a result only if its request was held up. */
+function requestResult({ effects, command }: StoryContext): Result | undefined {
   const blockedAt = effects.findLastIndex(({ data }) => data.type === 'blocked');
-  const isAnswered = blockedAt >= 0 && effectsOf(effects.slice(blockedAt), 'answer').length > 0;
+  if (blockedAt < 0) return undefined;
+  if (effectsOf(effects.slice(blockedAt), 'answer').length > 0) return answeredResult();
 
-  return isAnswered ? answeredResult() : undefined;
+  return wasStopped(command) ? interruptedResult() : undefined;
 }
 
 function resultOf(story: StoryContext, end: EndState): Result | undefined {
@@ -652,7 +654,7 @@ function resultOf(story: StoryContext, end: EndState): Result | undefined {
 
   // A command such as `systemctl stop kubelet` is a fault too.
   const ofNodes = hasUserWrite(story.effects) ? undefined : nodeResult(story.effects);
-  return ofNodes ?? objectsResult(story, end) ?? readResult(story);
+  return ofNodes ?? objectsResult(story, end) ?? requestResult(story);
 }
 
 const isBroken = ({ ownProblems }: EndState): boolean =>

@@ -17,6 +17,7 @@ const texts = defineTexts('title.result', {
   rejected: { en: 'Rejected', ko: '거부됨' },
   failed: { en: 'Failed', ko: '실패' },
   storedLate: { en: 'Stored after all', ko: '뒤늦게 저장됨' },
+  interrupted: { en: 'Interrupted', ko: '중단됨' },
   answered: { en: 'Answered', ko: '응답 받음' },
   unchanged: { en: 'Unchanged', ko: '변경 없음' },
   deleted: { en: 'Deleted', ko: '삭제됨' },
@@ -64,6 +65,9 @@ export const replacedResult = (): Result => ({ tone: 'neutral', label: texts.rep
 
 /** For a read that had to wait. Any other read has no result. */
 export const answeredResult = (): Result => ({ tone: 'neutral', label: texts.answered() });
+
+/** For a command that Ctrl+C or `timeout` ended while it waited. */
+export const interruptedResult = (): Result => ({ tone: 'neutral', label: texts.interrupted() });
 
 /** The result of a command that ended in an error. A 5xx status is a failure, and no verdict on the request. */
 export function errorResult(command: readonly Effect[]): Result {
