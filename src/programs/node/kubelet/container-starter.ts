@@ -20,7 +20,7 @@ import type { KubeletEvent } from './events.ts';
 import { runHook } from './handlers.ts';
 import type { ImageProblem, Images } from './images.ts';
 import type { KubeletContext } from './context.ts';
-import { latestContainer } from './pod-runtime.ts';
+import { latestContainer, type PodRuntime } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 import { isStaticPod, podKey } from './types.ts';
 import { imageOf } from './volumes.ts';
@@ -46,13 +46,14 @@ export class ContainerStarter {
 
   /**
    * Returns the running container's id, or undefined if it has to wait. Throws RuntimeFailure if
-   * the runtime refuses to create or start it.
+   * the runtime refuses to create or start it. `beforeKills` is the state when this sync began.
    */
   *start(
     pod: Pod,
     container: Container,
     sandboxId: string,
     podIP: string,
+    beforeKills: PodRuntime,
   ): Task<string | undefined> {
     const { uid, report } = this.#owner;
     const kubelet = this.#kubelet;
@@ -64,7 +65,7 @@ export class ContainerStarter {
     }
 
     const previous = latestContainer(kubelet.runtime.pod(uid), container.name);
-    if (this.#isInBackoff(container, previous)) return undefined;
+    if (this.#isInBackoff(container, previous, beforeKills)) return undefined;
 
     const problem =
       (yield* pullVolumes(kubelet, pod, container)) ??
@@ -103,27 +104,41 @@ export class ContainerStarter {
     return containerId;
   }
 
-  /** Whether the container has to wait because it exited recently. */
-  #isInBackoff(container: Container, previous: ContainerStatus | undefined): boolean {
+  /**
+   * Whether the container has to wait because it exited recently. Like upstream's doBackOff, this
+   * doesn't see a kill in the same sync. So a container that fails its liveness probe restarts at
+   * once, until the delay has grown longer than the container lives.
+   */
+  #isInBackoff(
+    container: Container,
+    previous: ContainerStatus | undefined,
+    beforeKills: PodRuntime,
+  ): boolean {
     const { pod, uid } = this.#owner;
     if (previous?.state !== 'CONTAINER_EXITED' || this.#isCleanInit(container, previous))
       return false;
 
+    const lastExit = beforeKills.containers.find(
+      ({ metadata, state }) => metadata.name === container.name && state === 'CONTAINER_EXITED',
+    );
+    if (lastExit === undefined) return false;
+
     const key = `${container.name}_${container.image ?? ''}`;
     const nowMs = this.#host.clock.wallMs();
-    const leftMs = this.#crashes.remaining(key, previous.finishedAtMs, nowMs);
     const wait = {
       reason: 'restart-backoff',
       subject: podKey(pod),
       container: container.name,
     } as const;
 
-    if (leftMs <= 0) {
+    if (this.#crashes.remaining(key, lastExit.finishedAtMs, nowMs) <= 0) {
       endWait(this.#host, wait, 'expired');
       this.#crashes.next(key, nowMs);
       return false;
     }
 
+    // The next sync sees the kill, so the wait counts from the latest exit.
+    const leftMs = this.#crashes.remaining(key, previous.finishedAtMs, nowMs);
     const delayMs = this.#crashes.delay(key);
     const untilMs = this.#host.clock.nowMs() + leftMs;
     startWait(this.#host, { ...wait, sinceMs: untilMs - delayMs, untilMs });

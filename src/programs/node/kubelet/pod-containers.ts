@@ -48,7 +48,8 @@ export class PodContainers {
     const { pod, probes, termination } = this.#owner;
     if (decideRestartAll(pod, this.#runtime)) yield* this.#removeForRestart();
 
-    const actions = computePodActions(pod, this.#runtime, {
+    const beforeKills = this.#runtime;
+    const actions = computePodActions(pod, beforeKills, {
       livenessFailed: probes.livenessFailed,
       startupFailed: probes.startupFailed,
       isStarted: (id) => {
@@ -99,7 +100,7 @@ export class PodContainers {
     let failure: RuntimeFailure | undefined;
     for (const container of due) {
       try {
-        if (container !== undefined) yield* this.#start(container, sandboxId, ip);
+        if (container !== undefined) yield* this.#start(container, sandboxId, ip, beforeKills);
       } catch (error) {
         // One container's failure does not keep the others from starting.
         if (!(error instanceof RuntimeFailure)) throw error;
@@ -110,9 +111,14 @@ export class PodContainers {
     if (failure !== undefined) throw failure;
   }
 
-  *#start(container: Container, sandboxId: string, podIP: string): Task<void> {
+  *#start(
+    container: Container,
+    sandboxId: string,
+    podIP: string,
+    beforeKills: PodRuntime,
+  ): Task<void> {
     const { pod } = this.#owner;
-    const id = yield* this.#starter.start(pod, container, sandboxId, podIP);
+    const id = yield* this.#starter.start(pod, container, sandboxId, podIP, beforeKills);
     if (id === undefined) return;
     yield* this.#removeOld(container);
     yield* this.#starter.runPostStart(pod, container, id);
