@@ -89,7 +89,7 @@ interface SimilarEvents {
   sent: readonly SentEvent[];
   lastMs: number;
 }
-/** The recorder's state for one object: the spam filter's token bucket, and its events. */
+/** The recorder's state for one object and type: the spam filter's bucket, and its events. */
 interface ObjectHistory {
   tokens: number;
   filledMs: number;
@@ -130,8 +130,9 @@ class Broadcaster {
     }
   }
 
-  private historyOf({ object, wallMs }: Recorded): ObjectHistory {
-    const key = identityOf(object);
+  private historyOf({ object, type, wallMs }: Recorded): ObjectHistory {
+    // As in upstream's getSpamKey, Normal events don't use up the budget for warnings.
+    const key = `${identityOf(object)} ${type}`;
     let history = this.histories.get(key);
     if (history === undefined)
       this.histories.set(key, (history = { tokens: spamBurst, filledMs: wallMs, groups: [] }));
