@@ -27,11 +27,16 @@ import { refs } from './resources.ts';
  */
 type ProxyFailure = 502 | 503 | 504;
 
-interface ProxyOptions {
+export interface ProxyOptions {
   errorPage(status: ProxyFailure): HttpResponse;
   /** Called when a watch fails. */
   onError(message: string): void;
+  /** How many endpoints a request may be sent to, if its connections fail. Defaults to one. */
+  readonly tries?: number;
 }
+
+const serviceOf = ({ metadata }: EndpointSlice): string =>
+  `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
 
 /** Watches the Services and their ready pods. */
 export class ServiceEndpoints {
@@ -42,11 +47,7 @@ export class ServiceEndpoints {
     this.services = startInformer(host, client, refs.services, { onError });
     this.slices = startInformer(host, client, refs.endpointSlices, {
       onError,
-      indexers: {
-        service: ({ metadata }) => [
-          `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
-        ],
-      },
+      indexers: { service: (slice) => [serviceOf(slice)] },
     });
   }
 
@@ -61,9 +62,20 @@ export class ServiceEndpoints {
 
   /** The `ip:port` of the ready pods. */
   endpointsOf(service: string, port: ServiceBackendPort): readonly string[] {
+    return this.endpointsIn(this.slices.byIndex('service', service), service, port);
+  }
+
+  /** Like `endpointsOf`, according to these slices, which may include those of other Services. */
+  protected endpointsIn(
+    slices: readonly EndpointSlice[],
+    service: string,
+    port: ServiceBackendPort,
+  ): readonly string[] {
     const wanted = this.findPort(service, port);
     if (wanted === undefined) return [];
-    return this.slices.byIndex('service', service).flatMap((slice) => {
+    return slices.flatMap((slice) => {
+      if (serviceOf(slice) !== service) return [];
+
       const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
       const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
       return target === undefined
@@ -76,17 +88,19 @@ export class ServiceEndpoints {
 export class ServiceProxy extends ServiceEndpoints {
   readonly #host: Host;
   readonly #errorPage: ProxyOptions['errorPage'];
+  readonly #tries: number;
   readonly #turns = new Map<string, number>();
 
-  constructor(host: Host, client: ApiClient, { errorPage, onError }: ProxyOptions) {
+  constructor(host: Host, client: ApiClient, { errorPage, onError, tries = 1 }: ProxyOptions) {
     super(host, client, onError);
     this.#host = host;
     this.#errorPage = errorPage;
+    this.#tries = tries;
   }
 
   /**
    * `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`;
-   * the latter is `-` if there is none. `chosen` replaces the next endpoint in the rotation.
+   * the latter is the last one tried, or `-`. `chosen` replaces the first endpoint in the rotation.
    */
   *forward(
     service: string,
@@ -95,12 +109,30 @@ export class ServiceProxy extends ServiceEndpoints {
     remote: string,
     chosen?: string,
   ): Task<[endpoint: string, HttpResponse]> {
-    const endpoints = this.endpointsOf(service, port);
-    const turn = this.#turns.get(service) ?? 0;
-    const endpoint = chosen ?? endpoints[turn % endpoints.length];
-    if (endpoint === undefined) return ['-', this.#errorPage(503)];
-    if (chosen === undefined) this.#turns.set(service, turn + 1);
+    for (let tried = 1; ; tried++) {
+      const endpoint = (tried === 1 ? chosen : undefined) ?? this.#nextEndpoint(service, port);
+      if (endpoint === undefined) return ['-', this.#errorPage(503)];
+      try {
+        return [endpoint, yield* this.#send(endpoint, request, remote)];
+      } catch (error) {
+        if (!(error instanceof NetworkError)) throw error;
+        if (tried >= this.#tries || !canRetry(request, error))
+          return [endpoint, this.#errorPage(error.code === 'ETIMEDOUT' ? 504 : 502)];
+      }
+    }
+  }
 
+  #nextEndpoint(service: string, port: ServiceBackendPort): string | undefined {
+    const endpoints = this.endpointsOf(service, port);
+    if (endpoints.length === 0) return undefined;
+
+    const turn = this.#turns.get(service) ?? 0;
+    this.#turns.set(service, turn + 1);
+    return endpoints[turn % endpoints.length];
+  }
+
+  /** Throws NetworkError. */
+  *#send(endpoint: string, request: HttpRequest, remote: string): Task<HttpResponse> {
     const client = new HttpClient(this.#host, endpoint, {
       family: 'data',
       timeoutMs: 60_000,
@@ -114,18 +146,16 @@ export class ServiceProxy extends ServiceEndpoints {
     };
 
     try {
-      return [
-        endpoint,
-        yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } }),
-      ];
-    } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
-      return [endpoint, this.#errorPage(error.code === 'ETIMEDOUT' ? 504 : 502)];
+      return yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } });
     } finally {
       client.close();
     }
   }
 }
+
+/** A request that isn't idempotent is retried only if it was never sent. */
+const canRetry = ({ method }: HttpRequest, { message }: NetworkError): boolean =>
+  !['POST', 'PATCH', 'LOCK'].includes(method) || message.startsWith('dial ');
 
 /** Traces the reason for a 4xx response. Call it just before the response is sent. */
 export function traceClientError(

@@ -42,6 +42,7 @@ import {
   readAccount,
   startSession,
 } from './annotations.ts';
+import { Balancer } from './balancer.ts';
 import {
   computeRoutes,
   explainNoRoute,
@@ -56,7 +57,6 @@ import {
   issueDefaultCertificate,
   keyPairOf,
   queryText,
-  ServiceProxy,
   traceClientError,
 } from '#client/service-proxy.ts';
 import { notSimulated, notSimulatedReason } from '#api/limits/not-simulated.ts';
@@ -118,7 +118,7 @@ class Controller {
   readonly #client: ApiClient;
   readonly #ingresses: RunningInformer<Ingress>;
   readonly #classes: RunningInformer<IngressClass>;
-  readonly #proxy: ServiceProxy;
+  readonly #proxy: Balancer;
   readonly #secrets: RunningInformer<Secret>;
   #routes: readonly Route[] | undefined;
 
@@ -139,7 +139,7 @@ class Controller {
     this.#ingresses = startInformer(host, this.#client, refs.ingresses, { onError });
     this.#classes = startInformer(host, this.#client, refs.ingressClasses, { onError });
     this.#secrets = startInformer(host, this.#client, refs.secrets, { onError });
-    this.#proxy = new ServiceProxy(host, this.#client, { onError, errorPage });
+    this.#proxy = new Balancer(host, this.#client, { onError, errorPage });
   }
 
   *run(): Task<void> {
@@ -155,6 +155,7 @@ class Controller {
       this.#proxy.services,
       this.#proxy.slices,
     );
+    host.tasks.spawn('sync endpoints', this.#proxy.sync());
 
     const forget = (): void => void (this.#routes = undefined);
     this.#classes.onChange(forget);
@@ -356,7 +357,7 @@ class Controller {
       sticky,
     );
     const cookie =
-      sticky === undefined && upstream !== '-'
+      upstream !== sticky && upstream !== '-'
         ? startSession(route.annotations, route.path, upstream)
         : undefined;
 

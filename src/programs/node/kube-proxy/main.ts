@@ -4,7 +4,7 @@ import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { serviceNameLabel } from '#api/meta/well-known.ts';
 import { refs } from '#client/resources.ts';
-import type { Host, NatService, PrivilegedHost, Program } from '#kernel/host.ts';
+import type { Host, Latch, NatService, PrivilegedHost, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { klog } from '#client/klog.ts';
@@ -26,6 +26,12 @@ import { readSettings, recordGaps } from '#client/settings/start.ts';
 import { proxyFlags } from './known-settings.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ApiClient } from '#client/contract.ts';
+
+/**
+ * How long a sync takes, mostly to run iptables-restore. The old rules apply until it ends. On
+ * clusters with up to a dozen Services, real logs show 20 to 40 ms in "SyncProxyRules complete".
+ */
+const writeRulesMs = 30;
 
 const zoneOf = (node: ApiObject | undefined): string | undefined =>
   node?.metadata.labels?.['topology.kubernetes.io/zone'];
@@ -108,6 +114,7 @@ export const kubeProxy: Program = {
       fieldSelector: `metadata.name=${config.nodeName}`,
     });
     const changes = host.tasks.mailbox<'soon' | 'now'>();
+    let firstEndpoints = host.tasks.latch();
     const note = (): void => {
       if (changes.size === 0) changes.put('soon');
     };
@@ -118,8 +125,9 @@ export const kubeProxy: Program = {
       if (zoneOf(object) !== zoneOf(old)) note();
     });
     slices.onChange(({ type, object }) => {
-      if (type !== 'delete' && hasFirstEndpoints(object, rules)) changes.put('now');
-      else note();
+      if (type === 'delete' || !hasFirstEndpoints(object, rules)) return note();
+      changes.put('now');
+      firstEndpoints.set();
     });
 
     let syncedWallMs = host.clock.wallMs();
@@ -177,6 +185,9 @@ export const kubeProxy: Program = {
         clusterCidr: config.clusterCidr,
       });
       const changed = changedNames(rules, next);
+      if (rules.some(({ name, backends }) => backends.length > 0 && changed.includes(name)))
+        yield* waitForWrite(host, firstEndpoints);
+      if (firstEndpoints.isSet) firstEndpoints = host.tasks.latch();
       if (changed.length > 0 || lastMs === -Infinity) {
         rules = next;
         os.setNat('kube-proxy', config.mode, userspace?.update(next) ?? next);
@@ -209,6 +220,13 @@ export const kubeProxy: Program = {
     }
   },
 };
+
+/** Waits as long as it takes to replace rules, but doesn't hold up a Service's first endpoints. */
+function* waitForWrite({ tasks, trace }: Host, firstEndpoints: Latch): Task<void> {
+  const { cause } = trace;
+  yield* tasks.timeout(writeRulesMs, firstEndpoints.wait());
+  trace.follow(cause);
+}
 
 /**
  * Whether these are a Service's first endpoints. Upstream delays those by up to a second too, but
