@@ -15,6 +15,16 @@ test.each([
     'location / { proxy_pass http://api/; }',
     [{ name: 'api', port: 80, isAddress: true }],
   ],
+  [
+    'nginx.conf',
+    'upstream pool { server api:81; } location / { proxy_pass http://pool; }',
+    [{ name: 'api', port: 81, isAddress: true }],
+  ],
+  [
+    'nginx.conf',
+    'location / { grpc_pass grpc://api; } upstream api { server api:81; }',
+    [{ name: 'api', port: 81, isAddress: true }],
+  ],
   ['MODE', 'web', []],
   ['URL', 'https://api.example.com/v1', []],
   ['LISTEN_ADDR', 'localhost:8080', []],

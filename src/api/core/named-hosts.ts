@@ -22,6 +22,8 @@ const label = '[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?';
 const hostAndPort = new RegExp(`^(${label}(?:\\.${label})*)\\.?(?::(\\d{1,5}))?$`);
 const addressKey =
   /(addr|address|host|hostname|hosts|url|uri|endpoint|server|servers|service|upstream|backend|broker|brokers)$/i;
+/** The nginx directives that define or use a group of servers. */
+const groupKey = /(upstream|_pass)$/;
 const schemePorts = new Map([
   ['http', 80],
   ['https', 443],
@@ -35,10 +37,24 @@ export const longestSetting = 20_000;
  */
 export function findNamedHosts(settings: Iterable<Setting>): readonly NamedHost[] {
   const found = new Map<string, NamedHost>();
-  for (const { key, value } of settings) {
-    const words = value.slice(0, longestSetting).split(/[\s,;"'=()]+/);
+  const texts = [...settings].map(({ key, value }) => ({
+    key,
+    text: value.slice(0, longestSetting),
+  }));
+  // One file may define a group that another one uses.
+  const groups = new Set(texts.flatMap(({ text }) => findServerGroups(text)));
+  for (const { key, text } of texts) {
+    const words = text.split(/[\s,;"'=()]+/);
     for (const [index, word] of words.entries()) {
       const host = readHost(word, addressKey.test(words[index - 1]?.replace(/:$/, '') ?? key));
+      // A group is often named after the Service in its `server` line.
+      if (
+        host?.namespace === undefined &&
+        groups.has(host?.name ?? '') &&
+        groupKey.test(words[index - 1] ?? '')
+      )
+        continue;
+
       const id = `${host?.name}.${host?.namespace}`;
       if (host !== undefined && found.get(id)?.isAddress !== true) found.set(id, host);
     }
@@ -46,6 +62,10 @@ export function findNamedHosts(settings: Iterable<Setting>): readonly NamedHost[
 
   return [...found.values()];
 }
+
+/** The names of nginx's `upstream` blocks. They are used like hosts, but never looked up. */
+const findServerGroups = (text: string): readonly string[] =>
+  [...text.matchAll(/\bupstream\s+([\w-]+)\s*\{/g)].map(([, name = '']) => name);
 
 function readHost(word: string, followsAddressKey: boolean): NamedHost | undefined {
   // Without the lookbehind, a long word is scanned again from each of its letters.

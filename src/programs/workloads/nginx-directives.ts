@@ -87,8 +87,11 @@ const obeyed = words(
   'server listen server_name location root index try_files return proxy_pass upstream',
 );
 
-/** These tune speed, logs or types, so ignoring them changes no status and no body. */
+/**
+ * These tune speed, logs or types, so ignoring them changes no status and no body. An upstream's
+ * `keepalive` isn't among them, because a connection that is kept stays with one pod.
+ */
 const harmless =
-  /^(sendfile|tcp_|keepalive|gzip|types|default_type|charset|server_tokens|log_|access_log|error_log|open_file_|proxy_(http_version|buffer))|_(temp_path|hash_\w+)$/;
+  /^(sendfile|tcp_|keepalive_|gzip|types|default_type|charset|server_tokens|log_|access_log|error_log|open_file_|proxy_(http_version|buffer))|_(temp_path|hash_\w+)$/;
 
 export const isIgnored = (name: string): boolean => !obeyed.has(name) && !harmless.test(name);
