@@ -14,3 +14,10 @@ export interface WorkloadEvent {
   /** For a failed call, the network error or `HTTP status 500`. */
   readonly reason?: string;
 }
+
+/** A report: a request has to wait a second or more for its container's CPU, or is turned away. */
+export interface OverloadReport {
+  readonly type: 'workload.overloaded';
+  readonly podUid: string;
+  readonly container: string;
+}

@@ -2,6 +2,8 @@
 import type { StandInBehavior } from '#api/core/stand-in-annotations.ts';
 import type { Host, Latch } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
+import { readImageFacts } from '#images/image-facts.ts';
+import type { OverloadReport } from '../events.ts';
 
 /** In-flight requests get this long to finish after the ports close. */
 const drainMs = 20;
@@ -24,30 +26,50 @@ function* burn({ clock, usage }: Host, millicores: number): Task<void> {
   }
 }
 
-/** A request that would wait longer for the CPU is rejected. */
-const longestQueueMs = 500;
+/** Further requests get 503. The model is Phusion Passenger, and its `max_request_queue_size`. */
+const maxWaiting = 100;
+/** Visitors give up after this long, and so do probes by default. */
+const longWaitMs = 1000;
+
+function reportOverload({ env, trace }: Host): void {
+  const declared = readImageFacts(env)?.declaredBy;
+  if (declared !== undefined)
+    trace.report<OverloadReport>({ type: 'workload.overloaded', ...declared });
+}
 
 /** The CPU time of requests. Under a CPU limit, they wait for each other. */
 export class Processor {
   readonly #host: Host;
   #busyUntilMs = 0;
+  #waiting = 0;
 
   constructor(host: Host) {
     this.#host = host;
   }
 
-  /** Returns false, and does nothing, if too many requests are waiting. */
+  /**
+   * Waits for the earlier requests, even without any work of its own, and even if the client has
+   * given up. Returns false, and does nothing, if too many requests are waiting.
+   */
   *compute(workMs: number): Task<boolean> {
-    if (workMs === 0) return true;
-
     const { clock, disk, usage } = this.#host;
-    const [quota, period] = (disk.readText('/sys/fs/cgroup/cpu.max') ?? 'max').split(' ');
     const waitMs = Math.max(0, this.#busyUntilMs - clock.nowMs());
-    if (waitMs > longestQueueMs) return false;
+    if (waitMs + workMs === 0) return true;
+
+    const isFull = this.#waiting >= maxWaiting;
+    if (isFull || waitMs >= longWaitMs) reportOverload(this.#host);
+    if (isFull) return false;
+
+    const [quota, period] = (disk.readText('/sys/fs/cgroup/cpu.max') ?? 'max').split(' ');
     if (quota !== 'max')
       this.#busyUntilMs = clock.nowMs() + waitMs + (workMs * Number(period)) / Number(quota);
+
+    this.#waiting++;
+    yield* sleep(this.#host, waitMs);
+    this.#waiting--;
+
     usage.cpuMs += workMs;
-    yield* clock.sleep(waitMs + workMs);
+    yield* sleep(this.#host, workMs);
     return true;
   }
 }

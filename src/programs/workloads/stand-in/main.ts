@@ -73,12 +73,19 @@ function* serve(
   const terminate = host.signals.catchTerminate();
   const stopping = host.tasks.latch();
 
-  function answer(request: HttpRequest): HttpResponse | Task<HttpResponse> {
-    if (behavior['deep-checks']?.includes(request.path) === true) return answerDeepCheck(calls);
-    return (
-      answerCluster(facts.image, args, request) ??
-      answerVisitor(host, facts.image, behavior, { calls, processor }, request)
-    );
+  function* answer(request: HttpRequest): Task<HttpResponse> {
+    const isDeepCheck = behavior['deep-checks']?.includes(request.path) === true;
+    const toCluster = answerCluster(facts.image, args, request);
+    const isVisitor = !isDeepCheck && toCluster === undefined;
+    // A probe costs nothing, but it waits in the same queue as the visitors.
+    if (!(yield* processor.compute(isVisitor ? (behavior['cpu-per-request'] ?? 0) : 0)))
+      return text(
+        503,
+        `${host.hostname}\ntoo many requests wait for the CPU that its limit allows\n`,
+      );
+
+    if (isDeepCheck) return yield* answerDeepCheck(calls);
+    return toCluster ?? (yield* answerVisitor(host, facts.image, behavior, calls, request));
   }
 
   function log(
@@ -241,17 +248,12 @@ function* answerVisitor(
   host: Host,
   image: string,
   behavior: StandInBehavior,
-  { calls, processor }: { readonly calls: Calls; readonly processor: Processor },
+  calls: Calls,
   request: HttpRequest,
 ): Task<HttpResponse> {
   const { method, path, headers } = request;
-  const { fails = 0, 'cpu-per-request': workMs = 0 } = behavior;
+  const { fails = 0 } = behavior;
   host.usage.memoryBytes += behavior['memory-per-request'] ?? 0;
-  if (!(yield* processor.compute(workMs)))
-    return text(
-      503,
-      `${host.hostname}\ntoo many requests wait for the CPU that its limit allows\n`,
-    );
   if (fails > 0 && host.random.next() < fails)
     return text(500, `${host.hostname}\nthis request fails, as the annotations say\n`);
 
