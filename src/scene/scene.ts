@@ -180,7 +180,8 @@ export class Scene {
     if (type === 'wait.held') return this.effects.seeHold(report, report.data as HoldReport);
     if (type === 'apiserver.credential')
       return this.requests.seeCredential(report.data as CredentialReport);
-    if (type === 'dns.failed') return this.observations.see(report);
+    if (type === 'dns.failed' || type === 'workload.overloaded')
+      return this.observations.see(report);
     if (type === 'call.queued') return this.failedRequests.seeReport(report);
     if (sourceOf(type) === 'net') {
       this.failedRequests.seeReport(report);

@@ -25,8 +25,8 @@ export type CallFailure =
   | { readonly kind: 'unreachable'; readonly machine: string }
   /** The server got the request, but the connection ended or the caller gave up before a response. */
   | { readonly kind: 'no-response' }
-  /** The server answered with a 5xx status. */
-  | { readonly kind: 'http'; readonly status: number }
+  /** The server answered with a 5xx status. `reason` is the last line of a plain-text body. */
+  | { readonly kind: 'http'; readonly status: number; readonly reason?: string | undefined }
   /** The network gave no reason. */
   | { readonly kind: 'unknown' };
 

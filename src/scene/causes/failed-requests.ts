@@ -4,7 +4,7 @@ import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import { parseAddress } from '#wire/address.ts';
 import type { CallFailure, CallQueued } from '#wire/call-failure.ts';
-import type { HttpFrame } from '#wire/http.ts';
+import type { HttpFrame, HttpResponse } from '#wire/http.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import { callOf, type Call } from './call.ts';
 
@@ -32,6 +32,14 @@ const maxSteps = 200;
 const maxConnections = 5000;
 
 const noResponse = { kind: 'no-response' } as const;
+
+const maxReasonLength = 120;
+
+function serverErrorOf({ status, headers, body }: HttpResponse): CallFailure {
+  const isText = typeof body === 'string' && headers['content-type']?.startsWith('text/plain');
+  const line = isText ? body.trim().split('\n').at(-1) : undefined;
+  return { kind: 'http', status, reason: line?.slice(0, maxReasonLength) || undefined };
+}
 
 /** Whether the network delivered the call, so that it was the server that failed. */
 export const hasReachedServer = ({ failure: { kind } }: FailedCall): boolean =>
@@ -129,7 +137,7 @@ export class FailedRequests {
       this.forget(event.atMs);
       this.pending.set(key, { sent: event, connection, opened });
     } else if (frame.response.status < 500) this.pending.delete(key);
-    else this.endCall(key, { kind: 'http', status: frame.response.status }, event);
+    else this.endCall(key, serverErrorOf(frame.response), event);
   }
 
   private endCall(key: string, failure: CallFailure, evidence: TraceEvent): void {

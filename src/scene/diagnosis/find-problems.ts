@@ -64,6 +64,7 @@ import { podsRefused } from './rules/pods-refused.ts';
 import { policyMissesPort } from './rules/policy-misses-port.ts';
 import { policyNotEnforced } from './rules/policy-not-enforced.ts';
 import { probeCannotPass } from './rules/probe-cannot-pass.ts';
+import { overloaded } from './rules/overloaded.ts';
 import { probeKills } from './rules/probe-kills.ts';
 import { probePortUndeclared } from './rules/probe-port-undeclared.ts';
 import { quotaExceeded } from './rules/quota-exceeded.ts';
@@ -118,6 +119,7 @@ export const rules: readonly Rule[] = [
   policyMissesPort,
   callDropped,
   dataShared,
+  overloaded,
   probeKills,
   cannotStart,
   forbidden,

@@ -52,6 +52,10 @@ const texts = defineTexts('lost', {
     en: '{{count, number}} got status {{status}} from {{name}}',
     ko: '{{count}}개는 {{name}}에서 {{status}} 응답을 받음',
   },
+  httpReason: {
+    en: '{{count, number}} got status {{status}} from {{name}}: `{{reason}}`',
+    ko: '{{count}}개는 {{name}}에서 {{status}} 응답을 받음: `{{reason}}`',
+  },
   unknown: {
     en: '{{count, number}} failed for another reason',
     ko: '{{count}}개는 그 밖의 이유로 실패함',
@@ -60,9 +64,11 @@ const texts = defineTexts('lost', {
 
 const withoutNamespace = (key: string): string => key.slice(key.indexOf('/') + 1);
 
-/** Whether a Service still sent the calls to a pod that had stopped serving. */
-export const reachedStoppedPod = ({ failure: { kind }, hadListened }: Stop): boolean =>
-  kind === 'unused-address' || (kind === 'closed-port' && hadListened);
+/** Whether a Service or an ingress controller still sent the calls to a pod that had stopped serving. */
+export const reachedStoppedPod = ({ failure: { kind }, hadListened, exited }: Stop): boolean =>
+  kind === 'unused-address' ||
+  (kind === 'closed-port' && hadListened) ||
+  (kind === 'no-route' && exited !== undefined);
 
 function describeStop({ stop, count }: LostRequests): Sentence {
   if (stop === undefined) return texts.unknown({ count });
@@ -87,8 +93,12 @@ function describeStop({ stop, count }: LostRequests): Sentence {
         : texts.closed({ count, name });
     case 'dropped':
       return texts.dropped({ count, name: shortList(failure.policies.map(withoutNamespace)) });
-    case 'http':
-      return texts.http({ count, name, status: failure.status });
+    case 'http': {
+      const { status, reason } = failure;
+      return reason === undefined
+        ? texts.http({ count, name, status })
+        : texts.httpReason({ count, name, status, reason });
+    }
     case 'unknown':
       return texts.unknown({ count });
   }

@@ -26,6 +26,20 @@ export const probeTexts = defineTexts('problem.probe', {
  */
 type FailureReason = 'status' | 'closed' | 'silent' | 'host' | 'scheme' | 'errored' | 'usual';
 
+/** The kubelet drops a pod's Events once it has sent too many, so the trace may know a later one. */
+function latestWarning(app: Application, pod: Entry<Pod>, { name }: Container, kind: ProbeKind) {
+  const event = app.catalog
+    .warningsOf(pod)
+    .find(({ message }) => new RegExp(`^${kind} probe (failed|errored)`, 'i').test(message));
+  const fatal = app.observed.factsOf(pod.uid, name)?.fatalProbe;
+  if (fatal?.kind !== kind) return event;
+
+  const atMs = app.infrastructure.epochMs + fatal.atMs;
+  return event !== undefined && event.atMs >= atMs
+    ? event
+    : { atMs, message: `${kind} probe failed: ${fatal.output}` };
+}
+
 /** The latest failure of a container's probe, with the values that its sentences show. */
 export function findProbeFailure(
   app: Application,
@@ -34,9 +48,7 @@ export function findProbeFailure(
   kind: ProbeKind,
 ) {
   const probe = container[`${kind}Probe`];
-  const warning = app.catalog
-    .warningsOf(pod)
-    .find(({ message }) => new RegExp(`^${kind} probe (failed|errored)`, 'i').test(message));
+  const warning = latestWarning(app, pod, container, kind);
   if (probe === undefined || warning === undefined) return undefined;
 
   const answer = warning.message

@@ -24,7 +24,13 @@ it('leaves no rule untried', () => {
   // `failed-requests.test.ts` has the scenario of `requests-lost`.
   tried.push('policy-not-enforced', 'requests-lost');
   // These have theirs in `testdata/scripts`.
-  tried.push('etcd-started-empty', 'keeps-logging', 'kubectl-refused', 'data-left-behind');
+  tried.push(
+    'etcd-started-empty',
+    'keeps-logging',
+    'kubectl-refused',
+    'data-left-behind',
+    'overloaded',
+  );
   expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual([]);
 });
 

@@ -57,6 +57,8 @@ export interface ContainerFacts {
   readonly program: string;
   /** The latest result of each probe since the container started. */
   readonly probes: Readonly<Partial<Record<ProbeKind, boolean>>>;
+  /** The probe that last made the kubelet kill it. Its Event may have been dropped as spam. */
+  readonly fatalProbe?: Timed<{ readonly kind: ProbeKind; readonly output: string }>;
   /** The end of the log of the last run that failed. */
   readonly lastLines: readonly string[];
   /** Its memory usage is unknown, so the value that the kubelet reports isn't a measurement. */
@@ -131,6 +133,8 @@ export interface Stop {
   readonly machine: string;
   /** The pod that the call was sent to had been listening on that port, and has stopped. */
   readonly hadListened: boolean;
+  /** Set if a container of that pod has exited: `just-now` if routes may not have caught up yet. */
+  readonly exited?: 'just-now' | 'earlier' | undefined;
   /** Set if the call was a DNS query to an address that no Service has. */
   readonly nameServer?: string | undefined;
 }
@@ -149,6 +153,8 @@ export interface Observed {
   factsOf(podUid: string, container: string): ContainerFacts | undefined;
   /** The kubelet's latest measurement of a container. */
   usageOf(podUid: string, container: string): ContainerHistory['usage'][number] | undefined;
+  /** Whether requests had to wait long for a container's CPU in the last `withinMs`. */
+  wasOverloaded(podUid: string, container: string, withinMs: number): boolean;
   readonly calls: readonly (Omit<Connection, 'path'> & Rate)[];
   /** The drops since the last change to any NetworkPolicy. */
   readonly drops: readonly Drop[];
@@ -174,6 +180,7 @@ export const nothingObserved: Observed = {
   listenersOf: () => undefined,
   factsOf: () => undefined,
   usageOf: () => undefined,
+  wasOverloaded: () => false,
   calls: [],
   drops: [],
   failures: [],
@@ -217,6 +224,8 @@ const rememberedMs = 300_000;
 const failureMs = 30_000;
 /** A container that exits within this time of a failed request probably exits because of it. */
 const fatalMs = 1000;
+/** A working kube-proxy or ingress controller drops a deleted pod within this time. */
+const routeLagMs = 8000;
 
 /** Runs of failures, sampled once a second. An entry with an empty `error` marks a recovery. */
 class FailureLogs<T extends Failure> extends Logs<Omit<T, 'lastedMs'> & Pick<Failure, 'lastedMs'>> {
@@ -270,6 +279,7 @@ export class Observations {
     48,
   );
   private readonly probes = new Logs<Omit<ContainerHistory['probes'][number], 'atMs'>>(160);
+  private readonly overloads = new Logs<object>(400);
   private readonly facts = new Logs<ContainerFacts>(64);
   private readonly denials = new Logs<Denial>(16);
   /** Keyed by `<machine>/<program>`, or by `<machine>/` for the machine itself. */
@@ -277,6 +287,8 @@ export class Observations {
   /** Maps the runtime's id to `<pod uid>/<container name>`. */
   private readonly containers = new Map<string, string>();
   private readonly podIps = new Map<string, string>();
+  /** When a container last exited, by its pod's IP address, until something listens there again. */
+  private readonly exits = new Map<string, number>();
   /** By the client's IP address, until its next response. */
   private readonly lastRequests = new Map<string, Timed<FailedRequest>>();
   /**
@@ -300,6 +312,7 @@ export class Observations {
     const { atMs } = event;
     switch (data.type) {
       case 'net.listening':
+        this.exits.delete(data.ip);
         this.listeners.add(data.ip, atMs, {
           addresses: [...new Set(this.listeners.latest(data.ip)?.addresses).add(data.address)],
         });
@@ -521,6 +534,9 @@ export class Observations {
         if (data.what === 'step')
           this.updateFacts(`${data.podUid}/${data.container}`, atMs, { assumedStep: data.subject });
         return;
+      case 'workload.overloaded':
+        this.noteOverload(`${data.podUid}/${data.container}`, atMs);
+        return;
       case 'prober.passed':
         this.noteProbe(`${data.uid}/${data.container}`, atMs, data.probe, true);
         return;
@@ -530,12 +546,15 @@ export class Observations {
           probe: data.probe,
           success: data.success,
         });
+        this.noteFatalProbe(data, atMs);
 
         return;
       case 'containerd.exited': {
+        const ip = this.podIps.get(data.podUid) ?? '';
+        remember(this.exits, ip, atMs);
         if (data.exitCode === 0) return;
 
-        const last = this.lastRequests.get(this.podIps.get(data.podUid) ?? '');
+        const last = this.lastRequests.get(ip);
         this.updateFacts(`${data.podUid}/${data.name}`, atMs, {
           lastLines: data.lastLines,
           killedAtBytes: data.killedAtBytes,
@@ -609,16 +628,30 @@ export class Observations {
       service: call.service,
       machine: call.machine,
       hadListened: this.isKnownListener(call.address),
+      exited: this.whenExited(call.address, atMs),
       nameServer: call.address.port === 53 && !call.service ? call.address.host : undefined,
     };
     const place = stop?.service ?? stop?.nameServer ?? stop?.machine;
-    const key = JSON.stringify([visitors, place, stop?.failure, stop?.hadListened, culprit]);
+    const key = JSON.stringify([
+      visitors,
+      place,
+      stop?.failure,
+      stop?.hadListened,
+      stop?.exited,
+      culprit,
+    ]);
 
     // Like the visitors' own counts, a second is stamped with its end.
     const endMs = atMs - (atMs % 1000) + 1000;
     const last = this.lost.latest(key);
     if (last?.atMs === endMs) last.count++;
     else this.lost.add(key, endMs, { visitors, stop, culprit, count: 1 });
+  }
+
+  private whenExited({ host }: Address, atMs: number): Stop['exited'] {
+    const exitMs = this.exits.get(host);
+    if (exitMs === undefined) return undefined;
+    return atMs - exitMs <= routeLagMs ? 'just-now' : 'earlier';
   }
 
   private isKnownListener({ host, port }: Address): boolean {
@@ -676,6 +709,21 @@ export class Observations {
     const { probes = {} } = this.facts.latest(key) ?? {};
     if (probes[probe] !== success)
       this.updateFacts(key, atMs, { probes: { ...probes, [probe]: success } });
+  }
+
+  private noteFatalProbe(
+    data: TracedEvent & { readonly type: 'kubelet.probe' },
+    atMs: number,
+  ): void {
+    const { uid, container, probe: kind, output } = data;
+    if (data.changed && !data.success && kind !== 'readiness')
+      this.updateFacts(`${uid}/${container}`, atMs, { fatalProbe: { kind, output, atMs } });
+  }
+
+  /** Keeps one report per second. */
+  private noteOverload(key: string, atMs: number): void {
+    if (atMs - (this.overloads.latest(key)?.atMs ?? -Infinity) >= 1000)
+      this.overloads.add(key, atMs, {});
   }
 
   /** When a machine, or a program on it, last started, stopped or froze before `atMs`. */
@@ -756,6 +804,9 @@ export class Observations {
       ),
       visitors: recent(this.visitors).filter(({ ratePerSecond }) => ratePerSecond > 0),
       usageOf: (podUid, container) => this.usage.latest(`${podUid}/${container}`, atMs),
+      wasOverloaded: (podUid, container, withinMs) =>
+        atMs - (this.overloads.latest(`${podUid}/${container}`, atMs)?.atMs ?? -Infinity) <=
+        withinMs,
       lostRequests: (withinMs) => this.lostBetween(atMs - withinMs, atMs),
       components: this.components.at(atMs),
     };

@@ -61,6 +61,14 @@ const texts = defineTexts('explain.traffic', {
     en: "A request fails: Service {{service}} sent it to {{pod}}, which wasn't listening on port {{port}}.",
     ko: '요청이 실패해요. {{service}} 서비스가 {{port}} 포트가 열려 있지 않은 {{pod}}에 요청을 보냈어요.',
   },
+  overloaded: {
+    en: 'Requests fail: too many are waiting for the CPU that the limit of {{pod}} allows.',
+    ko: '요청이 실패해요. {{pod}}의 CPU 제한에 걸려 기다리는 요청이 너무 많아요.',
+  },
+  serverError: {
+    en: 'Requests fail: {{pod}} answers {{status}}, `{{reason}}`.',
+    ko: '요청이 실패해요. {{pod}}의 응답: {{status}}, `{{reason}}`.',
+  },
   fails: {
     en: 'Requests to {{target}} start failing: `{{error}}`.',
     ko: '{{target}} 요청이 실패하기 시작해요: `{{error}}`.',
@@ -200,6 +208,24 @@ function describeLastHop({ call, snapshot }: Failure): Draft | undefined {
   return hop && { sentence: hop.sentence, about: hop.about, closeUp };
 }
 
+/** The call reached its pod, which answered too late or with an error. */
+function describeServer({ call: { address, failure }, snapshot }: Failure): Draft | undefined {
+  const app = snapshot.application();
+  const pod = app.podAt(address.host);
+  if (pod === undefined) return undefined;
+
+  const params = { pod: nameOf(pod.ref) };
+  const shown = { closeUp: undefined, highlighted: [visitors, elementIdOf(pod.ref)] };
+  if (
+    pod.object.spec.containers.some(({ name }) => app.observed.wasOverloaded(pod.uid, name, 5000))
+  )
+    return { ...shown, sentence: texts.overloaded(params) };
+  if (failure.kind !== 'http' || failure.reason === undefined) return undefined;
+
+  const { status, reason } = failure;
+  return { ...shown, sentence: texts.serverError({ ...params, status, reason }) };
+}
+
 function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefined {
   // A cloud's load balancer has rules of its own, so its calls have no Service.
   const service = snapshot
@@ -221,9 +247,10 @@ function describeFailure(call: FailedCall, snapshot: Snapshot): Draft | undefine
     case 'source-range':
     case 'no-route':
       return describeLastHop(failure);
-    // The step then quotes the error, which says it all.
     case 'no-response':
     case 'http':
+      return describeServer(failure);
+    // The step then quotes the error, which says it all.
     case 'unknown':
       return undefined;
     default:
