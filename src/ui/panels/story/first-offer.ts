@@ -1,7 +1,7 @@
 // What follows the first screen's buttons: a Service for its Deployment, and a harder failure.
 import { defineText } from '#actions/text.ts';
 import { shortMachine } from '#scene/history/names.ts';
-import type { PodRecord } from '#scene/history/records.ts';
+import { lonePods } from '#scene/story/workers.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import type { SceneState } from '../../store/picture/scene-store.ts';
 
@@ -23,14 +23,6 @@ const powerOffOther = defineText('offer.power-off-other', {
   en: 'Power off {{machine}}, with the only {{app}} pod',
   ko: '하나뿐인 {{app}} 파드가 있는 {{machine}} 끄기',
 });
-
-/** The user's pods that have no replica on another node. */
-export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {
-  const own = [...pods].filter(({ namespace }) => namespace !== 'kube-system');
-  return own.filter(
-    (pod) => !own.some(({ owner, node }) => owner?.uid === pod.owner?.uid && node !== pod.node),
-  );
-}
 
 /**
  * The first screen powers off a worker that the shop can spare. Once the shop is whole again, this

@@ -1,10 +1,10 @@
 // The faults that are worth trying on the displayed cluster, based on its machines and leaders.
 import type { Command } from '#actions/command.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import type { MachineRecord, SceneRecord } from '#scene/history/records.ts';
+import type { SceneRecord } from '#scene/history/records.ts';
 import { followersOf, leaderOf } from '#scene/story/leaders.ts';
 import { shortMachine } from '#scene/history/names.ts';
-import { lonePods } from './first-offer.ts';
+import { busiestWorker } from '#scene/story/workers.ts';
 
 const texts = defineTexts('fault', {
   worker: { en: 'The worker {{name}} loses power', ko: '워커 {{name}}의 전원이 나가요' },
@@ -43,25 +43,6 @@ const cutOff = (machine: string): OwnFault => ({
   machines: [machine],
 });
 
-/**
- * The running worker with the most pods. One that holds an app's only replica comes last, because
- * that outage lasts six minutes, and is the app's fault rather than the cluster's.
- */
-function busiestWorker(records: readonly SceneRecord[]): MachineRecord | undefined {
-  const pods = new Map<string, number>();
-  for (const record of records)
-    if (record.table === 'pod' && record.namespace !== 'kube-system')
-      pods.set(record.node, (pods.get(record.node) ?? 0) + 1);
-
-  const lone = lonePods(records.filter((record) => record.table === 'pod'));
-  const isNeeded = ({ name }: MachineRecord) => Number(lone.some(({ node }) => node === name));
-  const podCount = ({ name }: MachineRecord) => pods.get(name) ?? 0;
-  return records
-    .filter((record) => record.table === 'machine')
-    .filter(({ role, on }) => role === 'worker' && on)
-    .sort((a, b) => isNeeded(a) - isNeeded(b) || podCount(b) - podCount(a) || a.slot - b.slot)[0];
-}
-
 function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[] {
   const [leader, scheduler] = [leaderOf(records, 'etcd'), leaderOf(records, 'kube-scheduler')];
   const followers = followersOf(records, 'etcd');
@@ -90,7 +71,7 @@ export function ownFaults(records: readonly SceneRecord[]): readonly OwnFault[] 
   if (worker === undefined) return others;
 
   const hasCut = others.some(({ id }) => id === 'cut');
-  return [powerOff('worker', [worker.name]), ...(hasCut ? [] : [cutOff(worker.name)]), ...others];
+  return [powerOff('worker', [worker]), ...(hasCut ? [] : [cutOff(worker)]), ...others];
 }
 
 /** The machine that a failure button powers off next: the busiest worker, or the leading master. */
@@ -98,7 +79,7 @@ export function nextToPowerOff(
   records: readonly SceneRecord[],
   role: 'worker' | 'master',
 ): string | undefined {
-  if (role === 'worker') return busiestWorker(records)?.name;
+  if (role === 'worker') return busiestWorker(records);
 
   const running = records.flatMap((each) =>
     each.table === 'machine' && each.role === role && each.on ? each.name : [],
