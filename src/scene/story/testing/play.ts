@@ -11,6 +11,7 @@ import { newRun } from '#session/opening.ts';
 import type { Command } from '#actions/command.ts';
 import type { PresetName } from '#actions/run.ts';
 import { followersOf, leaderOf, type LeaderProgram } from '../leaders.ts';
+import { busiestWorker } from '../workers.ts';
 import type { Arrow, Story, StoryStep } from '../story.ts';
 import type { Offer } from '../../view/offer.ts';
 import { say } from './words.ts';
@@ -26,9 +27,11 @@ const folder = 'src/scene/story/testdata';
 /**
  * Parses any action of `actions/kinds/`, written as YAML: `{do: reboot, machine: w1-k8s}`. The most
  * common ones have a short form: `cut m3-k8s`, `off w2-k8s`, `freeze m1-k8s/kube-scheduler`,
- * `traffic web.default 10`. Anything else is a command for the laptop's shell.
+ * `traffic web.default 10`. Any command can be given as JSON. Anything else is a line for the
+ * laptop's shell.
  */
 export function parseAction(text: string): Command {
+  if (text.startsWith('{"do":')) return JSON.parse(text) as Command;
   if (/^\{ ?do:/.test(text)) return v.parse(v.variant('do', actionSchemas), parse(text));
 
   const [verb, what = '', more = ''] = text.split(' ');
@@ -66,25 +69,39 @@ export function parseAction(text: string): Command {
 
 /**
  * `{etcd}` is the machine with the current etcd leader, and `{-etcd}` is the first with an etcd
- * follower.
+ * follower. `{worker}` is the one that "Power off a worker" would choose, and `{off}` is the first
+ * machine that is powered off.
  */
 export function fillIn(live: LiveRun, action: string): string {
-  return action.replace(/\{(-?)(etcd|kube-[a-z-]+)\}/g, (_, minus: string, program: string) => {
-    const records = () => live.scene.store.records();
-    return (
-      (minus === ''
-        ? leaderOf(records(), program as LeaderProgram)
-        : followersOf(records(), program as LeaderProgram)[0]) ?? 'nobody'
-    );
-  });
+  const records = () => [...live.scene.store.records()];
+  const firstOff = () =>
+    records()
+      .filter((each) => each.table === 'machine')
+      .find(({ on }) => !on);
+
+  return action.replace(
+    /\{(-?)(etcd|kube-[a-z-]+|worker|off)\}/g,
+    (_, minus: string, program: string) => {
+      if (program === 'worker') return busiestWorker(records()) ?? 'nobody';
+      if (program === 'off') return firstOff()?.name ?? 'nobody';
+      return (
+        (minus === ''
+          ? leaderOf(records(), program as LeaderProgram)
+          : followersOf(records(), program as LeaderProgram)[0]) ?? 'nobody'
+      );
+    },
+  );
 }
 
 /**
  * The first line specifies the cluster (`ha seed 3`, optionally followed by `equipped`), and the
- * rest are actions (`60s kubectl ...`); `#` starts a comment. Narrates the last line, or the one
- * marked `60s!`. Any other shell command must succeed, unless it's marked `60s?`.
+ * rest are actions (`60s kubectl ...`); `#` starts a comment. Returns right after the last action.
+ * `root` is that action's, or that of the one marked `60s!`. `advance` moves time between actions.
  */
-export function playStory(script: string): string {
+export function playActions(
+  script: string,
+  advance = (live: LiveRun, toMs: number): void => void live.advance(toMs),
+) {
   const [cluster = '', ...actions] = script
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'));
@@ -102,7 +119,7 @@ export function playStory(script: string): string {
     const [, at = '', mark = '', action = ''] = /^([\d.]+)s([!?]?) (.*)$/.exec(line) ?? [];
     if (action === '') throw new Error(`Can't read this line: ${line}`);
     startMs = Number(at) * 1000;
-    live.advance(startMs);
+    advance(live, startMs);
 
     const command = parseAction(fillIn(live, action));
     const { event } = live.perform(command);
@@ -111,6 +128,15 @@ export function playStory(script: string): string {
     isMarked ||= mark === '!';
   }
 
+  return { live, root, rootMs, startMs, shellLines };
+}
+
+/**
+ * Plays a script of `playActions`, and narrates its `root`. Any other shell command must succeed,
+ * unless it's marked `60s?`.
+ */
+export function playStory(script: string): string {
+  const { live, root, rootMs, startMs, shellLines } = playActions(script);
   const { scene } = live;
   live.advance(startMs + longestMs, () => scene.story(root)?.isOver !== false);
   checkSetup(live, shellLines, root);
@@ -131,7 +157,7 @@ interface ShellLine {
 }
 
 /** Throws if a line other than the narrated one has failed, because the story would be misleading. */
-function checkSetup(live: LiveRun, lines: readonly ShellLine[], root: number): void {
+export function checkSetup(live: LiveRun, lines: readonly ShellLine[], root: number): void {
   // The laptop's shell runs one line at a time, so the exit codes arrive in the script's order.
   const exitCodes = live.terminals.outputs.flatMap(({ exitCode }) => exitCode ?? []);
   for (const [at, { event, line, mayFail }] of lines.entries()) {

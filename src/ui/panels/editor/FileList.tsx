@@ -6,6 +6,7 @@ import { Button } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
 import { exampleNames, openExample } from './examples.ts';
+import { experimentsMenu } from './experiments.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
@@ -28,12 +29,13 @@ export function FileList({ paths, pick }: Props) {
         <Button onClick={() => pick('folder')}>{t('files.openFolder')}</Button>
         <MenuButton
           label={panels('editor.examples')}
-          items={() =>
-            exampleNames.map((example) => ({
+          items={() => [
+            experimentsMenu(page),
+            ...exampleNames.map((example) => ({
               label: panels(`editor.example.${example}`),
               run: () => openExample(page, example),
-            }))
-          }
+            })),
+          ]}
         >
           {panels('editor.examples')}
         </MenuButton>

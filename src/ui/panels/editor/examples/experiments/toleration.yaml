@@ -1,0 +1,34 @@
+# Why does a replacement take five minutes?
+# 1. Apply this, and send visitors to hello.
+# 2. Power off a worker. Skip ahead until hello
+#    recovers, then power the worker on.
+# 3. Uncomment the toleration, and apply.
+# 4. Repeat step 2, and compare.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: hello}
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: hello}
+  template:
+    metadata:
+      labels: {app: hello}
+    spec:
+      # tolerations:
+      # - key: node.kubernetes.io/unreachable
+      #   operator: Exists
+      #   effect: NoExecute
+      #   tolerationSeconds: 10
+      containers:
+      - name: web
+        image: example.com/hello:1
+        ports: [{containerPort: 80}]
+        lifecycle: {preStop: {sleep: {seconds: 5}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: hello}
+spec:
+  selector: {app: hello}
+  ports: [{port: 80}]
