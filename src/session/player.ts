@@ -223,6 +223,11 @@ export class Player {
     this.target = { kind: 'time', count: 0, untilMs: Math.min(atMs, live.nowMs + searchLimitMs) };
   }
 
+  /** Ends a skip, so that the user sees what their input does. */
+  stopSkipping(): void {
+    if (this.isSkipping) this.target = undefined;
+  }
+
   /** Runs until a message of this family is sent to another machine. */
   nextMessage(family: TrafficClass): void {
     const { live } = this;

@@ -165,6 +165,28 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
   });
 
+  it('undoes one button for several machines in one step', () => {
+    const driver = started();
+    const machines = ['w1-k8s', 'w2-k8s'];
+    for (const on of [false, true]) {
+      for (const machine of machines) driver.command({ do: 'power', machine, on });
+      driver.pass(1000);
+    }
+
+    driver.control({ control: 'undo' });
+    for (const machine of machines)
+      expect(driver.scene.get(`machine:${machine}`)).toMatchObject({ on: false });
+  });
+
+  it('ends a skip at the next input', () => {
+    const driver = started();
+    const atMs = driver.frame.nowMs + 300_000;
+    driver.session.receive({ kind: 'control', control: { control: 'skip-to', atMs } });
+    driver.command({ do: 'power', machine: 'w1-k8s', on: false });
+    driver.pass(1000);
+    expect(driver.frame.nowMs).toBeLessThan(atMs - 200_000);
+  });
+
   it('brings back what a command in the past has discarded, when that command is undone', () => {
     const driver = started();
     const beforeMs = driver.frame.nowMs;

@@ -22,6 +22,7 @@ import type {
 import { answer } from './queries.ts';
 import { RefusedCommand } from './recorded-run.ts';
 import { ReplayProgress } from './replay-progress.ts';
+import { startsUndoStep } from '#actions/undo-step.ts';
 import { Spare } from './spare.ts';
 import { runTrial, type Work } from './trial.ts';
 import { tryRepair } from './try-repair.ts';
@@ -193,6 +194,8 @@ export class Session {
       player.leavePast();
       return this.act(live, id, command, false);
     }
+
+    player.stopSkipping();
 
     // A story only reviews the past. A command issued during one applies to the present and
     // discards nothing.
@@ -395,8 +398,7 @@ export class Session {
     const run = this.player.live?.run;
     if (run === undefined) return;
 
-    // Also remove the files that the command downloaded.
-    const lastAt = run.inputs.findLastIndex(({ command }) => command.do !== 'download');
+    const lastAt = run.inputs.findLastIndex(startsUndoStep);
     const fork = this.forks.at(-1);
     if (fork !== undefined && lastAt <= fork.shared)
       return this.begin(fork.run, fork.endMs, { ...keepsOldRun, then: () => this.forks.pop() });

@@ -2,6 +2,7 @@
 // world holds running generators and cannot be copied, so the spare replays the same run while the
 // session is idle (decision 14).
 import type { Run } from '#actions/run.ts';
+import { startsUndoStep } from '#actions/undo-step.ts';
 import { LiveRun } from './live-run.ts';
 import type { OpenWorld } from './open-world.ts';
 
@@ -32,10 +33,11 @@ export class Spare {
   work(shouldStop: () => boolean): void {
     if (this.changed !== undefined) {
       const { run } = this.changed;
-      const last = run.inputs.at(-1);
+      const lastAt = run.inputs.findLastIndex(startsUndoStep);
+      const last = run.inputs[lastAt];
       this.changed = undefined;
       this.untilMs = last?.atMs ?? 0;
-      this.world = last && this.take({ ...run, inputs: run.inputs.slice(0, -1) }, last.atMs);
+      this.world = last && this.take({ ...run, inputs: run.inputs.slice(0, lastAt) }, last.atMs);
     }
 
     this.world?.advance(this.untilMs, shouldStop);

@@ -130,8 +130,12 @@ export async function takeOffer(
   { command, then = [] }: Omit<Offer, 'label'>,
   hasStory = true,
 ): Promise<Accepted | undefined> {
-  const accepted = await send(page, command, undefined, hasStory);
-  for (const more of then) await send(page, more);
+  // They are sent at once, so that one Undo takes them back.
+  const [accepted] = await Promise.all([
+    send(page, command, undefined, hasStory),
+    ...then.map((more) => send(page, more)),
+  ]);
+
   return accepted;
 }
 

@@ -1,4 +1,5 @@
 // The actions for the play button, Undo and Redo, and their keyboard shortcuts.
+import { startsUndoStep } from '#actions/undo-step.ts';
 import { t } from '../../i18n/translate.ts';
 import { say } from '../../i18n/say.ts';
 import { nextRedo } from '../saved/future.ts';
@@ -43,14 +44,18 @@ export function undo(page: Page): void {
   if (!canUndo(page.run.state)) return;
 
   // Some inputs leave no moment, such as a keypress in the terminal.
-  const fromMs = page.saver.place?.run.inputs.at(-1)?.atMs ?? Infinity;
-  const last = page.run.state.moments.findLast(
+  const fromMs = page.saver.place?.run.inputs.findLast(startsUndoStep)?.atMs ?? Infinity;
+  const undone = page.run.state.moments.filter(
     ({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs,
+  );
+  const last = undone.at(-1);
+  const what = undone.filter(
+    (each) => each === last || (each.lane === 'fault' && each.sentence.key === last?.sentence.key),
   );
   page.notices.showNews(
     last === undefined
       ? t('page:time.undone')
-      : t('page:time.undoneWhat', { what: say(last.sentence) }),
+      : t('page:time.undoneWhat', { what: what.map(({ sentence }) => say(sentence)).join(' ') }),
   );
   page.session.control({ control: 'undo' });
 }

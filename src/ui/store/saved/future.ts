@@ -1,5 +1,6 @@
 // Pure functions for Redo. A run's future is the longer run that the user left through an Undo or
 // an action in the past.
+import { startsUndoStep } from '#actions/undo-step.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { RunPosition } from './saved-cluster.ts';
 
@@ -27,7 +28,7 @@ export function beginsWith(run: Run, start: Run): boolean {
 export function nextRedo(run: Run, future: RunPosition): RunPosition {
   const { inputs } = future.run;
   const next = inputs.find(
-    ({ command }, at) => at > run.inputs.length && command.do !== 'download',
+    (input, at) => at > run.inputs.length && startsUndoStep(input, at, inputs),
   );
   if (next === undefined) return future;
   return { run: { ...run, inputs: inputs.slice(0, inputs.indexOf(next)) }, atMs: next.atMs };
