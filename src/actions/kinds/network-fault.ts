@@ -49,6 +49,10 @@ const texts = defineTexts('input', {
     en: 'You disconnected {{from}} from the network.',
     ko: '{{from}}의 네트워크 연결을 끊었어요.',
   },
+  partition: {
+    en: 'You cut {{from}} off from {{count}} other machines.',
+    ko: '{{from, 과}} 다른 머신 {{count}}대 사이의 연결을 끊었어요.',
+  },
   'cut-one-way': {
     en: 'You blocked traffic from {{from}} to {{to}}.',
     ko: '{{from}}에서 {{to, 으로}} 가는 트래픽을 차단했어요.',
@@ -64,6 +68,9 @@ export function faultSentence(name: string, rule: FaultRule): Sentence {
   return withDetails(describeRule(rule), { name });
 }
 
+/** The larger side of a cut is only counted if it has more machines than this. */
+const maxListed = 3;
+
 function describeRule(rule: FaultRule): Sentence {
   const from = rule.from.join(', ');
   const to = rule.to.join(', ');
@@ -71,7 +78,12 @@ function describeRule(rule: FaultRule): Sentence {
   if (rule.kind === 'lossy')
     return texts.lossy({ from, to, percent: Math.round((rule.probability ?? 0) * 100) });
   if (rule.to.includes('*')) return texts['cut-off']({ from });
-  return rule.oneWay === true ? texts['cut-one-way']({ from, to }) : texts.cut({ from, to });
+  if (rule.oneWay === true) return texts['cut-one-way']({ from, to });
+
+  const [smaller, count] =
+    rule.from.length <= rule.to.length ? [from, rule.to.length] : [to, rule.from.length];
+
+  return count > maxListed ? texts.partition({ from: smaller, count }) : texts.cut({ from, to });
 }
 
 export const networkFault: ActionKind<typeof schema, ActionOf<typeof heal>> = {
