@@ -177,7 +177,6 @@ const texts = defineTexts('explain.client', {
     ko: '이후 명령에서 쓸 셸 변수를 설정해요.',
   },
   warns: { en: 'kubectl warns you: `{{warning}}`', ko: 'kubectl이 경고를 출력해요: `{{warning}}`' },
-  warnsAtLength: { en: 'kubectl also prints a warning.', ko: 'kubectl이 경고도 출력해요.' },
   filters: {
     en: '`grep` keeps only the lines that its pattern selects.',
     ko: '`grep` 명령이 패턴에 해당하는 줄만 남겨요.',
@@ -564,9 +563,14 @@ export const clientWarning = defineExplainer({
     data.stream === 'stderr' && data.text.startsWith('Warning: ') && !effects.some(isStream),
   *explain(group) {
     const lines = group.map(({ data }) => ({ text: shorten(data.text, 400) }));
-    const warning = shorten(group[0].data.text.replace('Warning: ', ''), 80);
+    // The close-up has all of it, so a long warning is quoted up to its first list or period.
+    const whole = group[0].data.text.replace('Warning: ', '').trim();
+    const warning = shorten(
+      whole.length > 80 ? whole.replace(/(?<=\w \S+)[:.] [^]*/, '') : whole,
+      80,
+    );
     yield {
-      sentence: warning.endsWith('…') ? texts.warnsAtLength() : texts.warns({ warning }),
+      sentence: texts.warns({ warning }),
       about: texts.aboutWarning(),
       closeUp: { name: 'annotated', ...fitLines(lines) },
     };
