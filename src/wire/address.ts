@@ -14,3 +14,9 @@ export function parseAddress(text: string): Address {
 
 /** `namespace/name`, from the name of a kube-proxy rule: `namespace/name`, or that and `:port`. */
 export const serviceOfRule = (rule: string): string => rule.replace(/:[^:]*$/, '');
+
+/** The Service in a visitors' target such as `web.shop:80`. Meaningless for an IP address. */
+export function serviceOfTarget(target: string) {
+  const [name = '', namespace = 'default'] = parseAddress(target).host.split('.');
+  return { name, namespace };
+}

@@ -1,6 +1,7 @@
 // Chooses the worker that "Power off a worker" takes down.
+import { serviceOfTarget } from '#wire/address.ts';
 import type { PodRecord, SceneRecord } from '../history/records.ts';
-import { ownVisitors, serviceOfTarget } from '../view/own-visitors.ts';
+import { demoNamespace } from '../view/demo.ts';
 
 /** The user's pods that have no replica on another node. */
 export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {
@@ -16,8 +17,13 @@ function visitedPods(records: readonly SceneRecord[]): readonly PodRecord[] {
     .filter((each) => each.table === 'pod')
     .filter(({ mark }) => mark !== 'terminating' && mark !== 'done');
 
-  return ownVisitors(records.filter((each) => each.table === 'traffic')).flatMap(({ target }) => {
-    const { name, namespace } = serviceOfTarget(target);
+  const services = records
+    .flatMap((each) =>
+      each.table === 'traffic' && each.ratePerSecond > 0 ? serviceOfTarget(each.target) : [],
+    )
+    .filter(({ namespace }) => namespace !== demoNamespace);
+
+  return services.flatMap(({ name, namespace }) => {
     const service = records.find(({ id }) => id === `object:/services/${namespace}/${name}`);
     if (service?.table !== 'object' || service.selector === null) return [];
 

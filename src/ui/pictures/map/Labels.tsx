@@ -5,9 +5,7 @@ import { ChevronDown, ChevronRight, Plus } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import type { Sentence } from '#actions/text.ts';
 import { nowYou } from '#lesson/lesson.ts';
-import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
 import { quorumOf } from '#scene/history/etcd-group.ts';
-import type { TrafficRecord } from '#scene/history/records.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { cloudBalancer } from '#scene/history/well-known.ts';
 import { controlPlaneId, namespaceId } from '#scene/map/focus.ts';
@@ -27,6 +25,9 @@ import { etcdFactsAt, etcdMembersOf } from './machine-look.ts';
 import { useElementLight, useLayout } from './map-context.ts';
 import { gutterOf } from './node-layout.ts';
 import type { Heading } from './plan.ts';
+import { visitorsOutcome } from './visitors-outcome.ts';
+import { WorkerLinks } from './WorkerLinks.tsx';
+import { measure } from './wrap.ts';
 import { Texts } from './Texts.tsx';
 import { headings, notes } from './texts.ts';
 import css from './map.module.css';
@@ -276,6 +277,7 @@ export function Labels({ content, isQuiet }: LabelsProps) {
           <Plus size={13} strokeWidth={2.5} aria-hidden="true" />
         </button>
       )}
+      <WorkerLinks />
       {visitorsY !== undefined && <Visitors y={visitorsY} content={content} />}
     </>
   );
@@ -294,15 +296,15 @@ function ingressOfVisitors(scene: SceneState) {
   );
 }
 
-/** The share of recent requests that failed, in percent. It's 0 or 100 only if that is exact. */
-function failedPercent(traffic: Iterable<TrafficRecord>): number | undefined {
-  const seconds = [...traffic]
-    .filter(({ ratePerSecond }) => ratePerSecond > 0)
-    .flatMap((each) => each.seconds.slice(-answerWindowSeconds));
-  const ok = seconds.reduce((sum, second) => sum + second.ok, 0);
-  const failed = seconds.reduce((sum, second) => sum + second.failed, 0);
-  if (ok === 0) return failed === 0 ? undefined : 100;
-  return Math.min(99, Math.ceil((100 * failed) / (ok + failed)));
+const maxNameLength = 10;
+
+/** The line's label, and the x at which the line starts after it. */
+function visitorsLabel(name: string | undefined, isShop: boolean) {
+  if (isShop) return { label: headings.shopVisitors(), start: 160 };
+  if (name === undefined) return { label: headings.visitors(), start: 140 };
+
+  const short = name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
+  return { label: headings.visitorsOf({ name: short }), start: 132 + measure(short, true) };
 }
 
 /** Visitors enter through any node that is on. Their Ingress or cloud load balancer sits on their line. */
@@ -311,17 +313,18 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
   const { t } = useTranslation();
   const { columns, width, height } = useLayout();
   const machines = useScene((scene) => scene.machines);
-  const percent = useScene((scene) => failedPercent(scene.traffic.values()));
+  const {
+    percent,
+    isDemo,
+    name: service,
+  } = useScene(useShallow((scene) => visitorsOutcome(scene.traffic.values(), content.demo)));
   const light = useElementLight('machine:traffic', 'machine:traffic');
   const ingress = useScene(ingressOfVisitors);
 
   // Below the user's own app, "Visitors all succeed" would seem to be about that app.
-  const visitsDemo = useScene((scene) =>
-    visitedHosts(scene).every((host) => host.split('.')[1] === content.demo),
-  );
-  const isNamed = visitsDemo && content.demo !== undefined && !content.reservesRow;
+  const isNamed = isDemo && content.demo !== undefined && !content.reservesRow;
 
-  const start = isNamed ? 160 : 140;
+  const { label, start } = visitorsLabel(service, isNamed);
   const entries = columns.filter(
     (column) => column.machines.some((name) => machines.get(name)?.on) && gutterOf(column) > start,
   );
@@ -349,7 +352,7 @@ function Visitors({ y, content }: { readonly y: number; readonly content: MapCon
           data-light={light}
           data-aside={isNamed && percent === 0}
         >
-          <b>{say(isNamed ? headings.shopVisitors() : headings.visitors())}</b>
+          <b>{say(label)}</b>
           {percent !== undefined && <span data-bad={percent > 0}>{say(outcome)}</span>}
         </button>
         {machines.has(cloudBalancer) && (

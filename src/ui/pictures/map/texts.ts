@@ -26,6 +26,7 @@ export const headings = defineTexts('map.row', {
   addWorker: { en: 'Add a worker', ko: '워커 추가하기' },
   reserved: { en: 'Your app goes here', ko: '내 앱이 놓일 자리' },
   visitors: { en: 'Visitors', ko: '방문자' },
+  visitorsOf: { en: '{{name}} visitors', ko: '{{name}} 방문자' },
   shopVisitors: { en: 'Shop visitors', ko: '쇼핑몰 방문자' },
 });
 

@@ -1,0 +1,57 @@
+// Faults between two workers. The map has no edge between them that could show one.
+import { defineTexts } from '#actions/text.ts';
+import { shortMachine } from '#scene/history/names.ts';
+import type { FaultRecord } from '#scene/history/records.ts';
+import { useSay } from '../../i18n/say.ts';
+import { useScene } from '../../store/use-page.ts';
+import { pathOf, rounded } from './geometry.ts';
+import { useLayout } from './map-context.ts';
+import css from './map.module.css';
+
+const texts = defineTexts('map.link', {
+  cut: { en: '{{ends}} cut', ko: '{{ends}} 끊김' },
+  slow: { en: '{{ends}} slow', ko: '{{ends}} 지연' },
+  lossy: { en: '{{ends}} lossy', ko: '{{ends}} 유실' },
+});
+
+/** How far above the workers the line runs. */
+const rise = 11;
+
+export function WorkerLinks() {
+  return [...useScene((scene) => scene.faults).values()]
+    .filter(({ rule }) => rule.from.length === 1 && rule.to.length === 1)
+    .map(({ id, rule }) => <WorkerLink key={id} rule={rule} />);
+}
+
+function WorkerLink({ rule: { kind, from, to } }: Pick<FaultRecord, 'rule'>) {
+  const say = useSay();
+  const { columns, width, height } = useLayout();
+  const names = [...from, ...to];
+  const [left, right] = columns.filter(({ machines }) =>
+    machines.some((name) => names.includes(name)),
+  );
+  if (left === undefined || right === undefined) return null;
+
+  const [startX, endX, y] = [left.x + left.w * 0.6, right.x + right.w * 0.4, left.y - rise];
+  const line = rounded([
+    { x: startX, y: left.y },
+    { x: startX, y },
+    { x: endX, y },
+    { x: endX, y: right.y },
+  ]);
+
+  return (
+    <>
+      <svg className={css.lines} width={width} height={height} aria-hidden="true">
+        <path className={css.faultyLink} d={pathOf(line)} />
+      </svg>
+      <span
+        className={css.linkLabel}
+        style={{ left: (startX + endX) / 2, top: y }}
+        data-link-fault={kind}
+      >
+        {say(texts[kind]({ ends: names.map(shortMachine).join('–') }))}
+      </span>
+    </>
+  );
+}

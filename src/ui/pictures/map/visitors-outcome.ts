@@ -1,0 +1,33 @@
+// What the map's Visitors line says. It's about one Service, because two apps' requests are never
+// added together.
+import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
+import type { TrafficRecord } from '#scene/history/records.ts';
+import { parseAddress, serviceOfTarget } from '#wire/address.ts';
+
+/** The share of recent requests that failed, in percent. It's 0 or 100 only if that is exact. */
+function failedPercent(traffic: TrafficRecord): number | undefined {
+  const seconds = traffic.seconds.slice(-answerWindowSeconds);
+  const ok = seconds.reduce((sum, second) => sum + second.ok, 0);
+  const failed = seconds.reduce((sum, second) => sum + second.failed, 0);
+  if (ok === 0) return failed === 0 ? undefined : 100;
+  return Math.min(99, Math.ceil((100 * failed) / (ok + failed)));
+}
+
+/**
+ * The user's own visitors who fare worst, or else those of the namespace `demo`. `name` is set for
+ * the user's Service if there are other visitors too.
+ */
+export function visitorsOutcome(traffic: Iterable<TrafficRecord>, demo: string | undefined) {
+  const running = [...traffic]
+    .filter(({ ratePerSecond }) => ratePerSecond > 0)
+    .sort((a, b) => (failedPercent(b) ?? -1) - (failedPercent(a) ?? -1));
+  const own = running.find(({ target }) => serviceOfTarget(target).namespace !== demo);
+  const shown = own ?? running[0];
+
+  const host = own && running.length > 1 ? parseAddress(own.target).host : undefined;
+  return {
+    percent: shown && failedPercent(shown),
+    isDemo: own === undefined,
+    name: host?.replace(/\.[a-z].*/, ''),
+  };
+}
