@@ -29,6 +29,7 @@ import { ChipView, PillView } from './pieces.tsx';
 import type { Rect } from './place-graph.ts';
 import type { Detail } from './shapes.ts';
 import { useCamera } from './use-camera.ts';
+import { UnknownCalls } from './UnknownCalls.tsx';
 import { Wires } from './Wires.tsx';
 import { useApps, useStory, usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
@@ -298,6 +299,9 @@ export function AppsCanvas({
         </ReactFlow>
         <div className={css.over} style={{ left: x, top: y, width, height: height + toolsBottom }}>
           {spaces.every(({ isSystem }) => isSystem) && layout.nodes.length === 0 && <Empty />}
+          <div className={css.remark} hidden={quiet || hasStory}>
+            <UnknownCalls />
+          </div>
           {problem !== undefined && (
             <div className={css.aside} style={{ width: noteWidth }}>
               <ProblemNote problem={problem} isOpen isFramed />

@@ -1,0 +1,54 @@
+// Says that an app's calls aren't in its manifests, and offers to add one.
+import { defineTexts } from '#actions/text.ts';
+import type { Card } from '#scene/apps/graph.ts';
+import { shortList } from '#scene/history/names.ts';
+import { MenuButton } from '../../design/MenuButton.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { hasStandIn } from '../../store/picture/scene-store.ts';
+import { useApps, useLesson, usePage } from '../../store/use-page.ts';
+import { callsMenu } from './calls.ts';
+import { findIslands } from './islands.ts';
+import css from './unknown-calls.module.css';
+
+const texts = defineTexts('unknown-calls', {
+  note: {
+    en: 'The manifests don’t say what calls {{names, and}}, so those calls aren’t simulated.',
+    ko: '{{names, and}} 호출은 매니페스트에 나와 있지 않아서 시뮬레이션하지 않아요.',
+  },
+  add: { en: 'Add a call', ko: '호출 추가하기' },
+  from: { en: 'From {{name}}', ko: '{{name}}에서' },
+});
+
+/** Without `namespace`, it covers all of the user's. */
+export function UnknownCalls({ namespace }: { readonly namespace?: string }) {
+  const page = usePage();
+  const say = useSay();
+  const spaces = useApps((state) => state.spaces);
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+
+  const scene = page.scene.state;
+  const isStandIn = ({ sets }: Card) =>
+    sets.some(({ pods: [first] }) => {
+      const pod = first && scene.pods.get(first.id);
+      return pod !== undefined && hasStandIn(scene, pod);
+    });
+  const islands = spaces
+    .filter(({ name, isSystem }) => !isSystem && name === (namespace ?? name))
+    .flatMap((space) => findIslands(space, isStandIn));
+  if (islands.length === 0 || isInLesson) return null;
+
+  const items = () =>
+    [...new Set(islands.flatMap(({ callers }) => callers))].map(({ ref, name }) => {
+      const menu = callsMenu(page, ref);
+      return menu && { ...menu, label: say(texts.from({ name })) };
+    });
+
+  return (
+    <div className={css.note} data-unknown-calls>
+      <p>{say(texts.note({ names: shortList(islands.map(({ service }) => service.name)) }))}</p>
+      <MenuButton label={say(texts.add())} items={items}>
+        {say(texts.add())}
+      </MenuButton>
+    </div>
+  );
+}
