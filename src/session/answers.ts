@@ -68,6 +68,7 @@ export interface Answers {
   readonly 'shell-variables': readonly string[] | undefined;
   readonly 'skipped-steps': readonly { readonly container: string; readonly step: string }[];
   readonly 'stand-in-images': readonly string[];
+  readonly 'answering-pod': string | undefined;
   readonly message: ReadMessage | undefined;
   readonly 'in-flight': readonly InFlightMessage[];
   readonly path: PacketPath;

@@ -293,6 +293,8 @@ export type Query =
   | { readonly query: 'skipped-steps' }
   /** The unknown images in the user's pods, in whose place a stand-in runs. */
   | { readonly query: 'stand-in-images' }
+  /** The name of the pod that got the HTTP request of a command such as `curl`. */
+  | { readonly query: 'answering-pod'; readonly root: EventId }
   | { readonly query: 'message'; readonly id: EventId }
   /** Messages of a family that are in flight at the end of the run: a list of InFlightMessage. */
   | { readonly query: 'in-flight'; readonly family: TrafficClass }

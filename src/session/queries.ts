@@ -8,6 +8,7 @@ import { lostWrites } from '#cluster/lost-writes.ts';
 import { home } from '#actions/home.ts';
 import { presetNames } from '#actions/run.ts';
 import { answerAccess, answerApps } from '#scene/answer-apps.ts';
+import { findAnsweringPod } from './answering-pod.ts';
 import { findSkippedSteps, findStandInImages } from '#scene/diagnosis/rules/not-judged.ts';
 import { findProblems } from '#scene/diagnosis/find-problems.ts';
 import { parseKey, type Stored } from '#scene/history/reducers/stored-object.ts';
@@ -51,6 +52,7 @@ const answerers: Answerers = {
       step,
     })),
   'stand-in-images': ({ scene, nowMs }) => findStandInImages(scene.applicationAt(nowMs)),
+  'answering-pod': ({ scene }, { root }) => findAnsweringPod(scene, root),
   completions: (live, query, atMs) =>
     deferred().completeOn(
       live.world,

@@ -20,7 +20,13 @@ import { say } from '../i18n/say.ts';
 import { showPanel } from '../store/frame/show-panel.ts';
 import * as act from '../store/commands/actions.ts';
 import { refOf } from '#scene/view/catalog.ts';
-import { followRequest, toggleVisitors, visitorsOf } from '../store/commands/requests.ts';
+import {
+  followRequest,
+  sendVisitors,
+  usualRate,
+  visitorRates,
+  visitorsOf,
+} from '../store/commands/requests.ts';
 import { recordOf } from '../store/picture/scene-store.ts';
 import type { SelectableId } from '../store/frame/view-store.ts';
 import type { Page } from '../store/page.ts';
@@ -195,6 +201,15 @@ function wireActions(
   };
 }
 
+const ratesMenu = (page: Page, service: string): MenuItem => ({
+  label: t('traffic.rate'),
+  items: visitorRates.map((rate) => ({
+    label: t('traffic.perSecond', { rate }),
+    isChecked: rate === visitorsOf(page, service)?.ratePerSecond,
+    run: () => page.errors.catch(sendVisitors(page, service, rate)),
+  })),
+});
+
 function objectActions(
   page: Page,
   { kind, name, namespace, wantedPods = 0 }: ObjectRecord,
@@ -205,7 +220,7 @@ function objectActions(
       act.runFromMenu(page, `kubectl scale ${target} --replicas=${count}`),
     );
   const ref = refOf(kind, namespace, name);
-  const calls = callsMenu(page, ref);
+  const submenu = kind === 'Service' ? ratesMenu(page, ref) : callsMenu(page, ref);
   const browse = async () =>
     (await import('../store/commands/browser-requests.ts')).openService(page, namespace, name);
   const scales = kind === 'Deployment' || kind === 'StatefulSet';
@@ -218,7 +233,7 @@ function objectActions(
       kind === 'Service' &&
         plain(
           t(visitorsOf(page, ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'),
-          () => page.errors.catch(toggleVisitors(page, ref)),
+          () => page.errors.catch(sendVisitors(page, ref, visitorsOf(page, ref) ? 0 : usualRate)),
         ),
       scales && wantedPods > 0 && scaleTo(wantedPods - 1),
       scales && scaleTo(wantedPods + 1),
@@ -226,6 +241,6 @@ function objectActions(
         act.runFromMenu(page, `kubectl delete ${target} --wait=false`),
       ),
     ],
-    ...(calls === false ? {} : { more: [calls] }),
+    ...(submenu === false ? {} : { more: [submenu] }),
   };
 }

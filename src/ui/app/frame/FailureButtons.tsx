@@ -4,10 +4,9 @@ import type { MachineRecord } from '#scene/history/records.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
-import { partition, power } from '../../store/commands/actions.ts';
+import { partition } from '../../store/commands/actions.ts';
 import { useLessonControls } from '../../store/lesson/lesson-controls.ts';
-import type { Page } from '../../store/page.ts';
-import { leaveStory } from '../../store/activity/story-navigation.ts';
+import { powerOffNext } from '../../panels/story/power-off-next.ts';
 import { usePage, useScene, useView } from '../../store/use-page.ts';
 import { texts } from './texts.ts';
 import css from './frame.module.css';
@@ -17,19 +16,6 @@ type Role = 'worker' | 'master';
 /** A cloud's masters belong to the provider. */
 const canPowerOff = (machine: MachineRecord, role: Role): boolean =>
   machine.role === role && machine.on && (role === 'worker' || machine.provider === undefined);
-
-async function powerOff(page: Page, role: Role): Promise<void> {
-  const { nextToPowerOff } = await import('../../panels/story/own-faults.ts');
-
-  // The machine is chosen from the picture, which must first show what the last press did.
-  if (page.story.state.openStory !== undefined) leaveStory(page);
-  page.session.control({ control: 'catch-up' });
-  await page.session.flush();
-  page.presentation.applyPending();
-
-  const machine = nextToPowerOff([...page.scene.records()], role);
-  if (machine !== undefined) power(page, machine, false);
-}
 
 export function FailureButtons() {
   const page = usePage();
@@ -65,7 +51,7 @@ function PowerOff({ of: role }: { readonly of: Role }) {
   return (
     <Button
       disabled={!isPossible}
-      onClick={() => page.errors.catch(powerOff(page, role))}
+      onClick={() => page.errors.catch(powerOffNext(page, role))}
       data-choice={role}
     >
       <Power size={15} className={css.long} aria-hidden="true" />

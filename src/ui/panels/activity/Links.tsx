@@ -17,7 +17,8 @@ import {
   useScene,
 } from '../../store/use-page.ts';
 import { useMarks } from '../editor/marks-store.ts';
-import { firstOffer, harderFailure } from '../story/first-offer.ts';
+import { harderFailure, visitorsWay } from '../story/first-offer.ts';
+import { useFirstStep } from '../story/use-first-step.ts';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
 import { findOnMap, type MapOffer } from '../../store/picture/show-on-map.ts';
@@ -45,10 +46,24 @@ export function Links({ entry, isCaughtUp }: LinksProps) {
       )}
       {isOver && entry.line !== '' && entry.result?.tone === 'bad' && <Evidence />}
       <ShowOnMap entry={entry} />
-      {(isOver || isWaiting) && <Suggestion entry={entry} />}
+      {startsVisitors(entry) && <VisitorsWay />}
+      {(isOver || isWaiting || startsVisitors(entry)) && <Suggestion entry={entry} />}
       {hasAdded && <AddedAddOns />}
     </li>
   );
+}
+
+const startsVisitors = ({ actions }: Entry): boolean => actions[0]?.key === 'input.traffic';
+
+/** Whether the entry is one of the steps from the first Apply to visitors. */
+function isOnFirstPath(entry: Entry): boolean {
+  const { file, line, result } = entry;
+  const isStep = file !== undefined || /^kubectl expose deployment.hello /.test(line);
+  return startsVisitors(entry) || (isStep && result?.tone === 'good');
+}
+
+function VisitorsWay() {
+  return <p className={css.remark}>{useSay()(visitorsWay())}</p>;
 }
 
 function ShowOnMap({ entry }: { readonly entry: Entry }) {
@@ -105,7 +120,7 @@ function Evidence() {
 }
 
 function Suggestion({ entry }: { readonly entry: Entry }) {
-  const { actions, end, remedy, awaitedRepair, file, result } = entry;
+  const { actions, end, remedy, awaitedRepair } = entry;
   const page = usePage();
   const say = useSay();
   const [action] = actions;
@@ -113,12 +128,16 @@ function Suggestion({ entry }: { readonly entry: Entry }) {
   // That offer is a new object each time, so it can't be a selector's result.
   const scene = useScene((state) => (isRevival ? state : undefined));
   const harder = scene && harderFailure(scene, String(action?.params['machine']));
-  const first = useScene((state) =>
-    file !== undefined && result?.tone === 'good' ? firstOffer(state) : undefined,
-  );
+  const first = useFirstStep();
+  if (first !== undefined && awaitedRepair === undefined && isOnFirstPath(entry))
+    return (
+      <button type="button" onClick={first.take} data-suggestion={first.name} data-offer>
+        {say(first.label)}
+      </button>
+    );
 
   // A fault's remedy is already in its heading.
-  const offer = awaitedRepair ?? harder ?? first ?? (remedy === undefined ? end?.next : undefined);
+  const offer = awaitedRepair ?? harder ?? (remedy === undefined ? end?.next : undefined);
   if (offer === undefined) return null;
 
   return (

@@ -1,7 +1,7 @@
 // A browser on the laptop. It opens what the cluster serves, and starts visitors, which send
 // requests continuously.
 import { useState } from 'react';
-import { RotateCw } from 'lucide-react';
+import { List, RotateCw } from 'lucide-react';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { ToolHead } from '../../design/TabStrip.tsx';
@@ -18,15 +18,27 @@ import {
   type Visit,
 } from '../../store/commands/browser-requests.ts';
 import { sitesOf, type Site } from '../../store/commands/sites.ts';
-import { MakeService, useTargets, Visitors } from './Visitors.tsx';
-import { useTerminal, usePage } from '../../store/use-page.ts';
+import { VisitorsControl } from './VisitorsControl.tsx';
+import { useFirstStep } from '../story/use-first-step.ts';
+import { isWide } from '../../design/wide.ts';
+import { Marked } from '../../design/Marked.tsx';
+import { useScene, useTerminal, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
-import { defineText } from '#actions/text.ts';
+import { defineText, defineTexts } from '#actions/text.ts';
 import { say } from '../../i18n/say.ts';
 
 const noForms = defineText('browser.no-forms', {
   en: 'Buttons and forms don’t work here. To send data, use curl -d in the terminal.',
   ko: '여기서는 버튼과 폼이 동작하지 않아요. 데이터를 보내려면 터미널에서 curl -d를 쓰세요.',
+});
+
+const texts = defineTexts('browser', {
+  sites: { en: 'All sites', ko: '사이트 목록' },
+  answeredBy: { en: 'Pod `{{pod}}` answered.', ko: '`{{pod}}` 파드가 응답했어요.' },
+  forwarded: {
+    en: 'A ClusterIP is internal, so this ran `{{line}}`.',
+    ko: 'ClusterIP는 내부 주소라서 `{{line}}` 명령으로 열었어요.',
+  },
 });
 
 export function BrowserPanel() {
@@ -45,6 +57,10 @@ export function BrowserPanel() {
       ? typed.text
       : (visit?.address ?? sites[0]?.address ?? '');
   const isEmpty = address.trim() === '';
+  const isList = visit === undefined || isEmpty;
+  const site = sites.find((each) => each.address === visit?.address);
+  const service = site && `${site.object.split(' ')[1]}.${site.namespace}`;
+
   return (
     <form
       className={css.browser}
@@ -54,6 +70,14 @@ export function BrowserPanel() {
       }}
     >
       <ToolHead>
+        <IconButton
+          label={say(texts.sites())}
+          disabled={isList}
+          onClick={() => setTyped({ text: '', after: visit?.id })}
+          data-all-sites
+        >
+          <List size={15} />
+        </IconButton>
         <input
           className={css.address}
           aria-label={t('browser.address')}
@@ -77,20 +101,20 @@ export function BrowserPanel() {
         </Button>
       </ToolHead>
       <datalist id="browser-sites">
-        {sites.map((site) => (
-          <option key={site.address} value={site.address}>
-            {site.object}
+        {sites.map((each) => (
+          <option key={each.address} value={each.address}>
+            {each.object}
           </option>
         ))}
       </datalist>
       <div className={css.page} aria-busy={isLoading} data-browser-page>
-        {visit === undefined || isEmpty ? (
-          <Sites sites={sites} />
-        ) : (
-          <Page visit={visit} isLoading={isLoading} />
-        )}
+        {isList ? <Sites sites={sites} /> : <Page visit={visit} isLoading={isLoading} />}
       </div>
-      <Visitors />
+      {!isList && <Source visit={visit} />}
+      <div className={css.foot}>
+        <VisitorsControl key={service} service={service} />
+        {!isWide() && <SuggestedFailure />}
+      </div>
     </form>
   );
 }
@@ -98,36 +122,71 @@ export function BrowserPanel() {
 /** The start page: lists what can be opened, or explains how to set something up. */
 function Sites({ sites }: { readonly sites: readonly Site[] }) {
   const page = usePage();
-  const { t } = useTranslation('desk');
-  const [target] = useTargets();
-  const [, name, namespace, port = '80'] = /^(.*)\.([^.:]*)(?::(\d+))?$/.exec(target ?? '') ?? [];
   if (sites.length > 0)
     return (
       <ul className={`${css.text} ${css.sites}`}>
-        {sites.map(({ address, object }) => (
+        {sites.map(({ address, object, namespace }) => (
           <li key={address}>
             <button type="button" onClick={() => page.errors.catch(openSite(page, address))}>
               {address}
             </button>{' '}
-            {object}
+            {namespace === 'default' ? object : `${object} (${namespace})`}
           </li>
         ))}
       </ul>
     );
   return (
     <div className={css.text}>
-      {target === undefined ? (
-        <MakeService />
-      ) : (
-        <>
-          <p>{t('browser.inside')}</p>
-          <LineToRun
-            machine="laptop"
-            line={`kubectl port-forward -n ${namespace} service/${name} 8080:${port}`}
-          />
-        </>
-      )}
+      <MakeService />
     </div>
+  );
+}
+
+/** Offers to expose the user's first Deployment, or a new one. */
+function MakeService() {
+  const { t } = useTranslation();
+  const name = useScene(
+    ({ objects }) =>
+      [...objects.values()].find((one) => one.kind === 'Deployment' && one.namespace === 'default')
+        ?.name,
+  );
+  const create =
+    name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
+
+  return (
+    <>
+      <p>{t('traffic.needsService')}</p>
+      <LineToRun
+        machine="laptop"
+        line={`${create}kubectl expose deployment ${name ?? 'web'} --port=80 --type=NodePort`}
+      />
+    </>
+  );
+}
+
+/** Which pod the page came from, and how the laptop reached it. */
+function Source({ visit: { root, status, forward } }: { readonly visit: Visit }) {
+  const isAnswered = root !== undefined && status !== undefined;
+  const pod = useAnswer(isAnswered ? { query: 'answering-pod', root } : undefined);
+  if (pod === undefined && forward === undefined) return null;
+
+  return (
+    <p className={css.source} data-answered-by={pod}>
+      {pod !== undefined && <Marked text={say(texts.answeredBy({ pod }))} />}{' '}
+      {forward !== undefined && <Marked text={say(texts.forwarded({ line: forward }))} />}
+    </p>
+  );
+}
+
+/** On a phone, the Browser covers Activity, which has the same suggestion. */
+function SuggestedFailure() {
+  const step = useFirstStep();
+  return (
+    step?.name === 'fail' && (
+      <Button onClick={step.take} data-suggestion={step.name}>
+        {say(step.label)}
+      </Button>
+    )
   );
 }
 

@@ -1,69 +1,98 @@
-// Starts and stops visitors, which send requests to a Service continuously, and shows their
-// results.
-import { useMemo, useState } from 'react';
+// Starts and stops visitors, which send requests to a Service continuously, and sets their rate.
+import { useState } from 'react';
+import { useShallow } from 'zustand/shallow';
 import type { TrafficRecord } from '#scene/history/records.ts';
+import { serviceOfTarget } from '#wire/address.ts';
+import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
+import { UnknownCalls } from '../../pictures/apps/UnknownCalls.tsx';
 import { traffic as setTraffic } from '../../store/commands/actions.ts';
-import { LineToRun } from '../LineToRun.tsx';
+import { usualRate, visitorRates } from '../../store/commands/requests.ts';
 import panels from '../panels.module.css';
-import { targetsOf } from './targets.ts';
+import { visitorsWay } from '../story/first-offer.ts';
+import { clientOf, listTargets } from './targets.ts';
 import { useScene, usePage } from '../../store/use-page.ts';
-import css from './browser.module.css';
+import css from './visitors.module.css';
 
-export function useTargets(): readonly string[] {
-  const key = useScene((scene) => [...scene.objects.values()].flatMap(targetsOf).sort().join(' '));
-  return useMemo(() => (key === '' ? [] : key.split(' ')), [key]);
+interface Props {
+  /** The Service to offer first, as `name.namespace`. By default, the user's own. */
+  readonly service?: string | undefined;
+  /** Only the row of controls, for a host that shows the results itself. */
+  readonly isCompact?: boolean;
 }
 
-const rates = [1, 10, 40, 100, 200];
-
-export function Visitors() {
+/** Renders nothing if there is no Service to visit. */
+export function VisitorsControl({ service, isCompact = false }: Props) {
   const page = usePage();
+  const say = useSay();
   const { t } = useTranslation();
-  const running = [...useScene((scene) => scene.traffic).values()].filter(
-    ({ ratePerSecond }) => ratePerSecond > 0,
-  );
-  const targets = useTargets();
-  const [chosen, setChosen] = useState('');
-  const [rate, setRate] = useState(10);
-  const target = targets.includes(chosen) ? chosen : targets[0];
-  if (running.length > 0)
-    return running.map((one) => (
-      <div key={one.id} className={css.visitors}>
-        <Outcome traffic={one} />
-        <Button onClick={() => setTraffic(page, one.name, one.target, 0)}>
-          {t('traffic.stop')}
+  const targets = useScene(useShallow(listTargets));
+  const traffic = useScene((scene) => scene.traffic);
+  const [chosen, setChosen] = useState<string>();
+  const [nextRate, setNextRate] = useState(usualRate);
+
+  const target =
+    targets.find((each) => each === chosen) ??
+    targets.find((each) => each.split(':')[0] === service) ??
+    targets[0];
+  if (target === undefined) return null;
+
+  const running = clientOf(traffic.values(), target);
+  const rate = running?.ratePerSecond ?? nextRate;
+  const send = (ratePerSecond: number) => {
+    // A lesson's own actions address the first client by this name.
+    const name = running?.name ?? (traffic.size === 0 ? 'client' : target);
+    setChosen(target);
+    setTraffic(page, name, running?.target ?? target, ratePerSecond);
+  };
+
+  const changeRate = (wanted: number) => {
+    setNextRate(wanted);
+    if (running !== undefined) send(wanted);
+  };
+
+  return (
+    <div className={css.visitors} data-visitors-control>
+      <div className={css.controls}>
+        <select
+          className={panels.select}
+          aria-label={t('traffic.target')}
+          value={target}
+          onChange={(event) => setChosen(event.target.value)}
+          data-traffic-target
+        >
+          {targets.map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+        </select>
+        <select
+          className={panels.select}
+          aria-label={t('traffic.rate')}
+          value={rate}
+          onChange={(event) => changeRate(Number(event.target.value))}
+          data-traffic-rate
+        >
+          {[...new Set([...visitorRates, rate])]
+            .sort((a, b) => a - b)
+            .map((one) => (
+              <option key={one} value={one}>
+                {t('traffic.perSecond', { rate: one })}
+              </option>
+            ))}
+        </select>
+        <Button onClick={() => send(running === undefined ? rate : 0)} data-traffic-toggle>
+          {t(running === undefined ? 'traffic.start' : 'traffic.stop')}
         </Button>
       </div>
-    ));
-  if (target === undefined) return null;
-  return (
-    <div className={css.visitors}>
-      <select
-        className={panels.select}
-        aria-label={t('traffic.target')}
-        value={target}
-        onChange={(event) => setChosen(event.target.value)}
-        data-traffic-target
-      >
-        {targets.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
-      <select
-        className={panels.select}
-        aria-label={t('traffic.rate')}
-        value={rate}
-        onChange={(event) => setRate(Number(event.target.value))}
-      >
-        {rates.map((one) => (
-          <option key={one} value={one}>
-            {t('traffic.perSecond', { rate: one })}
-          </option>
-        ))}
-      </select>
-      <Button onClick={() => setTraffic(page, 'client', target, rate)}>{t('traffic.start')}</Button>
+      {running !== undefined && !isCompact && (
+        <>
+          <p>
+            <Outcome traffic={running} /> · {say(visitorsWay())}
+          </p>
+          <UnknownCalls namespace={serviceOfTarget(target).namespace} />
+        </>
+      )}
     </div>
   );
 }
@@ -76,11 +105,7 @@ function outcomeOf(ok: number, failed: number) {
   return ok === 0 ? 'allFail' : 'someFail';
 }
 
-function Outcome({
-  traffic: { target, ratePerSecond, seconds },
-}: {
-  readonly traffic: TrafficRecord;
-}) {
+function Outcome({ traffic: { seconds } }: { readonly traffic: TrafficRecord }) {
   const { t } = useTranslation();
   const lately = seconds.slice(-recent);
   const ok = lately.reduce((sum, second) => sum + second.ok, 0);
@@ -88,33 +113,8 @@ function Outcome({
   const outcome = outcomeOf(ok, failed);
   const ms = Math.round((lately.findLast((second) => second.ok > 0)?.meanMs ?? 0) * 10) / 10;
   return (
-    <p>
-      {t('traffic.running', { target, rate: ratePerSecond })}{' '}
-      <b data-traffic-outcome={outcome}>
-        {t(`traffic.${outcome}`, { ms, failed, all: ok + failed })}
-      </b>
-    </p>
-  );
-}
-
-/** Offers to expose the user's first Deployment, or a new one. */
-export function MakeService() {
-  const { t } = useTranslation();
-  const name = useScene(
-    ({ objects }) =>
-      [...objects.values()].find((one) => one.kind === 'Deployment' && one.namespace === 'default')
-        ?.name,
-  );
-  const create =
-    name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
-
-  return (
-    <>
-      <p>{t('traffic.needsService')}</p>
-      <LineToRun
-        machine="laptop"
-        line={`${create}kubectl expose deployment ${name ?? 'web'} --port=80 --type=NodePort`}
-      />
-    </>
+    <b data-traffic-outcome={outcome}>
+      {t(`traffic.${outcome}`, { ms, failed, all: ok + failed })}
+    </b>
   );
 }

@@ -16,7 +16,7 @@ function service(name: string, namespace: string, spec: object) {
 }
 
 describe('targetsOf', () => {
-  it("asks a Service's own port, whatever port the nodes open for it", () => {
+  it("asks a Service's own port, whatever its node port, and never a database's", () => {
     expect(
       targetsOf(
         service('frontend', 'default', {
@@ -34,7 +34,7 @@ describe('targetsOf', () => {
           ports: [{ port: 6379 }],
         }),
       ),
-    ).toEqual(['redis.shop:6379']);
+    ).toEqual([]);
   });
 
   it('has one for each TCP port, and none for what no page is asked of', () => {

@@ -1,8 +1,13 @@
 // The Services that visitors can be sent to.
-import type { ObjectRecord } from '#scene/history/records.ts';
+import type { ObjectRecord, TrafficRecord } from '#scene/history/records.ts';
+import { isSystemNamespace } from '#scene/view/application.ts';
+import { demoNamespace } from '#scene/view/demo.ts';
+import { serviceOfTarget } from '#wire/address.ts';
+import { servesHttp } from '../../store/commands/sites.ts';
+import type { SceneState } from '../../store/picture/scene-store.ts';
 
 /**
- * A Service's traffic targets, one per TCP port, such as `web.default`. The port is included unless
+ * A Service's traffic targets, one per HTTP port, such as `web.default`. The port is included unless
  * it's 80.
  */
 export function targetsOf({
@@ -18,5 +23,31 @@ export function targetsOf({
   )
     return [];
 
-  return tcpPorts.map((port) => `${name}.${namespace}${port === 80 ? '' : `:${port}`}`);
+  return tcpPorts
+    .filter((port) => servesHttp({ port }))
+    .map((port) => `${name}.${namespace}${port === 80 ? '' : `:${port}`}`);
+}
+
+/** Spells a client's target as `targetsOf` does. */
+const normalize = (target: string): string =>
+  target.replace(/:80$/, '').replace(/^[^.:]+(?=:|$)/, '$&.default');
+
+/** The running client for one of `listTargets`. */
+export const clientOf = (traffic: Iterable<TrafficRecord>, target: string) =>
+  [...traffic].find((each) => each.ratePerSecond > 0 && normalize(each.target) === target);
+
+/** The user's own come first, and within each group, those that have visitors. */
+export function listTargets({ objects, traffic }: SceneState): readonly string[] {
+  const visited = [...traffic.values()].flatMap(({ target, ratePerSecond }) =>
+    ratePerSecond > 0 ? normalize(target) : [],
+  );
+  const all = new Set([...visited, ...[...objects.values()].flatMap(targetsOf).sort()]);
+
+  const rankOf = (target: string): number => {
+    const { namespace } = serviceOfTarget(target);
+    if (isSystemNamespace(namespace) && !visited.includes(target)) return 2;
+    return namespace === demoNamespace ? 1 : 0;
+  };
+
+  return [...all].sort((a, b) => rankOf(a) - rankOf(b));
 }

@@ -11,11 +11,18 @@ import { processLook } from '../../pictures/map/looks.ts';
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import { usePage } from '../../store/use-page.ts';
+import { VisitorsControl } from '../browser/VisitorsControl.tsx';
 import css from '../panels.module.css';
 import { TrafficCharts } from './TrafficCharts.tsx';
 
 export function CloseUps({ record }: { readonly record: SceneRecord }) {
-  if (record.table === 'machine' && jobOf(record) === 'traffic') return <TrafficCharts />;
+  if (record.table === 'machine' && jobOf(record) === 'traffic')
+    return (
+      <>
+        <VisitorsControl />
+        <TrafficCharts />
+      </>
+    );
 
   const subject = subjectOf(record);
   if (subject === undefined) return null;

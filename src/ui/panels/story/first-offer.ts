@@ -1,22 +1,38 @@
-// What follows the first screen's buttons: a Service for its Deployment, and a harder failure.
+// What follows the first screen's buttons: the way from its Deployment to visitors, and a harder
+// failure.
 import { defineText } from '#actions/text.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { lonePods } from '#scene/story/workers.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import type { SceneState } from '../../store/picture/scene-store.ts';
 
-const expose: Offer = {
-  label: defineText('offer.expose', { en: 'Add a Service', ko: '서비스 추가하기' })(),
-  command: { do: 'run', machine: 'laptop', line: 'kubectl expose deployment hello --port=80' },
-};
+export const visitorsWay = defineText('visitors.way', {
+  en: 'Unlike your laptop, visitors have a route to ClusterIPs, through any healthy node.',
+  ko: '노트북과 달리 방문자에게는 정상 노드를 거쳐 ClusterIP로 가는 경로가 있어요.',
+});
 
-/** Only for the example's own image, because that is the one whose port we know. */
-export function firstOffer({ objects, podsByNode }: SceneState): Offer | undefined {
+export type FirstStep = 'expose' | 'open' | 'visit' | 'fail';
+
+/** What the example `hello` lacks next. `hasBrowsed` is whether the Browser has opened a page. */
+export function firstStepOf(
+  { objects, pods, traffic, machines }: SceneState,
+  hasBrowsed: boolean,
+): FirstStep | undefined {
   if (!objects.has('object:apps/deployments/default/hello')) return undefined;
-  if (objects.has('object:/services/default/hello')) return undefined;
 
-  const pod = [...podsByNode.values()].flat().find(({ labels }) => labels['app'] === 'hello');
-  return pod?.mark === 'ready' && pod.containers[0]?.image === 'nginx' ? expose : undefined;
+  const pod = [...pods.values()].find(
+    ({ labels, mark }) => labels['app'] === 'hello' && mark === 'ready',
+  );
+  if (pod === undefined) return undefined;
+  // We know the port only of the example's own image.
+  if (!objects.has('object:/services/default/hello'))
+    return pod.containers[0]?.image === 'nginx' ? 'expose' : undefined;
+
+  const visitors = [...traffic.values()].filter(({ target }) => target.startsWith('hello.default'));
+  if (visitors.length === 0) return hasBrowsed ? 'visit' : 'open';
+
+  const isWhole = [...machines.values()].every(({ on }) => on);
+  return isWhole && visitors.some(({ ratePerSecond }) => ratePerSecond > 0) ? 'fail' : undefined;
 }
 
 const powerOffOther = defineText('offer.power-off-other', {

@@ -1,10 +1,17 @@
 // The Browser's requests. Each is a recorded `curl` on the laptop, so a replay shows the same page.
+import { defineText } from '#actions/text.ts';
+import { say } from '../../i18n/say.ts';
 import { runAndTell, runLine } from './actions.ts';
 import { showPanel, showPicture } from '../frame/show-panel.ts';
 import type { TerminalEntry } from '../terminal/terminal-screen.ts';
 import { browserTerminal } from '../terminal/terminal-store.ts';
-import { curlLine, siteKinds, sitesOf } from './sites.ts';
+import { curlLine, isControllerName, siteKinds, sitesOf } from './sites.ts';
 import type { Page } from '../page.ts';
+
+const noPage = defineText('browser.no-page', {
+  en: 'Service {{name}} has no HTTP port that the Browser can open.',
+  ko: '{{name}} 서비스에는 브라우저로 열 수 있는 HTTP 포트가 없어요.',
+});
 
 export const siteQuery = { query: 'objects', kinds: siteKinds } as const;
 
@@ -27,15 +34,17 @@ export async function openSite(page: Page, address: string): Promise<void> {
   await runLine(page, await lineFor(page, address), browserTerminal);
 }
 
-/** Opens a Service's external address. If it has none, the Browser's start page offers a way in. */
+/** Opens a Service's external address, or else forwards a port to it. */
 export async function openService(page: Page, namespace: string, name: string): Promise<void> {
   const objects = (await page.session.query(siteQuery)) ?? [];
-  const own = objects.filter(
-    ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
+  const sites = sitesOf(objects, nodeAddress(page));
+  const site = sites.find(
+    (each) => each.namespace === namespace && each.object === `Service ${name}`,
   );
 
-  const [site] = sitesOf(own, nodeAddress(page));
-  if (site === undefined) showPanel(page, 'browser');
+  // An ingress controller has no page of its own, but the Browser lists those behind it.
+  if (isControllerName(name)) showPanel(page, 'browser');
+  else if (site === undefined) page.notices.showProblem(say(noPage({ name })));
   else await openSite(page, site.address);
 }
 
@@ -51,7 +60,10 @@ export async function followSite(page: Page, address: string): Promise<void> {
 export interface Visit {
   /** The id of the terminal entry with its `curl` line. It differs for each request. */
   readonly id: number;
+  readonly root: number | undefined;
   readonly address: string;
+  /** The `kubectl port-forward` command that ran for this request. */
+  readonly forward: string | undefined;
   /** `200 OK`; undefined if there was no response. */
   readonly status: string | undefined;
   readonly isHtml: boolean;
@@ -72,7 +84,7 @@ export function lastVisit(entries: readonly TerminalEntry[]): Visit | undefined 
       .join('');
   const [, status, head = '', body = ''] =
     /^HTTP\/\S+ (.*)\n([^]*?)^\n([^]*)/m.exec(printed('stdout')) ?? [];
-  const url = /(https?:\/\/[^']*)'?$/.exec(line.text)?.[1] ?? '';
+  const url = /(https?:\/\/[^']*?)'?(; kill .*)?$/.exec(line.text)?.[1] ?? '';
   const host = /'Host: (.*?)'/.exec(line.text)?.[1];
   const address = (host === undefined ? url : url.replace(/(?<=\/\/)[^:/]+/, host)).replace(
     'http://',
@@ -81,10 +93,13 @@ export function lastVisit(entries: readonly TerminalEntry[]): Visit | undefined 
   const type = /^content-type: (.*)/im.exec(head)?.[1];
   return {
     id: line.id,
+    root: line.root,
+    forward: /(kubectl port-forward .*?) >/.exec(line.text)?.[1],
     address,
     status,
     isHtml: type?.includes('html') ?? /^\s*</.test(body),
     body,
-    error: printed('stderr'),
+    // The shell also reports its background job there.
+    error: printed('stderr').replace(/^\[\d+\].*\n/gm, ''),
   };
 }

@@ -1,13 +1,16 @@
 // Sends requests to a Service: either a single request with a story, or steady visitor traffic.
 import type { Endpoints, Service } from '#api/generated/core-v1.ts';
-import { parseRef, type Ref } from '#scene/view/catalog.ts';
+import { parseRef, refOf, type Ref } from '#scene/view/catalog.ts';
 import type { Space } from '#scene/apps/graph.ts';
-import { parseAddress } from '#wire/address.ts';
+import type { TrafficRecord } from '#scene/history/records.ts';
+import { serviceOfTarget } from '#wire/address.ts';
 import { t } from '../../i18n/translate.ts';
 import { runAndTell, traffic } from './actions.ts';
 import type { Page } from '../page.ts';
 
-const visitorsPerSecond = 10;
+/** In requests per second. */
+export const visitorRates = [1, 5, 10, 30, 100, 200];
+export const usualRate = 10;
 
 async function readService(page: Page, ref: Ref): Promise<Service | undefined> {
   const { namespace, name } = parseRef(ref);
@@ -89,24 +92,20 @@ export async function followRequest(page: Page, ref: Ref): Promise<void> {
   );
 }
 
-/** The name of the running client that sends traffic to a Service. */
-export function visitorsOf(page: Page, ref: Ref): string | undefined {
-  const { namespace, name } = parseRef(ref);
-  return [...page.scene.state.traffic.values()].find(
-    ({ target, ratePerSecond }) =>
-      ratePerSecond > 0 && parseAddress(target).host === `${name}.${namespace}`,
-  )?.name;
+/** The running client that sends traffic to a Service. */
+export function visitorsOf(page: Page, ref: Ref): TrafficRecord | undefined {
+  return [...page.scene.state.traffic.values()].find(({ target, ratePerSecond }) => {
+    const { name, namespace } = serviceOfTarget(target);
+    return ratePerSecond > 0 && refOf('Service', namespace, name) === ref;
+  });
 }
 
-/** Starts or stops sending ten requests per second to a Service. */
-export async function toggleVisitors(page: Page, ref: Ref): Promise<void> {
-  const { namespace, name } = parseRef(ref);
+/** Starts a Service's visitors, or changes their rate. A rate of 0 stops them. */
+export async function sendVisitors(page: Page, ref: Ref, ratePerSecond = usualRate): Promise<void> {
   const running = visitorsOf(page, ref);
+  if (running !== undefined) return traffic(page, running.name, running.target, ratePerSecond);
+
+  const { namespace, name } = parseRef(ref);
   const port = (await readService(page, ref))?.spec?.ports?.[0]?.port ?? 80;
-  traffic(
-    page,
-    running ?? `${name}.${namespace}`,
-    `${name}.${namespace}:${port}`,
-    running === undefined ? visitorsPerSecond : 0,
-  );
+  traffic(page, `${name}.${namespace}`, `${name}.${namespace}:${port}`, ratePerSecond);
 }

@@ -14,7 +14,7 @@ const rules = [
 ];
 const ports = [{ port: 80, nodePort: 30080 }];
 
-test('a Service is reached by its load balancer, else by a node port, else not at all', () => {
+test('a Service is reached by its load balancer, else by a node port, if it has one', () => {
   const services = [
     object('Service', 'a', { ports }, { ip: '1.2.3.4' }),
     object('Service', 'b', { ports }),
@@ -24,6 +24,24 @@ test('a Service is reached by its load balancer, else by a node port, else not a
     '1.2.3.4',
     '10.0.0.1:30080',
   ]);
+});
+
+test("a ClusterIP is forwarded if it serves HTTP, and the user's comes before the demo's", () => {
+  const selector = { app: 'a' };
+  const sites = sitesOf(
+    [
+      { ...object('Service', 'web', { ports }), metadata: { name: 'web', namespace: 'shop' } },
+      object('Service', 'cache', { selector, ports: [{ port: 6379 }] }),
+      object('Service', 'cart', { selector, ports: [{ port: 7070, name: 'grpc' }] }),
+      object('Service', 'hello', { selector, ports: [{ port: 80 }] }),
+    ],
+    '10.0.0.1',
+  );
+
+  expect(sites.map((site) => site.object)).toEqual(['Service hello', 'Service web']);
+  expect(curlLine(`${sites[0]?.address}/a`, sites)).toMatch(
+    /^kubectl port-forward service\/hello (\d+):80 .* curl http:\/\/localhost:\1\/a;/,
+  );
 });
 
 test("an Ingress is reached by its controller's node port", () => {

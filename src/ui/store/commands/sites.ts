@@ -1,9 +1,11 @@
 // Lists the addresses at which the laptop can reach the cluster's applications, and builds the
 // `curl` command for one.
-import type { Service } from '#api/generated/core-v1.ts';
+import type { Service, ServicePort } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
+import { fnv32a } from '#api/meta/hash.ts';
 import { shellWord } from '#api/meta/shell-word.ts';
+import { isSystemNamespace } from '#scene/view/application.ts';
 import { demoNamespace } from '#scene/view/demo.ts';
 
 export interface Site {
@@ -13,6 +15,9 @@ export interface Site {
   readonly object: string;
   /** The host of an Ingress or a route isn't in DNS, so its requests go to this address. */
   readonly via?: string;
+  readonly namespace: string;
+  /** For a ClusterIP, the `kubectl port-forward` command that opens `address`. */
+  readonly forward?: string;
 }
 
 /** The Gateway API fields that matter here. */
@@ -38,36 +43,73 @@ function balancerOf({ status }: Service | Ingress): string | undefined {
   return first?.ip ?? first?.hostname;
 }
 
-/** Each TCP port of a Service on its load balancer, or else on a node. */
+/** The usual ports of TLS, DNS, mail, databases, caches, queues and gRPC. */
+const otherPorts = [
+  25, 53, 443, 1433, 2181, 2888, 3306, 3888, 4222, 5432, 5672, 6379, 9042, 9092, 11211, 27017,
+  50051,
+];
+
+/** A guess, because most manifests don't declare a port's protocol. */
+export function servesHttp({
+  protocol = 'TCP',
+  port,
+  name = '',
+  appProtocol = name,
+}: ServicePort): boolean {
+  const isOther = /(^|-)(grpc|https|tls|redis|mysql|postgres|mongo|amqp)/.test(appProtocol);
+  return protocol === 'TCP' && !isOther && !otherPorts.includes(port);
+}
+
+/** Each HTTP port of a Service on its load balancer, or else on a node. */
 function entrancesOf(service: Service, node: string | undefined): readonly Entrance[] {
   const balancer = balancerOf(service);
-  return (service.spec?.ports ?? [])
-    .filter(({ protocol = 'TCP', port }) => protocol === 'TCP' && port !== 443)
-    .flatMap(({ port, nodePort }) => {
-      if (balancer !== undefined) return [{ host: balancer, port }];
-      return nodePort === undefined || node === undefined ? [] : [{ host: node, port: nodePort }];
-    });
+  return (service.spec?.ports ?? []).filter(servesHttp).flatMap(({ port, nodePort }) => {
+    if (balancer !== undefined) return [{ host: balancer, port }];
+    return nodePort === undefined || node === undefined ? [] : [{ host: node, port: nodePort }];
+  });
 }
 
 function behind(
   { host: via, port }: Entrance,
   host: string | undefined,
   path: string,
-  object: string,
+  { kind, metadata: { name, namespace = 'default' } }: ApiObject,
 ): Site {
-  if (host === undefined) return { address: addressOf(via, port) + path, object };
-  return { address: addressOf(host.replace('*', 'www'), port) + path, object, via };
+  const object = `${kind} ${name}`;
+  if (host === undefined) return { address: addressOf(via, port) + path, object, namespace };
+  return { address: addressOf(host.replace('*', 'www'), port) + path, object, namespace, via };
 }
 
-const isDemo = ({ metadata }: ApiObject): boolean => metadata.namespace === demoNamespace;
+/** A ClusterIP is opened on a local port, which depends on its name so that a reload finds it again. */
+function forwardedSites({
+  metadata: { name, namespace = 'default' },
+  spec,
+}: Service): readonly Site[] {
+  if (spec?.selector === undefined || isSystemNamespace(namespace)) return [];
 
-/** The user's own Services come before the demo's. `node` is the address of a machine that serves node ports. */
+  return (spec.ports ?? []).filter(servesHttp).map(({ port }) => {
+    const local = 10_000 + (fnv32a(`${namespace}/${name}:${port}`) % 20_000);
+    const flag = namespace === 'default' ? '' : ` -n ${namespace}`;
+    return {
+      address: `localhost:${local}`,
+      object: `Service ${name}`,
+      namespace,
+      forward: `kubectl port-forward${flag} service/${name} ${local}:${port}`,
+    };
+  });
+}
+
+export const isControllerName = (service: string): boolean =>
+  /^(ingress-nginx(-controller)?|traefik)$/.test(service);
+
+const isDemo = ({ namespace }: Site): boolean => namespace === demoNamespace;
+
+/** The user's own sites come before the demo's. `node` is the address of a machine that serves node ports. */
 export function sitesOf(objects: readonly ApiObject[], node: string | undefined): readonly Site[] {
   const all = <T extends { readonly kind?: string }>(kind: string) =>
     objects.filter((object): object is ApiObject & T => object.kind === kind);
-  const services = all<Service>('Service').sort((a, b) => Number(isDemo(a)) - Number(isDemo(b)));
-  const isController = ({ metadata }: Service): boolean =>
-    /^(ingress-nginx(-controller)?|traefik)$/.test(metadata?.name ?? '');
+  const services = all<Service>('Service');
+  const isController = ({ metadata }: Service): boolean => isControllerName(metadata?.name ?? '');
   // A controller without a load balancer publishes a node's address, even though it only listens on
   // a node port there.
   const [controller] = services
@@ -77,39 +119,37 @@ export function sitesOf(objects: readonly ApiObject[], node: string | undefined)
     controller ?? (host === undefined ? undefined : { host, port: 80 });
   const ofIngresses = all<Ingress>('Ingress').flatMap((ingress) => {
     const entrance = entranceAt(balancerOf(ingress));
-    const object = `Ingress ${ingress.metadata?.name}`;
     return (ingress.spec?.rules ?? [{}]).flatMap(({ host, http }) =>
       entrance === undefined
         ? []
         : (http?.paths ?? [{ path: '' }]).map(({ path = '' }) =>
-            behind(entrance, host, plainPath(path), object),
+            behind(entrance, host, plainPath(path), ingress),
           ),
     );
   });
-  const ofRoutes = all<GatewayObject>('HTTPRoute').flatMap(({ metadata, spec }) => {
+  const ofRoutes = all<GatewayObject>('HTTPRoute').flatMap((route) => {
+    const { spec } = route;
     const gateway = all<GatewayObject>('Gateway').find(
       (each) => each.metadata.name === spec?.parentRefs?.[0]?.name,
     );
     const entrance = entranceAt(gateway?.status?.addresses?.[0]?.value);
     return entrance === undefined
       ? []
-      : (spec?.hostnames ?? [undefined]).map((host) =>
-          behind(entrance, host, '', `HTTPRoute ${metadata.name}`),
-        );
+      : (spec?.hostnames ?? [undefined]).map((host) => behind(entrance, host, '', route));
   });
   const ofServices = services
     .filter((service) => !isController(service) && service.metadata?.namespace !== 'kube-system')
-    .flatMap((service) =>
-      entrancesOf(service, node).map((entrance) =>
-        behind(entrance, undefined, '', `Service ${service.metadata?.name}`),
-      ),
-    );
+    .flatMap((service) => {
+      const entrances = entrancesOf(service, node);
+      if (entrances.length === 0) return forwardedSites(service);
+      return entrances.map((entrance) => behind(entrance, undefined, '', service));
+    });
 
   return [
     ...new Map(
       [...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site]),
     ).values(),
-  ];
+  ].sort((a, b) => Number(isDemo(a)) - Number(isDemo(b)));
 }
 
 /** A path up to its first pattern. */
@@ -130,6 +170,11 @@ export function curlLine(
   const port = /^\w+:\/\/[^:/]+:(\d+)/.exec(url)?.[1] ?? (url.startsWith('https') ? '443' : '80');
   const line = (...words: readonly string[]): string =>
     ['curl', ...flags, ...words].map(shellWord).join(' ');
+
+  // A tunnel stays with one pod, even after that is gone. So each request gets its own.
+  const forward = sites.find((site) => site.address === `${host}:${port}`)?.forward;
+  if (forward !== undefined)
+    return `${forward} >/dev/null & sleep 0.3; ${line(url)}; kill $! 2>/dev/null`;
   if (via === undefined) return line(url);
   // `--resolve` takes only an IP address, and a cloud's load balancer may have only a name.
   return /^[\d.]+$/.test(via)

@@ -1,0 +1,60 @@
+// Tests the way from a first visit's Apply to its app's visitors.
+import { expect, test } from './page.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+test('by clicks alone: Apply, a Service, its page, visitors and a failure @everywhere', async ({
+  terrarium,
+  page,
+}) => {
+  const press = (selector: string) =>
+    page.locator(`${selector}:not([inert] *)`)[terrarium.phone ? 'tap' : 'click']();
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+
+  await test.step('the Browser opens the ClusterIP, and says how', async () => {
+    await press('[data-choice="apply"]');
+    await press('[data-suggestion="expose"]');
+    await press('[data-suggestion="open"]');
+
+    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText(
+      'Welcome to nginx!',
+    );
+    await expect(page.locator('[data-answered-by^="hello-"]')).toContainText(
+      'kubectl port-forward service/hello',
+    );
+  });
+
+  await test.step("its visitors get answers, beside the shop's", async () => {
+    // On a phone, the Browser covers Activity.
+    await press(terrarium.phone ? '[data-traffic-toggle]' : '[data-suggestion="visit"]');
+    await expect(page.locator('[data-traffic-target]')).toHaveValue('hello.default');
+    await expect(page.locator('[data-traffic-outcome="answered"]')).toBeVisible();
+  });
+
+  await test.step('a worker fails, and so do requests to hello', async () => {
+    await press('[data-suggestion="fail"]');
+    await expect(terrarium.machine('traffic')).toContainText('hello');
+    await expect(terrarium.machine('traffic').locator('[data-bad="true"]')).toBeVisible();
+  });
+});
+
+test("a call that isn't in the manifests is said to be unknown, and can be added", async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.speed(10);
+  await terrarium.type(
+    'k create deploy api --image=example.com/api:1; k create deploy db --image=redis; k expose deploy api --port=80; k expose deploy db --port=6379',
+  );
+  await terrarium.view('apps');
+
+  const note = page.locator('[data-unknown-calls]');
+  await expect(note).toContainText('what calls db');
+  await note.getByRole('button').click();
+  await page.getByRole('menuitem', { name: 'From api' }).click();
+  await page.getByRole('menuitemcheckbox', { name: 'db' }).click();
+  await terrarium.leaveStory();
+  await expect(note).toHaveCount(0);
+});

@@ -1,0 +1,17 @@
+// What "Power off a worker" and "Power off a master" do.
+import { leaveStory } from '../../store/activity/story-navigation.ts';
+import { power } from '../../store/commands/actions.ts';
+import type { Page } from '../../store/page.ts';
+
+export async function powerOffNext(page: Page, role: 'worker' | 'master'): Promise<void> {
+  const { nextToPowerOff } = await import('./own-faults.ts');
+
+  // The machine is chosen from the picture, which must first show what the last press did.
+  if (page.story.state.openStory !== undefined) leaveStory(page);
+  page.session.control({ control: 'catch-up' });
+  await page.session.flush();
+  page.presentation.applyPending();
+
+  const machine = nextToPowerOff([...page.scene.records()], role);
+  if (machine !== undefined) power(page, machine, false);
+}

@@ -1,0 +1,46 @@
+// The first visit's suggestions, one click each: a Service, its page, visitors, and a failure.
+import { defineTexts } from '#actions/text.ts';
+import { runFromMenu } from '../../store/commands/actions.ts';
+import { powerOffNext } from './power-off-next.ts';
+import type { Page } from '../../store/page.ts';
+import { browserTerminal } from '../../store/terminal/terminal-store.ts';
+import { useLesson, usePage, useScene, useTerminal } from '../../store/use-page.ts';
+import { firstStepOf, type FirstStep } from './first-offer.ts';
+
+const labels = defineTexts('first-step', {
+  expose: { en: 'Add a Service', ko: '서비스 추가하기' },
+  open: { en: 'Open it in the Browser', ko: '브라우저에서 열기' },
+  visit: { en: 'Send visitors to hello', ko: 'hello에 방문자 보내기' },
+  fail: { en: 'Power off a worker that runs hello', ko: 'hello가 실행 중인 워커 끄기' },
+});
+
+async function take(page: Page, step: FirstStep): Promise<void> {
+  switch (step) {
+    case 'expose':
+      return runFromMenu(page, 'kubectl expose deployment hello --port=80');
+    case 'open':
+      return (await import('../../store/commands/browser-requests.ts')).openService(
+        page,
+        'default',
+        'hello',
+      );
+    case 'visit':
+      return (await import('../../store/commands/requests.ts')).sendVisitors(
+        page,
+        'Service/default/hello',
+      );
+    case 'fail':
+      return powerOffNext(page, 'worker');
+  }
+}
+
+/** Undefined if there is nothing to suggest. A lesson has its own way forward. */
+export function useFirstStep() {
+  const page = usePage();
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const hasBrowsed = useTerminal(({ entries }) => (entries[browserTerminal]?.length ?? 0) > 0);
+  const name = useScene((scene) => firstStepOf(scene, hasBrowsed));
+  if (name === undefined || isInLesson) return undefined;
+
+  return { name, label: labels[name](), take: () => page.errors.catch(take(page, name)) };
+}
