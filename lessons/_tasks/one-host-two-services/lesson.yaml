@@ -19,7 +19,7 @@ steps:
           run: |
             kubectl set env deployment/<app> -n <ns> ECHO_TEXT="this is <app>" > /dev/null
             kubectl rollout status deployment/<app> -n <ns> --timeout=60s > /dev/null
-            sleep 2
+            sleep 5  # ingress-nginx needs up to 4.3 s to learn of the new pod
             curl -sS -m 3 -H 'Host: <ns>.example' w1-k8s:30080/some/page
           is: this is <app>
       - id: back
@@ -27,7 +27,7 @@ steps:
           run: |
             kubectl set env deployment/backend -n <ns> ECHO_TEXT="this is the backend" > /dev/null
             kubectl rollout status deployment/backend -n <ns> --timeout=60s > /dev/null
-            sleep 2
+            sleep 5  # ingress-nginx needs up to 4.3 s to learn of the new pod
             echo $(for path in <path> <path>/items/7; do curl -sS -m 3 -H 'Host: <ns>.example' w1-k8s:30080/$path; done)
           is: this is the backend this is the backend
       - id: others

@@ -24,7 +24,7 @@ steps:
           run: |
             kubectl set env deployment/<app> -n <ns> ECHO_TEXT="this is <app>" > /dev/null
             kubectl rollout status deployment/<app> -n <ns> --timeout=60s > /dev/null
-            sleep 2
+            sleep 5  # ingress-nginx needs up to 4.3 s to learn of the new pod
             for path in <page> any/other; do curl -sS -m 3 -H 'Host: <ns>.example' w1-k8s:30080/$path; done | sort -u
           is: this is <app>
       - id: others
