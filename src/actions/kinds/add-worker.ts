@@ -33,7 +33,8 @@ export const addWorker: ActionKind<typeof schema> = {
   },
   apply: (world, { do: _, ...wanted }) => world.addSpare(wanted).powerOn(),
   describe: ({ name }, world) => ({
-    level: 'info',
+    // Like a repair, it adds capacity and gets a story.
+    level: 'good',
     sentence: texts['add-worker']({ machine: name ?? world.spareName ?? '' }),
   }),
   menu: () => [{ label: labels['add-worker'](), isRepair: true, actions: [{ do: 'add-worker' }] }],
