@@ -203,11 +203,14 @@ function describeTraffic(
     return { answered };
 
   const subjects = visited.filter((each) => answered === 'all' || each.answered !== 'all');
+  // Another app's successes don't soften what is said about these.
+  const theirs = measureAnswers(app, (target) => subjects.some((each) => each.target === target));
+  const wording = theirs === 'none' ? theirs : answered;
   if (subjects.every(({ service }) => service && isDemo(app, service)))
-    return { answered, sentence: demoTexts[answered]() };
+    return { answered, sentence: demoTexts[wording]() };
 
   const services = new Set(subjects.map(({ service, target }) => service ?? { name: target }));
-  return { answered, sentence: serviceTexts[answered](nameSome([...services])) };
+  return { answered, sentence: serviceTexts[wording](nameSome([...services])) };
 }
 
 /** A component that has exited without causing a problem is usually an effect of another fault. */
