@@ -21,7 +21,7 @@ test('by clicks alone: Apply, a Service, its page, visitors and a failure @every
       'Welcome to nginx!',
     );
     await expect(page.locator('[data-answered-by^="hello-"]')).toContainText(
-      'kubectl port-forward service/hello',
+      'kubectl port-forward',
     );
   });
 
@@ -57,4 +57,32 @@ test("a call that isn't in the manifests is said to be unknown, and can be added
   await page.getByRole('menuitemcheckbox', { name: 'db' }).click();
   await terrarium.leaveStory();
   await expect(note).toHaveCount(0);
+});
+
+test('a cut between two workers is on the map until it is repaired', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.act('machine:w1-k8s', 'menu.cutTo');
+  await page.getByRole('menuitem', { name: 'w2-k8s' }).click();
+  await expect(page.locator('[data-link-fault]')).toHaveText('w1–w2 cut');
+
+  await page.locator('[data-remedy]').click();
+  await expect(page.locator('[data-link-fault]')).toHaveCount(0);
+});
+
+test("an experiment opens from the editor's examples @everywhere @phone-turn", async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.panel('files');
+  await terrarium.listFiles();
+  await terrarium.press('panels:editor.examples');
+  await page.getByRole('menuitem').first().click();
+  await page.getByRole('menuitem', { name: 'preStop' }).click();
+  await terrarium.apply();
+  await expect(page.locator('[data-suggestion="open"]')).toBeVisible();
 });

@@ -58,8 +58,8 @@ const startsVisitors = ({ actions }: Entry): boolean => actions[0]?.key === 'inp
 /** Whether the entry is one of the steps from the first Apply to visitors. */
 function isOnFirstPath(entry: Entry): boolean {
   const { file, line, result } = entry;
-  const isStep = file !== undefined || /^kubectl expose deployment.hello /.test(line);
-  return startsVisitors(entry) || (isStep && result?.tone === 'good');
+  if (file !== undefined) return result?.tone === 'good';
+  return startsVisitors(entry) || /^kubectl expose deployment.hello /.test(line);
 }
 
 function VisitorsWay() {

@@ -36,8 +36,8 @@ const texts = defineTexts('browser', {
   sites: { en: 'All sites', ko: '사이트 목록' },
   answeredBy: { en: 'Pod `{{pod}}` answered.', ko: '`{{pod}}` 파드가 응답했어요.' },
   forwarded: {
-    en: 'A ClusterIP is internal, so this ran `{{line}}`.',
-    ko: 'ClusterIP는 내부 주소라서 `{{line}}` 명령으로 열었어요.',
+    en: 'Opened with `kubectl port-forward`.',
+    ko: '`kubectl port-forward`로 열었어요.',
   },
 });
 
@@ -171,9 +171,9 @@ function Source({ visit: { root, status, forward } }: { readonly visit: Visit })
   if (pod === undefined && forward === undefined) return null;
 
   return (
-    <p className={css.source} data-answered-by={pod}>
+    <p className={css.source} title={forward} data-answered-by={pod}>
       {pod !== undefined && <Marked text={say(texts.answeredBy({ pod }))} />}{' '}
-      {forward !== undefined && <Marked text={say(texts.forwarded({ line: forward }))} />}
+      {forward !== undefined && <Marked text={say(texts.forwarded())} />}
     </p>
   );
 }

@@ -7,8 +7,8 @@ import type { Offer } from '#scene/view/offer.ts';
 import type { SceneState } from '../../store/picture/scene-store.ts';
 
 export const visitorsWay = defineText('visitors.way', {
-  en: 'Unlike your laptop, visitors have a route to ClusterIPs, through any healthy node.',
-  ko: '노트북과 달리 방문자에게는 정상 노드를 거쳐 ClusterIP로 가는 경로가 있어요.',
+  en: 'Visitors are routed to a ClusterIP via any healthy node.',
+  ko: '방문자는 정상 노드를 거쳐 ClusterIP로 라우팅돼요.',
 });
 
 export type FirstStep = 'expose' | 'open' | 'visit' | 'fail';

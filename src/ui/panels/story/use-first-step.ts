@@ -1,6 +1,7 @@
 // The first visit's suggestions, one click each: a Service, its page, visitors, and a failure.
 import { defineTexts } from '#actions/text.ts';
 import { runFromMenu } from '../../store/commands/actions.ts';
+import { sendVisitors } from '../../store/commands/requests.ts';
 import { powerOffNext } from './power-off-next.ts';
 import type { Page } from '../../store/page.ts';
 import { browserTerminal } from '../../store/terminal/terminal-store.ts';
@@ -25,10 +26,7 @@ async function take(page: Page, step: FirstStep): Promise<void> {
         'hello',
       );
     case 'visit':
-      return (await import('../../store/commands/requests.ts')).sendVisitors(
-        page,
-        'Service/default/hello',
-      );
+      return sendVisitors(page, 'Service/default/hello');
     case 'fail':
       return powerOffNext(page, 'worker');
   }

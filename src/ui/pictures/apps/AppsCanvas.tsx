@@ -299,7 +299,7 @@ export function AppsCanvas({
         </ReactFlow>
         <div className={css.over} style={{ left: x, top: y, width, height: height + toolsBottom }}>
           {spaces.every(({ isSystem }) => isSystem) && layout.nodes.length === 0 && <Empty />}
-          <div className={css.remark} hidden={quiet || hasStory}>
+          <div className={css.remark} hidden={!hasAllTools || hasStory}>
             <UnknownCalls />
           </div>
           {problem !== undefined && (

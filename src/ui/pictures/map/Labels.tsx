@@ -277,8 +277,8 @@ export function Labels({ content, isQuiet }: LabelsProps) {
           <Plus size={13} strokeWidth={2.5} aria-hidden="true" />
         </button>
       )}
-      <WorkerLinks />
       {visitorsY !== undefined && <Visitors y={visitorsY} content={content} />}
+      <WorkerLinks />
     </>
   );
 }

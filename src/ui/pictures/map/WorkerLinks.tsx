@@ -4,7 +4,7 @@ import { shortMachine } from '#scene/history/names.ts';
 import type { FaultRecord } from '#scene/history/records.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useScene } from '../../store/use-page.ts';
-import { pathOf, rounded } from './geometry.ts';
+import { bottom, pathOf, rounded } from './geometry.ts';
 import { useLayout } from './map-context.ts';
 import css from './map.module.css';
 
@@ -13,9 +13,6 @@ const texts = defineTexts('map.link', {
   slow: { en: '{{ends}} slow', ko: '{{ends}} 지연' },
   lossy: { en: '{{ends}} lossy', ko: '{{ends}} 유실' },
 });
-
-/** How far above the workers the line runs. */
-const rise = 11;
 
 export function WorkerLinks() {
   return [...useScene((scene) => scene.faults).values()]
@@ -32,12 +29,13 @@ function WorkerLink({ rule: { kind, from, to } }: Pick<FaultRecord, 'rule'>) {
   );
   if (left === undefined || right === undefined) return null;
 
-  const [startX, endX, y] = [left.x + left.w * 0.6, right.x + right.w * 0.4, left.y - rise];
+  // The line runs below the workers, because the API's edges arrive from above.
+  const [startX, endX, y] = [left.x + left.w / 2, right.x + right.w / 2, bottom(left)];
   const line = rounded([
-    { x: startX, y: left.y },
-    { x: startX, y },
-    { x: endX, y },
-    { x: endX, y: right.y },
+    { x: startX, y: y - 10 },
+    { x: startX, y: y + 4 },
+    { x: endX, y: y + 4 },
+    { x: endX, y: y - 10 },
   ]);
 
   return (
@@ -47,7 +45,7 @@ function WorkerLink({ rule: { kind, from, to } }: Pick<FaultRecord, 'rule'>) {
       </svg>
       <span
         className={css.linkLabel}
-        style={{ left: (startX + endX) / 2, top: y }}
+        style={{ left: (startX + endX) / 2, top: y - 2 }}
         data-link-fault={kind}
       >
         {say(texts[kind]({ ends: names.map(shortMachine).join('–') }))}
