@@ -164,9 +164,19 @@ function checkHostNetwork(
 
 const sysctlName = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/;
 
+/** The sysctls that would change the node, if the pod shared that namespace with it. */
+const hostSysctls = [
+  ['hostNetwork', /^net[./]/],
+  [
+    'hostIPC',
+    /^(fs[./]mqueue[./]|kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$)/,
+  ],
+] as const;
+
 function validateSysctls(
   errors: FieldErrors,
   sysctls: readonly { readonly name?: string }[],
+  spec: PodSpec,
   field: string,
 ): void {
   const seen = new Set<string>();
@@ -183,6 +193,10 @@ function validateSysctls(
       );
     else if (seen.has(name)) errors.push(duplicate(at, name));
     seen.add(name);
+
+    for (const [setting, pattern] of hostSysctls)
+      if (spec[setting] === true && pattern.test(name))
+        errors.push(invalid(at, name, `may not be specified when '${setting}' is true`));
   });
 }
 
@@ -205,7 +219,8 @@ function validateSecurity(
         'ShareProcessNamespace and HostPID cannot both be enabled',
       ),
     );
-  if (context.sysctls !== undefined) validateSysctls(errors, context.sysctls, `${field}.sysctls`);
+  if (context.sysctls !== undefined)
+    validateSysctls(errors, context.sysctls, spec, `${field}.sysctls`);
   checkOneOf(errors, context.fsGroupChangePolicy, `${field}.fsGroupChangePolicy`, [
     'Always',
     'OnRootMismatch',

@@ -1,6 +1,7 @@
 // Decodes JSON according to the API's structure. It reports wrong types and unknown fields, drops
 // the nulls and zero values that Go omits, and canonicalizes quantities. Unchanged values are not
 // copied.
+import { quote } from './go-text.ts';
 import { IdentityCache } from './memoize.ts';
 import { decodeBase64Bytes } from './base64.ts';
 import { jsonKindOf } from './go-value.ts';
@@ -202,13 +203,21 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
   return found;
 }
 
-/** The value of an unset field. */
-const zeroOf = ({ shape, pointer }: Field): unknown => {
-  if (pointer) return null;
+/** Go's zero value, as JSON. */
+function zeroValue(shape: Shape): unknown {
   if (shape.kind === 'struct')
     return readStruct({}, shape.definition, undefined, { strict: [], error: undefined, fields: 0 });
   return zeros[shape.kind] ?? null;
-};
+}
+
+/** The value of an unset field. */
+const zeroOf = ({ shape, pointer }: Field): unknown => (pointer ? null : zeroValue(shape));
+
+/** What a null in a list or a map decodes to. To Go, a nil slice is as good as an empty one. */
+function emptyItem(shape: Shape): unknown {
+  if (shape.kind === 'list') return [];
+  return shape.kind === 'bytes' ? '' : zeroValue(shape);
+}
 
 /**
  * A struct with fewer fields than this, including nested ones, is faster to decode again than to
@@ -238,7 +247,7 @@ function readStruct(
     const field = definition.fields.get(key);
     if (field === undefined) {
       pass.strict.push(
-        `unknown field "${pathOf({ parent: place, step: key, definition: definitionName })}"`,
+        `unknown field ${quote(pathOf({ parent: place, step: key, definition: definitionName }))}`,
       );
       fewer ??= partBefore(key, changed ?? source);
       continue;
@@ -346,11 +355,7 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
     case 'quantity':
       return readQuantity(value);
     case 'int-or-string':
-      if (typeof value === 'string' || (typeof value === 'number' && Number.isInteger(value)))
-        return value;
-      throw new DecodeProblem(
-        `json: cannot unmarshal ${jsonKindOf(value)}${typeof value === 'number' ? ` ${value}` : ''} into Go value of type int32`,
-      );
+      return typeof value === 'string' ? value : readInteger(value, { kind: 'int32' }, place, pass);
     default:
       // The structure types these as any. They are either nested schemas or something else (true, a
       // list).
@@ -361,9 +366,17 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
         value !== null &&
         !Array.isArray(value)
       )
-        return readStruct(value, 'apiextensions.v1.JSONSchemaProps', place, pass);
+        return readNestedSchema(value, place, pass);
       return value;
   }
+}
+
+/** Go decodes these with a method of their own, which drops unknown fields silently. */
+function readNestedSchema(value: object, place: Place, pass: Pass): unknown {
+  const reported = pass.strict.length;
+  const schema = readStruct(value, 'apiextensions.v1.JSONSchemaProps', place, pass);
+  pass.strict.length = reported;
+  return schema;
 }
 
 const schemasInside = new Set([
@@ -408,11 +421,6 @@ function readList(
   }
 
   return changed ?? value;
-}
-
-function emptyItem(shape: Shape): unknown {
-  if (shape.kind === 'struct') return {};
-  return shape.kind === 'string' ? '' : null;
 }
 
 function readMap(

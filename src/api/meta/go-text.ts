@@ -2,6 +2,12 @@
 import { goNumber } from './go-value.ts';
 import { ascending } from './order.ts';
 
+/**
+ * The spaces, controls and format characters that text from a web page may have. They're listed,
+ * because Unicode classes depend on the engine's version.
+ */
+const invisible = /[\u0080-\u00a0\u00ad\u1680\u2000-\u200f\u2028-\u202f\u205f-\u206f\u3000\ufeff]/;
+
 /** %q of a string. */
 export function quote(text: string): string {
   let out = '"';
@@ -12,6 +18,7 @@ export function quote(text: string): string {
     else if (c === '\t') out += '\\t';
     else if (c === '\r') out += '\\r';
     else if (code < 0x20 || code === 0x7f) out += `\\x${code.toString(16).padStart(2, '0')}`;
+    else if (code > 0x7f && invisible.test(c)) out += `\\u${code.toString(16).padStart(4, '0')}`;
     else out += c;
   }
 

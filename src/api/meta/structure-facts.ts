@@ -12,6 +12,8 @@ const overrides: Readonly<Record<string, FieldFacts>> = {
     patchMergeKey: 'type',
   },
   'apiregistration.v1.ServiceReference.port': { pointer: true },
+  // Only a nil list gets the defaults, and an empty one is invalid, so decoding must keep it.
+  'autoscaling.v2.HPAScalingRules.policies': { pointer: true },
   // Go always writes these, but their zero value means "use the default". Decoding drops it, so
   // that defaulting sees an unset field.
   'batch.v1.PodFailurePolicyOnPodConditionsPattern.status': {},

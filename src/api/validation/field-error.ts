@@ -1,4 +1,5 @@
 // Creates and prints field errors, with the messages of apimachinery/pkg/util/validation/field.
+import { quote } from '../meta/go-text.ts';
 import type { FieldError } from '../contract.ts';
 import type { Json } from '../meta/object.ts';
 
@@ -78,7 +79,7 @@ const words: Readonly<Record<FieldError['type'], string>> = {
 function formatValue(value: Json | undefined): string {
   if (value === undefined || value === null) return 'null';
   if (typeof value === 'object') return JSON.stringify(sortKeys(value));
-  return typeof value === 'string' ? JSON.stringify(value) : String(value);
+  return typeof value === 'string' ? quote(value) : String(value);
 }
 
 function sortKeys(value: Json): Json {

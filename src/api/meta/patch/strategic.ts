@@ -148,6 +148,12 @@ function mergeList(
       throw new StrategicPatchError(`merging lists cannot mix objects with other values`);
 
     const id = get(item, key);
+    // A new list has nothing to merge with, so it's left to validation to ask for the key.
+    if (id === undefined && target.length === 0) {
+      items.push(mergeObject({}, item, schema.item()));
+      continue;
+    }
+
     if (id === undefined)
       throw new MissingMergeKey(
         `map: ${goValue(item)} does not contain declared merge key: ${key}`,

@@ -1,4 +1,5 @@
 // Builds the ApiErrors of a real server, with the same messages.
+import { quote } from '#api/meta/go-text.ts';
 import type { FieldError } from '#api/contract.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
@@ -219,7 +220,7 @@ export function invalid(
   return failure(
     422,
     'Invalid',
-    `${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${list}`,
+    `${group === '' ? kind : `${kind}.${group}`} ${quote(name)} is invalid: ${list}`,
     {
       ...definedFields({
         name: name || undefined,
