@@ -44,6 +44,17 @@ describe('work queue', () => {
       }),
     ).toEqual(['soon@100', 'late@200']);
   });
+  it('lets time pass for even the smallest delay', () => {
+    expect(
+      runTask(function* (host) {
+        const queue = createWorkQueue(host, 'q');
+        const beganMs = host.clock.nowMs();
+        queue.addAfter('a', 1e-9);
+        yield* queue.take();
+        return host.clock.nowMs() - beganMs;
+      }),
+    ).toBeGreaterThan(0);
+  });
   it('backs off per key', () => {
     expect(
       runTask(function* (host) {

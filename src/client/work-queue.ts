@@ -79,7 +79,9 @@ class Queue implements WorkQueue {
     this.counts.retries++;
     if (!(delayMs > 0)) return this.add(key);
 
-    const atMs = this.host.clock.nowMs() + delayMs;
+    // A rounding error's worth of delay would be due at once, so a controller that waits for the
+    // rest of a backoff would loop without any time passing.
+    const atMs = this.host.clock.nowMs() + Math.max(delayMs, 0.001);
     const known = this.delayed.findIndex((each) => each.key === key);
     if (known >= 0) {
       if ((this.delayed[known] as Delayed).atMs <= atMs) return;
