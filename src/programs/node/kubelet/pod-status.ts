@@ -83,6 +83,10 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
       ? inputs.hostIPs[0]
       : (readySandbox(runtime)?.ip ?? (old?.podIP === undefined ? undefined : old.podIP));
   const generation = pod.metadata.generation;
+  const { inits, regulars } = inputs.isTerminal
+    ? endWaiting(initContainerStatuses, containerStatuses)
+    : { inits: initContainerStatuses, regulars: containerStatuses };
+
   return definedFields({
     observedGeneration: generation,
     phase,
@@ -94,8 +98,8 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
     podIP: ip || undefined,
     podIPs: ip ? [{ ip }] : undefined,
     startTime: old?.startTime ?? formatTime(inputs.nowMs),
-    initContainerStatuses: hasInit ? initContainerStatuses : undefined,
-    containerStatuses: containerStatuses.toSorted(compareNames),
+    initContainerStatuses: hasInit ? inits : undefined,
+    containerStatuses: regulars.toSorted(compareNames),
     ephemeralContainerStatuses: nonEmpty(ephemeral.toSorted(compareNames)),
     qosClass: old?.qosClass ?? podQosClass(pod.spec),
   });
@@ -123,17 +127,34 @@ function stateOfLostContainer(
     (isTerminal || !decideRestart(pod, container, undefined))
   )
     return known.state;
-  if (!isTerminal) return undefined;
+  return isTerminal ? unknownEnd : undefined;
+}
 
-  const message = 'The container could not be located when the pod was terminated';
+const unknownEnd: ContainerState = {
+  terminated: {
+    exitCode: 137,
+    reason: 'ContainerStatusUnknown',
+    message: 'The container could not be located when the pod was terminated',
+    startedAt: null,
+    finishedAt: null,
+  },
+};
+
+/**
+ * In a terminated pod, a container keeps waiting only if its turn never came. See `TerminatePod` in
+ * the kubelet's status manager.
+ */
+function endWaiting(inits: readonly ContainerStatus[], regulars: readonly ContainerStatus[]) {
+  const hasRun = ({ state, lastState }: ContainerStatus) =>
+    state.waiting === undefined || lastState.terminated !== undefined;
+  const end = (status: ContainerStatus) =>
+    status.state.waiting === undefined ? status : { ...status, state: unknownEnd };
+
+  const lastReached = Math.max(0, inits.findLastIndex(hasRun));
+  const isInitialized = inits.at(-1)?.ready !== false || regulars.some(hasRun);
   return {
-    terminated: {
-      exitCode: 137,
-      reason: 'ContainerStatusUnknown',
-      message,
-      startedAt: null,
-      finishedAt: null,
-    },
+    inits: inits.map((status, at) => (at <= lastReached ? end(status) : status)),
+    regulars: isInitialized ? regulars.map(end) : regulars,
   };
 }
 
