@@ -2,7 +2,7 @@
 // engines.
 import timeZones from './time-zones.deferred.ts';
 import { memoize } from './memoize.ts';
-import { civilTime, fromCivil } from './time.ts';
+import { civilTime, formatTime, fromCivil } from './time.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -49,4 +49,13 @@ export function zoneOffsetMs(zone: string, wallMs: number): number | undefined {
     startMs < endMs ? wallMs >= startMs && wallMs < endMs : wallMs >= startMs || wallMs < endMs;
 
   return isSummer ? summerMs : standardMs;
+}
+
+/** RFC 3339 with the zone's offset, such as `2026-01-01T09:00:00+09:00`. The default zone is UTC. */
+export function formatTimeIn(zone: string | undefined, wallMs: number): string {
+  const offsetMs = zone === undefined ? 0 : (zoneOffsetMs(zone, wallMs) ?? 0);
+  if (offsetMs === 0) return formatTime(wallMs);
+
+  const hoursAndMinutes = formatTime(Math.abs(offsetMs)).slice(11, 16);
+  return formatTime(wallMs + offsetMs).replace('Z', (offsetMs < 0 ? '-' : '+') + hoursAndMinutes);
 }

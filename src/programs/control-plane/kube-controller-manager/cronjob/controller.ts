@@ -1,4 +1,5 @@
 // The CronJob controller: creates a Job whenever the schedule is due.
+import { formatTimeIn } from '#api/meta/time-zone.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Job, CronJob } from '#api/generated/batch-v1.ts';
@@ -171,7 +172,7 @@ export function startCronJobController(context: ControllerContext): void {
           : { labels: jobTemplate.metadata.labels }),
         annotations: {
           ...jobTemplate.metadata?.annotations,
-          [scheduledAnnotation]: formatTime(dueMs),
+          [scheduledAnnotation]: formatTimeIn(cron.spec.timeZone, dueMs),
         },
         ownerReferences: [ownerRef(cron, 'batch/v1', 'CronJob')],
       },
