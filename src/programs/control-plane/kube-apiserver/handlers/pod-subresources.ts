@@ -208,7 +208,9 @@ export class PodSubresources {
     const { scheme, name, port } = splitSchemeNamePort(kind, target.name);
     const object = yield* this.store.get({ ...target, name });
     const address =
-      kind === 'pod' ? this.podEndpoint(object, port) : this.serviceEndpoint(object, port);
+      kind === 'pod'
+        ? this.podEndpoint(object, port)
+        : this.serviceEndpoint(object, port, target.name);
     if (address === undefined)
       throw serviceUnavailable(`no endpoints available for service "${name}"`);
     return yield* this.plainProxy(request, scheme, address);
@@ -265,21 +267,27 @@ export class PodSubresources {
       : `${ip}:${port === '' ? String(first?.['containerPort'] ?? 80) : port}`;
   }
 
-  private serviceEndpoint(service: StoredObject, port: string): string | undefined {
+  /** Without a port in the URL, only an unnamed one matches. `id` is the URL's `scheme:name:port`. */
+  private serviceEndpoint(service: StoredObject, port: string, id: string): string {
+    const { name } = service.metadata;
     const ports = (specOf(service)['ports'] ?? []) as readonly Fields[];
-    const chosen = ports.find(
-      (each) => port === '' || each['name'] === port || String(each['port']) === port,
-    );
+    const chosen = /^\d+$/.test(port)
+      ? ports.find((each) => each['port'] === Number(port))
+      : { name: port };
+    if (chosen === undefined)
+      throw serviceUnavailable(`no service port ${port} found for service "${name}"`);
+
+    let hasEndpoints = false;
     const slices = this.watchCaches.cache('endpointslices').list(service.metadata.namespace ?? '');
     for (const slice of slices) {
       if (slice.metadata.labels?.['kubernetes.io/service-name'] !== service.metadata.name) continue;
 
       const target = ((slice['ports'] ?? []) as readonly Fields[]).find(
-        (each) => (each['name'] ?? '') === (chosen?.['name'] ?? ''),
+        (each) => (each['name'] ?? '') === (chosen['name'] ?? ''),
       );
-      const ready = ((slice['endpoints'] ?? []) as readonly Fields[]).filter(
-        (each) => fieldsOf(each['conditions'])['ready'] !== false,
-      );
+      const endpoints = (slice['endpoints'] ?? []) as readonly Fields[];
+      const ready = endpoints.filter((each) => fieldsOf(each['conditions'])['ready'] !== false);
+      hasEndpoints ||= endpoints.length > 0;
       if (target === undefined || ready.length === 0) continue;
 
       const addresses = (ready[this.host.random.below(ready.length)] as Fields)[
@@ -289,7 +297,7 @@ export class PodSubresources {
       return `${addresses[0] ?? ''}:${String(target['port'])}`;
     }
 
-    return undefined;
+    throw serviceUnavailable(`no endpoints available for service "${hasEndpoints ? id : name}"`);
   }
 
   private chooseContainer(pod: StoredObject, wanted: string): string {
