@@ -40,6 +40,7 @@ const native = {
 const inProcess = {
   setupFiles: [
     'scripts/testing/before-test-file.ts',
+    'scripts/testing/fail-on-bugs.ts',
     'scripts/testing/map-stack-traces.ts',
     ...(process.env['SAMPLE_TESTS'] === '1' ? ['scripts/testing/sample-slow-tests.ts'] : []),
     ...(process.env['MUTATION_TEST'] === undefined ? [] : ['scripts/testing/select-tests.ts']),

@@ -1,4 +1,5 @@
 // Serves HTTP requests, with one reader task per connection and one handler task per request.
+import { reportIfBug } from '#kernel/bugs.ts';
 import { AssertionFailure } from '#kernel/assert.ts';
 import type { Connection, TrafficClass, Host, Latch, Listener, Mailbox } from '#kernel/host.ts';
 import { IdMap } from '#kernel/id-map.ts';
@@ -192,6 +193,7 @@ function* answerTyped(
  */
 function recover(host: Host, peer: Peer, error: unknown): HttpResponse {
   if (error instanceof AssertionFailure) throw error;
+  reportIfBug(host.trace, error);
   host.output.error(
     `http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
   );

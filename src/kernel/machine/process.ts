@@ -1,4 +1,5 @@
 // One running program: its tasks, its connections, and the Host it sees.
+import { reportIfBug } from '../bugs.ts';
 import type { ExitStatus, PrivilegedHost, Program, Signal, SpawnOptions, Usage } from '../host.ts';
 import { IdMap } from '../id-map.ts';
 import { SimLatch } from '../mailbox.ts';
@@ -124,6 +125,8 @@ export class SimProcess implements KernelProcess {
   }
 
   panic(error: unknown): void {
+    reportIfBug(this.host.trace, error);
+
     const message = error instanceof Error ? error.message : String(error);
     try {
       this.onOutput?.('stderr', `${message}\n`);

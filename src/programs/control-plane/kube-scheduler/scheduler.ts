@@ -1,5 +1,6 @@
 // The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the
 // queue, and either binds it or reports why it can't.
+import { reportIfBug } from '#kernel/bugs.ts';
 import { isTerminal } from '#api/core/pod-state.ts';
 import { append } from '#api/meta/collections.ts';
 import { ascending } from '#api/meta/order.ts';
@@ -228,6 +229,8 @@ export class Scheduler {
       };
       yield* this.client.subresource('POST', refs.pods, namespace, name, 'binding', binding);
     } catch (error) {
+      reportIfBug(this.host.trace, error);
+
       const message = error instanceof Error ? error.message : String(error);
       this.cache.forget(uid);
       if (devices !== undefined) this.devices.forget(devices);

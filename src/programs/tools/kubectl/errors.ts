@@ -1,4 +1,6 @@
 // kubectl's error types and how it prints them (k8s.io/kubectl/pkg/cmd/util CheckErr).
+import { quote } from '#api/meta/go-text.ts';
+import { isBug } from '#kernel/bugs.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Status } from '#api/meta/object.ts';
 import type { Task } from '#kernel/task.ts';
@@ -95,7 +97,7 @@ export function withMessage(error: ApiError, message: string): ApiError {
 
 /** `error when creating "STDIN": ...`, keeping the error's reason. */
 export function addSource(verb: string, source: string, error: unknown): unknown {
-  if (source === '') return error;
+  if (source === '' || isBug(error)) return error;
   if (error instanceof ApiError)
     return withMessage(error, `error when ${verb} "${source}": ${error.message}`);
   return new CommandError(`error when ${verb} "${source}": ${messageOf(error)}`);
@@ -169,7 +171,7 @@ function invalidText(status: Status): string {
     ),
   ];
   if ((details.kind ?? '') !== '' || (details.name ?? '') !== '')
-    text = `The ${details.kind ?? ''} "${details.name ?? ''}" is invalid`;
+    text = `The ${details.kind ?? ''} ${quote(details.name ?? '')} is invalid`;
   else if ((status.message ?? '') !== '' && causes.length === 0) text += `: ${status.message}`;
   if (causes.length === 0) return text;
   if (causes.length === 1) return `${text}: ${causes[0]}`;

@@ -1,4 +1,5 @@
 // Resolves a command line's command, parses its flags, runs it, and prints errors like kubectl.
+import { isBug } from '#kernel/bugs.ts';
 import { notSimulated, saysNotSimulated } from '#api/limits/not-simulated.ts';
 import { isUnsimulatedFlag } from './unsimulated-flags.ts';
 import { FlagError, ScanError } from '#client/scan-flags.ts';
@@ -172,9 +173,11 @@ export function* runKubectl(
     reportAccess(host, k, '');
     return typeof code === 'number' ? code : 0;
   } catch (error) {
-    if (isBug(error)) throw error;
+    const errors = error instanceof ManyErrors ? error.errors : [error];
+    const bug = errors.find(isBug);
+    if (bug !== undefined) throw bug;
 
-    const [first] = error instanceof ManyErrors ? error.errors : [error];
+    const [first] = errors;
     if (first instanceof CommandError && !saysNotSimulated(first.message))
       traceRefused(host, command, path, first, k?.hasClient === true);
 
@@ -224,13 +227,6 @@ function traceRefused(
     syntax: `kubectl ${use}`,
     examples,
   });
-}
-
-/** A bug in Terrarium is not a kubectl error. It terminates the process with its message. */
-function isBug(error: unknown): boolean {
-  return (
-    error instanceof TypeError || error instanceof ReferenceError || error instanceof RangeError
-  );
 }
 
 function unknownCommand(command: Command, path: string, words: readonly string[]): CommandError {

@@ -1,5 +1,6 @@
 // Launches the program in a command line: as a separate process if the shell may start one, or else
 // as an applet inside the shell, or else as a script on the disk.
+import { reportIfBug } from '#kernel/bugs.ts';
 import { readOptions } from '#client/options.ts';
 import type { ExitCode, Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -20,6 +21,15 @@ import type { Shell } from './shell-api.ts';
 
 /** Set for a process whose input is a terminal. */
 export const terminalVariable = 'TERRARIUM_TTY';
+
+/** After a Windows line ending, the name of a script's interpreter ends in a carriage return. */
+function lineEndingProblem({ name }: Shell, word: string, script: string): string | undefined {
+  const [, env, interpreter] = /^#! *(?:(\S*\/env) +)?(\S+)\r\n/.exec(script) ?? [];
+  if (interpreter === undefined) return undefined;
+  if (env !== undefined) return `${env}: '${interpreter}\\r': No such file or directory`;
+
+  return `${name}: ${word}: ${name.endsWith('bash') ? 'cannot execute: required file ' : ''}not found`;
+}
 
 /**
  * `word` is a name or a path; `assigned` are variables for this program only. `replaces` is set if
@@ -74,6 +84,12 @@ export function* runProgram(
     }
 
     if (script !== undefined) {
+      const problem = lineEndingProblem(shell, word, script);
+      if (problem !== undefined) {
+        streams.err(`${problem}\n`);
+        return 127;
+      }
+
       const inner = shell.subshell();
       Object.assign(inner, { args, scriptName: word, replacement: shell.replacement });
       for (const [key, value] of assigned) inner.setVariable(key, value, true);
@@ -267,6 +283,7 @@ function* runApplet(
       try {
         return yield* loadOf(host).fork(applet.main(inner, args));
       } catch (error) {
+        reportIfBug(host.trace, error);
         streams.err(`${error instanceof Error ? error.message : String(error)}\n`);
         return 1;
       }

@@ -1,5 +1,6 @@
 // Runs parsed shell scripts: lists, pipelines, simple commands and jobs. Holds the state that they
 // change.
+import { reportIfBug } from '#kernel/bugs.ts';
 import { guessesOf, type Guesses } from '#images/guesses.ts';
 import type { ExitCode, Host, Mailbox, OperatingSystem } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -342,6 +343,7 @@ export class Interpreter implements Shell {
           if (error instanceof ExitShell || error instanceof ReturnFrom)
             shell.lastCode = error.code;
           else if (!(error instanceof LoopControl)) {
+            reportIfBug(shell.host.trace, error);
             quiet.err(`${shell.name}: ${error instanceof Error ? error.message : String(error)}\n`);
             shell.lastCode = 1;
           }
@@ -398,6 +400,7 @@ export class Interpreter implements Shell {
             } catch (error) {
               if (error instanceof ExitShell || error instanceof ReturnFrom) return error.code;
               if (error instanceof LoopControl) return 0;
+              reportIfBug(shell.host.trace, error);
               own.err(`${shell.name}: ${error instanceof Error ? error.message : String(error)}\n`);
               return 1;
             } finally {
