@@ -739,7 +739,7 @@ const readers: readonly (readonly [RegExp, Reader])[] = [
   ],
   [/cannot unmarshal (\w+ )?into Go struct field (\S+)(?: of type (\S+))?/, wrongShape],
   [
-    /no matches for kind "(\S+)" in version "(\S+)"/,
+    /no (?:matches for )?kind "(\S+)" (?:in|is registered for) version "(\S+)"/,
     ([word = '', version = ''], context) =>
       unknown(() => texts.noVersion({ word, version }))([word], context),
   ],

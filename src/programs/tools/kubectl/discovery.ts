@@ -216,9 +216,11 @@ export class Discovery {
     const slash = apiVersion.indexOf('/');
     const group = slash < 0 ? '' : apiVersion.slice(0, slash);
     const version = slash < 0 ? apiVersion : apiVersion.slice(slash + 1);
+    // client-go also maps the lowercase kind, which the server then rejects by name.
+    const isKind = (each: Mapping) => each.kind === kind || each.kind.toLowerCase() === kind;
     for (const refresh of [false, true]) {
       const found = (yield* this.resources(refresh)).find(
-        (each) => each.group === group && each.version === version && each.kind === kind,
+        (each) => each.group === group && each.version === version && isKind(each),
       );
       if (found !== undefined) return found;
     }

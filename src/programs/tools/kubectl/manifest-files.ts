@@ -1,4 +1,5 @@
 // Reads the objects specified by -f and -k: files, folders, standard input and kustomizations.
+import { decodeObject } from '#api/meta/decode.ts';
 import { joinWildcards } from '#api/regex/wildcards.ts';
 import { normalizePath } from '#kernel/machine/path.ts';
 import { explainUnreachable, readDownload } from '#wire/downloads.ts';
@@ -336,7 +337,7 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
 
   const missing = ['apiVersion', 'kind']
     .filter((field) => textOf(value[field]) === '')
-    .map((field) => `${field} not set`);
+    .map((field) => `${field} ${(value[field] ?? '') === '' ? 'not set' : "isn't string type"}`);
   if (validates && missing.length > 0)
     throw invalid(missing.length === 1 ? missing.join() : `[${missing.join(', ')}]`);
 
@@ -344,18 +345,15 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
   if (kind === '') throw undecodable(`Object 'Kind' is missing in '${goJson(value)}'`);
   if (validates) yield* verifySupport(k, apiVersion, source);
 
-  const { metadata = {} } = value;
+  const metadata = value['metadata'] ?? {};
   if (!isObject(metadata))
-    throw undecodable('json: cannot unmarshal into Go struct field ObjectMeta.metadata');
-  for (const field of ['labels', 'annotations']) {
-    const wrong = Object.values(metadata[field] ?? {}).find(
-      (each) => typeof each !== 'string' && each !== null,
+    throw undecodable(
+      `json: cannot unmarshal ${jsonKindOf(metadata)} into Go struct field metadataOnlyObject.metadata of type v1.ObjectMeta`,
     );
-    if (wrong !== undefined)
-      throw undecodable(
-        `json: cannot unmarshal ${jsonKindOf(wrong)} into Go struct field ObjectMeta.metadata.${field} of type string`,
-      );
-  }
+
+  // kubectl checks the types in every object's metadata. Any kind's definition will do for that.
+  const { error } = decodeObject({ metadata }, 'core.v1.ConfigMap');
+  if (error !== undefined) throw undecodable(error);
 
   const [name, namespace] = [textOf(metadata['name']), textOf(metadata['namespace'])];
   const mapping =
@@ -372,7 +370,14 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
     );
   }
 
-  const info = { mapping, namespace, name, source, object: asObject(value) };
+  const info = {
+    mapping,
+    namespace,
+    name,
+    source,
+    object: asObject(value['metadata'] === null ? { ...value, metadata } : value),
+  };
+
   return options.local === true || (options.keepsNamespace === true && mapping.namespaced)
     ? info
     : withNamespace(k, info);

@@ -209,7 +209,7 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
         error,
       );
 
-    let created = withLastApplied(info.object);
+    let created = withoutNulls(withLastApplied(info.object));
     if (dryRun !== 'client') {
       try {
         created = yield* k.call('POST', k.path(info.mapping, info.namespace), {
@@ -520,3 +520,7 @@ function* pruneKinds(k: Kubectl): Task<Mapping[]> {
 
   return found;
 }
+
+/** A null deletes its field in an update, so a create leaves it out too. Lists keep their nulls. */
+const withoutNulls = (object: ApiObject): ApiObject =>
+  JSON.parse(JSON.stringify(object, (_key, value) => value ?? undefined));
