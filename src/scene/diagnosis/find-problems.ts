@@ -12,6 +12,7 @@ import { nodeLost } from './cluster-rules/node-lost.ts';
 import { nodeNotReady } from './cluster-rules/node-not-ready.ts';
 import { otherOutages } from './cluster-rules/other-outages.ts';
 import { requestsFail } from './cluster-rules/requests-fail.ts';
+import { terrariumBug } from './cluster-rules/terrarium-bug.ts';
 import { findConsequences, findDeadServices } from './consequences.ts';
 import { quoteComponent } from './component-errors.ts';
 import { quoteObjects } from './object-errors.ts';
@@ -89,6 +90,7 @@ import { wrongTargetPort } from './rules/wrong-target-port.ts';
  * symptoms.
  */
 export const rules: readonly Rule[] = [
+  terrariumBug,
   etcdWithoutMajority,
   etcdAlarm,
   etcdStartedEmpty,

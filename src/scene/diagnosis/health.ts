@@ -249,7 +249,7 @@ function describeRest(
   traffic: Sentence | undefined,
   count: number,
 ): Sentence | undefined {
-  if (first.rule === 'requests-fail') return undefined;
+  if (first.rule === 'requests-fail' || first.rule === 'terrarium-bug') return undefined;
   if (traffic !== undefined) return traffic;
   if (!isOfCluster(first)) return undefined;
   if (judgeChanges(app) === 'work' && !isOnlyOfWorkers(app, first)) return texts.changes();

@@ -23,6 +23,8 @@ it('leaves no rule untried', () => {
   ].map(({ rule }) => rule);
   // `failed-requests.test.ts` has the scenario of `requests-lost`.
   tried.push('policy-not-enforced', 'requests-lost');
+  // `test/cluster/own-bugs.test.ts` provokes a JavaScript error.
+  tried.push('terrarium-bug');
   // These have theirs in `testdata/scripts`.
   tried.push(
     'etcd-started-empty',

@@ -2,6 +2,7 @@
 // settings and data that they started with.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { saysNotSimulated } from '#api/limits/not-simulated.ts';
+import type { BugReport } from '#kernel/bugs.ts';
 import type { StderrReport, TraceEvent } from '#kernel/world.ts';
 import type { FoundedReport } from '#programs/control-plane/etcd/events.ts';
 import type { UnmountedPathsReport } from '#programs/node/containerd/events.ts';
@@ -42,6 +43,8 @@ export interface ComponentFacts {
   readonly refusals: readonly Timed<LoggedError>[];
   /** The latest error with which an API server answered a request that it couldn't store. */
   readonly storageError: Timed<{ readonly text: string }> | undefined;
+  /** The latest JavaScript error in any program, if it's recent. */
+  readonly bug: LoggedError | undefined;
 }
 
 export const noComponentFacts: ComponentFacts = {
@@ -53,9 +56,11 @@ export const noComponentFacts: ComponentFacts = {
   repeatedErrors: [],
   refusals: [],
   storageError: undefined,
+  bug: undefined,
 };
 
 type Report =
+  | BugReport
   | StderrReport
   | FoundedReport
   | UnmountedPathsReport
@@ -71,6 +76,8 @@ const sampleMs = 1000;
 /** A program that gives up exits this soon after its error. */
 const lastWordsMs = 5000;
 const refusalMs = 300_000;
+/** Longer than the longest restart backoff, so that a crash loop stays explained. */
+const bugMs = 600_000;
 const maxLineLength = 300;
 
 /** After one of these events, earlier errors say nothing about the cluster as it is now. */
@@ -127,6 +134,7 @@ export class ComponentLog {
   /** Keyed by the pod's uid. */
   private readonly podDns = new Map<string, ClusterDns | undefined>();
   private readonly storageErrors = new Logs<{ readonly text: string }>(400);
+  private readonly bugs = new Logs<LoggedError>(400);
   private readonly recoveries = new Logs<object>(400);
 
   see({ machine, process, atMs, data: traced }: TraceEvent): void {
@@ -176,6 +184,9 @@ export class ComponentLog {
   seeReport({ machine, process, atMs, data }: TraceEvent): void {
     const report = data as Report;
     switch (report.type) {
+      case 'process.bug':
+        this.bugs.add('', atMs, { machine, author: process, text: shorten(report.text) });
+        return;
       case 'process.stderr':
         if (!lastingPrograms.has(process)) return;
         for (const line of report.text.split('\n').filter(isError))
@@ -237,7 +248,9 @@ export class ComponentLog {
 
   at(atMs: number): ComponentFacts {
     const settledMs = this.recoveries.latest('', atMs)?.atMs ?? -Infinity;
+    const bug = this.bugs.latest('', atMs);
     return {
+      bug: bug && atMs - bug.atMs < bugMs ? bug : undefined,
       lastErrorOf: (machine, program) => {
         const error = this.errors.latest(`${machine}/${program}`, atMs);
         return error?.text === '' ? undefined : error;

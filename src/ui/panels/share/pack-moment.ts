@@ -24,13 +24,16 @@ export interface Shared {
 
 /** Packs the run, the displayed moment and the open step into the text of a link. */
 export async function packMoment(page: Page): Promise<Shared> {
+  // After a crash there is no session to ask.
+  const stopped = page.run.state.phase === 'crashed' ? page.saver.place : undefined;
+
   // The session responds in order, so the frame from an earlier pause has arrived by then. The
   // picture may still lag behind it.
-  const run = await page.session.readRun();
+  const run = stopped?.run ?? (await page.session.readRun());
   page.presentation.applyPending();
 
   const told = page.story.state.openStory?.story;
-  const momentMs = page.run.state.nowMs;
+  const momentMs = Math.max(page.run.state.nowMs, stopped?.atMs ?? 0);
   const story =
     told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
   const landmark = await page.session.query({ query: 'landmark', atMs: momentMs, told: story });
