@@ -1,7 +1,8 @@
 // gzip, for chart archives, Helm releases and `tar -z`. Contents are passed as byte text
 // (api/meta/byte-text.ts).
-import { gunzipSync, gzipSync } from 'fflate';
+import { Gunzip, gzipSync } from 'fflate';
 import { bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
+import { pushInSlices } from '#api/meta/push-in-slices.ts';
 
 const maxBytes = 64 * 1024 * 1024;
 
@@ -16,9 +17,17 @@ export function gunzip(text: string): string | undefined {
   const bytes = bytesOfText(text);
   try {
     const size = new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true);
-    return size > maxBytes
-      ? undefined
-      : textOfBytes(gunzipSync(bytes, { out: new Uint8Array(size) }));
+    if (size > maxBytes) return undefined;
+
+    const content = new Uint8Array(size);
+    let length = 0;
+    const stream = new Gunzip((part) => {
+      // This throws once the data exceeds its declared size.
+      content.set(part, length);
+      length += part.length;
+    });
+    pushInSlices(stream, bytes);
+    return length === size && isGzip(text) ? textOfBytes(content) : undefined;
   } catch {
     return undefined;
   }

@@ -43,6 +43,25 @@ test('a zip file is unpacked, and what cannot come in is named', async () => {
   ]);
 });
 
+/** Makes every entry of a zip file's directory claim that it unpacks to ten bytes. */
+function understated(zip: Uint8Array): Incoming {
+  const bytes = Buffer.from(zip);
+  for (let at = 0; (at = bytes.indexOf('PK\x01\x02', at + 1)) > 0;)
+    bytes.writeUInt32LE(10, at + 24);
+  return file('a.zip', bytes);
+}
+
+test('a zip file that understates its sizes is refused', async () => {
+  const text = new Uint8Array(limits.fileBytes).fill(97);
+  const stored = zipSync({ a: text, b: text, c: text }, { level: 0 });
+  await expect(readIncoming([understated(stored)]).then(() => 'read')).rejects.toThrow(TooMuch);
+
+  expect(await readIncoming([understated(zipSync({ a: text }, { level: 1 }))])).toEqual({
+    files: [],
+    leftOut: [{ name: 'a.zip', why: 'unreadable' }],
+  });
+});
+
 test('the archive of a chart comes in, although it is no text', async () => {
   const { files } = await readIncoming([file('a-1.0.0.tgz', Uint8Array.of(0x1f, 0x8b, 0))]);
   expect(files.map(({ name }) => name)).toEqual(['a-1.0.0.tgz']);

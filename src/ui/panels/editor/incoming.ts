@@ -1,9 +1,9 @@
 // Decides which uploaded files are saved to the laptop, and unpacks zip files.
-import { unzipSync } from 'fflate';
 import type { HomeFile } from '#actions/command.ts';
 import { isPrivateKey, isPrivateName } from '#actions/credentials.ts';
 import { isChartArchive, isHomeName } from '#actions/home.ts';
 import { textOfBytes } from '#api/meta/byte-text.ts';
+import { unzip } from './unzip.ts';
 
 export interface Incoming {
   /** Includes the folders that it was uploaded in. */
@@ -79,11 +79,10 @@ class Intake {
 
   async take({ name, size, bytes }: Incoming): Promise<void> {
     if (/^[^/]+\.zip$/i.test(name) && size <= limits.zipBytes) {
-      const entries = unzipSync(await bytes(), {
-        filter: (entry) =>
-          !entry.name.endsWith('/') && this.admits(entry.name, entry.originalSize, true),
-      });
-      for (const [inner, content] of Object.entries(entries)) this.add(inner, content, true);
+      const entries = unzip(await bytes(), (inner, innerSize) =>
+        this.admits(inner, innerSize, true),
+      );
+      for (const [inner, content] of entries) this.add(inner, content, true);
     } else if (this.admits(name, size, name.includes('/')))
       this.add(name, await bytes(), name.includes('/'));
   }
