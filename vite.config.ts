@@ -1,5 +1,6 @@
 // The page's build configuration. The output is one static folder that works from any path, with
 // the simulation in a module worker.
+import { resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { contentPolicy } from './scripts/bundle/content-policy.ts';
@@ -64,6 +65,14 @@ export default defineConfig({
       },
     },
   },
+  resolve: {
+    // Its browser build needs a document, which the Markdown worker doesn't have.
+    alias: {
+      'decode-named-character-reference': resolve(
+        'node_modules/decode-named-character-reference/index.js',
+      ),
+    },
+  },
   css: { modules: { localsConvention: 'camelCaseOnly' } },
   build: {
     target: 'es2023',
@@ -80,7 +89,7 @@ export default defineConfig({
     manifest: true,
   },
   // The scan for dependencies doesn't follow workers, and finding one later reloads the page.
-  optimizeDeps: { entries: ['*.html', 'src/worker/worker.main.ts'] },
+  optimizeDeps: { entries: ['*.html', 'src/worker/worker.main.ts', 'src/**/*.worker.ts'] },
   server: { host: '127.0.0.1' },
   preview: { host: '127.0.0.1' },
 });

@@ -261,6 +261,11 @@ for (const [selector, problem] of [
     await expect(page).toHaveTitle(new RegExp(problem));
   });
 
+test('Markdown that would take minutes to parse gets an error', async ({ page }) => {
+  await openMarkdown(page, '*a_'.repeat(100_000));
+  await expect(page.getByRole('alert')).toContainText('too complex', { timeout: 60_000 });
+});
+
 test('hostile Markdown runs no script and makes no request', async ({ terrarium }) => {
   const { page } = terrarium;
   await terrarium.open('?tutorial=https://example.com/a.md');

@@ -1,12 +1,12 @@
 // Renders untrusted Markdown. Its HTML is sanitized, and an image loads only from an approved host.
-import { memo, type ComponentProps, type MouseEvent } from 'react';
-import Markdown, { type Components } from 'react-markdown';
-import { findMarkdownBlocks, markdownParser, unwrapMkDocs } from '#tutorial/markdown.ts';
+import { memo, useEffect, useState, type ComponentProps, type MouseEvent } from 'react';
+import { Fragment, jsx, jsxs } from 'react/jsx-runtime';
+import { toJsxRuntime, type Components } from 'hast-util-to-jsx-runtime';
 import { say } from '../../i18n/say.ts';
 import { sourceOf } from '../../panels/terminal/addresses.ts';
 import { useStoreState } from '../../store/store.ts';
-import { githubMarkdown, idPrefix } from './github-markdown.ts';
-import { decodeUrlPart, isMarkdown, type Tutorial } from './source.ts';
+import { parseInWorker, type ParseOutcome } from './parse-in-worker.ts';
+import { decodeUrlPart, idPrefix, isMarkdown, type Tutorial } from './source.ts';
 import { texts } from './texts.ts';
 import type { TutorialStore } from './tutorial-store.ts';
 
@@ -94,9 +94,15 @@ function Image({ tutorial, store, image }: Props & { readonly image: ComponentPr
 }
 
 export const Article = memo(function Article(props: Props) {
-  const markdown = unwrapMkDocs(props.tutorial.markdown);
-  const blocks = findMarkdownBlocks(markdownParser().parse(markdown));
-  const components: Components = {
+  const { markdown } = props.tutorial;
+  const [parsed, setParsed] = useState<ParseOutcome>();
+  useEffect(() => parseInWorker(markdown, setParsed), [markdown]);
+  if (parsed === undefined) return <p aria-busy>{say(texts.reading())}</p>;
+  if (parsed === 'too-complex') return <p role="alert">{say(texts.notRendered())}</p>;
+  if (parsed === 'no-worker') return <p role="alert">{say(texts.noParser())}</p>;
+
+  const { tree, blocks } = parsed;
+  const components: Partial<Components> = {
     a: (anchor) => <Link {...props} anchor={anchor} />,
     img: (image) => <Image {...props} image={image} />,
     pre({ node, children }) {
@@ -114,10 +120,6 @@ export const Article = memo(function Article(props: Props) {
   };
 
   return (
-    <article>
-      <Markdown {...githubMarkdown} components={components}>
-        {markdown}
-      </Markdown>
-    </article>
+    <article>{toJsxRuntime(tree, { Fragment, jsx, jsxs, components, passNode: true })}</article>
   );
 });

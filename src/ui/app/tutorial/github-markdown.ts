@@ -1,14 +1,14 @@
 // The plugins that render Markdown as GitHub does, and the rules that make its HTML safe.
-import type { Options } from 'react-markdown';
 import rehypeRaw from 'rehype-raw';
 import rehypeSanitize, { defaultSchema, type Options as Schema } from 'rehype-sanitize';
 import rehypeSlug from 'rehype-slug';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import { remarkAlert } from 'remark-github-blockquote-alert';
-
-/** The sanitizer puts this before every id, so that a document can't shadow the page's own names. */
-export const idPrefix = 'user-content-';
+import remarkParse from 'remark-parse';
+import remarkRehype from 'remark-rehype';
+import { unified } from 'unified';
+import { idPrefix } from './source.ts';
 
 const alertClass: [string, RegExp] = ['className', /^markdown-alert/];
 
@@ -22,8 +22,10 @@ const schema: Schema = {
   attributes: { ...defaultSchema.attributes, div: [alertClass], p: [alertClass] },
 };
 
-export const githubMarkdown: Options = {
-  remarkPlugins: [remarkFrontmatter, remarkGfm, remarkAlert],
+export const githubMarkdown = unified()
+  .use(remarkParse)
+  .use([remarkFrontmatter, remarkGfm, remarkAlert])
+  .use(remarkRehype, { allowDangerousHtml: true })
+  .use([rehypeRaw, rehypeSlug])
   // The sanitizer must come last.
-  rehypePlugins: [rehypeRaw, rehypeSlug, [rehypeSanitize, schema]],
-};
+  .use(rehypeSanitize, schema);

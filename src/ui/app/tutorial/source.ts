@@ -13,6 +13,9 @@ interface Named {
   readonly name: string;
 }
 
+/** The sanitizer puts this before every id, so that a document can't shadow the page's own names. */
+export const idPrefix = 'user-content-';
+
 export const isMarkdown = (name: string): boolean => /\.(md|markdown)$/i.test(name);
 
 /** Returns text with a broken `%` escape as it is, because the sign may be part of the name. */

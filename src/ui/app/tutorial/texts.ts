@@ -21,9 +21,14 @@ export const texts = defineTexts('tutorial', {
     en: "The link points to {{name}}, which isn't among the files that you opened.",
     ko: '링크가 가리키는 {{name}} 파일이 열어 둔 파일 중에 없어요.',
   },
+  reading: { en: 'Reading the Markdown…', ko: '마크다운을 읽는 중이에요…' },
+  noParser: {
+    en: "Part of this page couldn't be loaded. Check your connection, and reload.",
+    ko: '페이지의 일부를 불러오지 못했어요. 연결을 확인하고 새로고침해 주세요.',
+  },
   notRendered: {
-    en: "This Markdown couldn't be displayed. It may be nested too deeply.",
-    ko: '이 마크다운을 표시하지 못했어요. 중첩이 너무 깊은 문서일 수 있어요.',
+    en: "This Markdown couldn't be displayed. It's too large, too complex, or nested too deeply.",
+    ko: '이 마크다운을 표시하지 못했어요. 문서가 너무 크거나 복잡하거나, 중첩이 너무 깊어요.',
   },
   badUrl: { en: 'Enter a public https:// URL.', ko: '공개된 https:// URL을 입력해 주세요.' },
   failed: {
