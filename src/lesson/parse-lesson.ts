@@ -15,7 +15,7 @@ import {
 import { toldIdsOf } from './trial-feedback.ts';
 import { readAction, readDemoAction } from './parse-action.ts';
 import { readBody, readCheck, withSettling } from './parse-check.ts';
-import { parseProse } from './parse-prose.ts';
+import { lengthProblem, parseProse } from './parse-prose.ts';
 import { readWrong } from './parse-wrong.ts';
 import type { Problem } from './problem.ts';
 import { lessonFile as file, Reader } from './reader.ts';
@@ -28,7 +28,14 @@ const maxSetupMs = 3_600_000;
 
 function readYaml(files: LessonFiles, problems: Problem[]): Reader {
   const lines = new LineCounter();
-  const document = parseDocument(files[file] ?? '', { lineCounter: lines });
+  const text = files[file] ?? '';
+  const message = lengthProblem(text);
+  if (message !== undefined) {
+    problems.push({ file, line: 0, message });
+    return new Reader(problems, lines, null, '');
+  }
+
+  const document = parseDocument(text, { lineCounter: lines });
   for (const error of document.errors)
     problems.push({
       file,

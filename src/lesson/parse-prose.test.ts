@@ -7,3 +7,11 @@ test('Markdown whose emphasis would take seconds to match is refused unread', ()
     { file: 'en.md', line: 1, message: expect.stringContaining('24000 marks') },
   ]);
 });
+
+test.each([
+  ['- ', 'list items'],
+  ['a\n', 'list items'],
+  ['many words ', 'characters'],
+])('refuses %j many times over', (part, limit) => {
+  expect(parseProse(part.repeat(10_000), 'en.md', 'en').problems[0]?.message).toContain(limit);
+});

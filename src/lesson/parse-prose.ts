@@ -24,21 +24,28 @@ const stories = ['apply', ...disasters.map(({ id }) => id)];
  * untrusted link.
  */
 const maxMarks = 1000;
+/** So does reading a long or deeply nested list, or a long paragraph. */
+const maxLinesAndItems = 2000;
 const processor = unified().use(remarkParse).use(remarkFrontmatter, ['yaml']);
 
-export function parseProse(text: string, file: string, language: string): Parsed<LessonProse> {
+/** The YAML library's check for duplicate keys is quadratic too. */
+const maxLength = 40_000;
+
+export const lengthProblem = (text: string): string | undefined =>
+  text.length > maxLength ? `is longer than ${maxLength} characters` : undefined;
+
+function sizeProblem(text: string): string | undefined {
   const marks = text.match(/[*_[\]`<>]/g)?.length ?? 0;
-  if (marks > maxMarks)
-    return {
-      value: undefined,
-      problems: [
-        {
-          file,
-          line: 1,
-          message: `has ${marks} marks of Markdown, and at most ${maxMarks} are read`,
-        },
-      ],
-    };
+  if (marks > maxMarks) return `has ${marks} marks of Markdown, and at most ${maxMarks} are read`;
+
+  const count = text.match(/\r\n?|\n|([-+]|\d[.)])[ \t]/g)?.length ?? 0;
+  if (count > maxLinesAndItems) return `has more than ${maxLinesAndItems} lines and list items`;
+  return lengthProblem(text);
+}
+
+export function parseProse(text: string, file: string, language: string): Parsed<LessonProse> {
+  const message = sizeProblem(text);
+  if (message !== undefined) return { value: undefined, problems: [{ file, line: 1, message }] };
 
   const problems: Problem[] = [];
   const tree = processor.parse(text) as unknown as Node;

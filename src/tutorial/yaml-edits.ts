@@ -1,7 +1,12 @@
 // Compares a block with the YAML file that it would change, and merges a fragment into that file.
 import { isMap, isScalar, isSeq, parseAllDocuments, visit, type YAMLMap } from 'yaml';
 
+/** The library's check for duplicate keys takes quadratic time. */
+const maxLength = 50_000;
+
 function parseMapping(text: string) {
+  if (text.length > maxLength) return undefined;
+
   const [document, ...others] = parseAllDocuments(text);
   if (document === undefined || others.length > 0 || document.errors.length > 0) return undefined;
   return isMap(document.contents) ? { document, root: document.contents } : undefined;

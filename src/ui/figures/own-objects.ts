@@ -1,6 +1,6 @@
 // Parses the YAML that an author passes to a figure. Only such figures load this file.
 import * as v from 'valibot';
-import { parseAllDocuments } from 'yaml';
+import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
 import type { Manifest } from './manifests.ts';
 
 const manifestSchema = v.looseObject({
@@ -12,11 +12,8 @@ const manifestSchema = v.looseObject({
 
 /** @throws if the text is not YAML, or a document lacks its apiVersion, kind or name. */
 export function parseObjects(text: string): readonly Manifest[] {
-  return parseAllDocuments(text).flatMap((document, at) => {
-    const [error] = document.errors;
-    if (error !== undefined) throw new Error(`yaml: ${error.message}`);
-
-    const data: unknown = document.toJS();
+  return splitDocuments(text).flatMap((document, at) => {
+    const data = parseYaml(document.text);
     if (data === null) return [];
 
     const { success, output, issues } = v.safeParse(manifestSchema, data);

@@ -81,7 +81,12 @@ function Difference({
   readonly after: KeyVersion;
 }) {
   const { t } = useTranslation('etcd');
-  const parts = diffLines(text(before), text(after));
+  // A diff takes quadratic time, so a larger change is shown as a replacement.
+  const parts = diffLines(text(before), text(after), { maxEditLength: 2000 }) ?? [
+    { value: text(before), added: false, removed: true },
+    { value: text(after), added: true, removed: false },
+  ];
+
   return (
     <div
       className={`${panels.code} ${css.diff}`}
