@@ -42,6 +42,7 @@ import closeUps from './close-ups.deferred.ts';
 import type { Problem } from './diagnosis/problem.ts';
 import type { ChosenFocus } from './map/choose-focus.ts';
 import mapCode from './map.deferred.ts';
+import { LastChange } from './history/last-change.ts';
 import { EventLog } from './view/event-log.ts';
 import { FileLog } from './view/file-log.ts';
 import { RequestLog } from './view/request-log.ts';
@@ -70,6 +71,7 @@ export class Scene {
   readonly store: SceneStore;
   readonly keys = new KeyStore();
   readonly files = new FileLog();
+  readonly lastChange = new LastChange();
   readonly observations = new Observations();
   private readonly failedRequests = new FailedRequests(this.trace);
   private readonly log = new EventLog();
@@ -154,6 +156,7 @@ export class Scene {
     this.reduce(event, type, source);
     this.log.see(event);
     this.files.see(event);
+    this.lastChange.see(event);
     if (ofStore) this.requests.see(event);
     this.observations.see(event);
     this.failedRequests.see(event);
@@ -340,6 +343,7 @@ export class Scene {
   private reduceStored(event: TraceEvent): void {
     for (const change of this.stored.reduce(this.context, event)) {
       const { resource } = change.parts;
+      this.lastChange.seeObject(resource, event.atMs);
       if (resource === 'leases' || resource === 'masterleases') continue;
       this.interesting++;
       if (resource === 'networkpolicies') this.observations.rulesChanged('policy', event.atMs);

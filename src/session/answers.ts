@@ -1,4 +1,6 @@
 // The result of each query. A query's name determines its result type.
+import type { SceneRecord } from '#scene/history/records.ts';
+import type { IdleTail } from './idle-tail.ts';
 import type { Run } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Completion } from '#cluster/completer.ts';
@@ -81,6 +83,8 @@ export interface Answers {
   readonly 'input-outcomes': readonly (InputOutcome | undefined)[];
   readonly run: Run;
   readonly hash: string;
+  readonly 'idle-tail': IdleTail | undefined;
+  readonly records: readonly SceneRecord[];
   readonly copy: OwnCopy | undefined;
   readonly landmark: Landmark;
   readonly flush: true;

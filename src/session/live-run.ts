@@ -52,6 +52,8 @@ export class LiveRun extends RecordedRun {
   departures = 0;
   /** The number of commands that shells have run. */
   linesDone = 0;
+  /** The latest moment that the user asked for, by skipping to it or by opening the run there. */
+  chosenMs = 0;
   lastCommand: Command | undefined;
   /** Called with each command after it is recorded and before it takes effect. */
   onCommand: ((command: Command) => void) | undefined;
@@ -107,7 +109,10 @@ export class LiveRun extends RecordedRun {
     for (const machine of world.machines)
       for (const path of machine.listFiles('/'))
         scene.files.put(machine.name, path, machine.readFile(path), 0);
-    world.onFile((machine, path, value) => scene.files.put(machine, path, value, world.nowMs));
+    world.onFile((machine, path, value) => {
+      scene.files.put(machine, path, value, world.nowMs);
+      scene.lastChange.seeFile(path, world.nowMs);
+    });
     world.onReport((report) => scene.seeReport(report));
     world.onTrace((event) => {
       scene.see(event);

@@ -127,6 +127,7 @@ export class Player {
   /** Switches to another run and shows its end. */
   enter(live: LiveRun): void {
     this.live = live;
+    live.chosenMs = live.nowMs;
     this.lastInterestingMs = live.nowMs;
     this.jump({ to: 'live' });
     if (this.motion !== undefined) this.slowMotion = new SlowMotion(live);
@@ -254,6 +255,7 @@ export class Player {
       this.move({ to: 'time', atMs: head.atMs + passedMs * this.clock.speed });
     else this.passLive(live, passedMs);
 
+    if (isSearching) live.chosenMs = live.nowMs;
     this.leaveStoryForChange(live);
     this.touch();
     return this.obeyWatch() || isSearching !== this.isSearching;

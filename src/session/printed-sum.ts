@@ -22,6 +22,11 @@ export class PrintedSum {
    */
   private readonly marks = [{ atMs: -1, sum: 0 }];
 
+  /** When something was last printed. */
+  get lastMs(): number {
+    return this.marks.at(-1)?.atMs ?? 0;
+  }
+
   add(atMs: number, text: string): void {
     const { marks } = this;
     let sum = marks.at(-1)?.sum ?? 0;

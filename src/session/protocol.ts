@@ -155,7 +155,7 @@ export type Control =
       readonly speed?: number;
       /** Opens the landmark's story. The session replies with `arrived`. */
       readonly landmark?: Landmark | undefined;
-      /** Keeps a second world ready for Undo, which doubles memory use. */
+      /** Keeps up to two more worlds ready for Undo, each as large as the first. */
       readonly keepsSpare?: boolean;
       /** The run needs no deferred code, so the worker downloads it after showing the run. */
       readonly defersDownload?: boolean;
@@ -165,6 +165,8 @@ export type Control =
    * If it was started by `start`, the new run pauses where it is.
    */
   | { readonly control: 'cancel-replay' }
+  /** The spare worlds rest while the tab is hidden. Send it again after `start`. */
+  | { readonly control: 'visibility'; readonly isHidden: boolean }
   | { readonly control: 'play' }
   | { readonly control: 'pause' }
   /**
@@ -334,6 +336,10 @@ export type Query =
   | { readonly query: 'calls'; readonly root: EventId }
   | { readonly query: 'run' }
   | { readonly query: 'hash' }
+  /** The idle time at the run's end, which a reload may leave out. */
+  | { readonly query: 'idle-tail' }
+  /** The scene's latest records, even while the first run is still being replayed. */
+  | { readonly query: 'records' }
   /** The objects, files and volumes at the end of the run, for `loadCopy`. */
   | { readonly query: 'copy' }
   /** The landmark that a link needs for that moment, or for that story step. */

@@ -16,6 +16,7 @@ import type { KeyEntry } from '#scene/history/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
 import type { Answer, Answers, LogLine } from './answers.ts';
+import { findIdleTail } from './idle-tail.ts';
 import { makeLandmark } from './landmark.ts';
 import type { LiveRun } from './live-run.ts';
 import { copyOwnCluster } from './own-copy.ts';
@@ -98,6 +99,8 @@ const answerers: Answerers = {
     }),
   run: (live) => live.run,
   hash: (live) => live.world.hash,
+  'idle-tail': findIdleTail,
+  records: ({ scene, nowMs }) => [...scene.store.recordsAt(nowMs)],
   copy: copyOwnCluster,
   landmark: (live, { atMs, told }) => makeLandmark(live, atMs, told),
   presets: () => presetNames,

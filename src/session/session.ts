@@ -22,8 +22,7 @@ import type {
 import { answer } from './queries.ts';
 import { RefusedCommand } from './recorded-run.ts';
 import { ReplayProgress } from './replay-progress.ts';
-import { startsUndoStep } from '#actions/undo-step.ts';
-import { Spare } from './spare.ts';
+import { beforeLastInput, Spares } from './spare.ts';
 import { runTrial, type Work } from './trial.ts';
 import { tryRepair } from './try-repair.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -106,7 +105,7 @@ export class Session {
   private readonly player: Player;
   private readonly frames: Frames;
   private replay: Replay | undefined;
-  private spare: Spare | undefined;
+  private spare: Spares | undefined;
   /**
    * Runs whose later part was discarded by a command in the past, oldest first. Undo restores them.
    */
@@ -260,6 +259,9 @@ export class Session {
         return this.undo();
       case 'redo':
         return this.redo(control);
+      case 'visibility':
+        if (this.spare !== undefined) this.spare.isPaused = control.isHidden;
+        return;
       case 'cancel-replay':
         return this.cancelReplay();
       default:
@@ -363,7 +365,7 @@ export class Session {
     if (playing !== undefined) player.clock.setPlaying(playing);
     if (speed !== undefined) player.clock.setSpeed(speed);
     player.watch = undefined;
-    this.spare = keepsSpare === true ? new Spare(this.open) : undefined;
+    this.spare = keepsSpare === true ? new Spares(this.open) : undefined;
 
     const atMs = untilMs ?? run.inputs.at(-1)?.atMs ?? 0;
     this.begin(
@@ -398,14 +400,12 @@ export class Session {
     const run = this.player.live?.run;
     if (run === undefined) return;
 
-    const lastAt = run.inputs.findLastIndex(startsUndoStep);
+    const before = beforeLastInput(run);
     const fork = this.forks.at(-1);
-    if (fork !== undefined && lastAt <= fork.shared)
+    if (fork !== undefined && (before?.run.inputs.length ?? 0) <= fork.shared)
       return this.begin(fork.run, fork.endMs, { ...keepsOldRun, then: () => this.forks.pop() });
 
-    const last = run.inputs[lastAt];
-    if (last !== undefined)
-      this.begin({ ...run, inputs: run.inputs.slice(0, lastAt) }, last.atMs, keepsOldRun);
+    if (before !== undefined) this.begin(before.run, before.atMs, keepsOldRun);
   }
 
   private redo({ inputs, untilMs }: Control & { readonly control: 'redo' }): void {

@@ -1,58 +1,98 @@
-// A second world that is paused just before the last input, so that Undo has nothing to replay. A
-// world holds running generators and cannot be copied, so the spare replays the same run while the
+// Up to two more worlds, which wait where an Undo would go, so that it has nothing to replay. A
+// world holds running generators and cannot be copied, so each spare replays the same run while the
 // session is idle (decision 14).
 import type { Run } from '#actions/run.ts';
 import { startsUndoStep } from '#actions/undo-step.ts';
 import { LiveRun } from './live-run.ts';
 import type { OpenWorld } from './open-world.ts';
+import { openingMs } from './opening.ts';
 
-export class Spare {
-  private readonly open: OpenWorld;
-  private world: LiveRun | undefined;
-  /** The run to follow, if it has changed since the spare last ran. */
-  private changed: LiveRun | undefined;
-  private untilMs = 0;
+/** A moment in a run. */
+interface Stop {
+  readonly run: Run;
+  readonly atMs: number;
+}
 
-  constructor(open: OpenWorld) {
-    this.open = open;
+/** After this much virtual time without an input, one spare gets ready to undo the next one. */
+const readingMs = 60_000;
+/** It follows the present in steps of this length. */
+const stepMs = 2000;
+
+/** Where an Undo goes. It also removes the files that the last command downloaded. */
+export function beforeLastInput(run: Run): Stop | undefined {
+  const lastAt = run.inputs.findLastIndex(startsUndoStep);
+  const last = run.inputs[lastAt];
+  return last && { run: { ...run, inputs: run.inputs.slice(0, lastAt) }, atMs: last.atMs };
+}
+
+/** At most two stops, the more urgent one first. */
+function chooseStops(run: Run, presentMs: number): readonly Stop[] {
+  // Earlier inputs set the cluster up, and aren't worth a second spare.
+  const fromMs = openingMs(run.preset, run.nodes);
+  const ifUsers = (stop: Stop | undefined) => (stop && stop.atMs >= fromMs ? [stop] : []);
+
+  const last = beforeLastInput(run);
+  if (presentMs - (last?.atMs ?? fromMs) >= readingMs)
+    return [...ifUsers(last), { run, atMs: presentMs }];
+  return last === undefined ? [] : [last, ...ifUsers(beforeLastInput(last.run))];
+}
+
+export class Spares {
+  /** Set while the tab is hidden. */
+  isPaused = false;
+  private live: LiveRun | undefined;
+  /** A world is created when it first gets time. */
+  private spares: (Stop & { world: LiveRun | undefined })[] = [];
+  /** The `presentMs` for which the stops were chosen. Undefined after an input. */
+  private plannedMs: number | undefined;
+
+  constructor(private readonly open: OpenWorld) {}
+
+  private get presentMs(): number | undefined {
+    return this.live && Math.floor(this.live.nowMs / stepMs) * stepMs;
+  }
+
+  private get firstBehind() {
+    return this.spares.find(({ world, atMs }) => world === undefined || world.nowMs < atMs);
   }
 
   get hasWork(): boolean {
-    return (
-      this.changed !== undefined || (this.world !== undefined && this.world.nowMs < this.untilMs)
-    );
+    return !this.isPaused && (this.plannedMs !== this.presentMs || this.firstBehind !== undefined);
   }
 
   /**
    * Call after each input. `live` must be the same cluster as before: the same settings and seed.
    */
   follow(live: LiveRun): void {
-    this.changed = live;
+    this.live = live;
+    this.plannedMs = undefined;
   }
 
   work(shouldStop: () => boolean): void {
-    if (this.changed !== undefined) {
-      const { run } = this.changed;
-      const lastAt = run.inputs.findLastIndex(startsUndoStep);
-      const last = run.inputs[lastAt];
-      this.changed = undefined;
-      this.untilMs = last?.atMs ?? 0;
-      this.world = last && this.take({ ...run, inputs: run.inputs.slice(0, lastAt) }, last.atMs);
+    const { live, presentMs = 0 } = this;
+    if (live !== undefined && this.plannedMs !== presentMs) {
+      this.plannedMs = presentMs;
+      this.spares = chooseStops(live.run, presentMs).map((stop) => ({
+        ...stop,
+        world: this.take(stop.run, stop.atMs),
+      }));
     }
 
-    this.world?.advance(this.untilMs, shouldStop);
+    const spare = this.firstBehind;
+    if (spare === undefined) return;
+
+    spare.world ??= new LiveRun(this.open, spare.run);
+    spare.world.advance(spare.atMs, shouldStop);
   }
 
-  /**
-   * Returns a world for `run` that hasn't passed `untilMs`: the spare if it's usable, or else a new
-   * one.
-   */
-  take(run: Run, untilMs: number): LiveRun {
-    const { world } = this;
-    this.world = undefined;
-    this.changed = undefined;
-    return world !== undefined && world.nowMs <= untilMs && world.continueWith(run.inputs)
-      ? world
-      : new LiveRun(this.open, run);
+  /** Gives up the world that is furthest along `run` without having passed `untilMs`, if any is. */
+  take(run: Run, untilMs: number): LiveRun | undefined {
+    const taken = this.spares
+      .flatMap(({ world }) => world ?? [])
+      .sort((a, b) => b.nowMs - a.nowMs || b.inputCount - a.inputCount)
+      .find((world) => world.nowMs <= untilMs && world.continueWith(run.inputs));
+
+    this.spares = this.spares.filter(({ world }) => world !== taken);
+    return taken;
   }
 }

@@ -61,6 +61,14 @@ export class Terminals {
     return this.fresh.length > 0;
   }
 
+  /** Whether any terminal is running a command. */
+  get isBusy(): boolean {
+    return this.shells.some(
+      (shell) =>
+        shell.process.exit === undefined && (shell.isBeside || this.busyMs(shell) !== undefined),
+    );
+  }
+
   take(): readonly TerminalOutput[] {
     if (this.fresh.length === 0) return none;
 
