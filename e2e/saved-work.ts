@@ -27,13 +27,25 @@ function mergeIntoRecords([name, change]: readonly ['clusters' | 'snapshots', ob
   });
 }
 
-export async function waitForSnapshot(page: Page, holding: string): Promise<void> {
+async function waitForRecord(
+  page: Page,
+  name: 'clusters' | 'snapshots',
+  holding: string,
+): Promise<void> {
   while (
-    !JSON.stringify(await page.evaluate(mergeIntoRecords, ['snapshots', {}] as const)).includes(
-      holding,
-    )
+    !JSON.stringify(await page.evaluate(mergeIntoRecords, [name, {}] as const)).includes(holding)
   )
     await page.waitForTimeout(1000);
+}
+
+export const waitForSnapshot = (page: Page, holding: string) =>
+  waitForRecord(page, 'snapshots', holding);
+export const waitForIdleTail = (page: Page) => waitForRecord(page, 'clusters', '"idleTail"');
+
+/** The virtual time at which the only cluster was last saved. */
+export async function readSavedMs(page: Page): Promise<number> {
+  const [cluster] = await page.evaluate(mergeIntoRecords, ['clusters', {}] as const);
+  return (cluster as { atMs: number } | undefined)?.atMs ?? 0;
 }
 
 /** Navigates away first, so that the page stops writing. */

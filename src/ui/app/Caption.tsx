@@ -43,7 +43,6 @@ interface CaptionProps {
 }
 
 export function Caption({ tellsStep = false, isCompact = false, notices, children }: CaptionProps) {
-  const banner = usePastBanner();
   const hasStory = useStory(isStepping);
   const hasCrashed = useRun((run) => run.phase === 'crashed');
   const hasCloseUp = useApps(({ closeUp, held }) => (closeUp ?? held) !== undefined);
@@ -53,6 +52,7 @@ export function Caption({ tellsStep = false, isCompact = false, notices, childre
   const isQuiet = hasStory || hasCrashed || isCovered || (isInLesson && hasCloseUp);
   const isReplay = useIsReplay();
   const hasMessage = useNotices(({ messages }) => messages.length > 0) && notices !== undefined;
+  const banner = usePastBanner(hasMessage);
 
   return (
     <section
@@ -65,7 +65,7 @@ export function Caption({ tellsStep = false, isCompact = false, notices, childre
       {!isCompact && <PausedBadge />}
       <SkippingBadge />
       <div className={css.words}>
-        {(!hasMessage && banner) || (!isQuiet && <Words hasHint={!isCompact} />)}
+        {banner || (!isQuiet && <Words hasHint={!isCompact} />)}
         {tellsStep && <StepSentence />}
         {notices}
       </div>

@@ -6,7 +6,7 @@ import { Button, IconButton } from '../design/Button.tsx';
 import { Part } from '../design/Part.tsx';
 import { say } from '../i18n/say.ts';
 import { LinkNotice } from './LinkNotice.tsx';
-import { CopyNotice, SilenceNotice, UnsavedNotice } from './SaveNotices.tsx';
+import { CopyNotice, IdleTailNotice, SilenceNotice, UnsavedNotice } from './SaveNotices.tsx';
 import { UpdateNotice } from './UpdateNotice.tsx';
 import { useNotices, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
@@ -25,6 +25,7 @@ export function Notices({ isInCaption = false }: { readonly isInCaption?: boolea
       <UpdateNotice />
       <UnsavedNotice />
       <CopyNotice />
+      <IdleTailNotice />
       <SilenceNotice />
       <DownloadNotice />
       {isAsking && (

@@ -6,13 +6,11 @@ import { holdsTime } from '../store/lesson/lesson-state.ts';
 import { useRun, useLesson, useStory, useNotices, usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
-/** Runs up to this length replay without a banner while the recorded picture is shown. */
-const shortRunMs = 300_000;
-
 export const Past = () => usePastBanner();
 
-/** Null if there is nothing to say. */
-export function usePastBanner() {
+/** Null if there is nothing to say. A message takes the place of any banner but a replay's. */
+export function usePastBanner(hasMessage = false) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const past = useRun((run) => run.past);
   const seconds = useRun((run) => Math.floor(run.nowMs / 1000));
@@ -21,10 +19,12 @@ export function usePastBanner() {
   const hasStory = useStory((state) => state.openStory !== undefined);
   const isUnattended = useNotices((state) => state.isUnattended);
   const isReplaying = useRun((run) => run.phase === 'starting' || run.replayed !== undefined);
-  const isHidden = useRun((run) => run.isRecorded && run.endMs <= shortRunMs);
+  // A new cluster starts behind its recorded picture, while the user reads.
+  const isHidden = useRun((run) => run.isRecorded) && page.saver.sourceRecord === undefined;
   const hasStopped = useRun((run) => run.phase === 'crashed');
   if (hasStopped) return null;
   if (isReplaying && !isHidden) return <Replaying />;
+  if (hasMessage) return null;
   if (isUnattended)
     return (
       <p className={css.past} role="status" data-unattended>
@@ -48,6 +48,7 @@ function Replaying() {
   const percent = useRun((run) => Math.round((run.replayed ?? 0) * 100));
   const isNew = useRun((run) => run.phase === 'starting' || run.inputs === 0);
   const seconds = useRun((run) => Math.ceil((run.replayLeftMs ?? 0) / 1000));
+  const hasBegun = useRun((run) => run.replayed !== undefined);
   // A lesson needs its whole setup.
   const isLesson = useLesson((state) => state.phase !== 'list');
   return (
@@ -56,21 +57,19 @@ function Replaying() {
         {t(isNew ? 'phase.replaying' : 'phase.replayingAgain', { percent })}
       </span>
       {seconds > 0 && (
-        <>
-          <span>
-            {seconds < 100
-              ? t('phase.secondsLeft', { seconds })
-              : t('phase.minutesLeft', { minutes: Math.round(seconds / 60) })}
-          </span>
-          {!isLesson && (
-            <Button
-              onClick={() => page.session.control({ control: 'cancel-replay' })}
-              data-cancel-replay
-            >
-              {t('phase.cancel')}
-            </Button>
-          )}
-        </>
+        <span>
+          {seconds < 100
+            ? t('phase.secondsLeft', { seconds })
+            : t('phase.minutesLeft', { minutes: Math.round(seconds / 60) })}
+        </span>
+      )}
+      {hasBegun && !isLesson && (
+        <Button
+          onClick={() => page.session.control({ control: 'cancel-replay' })}
+          data-cancel-replay
+        >
+          {t('phase.cancel')}
+        </Button>
       )}
     </p>
   );

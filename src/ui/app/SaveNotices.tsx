@@ -1,10 +1,12 @@
 // Notices about saved work, which stay visible for as long as they apply.
+import { X } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
-import { Button } from '../design/Button.tsx';
+import { Button, IconButton } from '../design/Button.tsx';
 import { exportCluster } from '../panels/clusters/cluster-file.ts';
 import { download } from '../design/download.ts';
 import { useSay } from '../i18n/say.ts';
 import { savedTexts } from '../store/saved/texts.ts';
+import { isLive } from '../store/player/run-store.ts';
 import { openCopy } from '../store/start/switch-cluster.ts';
 import { useSaved, useNotices, useRun, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
@@ -72,6 +74,34 @@ export function CopyNotice() {
       <Button onClick={() => page.notices.withdrawCopyOffer()}>
         {t(why === 'long' ? 'offer.wait' : 'close')}
       </Button>
+    </div>
+  );
+}
+
+export function IdleTailNotice() {
+  const page = usePage();
+  const say = useSay();
+  const { t } = useTranslation('clusters');
+  const offer = useNotices((state) => state.fullReplay);
+  const isAhead = useRun(
+    (run) => run.phase === 'live' && isLive(run) && run.endMs < (offer?.untilMs ?? 0),
+  );
+  if (offer === undefined || !isAhead) return null;
+
+  const { run, fromMs, untilMs } = offer;
+  return (
+    <div className={css.notice} data-problem={false} data-idle-tail>
+      <span>
+        {say(savedTexts.clockWentBack({ minutes: Math.round((untilMs - fromMs) / 60_000) }))}
+      </span>
+      <Button
+        onClick={() => page.session.control({ control: 'redo', inputs: run.inputs, untilMs })}
+      >
+        {say(savedTexts.fullReplay())}
+      </Button>
+      <IconButton label={t('close')} onClick={() => page.notices.offerFullReplay(undefined)}>
+        <X size={14} />
+      </IconButton>
     </div>
   );
 }

@@ -151,15 +151,16 @@ async function returnToWork(
   if (page.address.namesCluster && (!continues || isStoryLost)) return false;
   await texts;
 
+  const options = { skipsIdleTail: true };
   const saved = savedIn(page.address.hash);
   if (saved !== undefined) {
     const purpose = saved === recalled?.target ? recalled.purpose : 'own';
-    if (await openCluster(page, saved, purpose)) return true;
+    if (await openCluster(page, saved, purpose, options)) return true;
     if (saved === recalled?.target) return false;
   }
 
   if (recalled?.isThisTabs !== true && (await returnToLesson(page))) return true;
-  return recalled !== undefined && openCluster(page, recalled.target, recalled.purpose);
+  return recalled !== undefined && openCluster(page, recalled.target, recalled.purpose, options);
 }
 
 async function returnToLesson(page: Page): Promise<boolean> {

@@ -11,7 +11,8 @@ import { draftPathOf, findUnsavedIn } from '../files/drafts.ts';
 import { containerProcess } from '../picture/scene-store.ts';
 import type { Accepted } from '../connection/session-client.ts';
 import { offerStoryOf } from '../activity/story-offer.ts';
-import { placeOf, type OpenEdit, type TerminalId } from '../terminal/terminal-store.ts';
+import { isLive } from '../player/run-store.ts';
+import { idOf, placeOf, type OpenEdit, type TerminalId } from '../terminal/terminal-store.ts';
 import type { EventId } from '../types.ts';
 import type { MenuEntry } from '#actions/action-kind.ts';
 import type { Action } from '#actions/actions.ts';
@@ -19,6 +20,21 @@ import type { Page } from '../page.ts';
 import { messageOf } from '../errors.ts';
 import { helloPath, nameOf } from '../files/files-store.ts';
 import { showResult } from '../frame/show-panel.ts';
+
+/** A command waits for the end of a replay, and so would its echo. Returns what removes this one. */
+function echoDuringReplay(
+  { run, saver, terminal }: Page,
+  command: Command,
+): (() => void) | undefined {
+  const isNewCluster = run.state.isRecorded && saver.sourceRecord === undefined;
+  if (isLive(run.state) || isNewCluster) return undefined;
+  if (command.do !== 'run' && command.do !== 'input') return undefined;
+
+  return terminal.showWaitingLine(
+    idOf(command),
+    command.do === 'run' ? command.line : command.text.trimEnd(),
+  );
+}
 
 /**
  * Sends the command, and shows `line` in the terminal. `hasStory` marks a button's click, whose
@@ -42,6 +58,7 @@ async function send(
   if (tells) page.story.awaitStory();
   else if (hasStory) showResult(page);
 
+  const removeEcho = echoDuringReplay(page, command);
   try {
     const accepted = await page.session.command(command, tells);
     // Show the line only after it's accepted, because a command in the past forks the run and the
@@ -60,6 +77,8 @@ async function send(
     if (tells) page.story.stopAwaitingStory();
     page.notices.showProblem(messageOf(problem));
     return undefined;
+  } finally {
+    removeEcho?.();
   }
 }
 

@@ -1,4 +1,5 @@
 // Short messages, warnings and offers that the page shows next to the picture.
+import type { Run } from '#actions/run.ts';
 import type { Sentence } from '#actions/text.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
 import { release as ownRelease } from '#session/release.ts';
@@ -39,6 +40,13 @@ export interface CopyOffer {
   readonly copy: OwnCopy | undefined;
 }
 
+/** The idle time that a reload left out of a run, in virtual milliseconds. */
+interface FullReplay {
+  readonly run: Run;
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
 /** A confirmation that is needed before something is overwritten or shared. */
 export interface Question {
   readonly title: Sentence;
@@ -57,6 +65,7 @@ export interface NoticeState {
   readonly messages: readonly Message[];
   readonly link: LinkNotice | undefined;
   readonly copyOffer: CopyOffer | undefined;
+  readonly fullReplay: FullReplay | undefined;
   /** Switches to a newer build and reloads. Undefined if no update is pending. */
   readonly update: (() => void) | undefined;
   /** Whether the page has paused the cluster because the user is away. */
@@ -77,6 +86,7 @@ export class NoticeStore extends Store<NoticeState> {
       messages: [],
       link: undefined,
       copyOffer: undefined,
+      fullReplay: undefined,
       update: undefined,
       isUnattended: false,
     });
@@ -164,6 +174,11 @@ export class NoticeStore extends Store<NoticeState> {
 
   withdrawCopyOffer(): void {
     this.setState({ copyOffer: undefined });
+  }
+
+  /** Undefined withdraws the offer. */
+  offerFullReplay(fullReplay: FullReplay | undefined): void {
+    this.setState({ fullReplay });
   }
 
   offerUpdate(update: () => void): void {

@@ -21,7 +21,12 @@ export function pauseWhenUnattended(page: Page): void {
     page.session.release('unattended');
   };
 
+  const reportVisibility = (): void =>
+    page.session.control({ control: 'visibility', isHidden: document.hidden });
+
   document.addEventListener('visibilitychange', () => (document.hidden ? leave() : arrive()));
+  document.addEventListener('visibilitychange', reportVisibility);
+  page.session.onRestart(reportVisibility);
   for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
     addEventListener(type, arrive, { capture: true, passive: true });
   setInterval(() => {

@@ -75,7 +75,11 @@ async function savePosition(page: Page): Promise<void> {
     openStory === undefined || openStory.isAtEnd
       ? undefined
       : { root: openStory.story.root, step: openStory.story.steps.length };
-  const landmark = await page.session.query({ query: 'landmark', atMs: endMs, told: step });
+  const needsExactMoment = step !== undefined || page.saver.state.purpose === 'lesson';
+  const [landmark, idleTail] = await Promise.all([
+    page.session.query({ query: 'landmark', atMs: endMs, told: step }),
+    needsExactMoment ? undefined : page.session.query({ query: 'idle-tail' }),
+  ]);
   if (landmark !== undefined && run === page.saver.place?.run)
-    page.saver.timeMoved(endMs, landmark);
+    page.saver.timeMoved(endMs, landmark, idleTail);
 }

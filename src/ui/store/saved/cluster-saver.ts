@@ -254,7 +254,8 @@ export class ClusterSaver extends Store<SaverState> {
       return record.stored === undefined ? 'missing' : 'damaged';
     }
 
-    const place = { run: cluster.run, atMs: cluster.atMs, landmark: cluster.landmark };
+    const { run, atMs, landmark, idleTail } = cluster;
+    const place = { run, atMs, landmark, idleTail };
     this.switchTo(target, place, purpose);
     this.visit.name = cluster.name;
     this.visit.attempt = cluster.attempt;
@@ -315,7 +316,7 @@ export class ClusterSaver extends Store<SaverState> {
     this.save();
   }
 
-  /** Restarts the same cluster, after a crash or at the beginning of a lesson step. */
+  /** Restarts the same cluster, after a crash, for a lesson step, or without its idle tail. */
   retry(place: RunPosition): void {
     this.keepLeftRun(place.run);
     this.playback = replaying(place);
@@ -382,8 +383,12 @@ export class ClusterSaver extends Store<SaverState> {
   }
 
   /** Call when time has passed or the story position has changed. */
-  timeMoved(atMs: number, landmark: RunPosition['landmark']): void {
-    const next = nextPlayback(this.playback, { type: 'time', atMs, landmark });
+  timeMoved(
+    atMs: number,
+    landmark: RunPosition['landmark'],
+    idleTail?: RunPosition['idleTail'],
+  ): void {
+    const next = nextPlayback(this.playback, { type: 'time', atMs, landmark, idleTail });
     if (next === undefined) return;
 
     this.playback = next;

@@ -2,15 +2,20 @@
 // follows. After a crash, the user chooses how to continue.
 import { t } from '../../i18n/translate.ts';
 import { playRun, type StartOptions } from '../start/boot.ts';
+import { previewReplay } from '../start/first-scene.ts';
 import { offerCopy } from './copy-offer.ts';
 import type { SaverState, ClusterPurpose } from './cluster-saver.ts';
-import type { RunPosition, ClusterTarget } from './saved-cluster.ts';
+import type { RunPosition, ClusterTarget, Snapshot } from './saved-cluster.ts';
 import { database } from './database.ts';
-import { sceneOf } from './snapshot.ts';
+import { sceneOf, showsUndoneInput } from './snapshot.ts';
 import type { Page } from '../page.ts';
 
 /** Replaying a run of this length takes a few seconds. */
 const longRunMs = 20 * 60_000;
+
+interface OpenOptions extends Pick<StartOptions, 'keepsClock'> {
+  readonly skipsIdleTail?: boolean;
+}
 
 /**
  * If the cluster is gone or can't be read, shows a notice, keeps the current cluster, and resolves
@@ -20,7 +25,7 @@ export async function openCluster(
   page: Page,
   target: ClusterTarget,
   purpose: ClusterPurpose = 'own',
-  clock: Pick<StartOptions, 'keepsClock'> = {},
+  { skipsIdleTail = false, ...clock }: OpenOptions = {},
 ): Promise<boolean> {
   const snapshot = typeof target === 'string' ? await database.readSnapshot(target) : undefined;
   const opened = await page.saver.open(target, purpose);
@@ -30,28 +35,60 @@ export async function openCluster(
     return false;
   }
 
-  const { place, isElsewhere, crashedLastTime } = opened;
+  const { isElsewhere, crashedLastTime } = opened;
+  const place =
+    skipsIdleTail && crashedLastTime !== true ? leaveOutIdleTail(page, opened.place) : opened.place;
   page.view.setCard('play');
   page.terminal.resetTabs();
   if (isElsewhere === true) page.notices.showNews(t('clusters:elsewhere'));
   if (snapshot?.picture !== undefined && page.address.view === undefined)
     page.apps.showPicture(snapshot.picture);
+  showSnapshot(
+    page,
+    place,
+    snapshot && !showsUndoneInput(snapshot, place.run) ? snapshot : undefined,
+  );
+
+  if (crashedLastTime === true) {
+    page.session.stop({ why: 'unfinished', message: '' });
+    return true;
+  }
+
+  play(page, place, clock);
+  page.errors.catch(previewReplay(page));
+  if (place.atMs > longRunMs) page.errors.catch(offerCopy(page, 'long'));
+  return true;
+}
+
+function showSnapshot(page: Page, place: RunPosition, snapshot: Snapshot | undefined): void {
   page.session.setSnapshotFiles(snapshot?.files);
 
   const drawn = sceneOf(snapshot);
-  if (drawn !== undefined) {
-    page.presentation.clear();
-    page.terminal.restart([]);
-    page.run.restart(place.run, [], place.atMs, true);
-    page.scene.restart(drawn.records);
-    page.apps.showApps(drawn.apps);
-  }
+  if (drawn === undefined) return;
 
-  if (crashedLastTime === true) page.session.stop({ why: 'unfinished', message: '' });
-  else play(page, place, clock);
-  if (crashedLastTime !== true && place.atMs > longRunMs)
-    page.errors.catch(offerCopy(page, 'long'));
-  return true;
+  page.presentation.clear();
+  page.terminal.restart([]);
+  page.run.restart(place.run, [], place.atMs, true);
+  page.scene.restart(drawn.records);
+  page.apps.showApps(drawn.apps);
+}
+
+/** Returns the moment to open instead of `saved`, and offers the full replay if that is earlier. */
+function leaveOutIdleTail(page: Page, saved: RunPosition): RunPosition {
+  const { run, atMs, idleTail } = saved;
+  if (idleTail === undefined) return saved;
+
+  const place = { run, atMs: idleTail.fromMs, landmark: { digest: idleTail.digest } };
+  page.saver.retry(place);
+  page.notices.offerFullReplay({ run, fromMs: place.atMs, untilMs: atMs });
+
+  // The offer is only good for these inputs, in this cluster.
+  const visit = page.saver.state.shown?.visit;
+  const isOutdated = () =>
+    page.saver.state.shown?.visit !== visit || page.run.state.inputs !== run.inputs.length;
+  const outdated = page.run.waitFor(({ phase }) => phase !== 'starting' && isOutdated());
+  page.errors.catch(outdated.then(() => page.notices.offerFullReplay(undefined)));
+  return place;
 }
 
 /** Opens the cluster that the user left, if there is one. */

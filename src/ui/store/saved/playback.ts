@@ -22,7 +22,7 @@ export type Report =
       readonly hasRecord: boolean;
     }
   | { readonly type: 'input'; readonly input: RecordedInput }
-  | { readonly type: 'time'; readonly atMs: number; readonly landmark: RunPosition['landmark'] };
+  | ({ readonly type: 'time' } & Omit<RunPosition, 'run'>);
 
 /** The state after the page has asked the worker for `place`. */
 export const replaying = (place: RunPosition): Playback => ({ phase: 'replaying', place });
@@ -59,12 +59,12 @@ function whileLive(place: RunPosition, report: Report): RunPosition | undefined 
       return { run: { ...place.run, inputs: inputs.toSpliced(index, 0, input) }, atMs: input.atMs };
     }
     case 'time': {
-      const { atMs, landmark } = report;
+      const { atMs, landmark, idleTail } = report;
       const isSame =
         atMs === place.atMs && JSON.stringify(landmark) === JSON.stringify(place.landmark);
 
       // Ignore earlier times, because the picture may lag behind the last input.
-      return atMs < place.atMs || isSame ? undefined : { run: place.run, atMs, landmark };
+      return atMs < place.atMs || isSame ? undefined : { run: place.run, atMs, landmark, idleTail };
     }
   }
 }

@@ -16,6 +16,7 @@ const placeFields = {
   run: v.custom<Run>((value) => readWholeRun(value) !== undefined),
   atMs: amount,
   landmark: v.optional(landmarkSchema),
+  idleTail: v.optional(v.object({ fromMs: amount, digest: v.optional(v.string()) })),
 };
 const clusterSchema = v.object({
   format: v.literal(1),
@@ -53,6 +54,7 @@ const copySchema = v.pipe(
 const recordSchema = v.object({ table: v.string(), id: v.string() });
 const appsOutline = v.object({ spaces: v.array(v.unknown()), problems: v.array(v.unknown()) });
 const snapshotSchema = v.object({
+  lastInput: v.optional(v.object({ index: amount, atMs: amount })),
   workloads: v.array(v.string()),
   thumbnail: v.array(v.object({ role: v.string(), on: v.boolean(), pods: v.array(v.string()) })),
   copy: v.optional(copySchema),

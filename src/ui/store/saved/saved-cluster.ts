@@ -3,6 +3,7 @@ import type { Run } from '#actions/run.ts';
 import type { SavedStep } from '#lesson/attempt.ts';
 import type { ShownApps } from '../picture/apps-store.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
+import type { IdleTail } from '#session/idle-tail.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
 import type { Landmark } from '#session/protocol.ts';
 import type { PictureName } from '../picture/apps-store.ts';
@@ -17,6 +18,8 @@ export interface RunPosition {
    * input.
    */
   readonly landmark?: Landmark | undefined;
+  /** Set if the cluster had long been idle at `atMs`. */
+  readonly idleTail?: IdleTail | undefined;
 }
 
 /** A user's work. It's written on every input and every keypress. */
@@ -49,6 +52,8 @@ export interface SavedAttempt {
  * less often.
  */
 export interface Snapshot {
+  /** The run's last input when the snapshot was taken. */
+  readonly lastInput?: { readonly index: number; readonly atMs: number } | undefined;
   /** The names of the user's workloads. */
   readonly workloads: readonly string[];
   /** The nodes, each with the marks of its pods. */
@@ -92,6 +97,7 @@ export function savedCluster(place: RunPosition, drafts: Drafts = {}, name = '')
     run: place.run,
     atMs: place.atMs,
     landmark: place.landmark,
+    idleTail: place.idleTail,
     drafts,
   };
 }

@@ -1,5 +1,6 @@
 // Saves a snapshot of this tab's cluster. It gives "My clusters" a thumbnail, the page a picture to
 // show during the replay, and the user a copy to continue from.
+import type { Run } from '#actions/run.ts';
 import type { Snapshot } from './saved-cluster.ts';
 import { isSystem } from '../picture/system-pods.ts';
 import type { Page } from '../page.ts';
@@ -31,7 +32,9 @@ export async function takeSnapshot(page: Page): Promise<void> {
 
   const { picture, spaces, disks, rates, dropped, problems, health } = page.apps.state;
   const drawn = outline(page);
-  const summary = JSON.stringify([id, inputs, picture, drawn]);
+  const input = page.saver.place?.run.inputs[inputs - 1];
+  const lastInput = input && { index: inputs - 1, atMs: input.atMs };
+  const summary = JSON.stringify([id, lastInput, picture, drawn]);
   const realMs = performance.now();
   const last = page.part(LastSnapshot);
   if (summary === last.summary && (endMs === last.endMs || realMs - last.realMs < quietMs)) return;
@@ -48,7 +51,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   ]);
   // If the worker crashed in the meantime, it returned no copy, so keep the previous one.
   if (files !== undefined)
-    page.saver.saveSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
+    page.saver.saveSnapshot(id, { ...drawn, lastInput, picture, scene: shown, copy, files });
 }
 
 function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
@@ -75,4 +78,9 @@ function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
 /** A snapshot's scene, if this build can draw it. */
 export function sceneOf(snapshot: Snapshot | undefined): Snapshot['scene'] {
   return snapshot?.scene?.build === build ? snapshot.scene : undefined;
+}
+
+/** A snapshot is taken only every few seconds, so it may show an input that `run` no longer has. */
+export function showsUndoneInput({ lastInput }: Snapshot, run: Run): boolean {
+  return lastInput !== undefined && run.inputs[lastInput.index]?.atMs !== lastInput.atMs;
 }

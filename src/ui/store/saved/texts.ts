@@ -13,5 +13,10 @@ export const savedTexts = defineTexts('kept', {
     en: "The simulation isn't responding. Your computer may just be busy, so you can keep waiting.",
     ko: '시뮬레이션이 응답하지 않아요. 컴퓨터의 부하 때문일 수 있으니 더 기다려도 돼요.',
   },
+  clockWentBack: {
+    en: 'To load faster, the clock went back {{minutes}} min, to when the cluster became idle.',
+    ko: '빨리 열기 위해 시계를 클러스터가 유휴 상태가 된 {{minutes}}분 전으로 되돌렸어요.',
+  },
+  fullReplay: { en: 'Replay it all', ko: '끝까지 재실행' },
   end: { en: 'Stop it', ko: '끝내기' },
 });

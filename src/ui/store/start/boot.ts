@@ -8,6 +8,7 @@ import { sendSlowMotion } from '../player/controls.ts';
 import type { LinkSource } from '../frame/notices.ts';
 import type { ClusterPurpose } from '../saved/cluster-saver.ts';
 import type { SavedAttempt } from '../saved/saved-cluster.ts';
+import { previewReplay } from './first-scene.ts';
 import type { Page } from '../page.ts';
 
 export interface StartOptions {
@@ -28,7 +29,7 @@ export interface StartOptions {
 }
 
 /**
- * Only clusters up to this size get the spare world that makes Undo instant. Phones and embeds
+ * Only clusters up to this size get the spare worlds that make Undo instant. Phones and embeds
  * never do.
  */
 const maxNodesWithSpare = 20;
@@ -81,6 +82,7 @@ export function playRun(
   page.session.control({ control: 'fold-idle', on: page.run.state.foldIdle });
   page.session.control({ control: 'activity' });
   sendSlowMotion(page);
+  if (options.link !== undefined) page.errors.catch(previewReplay(page));
 }
 
 /** Starts a new cluster from a preset. */

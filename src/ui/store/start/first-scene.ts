@@ -55,3 +55,15 @@ export async function showDisasterScene(page: Page, run: Run): Promise<void> {
   const opening = await presets[`../../generated/openings/${run.preset}-disaster.json`]?.();
   if (opening !== undefined) showOpening(page, opening);
 }
+
+/** Draws the page's first run from time to time during its replay, unless there is a picture already. */
+export async function previewReplay(page: Page): Promise<void> {
+  const isBlank = () => page.run.state.phase === 'starting';
+  // Each picture delays the replay, so they become rarer.
+  for (let delayMs = 500; isBlank(); delayMs += 500) {
+    await new Promise((resolve) => setTimeout(resolve, delayMs));
+
+    const records = isBlank() ? await page.session.query({ query: 'records' }) : undefined;
+    if (records !== undefined && isBlank()) page.scene.restart(records);
+  }
+}

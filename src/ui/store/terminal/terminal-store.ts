@@ -244,6 +244,17 @@ export class TerminalStore extends Store<TerminalState> {
     this.setState((state) => this.withEntry(state, 'laptop', 'note', text));
   }
 
+  /** Echoes a line that no shell can read yet. Returns a function that removes the echo. */
+  showWaitingLine(id: TerminalId, text: string): () => void {
+    const entryId = this.nextEntryId;
+    this.setState((state) => this.withEntry(state, id, 'line', promptOf(state, id) + text));
+
+    return () =>
+      this.setState(({ entries }) => ({
+        entries: { ...entries, [id]: (entries[id] ?? []).filter((each) => each.id !== entryId) },
+      }));
+  }
+
   /** Set before the shell confirms it, so that further input counts as type-ahead. */
   setBusy(id: TerminalId, isBusy: boolean): void {
     this.setState((state) => ({ busy: { ...state.busy, [id]: isBusy } }));
