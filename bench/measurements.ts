@@ -13,6 +13,7 @@ import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
 import { measureRecovery } from './recovery.ts';
+import { measureAfterReading } from './after-reading.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureEmbedStart, measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
@@ -22,7 +23,12 @@ import { measureUndoInPage } from './undo-in-page.ts';
 import { measureMap } from './map.ts';
 import { measureMapLayout } from './map-layout.ts';
 import { measureLargeTab } from './large-tab.ts';
-import { measurePageMemory, measureServerMemory, measureUndo } from './way-back.ts';
+import {
+  measurePageMemory,
+  measureServerMemory,
+  measureSpareMemory,
+  measureUndo,
+} from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
 import { measureRecording, measureStories, measureTraffic } from './stories.ts';
 
@@ -109,6 +115,24 @@ export const measurements: readonly Measurement[] = [
       (each) => `undoHa${each}`,
     ),
     measure: () => measureUndoInPage('ha'),
+  },
+  {
+    name: 'after-reading',
+    what: 'Undo after ten idle minutes and a reload after twenty, each until a command is answered, and both without the wait',
+    figures: [
+      'earlyUndoMs',
+      'undoAfterReadingMs',
+      'twoUndosAfterReadingMs',
+      'earlyReloadMs',
+      'reloadAfterReadingMs',
+    ],
+    measure: measureAfterReading,
+  },
+  {
+    name: 'spare-memory',
+    what: "A first visit's session with an input at minute 10, before and after its two spare worlds catch up",
+    figures: ['megabytesWithoutSpares', 'megabytesWithSpares'],
+    measure: measureSpareMemory,
   },
   {
     name: 'undo',

@@ -61,7 +61,7 @@ async function timeUndo(browser: Browser, url: string, run: Run, momentMs: numbe
   return took;
 }
 
-async function type(page: Page, text: string, answer: string): Promise<void> {
+export async function type(page: Page, text: string, answer: string): Promise<void> {
   const line = page.locator('#terminal-line');
   await line.fill(text);
   await line.press('Enter');

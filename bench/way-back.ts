@@ -5,7 +5,7 @@ import type { Run } from '#actions/run.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { loadCopy } from '#session/load-copy.ts';
 import { openCluster } from '#session/open-cluster.ts';
-import { newRun } from '#session/opening.ts';
+import { newRun, shopRun } from '#session/opening.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
 import { RecordedRun } from '#session/recorded-run.ts';
 import { Driver } from '#session/testing/drive.ts';
@@ -42,7 +42,7 @@ export function cpuMsOf(work: () => void): number {
   return (user + system) / 1000;
 }
 
-/** The second Undo follows the first immediately, so it has no spare. */
+/** The second Undo follows the first immediately, and uses the other spare. */
 export function measureUndo(): Record<string, number> {
   const figures: Record<string, number> = {};
   for (const [name, afterMs] of Object.entries({
@@ -73,6 +73,25 @@ export function measureUndo(): Record<string, number> {
   }
 
   return figures;
+}
+
+/** The worst case: both spares are as old as the run. */
+export function measureSpareMemory(): Record<string, number> {
+  const ofCode = megabytes();
+  const driver = new Driver(openCluster);
+  driver.control({
+    control: 'start',
+    run: shopRun(),
+    untilMs: 600_000,
+    playing: false,
+    keepsSpare: true,
+  });
+  driver.command(line('kubectl create deployment web --image=nginx'));
+  driver.command(line('kubectl get pods'));
+
+  const megabytesWithoutSpares = megabytes() - ofCode;
+  driver.pass(Infinity, () => !driver.session.running);
+  return { megabytesWithoutSpares, megabytesWithSpares: megabytes() - ofCode };
 }
 
 export const measurePageMemory = () => measureMemory(LiveRun, 'Page');
