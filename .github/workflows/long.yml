@@ -18,7 +18,20 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [cluster, stories, health, engines, browser, course, tutor, seeds, presets, injected]
+        part:
+          [
+            cluster,
+            stories,
+            health,
+            input,
+            engines,
+            browser,
+            course,
+            tutor,
+            seeds,
+            presets,
+            injected,
+          ]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4

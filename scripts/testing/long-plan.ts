@@ -40,6 +40,11 @@ export function planLongRun({ day, scale, lessons, tasks }: LongRun): Record<str
       'EXPERIMENTS=180 npx vitest run story/experiments',
     ],
     health: [`FIRST_SEED=${firstSeed} HEALTH_SEEDS=${25 * scale} npx vitest run health-truth`],
+    input: [
+      'LONG_TESTS=1 npx vitest run test/verdicts',
+      `npm run -s fuzz:manifests -- --shard ${shard + 1}/${shards}`,
+      `FIRST_SEED=${firstSeed} UNDO_SEEDS=${3 * scale} npx vitest run undo-and-reload`,
+    ],
     engines: [`${playwright} --project firefox --project webkit --workers 1`],
     browser: [
       `${playwright} --project 'desktop-*' --project 'phone-*' --fully-parallel --shard ${shard + 1}/${shards}`,

@@ -19,6 +19,13 @@ export interface RealCluster {
   stop(): Promise<void>;
 }
 
+interface RealClusterOptions {
+  /** The API server's feature gates to turn on. */
+  readonly featureGates?: readonly string[];
+  /** If false, only etcd and the API server run, and there are no nodes. */
+  readonly hasControllers?: boolean;
+}
+
 function nodeOf(number: number): V1Node {
   const name = `node-${number}`;
   const capacity = { cpu: '1', memory: '3840Mi', pods: '110' };
@@ -109,7 +116,11 @@ async function retry(attempt: () => Promise<unknown>): Promise<void> {
  * `programs` is the folder containing the binaries. The cluster listens on loopback, on `port` and
  * the next two ports.
  */
-export async function startRealCluster(programs: string, port: number): Promise<RealCluster> {
+export async function startRealCluster(
+  programs: string,
+  port: number,
+  { featureGates = [], hasControllers = true }: RealClusterOptions = {},
+): Promise<RealCluster> {
   const cwd = mkdtempSync(join(tmpdir(), 'real-cluster-'));
   const address = '192.168.1.10';
   const certificates = `init phase certs all --kubernetes-version=v1.34.0 --apiserver-advertise-address=${address}`;
@@ -140,6 +151,12 @@ export async function startRealCluster(programs: string, port: number): Promise<
   const start = (name: string, flags: string) =>
     children.push(spawn(join(programs, name), flags.split(/\s+/), { cwd, stdio: 'ignore' }));
   const killAll = () => children.forEach((child) => child.kill('SIGKILL'));
+  const stop = async () => {
+    killAll();
+    process.off('exit', killAll);
+    rmSync(cwd, { recursive: true, maxRetries: 5 });
+  };
+
   process.once('exit', killAll);
   start(
     'etcd',
@@ -150,11 +167,14 @@ export async function startRealCluster(programs: string, port: number): Promise<
     `--etcd-servers=${etcd} --bind-address=127.0.0.1 --secure-port=${port} --advertise-address=${address} --allow-privileged
     --tls-cert-file=apiserver.crt --tls-private-key-file=apiserver.key --client-ca-file=ca.crt --token-auth-file=tokens.csv
     --authorization-mode=Node,RBAC --service-cluster-ip-range=10.96.0.0/12 --service-account-key-file=sa.pub
-    --service-account-signing-key-file=sa.key --service-account-issuer=https://kubernetes.default.svc.cluster.local`,
+    --service-account-signing-key-file=sa.key --service-account-issuer=https://kubernetes.default.svc.cluster.local
+    --feature-gates=${featureGates.map((gate) => `${gate}=true`).join()}`,
   );
 
   const api = config.makeApiClient(CoreV1Api);
   await retry(() => api.readNamespacedService({ name: 'kubernetes', namespace: 'default' }));
+  if (!hasControllers) return { kubeconfig, stop };
+
   for (const number of [1, 2, 3]) await api.createNode({ body: nodeOf(number) });
   start('kube-scheduler', client);
   start(
@@ -174,9 +194,7 @@ export async function startRealCluster(programs: string, port: number): Promise<
     async stop() {
       leaving.abort();
       await kubelets;
-      killAll();
-      process.off('exit', killAll);
-      rmSync(cwd, { recursive: true, maxRetries: 5 });
+      await stop();
     },
   };
 }
