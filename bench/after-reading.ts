@@ -20,6 +20,7 @@ async function applyAndRead(browser: Browser, url: string, minutes: number): Pro
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   page.setDefaultTimeout(300_000);
   await page.goto(url);
+  await page.locator('[data-tab="terminal"]').click();
   await type(page, 'kubectl apply -f hello.yaml', 'hello created');
   await page.waitForTimeout(5000);
   if (minutes === 0) return page;

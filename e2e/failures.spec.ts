@@ -78,3 +78,28 @@ test('a missing chunk is reported when a button needs it, and when the start doe
     expect.stringContaining('open-address'),
   ]);
 });
+
+test('a JavaScript error in a program is called our bug, with a link to reproduce it', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open('?preset=default');
+  await terrarium.up();
+  await page.workers()[0]?.evaluate(() => {
+    const { stringify } = JSON;
+    JSON.stringify = (value, ...rest: never[]) => {
+      if (value?.metadata?.name === 'trap') throw new TypeError('injected');
+      return stringify(value, ...rest);
+    };
+  });
+  await terrarium.type(
+    'kubectl create configmap trap --dry-run=client -o yaml | kubectl apply -f -',
+  );
+
+  const health = page.locator('[data-health]').first();
+  await expect(health).toContainText('a bug in Terrarium');
+  await health.click();
+  await expect(page.locator('[data-rule="terrarium-bug"]')).toContainText('TypeError: injected');
+  await page.locator('[data-share-bug]').click();
+  await expect(page.locator('[data-share-text="link"]')).toHaveValue(/#run=/);
+});

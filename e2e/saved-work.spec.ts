@@ -225,8 +225,6 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await changeSavedClusters(page, { atMs: 8 * 86_400_000, idleTail: undefined });
   await terrarium.open();
   await expect(page.locator('[data-kept="long"]')).toBeVisible();
-  // The offer doesn't cover this button.
-  await page.locator('[data-cancel-replay]').click({ trial: true });
   await expect(page.locator('[data-run="recorded"]')).toBeAttached();
   await terrarium.panel('files');
   await expect(files).toContainText('typed-text');

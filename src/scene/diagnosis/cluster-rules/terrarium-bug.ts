@@ -18,10 +18,12 @@ export const terrariumBug: Rule = {
     const { bug } = observed.components;
     if (bug === undefined) return;
 
+    // A second process of the same program gets a number.
+    const program = bug.author.replace(/^(\w+)-\d+$/, '$1');
     yield {
       about: partOfCluster('Terrarium'),
       title: texts.title(),
-      sentence: texts.usual({ program: bug.author, machine: shortMachine(bug.machine) }),
+      sentence: texts.usual({ program, machine: shortMachine(bug.machine) }),
       evidence: { source: 'log', text: bug.text },
       commands: [],
     };

@@ -15,7 +15,7 @@ export const savedTexts = defineTexts('kept', {
   },
   clockWentBack: {
     en: 'To load faster, the clock went back {{minutes}} min, to when the cluster became idle.',
-    ko: '빨리 열기 위해 시계를 클러스터가 유휴 상태가 된 {{minutes}}분 전으로 되돌렸어요.',
+    ko: '빨리 열려고 변화가 없던 {{minutes}}분만큼 시계를 되돌렸어요.',
   },
   fullReplay: { en: 'Replay it all', ko: '끝까지 재실행' },
   end: { en: 'Stop it', ko: '끝내기' },

@@ -1,7 +1,7 @@
 // The first paint shows a cluster recorded by the build, one minute after it started. The worker
 // reaches the same moment a little later (same seed, same history), and user input is queued until
 // then.
-import type { Opening } from '#session/opening.ts';
+import { openingMs, type Opening } from '#session/opening.ts';
 import type { Run } from '#actions/run.ts';
 import type { Page } from '../page.ts';
 
@@ -56,14 +56,30 @@ export async function showDisasterScene(page: Page, run: Run): Promise<void> {
   if (opening !== undefined) showOpening(page, opening);
 }
 
+/** A replay with less virtual time left is about to show the real picture. */
+const nearlyDoneMs = 60_000;
+const previewEveryMs = 1000;
+
+/** A cluster that is still booting would look broken. */
+function isWorthPreviewing({ run, saver: { place } }: Page): boolean {
+  if (place === undefined) return false;
+
+  const reachedMs = (run.state.replayed ?? 0) * place.atMs;
+  return (
+    reachedMs >= openingMs(place.run.preset, place.run.nodes) &&
+    place.atMs - reachedMs > nearlyDoneMs
+  );
+}
+
 /** Draws the page's first run from time to time during its replay, unless there is a picture already. */
 export async function previewReplay(page: Page): Promise<void> {
   const isBlank = () => page.run.state.phase === 'starting';
-  // Each picture delays the replay, so they become rarer.
-  for (let delayMs = 500; isBlank(); delayMs += 500) {
-    await new Promise((resolve) => setTimeout(resolve, delayMs));
-
-    const records = isBlank() ? await page.session.query({ query: 'records' }) : undefined;
+  while (isBlank()) {
+    const records = isWorthPreviewing(page)
+      ? await page.session.query({ query: 'records' })
+      : undefined;
     if (records !== undefined && isBlank()) page.scene.restart(records);
+
+    await new Promise((resolve) => setTimeout(resolve, previewEveryMs));
   }
 }

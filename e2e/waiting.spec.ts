@@ -1,0 +1,61 @@
+// Tests what the page leaves out of a replay, and what it shows while the user waits for one.
+import { encodeLink } from '#session/encode-link.ts';
+import { newRun } from '#session/opening.ts';
+import { expect, test } from './page.ts';
+import { changeSavedClusters, waitForIdleTail, waitForSnapshot } from './saved-work.ts';
+
+test('a reload leaves out the idle time, says so, and offers the full replay @everywhere', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open('?preset=single');
+  await terrarium.type('kubectl create ns kept');
+  await expect(terrarium.terminal).toContainText('namespace/kept created', { timeout: 60_000 });
+  await terrarium.speed(50);
+  await waitForIdleTail(page);
+  await terrarium.reload();
+
+  const notice = page.locator('[data-idle-tail]');
+  await expect(notice).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-kept="differs"]')).toHaveCount(0);
+
+  await notice.getByRole('button').first().click();
+  await expect(notice).toHaveCount(0);
+  await expect(page.locator('[data-progress]')).toHaveCount(0, { timeout: 60_000 });
+  await expect(notice).toHaveCount(0);
+  await terrarium.panel('terminal');
+  await expect(terrarium.terminal).toContainText('namespace/kept created');
+});
+
+test('a long link shows its cluster, its progress and Cancel, and echoes a command @everywhere', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open(`#run=${encodeLink({ run: newRun('default'), momentMs: 6 * 86_400_000 })}`);
+  await expect(terrarium.machine('w1-k8s')).toHaveAttribute('data-state', 'ready', {
+    timeout: 60_000,
+  });
+  await expect(page.locator('[data-progress]')).toBeVisible();
+
+  await terrarium.type('echo $((6 * 7))');
+  await expect(terrarium.terminal).toContainText('6 * 7');
+  await page.locator('[data-cancel-replay]').click();
+  await expect(terrarium.terminal).toContainText('42');
+  await expect(terrarium.terminal).not.toContainText(/6 \* 7[^]*6 \* 7/);
+});
+
+test('a reload right after an Undo never shows what was undone', async ({ terrarium, page }) => {
+  await terrarium.open('?preset=default');
+  await terrarium.type('kubectl create deployment undone --image=nginx');
+  await waitForSnapshot(page, 'undone-');
+
+  // The Undo has been saved, but the next snapshot hasn't been taken.
+  await changeSavedClusters(page, { run: newRun('default'), atMs: 6 * 86_400_000 });
+  await terrarium.open();
+  await expect(terrarium.machine('w1-k8s')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-thing*="undone"]')).toHaveCount(0);
+
+  // The offer of a copy doesn't cover Cancel.
+  await expect(page.locator('[data-kept="long"]')).toBeVisible();
+  await page.locator('[data-cancel-replay]').click();
+});
