@@ -22,9 +22,9 @@ export interface Cluster {
  * Why the runner isn't sure that it should replace a file. `edited`: the file has changes that
  * didn't come from a block. `outdated`: a later block has applied another version of its objects.
  * `invalid`: the file is valid YAML, and the block isn't. `excerpt`: the block only repeats some of
- * the file's lines.
+ * the file's lines. `unrelated`: the author's own file has none of the block's objects.
  */
-export type Doubt = 'edited' | 'outdated' | 'invalid' | 'excerpt';
+export type Doubt = 'edited' | 'outdated' | 'invalid' | 'excerpt' | 'unrelated';
 
 /** Supplies whatever a block is missing. */
 export interface Reader {

@@ -46,6 +46,7 @@ export function addressesOf(objects: readonly ApiObject[]) {
 
 function generatedKinds(name: string, line: string): readonly string[] {
   if (/\bendpointslice/.test(line)) return ['EndpointSlice'];
+  if (new RegExp(` (rs|replicasets?)(\\.apps)?[ /]${name}`).test(line)) return ['ReplicaSet'];
   return /-\w{8,10}$/.test(name) ? ['ReplicaSet', 'Job', 'ConfigMap', 'Secret'] : ['Pod'];
 }
 

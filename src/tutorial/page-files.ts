@@ -26,6 +26,12 @@ async function findDamage({ name, text }: HomeFile, existing: string): Promise<D
   return isValidYaml(existing) && !isValidYaml(text) ? 'invalid' : undefined;
 }
 
+function isUnrelated(text: string, existing: string): boolean {
+  const objectsIn = (yaml: string) => documentsOf(yaml).flatMap((each) => objectIn(each) ?? []);
+  const [before, after] = [objectsIn(existing), objectsIn(text)];
+  return before.length > 0 && !before.some((each) => after.includes(each));
+}
+
 export class PageFiles {
   private readonly cluster: Cluster;
   /** The author's text that was last written to each file. */
@@ -65,7 +71,8 @@ export class PageFiles {
     const existing = await this.load(file.name, false, reader);
     if (existing && existing !== file.text) {
       const hasEdits = existing !== this.written.get(file.name);
-      const doubt = (await findDamage(file, existing)) ?? (hasEdits ? 'edited' : undefined);
+      let doubt = (await findDamage(file, existing)) ?? (hasEdits ? 'edited' : undefined);
+      if (this.supplied.has(file.name) && isUnrelated(file.text, existing)) doubt ??= 'unrelated';
       if (doubt !== undefined && !(await reader.confirmReplace(file.name, doubt))) return false;
     }
 

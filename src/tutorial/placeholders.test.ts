@@ -15,6 +15,7 @@ const objects = [
     spec: { clusterIP: '10.96.0.10' },
   },
   { kind: 'Namespace', metadata: { name: 'default' } },
+  { kind: 'ReplicaSet', metadata: { name: 'web-766486c5b6' } },
   { kind: 'EndpointSlice', metadata: { name: 'web-b2c4d' } },
   {
     kind: 'Service',
@@ -28,6 +29,8 @@ test.each([
   ['kubectl logs <pod-name>', '<pod-name>', [web]],
   ['kubectl logs -n kube-system <name of the pod>', '<name of the pod>', ['etcd']],
   ['kubectl logs web-<pod-id>', '<pod-id>', ['766486c5b6-7crv9']],
+  ['kubectl get rs web-<pod-template-hash>', '<pod-template-hash>', ['766486c5b6']],
+  ['kubectl describe rs/web-xxxxx', 'web-xxxxx', ['web-766486c5b6']],
   ['kubectl logs -f <name>', '<name>', [web]],
   ['kubectl describe node <name>', '<name>', ['w1']],
   ['kubectl drain --ignore-daemonsets <node name>', '<node name>', ['w1']],

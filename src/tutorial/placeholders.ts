@@ -49,6 +49,7 @@ const wordsByKind: Readonly<Record<string, RegExp>> = {
 /** The kinds of object that `findPlaceholders` needs. */
 export const suggestedKinds = Object.keys(wordsByKind);
 
+const namespaceFlag = / (-n|--namespace)[ =]\S+/;
 const wordsOf = (text: string): string => text.toLowerCase().replace(/[_-]/g, ' ');
 const kindIn = (words: string) => suggestedKinds.find((kind) => wordsByKind[kind]?.test(words));
 
@@ -69,8 +70,14 @@ function suggest(text: string, command: string, reachable: readonly ApiObject[])
 
   // In `web-<id>`, it stands for the rest of a generated name.
   const prefix = /(?<=[ /])[a-z\d][\w-]*-$/.exec(before)?.[0];
+  // The command says what it needs: `rs web-<pod-template-hash>` isn't a pod.
   if (prefix !== undefined)
-    return namesOf(ofKind(objects, kindIn(`${words} ${before.slice(0, -prefix.length)}`)))
+    return namesOf(
+      ofKind(
+        objects,
+        kindIn(before.slice(0, -prefix.length).replace(namespaceFlag, '')) ?? kindIn(words),
+      ),
+    )
       .filter((name) => name.startsWith(prefix))
       .map((name) => name.slice(prefix.length));
 

@@ -130,6 +130,11 @@ class ScriptedReader implements Reader {
   readonly confirmReplace: Reader['confirmReplace'] = async (name, doubt) => {
     // There's no reader here, so any edits came from the tutorial's own commands.
     if (doubt === 'edited') return true;
+    if (doubt === 'unrelated') {
+      this.notes.push(`replaced ${name}, which had other objects`);
+      return true;
+    }
+
     if (doubt !== 'outdated') {
       this.lack(`kept ${name}, because this block is ${damages[doubt]}`);
       return false;

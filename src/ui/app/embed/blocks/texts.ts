@@ -36,6 +36,7 @@ const en = {
     outdated: (name: string) =>
       `${name} is older than a manifest that you applied. Update it first?`,
     invalid: (name: string) => `This block isn't valid YAML. Saving replaces a valid ${name}.`,
+    unrelated: (name: string) => `The tutorial's ${name} has other objects. Saving replaces them.`,
     excerpt: (name: string) => `This block is only a part of ${name}. Saving removes the rest.`,
   },
   replace: 'Update the file',
@@ -88,6 +89,7 @@ const ko: Texts = {
     outdated: (name) =>
       `${name} 파일이 앞에서 적용한 매니페스트보다 오래됐어요. 먼저 업데이트할까요?`,
     invalid: (name) => `이 블록은 올바른 YAML이 아니에요. 저장하면 정상인 ${name} 파일을 덮어써요.`,
+    unrelated: (name) => `튜토리얼의 ${name} 파일에는 다른 오브젝트가 있어요. 저장하면 덮어써요.`,
     excerpt: (name) => `이 블록은 ${name} 파일의 일부예요. 저장하면 나머지 내용이 사라져요.`,
   },
   replace: '파일 업데이트',
