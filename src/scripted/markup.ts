@@ -61,3 +61,17 @@ export function findScenes(post: string): readonly FoundScene[] {
     return isScripted ? [{ ...found, attributes, unknownAttribute, manifest, line, markup }] : [];
   });
 }
+
+/**
+ * Markdown leaves a script alone only if it starts a block of its own. Otherwise the steps become a
+ * list. The result is the same element in HTML.
+ */
+export const forMarkdown = (markup: string): string =>
+  markup.replace(/>\s*(?=<script type=["']text\/)/g, '>\n\n');
+
+/** MDX reads a script's text as Markdown and JSX, so this turns each script into a fenced block. */
+export const forMdx = (markup: string): string =>
+  markup.replace(
+    /\s*<script type=["']text\/(\w+)["']>([^]*?)<\/script>\s*/g,
+    (_, language: string, text: string) => `\n\n~~~${language}\n${dedent(text).trimEnd()}\n~~~\n\n`,
+  );

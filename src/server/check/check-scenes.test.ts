@@ -1,5 +1,6 @@
 // `terrarium check` plays a post's scenes, and reports a mistake with its line in the post.
 import { expect, test } from 'vitest';
+import { forMarkdown, forMdx } from '#scripted/markup.ts';
 import { checkScenes, withoutScenes } from './check-scenes.ts';
 
 const scene = (steps: string) =>
@@ -15,4 +16,20 @@ test('each scene gets a verdict, and its blocks are kept from the tutorial', asy
     { line: 13, verdict: 'failed' },
   ]);
   expect(withoutScenes(post)).toBe(`# Post${'\n'.repeat(16)}`);
+});
+
+const inline =
+  '<terrarium-scene><script type="text/steps">\n- say: a\n\n- say: b\n</script></terrarium-scene>';
+
+test.each([
+  [inline, true, 'failed'],
+  [inline, false, 'passed'],
+  [forMarkdown(inline), true, 'passed'],
+  [forMdx(inline), true, 'passed'],
+])('%j, with Markdown %s, has %s', async (post, isMarkdown, verdict) => {
+  const results = [];
+  for await (const result of checkScenes(post, { findFiles: async () => [] }, isMarkdown))
+    results.push(result);
+
+  expect(results).toMatchObject([{ verdict }]);
 });

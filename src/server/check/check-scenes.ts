@@ -1,4 +1,5 @@
 // Plays the scripted scenes of a post, each in its own cluster.
+import type { Nodes } from 'mdast';
 import { formatText } from '#actions/formats.ts';
 import { findScenes, type FoundScene } from '#scripted/markup.ts';
 import { parseScript } from '#scripted/parse-script.ts';
@@ -6,12 +7,15 @@ import { recordScript } from '#scripted/record.ts';
 import { frameMs } from '#scripted/script.ts';
 import { ScriptError, type Mistake } from '#scripted/texts.ts';
 import { openCluster } from '#session/open-cluster.ts';
+import { markdownParser } from '#tutorial/markdown.ts';
 import type { CheckOptions, StepResult } from './check-tutorial.ts';
 
 type Files = Pick<CheckOptions, 'findFiles'>;
 
+const title = '<terrarium-scene>';
+
 async function checkScene(scene: FoundScene, { findFiles }: Files): Promise<StepResult> {
-  const result = { line: scene.line, title: '<terrarium-scene>', output: '' };
+  const result = { line: scene.line, title, output: '' };
   const failed = ({ line, sentence }: Mistake): StepResult => ({
     ...result,
     line: line === 0 ? scene.line : scene.linesBefore + line,
@@ -40,9 +44,32 @@ async function checkScene(scene: FoundScene, { findFiles }: Files): Promise<Step
   }
 }
 
+/** Whether Markdown passes each of the scene's scripts through as raw HTML, in one piece. */
+function survivesMarkdown({ markup }: FoundScene, html: readonly string[]): boolean {
+  const scripts = markup.match(/<script\b[^]*?<\/script>/g) ?? [];
+  return scripts.every((script) => html.some((each) => each.includes(unindented(script))));
+}
+
+const unindented = (text: string): string => text.replace(/^[ \t>]+/gm, '');
+
+function htmlIn(node: Nodes): string[] {
+  if (node.type === 'html') return [unindented(node.value)];
+  return 'children' in node ? node.children.flatMap(htmlIn) : [];
+}
+
 /** One result for each scene. A failure has the line of its mistake. */
-export async function* checkScenes(post: string, files: Files): AsyncIterable<StepResult> {
-  for (const scene of findScenes(post)) yield await checkScene(scene, files);
+export async function* checkScenes(
+  post: string,
+  files: Files,
+  isMarkdown = true,
+): AsyncIterable<StepResult> {
+  const html = htmlIn(markdownParser().parse(post));
+  const notes = ['Markdown would reformat its script. Put a blank line before each <script>.'];
+
+  for (const scene of findScenes(post)) {
+    if (!isMarkdown || survivesMarkdown(scene, html)) yield await checkScene(scene, files);
+    else yield { line: scene.line, title, output: '', verdict: 'failed', notes };
+  }
 }
 
 /** The post with blank lines in place of its scripted scenes, whose blocks aren't the tutorial's. */

@@ -104,8 +104,8 @@ function optionsFor(path: string, flags: Flags): CheckOptions {
   };
 }
 
-async function* checkPost(post: string, settings: CheckOptions) {
-  yield* checkScenes(post, settings);
+async function* checkPost(path: string, post: string, settings: CheckOptions) {
+  yield* checkScenes(post, settings, !/\.html?$/i.test(path));
   yield* checkTutorial(withoutScenes(post), settings);
 }
 
@@ -127,7 +127,11 @@ export async function check(
 
     const seen: StepVerdict[] = [];
     for (const path of paths) {
-      for await (const result of checkPost(readFileSync(path, 'utf8'), optionsFor(path, flags))) {
+      for await (const result of checkPost(
+        path,
+        readFileSync(path, 'utf8'),
+        optionsFor(path, flags),
+      )) {
         seen.push(result.verdict);
         io.log(formatText(path, result, flags.verbose));
 

@@ -3,7 +3,7 @@ import { Fragment, useEffect, useMemo, useRef, useState, type ReactNode } from '
 import type { Run } from '#actions/run.ts';
 import { defineTexts } from '#actions/text.ts';
 import { exampleIn, markupOf, outlineRun, writeDraft } from '#scripted/from-run.ts';
-import { findScenes, type FoundScene } from '#scripted/markup.ts';
+import { findScenes, forMarkdown, forMdx, type FoundScene } from '#scripted/markup.ts';
 import { parseScript } from '#scripted/parse-script.ts';
 import { frameMs } from '#scripted/script.ts';
 import { describeMistake, mistakes, ScriptError } from '#scripted/texts.ts';
@@ -45,6 +45,7 @@ const texts = defineTexts('figureTab', {
   narrow: { en: 'Narrow, for phones', ko: '좁게(휴대폰용)' },
   download: { en: 'Download', ko: '다운로드' },
   cancel: { en: 'Cancel', ko: '취소' },
+  copyMdx: { en: 'Copy for MDX', ko: 'MDX용 복사' },
   copy: { en: 'Copy embed code', ko: '임베드 코드 복사' },
   about: {
     en: 'PNG and SVG save the step that is shown. Each file contains the commands and YAML of the script.',
@@ -182,12 +183,18 @@ export function FigureTab({ run, momentMs, script, warning }: FigureTabProps) {
           <p role="status">{say(ready ? texts.length({ seconds }) : texts.recording())}</p>
         )}
         {ready && figure && <Exports projector={ready} {...{ figure, width }} onWidth={setWidth} />}
-        <CopyButton
-          key={markup}
-          select={() => field.current?.select()}
-          label={say(texts.copy())}
-          text={`${script}\n${withReservedHeight(markup ?? '', ready && heights)}`}
-        />
+        <div className={css.row} key={markup}>
+          <CopyButton
+            select={() => field.current?.select()}
+            label={say(texts.copy())}
+            text={`${script}\n${withReservedHeight(forMarkdown(markup ?? ''), ready && heights)}`}
+          />
+          <CopyButton
+            select={() => field.current?.select()}
+            label={say(texts.copyMdx())}
+            text={forMdx(markup ?? '')}
+          />
+        </div>
         {warning}
       </section>
     </div>
