@@ -2,6 +2,7 @@
 name: Pages
 
 on:
+  workflow_dispatch:
   workflow_run:
     workflows: [Test, Release]
     types: [completed]
@@ -11,8 +12,8 @@ permissions:
 
 jobs:
   deploy:
-    # Only a push to this repository deploys, never a pull request.
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    # Only a push to this repository or a manual start deploys, never a pull request.
+    if: github.event_name == 'workflow_dispatch' || (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-latest
     concurrency: pages
     permissions:
@@ -25,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          ref: ${{ github.event.workflow_run.head_sha }}
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
       - run: npm ci && npm run build

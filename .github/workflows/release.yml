@@ -26,16 +26,29 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, registry-url: 'https://registry.npmjs.org' }
+        with: { node-version: 20 }
       - name: The tag names the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
       - name: Every text has its Korean
         run: node scripts/run.mjs scripts/lint/count-texts.ts --complete
       - run: npm pack && tar -czf page.tar.gz --exclude='*.br' --exclude='*.gz' -C dist .
-      - run: npm publish ./kube-terrarium-*.tgz
-        env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes page.tar.gz ./kube-terrarium-*.tgz
         env:
           GH_TOKEN: ${{ github.token }}
+
+  # A job of its own, so that a failure leaves the release in place, and can be run again alone.
+  npm:
+    needs: publish
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      # Trusted publishing needs npm 11.5.1 or newer, which Node 24 has.
+      - uses: actions/setup-node@v4
+        with: { node-version: 24, registry-url: 'https://registry.npmjs.org' }
+      - run: gh release download "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --pattern 'kube-terrarium-*.tgz'
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: npm publish ./kube-terrarium-*.tgz
