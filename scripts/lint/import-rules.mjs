@@ -58,7 +58,17 @@ const modules = {
 const floors = ['design', 'store', 'pictures', 'figures', 'panels', 'app', 'gallery'];
 
 /** The layers of scene/, likewise. The files at its top level put them together. */
-const sceneLayers = ['history', 'view', 'causes', 'apps', 'closeups', 'diagnosis', 'story', 'map'];
+const sceneLayers = [
+  'history',
+  'view',
+  'causes',
+  'apps',
+  'closeups',
+  'diagnosis',
+  'story',
+  'map',
+  'overview',
+];
 
 /**
  * Forbids the files in `from` to import those in `to`. Each side has a `path` to match, and

@@ -11,6 +11,7 @@ import type {
   Route,
   SpawnOptions,
   TraceData,
+  JournalLine,
   UnitStatus,
 } from './host.ts';
 
@@ -321,6 +322,7 @@ export interface Machine {
   processes(): readonly ProcessStatus[];
   /** Programs that the machine's init keeps running. */
   units(): readonly UnitStatus[];
+  journal(): readonly JournalLine[];
   /** Kills a process by name or pid. Throws a plain Error if there is none. */
   kill(process: string | number, signal?: 'SIGKILL' | 'SIGTERM'): void;
   /** Ends the process as if its program had returned `code`. */

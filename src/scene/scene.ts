@@ -415,7 +415,8 @@ export class Scene {
     return subject && this.closeUp(subject, step.closeUpMs ?? step.atMs, step.event);
   }
 
-  private snapshot(atMs: number, event: EventId = 0): Snapshot {
+  /** The run at a virtual time. If `event` is given, later events at that instant are excluded. */
+  snapshot(atMs: number, event: EventId = 0): Snapshot {
     const history: History = {
       epochMs: this.context.epochMs,
       keys: this.keys,

@@ -11,6 +11,7 @@ import type { KeyMoment } from '#scene/key-moment.ts';
 import type { ChosenFocus } from '#scene/map/choose-focus.ts';
 import type { KeyEntry } from '#scene/history/key-store.ts';
 import type { Call } from '#scene/causes/call.ts';
+import type { Overview } from '#scene/overview/model.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { WhyStep } from '#scene/history/why.ts';
 import type { OwnCopy } from './own-copy.ts';
@@ -79,6 +80,7 @@ export interface Answers {
   readonly apps: Apps;
   readonly 'key-moment': KeyMoment | undefined;
   readonly 'close-up': CloseUp | undefined;
+  readonly overview: Overview | undefined;
   readonly access: readonly Grant[];
   readonly 'input-outcomes': readonly (InputOutcome | undefined)[];
   readonly run: Run;

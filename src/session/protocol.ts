@@ -12,6 +12,7 @@ import type { Goal } from '#scene/goals/goal.ts';
 import type { GoalMemory } from '#scene/goals/tracker.ts';
 import type { SceneDiff, SceneRecord } from '#scene/history/records.ts';
 import type { Call } from '#scene/causes/call.ts';
+import type { SelectedCall } from '#scene/overview/model.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import type { Sentence } from '#scene/history/sentences.ts';
 import type { Hop } from '#scene/story/hops.ts';
@@ -316,6 +317,8 @@ export type Query =
   | { readonly query: 'focus'; readonly of: EventId | Pick<Problem, 'object' | 'places'> }
   /** The model of a close-up at the displayed moment. */
   | { readonly query: 'close-up'; readonly subject: Subject }
+  /** What Details shows about a record's id, `message:<event>`, or a call. */
+  | { readonly query: 'overview'; readonly of: string | SelectedCall }
   /** The moment at which a mechanism acted on a recent input, with its close-up. */
   | ({ readonly query: 'key-moment' } & KeyMomentQuery)
   /** The permissions of a service account, a binding or a role. `of` is `Kind/namespace/name`. */

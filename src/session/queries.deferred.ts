@@ -1,8 +1,16 @@
 // The code for queries that the page doesn't send on initial load.
 import { completeOn } from '#cluster/completion.ts';
+import { answerOverview } from './answer-overview.ts';
 import { clusterNames } from './cluster-names.ts';
 import { packetPath } from './packet-path.ts';
 import { checkYaml } from './yaml-check.ts';
 import { completeYaml } from './yaml-completion.ts';
 
-export default () => ({ completeOn, clusterNames, packetPath, checkYaml, completeYaml });
+export default () => ({
+  answerOverview,
+  completeOn,
+  clusterNames,
+  packetPath,
+  checkYaml,
+  completeYaml,
+});

@@ -81,6 +81,7 @@ const answerers: Answerers = {
   story: ({ scene }, { root }) => scene.story(root),
   'close-up': ({ scene, nowMs }, { subject }, atMs) =>
     scene.closeUp(subject, Math.min(atMs, nowMs)),
+  overview: (live, { of }, atMs) => deferred().answerOverview(live, of, atMs),
   'key-moment': ({ scene, nowMs }, query, atMs) =>
     findKeyMoment(scene, query, Math.min(atMs, nowMs)),
   'input-outcomes': (live) =>
@@ -275,7 +276,7 @@ function readMessage(live: LiveRun, id: number): Answers['message'] {
   };
 }
 
-/** Reads a container's log from the node's disk. Other processes have no log. */
+/** Reads a container's log from the node's disk, and a systemd unit's from its journal. */
 function readLogs(
   live: LiveRun,
   machine: string,
@@ -283,7 +284,11 @@ function readLogs(
   tail: number,
 ): readonly LogLine[] {
   const record = live.scene.store.get(`process:${machine}/${process}`);
-  if (record?.table !== 'process' || record.pod === null) return [];
+  if (record?.table !== 'process') return [];
+  if (record.pod === null) {
+    const journal = live.world.machines.find(({ name }) => name === machine)?.journal() ?? [];
+    return journal.filter(({ unit }) => unit === process).slice(-tail);
+  }
 
   const pod = live.scene.store.get(record.pod);
   if (pod?.table !== 'pod') return [];

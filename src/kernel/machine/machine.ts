@@ -289,6 +289,10 @@ export class SimMachine implements Machine, KernelMachine {
     }));
   }
 
+  journal() {
+    return this.init.journal;
+  }
+
   units(): readonly UnitStatus[] {
     return this.init.list();
   }

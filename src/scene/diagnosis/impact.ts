@@ -13,6 +13,7 @@ import type {
 import type { Sentence } from '../history/sentences.ts';
 import { etcdAfter, separates } from '../history/etcd-group.ts';
 import { jobOf } from '../history/well-known.ts';
+import { ownFirst } from '../view/demo.ts';
 
 const forecastTexts = defineTexts('forecast', {
   majority: {
@@ -111,10 +112,6 @@ const forecastTexts = defineTexts('forecast', {
     en: 'Without it, pods on different nodes cannot reach each other.',
     ko: '중단되면 서로 다른 노드의 파드끼리 통신하지 못해요.',
   },
-  restarted: {
-    en: "A killed process restarts automatically, but a frozen one doesn't.",
-    ko: '강제 종료한 프로세스는 자동으로 재시작되지만, 일시 정지하면 그대로예요.',
-  },
 });
 
 /**
@@ -144,10 +141,8 @@ export function forecastLoss(
 ): readonly Sentence[] {
   if (lost.table === 'pod')
     return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
-  if (lost.table === 'process') {
-    const losses = lost.state === 'running' ? forecastProcess(records, lost) : [];
-    return losses.length === 0 ? [] : [...losses, forecastTexts.restarted()];
-  }
+  if (lost.table === 'process')
+    return lost.state === 'running' ? forecastProcess(records, lost) : [];
 
   if (!lost.on) return [];
 
@@ -255,7 +250,7 @@ function forecastServices(
     .filter(
       (record): record is ObjectRecord => record.table === 'object' && record.kind === 'Service',
     )
-    .sort((a, b) => Number(a.namespace === 'kube-system') - Number(b.namespace === 'kube-system'))
+    .sort(ownFirst)
     .flatMap((service) => {
       const endpoints = ready.filter((pod) => selects(service, pod));
       const [all, left] = [endpoints.length, endpoints.filter((pod) => !isLost(pod)).length];

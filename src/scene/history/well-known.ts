@@ -1,5 +1,5 @@
 // Machines and objects that the page refers to by name.
-import type { MachineRecord } from './records.ts';
+import type { MachineRecord, WireRecord } from './records.ts';
 
 /** The provider's machine that serves Services of type LoadBalancer. */
 export const cloudBalancer = 'cloud-lb';
@@ -23,4 +23,13 @@ export const policyAgent = 'object:apps/daemonsets/kube-system/calico-node';
 export function containerOfProcess(name: string): string {
   const slash = name.indexOf('/');
   return slash < 0 ? name : name.slice(0, slash);
+}
+
+/** The two ends in a connection's id, whether or not it's open. Undefined for any other id. */
+export function endsOfWire(id: string): Pick<WireRecord, 'from' | 'to'> | undefined {
+  const match = /^wire:([^/]+)\/(.*)>([^/]+)\/(.*)$/.exec(id);
+  if (match === null) return undefined;
+
+  const placeAt = (at: number) => ({ machine: match[at] ?? '', process: match[at + 1] ?? '' });
+  return { from: placeAt(1), to: placeAt(3) };
 }

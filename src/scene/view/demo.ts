@@ -1,6 +1,6 @@
 // Recognizes the demo shop shown on the first visit (`api/add-ons/shop.ts`).
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import { isOwn, type Application, type Workload } from './application.ts';
+import { isOwn, isSystemNamespace, type Application, type Workload } from './application.ts';
 import type { Entry } from './catalog.ts';
 
 export const demoNamespace = 'shop';
@@ -29,3 +29,13 @@ export const isDemo = (app: Application, { namespace }: Pick<Entry, 'namespace'>
 /** Whether an object belongs to the demo shop, and the user has moved on to their own workloads. */
 export const isSetAside = (app: Application, { namespace }: Pick<Entry, 'namespace'>): boolean =>
   namespace === demoNamespace && stateOf(app) === 'set-aside';
+
+type Named = Pick<Entry, 'namespace' | 'name'>;
+
+function rankOf({ namespace, name }: Named): number {
+  if (isSystemNamespace(namespace) || (namespace === 'default' && name === 'kubernetes')) return 2;
+  return namespace === demoNamespace ? 1 : 0;
+}
+
+/** A comparator for choosing examples: the user's objects, then the shop's, then the cluster's. */
+export const ownFirst = (a: Named, b: Named): number => rankOf(a) - rankOf(b);

@@ -1,4 +1,7 @@
 // The context menu of an element in the picture. Loaded lazily.
+import { forecastLoss } from '#scene/diagnosis/impact.ts';
+import { say } from '../i18n/say.ts';
+import { recordOf } from '../store/picture/scene-store.ts';
 import { useTranslation } from '../i18n/translate.ts';
 import { Menu } from '../design/Menu.tsx';
 import { actionsFor } from './element-actions.ts';
@@ -11,12 +14,15 @@ export function ElementMenu() {
   const actions = menu && actionsFor(page, menu.elementId);
   if (menu === undefined || actions === undefined) return null;
 
-  const { name, main, more = [], forecast = [] } = actions;
+  const { name, main, more = [] } = actions;
+  const lost = recordOf(page.scene.state, menu.elementId);
+  const canBeLost = lost !== undefined && lost.table !== 'wire' && lost.table !== 'object';
+  const forecast = canBeLost ? forecastLoss([...page.scene.records()], lost) : [];
   return (
     <Menu
       key={menu.elementId}
       label={t('menu.title', { name })}
-      notes={[name, ...forecast]}
+      notes={[name, ...forecast.slice(0, 3).map(say)]}
       items={[
         { label: t('menu.inspect'), run: () => page.view.select(menu.elementId) },
         ...main,

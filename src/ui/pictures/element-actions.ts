@@ -2,7 +2,7 @@
 // the context menu show the list.
 import { menuEntries } from '#actions/actions.ts';
 import { faultSentence } from '#actions/kinds/network-fault.ts';
-import { forecastLoss } from '#scene/diagnosis/impact.ts';
+import { defineTexts } from '#actions/text.ts';
 import type {
   FaultRecord,
   MachineRecord,
@@ -11,6 +11,7 @@ import type {
   ProcessRecord,
   WireRecord,
 } from '#scene/history/records.ts';
+import { endsOfWire } from '#scene/history/well-known.ts';
 import { t } from '../i18n/translate.ts';
 import { callsMenu } from './apps/calls.ts';
 import { faultBetween } from './map/connections.ts';
@@ -31,41 +32,54 @@ import { recordOf } from '../store/picture/scene-store.ts';
 import type { SelectableId } from '../store/frame/view-store.ts';
 import type { Page } from '../store/page.ts';
 
+const texts = defineTexts('element-action', {
+  drain: { en: 'Drain', ko: '드레인' },
+  uncordon: { en: 'Uncordon', ko: '스케줄 허용' },
+  disconnect: { en: 'Disconnect', ko: '연결 끊기' },
+  cut: { en: 'Cut', ko: '끊기' },
+  shell: { en: 'Shell', ko: '셸' },
+  freezeHint: {
+    en: 'A frozen process does nothing until you unfreeze it.',
+    ko: '일시 정지한 프로세스는 재개할 때까지 아무것도 하지 않아요.',
+  },
+  killHint: {
+    en: 'A killed process restarts automatically.',
+    ko: '강제 종료한 프로세스는 자동으로 재시작돼요.',
+  },
+});
+
+interface MainAction extends MenuItem {
+  /** The label of its button, if the menu's is too long for one. */
+  readonly short?: string;
+  readonly hint?: string;
+}
+
 export interface ElementActions {
   readonly name: string;
-  /** The most used actions. The inspector shows them as buttons. */
-  readonly main: MenuItems;
+  /** The most used actions. Details shows the first ones as buttons. */
+  readonly main: readonly (MainAction | false)[];
   readonly more?: MenuItems;
-  /** Sentences describing the consequences of losing this element. */
-  readonly forecast?: readonly string[];
 }
 
 /** Returns undefined if the element no longer exists. */
 export function actionsFor(page: Page, elementId: SelectableId): ElementActions | undefined {
+  const ends = endsOfWire(elementId);
+  if (ends !== undefined) return wireActions(page, ends);
+
   const record = recordOf(page.scene.state, elementId);
   switch (record?.table) {
     case 'machine':
-      return { ...machineActions(page, record), forecast: forecastOf(page, record) };
+      return machineActions(page, record);
     case 'process':
-      return { ...processActions(page, record), forecast: forecastOf(page, record) };
+      return processActions(page, record);
     case 'pod':
-      return { ...podActions(page, record), forecast: forecastOf(page, record) };
-    case 'wire':
-      return wireActions(page, record);
+      return podActions(page, record);
     case 'object':
       return objectActions(page, record);
     default:
       return undefined;
   }
 }
-
-const forecastOf = (
-  page: Page,
-  lost: MachineRecord | ProcessRecord | PodRecord,
-): readonly string[] =>
-  forecastLoss([...page.scene.records()], lost)
-    .slice(0, 3)
-    .map(say);
 
 const plain = (label: string, run: () => void): MenuItem => ({ label, run });
 const danger = (label: string, run: () => void): MenuItem => ({ label, run, isDanger: true });
@@ -92,22 +106,37 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
     showPanel(page, 'terminal');
   };
 
+  const drain = {
+    ...plain(t('menu.drain'), () => act.drain(page, name)),
+    short: say(texts.drain()),
+  };
+  const uncordon = {
+    ...plain(t('menu.uncordon'), () => act.cordon(page, name, false)),
+    short: say(texts.uncordon()),
+  };
+  // Visitors are started and stopped, and aren't a machine to the user.
+  const canFail = role !== 'traffic';
+
   return {
     name: role === 'client' ? t('role.client') : name,
     main: [
-      on ? powerOff : plain(t('menu.powerOn'), () => act.power(page, name, true)),
-      isolation === undefined
-        ? danger(t('menu.isolate'), () => act.isolate(page, name))
-        : plain(t('menu.plugIn'), () => act.heal(page, isolation.name)),
+      on ? canFail && { ...powerOff, short: t('menu.powerOff') } : plain(t('menu.powerOn'), () => act.power(page, name, true)),
+      isolation !== undefined && {
+        ...plain(t('menu.plugIn'), () => act.heal(page, isolation.name)),
+        short: t('menu.heal'),
+      },
+      node !== undefined && (node.unschedulable ? uncordon : drain),
+      isolation === undefined &&
+        canFail && {
+          ...danger(t('menu.isolate'), () => act.isolate(page, name)),
+          short: say(texts.disconnect()),
+        },
     ],
     more: [
       ...faults.filter((fault) => fault !== isolation).map((item) => healing(page, item)),
       (isNode || role === 'client') && plain(t('menu.terminal'), openTerminal),
       node !== undefined &&
-        plain(t(node.unschedulable ? 'menu.uncordon' : 'menu.cordon'), () =>
-          act.cordon(page, name, !node.unschedulable),
-        ),
-      node !== undefined && plain(t('menu.drain'), () => act.drain(page, name)),
+        (node.unschedulable ? drain : plain(t('menu.cordon'), () => act.cordon(page, name, true))),
       node !== undefined &&
         on &&
         danger(t('menu.exhaustMemory'), () =>
@@ -160,23 +189,37 @@ function processActions(page: Page, { machine, name, state }: ProcessRecord): El
   return {
     name: `${name} · ${machine}`,
     main: [
-      state === 'running' && danger(t('menu.freeze'), () => act.freeze(page, machine, name)),
+      state === 'running' && {
+        ...danger(t('menu.freeze'), () => act.freeze(page, machine, name)),
+        hint: say(texts.freezeHint()),
+      },
       state === 'frozen' && plain(t('menu.thaw'), () => act.thaw(page, machine, name)),
-      (state === 'running' || state === 'frozen') &&
-        danger(t('menu.kill'), () => act.kill(page, machine, name)),
+      (state === 'running' || state === 'frozen') && {
+        ...danger(t('menu.kill'), () => act.kill(page, machine, name)),
+        hint: say(texts.killHint()),
+      },
     ],
   };
 }
 
 function podActions(page: Page, pod: PodRecord): ElementActions {
   const running = pod.containers.filter(({ state }) => state === 'running');
+  const openShell = () => {
+    page.terminal.choose('laptop');
+    showPanel(page, 'terminal');
+    page.errors.catch(act.runLine(page, `kubectl exec -it ${pod.name} -n ${pod.namespace} -- sh`));
+  };
+
   return {
     name: pod.name,
     main: [
+      { ...danger(t('menu.deletePod'), () => act.deletePod(page, pod)), short: t('menu.delete') },
+      running.length > 0 && plain(say(texts.shell()), openShell),
+    ],
+    more: [
       plain(t('apps:closeUp.life'), () =>
         page.apps.showCloseUp({ name: 'life', pod: `${pod.namespace}/${pod.name}` }),
       ),
-      danger(t('menu.deletePod'), () => act.deletePod(page, pod)),
       ...running.map(({ name }) =>
         danger(t('menu.killContainer', { name }), () => act.killContainer(page, pod, name)),
       ),
@@ -186,15 +229,18 @@ function podActions(page: Page, pod: PodRecord): ElementActions {
 
 function wireActions(
   page: Page,
-  { from: { machine: a }, to: { machine: b } }: WireRecord,
+  { from: { machine: a }, to: { machine: b } }: Pick<WireRecord, 'from' | 'to'>,
 ): ElementActions {
   const name = `${a} ↔ ${b}`;
+  if (a === b) return { name, main: [] };
+
   const fault = faultBetween(page.scene.state.faults.values(), a, b);
-  if (fault !== undefined) return { name, main: [healing(page, fault)] };
+  if (fault !== undefined)
+    return { name, main: [{ ...healing(page, fault), short: t('menu.heal') }] };
   return {
     name,
-    main: [
-      danger(t('menu.cut'), () => act.cut(page, a, b)),
+    main: [{ ...danger(t('menu.cut'), () => act.cut(page, a, b)), short: say(texts.cut()) }],
+    more: [
       plain(t('menu.slow'), () => act.slow(page, a, b)),
       plain(t('menu.lossy'), () => act.lossy(page, a, b)),
     ],
@@ -229,12 +275,12 @@ function objectActions(
     main: [
       kind === 'Service' && plain(t('apps:service.open'), () => page.errors.catch(browse())),
       kind === 'Service' &&
-        plain(t('apps:card.follow'), () => page.errors.catch(followRequest(page, ref))),
-      kind === 'Service' &&
         plain(
           t(visitorsOf(page, ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'),
           () => page.errors.catch(sendVisitors(page, ref, visitorsOf(page, ref) ? 0 : usualRate)),
         ),
+      kind === 'Service' &&
+        plain(t('apps:card.follow'), () => page.errors.catch(followRequest(page, ref))),
       scales && wantedPods > 0 && scaleTo(wantedPods - 1),
       scales && scaleTo(wantedPods + 1),
       danger(t('menu.delete'), () =>

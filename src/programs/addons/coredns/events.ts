@@ -12,3 +12,10 @@ export type CorednsEvent =
       readonly from: string;
     }
   | { readonly type: 'coredns.forwarded'; readonly name: string; readonly to: string };
+
+/** An item of the view `names`. `target` is a cluster IP, `None`, or an external name. */
+export interface ServiceName {
+  readonly namespace: string;
+  readonly name: string;
+  readonly target: string;
+}

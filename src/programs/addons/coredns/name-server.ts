@@ -19,7 +19,7 @@ import {
   normalize,
   type ServerBlock,
 } from './corefile.ts';
-import type { CorednsEvent } from './events.ts';
+import type { CorednsEvent, ServiceName } from './events.ts';
 import { rewriteName } from './rewrite.ts';
 
 /**
@@ -83,6 +83,13 @@ export class NameServer {
       serviceByIp: (ip) => services.byIndex('ip', ip)[0],
       sliceByIp: (ip) => slices.byIndex('ip', ip)[0],
     };
+    host.trace.expose('names', () =>
+      services.list().map(({ metadata: { namespace = '', name }, spec }): ServiceName => ({
+        namespace,
+        name,
+        target: spec?.externalName ?? spec?.clusterIP ?? '',
+      })),
+    );
     host.tasks.spawn('sync', this.#becomeReady(services, slices, namespaces));
   }
 

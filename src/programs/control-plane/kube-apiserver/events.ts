@@ -163,3 +163,10 @@ export interface CredentialReport {
   /** Why it was rejected. */
   readonly problem: string | undefined;
 }
+
+/** An item of the view `watches`. `resource` has no group. */
+export interface OpenWatch {
+  readonly user: string;
+  readonly userAgent: string;
+  readonly resource: string;
+}

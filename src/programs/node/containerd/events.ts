@@ -1,4 +1,5 @@
 // Trace events of containerd. Other modules may import this file and nothing else of containerd.
+import type { ContainerStatus, PodSandboxStatus } from '#wire/cri.ts';
 
 export type ContainerdEvent =
   | {
@@ -94,4 +95,12 @@ export interface UnmountedPathsReport {
   readonly type: 'containerd.unmounted-paths';
   readonly name: string;
   readonly paths: readonly string[];
+}
+
+/** The view `runtime`: what crictl would list, and the images that are being pulled. */
+export interface RuntimeView {
+  readonly sandboxes: readonly PodSandboxStatus[];
+  readonly containers: readonly ContainerStatus[];
+  readonly images: readonly string[];
+  readonly pulls: readonly string[];
 }

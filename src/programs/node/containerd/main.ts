@@ -10,7 +10,7 @@ import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveHttp, type StreamReply } from '#wire/http-server.ts';
 import { parseImageName } from '#wire/image-name.ts';
 import { defaultConfig, parseRuntimeConfig, type RuntimeConfig } from './config.ts';
-import type { ContainerdEvent } from './events.ts';
+import type { ContainerdEvent, RuntimeView } from './events.ts';
 import {
   findImage,
   imageFolder,
@@ -49,6 +49,15 @@ export const containerd: Program = {
     });
 
     const pulls = new PullQueue(privileged, runtime);
+    host.trace.expose('runtime', (): RuntimeView => ({
+      sandboxes: [...runtime.store.sandboxes.values()].map(sandboxStatus),
+      containers: [...runtime.store.containers.values()].map(containerStatus),
+      images: listImages(host.disk).flatMap(({ repoTags, repoDigests }) =>
+        repoTags.length > 0 ? repoTags : repoDigests,
+      ),
+      pulls: pulls.images(),
+    }));
+
     const listener = host.network.listen(installed.socket, { family: 'runtime' });
     yield* serveHttp(host, listener, (request) => answer(runtime, pulls, request));
     return 0;
@@ -235,6 +244,10 @@ class PullQueue {
   constructor(host: PrivilegedHost, runtime: Runtime) {
     this.#host = host;
     this.#runtime = runtime;
+  }
+
+  images(): readonly string[] {
+    return [...this.#running.keys()];
   }
 
   *pull(request: PullImageRequest): Task<string> {

@@ -1,6 +1,7 @@
 // Shows the work of the workload controllers: each object's desired and current pod counts, and the
 // difference.
 import { computeGaps, type Gap } from '#scene/history/gaps.ts';
+import { ownFirst } from '#scene/view/demo.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { useScene, usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
@@ -8,19 +9,13 @@ import css from './inspector.module.css';
 
 const maxRows = 40;
 
-/** With `uid`, shows only that object and the objects that it owns. */
-export function Gaps({ uid }: { readonly uid?: string }) {
+export function Gaps() {
   const page = usePage();
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
   const { objects, pods } = useScene((scene) => scene);
-  const all = computeGaps([...objects.values()], pods.values());
-  const gaps =
-    uid === undefined
-      ? all
-      : [
-          ...all.filter(({ object }) => object.uid === uid),
-          ...all.filter(({ object }) => object.owner?.uid === uid),
-        ];
+  const gaps = computeGaps([...objects.values()], pods.values()).toSorted((a, b) =>
+    ownFirst(a.object, b.object),
+  );
 
   const work = ({ wanted, present, unready, isRolling }: Gap): string => {
     if (isRolling) return t('roll');

@@ -1,93 +1,131 @@
-// The inspector for the selected element: its actions, its problems, its close-up, a description
-// and its facts.
-import { useTranslation } from '../../i18n/translate.ts';
+// Details: the selection's name and actions, above its tabs. The first tab is always its overview.
+import { useState } from 'react';
+import { Ellipsis } from 'lucide-react';
+import { Tabs } from 'radix-ui';
+import { defineTexts } from '#actions/text.ts';
 import { Button } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
-import { recordOf } from '../../store/picture/scene-store.ts';
+import { clock } from '../../i18n/format.ts';
+import { useSay } from '../../i18n/say.ts';
+import { useTranslation } from '../../i18n/translate.ts';
 import { actionsFor } from '../../pictures/element-actions.ts';
-import { refOf } from '#scene/view/catalog.ts';
-import type { Space } from '#scene/apps/graph.ts';
-import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
-import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import { Access } from './Access.tsx';
-import { Links } from './Links.tsx';
-import { About } from './About.tsx';
-import { Details } from './Details.tsx';
-import { Facts } from './Facts.tsx';
-import { Software } from './Software.tsx';
-import { useView, useScene, useApps, useLesson, usePage } from '../../store/use-page.ts';
-import css from '../panels.module.css';
-import { CloseUps } from './CloseUps.tsx';
+import { useAnswer } from '../../store/connection/use-answer.ts';
 import { isWithoutPicture } from '../../store/lesson/lesson-state.ts';
+import { recordOf } from '../../store/picture/scene-store.ts';
+import { useLesson, usePage, useRun, useScene, useView } from '../../store/use-page.ts';
+import { describe } from './describe.ts';
+import { OverviewTab } from './OverviewTab.tsx';
+import { tabsOf, tabTitles } from './tabs.tsx';
+import css from './layout.module.css';
 
-/** The workload of an unhealthy pod. A ready pod doesn't inherit its workload's problems. */
-const ownerOfPod = (spaces: readonly Space[], id: string): string =>
-  spaces
-    .flatMap(({ nodes }) => nodes)
-    .find(
-      (node) =>
-        node.shape === 'card' &&
-        node.sets.some(({ pods }) => pods.some((pod) => pod.id === id && pod.mark !== 'ready')),
-    )?.ref ?? '';
+const texts = defineTexts('details', {
+  deleted: { en: 'It has been deleted.', ko: '삭제됐어요.' },
+  absent: { en: 'It doesn’t exist at the moment shown.', ko: '지금 보고 있는 시점에는 없어요.' },
+});
+
+const maxButtons = 2;
 
 export function InspectorPanel() {
-  const page = usePage();
-  const { t } = useTranslation('about');
   const selected = useView((view) => view.selected);
-  const state = useScene((scene) => scene);
-  const all = useShownProblems();
-  const spaces = useApps((apps) => apps.spaces);
-  // During an incident, reveal nothing until the learner turns on the picture.
-  const hasCloseUps = !useLesson(isWithoutPicture);
-  if (selected === undefined) return null;
+  return selected !== undefined && <Selection key={selected} id={selected} />;
+}
 
-  const record = recordOf(state, selected);
-  const ref =
-    record?.table === 'object'
-      ? refOf(record.kind, record.namespace, record.name)
-      : ownerOfPod(spaces, selected);
-  const problems = all.filter(({ object, affects }) => object === ref || affects.includes(ref));
-  const { main = [], more, forecast = [] } = actionsFor(page, selected) ?? {};
-  const closeUps = record !== undefined && hasCloseUps && <CloseUps record={record} />;
-  const buttons = main.filter((item) => item !== false);
+/** The latest value that wasn't undefined. */
+function useLastKnown<T>(value: T | undefined): T | undefined {
+  const [last, setLast] = useState(value);
+  if (value !== undefined && value !== last) setLast(value);
+  return value ?? last;
+}
+
+function Selection({ id }: { readonly id: string }) {
+  const page = usePage();
+  const say = useSay();
+  const { t } = useTranslation('about');
+  const scene = useScene((state) => state);
+  const isPast = useRun((run) => run.past);
+  const call = useView((view) => (id.startsWith('call:') ? view.call : undefined));
+  // During an incident, reveal nothing until the learner turns on the picture.
+  const hasPictures = !useLesson(isWithoutPicture);
+  const [chosen, choose] = useState('overview');
+
+  // A deleted object keeps its name, and a message stays after the trace has dropped it.
+  const record = recordOf(scene, id);
+  const { name, note, sentence } = describe(page, id, useLastKnown(record));
+  const answer = useAnswer({ query: 'overview', of: call ?? id });
+  const lastAnswer = useLastKnown(answer);
+  const overview = id.startsWith('message:') ? lastAnswer : answer;
+
+  const isGone = record === undefined && /^(pod|object|machine):/.test(id);
+  const tabs = tabsOf(scene, id, overview?.example).filter((tab) => hasPictures || !tab.isPicture);
+
   return (
-    <div
-      key={selected}
+    <Tabs.Root
       className={css.inspector}
+      value={tabs.some((tab) => tab.name === chosen) ? chosen : 'overview'}
+      onValueChange={choose}
       data-inspector
       tabIndex={0}
       role="group"
       aria-label={t('tab.inspector', { ns: 'ui' })}
     >
-      <About elementId={selected}>
-        <div className={css.act}>
-          {buttons.map(({ label, run, isDanger }) => (
-            <Button key={label} kind={isDanger === true ? 'danger' : 'plain'} onClick={run}>
-              {label}
-            </Button>
-          ))}
-          {more !== undefined && (
-            <MenuButton label={t('act')} items={() => more} data-act>
-              {t('act')}
-            </MenuButton>
-          )}
+      <div className={css.head}>
+        <div className={css.name}>
+          <h2>{name}</h2>{' '}
+          <span>{overview?.sentMs === undefined ? note : clock(overview.sentMs)}</span>
         </div>
-        {forecast.map((text) => (
-          <p key={text} className={css.soft}>
-            {text}
+        <Actions id={id} />
+      </div>
+      <Tabs.List className={css.tabs}>
+        {(['overview', ...tabs.map((tab) => tab.name)] as const).map((tab) => (
+          <Tabs.Trigger key={tab} value={tab}>
+            {say(tabTitles[tab]())}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      <Tabs.Content value="overview" className={css.overview}>
+        {isGone ? (
+          <p className={css.sentence} role="status">
+            {say(isPast ? texts.absent() : texts.deleted())}
           </p>
-        ))}
-        {problems.map((problem, index) => (
-          <ProblemNote key={index} problem={problem} isOpen={false} isFramed />
-        ))}
-        {closeUps}
-      </About>
-      {record?.table === 'object' &&
-        /^(ServiceAccount|(Cluster)?Role(Binding)?)$/.test(record.kind) && <Access of={ref} />}
-      {record?.table === 'object' && <Links of={ref} />}
-      {record?.table === 'process' && <Software process={record} />}
-      <Details elementId={selected} />
-      {record !== undefined && <Facts record={record} state={state} />}
+        ) : (
+          <OverviewTab {...{ id, record, sentence, overview, hasPictures }} />
+        )}
+      </Tabs.Content>
+      {tabs.map((tab) => (
+        <Tabs.Content
+          key={tab.name}
+          value={tab.name}
+          className={tab.isPicture ? css.picture : undefined}
+        >
+          {tab.body}
+        </Tabs.Content>
+      ))}
+    </Tabs.Root>
+  );
+}
+
+function Actions({ id }: { readonly id: string }) {
+  const page = usePage();
+  const { t } = useTranslation('about');
+  // A lesson may ask for any of the main actions by name, so they all stay in sight.
+  const count = useLesson(({ phase }) => (phase === 'list' ? maxButtons : Infinity));
+  const { main = [], more = [] } = actionsFor(page, id) ?? {};
+  const actions = main.filter((item) => item !== false);
+  const rest = [...actions.slice(count), ...more].filter((item) => item !== false);
+
+  return (
+    <div className={css.actions}>
+      {actions.slice(0, count).map(({ label, short, hint, run }, at) => (
+        // Keyed by place, so that Freeze keeps the focus when it turns into Unfreeze.
+        <Button key={at} aria-label={label} title={hint ?? label} onClick={run}>
+          {count === maxButtons ? (short ?? label) : label}
+        </Button>
+      ))}
+      {rest.length > 0 && (
+        <MenuButton label={t('act')} items={() => rest} data-act>
+          <Ellipsis size={15} aria-hidden="true" />
+        </MenuButton>
+      )}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 // Text views of an element: its YAML, events, logs, chain of causes, Raft log and proxy rules.
 import { printYaml } from '#api/yaml/print-yaml.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -9,7 +10,22 @@ import { useScene, usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
-function Nothing() {
+export function Enlarge({ subject }: { readonly subject: Subject }) {
+  const page = usePage();
+  const { t } = useTranslation('apps');
+  return (
+    <button
+      type="button"
+      className={panels.link}
+      onClick={() => page.apps.showCloseUp(subject)}
+      data-enlarge
+    >
+      {t('closeUp.enlarge')}
+    </button>
+  );
+}
+
+export function Nothing() {
   const { t } = useTranslation('panels');
   return <p className={panels.soft}>{t('inspector.nothing')}</p>;
 }

@@ -70,7 +70,7 @@ interface TermProps {
   readonly sign?: string;
 }
 
-/** One line of the subtraction: a tile for each item, and the number. */
+/** One line of the comparison: a tile for each item, and the number. */
 function Term({ term, label, figure, filled, places = filled, sign }: TermProps) {
   return (
     <div className={css.term} data-term={term}>
@@ -94,7 +94,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
   const { nextRunsMs = [] } = model;
   const words = wordsOf(model);
   const gap = wanted - there;
-  // There can't be −1 pods to delete, so a surplus isn't written as a subtraction.
+  // There can't be −1 pods to delete, so a surplus has no sign.
   const isSurplus = gap < 0 && unit !== 'replicas';
   const plannedShown = Math.min(plannedPods, Math.max(2, maxRows - pods.shown.length));
   const listed = pods.shown.slice(0, maxRows - plannedShown);
@@ -114,7 +114,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
         <Term
           term="there"
           label={say(words.there)}
-          figure={isSurplus ? `${there}` : `− ${there}`}
+          figure={`${there}`}
           filled={there}
           places={Math.max(wanted, there)}
         />

@@ -77,7 +77,7 @@ class DotPainter {
     const line = dot.lost ? partOf(route, lostShare) : route;
     const beats = clamp(Math.round(lengthOf(line) / pixelsPerBeat), 3, 5);
     const duration = dot.to.process === 'load-balancer' ? callMs : beats * beatMs;
-    const title = `${dot.from.process} (${dot.from.machine}) → ${dot.to.process} (${dot.to.machine}): ${dot.note}`;
+    const title = `${dot.from.process} (${dot.from.machine}) → ${dot.to.process} (${dot.to.machine})`;
     this.travel(line, { duration, delay }, dot, title);
     if (dot.from.process === 'kubelet') this.pulse(dot.from.machine);
   }
@@ -110,7 +110,14 @@ class DotPainter {
     this.trail(line, timing, color);
     this.travel(line, timing, call, title)?.style.setProperty('--owner', color);
     if (failure !== undefined)
-      this.markFailure(line.at(-1) as Point, delay + callMs, failure, title);
+      this.markFailure(line.at(-1) as Point, delay + callMs, failure, title).onclick = () =>
+        this.select(call);
+  }
+
+  private select(dot: Dot): void {
+    const { view } = this.page;
+    if (dot.kind === 'message') view.select(`message:${dot.event}`);
+    else view.selectCall({ call: dot, failure: dot.failure && describe(dot.failure) });
   }
 
   private add(className: string | undefined, title?: string): HTMLElement {
@@ -131,6 +138,7 @@ class DotPainter {
     element.dataset['dot'] = String(dot.event);
     element.dataset['kind'] = dot.kind;
     element.dataset['travels'] = 'true';
+    element.onclick = () => this.select(dot);
     this.play(
       element,
       keyframesAlong(line).map((frame) => ({ ...frame, opacity: 1 })),
@@ -163,7 +171,7 @@ class DotPainter {
     );
   }
 
-  private markFailure({ x, y }: Point, delay: number, failure: CallFailure, title: string): void {
+  private markFailure({ x, y }: Point, delay: number, failure: CallFailure, title: string) {
     const element = this.add(css.failure, `${title}: ${this.say(describe(failure))}`);
     element.dataset['failure'] = failure.kind;
     element.textContent = '×';
@@ -177,6 +185,8 @@ class DotPainter {
       [1, 1, 1, 1, 0].map((opacity) => ({ opacity })),
       { duration: failureMs, delay },
     );
+
+    return element;
   }
 
   private pulse(machine: string): void {
@@ -228,16 +238,12 @@ export function Dots({ scrollY }: { readonly scrollY: number }) {
     };
   }, [page, places, scrollY, say]);
 
-  const showTitle = ({ target }: React.MouseEvent) =>
-    target instanceof HTMLElement && page.notices.showNews(target.title);
-
   return (
     <div
       ref={layer}
       className={css.dots}
       style={{ width: layout.width }}
       aria-hidden="true"
-      onClick={showTitle}
       data-dots
     />
   );

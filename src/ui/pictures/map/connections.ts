@@ -11,12 +11,6 @@ export function faultBetween(faults: Iterable<FaultRecord>, a: string, b: string
   return [...faults].find(({ rule }) => a !== b && separates({ ...rule, kind: 'cut' }, a, b));
 }
 
-/** The open connections between the same two machines as `wire`, with `wire` first. */
-export function wiresBeside(all: Iterable<WireRecord>, wire: WireRecord): readonly WireRecord[] {
-  const pairOf = ({ from, to }: WireRecord) => [from.machine, to.machine].sort().join(' ');
-  return [wire, ...[...all].filter((each) => each !== wire && pairOf(each) === pairOf(wire))];
-}
-
 export interface EdgeLook {
   /** `quiet` is open, but carries next to nothing. A `slow` or `lossy` link has that fault. */
   readonly state: 'open' | 'quiet' | 'broken' | 'slow' | 'lossy' | 'absent';
@@ -53,11 +47,24 @@ function isDown(scene: SceneState, tile: Tile): boolean {
   );
 }
 
+/** The id that the connection between two tiles would have, so that a closed one can be selected. */
+function closedWireId(from: Tile, to: Tile): string | undefined {
+  if (from.isJunction === true || to.isJunction === true) return undefined;
+
+  const placeOf = ({ machine, program }: Tile) =>
+    `${machine}/${program ?? (machine === 'laptop' ? 'kubectl' : machine)}`;
+
+  return `wire:${placeOf(from)}>${placeOf(to)}`;
+}
+
 /** `server` is from `serverBehindHub`. */
 export function edgeLook(scene: SceneState, edge: Edge, server: Tile | undefined): EdgeLook {
   const { from } = edge;
   const to = edge.to.id === hubId ? (server ?? edge.to) : edge.to;
-  const as = (state: EdgeLook['state'], wire?: WireRecord) => ({ state, wire: wire?.id });
+  const as = (state: EdgeLook['state'], wire?: WireRecord) => ({
+    state,
+    wire: wire?.id ?? closedWireId(from, to),
+  });
   const [own, peer] = [processOf(scene, from), processOf(scene, to)];
   const isMissing = (from.program && !own) || (to.program && !peer);
   if (edge.kind === 'passing' || isMissing) return as('absent');

@@ -1,4 +1,5 @@
 // View state: selection, open panels and highlights. Nothing here affects the cluster.
+import type { SelectedCall } from '#scene/overview/model.ts';
 import type { Place } from '../types.ts';
 import { Store } from '../store.ts';
 import type { Address } from '../start/address.ts';
@@ -6,13 +7,15 @@ import { allTabs, bringForward, type Tab } from './tabs.ts';
 
 /**
  * Anything on the graph that can be selected. `id` is a record's id, e.g. `machine:w1-k8s`,
- * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`.
+ * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`. A dot is `message:<event>` or `call:<event>`.
  */
 export type SelectableId = string;
 export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search';
 
 export interface ViewState {
   readonly selected: SelectableId | undefined;
+  /** The call that was selected last, which has no record. */
+  readonly call?: SelectedCall;
   /** The machines selected for a partition. */
   readonly chosenMachines: readonly string[];
   readonly menu:
@@ -83,6 +86,11 @@ export class ViewStore extends Store<ViewState> {
   select(elementId: SelectableId | undefined): void {
     this.setState({ selected: elementId });
     if (elementId !== undefined) this.showTab('details');
+  }
+
+  selectCall(call: SelectedCall): void {
+    this.setState({ call });
+    this.select(`call:${call.call.event}`);
   }
 
   /** Also closes the menu. */

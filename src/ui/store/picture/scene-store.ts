@@ -98,9 +98,9 @@ export function recordOf({ machines, processes, pods, wires, objects }: SceneSta
   );
 }
 
-/** Whether the id is that of a pod or an object that doesn't exist at the shown moment. */
+/** Whether the id is that of a dot, or of a pod or an object that doesn't exist now. */
 export const isGone = (scene: SceneState, id = ''): boolean =>
-  /^(pod|object):/.test(id) && recordOf(scene, id) === undefined;
+  /^(pod|object|message|call):/.test(id) && recordOf(scene, id) === undefined;
 
 /** The main process of one of a pod's containers. */
 export function containerProcess(

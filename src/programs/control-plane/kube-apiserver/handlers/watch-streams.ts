@@ -4,7 +4,7 @@ import { ApiError } from '#client/api-error.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpStream } from '#wire/http-client.ts';
-import type { ApiserverEvent } from '../events.ts';
+import type { ApiserverEvent, OpenWatch } from '../events.ts';
 import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { convertVersions, fromStorageForm } from '../registry/storage-version.ts';
@@ -43,12 +43,21 @@ export interface WatchOptions {
 
 export class WatchStreams {
   private readonly bookmarkSenders = new Set<() => void>();
+  private readonly open = new Set<WatchOptions>();
   private isBookmarking = false;
 
   constructor(
     private readonly host: Host,
     private readonly hub: WatchHub,
-  ) {}
+  ) {
+    host.trace.expose('watches', () =>
+      [...this.open].map(({ request, resource }): OpenWatch => ({
+        user: request.user.name,
+        userAgent: request.http.headers['user-agent'] ?? '',
+        resource: resource.declaration.resource,
+      })),
+    );
+  }
 
   /** Serves one watch until the client closes it or it times out. */
   *run(stream: HttpStream, options: WatchOptions): Task<void> {
@@ -139,6 +148,7 @@ export class WatchStreams {
     };
 
     if (options.bookmarks) this.keepBookmarking(bookmark);
+    this.open.add(options);
     try {
       // Send a bookmark just before the watch times out.
       const lastMs = options.bookmarks ? Math.min(options.timeoutMs, 2000) : 0;
@@ -149,6 +159,7 @@ export class WatchStreams {
       }
     } finally {
       remove();
+      this.open.delete(options);
       converting?.cancel();
       this.bookmarkSenders.delete(bookmark);
       this.host.trace.emit<ApiserverEvent>({

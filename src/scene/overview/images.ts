@@ -1,0 +1,172 @@
+// The overviews of a container runtime and of a registry.
+import { defineTexts } from '#actions/text.ts';
+import type { RuntimeView } from '#programs/node/containerd/events.ts';
+import { parseImageName } from '#wire/image-name.ts';
+import { shortMachine, shortPod } from '../history/names.ts';
+import type { MachineRecord, PodRecord, ProcessRecord } from '../history/records.ts';
+import { ownFirst } from '../view/demo.ts';
+import type { Box, Fan, Overview, Sources } from './model.ts';
+import {
+  chips,
+  common,
+  first,
+  groupBy,
+  imageLabel,
+  isPast,
+  note,
+  noteMore,
+  podsOn,
+  preferApps,
+} from './parts.ts';
+
+const texts = defineTexts('overview.images', {
+  sandboxes: { en: 'Sandboxes', ko: '샌드박스' },
+  containers: { en: 'Running containers', ko: '실행 중인 컨테이너' },
+  nests: {
+    en: 'Each pod is a sandbox with its containers',
+    ko: '파드마다 샌드박스 하나와 그 안의 컨테이너',
+  },
+  cached: { en: 'Images on this machine', ko: '이 머신에 있는 이미지' },
+  pulling: { en: 'pulling from {{registry}}', ko: '{{registry}}에서 받는 중' },
+  CONTAINER_CREATED: { en: 'created', ko: '생성됨' },
+  CONTAINER_RUNNING: { en: 'running', ko: '실행 중' },
+  CONTAINER_EXITED: { en: 'exited ({{code}})', ko: '종료됨({{code}})' },
+  CONTAINER_UNKNOWN: { en: 'unknown', ko: '알 수 없음' },
+  pulled: { en: 'Pulled from here', ko: '여기서 받은 이미지' },
+  holders: { en: 'Cached on', ko: '캐시된 노드' },
+  machines: { en: '{{count}} nodes', ko: '노드 {{count}}개' },
+  unused: {
+    en: 'No node has an image from this registry.',
+    ko: '이 레지스트리의 이미지를 가진 노드가 없어요.',
+  },
+});
+
+const maxSandboxes = 3;
+const maxImages = 6;
+
+function parse(image: string) {
+  const name = parseImageName(image);
+  return 'problem' in name ? { canonical: image, registry: '' } : name;
+}
+
+/** Orders images like the first of `pods` that runs each, and gives them that pod's color. */
+function imageBoxes(
+  images: Iterable<string>,
+  pods: readonly PodRecord[],
+): ReadonlyMap<string, Box> {
+  const unused = new Set(images);
+  const boxes = new Map<string, Box>();
+  for (const { id, containers } of pods)
+    for (const { canonical } of containers.map(({ image }) => parse(image)))
+      if (unused.delete(canonical)) boxes.set(canonical, { label: imageLabel(canonical), pod: id });
+
+  for (const image of unused) boxes.set(image, { label: imageLabel(image) });
+  return boxes;
+}
+
+function containerBoxes(
+  { containers }: RuntimeView,
+  sandbox: string,
+  pod: string | undefined,
+): Box[] {
+  // The runtime also keeps a container's previous attempt.
+  const attempts = containers
+    .filter((each) => each.podSandboxId === sandbox)
+    .sort((a, b) => a.createdAtMs - b.createdAtMs);
+  const latest = new Map(attempts.map((each) => [each.metadata.name, each]));
+
+  return [...latest].map(([label, { state, exitCode: code }]) => {
+    const stopped = code === 0 ? undefined : 'bad';
+    return {
+      label,
+      note: texts[state]({ code }),
+      look: state === 'CONTAINER_RUNNING' ? 'filled' : stopped,
+      pod,
+    };
+  });
+}
+
+export function runtimeOverview(sources: Sources, { machine, name }: ProcessRecord): Overview {
+  const view = sources.view<RuntimeView>(machine, name, 'runtime');
+  if (view === undefined) return { facts: [] };
+
+  const pods = podsOn(sources.present, machine);
+  const sandboxes = view.sandboxes
+    .filter(({ state }) => state === 'SANDBOX_READY')
+    .map(({ id, ip, metadata }) => ({ id, ip, ...metadata }))
+    .reverse()
+    .sort(ownFirst);
+  const nests = preferApps(sandboxes)
+    .slice(0, maxSandboxes)
+    .map((sandbox): Fan => {
+      const id = pods.find(
+        (pod) => pod.name === sandbox.name && pod.namespace === sandbox.namespace,
+      )?.id;
+
+      return {
+        from: { label: shortPod(sandbox.name), note: sandbox.ip, pod: id, id },
+        to: containerBoxes(view, sandbox.id, id),
+      };
+    });
+
+  const pulls = view.pulls.map((image): Box => ({
+    label: imageLabel(image),
+    note: texts.pulling({ registry: parse(image).registry }),
+    look: 'pending',
+  }));
+  const running = view.containers.filter(({ state }) => state === 'CONTAINER_RUNNING');
+  return {
+    isPresent: isPast(sources),
+    facts: [
+      { label: texts.sandboxes(), value: String(sandboxes.length) },
+      { label: texts.containers(), value: String(running.length) },
+      { label: common.images(), value: String(view.images.length) },
+    ],
+    diagram: {
+      name: 'runtime',
+      blocks: [
+        { shape: 'nests', title: texts.nests(), nests },
+        ...noteMore(sandboxes.length - nests.length),
+        chips(texts.cached(), [...pulls, ...imageBoxes(view.images, pods).values()], maxImages),
+      ],
+    },
+  };
+}
+
+export function registryOverview({ shown }: Sources, { name, address }: MachineRecord): Overview {
+  const copies = shown
+    .records('machine')
+    .toSorted(first(({ role }) => role === 'worker'))
+    .flatMap((machine) =>
+      machine.images
+        .filter((image) => image.name.startsWith(`${name}/`))
+        .map((image) => ({ image: image.name, machine: shortMachine(machine.name) })),
+    );
+  const holders = groupBy(copies, ({ image }) => image);
+
+  const boxes = imageBoxes(holders.keys(), shown.records('pod').sort(ownFirst));
+  const fans = [...boxes].slice(0, maxImages).map(([image, box]): Fan => {
+    const machines = holders.get(image)?.map(({ machine }) => machine) ?? [];
+    const list = machines.join(', ');
+    return {
+      from: { ...box, look: 'filled' },
+      to: [{ label: list.length > 28 ? texts.machines({ count: machines.length }) : list }],
+    };
+  });
+
+  return {
+    facts: [
+      { label: common.address(), value: address },
+      { label: common.images(), value: String(holders.size) },
+    ],
+    diagram: {
+      name: 'registry',
+      blocks: [
+        fans.length === 0
+          ? note(texts.unused())
+          : { shape: 'fans', headings: [texts.pulled(), texts.holders()], fans },
+        ...noteMore(holders.size - fans.length),
+      ],
+    },
+  };
+}

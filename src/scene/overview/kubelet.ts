@@ -1,0 +1,168 @@
+// The overview of a kubelet: the pods that it was assigned against what runs, and its heartbeat.
+import { defineTexts } from '#actions/text.ts';
+import type { Lease } from '#api/generated/coordination-v1.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import { shortPod } from '../history/names.ts';
+import type { PodRecord, ProcessRecord } from '../history/records.ts';
+import { containerOfProcess } from '../history/well-known.ts';
+import { ofType, type Snapshot } from '../view/snapshot.ts';
+import type { Block, Fan, Overview, Sources, Spoke } from './model.ts';
+import {
+  ago,
+  common,
+  first,
+  imageLabel,
+  isOff,
+  isSystem,
+  note,
+  noteMore,
+  podBox,
+  podsOn,
+  preferApps,
+} from './parts.ts';
+
+const texts = defineTexts('overview.kubelet', {
+  counts: { en: '{{apps}}, and {{system}} system', ko: '{{apps}}개, 시스템 {{system}}개' },
+  lastBeat: { en: 'Last heartbeat', ko: '마지막 하트비트' },
+  assigned: { en: 'Assigned to this node', ko: '이 노드에 배정된 파드' },
+  actual: { en: 'On this machine', ko: '머신의 실제 상태' },
+  empty: { en: 'No pod is assigned to this node.', ko: '이 노드에 배정된 파드가 없어요.' },
+  running: { en: 'running', ko: '실행 중' },
+  probed: { en: 'running, probe passes', ko: '실행 중, 프로브 통과' },
+  unready: { en: 'running, not ready', ko: '실행 중, 준비 안 됨' },
+  partly: {
+    en: '{{count}} of {{all}} containers run',
+    ko: '컨테이너 {{all}}개 중 {{count}}개 실행 중',
+  },
+  lingering: { en: 'still running', ko: '아직 실행 중' },
+  stopped: { en: 'not running', ko: '실행 중이 아님' },
+  starting: { en: 'starting', ko: '시작 중' },
+  pulling: { en: 'pulling {{image}}', ko: '{{image}} 받는 중' },
+  unseen: { en: 'not noticed yet', ko: '아직 모름' },
+  deleted: { en: 'deleted', ko: '삭제됨' },
+  static: { en: 'static', ko: '스태틱' },
+  next: { en: 'Next heartbeat', ko: '다음 하트비트' },
+  overdue: { en: 'The heartbeat is overdue', ko: '하트비트가 끊겼어요' },
+  grace: {
+    en: 'After {{seconds}} s without one, the node is NotReady.',
+    ko: '{{seconds}}초 동안 없으면 노드가 NotReady가 돼요.',
+  },
+});
+
+const maxRows = 4;
+
+/** How far the kubelet has got with a pod that has no running container yet. */
+function startOf(snapshot: Snapshot, pod: Pod | undefined): Spoke {
+  const events = pod === undefined ? [] : snapshot.eventsOfPod(pod);
+  const last = ofType(
+    events,
+    'kubelet.pod-seen',
+    'kubelet.pulling',
+    'kubelet.container-started',
+  ).findLast(({ data }) => data.type !== 'kubelet.pod-seen' || data.change === 'add')?.data;
+  if (last === undefined) return { label: texts.unseen(), look: 'pending', tone: 'none' };
+
+  const label =
+    last.type === 'kubelet.pulling'
+      ? texts.pulling({ image: imageLabel(last.image) })
+      : texts.starting();
+
+  return { label, look: 'pending', tone: 'accent' };
+}
+
+/** `count` is the number of its containers that run. A kubelet that is down leaves `mark` stale. */
+function actualOf(snapshot: Snapshot, record: PodRecord, count: number, isProbing: boolean): Spoke {
+  const { namespace, name, node, mark, status, totalContainers: all } = record;
+  const pod = snapshot.get<Pod>('Pod', namespace, name);
+  if (isOff(snapshot, node)) return { label: common.off(), look: 'bad', tone: 'none' };
+  if (mark === 'terminating')
+    return { label: count > 0 ? texts.lingering() : texts.stopped(), look: 'pending' };
+  if (mark === 'done') return { label: status };
+  if (mark === 'failing' && count < all) return { label: status, look: 'bad', tone: 'bad' };
+  if (mark === 'creating' && count < all) return startOf(snapshot, pod);
+  if (count < all)
+    return {
+      label: count === 0 ? texts.stopped() : texts.partly({ count, all }),
+      look: 'bad',
+      tone: 'bad',
+    };
+  if (mark !== 'ready') return { label: texts.unready(), look: 'pending' };
+
+  const isProbed = isProbing && pod?.spec.containers.some((each) => each.readinessProbe);
+  return { label: isProbed ? texts.probed() : texts.running(), look: 'filled' };
+}
+
+function heartbeatOf(snapshot: Snapshot, lease: Lease | undefined, ageMs: number): Block[] {
+  const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);
+  if (lease?.spec?.leaseDurationSeconds === undefined || monitor === undefined) return [];
+
+  // A kubelet renews its Lease four times in each duration, with a little jitter.
+  const intervalMs = lease.spec.leaseDurationSeconds * 250;
+  const isBad = ageMs > intervalMs * 1.1;
+  const { graceMs } = monitor.data;
+  const totalMs = isBad ? graceMs : intervalMs;
+  return [
+    {
+      shape: 'timer',
+      title: isBad ? texts.overdue() : texts.next(),
+      note: texts.grace({ seconds: graceMs / 1000 }),
+      leftMs: Math.max(0, totalMs - ageMs),
+      totalMs,
+      isBad,
+    },
+  ];
+}
+
+export function kubeletOverview({ shown }: Sources, { machine, state }: ProcessRecord): Overview {
+  const pods = podsOn(shown, machine);
+  const alive = shown
+    .records('process')
+    .filter(
+      (each) => each.machine === machine && (each.state === 'running' || each.state === 'frozen'),
+    );
+  const countRunning = ({ id, containers }: PodRecord) =>
+    containers.filter(({ name }) =>
+      alive.some((each) => each.pod === id && containerOfProcess(each.name) === name),
+    ).length;
+
+  const listed = preferApps(pods).toSorted(
+    first((pod) => pod.mark !== 'done' && (pod.mark !== 'ready' || countRunning(pod) === 0)),
+  );
+  const assigned = listed.slice(0, maxRows).map((pod): Fan => {
+    const remark = pod.mark === 'terminating' ? pod.status : undefined;
+    return {
+      from: { ...podBox(pod), look: 'filled', note: pod.isStatic ? texts.static() : remark },
+      to: [{ ...actualOf(shown, pod, countRunning(pod), state === 'running'), pod: pod.id }],
+    };
+  });
+
+  // A sandbox's process is `pause/<pod>`. A static pod's name ends in its node's, and needs no API object.
+  const orphans = alive
+    .flatMap(({ name }) => /^pause\/(.+)/.exec(name)?.[1] ?? [])
+    .filter((name) => !name.endsWith(machine) && !pods.some((pod) => pod.name === name))
+    .map((name): Fan => ({
+      from: { label: shortPod(name), note: texts.deleted(), look: 'pending' },
+      to: [{ label: texts.lingering(), look: 'bad', tone: 'none' }],
+    }));
+  const fans = [...orphans, ...assigned].slice(0, maxRows);
+
+  const beat = shown.versions<Lease>('Lease', 'kube-node-lease', machine).at(-1);
+  const ageMs = shown.atMs - (beat?.atMs ?? 0);
+  const system = pods.filter(isSystem).length;
+  return {
+    facts: [
+      { label: common.pods(), value: texts.counts({ apps: pods.length - system, system }) },
+      ...(beat === undefined ? [] : [{ label: texts.lastBeat(), value: ago(ageMs) }]),
+    ],
+    diagram: {
+      name: 'kubelet',
+      blocks: [
+        fans.length === 0
+          ? note(texts.empty())
+          : { shape: 'fans', headings: [texts.assigned(), texts.actual()], fans },
+        ...noteMore(orphans.length + listed.length - fans.length),
+        ...heartbeatOf(shown, beat?.object, ageMs),
+      ],
+    },
+  };
+}

@@ -1,0 +1,147 @@
+// The overviews of the active scheduler and controller manager. A standby shows the Lease instead.
+import { defineTexts } from '#actions/text.ts';
+import { choiceModel, type ChoiceModel } from '../closeups/choice.ts';
+import { computeGaps, type Gap } from '../history/gaps.ts';
+import { shortMachine } from '../history/names.ts';
+import type { PodRecord } from '../history/records.ts';
+import { ownFirst } from '../view/demo.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Block, Fan, Overview, Sources, Spoke } from './model.ts';
+import { chips, common, first, noteMore, podBox, podsOn, preferApps } from './parts.ts';
+
+const texts = defineTexts('overview.leader', {
+  waiting: { en: 'Waiting for a node', ko: '노드를 기다리는 파드' },
+  unscheduled: { en: 'Waiting pods', ko: '대기 중인 파드' },
+  nodes: { en: 'Nodes', ko: '노드' },
+  last: { en: 'The last choice', ko: '마지막 선택' },
+  verdicts: { en: 'Filtered, then scored', ko: '필터링 후 점수 비교' },
+  score: { en: 'score {{score}}', ko: '{{score}}점' },
+  chosen: { en: 'score {{score}}, chosen', ko: '{{score}}점, 선택됨' },
+  only: { en: 'the only one that fits', ko: '유일하게 조건에 맞음' },
+  tainted: { en: 'ruled out by a taint', ko: '테인트로 제외' },
+  placed: { en: 'was assigned to', ko: '배정된 노드' },
+  pod: { en: 'The pod', ko: '파드' },
+  behind: { en: 'Work to do', ko: '남은 작업' },
+  loops: { en: 'Control loop', ko: '컨트롤 루프' },
+  compares: { en: 'Current pods, of those desired', ko: '의도한 파드 수와 현재 수' },
+  controller: { en: '{{kind}} controller', ko: '{{kind, kind}} 컨트롤러' },
+  counts: { en: '{{present}} of {{wanted}}', ko: '의도 {{wanted}}, 현재 {{present}}' },
+});
+
+const maxRows = 6;
+const maxCandidates = 20;
+
+function verdictsOf({ feasible, refused }: ChoiceModel): readonly Spoke[] {
+  const scored = feasible.map(({ name, scores, isChosen }): Spoke => {
+    const score = scores.reduce((sum, each) => sum + each, 0);
+    if (!isChosen) return { label: name, note: texts.score({ score }) };
+
+    return {
+      label: name,
+      note: feasible.length > 1 ? texts.chosen({ score }) : texts.only(),
+      look: 'accent',
+      tone: 'accent',
+    };
+  });
+  const filtered = refused.map(({ nodes, plugin, reason }): Spoke => ({
+    label: nodes.shown.join(', ') + (nodes.more > 0 ? ` +${nodes.more}` : ''),
+    note: plugin === 'TaintToleration' ? texts.tainted() : reason,
+    look: feasible.length === 0 ? 'bad' : 'pending',
+    tone: 'none',
+  }));
+
+  return [...scored, ...filtered];
+}
+
+function findChoice(snapshot: Snapshot): { pod: PodRecord; choice: ChoiceModel } | undefined {
+  const pods = snapshot
+    .records('pod')
+    .reverse()
+    .sort((a, b) => ownFirst(a, b) || b.createdMs - a.createdMs);
+
+  for (const pod of preferApps(pods).slice(0, maxCandidates)) {
+    const choice = choiceModel(snapshot, { name: 'choice', pod: `${pod.namespace}/${pod.name}` });
+    if (choice !== undefined) return { pod, choice };
+  }
+
+  return undefined;
+}
+
+/** The scores from before a boot snapshot aren't recorded, but their results are. */
+function placementsOf(snapshot: Snapshot): Block {
+  const pods = snapshot.records('pod').filter(({ node, isStatic }) => node !== '' && !isStatic);
+  const fans = preferApps(pods).toSorted(ownFirst).slice(0, maxRows).map((pod) => ({ from: podBox(pod), to: [{ label: shortMachine(pod.node), id: `machine:${pod.node}` }] }));
+
+  return { shape: 'fans', headings: [texts.pod(), texts.placed()], fans };
+}
+
+export function schedulerOverview({ shown }: Sources): Overview {
+  const waiting = podsOn(shown, '');
+  const last = findChoice(shown);
+
+  const blocks = waiting.length > 0 ? [chips(texts.waiting(), waiting.map(podBox), 3)] : [];
+  if (last === undefined) blocks.push(placementsOf(shown));
+  else
+    blocks.push({
+      shape: 'fans',
+      headings: [texts.last(), texts.verdicts()],
+      fans: [{ from: podBox(last.pod), to: verdictsOf(last.choice) }],
+    });
+
+  return {
+    example: last && { name: 'choice', pod: last.choice.pod.key },
+    facts: [{ label: texts.unscheduled(), value: String(waiting.length) }, { label: texts.nodes(), value: String(shown.records('node').length) }],
+    diagram: { name: 'scheduler', blocks },
+  };
+}
+
+const isOpen = ({ wanted, present, isRolling }: Gap): boolean => wanted !== present || isRolling;
+
+export function controllersOverview({ shown }: Sources): Overview {
+  const pods = shown.records('pod');
+  const all = computeGaps(shown.records('object'), pods).filter(
+    ({ object, wanted, present }) => object.owner === null || wanted + present > 0,
+  );
+  const changedMs = ({ object: { resource, namespace, name } }: Gap) =>
+    shown.versionsOf(`/registry/${resource}/${namespace}/${name}`).at(-1)?.atMs ?? 0;
+  const ownedBy = ({ object }: Gap) => all.filter((each) => each.object.owner?.uid === object.uid);
+
+  // A Deployment's ReplicaSets follow it, since one loop hands its work to the next.
+  const gaps = all
+    .filter(({ object }) => object.owner?.kind !== 'Deployment')
+    .sort((a, b) => ownFirst(a.object, b.object) || changedMs(b) - changedMs(a))
+    .map((gap) => [gap, ...ownedBy(gap)])
+    .sort(first((family) => family.some(isOpen)))
+    .flat();
+  const fans = gaps.slice(0, maxRows).map((gap): Fan => {
+    const { object, wanted, present } = gap;
+    const owners = [gap, ...ownedBy(gap)].map((each) => each.object.uid);
+    const difference = wanted > present ? `+${wanted - present}` : `−${present - wanted}`;
+    return {
+      from: { label: texts.controller({ kind: object.kind }) },
+      to: [
+        {
+          label: object.name,
+          note: texts.counts({ wanted, present }),
+          id: object.id,
+          pod: pods.find(({ owner }) => owners.includes(owner?.uid ?? ''))?.id,
+          look: isOpen(gap) ? 'pending' : 'filled',
+          tone: isOpen(gap) ? 'accent' : undefined,
+          line: wanted === present || gap.isRolling ? undefined : difference,
+        },
+      ],
+    };
+  });
+
+  const open = gaps.filter(isOpen).length;
+  return {
+    facts: [{ label: texts.behind(), value: open > 0 ? String(open) : common.none() }],
+    diagram: {
+      name: 'controllers',
+      blocks: [
+        { shape: 'fans', headings: [texts.loops(), texts.compares()], fans },
+        ...noteMore(gaps.length - fans.length),
+      ],
+    },
+  };
+}

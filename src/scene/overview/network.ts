@@ -1,0 +1,147 @@
+// The overviews of a load balancer, CoreDNS and the network plugin.
+import { defineTexts } from '#actions/text.ts';
+import type { ServiceName } from '#programs/addons/coredns/events.ts';
+import { shortAddress, shortMachine } from '../history/names.ts';
+import type { MachineRecord, ProcessRecord } from '../history/records.ts';
+import { cloudBalancer } from '../history/well-known.ts';
+import { ownFirst } from '../view/demo.ts';
+import type { Fan, Overview, Sources, Spoke } from './model.ts';
+import {
+  common,
+  first,
+  groupBy,
+  isOff,
+  isPast,
+  limitSpokes,
+  note,
+  noteMore,
+  podBox,
+  podsOn,
+} from './parts.ts';
+
+const texts = defineTexts('overview.network', {
+  healthy: { en: 'Healthy backends', ko: '정상 백엔드' },
+  connections: { en: 'Connections', ko: '연결' },
+  front: { en: 'Connections to', ko: '이 주소로 온 연결은' },
+  backends: { en: 'go to', ko: '여기로 가요' },
+  passes: { en: 'health check passes', ko: '헬스 체크 통과' },
+  fails: { en: 'health check fails', ko: '헬스 체크 실패' },
+  noBackends: { en: 'There are no backends to check.', ko: '확인할 백엔드가 없어요.' },
+  dns: {
+    en: 'CoreDNS turns the names of Services into addresses.',
+    ko: 'CoreDNS는 서비스 이름을 주소로 바꿔 줘요.',
+  },
+  name: { en: 'The name', ko: '이름' },
+  answer: { en: 'resolves to', ko: '응답하는 주소' },
+  headless: { en: 'its pods’ addresses', ko: '파드들의 주소' },
+  packets: { en: 'Packets for', ko: '이 주소로 온 패킷은' },
+  localPods: { en: 'Pod addresses here', ko: '이 노드의 파드 주소' },
+});
+
+const maxRows = 6;
+
+interface Backend {
+  readonly address: string;
+  readonly healthy: boolean;
+  readonly connections?: number;
+  /** The public address, if the machine hosts several load balancers. */
+  readonly front?: string;
+}
+
+export function balancerOverview(sources: Sources, { name, address }: MachineRecord): Overview {
+  const program = name === cloudBalancer ? 'cloud-load-balancer' : 'load-balancer';
+  const backends = sources.view<readonly Backend[]>(name, program, 'backends');
+  if (backends === undefined) return { facts: [{ label: common.address(), value: address }] };
+
+  const machines = sources.present.records('machine');
+  const spokeOf = (backend: Backend): Spoke => {
+    const machine = machines.find((each) => backend.address.startsWith(`${each.address}:`));
+    const box = { label: machine ? shortMachine(machine.name) : backend.address, id: machine?.id };
+    return backend.healthy
+      ? { ...box, note: texts.passes(), line: backend.connections?.toString() }
+      : { ...box, note: texts.fails(), look: 'bad', tone: 'none' };
+  };
+
+  const fans = [...groupBy(backends, ({ front }) => front ?? address)].map(
+    ([front, group]): Fan => {
+      const listed =
+        group.length > maxRows ? group.toSorted(first((each) => !each.healthy)) : group;
+
+      return {
+        from: { label: shortAddress(front), look: 'accent' },
+        to: limitSpokes(listed.map(spokeOf), maxRows),
+      };
+    },
+  );
+
+  const count = backends.filter(({ healthy }) => healthy).length;
+  const connections = backends.reduce((sum, each) => sum + (each.connections ?? 0), 0);
+  return {
+    isPresent: isPast(sources),
+    facts: [
+      {
+        label: texts.healthy(),
+        value: common.share({ count, all: backends.length }),
+        isBad: count < backends.length,
+      },
+      ...(connections > 0 ? [{ label: texts.connections(), value: String(connections) }] : []),
+    ],
+    diagram: {
+      name: 'balancer',
+      blocks: [
+        fans.length === 0
+          ? note(texts.noBackends())
+          : { shape: 'fans', headings: [texts.front(), texts.backends()], fans },
+      ],
+    },
+  };
+}
+
+export function dnsOverview(sources: Sources, { machine, name: process }: ProcessRecord): Overview {
+  const names = sources.view<readonly ServiceName[]>(machine, process, 'names');
+  if (names === undefined) return { facts: [] };
+
+  const fans = names
+    .toSorted(ownFirst)
+    .slice(0, maxRows)
+    .map(({ namespace, name, target }): Fan => ({
+      from: { label: `${name}.${namespace}`, id: `object:/services/${namespace}/${name}` },
+      to: [{ label: target === 'None' ? texts.headless() : target, look: 'filled' }],
+    }));
+
+  return {
+    sentence: texts.dns(),
+    isPresent: isPast(sources),
+    facts: [],
+    diagram: {
+      name: 'dns',
+      blocks: [
+        { shape: 'fans', headings: [texts.name(), texts.answer()], fans },
+        ...noteMore(names.length - fans.length),
+      ],
+    },
+  };
+}
+
+export function podNetworkOverview({ shown }: Sources, { machine }: ProcessRecord): Overview {
+  if (isOff(shown, machine)) return { facts: [] };
+
+  const host = shown.records('machine').find(({ name }) => name === machine);
+  const pods = podsOn(shown, machine).filter(
+    ({ ip, phase }) => ip !== '' && ip !== host?.address && phase === 'Running',
+  );
+  const fans = pods
+    .slice(0, maxRows)
+    .map((pod) => ({ from: { label: pod.ip }, to: [podBox(pod)] }));
+
+  return {
+    facts: [{ label: texts.localPods(), value: String(pods.length) }],
+    diagram: {
+      name: 'pod-network',
+      blocks: [
+        { shape: 'fans', headings: [texts.packets(), texts.backends()], fans },
+        ...noteMore(pods.length - fans.length),
+      ],
+    },
+  };
+}

@@ -1,0 +1,193 @@
+// The overview of an API object: a workload's revisions and pods, or another kind's relations.
+import { defineTexts } from '#actions/text.ts';
+import type { PodSpec } from '#api/generated/core-v1.ts';
+import { findKind } from '#api/registry.ts';
+import { subjectOf } from '../closeups/subject-of.ts';
+import { shortMachine, spokenName } from '../history/names.ts';
+import type { ObjectRecord } from '../history/records.ts';
+import type { Application } from '../view/application.ts';
+import { parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
+import { referencesOf, templateFields, valueAt } from '../view/relations.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Block, Box, Diagram, Fact, Fan, Overview, Sources, Spoke } from './model.ts';
+import { chips, common, first, imageLabel, limitSpokes, note, noteMore, podBox } from './parts.ts';
+
+const texts = defineTexts('overview.object', {
+  image: { en: 'Image', ko: '이미지' },
+  requests: { en: 'Requests', ko: '리소스 요청' },
+  revision: { en: 'Revision {{revision}}', ko: '리비전 {{revision}}' },
+  sets: { en: 'ReplicaSets', ko: '레플리카셋' },
+  jobs: { en: 'Jobs', ko: '잡' },
+  noPods: { en: 'no pods', ko: '파드 없음' },
+  unready: { en: 'not ready', ko: '준비 안 됨' },
+  uses: { en: 'Refers to', ko: '참조하는 오브젝트' },
+  usedBy: { en: 'Used by', ko: '이것을 쓰는 오브젝트' },
+  owners: { en: 'Owned by', ko: '소유자' },
+  owns: { en: 'Owns', ko: '소유한 오브젝트' },
+  holds: { en: 'Workloads in it', ko: '이 안의 워크로드' },
+  missing: { en: '{{kind}}, not found', ko: '{{kind}}, 없음' },
+  alone: { en: 'No related objects were found.', ko: '관련된 오브젝트를 찾지 못했어요.' },
+  cascade: {
+    en: 'If you delete it, its pods are deleted too.',
+    ko: '삭제하면 파드도 함께 삭제돼요.',
+  },
+  service: {
+    en: 'Without it, the pods keep running, but its name no longer resolves.',
+    ko: '삭제해도 파드는 계속 실행되지만, 이 이름으로는 찾을 수 없어요.',
+  },
+});
+
+const maxRows = 6;
+const maxRevisions = 3;
+
+/** What `kubectl get` prints, without the name and the empty columns. */
+function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {
+  const declaration = findKind(object.apiVersion, object.kind);
+  const row = declaration?.row(object, nowMs) ?? [];
+  return (declaration?.columns ?? []).flatMap(({ name, priority }, at) => {
+    const value = String(row[at] ?? '');
+    return name === 'Name' || priority > 0 || /^(|<none>|<unset>)$/.test(value)
+      ? []
+      : { label: name, value };
+  });
+}
+
+const containersOf = ({ kind, object }: Entry) =>
+  (valueAt(object, [...(templateFields[kind] ?? []), 'spec']) as PodSpec | undefined)?.containers ??
+  [];
+
+const imagesOf = (entry: Entry): string =>
+  containersOf(entry)
+    .map(({ image = '' }) => imageLabel(image))
+    .join(', ');
+
+const revisionOf = ({ object }: Entry): number =>
+  Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+
+function workloadDiagram(snapshot: Snapshot, entry: Entry): Diagram {
+  const pods = snapshot.records('pod').sort(first(({ mark }) => mark !== 'ready'));
+  const off = new Set(snapshot.records('machine').flatMap(({ name, on }) => (on ? [] : name)));
+  const spokesOf = ({ uid }: Entry) =>
+    pods
+      .filter(({ owner }) => owner?.uid === uid)
+      .map((pod): Spoke => {
+        if (off.has(pod.node) && pod.mark !== 'done')
+          return { ...podBox(pod), note: common.off(), look: 'bad' };
+
+        const status = pod.mark === 'running' ? texts.unready() : pod.status;
+        return { ...podBox(pod), note: pod.mark === 'ready' ? shortMachine(pod.node) : status };
+      });
+
+  const owned = snapshot
+    .application()
+    .catalog.ownedBy(entry)
+    .filter(({ kind }) => kind === 'ReplicaSet' || kind === 'Job');
+  const groups = (owned.length > 0 ? owned.toReversed() : [entry])
+    .sort((a, b) => revisionOf(b) - revisionOf(a))
+    .map((group, age) => ({ group, age, spokes: spokesOf(group) }))
+    .sort(first(({ age, spokes }) => age === 0 || spokes.length > 0));
+
+  const listed = groups.slice(0, maxRevisions);
+  const inUse = listed.filter(({ spokes }) => spokes.length > 1).length;
+  const rows = Math.floor((maxRows - listed.length + inUse) / Math.max(1, inUse));
+  const fans = listed.map(({ group, spokes }): Fan => ({
+    from: {
+      label: revisionOf(group) > 0 ? texts.revision({ revision: revisionOf(group) }) : group.name,
+      note: imagesOf(group),
+      id: group === entry ? undefined : group.id,
+      pod: spokes[0]?.pod,
+    },
+    to:
+      spokes.length > 0
+        ? limitSpokes(spokes, rows)
+        : [{ label: texts.noPods(), look: 'pending', tone: 'none' }],
+  }));
+
+  const heading = entry.kind === 'CronJob' ? texts.jobs() : texts.sets();
+  return {
+    name: 'workload',
+    blocks: [
+      { shape: 'fans', headings: [owned.length > 0 ? heading : entry.kind, common.pods()], fans },
+      ...noteMore(groups.length - fans.length),
+    ],
+  };
+}
+
+function relationsDiagram(app: Application, entry: Entry): Diagram {
+  const { catalog } = app;
+  const boxOf = (ref: Ref): Box => {
+    const { kind, name } = parseRef(ref);
+    const label = spokenName(kind, name);
+    const id = kind === 'Node' ? `machine:${name}` : catalog.find(ref)?.id;
+    return id === undefined && catalog.knows(kind)
+      ? { label, note: texts.missing({ kind }), look: 'bad' }
+      : { label, note: kind, id };
+  };
+
+  const targets = [...new Set(referencesOf(entry.object).map(({ target }) => target))];
+  const fan: Fan = {
+    from: { label: spokenName(entry.kind, entry.name), look: 'accent' },
+    to: limitSpokes(targets.map(boxOf), 4),
+  };
+  const blocks: Block[] =
+    targets.length > 0
+      ? [{ shape: 'fans', headings: [entry.kind, texts.uses()], fans: [fan] }]
+      : [];
+
+  const all = [...catalog.all()];
+  const related = [
+    [
+      texts.owners(),
+      all.filter(({ uid }) =>
+        entry.object.metadata.ownerReferences?.some((owner) => owner.uid === uid),
+      ),
+    ],
+    [
+      texts.usedBy(),
+      all.filter(({ object }) => referencesOf(object).some(({ target }) => target === entry.ref)),
+    ],
+    [texts.owns(), catalog.ownedBy(entry)],
+    [texts.holds(), entry.kind === 'Namespace' ? app.workloadsIn(entry.name) : []],
+  ] as const;
+
+  for (const [title, entries] of related)
+    if (entries.length > 0)
+      blocks.push(
+        chips(
+          title,
+          entries.map(({ ref }) => boxOf(ref)),
+          maxRows,
+        ),
+      );
+
+  return { name: 'relations', blocks: blocks.length > 0 ? blocks : [note(texts.alone())] };
+}
+
+export function objectOverview({ shown }: Sources, record: ObjectRecord): Overview {
+  const app = shown.application();
+  const entry = app.catalog.find(refOf(record.kind, record.namespace, record.name));
+  if (entry === undefined) return { facts: [] };
+
+  const columns = columnsOf(entry, app.nowMs);
+  if (entry.isCustom || !Object.hasOwn(templateFields, entry.kind))
+    return {
+      facts: columns.slice(0, 4),
+      stake: entry.kind === 'Service' ? texts.service() : undefined,
+      diagram: subjectOf(record) === undefined ? relationsDiagram(app, entry) : undefined,
+    };
+
+  const requests = containersOf(entry).flatMap(({ resources }) => {
+    const { cpu, memory } = resources?.requests ?? {};
+    return [cpu && `${cpu} CPU`, memory].filter(Boolean).join(', ') || [];
+  });
+
+  return {
+    stake: texts.cascade(),
+    facts: [
+      ...columns.slice(0, 2),
+      { label: texts.image(), value: imagesOf(entry) },
+      { label: texts.requests(), value: requests.join(' + ') || common.none() },
+    ],
+    diagram: workloadDiagram(shown, entry),
+  };
+}

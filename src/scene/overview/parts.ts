@@ -1,0 +1,125 @@
+// The words and boxes that several overviews share.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import { shortPod } from '../history/names.ts';
+import type { PodRecord } from '../history/records.ts';
+import type { TraceStore } from '../history/trace-store.ts';
+import { isSystemNamespace } from '../view/application.ts';
+import { append } from '../view/catalog.ts';
+import { ownFirst } from '../view/demo.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Block, Box, Sources, Spoke, Words } from './model.ts';
+
+export const common = defineTexts('overview', {
+  status: { en: 'Status', ko: '상태' },
+  address: { en: 'Address', ko: '주소' },
+  pods: { en: 'Pods', ko: '파드' },
+  images: { en: 'Images', ko: '이미지' },
+  none: { en: 'none', ko: '없음' },
+  off: { en: 'powered off', ko: '전원 꺼짐' },
+  more: { en: 'and {{count}} more', ko: '외 {{count}}개' },
+  share: { en: '{{count}} of {{all}}', ko: '{{all}}개 중 {{count}}개' },
+  secondsAgo: { en: '{{count}} s ago', ko: '{{count}}초 전' },
+  minutesAgo: { en: '{{count}} min ago', ko: '{{count}}분 전' },
+  program: { en: '{{program, part}}', ko: '{{program, part}}' },
+  as: { en: 'as {{user}}', ko: '신원: {{user}}' },
+});
+
+export const ago = (ms: number): Sentence =>
+  ms < 120_000
+    ? common.secondsAgo({ count: Math.floor(ms / 1000) })
+    : common.minutesAgo({ count: Math.floor(ms / 60_000) });
+
+export const note = (text: Words): Block => ({ shape: 'note', text });
+
+/** Counts what a list leaves out, if anything. */
+export const noteMore = (count: number): Block[] =>
+  count > 0 ? [note(common.more({ count }))] : [];
+
+/** At most `limit` spokes. If there are more, the last one counts the rest. */
+export function limitSpokes(spokes: readonly Spoke[], limit: number): readonly Spoke[] {
+  if (spokes.length <= limit) return spokes;
+
+  const rest = spokes.slice(limit - 1);
+  const tone = rest.every((each) => each.tone === 'none') ? 'none' : undefined;
+  return [...spokes.slice(0, limit - 1), { label: common.more({ count: rest.length }), tone }];
+}
+
+export function chips(title: Words, boxes: readonly Box[], limit: number): Block {
+  const count = boxes.length - limit;
+  const rest = count > 0 ? common.more({ count }) : undefined;
+  return {
+    shape: 'chips',
+    title,
+    boxes: boxes.slice(0, limit),
+    note: boxes.length === 0 ? common.none() : rest,
+  };
+}
+
+/** A comparator that moves the items that pass the test to the front. */
+export const first =
+  <T>(test: (item: T) => boolean) =>
+  (a: T, b: T): number =>
+    Number(test(b)) - Number(test(a));
+
+export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) append(groups, keyOf(item), item);
+  return groups;
+}
+
+export const isSystem = ({ namespace }: { readonly namespace: string }): boolean =>
+  isSystemNamespace(namespace);
+
+/** Leaves out the cluster's own items, unless there are no others. */
+export const preferApps = <T extends { readonly namespace: string }>(items: readonly T[]) =>
+  items.every(isSystem) ? items : items.filter((each) => !isSystem(each));
+
+/** The user's come first. The node '' has the pods that aren't scheduled. */
+export const podsOn = (snapshot: Snapshot, node: string): readonly PodRecord[] =>
+  snapshot
+    .records('pod')
+    .filter((pod) => pod.node === node)
+    .sort(ownFirst);
+
+export const isOff = (snapshot: Snapshot, machine: string): boolean =>
+  snapshot.records('machine').some(({ name, on }) => name === machine && !on);
+
+const podLooks: Record<PodRecord['mark'], Box['look']> = {
+  pending: 'pending',
+  creating: 'pending',
+  running: 'pending',
+  ready: 'filled',
+  failing: 'bad',
+  terminating: 'pending',
+  done: undefined,
+};
+
+export const podBox = ({ id, name, mark }: PodRecord): Box => ({
+  label: shortPod(name),
+  look: podLooks[mark],
+  pod: id,
+  id,
+});
+
+/** `nginx:1.28` for `docker.io/library/nginx:1.28`, and `calico/node:v3` for quay.io's. */
+export const imageLabel = (image: string): string => image.replace(/@.*/, '').replace(/^[^/]*[.:][^/]*\//, '').replace(/^library\//, '').split('/').slice(-2).join('/');
+
+export const isPast = ({ shown, present }: Sources): boolean => shown.atMs < present.atMs;
+
+/** The events from `start` on, in either direction, for as long as the trace has all of them. */
+export function* walkTrace(trace: TraceStore, start: number, step: 1 | -1): Iterable<TraceEvent> {
+  for (let event = trace.event(start); event !== undefined; event = trace.event(event.id + step))
+    yield event;
+}
+
+/** The latest events, newest first. A busy cluster's trace may cover less than `wantedMs`. */
+export function recentEvents({ trace, present }: Sources, wantedMs: number) {
+  const events: TraceEvent[] = [];
+  for (const event of walkTrace(trace, trace.last, -1)) {
+    if (event.atMs < present.atMs - wantedMs) return { events, spanMs: wantedMs };
+    events.push(event);
+  }
+
+  return { events, spanMs: Math.max(1, present.atMs - (events.at(-1)?.atMs ?? 0)) };
+}

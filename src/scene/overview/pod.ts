@@ -1,0 +1,159 @@
+// The overview of a pod: its containers, probes, volumes and Services, under its chain of owners.
+import { defineTexts } from '#actions/text.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
+import { subjectOf } from '../closeups/subject-of.ts';
+import { selects } from '../diagnosis/impact.ts';
+import { shortMachine } from '../history/names.ts';
+import type { ObjectRecord, PodRecord } from '../history/records.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import { cpuText, memoryText } from './machine.ts';
+import type { Box, ContainerCard, Diagram, Overview, Sources, Spoke, Words } from './model.ts';
+import { dnsOverview } from './network.ts';
+import { common, isOff, limitSpokes } from './parts.ts';
+
+const texts = defineTexts('overview.pod', {
+  node: { en: 'Node', ko: '노드' },
+  restarts: { en: 'Restarts', ko: '재시작' },
+  port: { en: 'port {{ports}}', ko: '포트 {{ports}}' },
+  noTraffic: { en: 'not a ready endpoint', ko: '준비된 엔드포인트가 아님' },
+  noProbes: { en: 'no probes', ko: '프로브 없음' },
+  passes: { en: '{{kind}} passes', ko: '{{kind}} 통과' },
+  fails: { en: '{{kind}} fails', ko: '{{kind}} 실패' },
+  untried: { en: '{{kind}} probe', ko: '{{kind}} 프로브' },
+  uses: { en: 'uses {{cpu}} CPU, {{memory}}', ko: '사용량 CPU {{cpu}}, {{memory}}' },
+  requests: { en: 'requests {{cpu}} CPU, {{memory}}', ko: '요청량 CPU {{cpu}}, {{memory}}' },
+  noRequests: { en: 'requests no CPU or memory', ko: 'CPU, 메모리 요청 없음' },
+  init: { en: 'init container', ko: '초기화 컨테이너' },
+});
+
+/** Owner references can form a cycle. */
+const maxOwners = 4;
+
+function ownersOf(objects: readonly ObjectRecord[], { owner }: PodRecord): readonly Box[] {
+  const chain: Box[] = [];
+  for (let next = owner; next !== null && chain.length < maxOwners;) {
+    const { kind, name, uid } = next;
+    const record = objects.find((each) => each.uid === uid);
+    next = record?.owner ?? null;
+    chain.unshift({
+      label: `${kind} ${next ? name.replace(`${next.name}-`, '') : name}`,
+      id: record?.id,
+    });
+  }
+
+  return chain;
+}
+
+function probeLines({ checks, probes, state }: ContainerInterior): Words[] {
+  if (checks.length === 0) return [texts.noProbes()];
+
+  return checks.map(({ kind }) => {
+    const hasPassed = probes.findLast(({ probe }) => probe === kind)?.success;
+    if (hasPassed === false) return texts.fails({ kind });
+    return (state === 'ready' && (hasPassed || kind !== 'liveness') ? texts.passes : texts.untried)(
+      { kind },
+    );
+  });
+}
+
+const marks = {
+  waiting: 'ahead',
+  running: 'ahead',
+  ready: 'passed',
+  done: 'passed',
+  failed: 'refused',
+} as const;
+
+function cardOf({ spec }: Pod, record: PodRecord, container: ContainerInterior): ContainerCard {
+  const { name, role, state, usage, mounts } = container;
+  const { image = '', resources } =
+    [...spec.containers, ...(spec.initContainers ?? [])].find((each) => each.name === name) ?? {};
+  const { cpu = '0', memory = '0Mi' } = resources?.requests ?? {};
+
+  const reason = record.containers.find((each) => each.name === name)?.reason;
+  const lines = reason ? [reason] : probeLines(container);
+  lines.push(resources?.requests ? texts.requests({ cpu, memory }) : texts.noRequests());
+
+  const used = state === 'ready' || state === 'running' ? usage.at(-1) : undefined;
+  if (used)
+    lines.push(texts.uses({ cpu: cpuText(used.cpuMilli), memory: memoryText(used.memoryBytes) }));
+
+  const spokes = mounts.map((each) => ({
+    label: each.name,
+    note: each.kind,
+    line: each.how,
+    id: each.id || undefined,
+  }));
+
+  return {
+    name,
+    image,
+    mark: marks[state],
+    lines: role === 'init' ? [texts.init()] : lines,
+    mounts: limitSpokes(spokes, 3),
+  };
+}
+
+function servicesOf(objects: readonly ObjectRecord[], pod: PodRecord): readonly Spoke[] {
+  return objects
+    .filter((each) => each.kind === 'Service' && selects(each, pod))
+    .map(({ id, name, tcpPorts = [] }): Spoke => {
+      const isEndpoint = objects.some(
+        (each) =>
+          each.namespace === pod.namespace &&
+          each.labels['kubernetes.io/service-name'] === name &&
+          each.readyPods?.includes(pod.name),
+      );
+      const box = { label: `Service ${name}`, id, pod: pod.id };
+      if (!isEndpoint) return { ...box, line: texts.noTraffic(), tone: 'none' };
+
+      return {
+        ...box,
+        line: tcpPorts.length > 0 ? texts.port({ ports: tcpPorts.join(', ') }) : undefined,
+      };
+    });
+}
+
+function diagramOf(snapshot: Snapshot, record: PodRecord): Diagram | undefined {
+  const app = snapshot.application();
+  const entry = app.catalog.get('Pod', record.namespace, record.name);
+  if (entry === undefined) return undefined;
+
+  const interior = lookInside(app, entry, (name) => snapshot.containerHistory(record.uid, name));
+  const containers = interior.containers
+    .map((each) => cardOf(entry.object, record, each))
+    .map((card): ContainerCard =>
+      isOff(snapshot, record.node) ? { ...card, mark: 'refused', lines: [common.off()] } : card,
+    );
+  const services = limitSpokes(servicesOf(snapshot.records('object'), record), 3);
+  return { name: 'pod', blocks: [{ shape: 'pod', pod: record.id, services, containers }] };
+}
+
+export function podOverview(sources: Sources, pod: PodRecord): Overview {
+  const { shown } = sources;
+  const facts = [
+    {
+      label: common.status(),
+      value: `${pod.status}, ${pod.readyContainers}/${pod.totalContainers}`,
+      isBad: pod.mark === 'failing',
+    },
+    { label: texts.node(), value: shortMachine(pod.node) || common.none() },
+    { label: common.address(), value: pod.ip || common.none() },
+    { label: texts.restarts(), value: String(pod.restarts) },
+  ];
+
+  const server = shown
+    .records('process')
+    .find((each) => each.pod === pod.id && each.program === 'coredns');
+  const dns = server && dnsOverview(sources, server);
+  if (dns?.diagram !== undefined) return { ...dns, facts };
+
+  // Until a pod has run, the close-up of its scheduling or its startup says more.
+  const hasRun = (subjectOf(pod)?.name ?? 'life') === 'life';
+  return {
+    owners: ownersOf(shown.records('object'), pod),
+    facts,
+    diagram: hasRun ? diagramOf(shown, pod) : undefined,
+  };
+}

@@ -1,0 +1,188 @@
+// The overview of a kube-proxy: its own rules, and where they differ from the Services' endpoints.
+import { defineTexts } from '#actions/text.ts';
+import type { Service } from '#api/generated/core-v1.ts';
+import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
+import type { NatService } from '#kernel/host.ts';
+import { parseAddress, serviceOfRule } from '#wire/address.ts';
+import { isReadyEndpoint, isSliceOf, rulesOf } from '../closeups/service.ts';
+import type { ProcessRecord } from '../history/records.ts';
+import { ownFirst } from '../view/demo.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import type { Fact, Fan, Overview, Sources, Spoke } from './model.ts';
+import { ago, first, groupBy, isOff, isPast, limitSpokes, note, podBox } from './parts.ts';
+
+const texts = defineTexts('overview.proxy', {
+  mode: { en: 'Mode', ko: '모드' },
+  updated: { en: 'Last change', ko: '마지막 변경' },
+  from: { en: 'Traffic to', ko: '이 서비스로 온 트래픽은' },
+  to: { en: 'goes to', ko: '여기로 가요' },
+  gone: { en: 'no longer an endpoint', ko: '이제 엔드포인트가 아님' },
+  missing: { en: 'has no rule yet', ko: '아직 규칙 없음' },
+  deleted: { en: 'deleted', ko: '삭제됨' },
+  nowhere: { en: 'no endpoints', ko: '엔드포인트 없음' },
+  current: {
+    en: { one: '1 more Service, up to date', other: '{{count}} more Services, all up to date' },
+    ko: '다른 서비스 {{count}}개는 최신 상태예요',
+  },
+  outdated: {
+    en: '{{count, more Service|more Services}}, {{stale}} out of date',
+    ko: '다른 서비스 {{count}}개 중 {{stale}}개가 최신이 아니에요',
+  },
+  noService: {
+    en: '{{name}} has no Service, so no rule leads to its pods.',
+    ko: '{{name}}에는 서비스가 없어서, 그 파드로 가는 규칙도 없어요.',
+  },
+});
+
+const maxRows = 5;
+
+interface RulesView {
+  readonly mode: string;
+  readonly services: readonly NatService[];
+}
+
+/** The IP addresses that the cluster IP of each Service (`namespace/name`) leads to. */
+function backendsIn({ services }: RulesView): ReadonlyMap<string, readonly string[]> {
+  const ports = groupBy(
+    services.filter(({ kind }) => kind === undefined),
+    ({ name }) => serviceOfRule(name),
+  );
+
+  return new Map(
+    [...ports].map(([key, rules]) => {
+      const hosts = rules.flatMap(({ backends }) =>
+        backends.map((each) => parseAddress(each).host),
+      );
+
+      return [key, [...new Set(hosts)]];
+    }),
+  );
+}
+
+function compare(snapshot: Snapshot, key: string, node: string, backends: readonly string[] = []) {
+  const [namespace = '', name = ''] = key.split('/');
+  const spec = snapshot.get<Service>('Service', namespace, name)?.spec;
+  const endpoints = snapshot
+    .list<EndpointSlice>('EndpointSlice', namespace)
+    .filter((slice) => isSliceOf(slice, name))
+    .flatMap((slice) => slice.endpoints ?? [])
+    .filter((each) => spec?.internalTrafficPolicy !== 'Local' || each.nodeName === node);
+
+  // Without a ready endpoint, kube-proxy falls back on those that still serve while they terminate.
+  const ready = endpoints.filter(isReadyEndpoint);
+  const usable = ready.length > 0 ? ready : endpoints.filter((each) => each.conditions?.serving);
+  const addresses = usable.flatMap((each) => each.addresses.slice(0, 1));
+
+  // With hints, a node uses only the nearby endpoints on purpose.
+  const isPartial = backends.length > 0 && usable.some((each) => each.hints !== undefined);
+  const missing = isPartial ? [] : addresses.filter((ip) => !backends.includes(ip));
+  const gone = backends.filter((ip) => !addresses.includes(ip));
+  return {
+    namespace,
+    name,
+    spec,
+    backends,
+    missing,
+    gone,
+    isStale: spec === undefined || missing.length + gone.length > 0,
+  };
+}
+
+function fanOf(snapshot: Snapshot, service: ReturnType<typeof compare>): Fan {
+  const { namespace, name, spec, backends, missing, gone } = service;
+  const pods = new Map(
+    snapshot
+      .records('pod')
+      .filter((pod) => pod.namespace === namespace)
+      .map((pod) => [pod.ip, pod]),
+  );
+
+  const boxAt = (ip: string): Spoke => {
+    const pod = pods.get(ip);
+    return pod === undefined ? { label: ip } : { ...podBox(pod), note: ip };
+  };
+
+  const isEven = backends.length > 1 && spec?.sessionAffinity !== 'ClientIP';
+  const line = isEven ? `1/${backends.length}` : undefined;
+  const spokes: Spoke[] = [
+    ...gone.map((ip): Spoke => ({ label: ip, note: texts.gone(), look: 'bad', tone: 'bad', line })),
+    ...missing.map((ip): Spoke => ({
+      ...boxAt(ip),
+      note: texts.missing(),
+      look: 'pending',
+      tone: 'none',
+    })),
+    ...backends.filter((ip) => !gone.includes(ip)).map((ip) => ({ ...boxAt(ip), line })),
+  ];
+
+  return {
+    from: {
+      label: name,
+      note: spec === undefined ? texts.deleted() : `${spec.clusterIP}:${spec.ports?.[0]?.port}`,
+      pod: spokes.find(({ pod }) => pod !== undefined)?.pod,
+      id: spec && `object:/services/${namespace}/${name}`,
+    },
+    to:
+      spokes.length === 0
+        ? [{ label: texts.nowhere(), look: 'bad', tone: 'bad' }]
+        : limitSpokes(spokes, maxRows),
+  };
+}
+
+export function proxyOverview(sources: Sources, { machine, name }: ProcessRecord): Overview {
+  const { shown } = sources;
+  if (isOff(shown, machine)) return { facts: [] };
+
+  // The scene's log has the past, but only of the latest changes and of Services that still exist.
+  const view = sources.view<RulesView>(machine, name, 'rules');
+  const own = view === undefined || isPast(sources) ? undefined : backendsIn(view);
+  const stored = shown
+    .list<Service>('Service', '')
+    .filter(({ spec }) => spec?.clusterIP && spec.clusterIP !== 'None')
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  const keys = [...new Set([...stored, ...(own?.keys() ?? [])])];
+  const services = keys
+    .map((key) =>
+      compare(shown, key, machine, own ? own.get(key) : rulesOf(shown, key).get(machine)),
+    )
+    .sort((a, b) => ownFirst(a, b) || b.backends.length - a.backends.length)
+    .sort(first(({ isStale }) => isStale));
+
+  const fans: Fan[] = [];
+  let rows = 0;
+  for (const service of services) {
+    const fan = fanOf(shown, service);
+    rows += fan.to.length;
+    if (rows > maxRows) break;
+    fans.push(fan);
+  }
+
+  const rest = services.slice(fans.length);
+  const counts = { count: rest.length, stale: rest.filter(({ isStale }) => isStale).length };
+  const notes =
+    rest.length === 0 ? [] : [(counts.stale > 0 ? texts.outdated : texts.current)(counts)];
+
+  // Someone who has only applied a Deployment would look for it here in vain.
+  const [app] = shown
+    .records('object')
+    .filter(({ kind }) => kind === 'Deployment')
+    .sort(ownFirst);
+  const all = shown.records('object').filter(({ kind }) => kind === 'Service');
+  if (app !== undefined && all.every((each) => ownFirst(app, each) < 0))
+    notes.push(texts.noService({ name: app.name }));
+
+  const changesMs = keys.flatMap(
+    (key) => shown.events(`rules/${key}`).findLast((each) => each.machine === machine)?.atMs ?? [],
+  );
+  const facts: Fact[] = view === undefined ? [] : [{ label: texts.mode(), value: view.mode }];
+  if (changesMs.length > 0)
+    facts.push({ label: texts.updated(), value: ago(shown.atMs - Math.max(...changesMs)) });
+
+  return {
+    facts,
+    diagram: {
+      name: 'proxy',
+      blocks: [{ shape: 'fans', headings: [texts.from(), texts.to()], fans }, ...notes.map(note)],
+    },
+  };
+}

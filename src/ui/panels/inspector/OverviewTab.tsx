@@ -1,0 +1,210 @@
+// The first tab of every selection: one sentence, a few facts, its problems, a live picture of its
+// job, and what happens without it.
+import { Fragment } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { Space } from '#scene/apps/graph.ts';
+import { subjectOf } from '#scene/closeups/subject-of.ts';
+import { forecastLoss } from '#scene/diagnosis/impact.ts';
+import type { SceneRecord } from '#scene/history/records.ts';
+import type { Box, Fact, Overview } from '#scene/overview/model.ts';
+import { reasonFor } from '#scene/reason.ts';
+import { refOf } from '#scene/view/catalog.ts';
+import { t } from '../../i18n/translate.ts';
+import { useWords } from '../../pictures/diagram/boxes.tsx';
+import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
+import { isControlPlanePart, processLook, sideOf } from '../../pictures/map/looks.ts';
+import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
+import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
+import { parseElementId } from '../../store/frame/view-store.ts';
+import type { Page } from '../../store/page.ts';
+import { hasStandIn, type SceneState } from '../../store/picture/scene-store.ts';
+import { useShownProblems } from '../../store/picture/shown-problems.ts';
+import { useApps, usePage, useScene } from '../../store/use-page.ts';
+import { NetworkSummary } from './NetworkSummary.tsx';
+import { TrafficCharts } from './TrafficCharts.tsx';
+import { Enlarge } from './views.tsx';
+import panels from '../panels.module.css';
+import css from './layout.module.css';
+
+const texts = defineTexts('details.overview', {
+  state: { en: 'State', ko: '상태' },
+  machine: { en: 'Machine', ko: '머신' },
+  cutOff: { en: 'disconnected', ko: '연결 끊김' },
+  thisPod: { en: 'this pod', ko: '이 파드' },
+  present: { en: 'Shows the present', ko: '현재 상태 기준' },
+});
+
+const maxFacts = 4;
+/** These close-ups show the same facts themselves, and need the room. */
+const selfContained = ['election', 'lease', 'config', 'scaling', 'volume', 'access', 'match'];
+
+/** The facts that the page's own records have. */
+function stateFacts(scene: SceneState, id: string): readonly Fact[] {
+  const { table, machine } = parseElementId(id);
+  const on = scene.machines.get(machine)?.on ?? true;
+  if (table === 'process') {
+    const process = scene.processes.get(id);
+    const look = processLook(process, on);
+    const value = t(`state.${look === 'ready' ? 'running' : look}`, {
+      code: process?.exitCode ?? 0,
+    });
+
+    return [{ label: texts.state(), value, isBad: !/^(ready|leads|standby|starting)$/.test(look) }];
+  }
+
+  const isCutOff = sideOf(scene.faults.values(), machine) === 'small';
+  if (table !== 'machine' || (on && !isCutOff)) return [];
+
+  return [{ label: texts.machine(), value: on ? texts.cutOff() : t('machine.off'), isBad: true }];
+}
+
+/** The object whose problems it has. A ready pod doesn't inherit its workload's. */
+function problemRefOf(
+  record: SceneRecord | undefined,
+  spaces: readonly Space[],
+): string | undefined {
+  if (record?.table === 'object') return refOf(record.kind, record.namespace, record.name);
+  if (record?.table === 'machine') return refOf('Node', '', record.name);
+  if (record?.table !== 'pod' || record.mark === 'ready') return undefined;
+
+  return spaces
+    .flatMap(({ nodes }) => nodes)
+    .find(
+      (node) =>
+        node.shape === 'card' &&
+        node.sets.some(({ pods }) => pods.some(({ id }) => id === record.id)),
+    )?.ref;
+}
+
+function stakeOf(page: Page, record: SceneRecord | undefined): Sentence | undefined {
+  if (record?.table !== 'machine' && record?.table !== 'process' && record?.table !== 'pod')
+    return undefined;
+
+  const records = [...page.scene.records()];
+  if (record.table !== 'process' || record.state === 'running')
+    return forecastLoss(records, record)[0];
+
+  // What would happen without a node's agent is now happening, unless its whole machine is off.
+  const { state } = page.scene;
+  return isControlPlanePart(record.program) || state.machines.get(record.machine)?.on === false
+    ? reasonFor(state, record.id)
+    : forecastLoss(records, { ...record, state: 'running' })[0];
+}
+
+/** A worker's eviction timers matter only once it stops reporting. */
+function closeUpOf(scene: SceneState, record: SceneRecord, { diagram }: Overview) {
+  const subject = subjectOf(record);
+  if (subject?.name === 'clocks') {
+    const node = scene.nodes.get(subject.node);
+    const isLost = node?.ready === 'Unknown' || scene.machines.get(subject.node)?.on === false;
+    return node !== undefined && isLost ? subject : undefined;
+  }
+
+  // The API server's has a tab of its own.
+  return diagram === undefined && subject?.name !== 'request' ? subject : undefined;
+}
+
+interface Props {
+  readonly id: string;
+  readonly record: SceneRecord | undefined;
+  readonly sentence: string | undefined;
+  readonly overview: Overview | undefined;
+  readonly hasPictures: boolean;
+}
+
+export function OverviewTab({ id, record, sentence, overview, hasPictures }: Props) {
+  const page = usePage();
+  const words = useWords();
+  const scene = useScene((state) => state);
+  const { facts = [], owners = [], diagram, stake, isPresent }: Partial<Overview> = overview ?? {};
+  const closeUp = hasPictures && record && overview && closeUpOf(scene, record, overview);
+  const isVisitors = id === 'machine:traffic';
+
+  return (
+    <>
+      <p className={css.sentence}>
+        {owners.length > 0 ? <Owners owners={owners} /> : words(overview?.sentence ?? sentence)}
+      </p>
+      {!(closeUp && selfContained.includes(closeUp.name)) && <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />}
+      <Notes record={record} />
+      {hasPictures && (
+        <div className={css.picture}>
+          {isVisitors && <TrafficCharts />}
+          {closeUp ? <LiveCloseUp subject={closeUp} /> : diagram && <DiagramView {...diagram} />}
+        </div>
+      )}
+      <div className={css.foot}>
+        <p>{!isVisitors && words(stakeOf(page, record) ?? stake)}</p>
+        {closeUp && <Enlarge subject={closeUp} />}
+      </div>
+    </>
+  );
+}
+
+function Facts({
+  facts,
+  isPresent,
+}: {
+  readonly facts: readonly Fact[];
+  readonly isPresent: boolean;
+}) {
+  const words = useWords();
+  if (facts.length === 0) return null;
+
+  return (
+    <div className={css.facts}>
+      <dl>
+        {facts.slice(0, maxFacts).map(({ label, value, isBad }, at) => (
+          <div key={at} data-bad={isBad}>
+            <dt>{words(label)}</dt>
+            <dd>{words(value)}</dd>
+          </div>
+        ))}
+      </dl>
+      {isPresent && <p data-present>{words(texts.present())}</p>}
+    </div>
+  );
+}
+
+function Notes({ record }: Pick<Props, 'record'>) {
+  const ref = useApps(({ spaces }) => problemRefOf(record, spaces));
+  const isStandIn = useScene((scene) => record?.table === 'pod' && hasStandIn(scene, record));
+  const problems = useShownProblems().filter(
+    ({ object, affects }) => ref !== undefined && (object === ref || affects.includes(ref)),
+  );
+
+  return (
+    <>
+      {problems.map((problem, index) => (
+        <ProblemNote key={index} problem={problem} isOpen={false} isFramed />
+      ))}
+      {record?.table === 'object' && record.kind === 'NetworkPolicy' && (
+        <NetworkSummary object={record} />
+      )}
+      {isStandIn && <p className={css.remark}>{t('about:standIn')}</p>}
+    </>
+  );
+}
+
+function Owners({ owners }: { readonly owners: readonly Box[] }) {
+  const page = usePage();
+  const words = useWords();
+
+  return (
+    <>
+      {owners.map(({ label, id }, at) => (
+        <Fragment key={at}>
+          {id === undefined ? (
+            words(label)
+          ) : (
+            <button type="button" className={panels.link} onClick={() => page.view.select(id)}>
+              <b>{words(label)}</b>
+            </button>
+          )}
+          {' › '}
+        </Fragment>
+      ))}
+      {words(texts.thisPod())}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+// Lists that lead to what the map may not draw: a machine's contents, and a component's connections.
+import { shortMachine } from '#scene/history/names.ts';
+import type { MachineRecord, ProcessRecord, WireRecord } from '#scene/history/records.ts';
+import type { Block, Box } from '#scene/overview/model.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
+import { chipProgram, processLook } from '../../pictures/map/looks.ts';
+import { useScene } from '../../store/use-page.ts';
+import { programName } from './describe.ts';
+import { Nothing } from './views.tsx';
+
+const maxBoxes = 120;
+
+function chips(title: string, boxes: readonly Box[]): Block[] {
+  const note = boxes.length > maxBoxes ? '…' : undefined;
+  return boxes.length === 0
+    ? []
+    : [{ shape: 'chips', title, boxes: boxes.slice(0, maxBoxes), note }];
+}
+
+export function Contents({ machine: { name, on } }: { readonly machine: MachineRecord }) {
+  const { t } = useTranslation();
+  const processes = useScene((scene) => scene.processesByMachine.get(name)) ?? [];
+  const pods = useScene((scene) => scene.podsByNode.get(name)) ?? [];
+  const conditions = useScene((scene) => scene.nodes.get(name)?.conditions) ?? [];
+
+  const components = processes
+    .filter(
+      (each) =>
+        each.exitCode !== 0 &&
+        (each.pod === null ? each.program !== 'pause' : chipProgram(each) !== undefined),
+    )
+    .map((each) => ({
+      id: each.id,
+      label: programName(each.name),
+      note: t(`state.${processLook(each, on)}`, { code: each.exitCode ?? 0 }),
+    }));
+
+  return (
+    <DiagramView
+      blocks={[
+        ...chips(t('inspector.processes'), components),
+        ...chips(
+          t('inspector.pods'),
+          pods.map((pod) => ({ id: pod.id, pod: pod.id, label: pod.name, note: pod.status })),
+        ),
+        ...chips(
+          t('inspector.conditions'),
+          conditions.map(({ type, status }) => ({ label: type, note: status })),
+        ),
+      ]}
+    />
+  );
+}
+
+export function Connections({ process: { machine, name } }: { readonly process: ProcessRecord }) {
+  const { t } = useTranslation();
+  const wires = [...useScene((scene) => scene.wires).values()];
+  const isOwn = (end: WireRecord['from']) => end.machine === machine && end.process === name;
+
+  const boxes = wires
+    .filter(({ from, to }) => isOwn(from) || isOwn(to))
+    .map(({ id, from, to }) => {
+      const [sign, peer] = isOwn(from) ? ['→', to] : ['←', from];
+      return {
+        id,
+        label: `${sign} ${programName(peer.process)}`,
+        note: shortMachine(peer.machine),
+      };
+    });
+
+  return boxes.length === 0 ? (
+    <Nothing />
+  ) : (
+    <DiagramView blocks={chips(t('inspector.wires'), boxes)} />
+  );
+}

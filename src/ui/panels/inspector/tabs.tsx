@@ -1,0 +1,215 @@
+// The tabs that follow a selection's overview.
+import { useState, type ReactNode } from 'react';
+import { defineTexts } from '#actions/text.ts';
+import type { Subject } from '#scene/closeups/close-up.ts';
+import { subjectOf } from '#scene/closeups/subject-of.ts';
+import type {
+  MachineRecord,
+  ObjectRecord,
+  PodRecord,
+  ProcessRecord,
+} from '#scene/history/records.ts';
+import { refOf } from '#scene/view/catalog.ts';
+import { Choice } from '../../design/Field.tsx';
+import { useTranslation } from '../../i18n/translate.ts';
+import { isControlPlanePart } from '../../pictures/map/looks.ts';
+import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
+import {
+  containerProcess,
+  hasStandIn,
+  recordOf,
+  workloadKinds,
+  type SceneState,
+} from '../../store/picture/scene-store.ts';
+import { useScene } from '../../store/use-page.ts';
+import { PresentOnly } from '../PresentOnly.tsx';
+import { Access } from './Access.tsx';
+import { EtcdKeys } from './EtcdKeys.tsx';
+import { Gaps } from './Gaps.tsx';
+import { Links } from './Links.tsx';
+import { Connections, Contents } from './lists.tsx';
+import { NetworkSummary } from './NetworkSummary.tsx';
+import { PacketWay } from './PacketWay.tsx';
+import { StandIn } from './StandIn.tsx';
+import { Enlarge, Events, Logs, Nothing, ObjectYaml, RaftLog, TextView, Why } from './views.tsx';
+
+export const tabTitles = defineTexts('details.tab', {
+  overview: { en: 'Overview', ko: '개요' },
+  request: { en: 'Your last request', ko: '마지막 요청' },
+  lease: { en: 'Lease', ko: '리스' },
+  loop: { en: 'Control loop', ko: '컨트롤 루프' },
+  contents: { en: 'Components', ko: '컴포넌트' },
+  connections: { en: 'Connections', ko: '연결' },
+  permissions: { en: 'Permissions', ko: '권한' },
+  why: { en: 'Why', ko: '이유' },
+  yaml: { en: 'YAML', ko: 'YAML' },
+  events: { en: 'Events', ko: '이벤트' },
+  logs: { en: 'Logs', ko: '로그' },
+  raft: { en: 'Raft log', ko: 'Raft 로그' },
+  keys: { en: 'Keys', ko: '키' },
+  decisions: { en: 'Scores', ko: '점수' },
+  rules: { en: 'Rules', ko: '규칙' },
+  missing: { en: 'Missing images', ko: '없는 이미지' },
+  way: { en: 'Route', ko: '경로' },
+  gaps: { en: 'Replicas', ko: '레플리카' },
+  standIn: { en: 'Stand-in', ko: '대역' },
+});
+
+interface Tab {
+  readonly name: keyof typeof tabTitles;
+  readonly body: ReactNode;
+  readonly isPicture?: boolean;
+}
+
+type Tabs = readonly (Tab | false)[];
+
+const tab = (name: Tab['name'], body: ReactNode): Tab => ({ name, body });
+
+/** For what is read from a process's memory or disk, which have no history. */
+const present = (name: Tab['name'], body: ReactNode) =>
+  tab(name, <PresentOnly>{body}</PresentOnly>);
+
+const closeUp = (name: Tab['name'], subject: Subject | undefined): Tab => ({
+  name,
+  isPicture: true,
+  body:
+    subject === undefined ? (
+      <Nothing />
+    ) : (
+      <LiveCloseUp subject={subject}>
+        <Enlarge subject={subject} />
+      </LiveCloseUp>
+    ),
+});
+
+const storedTabs = (
+  object: Pick<ObjectRecord, 'apiVersion' | 'kind' | 'resource' | 'namespace' | 'name'>,
+) => [tab('yaml', <ObjectYaml {...object} />), tab('events', <Events {...object} />)];
+
+function podTabs(scene: SceneState, pod: PodRecord): Tabs {
+  const { id, namespace, name, node, ip, isStatic } = pod;
+  return [
+    present('logs', <PodLogs pod={pod} />),
+    ...storedTabs({ apiVersion: 'v1', kind: 'Pod', resource: 'pods', namespace, name }),
+    tab('why', <Why of={id} />),
+    // For an unscheduled pod, the scheduler's decision is already in the overview.
+    node !== '' &&
+      !isStatic &&
+      closeUp('decisions', { name: 'choice', pod: `${namespace}/${name}` }),
+    ip !== '' && present('way', <PacketWay from={id} start={{ machine: node, process: name }} />),
+    hasStandIn(scene, pod) && present('standIn', <StandIn pod={pod} />),
+  ];
+}
+
+function processTabs(process: ProcessRecord, example: Subject | undefined): Tabs {
+  const { id, machine, name, program, lease } = process;
+  const subject = subjectOf(process);
+  return [
+    program === 'kube-apiserver' && closeUp('request', example),
+    program === 'kube-scheduler' && lease !== '' && closeUp('decisions', example),
+    program === 'kube-controller-manager' && tab('gaps', <Gaps />),
+    subject?.name === 'lease' && lease !== '' && closeUp('lease', subject),
+    program === 'etcd' && tab('keys', <EtcdKeys />),
+    program === 'etcd' && present('raft', <RaftLog machine={machine} process={name} />),
+    program === 'kube-proxy' &&
+      present('rules', <TextView machine={machine} process={name} view="rules" />),
+    tab('connections', <Connections process={process} />),
+    present('logs', <Logs machine={machine} process={name} />),
+    isControlPlanePart(program) && tab('why', <Why of={id} />),
+  ];
+}
+
+function machineTabs(
+  scene: SceneState,
+  machine: MachineRecord,
+  example: Subject | undefined,
+): Tabs {
+  const { id, name, role } = machine;
+  const way = present('way', <PacketWay from={name} start={{ machine: name, process: '' }} />);
+  const contents = tab('contents', <Contents machine={machine} />);
+  const why = tab('why', <Why of={id} />);
+  if (scene.nodes.has(name))
+    return [
+      contents,
+      ...storedTabs({ apiVersion: 'v1', kind: 'Node', resource: 'nodes', namespace: '', name }),
+      why,
+      way,
+    ];
+
+  return [
+    role === 'client' && closeUp('request', example),
+    role === 'registry' &&
+      present('missing', <TextView machine={name} process="registry" view="missing" />),
+    (role === 'registry' || role === 'load-balancer' || role === 'cloud') && contents,
+    (role === 'master' || role === 'worker') && why,
+    way,
+  ];
+}
+
+function objectTabs(object: ObjectRecord): Tabs {
+  const { id, kind, namespace, name } = object;
+  const ref = refOf(kind, namespace, name);
+  const subject = subjectOf(object);
+  const hasLinks = workloadKinds.has(kind)
+    ? object.owner === null
+    : /^(Service|Ingress|Gateway|\w+Route)$/.test(kind);
+
+  return [
+    subject?.name === 'loop' && closeUp('loop', subject),
+    subject?.name === 'access' && tab('permissions', <Access of={ref} />),
+    hasLinks &&
+      tab(
+        'connections',
+        <>
+          {kind === 'Service' && <NetworkSummary object={object} />}
+          <Links of={ref} />
+        </>,
+      ),
+    kind === 'Service' && closeUp('way', { name: 'path', ref }),
+    ...storedTabs(object),
+    tab('why', <Why of={id} />),
+  ];
+}
+
+function listTabs(scene: SceneState, id: string, example: Subject | undefined): Tabs {
+  const record = recordOf(scene, id);
+  switch (record?.table) {
+    case 'pod':
+      return podTabs(scene, record);
+    case 'process':
+      return processTabs(record, example);
+    case 'machine':
+      return machineTabs(scene, record, example);
+    case 'object':
+      return objectTabs(record);
+    default:
+      return [];
+  }
+}
+
+/** `example` is the overview's. */
+export const tabsOf = (
+  scene: SceneState,
+  id: string,
+  example: Subject | undefined,
+): readonly Tab[] => listTabs(scene, id, example).filter((each) => each !== false);
+
+function PodLogs({ pod }: { readonly pod: PodRecord }) {
+  const { t } = useTranslation();
+  const [container, setContainer] = useState(pod.containers[0]?.name ?? '');
+  const process = useScene((scene) => containerProcess(scene, pod, container));
+  const options = pod.containers.map(({ name }) => [name, name] as const);
+  return (
+    <>
+      {options.length > 1 && (
+        <Choice
+          label={t('inspector.containers')}
+          value={container}
+          options={options}
+          onChange={setContainer}
+        />
+      )}
+      <Logs machine={pod.node} process={process?.name ?? `${container}/${pod.name}`} />
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+// The parts that all blocks of a diagram share: words, boxes, and the lines between them.
+import type { CSSProperties } from 'react';
+import type { Box, Spoke, Words } from '#scene/overview/model.ts';
+import { useSay } from '../../i18n/say.ts';
+import { usePage } from '../../store/use-page.ts';
+import { Pressable } from '../closeups/parts.tsx';
+import { ownerColor } from '../map/looks.ts';
+import css from './diagram.module.css';
+
+export function useWords(): (words: Words | undefined) => string {
+  const say = useSay();
+  return (words = '') => (typeof words === 'string' ? words : say(words));
+}
+
+/** Returns a function that sets `--color` to a pod's color, or to gray. */
+export function useColor(): (pod: string | undefined) => CSSProperties {
+  const page = usePage();
+  return (id = '') => {
+    const pod = page.scene.state.pods.get(id);
+    return { '--color': `var(--${pod ? ownerColor(page, pod) : 'wire'})` } as CSSProperties;
+  };
+}
+
+export function BoxView({
+  box,
+  className = css.box,
+}: {
+  readonly box: Box;
+  readonly className?: string | undefined;
+}) {
+  const words = useWords();
+  const colorOf = useColor();
+  const { view } = usePage();
+  const { label, note, look, pod, id } = box;
+
+  return (
+    <Pressable
+      className={className}
+      style={colorOf(pod)}
+      data-look={look}
+      onPress={id === undefined ? undefined : () => view.select(id)}
+    >
+      <b>{words(label)}</b> {note && <span>{words(note)}</span>}
+    </Pressable>
+  );
+}
+
+interface CurvesProps {
+  readonly spokes: readonly Spoke[];
+  /** Whether the lines meet on the right, instead of on the left. */
+  readonly isMirrored?: boolean;
+}
+
+/** Lines from one point to the middle of each of several rows of the same height. */
+export function Curves({ spokes, isMirrored = false }: CurvesProps) {
+  const colorOf = useColor();
+  const middle = spokes.length / 2;
+
+  return (
+    <span className={css.curves} style={{ gridRowEnd: `span ${spokes.length || 1}` }}>
+      <svg viewBox={`0 0 1 ${spokes.length || 1}`} preserveAspectRatio="none" aria-hidden="true">
+        {spokes.map(({ tone, pod }, at) => {
+          const [from, to] = isMirrored ? [at + 0.5, middle] : [middle, at + 0.5];
+          return (
+            <path
+              key={at}
+              d={`M0 ${from}C.6 ${from} .4 ${to} 1 ${to}`}
+              style={colorOf(pod)}
+              data-tone={tone}
+            />
+          );
+        })}
+      </svg>
+    </span>
+  );
+}
+
+interface LineProps {
+  readonly spoke: Pick<Spoke, 'line' | 'tone' | 'pod'>;
+  readonly head?: 'left' | 'right';
+}
+
+/** A straight line through the middle of its row, with its words above it. */
+export function Line({ spoke: { line, tone, pod }, head }: LineProps) {
+  const words = useWords();
+  const colorOf = useColor();
+
+  return (
+    <span className={css.line} style={colorOf(pod)} data-tone={tone} data-head={head}>
+      <span>{words(line)}</span>
+      <i />
+    </span>
+  );
+}
