@@ -26,6 +26,7 @@ import type {
 } from './protocol.ts';
 import type { YamlProblem } from './yaml-check.ts';
 import type { Offer } from './yaml-completion.ts';
+import type { FieldHelp } from './yaml-help.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 
@@ -77,6 +78,7 @@ export interface Answers {
   readonly path: PacketPath;
   readonly 'check-yaml': { readonly problems: readonly YamlProblem[] };
   readonly 'complete-yaml': readonly Offer[];
+  readonly 'explain-yaml': FieldHelp | undefined;
   readonly apps: Apps;
   readonly 'key-moment': KeyMoment | undefined;
   readonly 'close-up': CloseUp | undefined;

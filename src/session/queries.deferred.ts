@@ -5,6 +5,7 @@ import { clusterNames } from './cluster-names.ts';
 import { packetPath } from './packet-path.ts';
 import { checkYaml } from './yaml-check.ts';
 import { completeYaml } from './yaml-completion.ts';
+import { explainYaml } from './yaml-help.ts';
 
 export default () => ({
   answerOverview,
@@ -12,5 +13,5 @@ export default () => ({
   clusterNames,
   packetPath,
   checkYaml,
-  completeYaml,
+  completeYaml, explainYaml,
 });

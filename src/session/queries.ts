@@ -68,6 +68,7 @@ const answerers: Answerers = {
   path: (live, { from, to }) => deferred().packetPath(live, from, to),
   'check-yaml': (_live, { text }) => deferred().checkYaml(text),
   'complete-yaml': (_live, { text, line, column }) => deferred().completeYaml(text, line, column),
+  'explain-yaml': (_live, { text, line, column }) => deferred().explainYaml(text, line, column),
   apps: ({ scene, nowMs }, question, atMs) =>
     answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question),
   'missing-add-ons': ({ scene, nowMs }) => [

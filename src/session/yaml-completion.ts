@@ -1,13 +1,16 @@
 // Suggests the field names and values that are valid at a position in a manifest, for the editor.
+import type { Sentence } from '#actions/text.ts';
 import { ascending } from '#api/meta/order.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { findDefinition, findKindDefinition } from '#api/meta/structure.ts';
 import type { Definition, Field, Shape } from '#api/meta/definition.ts';
+import { fieldDescription } from '#scene/story/reference/fields.ts';
 
 export interface Offer {
   readonly label: string;
   readonly insert: string;
   readonly detail?: string;
+  readonly description?: Sentence | undefined;
 }
 
 interface Line {
@@ -33,10 +36,34 @@ function readLine(text: string): Line | undefined {
 }
 
 /**
- * Completions at a position. Uses the indentation of the lines above, because unfinished text may
- * not parse.
+ * Follows the braces and brackets that a line has opened. `path` has the keys that lead into them,
+ * `used` the keys of the innermost, and `rest` the entry that is being typed.
  */
-export function completeYaml(text: string, lineNumber: number, column: number): readonly Offer[] {
+function readFlow(line: string) {
+  const open: { readonly key: string; readonly isMap: boolean; readonly used: string[] }[] = [];
+  let rest = '';
+  for (const token of line.match(/"[^"]*"?|'[^']*'?|(?:^|\s)#.*|[{}[\],]|\s|[^\s"'{}[\],]+/g) ?? []) {
+    const opens = token === '{' || token === '[';
+    if (!opens && (open.length === 0 || !/^[,}\]]$/.test(token))) {
+      rest += token;
+      continue;
+    }
+
+    const key = /^[\s-]*(\w[\w./-]*):/.exec(rest)?.[1] ?? '';
+    open.at(-1)?.used.push(key);
+    if (opens) open.push({ key, isMap: token === '{', used: [] });
+    else if (token !== ',') open.pop();
+    rest = opens || token === ',' ? '' : token;
+  }
+
+  return { path: open.flatMap(({ key }) => key || []), inner: open.at(-1), rest };
+}
+
+/**
+ * Finds a 1-based position's place in the schema. Uses the indentation of the lines above, because
+ * unfinished text may not parse.
+ */
+export function locate(text: string, lineNumber: number, column: number) {
   const all = text.split('\n');
   let first = lineNumber - 1;
   while (first > 0 && !(all[first - 1] as string).startsWith('---')) first--;
@@ -48,18 +75,38 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
   const whole = lines.join('\n');
   const apiVersion = /^apiVersion:\s*["']?([^\s"'#]+)/m.exec(whole)?.[1];
   const kind = /^kind:\s*["']?([^\s"'#]+)/m.exec(whole)?.[1];
-  const valueOf = /^\s*(?:-\s+)*([A-Za-z0-9_.$/-]+):\s+\S*$/.exec(current);
   const dash = /^(\s*)((?:-\s+)*)/.exec(current) as RegExpExecArray;
   const keyColumn = (dash[1] as string).length + (dash[2] as string).length;
   const definition =
     apiVersion === undefined || kind === undefined
       ? undefined
       : findKindDefinition(apiVersion, kind);
-  const path = pathTo(lines, at, keyColumn, dash[2] !== '');
-  const home = definition === undefined ? undefined : walk(definition, path);
-  if (valueOf !== null) return offerValues(home, valueOf[1] as string, path.length === 0);
-  // A field can't begin inside a comment or a value.
-  if (!/^[\s-]*\w*$/.test(current)) return [];
+  const { inner, rest, path: flowPath } = readFlow(current);
+  const path = [...pathTo(lines, at, keyColumn, dash[2] !== ''), ...flowPath];
+  return {
+    definition,
+    path,
+    home: definition === undefined ? undefined : walk(definition, path),
+    /** The column of the key, unless it's inside braces. */
+    keyColumn: inner === undefined ? keyColumn : undefined,
+    used: inner === undefined ? siblings(lines, at, keyColumn) : new Set(inner.used),
+    /** The field whose value is being typed. */
+    valueOf: /^\s*(?:-\s+)*([A-Za-z0-9_.$/-]+):\s+\S*$/.exec(rest)?.[1],
+    // A field can't begin inside a comment or a value.
+    isAtKey: inner?.isMap !== false && /^[\s-]*\w*$/.test(rest),
+  };
+}
+
+export function descriptionOf(home: Definition, { name }: Field): Sentence | undefined {
+  const text = fieldDescription(home.name, name);
+  return text && { key: `field.${home.name}.${name}`, params: {}, text };
+}
+
+/** The completions at a 1-based position. */
+export function completeYaml(text: string, line: number, column: number): readonly Offer[] {
+  const { definition, path, home, keyColumn, used, valueOf, isAtKey } = locate(text, line, column);
+  if (valueOf !== undefined) return offerValues(home, valueOf, path.length === 0);
+  if (!isAtKey) return [];
 
   if (definition === undefined)
     return path.length > 0
@@ -72,7 +119,6 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
         ];
   if (home === undefined) return [];
 
-  const used = siblings(lines, at, keyColumn);
   return [...home.fields.values()]
     .filter(
       (field) => !used.has(field.name) && field.name !== 'status' && field.name !== 'managedFields',
@@ -80,8 +126,9 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
     .sort((a, b) => Number(b.required) - Number(a.required) || ascending(a.name, b.name))
     .map((field) => ({
       label: field.name,
-      insert: insertOf(field, keyColumn),
-      detail: `${describe(field.shape)}${field.required ? ', required' : ''}`,
+      insert: keyColumn === undefined ? `${field.name}: ` : insertOf(field, keyColumn),
+ description: descriptionOf(home, field),
+      detail: `${typeOf(field.shape)}${field.required ? ', required' : ''}`,
     }));
 }
 
@@ -199,14 +246,14 @@ function insertOf(field: Field, keyColumn: number): string {
   return `${field.name}: `;
 }
 
-function describe(shape: Shape): string {
+export function typeOf(shape: Shape): string {
   switch (shape.kind) {
     case 'struct':
       return shape.definition.slice(shape.definition.lastIndexOf('.') + 1);
     case 'list':
-      return `list of ${describe(shape.items)}`;
+      return `list of ${typeOf(shape.items)}`;
     case 'map':
-      return `map of ${describe(shape.values)}`;
+      return `map of ${typeOf(shape.values)}`;
     default:
       return shape.kind;
   }

@@ -90,12 +90,16 @@ export function FileMenu() {
   const page = usePage();
   const label = useSay()(texts.menu());
   const { file, opened } = useOpenFile();
+  const [loaded, setLoaded] = useState<typeof import('./manifest-items.ts')>();
+  const load = () => page.errors.catch(import('./manifest-items.ts').then(setLoaded));
+
   return (
     <MenuButton
       kind="quiet"
       className={css.menu}
       label={label}
-      items={() => fileItems(page, file, opened)}
+      items={() => [...fileItems(page, file, opened), ...(loaded?.manifestItems(page, file) ?? [])]}
+      onClickCapture={load}
       data-file-menu
     >
       <ChevronDown size={15} aria-hidden="true" />

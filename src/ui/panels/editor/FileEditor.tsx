@@ -2,12 +2,15 @@
 import { useMemo, useRef } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { isBinary } from './incoming.ts';
+import { Button } from '../../design/Button.tsx';
+import { useSay } from '../../i18n/say.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { saveChanged } from '../../store/files/file-actions.ts';
 import { usePage } from '../../store/use-page.ts';
 import { sendFile } from './apply.ts';
-import { useMarks, type Note } from './marks-store.ts';
+import { Insertions } from './insertions.ts';
+import { changeTo, useMarks, withFix, type Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { useMonaco } from './use-monaco.ts';
@@ -28,6 +31,21 @@ function notesBesideLines(notes: readonly Note[], text: string, width: number): 
 
   return notes.filter(
     (note) => note === notes.find(({ line }) => line === note.line) && fits(note),
+  );
+}
+
+/** The first fix as a button, which takes one click in either form of the editor. */
+function QuickFix({ file, notes }: { readonly file: OpenFile; readonly notes: readonly Note[] }) {
+  const page = usePage();
+  const say = useSay();
+  const note = notes.find(({ fix }) => fix !== undefined);
+  const fixed = note && withFix(file.text, note);
+  if (note?.fix === undefined || fixed === undefined) return null;
+
+  return (
+    <Button className={css.fix} onClick={() => page.part(Insertions).insert(file.path, fixed)} data-quick-fix>
+      {say(changeTo(note.fix))}
+    </Button>
   );
 }
 
@@ -67,6 +85,7 @@ export function FileEditor({ file }: { readonly file: OpenFile }) {
     <div className={css.editor} data-editor={rich === undefined ? 'light' : 'monaco'}>
       <div ref={box} className={css.body}>
         {isBinary(text) ? <p className={css.list}>{t('files.binary')}</p> : editor}
+        <QuickFix file={file} notes={marks.notes} />
       </div>
       <ul className={css.problems} aria-label={panels('editor.problems')} aria-live="polite">
         {marks.notes.map((note, index) =>

@@ -1,10 +1,11 @@
 // One Monaco editor with a model for each file, synced with the files store. Each file keeps its
 // undo history and scroll position.
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { registerCompletion } from './completion.ts';
+import { Insertions } from './insertions.ts';
 import { monaco, useTheme as paint } from './monaco.ts';
 import type { Note } from './marks-store.ts';
 import type { EditorProps, Handover } from './PlainEditor.tsx';
+import { registerProviders, setText } from './providers.ts';
 import { pointAtLine, useChosenLine } from './use-picture.ts';
 import type { Page } from '../../store/page.ts';
 import { useSettings, useFiles, usePage } from '../../store/use-page.ts';
@@ -36,8 +37,10 @@ function create(element: HTMLElement): Editor {
     fontSize: 13,
     lineHeight,
     lineNumbersMinChars: 4,
-    lineDecorationsWidth: 14,
-    folding: false,
+    // The folding controls take 16 px.
+    lineDecorationsWidth: 0,
+    // The page has its own button for a fix.
+    lightbulb: { enabled: monaco.editor.ShowLightbulbIconMode.Off },
     guides: { indentation: false },
     renderLineHighlightOnlyWhenFocus: true,
     overviewRulerBorder: false,
@@ -167,10 +170,11 @@ export default function MonacoEditor({
     made.addCommand(CtrlCmd | monaco.KeyCode.Enter, () => onApply());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyS, () => onSave());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyK, () => page.view.openSearch());
+    made.onDidChangeCursorPosition(({ position }) => page.part(Insertions).noteCursor(position.lineNumber));
 
-    const completion = registerCompletion(page, monaco);
+    const providers = registerProviders(page, made);
     return () => {
-      completion.dispose();
+      for (const provider of providers) provider.dispose();
       made.dispose();
     };
   }, [page]);
@@ -190,12 +194,13 @@ export default function MonacoEditor({
   useEffect(() => {
     const model = modelOf(page, path);
     const stored = page.files.texts()[path] ?? text;
-    if (model.getValue() !== stored)
-      model.pushEditOperations(
-        [],
-        [{ range: model.getFullModelRange(), text: stored }],
-        () => null,
-      );
+    if (model.getValue() !== stored) {
+      // An insertion is its own step for Undo, also if it was made before Monaco took over.
+      const before = page.part(Insertions).textBefore(path);
+      model.pushStackElement();
+      if (before !== undefined && before !== model.getValue()) setText(model, before);
+      setText(model, stored);
+    }
 
     const typed = model.onDidChangeContent(() => page.files.edit(path, model.getValue()));
     return () => typed.dispose();

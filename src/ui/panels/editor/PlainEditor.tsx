@@ -1,8 +1,11 @@
 // The editor's light form: a transparent textarea over the colored text. It has Monaco's metrics.
 import { memo, useEffect, useRef } from 'react';
 import { useFiles, usePage } from '../../store/use-page.ts';
+import { FieldTip } from './FieldTip.tsx';
+import { Insertions } from './insertions.ts';
 import type { Marks, Note } from './marks-store.ts';
 import type { OpenFile } from './open-file.ts';
+import { usePointedKey } from './use-pointed-key.ts';
 import css from './editor.module.css';
 
 export interface EditorProps {
@@ -66,6 +69,8 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
   const reveal = useFiles((files) => files.reveal);
   const area = useRef<HTMLTextAreaElement>(null);
   const colored = useRef<HTMLDivElement>(null);
+  const { pointed, handlers } = usePointedKey(colored);
+  const insertions = page.part(Insertions);
   useEffect(() => {
     const element = area.current;
     if (reveal === undefined || element === null) return;
@@ -79,6 +84,7 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
     element.setSelectionRange(at, at);
     element.scrollLeft = 0;
     element.scrollTop = (reveal.line - 5) * parseFloat(getComputedStyle(element).lineHeight);
+    page.part(Insertions).noteCursor(reveal.line);
     page.files.noteRevealed();
   }, [page, reveal]);
 
@@ -104,6 +110,8 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
         autoCapitalize="off"
         autoCorrect="off"
         wrap="off"
+        {...handlers}
+        onSelect={({ currentTarget: { value, selectionStart } }) => insertions.noteCursor(value.slice(0, selectionStart).split('\n').length)}
         onScroll={({ currentTarget }) =>
           colored.current?.scrollTo(currentTarget.scrollLeft, currentTarget.scrollTop)
         }
@@ -112,12 +120,16 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
           page.files.edit(file.path, target.value);
         }}
         onKeyDown={(event) => {
-          const run = { Enter: apply, KeyS: save }[event.code];
+          // The browser's own Undo knows only what was typed.
+          const before = event.code === 'KeyZ' && !event.shiftKey ? insertions.textBefore(file.path) : undefined;
+          const undo = before === undefined ? undefined : () => page.files.edit(file.path, before);
+          const run = { Enter: apply, KeyS: save, KeyZ: undo }[event.code];
           if (run === undefined || !(event.ctrlKey || event.metaKey)) return;
           event.preventDefault();
           run();
         }}
       />
+      {pointed && <FieldTip text={file.text} {...pointed} />}
     </div>
   );
 }

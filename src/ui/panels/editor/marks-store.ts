@@ -1,4 +1,5 @@
 // What is marked in the open file. `Annotator.tsx` finds it, and loads only once there is a need.
+import { defineText } from '#actions/text.ts';
 import type { WrittenObject } from '#scene/apps/manifest-lines.ts';
 import { Store, useStoreState } from '../../store/store.ts';
 import { usePage } from '../../store/use-page.ts';
@@ -10,6 +11,21 @@ export interface Note {
   readonly endColumn?: number;
   readonly severity: 'error' | 'warning';
   readonly message: string;
+  /** The word at its column, and what was probably meant. */
+  readonly fix?: { readonly from: string; readonly to: string } | undefined;
+}
+
+export const changeTo = defineText('editor.change-to', { en: 'Change {{from}} to {{to}}', ko: '{{from, 을}} {{to, 으로}} 고치기' });
+
+/** The text with a note's fix. Undefined if it has none, or if the word has changed since. */
+export function withFix(text: string, { line, column = 1, fix }: Note): string | undefined {
+  if (fix === undefined) return undefined;
+
+  const lines = text.split('\n');
+  const old = lines[line - 1] ?? '';
+  if (!old.startsWith(`${fix.from}:`, column - 1)) return undefined;
+
+  return lines.with(line - 1, old.slice(0, column - 1) + fix.to + old.slice(column - 1 + fix.from.length)).join('\n');
 }
 
 export interface Marks {

@@ -3,8 +3,12 @@
 import * as monaco from 'monaco-editor/editor';
 import 'monaco-editor/languages/definitions/yaml/register';
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController';
+import 'monaco-editor/features/codeAction/register';
+import 'monaco-editor/features/codicon/register';
 import 'monaco-editor/features/comment/register';
 import 'monaco-editor/features/find/register';
+import 'monaco-editor/features/folding/register';
+import 'monaco-editor/features/hover/register';
 import 'monaco-editor/features/linesOperations/register';
 import 'monaco-editor/features/wordOperations/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
@@ -15,6 +19,7 @@ import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 
 monaco.languages.setLanguageConfiguration('yaml', {
   comments: { lineComment: '#' },
+  folding: { offSide: true },
   brackets: [
     ['{', '}'],
     ['[', ']'],
@@ -59,6 +64,8 @@ export function useTheme(theme: 'light' | 'dark'): void {
       'editor.foreground': color('--text'),
       'editorLineNumber.foreground': color('--text-faint'),
       'editor.lineHighlightBackground': color('--surface'),
+      'editorHoverWidget.background': color('--raised'),
+      'editorHoverWidget.border': color('--line-strong'),
       'scrollbarSlider.background': color('--line'),
     },
   });

@@ -67,6 +67,10 @@ function useReading({ path, text }: OpenFile): Reading {
   return reading.path === path ? reading : unread;
 }
 
+function fixOf({ params: { field, near } }: Mistake): Note['fix'] {
+  return near === undefined ? undefined : { from: String(field).replace(/.*\./, ''), to: String(near) };
+}
+
 export function useFoundMarks(file: OpenFile): Marks {
   const { t } = useTranslation('panels');
   const { path, objects, mistakes } = useReading(file);
@@ -88,6 +92,7 @@ export function useFoundMarks(file: OpenFile): Marks {
     const own = mistakes.filter((each) => appliesTo(path, kind, each));
     const notes = own.map((mistake): Note => ({
       ...mistake,
+      fix: fixOf(mistake),
       message: t(`problem.${mistake.key}`, { ...mistake.params, defaultValue: mistake.message }),
     }));
     if (own.some(({ key }) => isUnreadable(key))) return { notes, related };

@@ -67,7 +67,7 @@ export function writeEdits(
  * Returns the text with one edit applied. Undefined if the result does not parse to the expected
  * objects, for example because a YAML alias shares the field with another object.
  */
-function writeEdit(text: string, edit: Edit): string | undefined {
+export function writeEdit(text: string, edit: Edit): string | undefined {
   const before = objectsIn(text);
   const written = findObject(before, edit.object);
   if (written === undefined) return undefined;

@@ -3,11 +3,11 @@ kind: Deployment
 metadata: {name: hello}
 spec:
   replicas: 3
-  selector:
-    matchLabels: {app: hello}
+  selector: {matchLabels: {app: hello}}
   template:
     metadata:
       labels: {app: hello}
     spec:
       containers:
-      - {name: web, image: nginx}
+      - name: web
+        image: nginx
