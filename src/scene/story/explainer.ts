@@ -57,6 +57,8 @@ export interface Draft {
   readonly highlighted?: readonly ElementId[];
   /** For a write, defaults to the watch event that triggered its actor, and the actor's request. */
   readonly arrows?: readonly Arrow[];
+  /** The arrows of the sequence diagram, where they differ from the map's. */
+  readonly messages?: readonly Arrow[];
   /** The steps that this one expands to. */
   readonly details?: readonly Draft[];
   /** A timer is now running, so the story stays open for this long. */

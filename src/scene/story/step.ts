@@ -1,6 +1,7 @@
 // Fills in an explainer's draft with the defaults for that type of step: highlights and arrows.
 import { verbatim, type Sentence } from '#actions/text.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
+import { messageLabels } from '../view/message-kinds.ts';
 import { effectsOf, hasType, type Effect } from './effects/effect.ts';
 import { programOf } from './effects/read-effect.ts';
 import {
@@ -47,6 +48,15 @@ export const arrow = (
   lost,
 });
 
+/** What the request behind a write asked for. */
+export function purposeOf({ data, object = '' }: Effect<'write'>): Sentence {
+  const about = { name: parseRef(object).kind };
+  if (data.subresource === 'status') return messageLabels.status(about);
+  if (data.subresource === 'binding') return messageLabels.bind(about);
+  if (data.subresource === 'eviction') return messageLabels.evict(about);
+  return messageLabels[data.action === 'finalize' ? 'delete' : data.action](about);
+}
+
 function arrowsOf(effect: Effect): readonly Arrow[] {
   const { data, object = '' } = effect;
   const actor = actorElementId(effect);
@@ -58,12 +68,12 @@ function arrowsOf(effect: Effect): readonly Arrow[] {
   if (!hasType(effect, 'write')) return [];
 
   const server = apiServerElementId(effect.data.server);
-  const request = arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind);
+  const request = { ...arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind), purpose: purposeOf(effect) };
   // The node controller is triggered by timers, and a kubelet by its containers' activity.
   const isWatcher =
     effect.place.process === 'kube-controller-manager' && effect.actor !== 'node-controller';
 
-  return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true }, request] : [request];
+  return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true, purpose: messageLabels.notify() }, request] : [request];
 }
 
 /** The pods that a story has written, and what its explainer knew. */
@@ -122,6 +132,7 @@ export function toStep(
     closeUp,
     highlighted: [...new Set([...(draft.highlighted ?? involved), ...ends])],
     arrows,
+    messages: draft.messages,
     details: draft.details?.map((each, index) =>
       toStep(`${id}.${index}`, beat, each, group, known),
     ),

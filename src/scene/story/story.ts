@@ -26,6 +26,8 @@ export interface Arrow {
   readonly from: ElementId;
   readonly to: ElementId;
   readonly text: Sentence;
+  /** What the message is for, where there is room for more than `text`. */
+  readonly purpose?: Sentence | undefined;
   /** The message never arrives, because the connection is cut or the receiver is down. */
   readonly lost: boolean;
   /** It's drawn as stopping at its receiver, instead of somewhere on the way. */
@@ -53,6 +55,8 @@ export interface StoryStep {
   readonly details?: readonly StoryStep[] | undefined;
   readonly highlighted: readonly ElementId[];
   readonly arrows: readonly Arrow[];
+  /** The arrows of the sequence diagram, where they differ from the map's. */
+  readonly messages?: readonly Arrow[] | undefined;
   /** The mechanism that the step is about. Without one, only the map is shown. */
   readonly closeUp?: Subject | undefined;
   /** The close-up's moment, if the map has passed it because a concurrent step came first. */

@@ -23,6 +23,7 @@ export const messageLabels = defineTexts('message.label', {
   review: { en: 'check access', ko: '접근 권한 확인' },
   watch: { en: 'open a watch', ko: 'watch 시작' },
   change: { en: 'watch event: {{name}}', ko: 'watch 이벤트: {{name}}' },
+  notify: { en: 'watch event', ko: 'watch 이벤트' },
   nodeHeartbeat: { en: 'node heartbeat', ko: '노드 하트비트' },
   renewLease: { en: 'update the Lease', ko: '리스 갱신' },
   healthCheck: { en: 'health check', ko: '헬스 체크' },
@@ -35,7 +36,8 @@ export const messageLabels = defineTexts('message.label', {
   inspect: { en: 'ask for status', ko: '상태 조회' },
 });
 
-export type MessageKind = keyof typeof messageLabels;
+/** `notify` is a `change` whose object a story doesn't know. */
+export type MessageKind = Exclude<keyof typeof messageLabels, 'notify'>;
 
 /** `from` is the sender's program, `machine` its machine, and `peer` the receiver's machine. */
 export type MessageParams = Readonly<Record<'from' | 'machine' | 'peer' | 'name', string>>;

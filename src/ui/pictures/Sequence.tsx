@@ -3,31 +3,34 @@
 import { Fragment } from 'react';
 import { parseRef } from '#scene/view/catalog.ts';
 import { shortMachine, shortPod } from '#scene/history/names.ts';
-import type { StoryStep, ElementId } from '#scene/story/story.ts';
+import type { ElementId } from '#scene/story/story.ts';
+import { messageLabels } from '#scene/view/message-kinds.ts';
 import { t as translate, useTranslation } from '../i18n/translate.ts';
 import { Marked } from '../design/Marked.tsx';
 import { span } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
 import { tell } from '../store/activity/story-navigation.ts';
 import { useStory, useApps, usePage } from '../store/use-page.ts';
+import { isControlPlanePart } from './map/looks.ts';
+import { columnsOf, messagesOf } from './sequence-layout.ts';
 import css from './picture.module.css';
 
 const longWaitMs = 5000;
-
-const actorsOf = ({ arrows, highlighted }: StoryStep): readonly ElementId[] =>
-  arrows.length > 0 ? arrows.flatMap(({ from, to }) => [from, to]) : highlighted.slice(0, 1);
 
 /** An actor's name, and where or what it is. */
 function nameOf(elementId: ElementId): readonly [string, string] {
   const [, table, rest = ''] = /^(\w+):(.*)/.exec(elementId) ?? [];
   const [machine = '', program = ''] = rest.split('/');
   if (table === 'part')
-    return [translate(`process.${program}`, { defaultValue: program }), shortMachine(machine)];
+    return [isControlPlanePart(program) ? translate(`picture:part.${program}`) : translate(`process.${program}`, { defaultValue: program }), shortMachine(machine)];
   if (table === 'object') return [parseRef(rest).name, parseRef(rest).kind];
   return table === 'pod' ? [shortPod(rest), 'Pod'] : [shortMachine(rest), ''];
 }
 
-const revealLast = (row: HTMLElement | null) => row?.scrollIntoView({ block: 'nearest' });
+function revealLast(row: HTMLElement | null): void {
+  row?.scrollIntoView({ block: 'nearest' });
+  row?.lastElementChild?.scrollIntoView({ block: 'nearest', inline: 'center' });
+}
 
 export function Sequence() {
   const page = usePage();
@@ -38,10 +41,10 @@ export function Sequence() {
   if (story === undefined) return null;
 
   const { steps } = story;
-  const actors = [...new Set(steps.flatMap(actorsOf))];
+  const actors = columnsOf(steps);
   /** The grid line in the middle of an actor's two columns. */
   const lineOf = (elementId: ElementId | undefined) =>
-    3 + 2 * Math.max(0, actors.indexOf(elementId ?? ''));
+    3 + 2 * Math.max(0, actors.findIndex((column) => column.includes(elementId ?? '')));
   const halves = 2 * Math.max(1, actors.length);
   return (
     <div
@@ -52,17 +55,17 @@ export function Sequence() {
       data-sequence
     >
       <div className={css.actors}>
-        {actors.map((elementId) => (
+        {actors.map(([elementId = '', ...others]) => (
           <span key={elementId}>
             {nameOf(elementId)[0]}
-            <small>{nameOf(elementId)[1]}</small>
+            <small>{nameOf(elementId)[1]}{others.length > 0 && ` +${others.length}`}</small>
           </span>
         ))}
       </div>
       {steps.map((step, index) => {
         const waitMs = step.atMs - (steps[index - 1]?.atMs ?? step.atMs);
         const isLast = told !== undefined && index === steps.length - 1;
-        const start = Math.max(2, Math.min(lineOf(step.highlighted[0]) - 1, halves - 4));
+        const start = Math.max(2, Math.min(lineOf(step.highlighted[0]) - 1, halves - 8));
         return (
           <Fragment key={index}>
             {waitMs >= longWaitMs && (
@@ -78,20 +81,19 @@ export function Sequence() {
               onClick={() => tell(page, story.root, index + 1)}
             >
               <time>{span(step.atMs - (steps[0]?.atMs ?? 0))}</time>
-              {step.arrows.map(({ from, to, text, lost, isWatch }, at) => (
+              {messagesOf(step).map(({ from, to, text, purpose, lost, isWatch }, at) => (
                 <span
                   key={at}
                   className={css.arrow}
-                  style={{ gridColumn: `${lineOf(from)} / ${lineOf(to)}` }}
+                  style={{ gridRow: at + 1, gridColumn: `${lineOf(from)} / ${lineOf(to)}` }}
                   data-back={lineOf(to) < lineOf(from)}
                   data-lost={lost}
                   data-watch={isWatch}
                 >
-                  {isWatch === true && 'watch: '}
-                  {say(text)}
+<span>{say(purpose ?? (isWatch ? messageLabels.change({ name: say(text) }) : text))}</span>
                 </span>
               ))}
-              {step.arrows.length === 0 && (
+              {messagesOf(step).length === 0 && (
                 <span className={css.deed} style={{ gridColumn: `${start} / -1` }}>
                   <Marked text={say(step.sentence)} />
                 </span>

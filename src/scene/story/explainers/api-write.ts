@@ -20,7 +20,8 @@ import {
 } from '../explainer.ts';
 import { shortList } from '../../history/names.ts';
 import { namesField } from '../../view/request.ts';
-import { actorElementId, apiServerElementId, arrow } from '../step.ts';
+import { messageLabels } from '../../view/message-kinds.ts';
+import { actorElementId, apiServerElementId, arrow, purposeOf } from '../step.ts';
 import { componentElementId } from '../story.ts';
 import { aboutObject } from './kinds.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -178,7 +179,7 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
     at: { event: arrival, atMs: followed.atMs },
     sentence: texts.sends({ client: request.client, name: kindAndName(write.object ?? '') }),
     about: aboutObject(object),
-    arrows: [arrow(actorElementId(write), server, object.kind)],
+    arrows: [{ ...arrow(actorElementId(write), server, object.kind), purpose: purposeOf(write) }],
   };
   for (const event of ofType(events, 'apiserver.authorized').slice(-1))
     yield {
@@ -202,22 +203,28 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
   const members = model.members.map(({ machine }) => componentElementId(machine, 'etcd'));
   const leader = members[model.members.findIndex(({ isLeader }) => isLeader)] ?? server;
   const inEtcd = { beat: 'etcd', closeUp, highlighted: members } as const;
-  for (const event of members.length > 1 ? ofType(events, 'etcd.committed').slice(0, 1) : [])
+
+  // The member that took the request answers it, whether or not it's the leader.
+  const answering = ofType(events, 'etcd.proposed')
+    .slice(0, 1)
+    .map(({ machine }) => componentElementId(machine, 'etcd'));
+  const label = (write.data.isGone ? messageLabels.delete : messageLabels.store)({ name: object.kind });
+  const requests = answering.map((member) => arrow(server, member, label));
+  const answers = answering.map((member) => arrow(member, server, `revision ${revision}`));
+  const commits = members.length > 1 ? ofType(events, 'etcd.committed').slice(0, 1) : [];
+  for (const event of commits)
     yield {
       ...inEtcd,
       at: instantOf(event),
       sentence: texts.commits({ needed: model.needed, members: members.length }),
       about: texts.aboutQuorum(),
+      messages: requests,
       arrows: members
         .filter((each) => each !== leader)
         .slice(0, 3)
         .map((each) => arrow(leader, each, 'append')),
     };
 
-  // The member that took the request answers it, whether or not it's the leader.
-  const answering = ofType(events, 'etcd.proposed')
-    .slice(0, 1)
-    .map(({ machine }) => componentElementId(machine, 'etcd'));
   // Watchers are notified shortly after the write.
   const notified = story
     .at({ atMs: write.atMs + 1 })
@@ -228,7 +235,8 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
     at: notified === undefined ? write : instantOf(notified),
     sentence: texts.stores({ revision }),
     about: texts.aboutWatch(),
-    arrows: answering.map((member) => arrow(member, server, `revision ${revision}`)),
+    arrows: answers,
+    messages: commits.length > 0 ? answers : [...requests, ...answers],
   };
 }
 

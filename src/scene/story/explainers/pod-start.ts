@@ -16,6 +16,7 @@ import {
   type StoryContext,
 } from '../explainer.ts';
 import { shortImage, shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { messageLabels } from '../../view/message-kinds.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { aboutStandIn } from '../states/workloads.ts';
 import { machineElementId, componentElementId, podElementId, type Arrow } from '../story.ts';
@@ -149,6 +150,9 @@ const inRuntime = (effect: Effect) => [
   podElementId(keyOf(effect)),
 ];
 
+const toRuntime = ({ place: { machine } }: Effect, label: Sentence): Arrow =>
+  arrow(componentElementId(machine, 'kubelet'), componentElementId(machine, 'containerd'), label);
+
 /** The watch event that told a kubelet about its pod. */
 export function watchOfPod(seen: Effect): Arrow {
   const server = apiServerElementId(seen.watchServer ?? '');
@@ -189,6 +193,7 @@ export const podSetup = defineExplainer({
         ...step,
         sentence,
         about: texts.aboutSandbox(),
+ messages: [toRuntime(effect, messageLabels.sandbox())],
         isRoutine: pod?.spec.hostNetwork !== true,
         highlighted: [...inRuntime(effect), componentElementId(place.machine, 'calico-node')],
       };
@@ -222,6 +227,7 @@ export const imagePull = defineExplainer({
       closeUp: 'start',
       highlighted: inRuntime(request),
       arrows: [arrow(machineElementId(registry), actorElementId(effect), image)],
+ messages: [arrow(actorElementId(effect), machineElementId(registry), messageLabels.pull({ name: image }))],
     };
   },
 });
@@ -258,6 +264,7 @@ export const containerStart = defineExplainer({
       closeUp: 'start' as const,
       highlighted: inRuntime(effect),
       sentence: texts.starts({ container }),
+ messages: [toRuntime(effect, messageLabels.startContainer())],
     };
     if (pod && main)
       yield {
@@ -314,7 +321,7 @@ export const podReady = defineExplainer({
       isRoutine: probe === undefined,
       object: shown.object,
       closeUp: 'start',
-      arrows: [arrow(actorElementId(shown), apiServerElementId(shown.data.server), 'Ready')],
+      arrows: [{ ...arrow(actorElementId(shown), apiServerElementId(shown.data.server), 'Ready'), purpose: messageLabels.status({ name: 'Ready' }) }],
       next:
         followed && followed.workload !== followed.object
           ? offerKubectl(offers.delete({ pod: shortPod(name) }), `delete pod ${name}`, shown.object)

@@ -12,6 +12,7 @@ import {
   type StoryContext,
 } from '../explainer.ts';
 import { shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { messageLabels } from '../../view/message-kinds.ts';
 import { actorElementId, apiServerElementId, arrow } from '../step.ts';
 import { machineElementId, podElementId } from '../story.ts';
 import { describePodSeen, watchOfPod } from './pod-start.ts';
@@ -158,6 +159,11 @@ const bindingOf = (decision: Effect, group: Group): Effect =>
 const isBound = (decision: Effect, group: Group): boolean =>
   bindingOf(decision, group) !== decision;
 
+const bindingArrow = (decision: Effect, pods: string, nodes: string) => ({
+  ...arrow(actorElementId(decision), apiServerElementId(decision.place.machine), `→ ${nodes}`),
+  purpose: messageLabels.bind({ name: `${pods} → ${nodes}` }),
+});
+
 function describeChoice(
   effect: Effect<'scheduler.decided'>,
   group: Group,
@@ -178,13 +184,7 @@ function describeChoice(
         : ((model && aboutScores(model)) ?? texts.aboutScore()),
     closeUp: 'choice',
     highlighted: [actorElementId(effect), podElementId(pod), machineElementId(node)],
-    arrows: [
-      arrow(
-        actorElementId(effect),
-        apiServerElementId(effect.place.machine),
-        `→ ${shortMachine(node)}`,
-      ),
-    ],
+    arrows: [bindingArrow(effect, shortPod(pod), shortMachine(node))],
   };
 }
 
@@ -276,7 +276,7 @@ export const scheduling = defineExplainer({
       about: (model && aboutFilters(model)) ?? texts.aboutBinding(),
       object: first.object,
       closeUp: 'choice',
-      arrows: [arrow(actorElementId(last), apiServerElementId(last.place.machine), `→ ${nodes}`)],
+      arrows: [bindingArrow(last, `Pod ×${others.length}`, nodes)],
     });
   },
   summarize: ({ data }) =>
