@@ -330,6 +330,7 @@ export class Terrarium {
     if (await this.page.locator('[data-story]').isVisible()) await this.leaveStory();
     if (this.phone) await this.panel('activity');
     await this.page.locator('[data-break]').click();
+    await this.page.locator('[data-practice] summary').click();
     await this.page.locator(`[data-disaster="${id}"]`).click();
     await expect(this.page.locator('[data-subtitle][data-at="1"]')).toBeVisible({
       timeout: 60_000,

@@ -10,12 +10,12 @@ import { usePage } from '../../store/use-page.ts';
 import { ownFaults, type OwnFault } from './own-faults.ts';
 import css from './story.module.css';
 import { showPicture } from '../../store/frame/show-panel.ts';
-import { Cable, Scissors } from 'lucide-react';
+import { ArrowUpRight, Cable, Scissors } from 'lucide-react';
 import { defineTexts } from '#actions/text.ts';
 
 const texts = defineTexts('failures', {
   here: { en: 'In this cluster', ko: '이 클러스터에서' },
-  practice: { en: 'In a practice cluster', ko: '연습용 클러스터에서' },
+  practice: { en: 'Or start a prepared scenario in a separate cluster', ko: '또는 별도의 클러스터에서 준비된 시나리오 시작하기' },
 });
 
 export function BreakMenu() {
@@ -111,7 +111,8 @@ function BreakList() {
           </li>
         )}
       </ul>
-      <h3>{say(texts.practice())}</h3>
+      {/* Several scenarios have the same fault as a button above, so they stay folded. */}
+<details data-practice><summary>{say(texts.practice())}</summary>
       <p>{t('break.text')}</p>
       <ul>
         {disasters.map((scenario) => (
@@ -122,10 +123,11 @@ function BreakList() {
               data-disaster={scenario.id}
             >
               {say(scenario.title)}
+<ArrowUpRight size={18} aria-hidden="true" />
             </button>
           </li>
         ))}
-      </ul>
+      </ul></details>
     </div>
   );
 }
