@@ -132,8 +132,9 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-check="found"]')).toHaveAttribute('data-state', 'red');
     await terrarium.panel('etcd');
     await page.getByRole('tab', { name: terrarium.t('etcd:page.keys') }).click();
+    await expect(page.locator('[data-own-keys] li').first()).toContainText('default/web');
     for (const name of ['/registry/deployments/', '/registry/deployments/default/'])
-      await page.getByRole('button', { name }).click();
+      await page.getByRole('button', { name: new RegExp(`^${name} `) }).click();
     await expect(page.locator('[data-etcd-keys]')).toContainText('default/web');
     await terrarium.picture();
     await expect(page.locator('[data-seen]')).toBeVisible();

@@ -265,6 +265,8 @@ export type Query =
       readonly prefix: string;
       readonly revision?: number;
       readonly limit: number;
+      /** Only the keys of applications, with the user's own first. */
+      readonly isOwn?: boolean;
     }
   /**
    * Every retained version of one key, oldest first: a list of {revision, atMs, value} (value null:

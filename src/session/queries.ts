@@ -15,6 +15,7 @@ import { parseKey, type Stored } from '#scene/history/reducers/stored-object.ts'
 import type { KeyEntry } from '#scene/history/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
+import { isBuiltIn, ownFirst } from '#scene/view/demo.ts';
 import type { Answer, Answers, LogLine } from './answers.ts';
 import { findIdleTail } from './idle-tail.ts';
 import { makeLandmark } from './landmark.ts';
@@ -237,6 +238,20 @@ function readHome(live: LiveRun): Answers['files'] {
   );
 }
 
+/** The kinds that people write, and then those that are made from them. */
+const ownResources = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'services', 'configmaps', 'secrets', 'jobs', 'replicasets', 'pods'];
+
+function ownKeys(entries: Iterable<KeyEntry>): readonly KeyEntry[] {
+  return [...entries]
+    .flatMap((entry) => {
+      const parts = parseKey(entry.key, null);
+      return parts ? { ...parts, entry, order: ownResources.indexOf(parts.resource) } : [];
+    })
+    .filter((each) => each.order >= 0 && !isBuiltIn(each))
+    .sort((a, b) => ownFirst(a, b) || a.order - b.order)
+    .map(({ entry }) => entry);
+}
+
 function listKeys(
   live: LiveRun,
   query: Query & { readonly query: 'etcd-keys' },
@@ -245,10 +260,11 @@ function listKeys(
   const { keys } = live.scene;
   const found: KeyEntry[] = [];
   let more = false;
-  for (const entry of keys.list(query.prefix, {
+  const entries = keys.list(query.prefix, {
     atMs,
     ...(query.revision === undefined ? {} : { revision: query.revision }),
-  })) {
+  });
+  for (const entry of query.isOwn ? ownKeys(entries) : entries) {
     if (found.length >= query.limit) {
       more = true;
       break;

@@ -32,9 +32,13 @@ export const isSetAside = (app: Application, { namespace }: Pick<Entry, 'namespa
 
 type Named = Pick<Entry, 'namespace' | 'name'>;
 
-function rankOf({ namespace, name }: Named): number {
-  if (isSystemNamespace(namespace) || (namespace === 'default' && name === 'kubernetes')) return 2;
-  return namespace === demoNamespace ? 1 : 0;
+/** Whether the cluster or an add-on has made the object. */
+export const isBuiltIn = ({ namespace, name }: Named): boolean =>
+  isSystemNamespace(namespace) || name === 'kubernetes' || name === 'kube-root-ca.crt';
+
+function rankOf(object: Named): number {
+  if (isBuiltIn(object)) return 2;
+  return object.namespace === demoNamespace ? 1 : 0;
 }
 
 /** A comparator for choosing examples: the user's objects, then the shop's, then the cluster's. */

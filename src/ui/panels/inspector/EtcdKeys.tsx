@@ -1,10 +1,18 @@
 // Shows the keys under /registry, currently or at any past revision.
 import { useState } from 'react';
 import { printYaml } from '#api/yaml/print-yaml.ts';
+import { defineTexts } from '#actions/text.ts';
+import type { KeyEntry } from '#scene/history/key-store.ts';
+import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
+
+const texts = defineTexts('etcd-keys', {
+  own: { en: 'Your apps', ko: '내 앱의 키' },
+  all: { en: 'All keys', ko: '모든 키' },
+});
 
 /** With `onOpen`, clicking a key calls it instead of showing the value inline. */
 export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }) {
@@ -18,6 +26,8 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     limit: 400,
     ...(revision === undefined ? {} : { revision }),
   });
+  const say = useSay();
+  const own = useAnswer(prefix === '/registry/' ? { query: 'etcd-keys', prefix, limit: 6, isOwn: true, ...(revision === undefined ? {} : { revision }) } : undefined)?.keys ?? [];
   const last = answer?.revision ?? 0;
   const folders = new Map<string, number>();
   const keys = (answer?.keys ?? []).filter(({ key }) => {
@@ -34,36 +44,7 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
       ? undefined
       : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
 
-  return (
-    <div data-etcd-keys>
-      <label className={css.revision}>
-        <span>{t('inspector.revision', { revision: revision ?? last })}</span>
-        <input
-          type="range"
-          min={1}
-          max={Math.max(1, last)}
-          value={revision ?? last}
-          onChange={(event) =>
-            setRevision(Number(event.target.value) >= last ? undefined : Number(event.target.value))
-          }
-        />
-      </label>
-      <ul className={css.keys}>
-        {up !== undefined && (
-          <li>
-            <button type="button" onClick={() => setPrefix(up)}>
-              ‹ {up}
-            </button>
-          </li>
-        )}
-        {[...folders].map(([folder, count]) => (
-          <li key={folder}>
-            <button type="button" onClick={() => setPrefix(folder)}>
-              {folder} <small>{count}</small>
-            </button>
-          </li>
-        ))}
-        {keys.map((each) => (
+  const rowOf = (each: KeyEntry) => (
           <li key={each.key}>
             <button
               type="button"
@@ -85,7 +66,39 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
               </pre>
             )}
           </li>
+        );
+
+  return (
+    <div data-etcd-keys>
+      <label className={css.revision}>
+        <span>{t('inspector.revision', { revision: revision ?? last })}</span>
+        <input
+          type="range"
+          min={1}
+          max={Math.max(1, last)}
+          value={revision ?? last}
+          onChange={(event) =>
+            setRevision(Number(event.target.value) >= last ? undefined : Number(event.target.value))
+          }
+        />
+      </label>
+{own.length > 0 && (<><h3 className={css.heading}>{say(texts.own())}</h3><ul className={css.keys} data-own-keys>{own.map(rowOf)}</ul><h3 className={css.heading}>{say(texts.all())}</h3></>)}
+      <ul className={css.keys}>
+        {up !== undefined && (
+          <li>
+            <button type="button" onClick={() => setPrefix(up)}>
+              ‹ {up}
+            </button>
+          </li>
+        )}
+        {[...folders].map(([folder, count]) => (
+          <li key={folder}>
+            <button type="button" onClick={() => setPrefix(folder)}>
+              {folder} <small>{count}</small>
+            </button>
+          </li>
         ))}
+        {keys.map(rowOf)}
       </ul>
     </div>
   );
