@@ -85,7 +85,7 @@ export default defineConfig({
       output: { codeSplitting: { groups: firstChunks } },
     },
     // Monaco, loaded when the editor is first opened.
-    chunkSizeWarningLimit: 3000,
+    chunkSizeWarningLimit: 3500,
     manifest: true,
   },
   // The scan for dependencies doesn't follow workers, and finding one later reloads the page.

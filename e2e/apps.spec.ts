@@ -95,6 +95,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded @l
     'behind Service web calls Service cart calls Service catalog',
   );
   await web.press('Enter');
+  await inspector.getByRole('tab', { name: 'Connections' }).press('Enter');
   await expect(inspector.locator('[data-links]')).toContainText(
     /calls Service cart · [\d.]+ req\/s/,
   );

@@ -33,9 +33,7 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-inspector]')).toContainText(
     'public addresses of Services and Ingresses stop responding',
   );
-  await expect(
-    page.locator('[data-inspector]').getByRole('row', { name: /:10256\/healthz passes/ }),
-  ).toHaveCount(3);
+  await expect(page.locator('[data-inspector]').getByText('health check passes')).toHaveCount(3);
 
   await expect(page.locator('[data-inspector] h2')).toHaveText('load balancer');
   await expect(page.locator('[data-inspector]')).not.toContainText('GKE');
@@ -57,19 +55,18 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-traffic-outcome]')).toHaveText('all requests failing');
   await terrarium.machine('traffic').click();
   await expect(page.locator('[data-inspector] h2')).toHaveText('visitors');
-  await expect(page.locator('[data-reason]')).toContainText('their requests');
+  await expect(page.locator('[data-inspector]')).toContainText('They send requests');
+  await expect(page.locator('[data-inspector]')).not.toContainText('Power off');
 });
 
-test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept @long", async ({
+test('a cluster starts with another mode of kube-proxy, and the old cluster is kept @long', async ({
   terrarium,
 }) => {
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
-  await terrarium.element('process:w1-k8s/containerd').click();
-  await expect(page.getByRole('button', { name: terrarium.t('page:top.cluster') })).toBeVisible();
   await page.locator('[data-component="w1-k8s/kube-proxy"]').click();
-  await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
+  await expect(page.locator('[data-inspector]')).toContainText(/Mode\s*iptables/);
   await terrarium.type('kubectl describe node m-k8s | grep -i taint');
   await expect(terrarium.terminal).toContainText('NoSchedule');
   expect(
@@ -80,8 +77,8 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(terrarium.pods('ready', 'default/web-')).toBeVisible();
   await terrarium.panel('activity');
   await expect(page.locator('[data-watch-story]')).toBeVisible();
-  await terrarium.panel('details');
-  await terrarium.press('page:top.cluster');
+  await page.locator('[data-more]').click();
+  await page.getByRole('menuitem', { name: terrarium.t('page:top.cluster') }).click();
   await page.getByLabel(terrarium.t('software.proxyMode')).selectOption('ipvs');
   await page.locator('[data-start-cluster]').click();
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(0);

@@ -13,6 +13,10 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await terrarium.actAndGoOn('process:m-k8s/kube-controller-manager', 'menu.freeze');
   await terrarium.type('kubectl scale deployment web --replicas=3');
   await terrarium.element('process:m-k8s/kube-controller-manager').click();
+  await expect(page.locator('[data-closeup="controllers"] [data-fan]').first()).toHaveText(
+    /Deployment controller.*\+2web 1 of 3/,
+  );
+  await page.getByRole('tab', { name: 'Replicas' }).click();
   await expect(page.locator('[data-gaps] [data-open="true"] td')).toHaveText([
     'Deployment web',
     '3',
@@ -26,7 +30,8 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
     terrarium.element('process:m-k8s/kube-apiserver'),
     'the packet ends there',
   ).toHaveAttribute('data-light', 'lit');
-  await page.getByRole('button', { name: 'Kill the container redis' }).click();
+  await page.locator('[data-act]').click();
+  await item('Kill the container redis').click();
   await expect(page.locator('[data-entry][data-expanded="true"] > div')).toContainText('redis');
   await terrarium.explain();
   await expect(page.locator('[data-entry]:has([data-story]) > div')).toContainText('redis');
@@ -55,10 +60,10 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await expect(page.locator('[data-closed-box]')).toHaveCount(1);
   await expect(page.locator('[data-role="worker"] b').first()).toHaveText(/^ip.*\d+-\d+$/);
   await terrarium.machine('load-balancer').click();
-  await expect(page.locator('[data-health-checks] [data-open="false"]')).toHaveCount(3);
+  await expect(page.getByText('health check passes')).toHaveCount(3);
   await terrarium.type('kubectl create service loadbalancer web --tcp=80');
   await terrarium.machine('cloud-lb').click();
-  await expect(page.locator('[data-health-checks] caption')).toContainText('elb.amazonaws.com');
+  await expect(page.locator('[data-closeup="balancer"]')).toContainText('elb.amazonaws.com');
 });
 
 test('a node of a large cluster is a cell that can be inspected and powered off @long', async ({
@@ -92,6 +97,7 @@ test('a policy lights its pods, and a packet that it drops is marked with its na
   await expect(card).toContainText(
     'It selects all pods in namespace default. It allows no incoming connections.',
   );
+  await card.getByRole('tab', { name: 'YAML' }).click();
   await expect(card.locator('pre:visible')).toContainText('policyTypes');
   await expect(card.locator('pre:visible')).not.toContainText('last-applied');
   await expect(card.locator('pre:visible')).toHaveCSS('white-space', 'pre');
@@ -109,12 +115,12 @@ test('a policy lights its pods, and a packet that it drops is marked with its na
   await expect(mark).toHaveCount(0);
 
   await terrarium.choose('Service/default/web');
+  await card.getByRole('tab', { name: 'Connections' }).click();
   await expect(card).toContainText(
-    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP forwards to pod port 80\.Its line/,
+    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP forwards to pod port 80\./,
   );
   await terrarium.type('kubectl label pod web run-');
   await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');
-  await expect(card).not.toContainText('Its line');
 
   await terrarium.element('process:w1-k8s/kube-proxy').click();
   await page.getByRole('tab', { name: 'Rules' }).click();
@@ -148,4 +154,48 @@ test('a stand-in is told to fail, and a registry shows its missing images @long'
   await expect(page.locator('[data-terminal]')).toContainText(
     /kubectl patch deployment billing .*fails":"50%"/,
   );
+});
+
+test.describe('on a first visit', () => {
+  test.use({ storageState: { cookies: [], origins: [] } });
+
+  test('each overview fits a small laptop, and messages and deleted pods explain themselves', async ({
+    terrarium,
+    page,
+  }) => {
+    const inspector = page.locator('[data-inspector]');
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await terrarium.open();
+    await expect(page.locator('[data-run="live"]')).toBeAttached();
+    await page.locator('[data-dot][data-kind="message"]').last().dispatchEvent('click');
+    await expect(inspector.locator('h2')).toHaveText('A message');
+    await page.locator('[data-play-pause]').click();
+
+    for (const [name, selector] of Object.entries({
+      kubelet: '[data-component="w1-k8s/kubelet"]',
+      runtime: '[data-component="w1-k8s/containerd"]',
+      proxy: '[data-component="w1-k8s/kube-proxy"]',
+      'api-server': '[data-component="m1-k8s/kube-apiserver"]',
+      election: '[data-component="m1-k8s/etcd"]',
+      scheduler: '[data-program="kube-scheduler"][data-look="leads"]',
+      lease: '[data-program="kube-scheduler"][data-look="standby"]',
+      controllers: '[data-program="kube-controller-manager"][data-look="leads"]',
+      balancer: '[data-thing="machine:load-balancer"]',
+      kubectl: '[data-thing="machine:laptop"]',
+      connection: '[data-thing^="wire:laptop/"]',
+      node: '[data-thing="machine:w1-k8s"]',
+      service: '[data-thing="object:/services/shop/web"]',
+      pod: '#cluster [data-pod^="shop/cart-"]',
+    })) {
+      await page.locator(selector).first().dispatchEvent('click');
+      await expect(inspector.locator(`[data-closeup="${name}"]`)).toBeVisible();
+      await expect
+        .poll(() => inspector.evaluate((pane) => pane.scrollHeight - pane.clientHeight), name)
+        .toBe(0);
+    }
+
+    await page.locator('[data-play-pause]').click();
+    await inspector.getByRole('button', { name: 'Delete the pod' }).click();
+    await expect(inspector).toContainText(/cart-.*It has been deleted/);
+  });
 });

@@ -151,13 +151,14 @@ test('the inspector shows what matters about each part, in whole words @long', a
   await terrarium.element('process:m-k8s/kube-scheduler').click();
   await expect(inspector.locator('[data-closeup]').first()).toHaveAttribute(
     'data-closeup',
-    'choice',
+    'scheduler',
   );
+  await inspector.getByRole('tab', { name: 'Scores' }).click();
   await expect(inspector.locator('[data-closeup="choice"]')).toContainText('stuck');
   expect(await findBrokenWords(inspector)).toEqual([]);
 
   await terrarium.machine('w1-k8s').click({ position: { x: 30, y: 12 } });
-  await expect(inspector.locator('[data-closeup]')).toHaveAttribute('data-closeup', 'match');
+  await expect(inspector.locator('[data-closeup]')).toHaveAttribute('data-closeup', 'node');
   expect(await findBrokenWords(inspector)).toEqual([]);
 
   // A story highlights a part by setting this attribute.

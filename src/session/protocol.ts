@@ -314,7 +314,12 @@ export type Query =
       readonly column: number;
     }
   /** The documentation of the field whose name is at this position (1-based). */
-  | { readonly query: 'explain-yaml'; readonly text: string; readonly line: number; readonly column: number }
+  | {
+      readonly query: 'explain-yaml';
+      readonly text: string;
+      readonly line: number;
+      readonly column: number;
+    }
   /** The application's picture and its problems. */
   | ({ readonly query: 'apps' } & AppsQuestion)
   /** What the map should open for the input with this event, or for a problem. */

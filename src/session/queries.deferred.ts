@@ -13,5 +13,6 @@ export default () => ({
   clusterNames,
   packetPath,
   checkYaml,
-  completeYaml, explainYaml,
+  completeYaml,
+  explainYaml,
 });

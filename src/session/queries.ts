@@ -239,7 +239,18 @@ function readHome(live: LiveRun): Answers['files'] {
 }
 
 /** The kinds that people write, and then those that are made from them. */
-const ownResources = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'services', 'configmaps', 'secrets', 'jobs', 'replicasets', 'pods'];
+const ownResources = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'cronjobs',
+  'services',
+  'configmaps',
+  'secrets',
+  'jobs',
+  'replicasets',
+  'pods',
+];
 
 function ownKeys(entries: Iterable<KeyEntry>): readonly KeyEntry[] {
   return [...entries]
@@ -264,6 +275,7 @@ function listKeys(
     atMs,
     ...(query.revision === undefined ? {} : { revision: query.revision }),
   });
+
   for (const entry of query.isOwn ? ownKeys(entries) : entries) {
     if (found.length >= query.limit) {
       more = true;

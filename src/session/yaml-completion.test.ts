@@ -13,3 +13,14 @@ it.each([
   const offers = completeYaml(`apiVersion: v1\nkind: Pod\nspec:\n${line}`, 4, line.length + 1);
   expect(offers.some(({ label }) => label === 'restartPolicy')).toBe(isSuggested);
 });
+
+it.each([
+  ['  containers: [{name: web, readi', 'readinessProbe', 'name'],
+  ['  containers: [{args: [a, "b, {"], env: [{name: a}], ', 'image', 'env'],
+  ['  containers: [{readinessProbe: {httpGet: {', 'path', 'image'],
+  ['  containers: [{imagePullPolicy: ', 'Always', 'image'],
+])('inside braces, "%s" suggests %s, and not %s', (line, wanted, unwanted) => {
+  const offers = completeYaml(`apiVersion: v1\nkind: Pod\nspec:\n${line}`, 4, line.length + 1);
+  expect(offers.map(({ label }) => label)).toContain(wanted);
+  expect(offers.map(({ label }) => label)).not.toContain(unwanted);
+});

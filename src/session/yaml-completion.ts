@@ -42,7 +42,8 @@ function readLine(text: string): Line | undefined {
 function readFlow(line: string) {
   const open: { readonly key: string; readonly isMap: boolean; readonly used: string[] }[] = [];
   let rest = '';
-  for (const token of line.match(/"[^"]*"?|'[^']*'?|(?:^|\s)#.*|[{}[\],]|\s|[^\s"'{}[\],]+/g) ?? []) {
+  for (const token of line.match(/"[^"]*"?|'[^']*'?|(?:^|\s)#.*|[{}[\],]|\s|[^\s"'{}[\],]+/g) ??
+    []) {
     const opens = token === '{' || token === '[';
     if (!opens && (open.length === 0 || !/^[,}\]]$/.test(token))) {
       rest += token;
@@ -127,7 +128,7 @@ export function completeYaml(text: string, line: number, column: number): readon
     .map((field) => ({
       label: field.name,
       insert: keyColumn === undefined ? `${field.name}: ` : insertOf(field, keyColumn),
- description: descriptionOf(home, field),
+      description: descriptionOf(home, field),
       detail: `${typeOf(field.shape)}${field.required ? ', required' : ''}`,
     }));
 }

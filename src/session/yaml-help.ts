@@ -21,18 +21,23 @@ export interface FieldHelp {
 
 /** The path of the key that starts at a 0-based position. */
 function pathOfKey(node: YamlNode, line: number, column: number): Field | undefined {
-  const isReached = ({ start }: YamlNode) => start.line < line || (start.line === line && start.column <= column);
+  const isReached = ({ start }: YamlNode) =>
+    start.line < line || (start.line === line && start.column <= column);
+
   if (node.kind === 'sequence') {
     const index = node.items.findLastIndex(isReached);
     const rest = node.items[index] && pathOfKey(node.items[index], line, column);
     return rest && [index, ...rest];
   }
 
-  const entry = node.kind === 'mapping' ? node.entries.findLast(({ key }) => isReached(key)) : undefined;
+  const entry =
+    node.kind === 'mapping' ? node.entries.findLast(({ key }) => isReached(key)) : undefined;
   if (entry?.key.kind !== 'scalar') return undefined;
 
   const { start, text } = entry.key;
-  const rest = start.line === line && start.column === column ? [] : pathOfKey(entry.value, line, column);
+  const rest =
+    start.line === line && start.column === column ? [] : pathOfKey(entry.value, line, column);
+
   return rest && [text, ...rest];
 }
 
@@ -44,8 +49,14 @@ function defaultAt(text: string, line: number, column: number): string | undefin
 
   try {
     const without = JSON.parse(JSON.stringify(withValue(written.value, path, undefined)));
-    const value = valueAt(findKind(written.value.apiVersion, written.kind)?.defaults(without), path);
-    return typeof value === 'object' || value === undefined || value === '' ? undefined : String(value);
+    const value = valueAt(
+      findKind(written.value.apiVersion, written.kind)?.defaults(without),
+      path,
+    );
+
+    return typeof value === 'object' || value === undefined || value === ''
+      ? undefined
+      : String(value);
   } catch {
     // Defaulting expects a decoded object, and a half-written one may have any shape.
     return undefined;
@@ -55,7 +66,9 @@ function defaultAt(text: string, line: number, column: number): string | undefin
 /** Positions are 1-based. Undefined unless a known field's name is there. */
 export function explainYaml(text: string, line: number, column: number): FieldHelp | undefined {
   const words = (text.split('\n')[line - 1] ?? '').matchAll(/([\w./-]+)(:?)/g);
-  const word = [...words].find((each) => each.index < column && column <= each.index + each[0].length);
+  const word = [...words].find(
+    (each) => each.index < column && column <= each.index + each[0].length,
+  );
   if (word?.[2] !== ':') return undefined;
 
   const { home, isAtKey } = locate(text, line, word.index + 1);
@@ -71,5 +84,9 @@ export function explainYaml(text: string, line: number, column: number): FieldHe
     field.required && value === undefined ? texts.required() : undefined,
   ];
 
-  return { name: field.name, type: typeOf(field.shape), lines: lines.filter((each) => each !== undefined) };
+  return {
+    name: field.name,
+    type: typeOf(field.shape),
+    lines: lines.filter((each) => each !== undefined),
+  };
 }

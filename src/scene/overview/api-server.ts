@@ -19,7 +19,10 @@ const texts = defineTexts('overview.api', {
   context: { en: 'Context', ko: '컨텍스트' },
   namespace: { en: 'Namespace', ko: '네임스페이스' },
   last: { en: 'Last request', ko: '마지막 요청' },
-  source: { en: 'Its server and its credentials come from ~/.kube/config.', ko: '서버 주소와 인증 정보는 ~/.kube/config에서 읽어요.' },
+  source: {
+    en: 'Its server and its credentials come from ~/.kube/config.',
+    ko: '서버 주소와 인증 정보는 ~/.kube/config에서 읽어요.',
+  },
   noConfig: {
     en: '~/.kube/config is missing or invalid.',
     ko: '~/.kube/config가 없거나 올바르지 않아요.',
@@ -161,6 +164,9 @@ export function kubectlOverview(sources: Sources, { name }: MachineRecord): Over
       { label: texts.namespace(), value: namespace },
       { label: texts.last(), value: last ? ago(present.atMs - last.atMs) : common.none() },
     ],
-    diagram: { name: 'kubectl', blocks: [exchange, { shape: 'code', lines }, note(texts.source())] },
+    diagram: {
+      name: 'kubectl',
+      blocks: [exchange, { shape: 'code', lines }, note(texts.source())],
+    },
   };
 }

@@ -70,7 +70,13 @@ function findChoice(snapshot: Snapshot): { pod: PodRecord; choice: ChoiceModel }
 /** The scores from before a boot snapshot aren't recorded, but their results are. */
 function placementsOf(snapshot: Snapshot): Block {
   const pods = snapshot.records('pod').filter(({ node, isStatic }) => node !== '' && !isStatic);
-  const fans = preferApps(pods).toSorted(ownFirst).slice(0, maxRows).map((pod) => ({ from: podBox(pod), to: [{ label: shortMachine(pod.node), id: `machine:${pod.node}` }] }));
+  const fans = preferApps(pods)
+    .toSorted(ownFirst)
+    .slice(0, maxRows)
+    .map((pod) => ({
+      from: podBox(pod),
+      to: [{ label: shortMachine(pod.node), id: `machine:${pod.node}` }],
+    }));
 
   return { shape: 'fans', headings: [texts.pod(), texts.placed()], fans };
 }
@@ -90,7 +96,10 @@ export function schedulerOverview({ shown }: Sources): Overview {
 
   return {
     example: last && { name: 'choice', pod: last.choice.pod.key },
-    facts: [{ label: texts.unscheduled(), value: String(waiting.length) }, { label: texts.nodes(), value: String(shown.records('node').length) }],
+    facts: [
+      { label: texts.unscheduled(), value: String(waiting.length) },
+      { label: texts.nodes(), value: String(shown.records('node').length) },
+    ],
     diagram: { name: 'scheduler', blocks },
   };
 }

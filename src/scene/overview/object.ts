@@ -2,6 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import { findKind } from '#api/registry.ts';
+import { closeUpOf } from '../closeups/close-up.ts';
 import { subjectOf } from '../closeups/subject-of.ts';
 import { shortMachine, spokenName } from '../history/names.ts';
 import type { ObjectRecord } from '../history/records.ts';
@@ -168,12 +169,13 @@ export function objectOverview({ shown }: Sources, record: ObjectRecord): Overvi
   const entry = app.catalog.find(refOf(record.kind, record.namespace, record.name));
   if (entry === undefined) return { facts: [] };
 
+  const subject = subjectOf(record);
   const columns = columnsOf(entry, app.nowMs);
   if (entry.isCustom || !Object.hasOwn(templateFields, entry.kind))
     return {
       facts: columns.slice(0, 4),
       stake: entry.kind === 'Service' ? texts.service() : undefined,
-      diagram: subjectOf(record) === undefined ? relationsDiagram(app, entry) : undefined,
+      diagram: subject && closeUpOf(shown, subject) ? undefined : relationsDiagram(app, entry),
     };
 
   const requests = containersOf(entry).flatMap(({ resources }) => {

@@ -103,7 +103,14 @@ export const podBox = ({ id, name, mark }: PodRecord): Box => ({
 });
 
 /** `nginx:1.28` for `docker.io/library/nginx:1.28`, and `calico/node:v3` for quay.io's. */
-export const imageLabel = (image: string): string => image.replace(/@.*/, '').replace(/^[^/]*[.:][^/]*\//, '').replace(/^library\//, '').split('/').slice(-2).join('/');
+export const imageLabel = (image: string): string =>
+  image
+    .replace(/@.*/, '')
+    .replace(/^[^/]*[.:][^/]*\//, '')
+    .replace(/^library\//, '')
+    .split('/')
+    .slice(-2)
+    .join('/');
 
 export const isPast = ({ shown, present }: Sources): boolean => shown.atMs < present.atMs;
 

@@ -118,7 +118,9 @@ export function readMessage(message: MessageEvent): ReadMessage | undefined {
   if (kind === 'pull')
     return {
       kind,
-      topic: imageLabel(textAt(body, 'image') || path.replaceAll(/^\/v2\/|\/(manifests|blobs)\/.*/g, '')),
+      topic: imageLabel(
+        textAt(body, 'image') || path.replaceAll(/^\/v2\/|\/(manifests|blobs)\/.*/g, ''),
+      ),
     };
 
   return { kind, ...objectIn(message.note) };

@@ -57,7 +57,19 @@ export function purposeOf({ data, object = '' }: Effect<'write'>): Sentence {
   return messageLabels[data.action === 'finalize' ? 'delete' : data.action](about);
 }
 
-function arrowsOf(effect: Effect): readonly Arrow[] {
+/** A controller creates an object's first dependent because it has learned of that new object. */
+function triggerOf(write: Effect<'write'>, effects: readonly Effect[]): Sentence {
+  const ownerOf = ({ data }: Effect<'write'>) => data.object.metadata.ownerReferences?.[0];
+  const owner = ownerOf(write);
+  if (owner === undefined || write.data.action !== 'create') return messageLabels.notify();
+
+  const creations = effectsOf(effects, 'write').filter(({ data }) => data.action === 'create');
+  const isFirst = creations.find((each) => ownerOf(each)?.uid === owner.uid) === write;
+  const isNew = creations.some(({ data }) => data.object.metadata.uid === owner.uid);
+  return isFirst && isNew ? messageLabels.change({ name: owner.kind }) : messageLabels.notify();
+}
+
+function arrowsOf(effect: Effect, effects: readonly Effect[] = []): readonly Arrow[] {
   const { data, object = '' } = effect;
   const actor = actorElementId(effect);
   const { kind } = parseRef(object);
@@ -68,12 +80,20 @@ function arrowsOf(effect: Effect): readonly Arrow[] {
   if (!hasType(effect, 'write')) return [];
 
   const server = apiServerElementId(effect.data.server);
-  const request = { ...arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind), purpose: purposeOf(effect) };
+  const request = {
+    ...arrow(actor, server, kind === 'Pod' ? nameOf(object) : kind),
+    purpose: purposeOf(effect),
+  };
   // The node controller is triggered by timers, and a kubelet by its containers' activity.
   const isWatcher =
     effect.place.process === 'kube-controller-manager' && effect.actor !== 'node-controller';
 
-  return isWatcher ? [{ ...arrow(server, actor, 'watch'), isWatch: true, purpose: messageLabels.notify() }, request] : [request];
+  return isWatcher
+    ? [
+        { ...arrow(server, actor, 'watch'), isWatch: true, purpose: triggerOf(effect, effects) },
+        request,
+      ]
+    : [request];
 }
 
 /** The pods that a story has written, and what its explainer knew. */
@@ -111,7 +131,12 @@ export function toStep(
 ): StoryStep {
   const record = draft.at !== undefined && 'data' in draft.at ? draft.at : group[0];
 
-  const { sentence, about, at = lastOf(group), arrows = arrowsOf(group[0]) } = draft;
+  const {
+    sentence,
+    about,
+    at = lastOf(group),
+    arrows = arrowsOf(group[0], known?.effects),
+  } = draft;
   const closeUp = known && closeUpFor(draft, record, at, known);
 
   const distinct = new Map(group.map((effect) => [`${effect.actor} ${effect.object}`, effect]));

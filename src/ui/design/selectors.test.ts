@@ -33,11 +33,16 @@ it.each([
   expect(findBroadSelectors(sheet)).toHaveLength(count);
 });
 
-it('has no :has() rule that restyles the whole page', () => {
-  const sheets = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.css'))
-    .map((name) => readFileSync(`src/ui/${name}`, 'utf8'));
+const sheets = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.css'))
+  .map((name) => readFileSync(`src/ui/${name}`, 'utf8'));
 
+it('has no :hover rule for touch screens, where it would stay on after a tap', () => {
+  const unguarded = sheets.join('').replaceAll(/^( *)@media \(hover: hover\).*?^\1\}/gms, '');
+  expect(unguarded.match(/.*:hover.*/g)).toBeNull();
+});
+
+it('has no :has() rule that restyles the whole page', () => {
   expect(sheets.length).toBeGreaterThan(0);
   expect(sheets.flatMap(findBroadSelectors)).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { openingMs, shopRun } from '#session/opening.ts';
 import recorded from '../generated/figures.json';
 import { changeLanguage, startTexts } from '../i18n/i18n.ts';
 import CloseUpView from '../pictures/closeups/CloseUpView.tsx';
+import { InspectorPanel } from '../panels/inspector/InspectorPanel.tsx';
 import { Picture } from '../pictures/Picture.tsx';
 import { pictures } from '../store/picture/apps-store.ts';
 import { playRun } from '../store/start/boot.ts';
@@ -17,15 +18,19 @@ import { Page } from '../store/page.ts';
 import { nextStep, settledStory } from '../store/activity/story-navigation.ts';
 import { PageContext } from '../store/use-page.ts';
 import { workerPort } from '../store/connection/worker-port.ts';
-import { closeUpCommands, pictureStates, type PictureState } from './states.ts';
+import { closeUpCommands, diagramSelections, pictureStates, type PictureState } from './states.ts';
 import { markupOf, svgDocument } from '../pictures/image/film.ts';
 import { hexColor, traceShapes } from '../pictures/image/trace.ts';
 
 const models = { ...recorded, quorum: { name: 'quorum' } } as unknown as Record<string, CloseUp>;
 
+const selections = Object.fromEntries(
+  Object.entries(diagramSelections).map(([name, prefix]) => [`details-${name}`, { name, prefix }]),
+);
+
 /** Each parameter's usual values, with its default first. A size can be any number of pixels. */
 const choices = {
-  show: [pictureStates, models, closeUpCommands].flatMap(Object.keys),
+  show: [pictureStates, models, closeUpCommands, selections].flatMap(Object.keys),
   view: pictures,
   width: ['750', '390', '500', '660', '800', '1180'],
   height: ['570', '430', '505', '620', '930'],
@@ -70,7 +75,25 @@ async function findInStory(name: string): Promise<CloseUp> {
   }
 }
 
+/** Selects the newest record that has this diagram. Its boxes and arrows lead to further ones. */
+async function detailsOf({ name, prefix }: (typeof selections)[string]): Promise<ReactNode> {
+  await play(pictureStates['applied'] as PictureState);
+  for (const { id } of [...page.scene.records()]
+    .filter((each) => each.id.startsWith(prefix))
+    .reverse()) {
+    const overview = await page.session.query({ query: 'overview', of: id });
+    if (overview?.diagram?.name !== name) continue;
+
+    page.view.select(id);
+    return <InspectorPanel />;
+  }
+
+  throw new Error(`Nothing has the diagram "${name}".`);
+}
+
 async function contentOf({ show, view }: Options): Promise<ReactNode> {
+  if (selections[show] !== undefined) return detailsOf(selections[show]);
+
   const state = pictureStates[show];
   if (state === undefined) return <CloseUpView model={models[show] ?? (await findInStory(show))} />;
 

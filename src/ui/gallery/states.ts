@@ -3,6 +3,7 @@ import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
 import { controlPlaneId, layerNames, rowId, type Focus } from '#scene/map/focus.ts';
+import type { DiagramName } from '#scene/overview/model.ts';
 import { newRun } from '#session/opening.ts';
 import type { FigureName } from '../figures/figure-names.ts';
 
@@ -76,3 +77,23 @@ export const closeUpCommands = {
   match: off('w2-k8s'),
   summary: hello,
 } satisfies Record<Exclude<CloseUp['name'], FigureName | 'quorum'>, Command>;
+
+/** The diagrams of Details, each with the start of the id that has it in the state `applied`. */
+export const diagramSelections = {
+  kubelet: 'process:w1-k8s/kubelet',
+  runtime: 'process:w1-k8s/containerd',
+  proxy: 'process:w1-k8s/kube-proxy',
+  'pod-network': 'process:w1-k8s/calico-node',
+  'api-server': 'process:m1-k8s/kube-apiserver',
+  scheduler: 'process:m',
+  controllers: 'process:m',
+  dns: 'pod:',
+  pod: 'pod:',
+  balancer: 'machine:load-balancer',
+  kubectl: 'machine:laptop',
+  registry: 'machine:docker.io',
+  node: 'machine:w1-k8s',
+  workload: 'object:apps/deployments/default/hello',
+  relations: 'object:/namespaces//shop',
+  connection: 'wire:w1-k8s/kubelet>load-balancer',
+} satisfies Record<Exclude<DiagramName, 'message' | 'machine'>, string>;

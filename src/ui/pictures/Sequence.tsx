@@ -22,7 +22,12 @@ function nameOf(elementId: ElementId): readonly [string, string] {
   const [, table, rest = ''] = /^(\w+):(.*)/.exec(elementId) ?? [];
   const [machine = '', program = ''] = rest.split('/');
   if (table === 'part')
-    return [isControlPlanePart(program) ? translate(`picture:part.${program}`) : translate(`process.${program}`, { defaultValue: program }), shortMachine(machine)];
+    return [
+      isControlPlanePart(program)
+        ? translate(`picture:part.${program}`)
+        : translate(`process.${program}`, { defaultValue: program }),
+      shortMachine(machine),
+    ];
   if (table === 'object') return [parseRef(rest).name, parseRef(rest).kind];
   return table === 'pod' ? [shortPod(rest), 'Pod'] : [shortMachine(rest), ''];
 }
@@ -44,7 +49,12 @@ export function Sequence() {
   const actors = columnsOf(steps);
   /** The grid line in the middle of an actor's two columns. */
   const lineOf = (elementId: ElementId | undefined) =>
-    3 + 2 * Math.max(0, actors.findIndex((column) => column.includes(elementId ?? '')));
+    3 +
+    2 *
+      Math.max(
+        0,
+        actors.findIndex((column) => column.includes(elementId ?? '')),
+      );
   const halves = 2 * Math.max(1, actors.length);
   return (
     <div
@@ -58,7 +68,10 @@ export function Sequence() {
         {actors.map(([elementId = '', ...others]) => (
           <span key={elementId}>
             {nameOf(elementId)[0]}
-            <small>{nameOf(elementId)[1]}{others.length > 0 && ` +${others.length}`}</small>
+            <small>
+              {nameOf(elementId)[1]}
+              {others.length > 0 && ` +${others.length}`}
+            </small>
           </span>
         ))}
       </div>
@@ -90,7 +103,9 @@ export function Sequence() {
                   data-lost={lost}
                   data-watch={isWatch}
                 >
-<span>{say(purpose ?? (isWatch ? messageLabels.change({ name: say(text) }) : text))}</span>
+                  <span>
+                    {say(purpose ?? (isWatch ? messageLabels.change({ name: say(text) }) : text))}
+                  </span>
                 </span>
               ))}
               {messagesOf(step).length === 0 && (

@@ -120,7 +120,9 @@ function machineActions(page: Page, { name, role, on }: MachineRecord): ElementA
   return {
     name: role === 'client' ? t('role.client') : name,
     main: [
-      on ? canFail && { ...powerOff, short: t('menu.powerOff') } : plain(t('menu.powerOn'), () => act.power(page, name, true)),
+      on
+        ? canFail && { ...powerOff, short: t('menu.powerOff') }
+        : plain(t('menu.powerOn'), () => act.power(page, name, true)),
       isolation !== undefined && {
         ...plain(t('menu.plugIn'), () => act.heal(page, isolation.name)),
         short: t('menu.heal'),

@@ -12,8 +12,15 @@ const programOf = (id: ElementId): string => id.replace(/^part:[^/]*\//, 'part:'
  */
 export function columnsOf(steps: readonly StoryStep[]): readonly (readonly ElementId[])[] {
   const messages = steps.flatMap(messagesOf);
-  const apart = new Set(messages.filter(({ from, to, lost }) => lost || programOf(from) === programOf(to)).map(({ to }) => programOf(to)));
-  const actors = messages.length > 0 ? messages.flatMap(({ from, to }) => [from, to]) : steps.flatMap(({ highlighted }) => highlighted.slice(0, 1));
+  const apart = new Set(
+    messages
+      .filter(({ from, to, lost }) => lost || programOf(from) === programOf(to))
+      .map(({ to }) => programOf(to)),
+  );
+  const actors =
+    messages.length > 0
+      ? messages.flatMap(({ from, to }) => [from, to])
+      : steps.flatMap(({ highlighted }) => highlighted.slice(0, 1));
 
   const columns = new Map<string, ElementId[]>();
   for (const actor of new Set(actors)) {

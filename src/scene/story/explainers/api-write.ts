@@ -208,7 +208,9 @@ function* stagesOf(write: Effect<'write'>, story: StoryContext): Iterable<Draft>
   const answering = ofType(events, 'etcd.proposed')
     .slice(0, 1)
     .map(({ machine }) => componentElementId(machine, 'etcd'));
-  const label = (write.data.isGone ? messageLabels.delete : messageLabels.store)({ name: object.kind });
+  const label = (write.data.isGone ? messageLabels.delete : messageLabels.store)({
+    name: object.kind,
+  });
   const requests = answering.map((member) => arrow(server, member, label));
   const answers = answering.map((member) => arrow(member, server, `revision ${revision}`));
   const commits = members.length > 1 ? ofType(events, 'etcd.committed').slice(0, 1) : [];

@@ -193,7 +193,7 @@ export const podSetup = defineExplainer({
         ...step,
         sentence,
         about: texts.aboutSandbox(),
- messages: [toRuntime(effect, messageLabels.sandbox())],
+        messages: [toRuntime(effect, messageLabels.sandbox())],
         isRoutine: pod?.spec.hostNetwork !== true,
         highlighted: [...inRuntime(effect), componentElementId(place.machine, 'calico-node')],
       };
@@ -227,7 +227,13 @@ export const imagePull = defineExplainer({
       closeUp: 'start',
       highlighted: inRuntime(request),
       arrows: [arrow(machineElementId(registry), actorElementId(effect), image)],
- messages: [arrow(actorElementId(effect), machineElementId(registry), messageLabels.pull({ name: image }))],
+      messages: [
+        arrow(
+          actorElementId(effect),
+          machineElementId(registry),
+          messageLabels.pull({ name: image }),
+        ),
+      ],
     };
   },
 });
@@ -264,7 +270,7 @@ export const containerStart = defineExplainer({
       closeUp: 'start' as const,
       highlighted: inRuntime(effect),
       sentence: texts.starts({ container }),
- messages: [toRuntime(effect, messageLabels.startContainer())],
+      messages: [toRuntime(effect, messageLabels.startContainer())],
     };
     if (pod && main)
       yield {
@@ -321,7 +327,12 @@ export const podReady = defineExplainer({
       isRoutine: probe === undefined,
       object: shown.object,
       closeUp: 'start',
-      arrows: [{ ...arrow(actorElementId(shown), apiServerElementId(shown.data.server), 'Ready'), purpose: messageLabels.status({ name: 'Ready' }) }],
+      arrows: [
+        {
+          ...arrow(actorElementId(shown), apiServerElementId(shown.data.server), 'Ready'),
+          purpose: messageLabels.status({ name: 'Ready' }),
+        },
+      ],
       next:
         followed && followed.workload !== followed.object
           ? offerKubectl(offers.delete({ pod: shortPod(name) }), `delete pod ${name}`, shown.object)

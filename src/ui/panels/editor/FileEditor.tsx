@@ -43,7 +43,11 @@ function QuickFix({ file, notes }: { readonly file: OpenFile; readonly notes: re
   if (note?.fix === undefined || fixed === undefined) return null;
 
   return (
-    <Button className={css.fix} onClick={() => page.part(Insertions).insert(file.path, fixed)} data-quick-fix>
+    <Button
+      className={css.fix}
+      onClick={() => page.part(Insertions).insert(file.path, fixed)}
+      data-quick-fix
+    >
       {say(changeTo(note.fix))}
     </Button>
   );

@@ -170,7 +170,9 @@ export default function MonacoEditor({
     made.addCommand(CtrlCmd | monaco.KeyCode.Enter, () => onApply());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyS, () => onSave());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyK, () => page.view.openSearch());
-    made.onDidChangeCursorPosition(({ position }) => page.part(Insertions).noteCursor(position.lineNumber));
+    made.onDidChangeCursorPosition(({ position }) =>
+      page.part(Insertions).noteCursor(position.lineNumber),
+    );
 
     const providers = registerProviders(page, made);
     return () => {

@@ -111,7 +111,9 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
         autoCorrect="off"
         wrap="off"
         {...handlers}
-        onSelect={({ currentTarget: { value, selectionStart } }) => insertions.noteCursor(value.slice(0, selectionStart).split('\n').length)}
+        onSelect={({ currentTarget: { value, selectionStart } }) =>
+          insertions.noteCursor(value.slice(0, selectionStart).split('\n').length)
+        }
         onScroll={({ currentTarget }) =>
           colored.current?.scrollTo(currentTarget.scrollLeft, currentTarget.scrollTop)
         }
@@ -121,7 +123,8 @@ export function PlainEditor({ file, marks, inline, label, save, apply }: EditorP
         }}
         onKeyDown={(event) => {
           // The browser's own Undo knows only what was typed.
-          const before = event.code === 'KeyZ' && !event.shiftKey ? insertions.textBefore(file.path) : undefined;
+          const before =
+            event.code === 'KeyZ' && !event.shiftKey ? insertions.textBefore(file.path) : undefined;
           const undo = before === undefined ? undefined : () => page.files.edit(file.path, before);
           const run = { Enter: apply, KeyS: save, KeyZ: undo }[event.code];
           if (run === undefined || !(event.ctrlKey || event.metaKey)) return;

@@ -21,13 +21,18 @@ export class Insertions {
     files.edit(path, after);
 
     const [old, lines] = [before.split('\n'), after.split('\n')];
-    const first = Math.max(0, lines.findIndex((line, at) => line !== old[at]));
+    const first = Math.max(
+      0,
+      lines.findIndex((line, at) => line !== old[at]),
+    );
     files.goTo(first + 1, (lines[first]?.length ?? 0) + 1);
   }
 
   /** The text before the last insertion. Undefined if the file has changed since. */
   textBefore(path: string): string | undefined {
     const { last } = this;
-    return last?.path === path && last.after === this.page.files.texts()[path] ? last.before : undefined;
+    return last?.path === path && last.after === this.page.files.texts()[path]
+      ? last.before
+      : undefined;
   }
 }

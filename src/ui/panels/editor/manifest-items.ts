@@ -50,9 +50,14 @@ export function manifestItems(page: Page, { path, text }: OpenFile): MenuItems {
     objects.length > 1 && {
       group,
       label: say(texts.goTo()),
-      items: objects.map(({ kind, name, line }) => item(`${line}: ${kind} ${name}`, () => page.files.goTo(line))),
+      items: objects.map(({ kind, name, line }) =>
+        item(`${line}: ${kind} ${name}`, () => page.files.goTo(line)),
+      ),
     },
     // A phone has no key for this.
-    before !== undefined && { group, ...item(say(texts.undo()), () => page.files.edit(path, before)) },
+    before !== undefined && {
+      group,
+      ...item(say(texts.undo()), () => page.files.edit(path, before)),
+    },
   ];
 }

@@ -15,7 +15,10 @@ export interface Note {
   readonly fix?: { readonly from: string; readonly to: string } | undefined;
 }
 
-export const changeTo = defineText('editor.change-to', { en: 'Change {{from}} to {{to}}', ko: '{{from, 을}} {{to, 으로}} 고치기' });
+export const changeTo = defineText('editor.change-to', {
+  en: 'Change {{from}} to {{to}}',
+  ko: '{{from, 을}} {{to, 으로}} 고치기',
+});
 
 /** The text with a note's fix. Undefined if it has none, or if the word has changed since. */
 export function withFix(text: string, { line, column = 1, fix }: Note): string | undefined {
@@ -25,7 +28,9 @@ export function withFix(text: string, { line, column = 1, fix }: Note): string |
   const old = lines[line - 1] ?? '';
   if (!old.startsWith(`${fix.from}:`, column - 1)) return undefined;
 
-  return lines.with(line - 1, old.slice(0, column - 1) + fix.to + old.slice(column - 1 + fix.from.length)).join('\n');
+  return lines
+    .with(line - 1, old.slice(0, column - 1) + fix.to + old.slice(column - 1 + fix.from.length))
+    .join('\n');
 }
 
 export interface Marks {

@@ -68,7 +68,9 @@ function useReading({ path, text }: OpenFile): Reading {
 }
 
 function fixOf({ params: { field, near } }: Mistake): Note['fix'] {
-  return near === undefined ? undefined : { from: String(field).replace(/.*\./, ''), to: String(near) };
+  return near === undefined
+    ? undefined
+    : { from: String(field).replace(/.*\./, ''), to: String(near) };
 }
 
 export function useFoundMarks(file: OpenFile): Marks {

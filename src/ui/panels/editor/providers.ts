@@ -10,10 +10,18 @@ type Model = monaco.editor.ITextModel;
 
 const snippetCommand = 'terrarium.snippet';
 
-const placeIn = (model: Model, { lineNumber, column }: monaco.Position) => ({ text: model.getValue(), line: lineNumber, column });
+const placeIn = (model: Model, { lineNumber, column }: monaco.Position) => ({
+  text: model.getValue(),
+  line: lineNumber,
+  column,
+});
 
 /** A half-typed word isn't valid YAML, so snippets are made from the rest of the file. */
-const withoutLine = (model: Model, line: number): string => model.getLinesContent().toSpliced(line - 1, 1).join(model.getEOL());
+const withoutLine = (model: Model, line: number): string =>
+  model
+    .getLinesContent()
+    .toSpliced(line - 1, 1)
+    .join(model.getEOL());
 
 /** Replaces only the part that differs, so that folds and the cursor stay. Returns where it ends. */
 export function setText(model: Model, text: string): monaco.Position {
@@ -26,7 +34,10 @@ export function setText(model: Model, text: string): monaco.Position {
   // An edit must not end inside a surrogate pair or a CRLF, so it ends with a line.
   while (tail > 0 && !old.startsWith(model.getEOL(), old.length - tail)) tail--;
 
-  const range = monaco.Range.fromPositions(model.getPositionAt(head), model.getPositionAt(old.length - tail));
+  const range = monaco.Range.fromPositions(
+    model.getPositionAt(head),
+    model.getPositionAt(old.length - tail),
+  );
   model.pushEditOperations([], [{ range, text: text.slice(head, text.length - tail) }], () => null);
   model.pushStackElement();
   return model.getPositionAt(text.length - tail);
@@ -53,7 +64,8 @@ async function complete(page: Page, model: Model, position: monaco.Position) {
   const isAlone = model.getLineContent(line).trim() === word;
   const snippets = isAlone ? snippetsAt(withoutLine(model, line), line - 1) : [];
 
-  const offers = (await page.session.query({ query: 'complete-yaml', ...placeIn(model, position) })) ?? [];
+  const offers =
+    (await page.session.query({ query: 'complete-yaml', ...placeIn(model, position) })) ?? [];
   const rankOf = (label: string) => offers.findIndex((offer) => offer.label === label);
   const sortText = (label: string) => String(rankOf(label)).padStart(4, '0');
   const fields = offers.map(({ label, insert, detail, description }) => ({
@@ -98,9 +110,14 @@ async function explain(page: Page, model: Model, position: monaco.Position) {
 function quickFixes(page: Page, model: Model, { startLineNumber }: monaco.Range) {
   const actions = page.part(MarksStore).state.notes.flatMap((note) => {
     const { line, column = 1, fix } = note;
-    if (fix === undefined || line !== startLineNumber || !withFix(model.getValue(), note)) return [];
+    if (fix === undefined || line !== startLineNumber || !withFix(model.getValue(), note))
+      return [];
 
-    const textEdit = { range: new monaco.Range(line, column, line, column + fix.from.length), text: fix.to };
+    const textEdit = {
+      range: new monaco.Range(line, column, line, column + fix.from.length),
+      text: fix.to,
+    };
+
     return {
       title: say(changeTo(fix)),
       kind: 'quickfix',
@@ -112,15 +129,24 @@ function quickFixes(page: Page, model: Model, { startLineNumber }: monaco.Range)
   return { actions, dispose() {} };
 }
 
-export function registerProviders(page: Page, editor: monaco.editor.ICodeEditor): readonly monaco.IDisposable[] {
+export function registerProviders(
+  page: Page,
+  editor: monaco.editor.ICodeEditor,
+): readonly monaco.IDisposable[] {
   const { languages } = monaco;
   return [
-    monaco.editor.registerCommand(snippetCommand, (_, snippet: Snippet, line: number) => insertSnippet(editor, snippet, line)),
+    monaco.editor.registerCommand(snippetCommand, (_, snippet: Snippet, line: number) =>
+      insertSnippet(editor, snippet, line),
+    ),
     languages.registerCompletionItemProvider('yaml', {
       triggerCharacters: ['\n', ' ', ':', '-'],
       provideCompletionItems: (model, position) => complete(page, model, position),
     }),
-    languages.registerHoverProvider('yaml', { provideHover: (model, position) => explain(page, model, position) }),
-    languages.registerCodeActionProvider('yaml', { provideCodeActions: (model, range) => quickFixes(page, model, range) }),
+    languages.registerHoverProvider('yaml', {
+      provideHover: (model, position) => explain(page, model, position),
+    }),
+    languages.registerCodeActionProvider('yaml', {
+      provideCodeActions: (model, range) => quickFixes(page, model, range),
+    }),
   ];
 }

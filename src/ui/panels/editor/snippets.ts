@@ -13,7 +13,10 @@ const labels = defineTexts('snippet', {
   livenessProbe: { en: 'Liveness probe', ko: 'Liveness 프로브' },
   lifecycle: { en: 'preStop delay', ko: 'preStop 대기' },
   resources: { en: 'CPU and memory requests', ko: 'CPU, 메모리 요청' },
-  tolerations: { en: 'Toleration: leave a lost node sooner', ko: '톨러레이션: 끊긴 노드에서 빨리 축출' },
+  tolerations: {
+    en: 'Toleration: leave a lost node sooner',
+    ko: '톨러레이션: 끊긴 노드에서 빨리 축출',
+  },
   topologySpreadConstraints: { en: 'Spread across nodes', ko: '여러 노드에 분산' },
   Service: { en: 'Service', ko: '서비스' },
   PodDisruptionBudget: { en: 'Disruption budget (PDB)', ko: 'PDB' },
@@ -42,14 +45,17 @@ const listAt = (value: unknown, field: Field): readonly unknown[] => {
   return Array.isArray(list) ? list : [];
 };
 
-const isMap = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isMap = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function targetIn(workload: WrittenObject, line: number): Target | undefined {
   const template = Object.hasOwn(templateFields, workload.kind) && templateFields[workload.kind];
   if (!template) return undefined;
 
   const list = [...template, 'spec', 'containers'];
-  const index = listAt(workload.value, list).findLastIndex((_, at) => at === 0 || lineOf(workload, [...list, at]) <= line);
+  const index = listAt(workload.value, list).findLastIndex(
+    (_, at) => at === 0 || lineOf(workload, [...list, at]) <= line,
+  );
   const container = [...list, index];
   return isMap(valueAt(workload.value, container)) ? { workload, template, container } : undefined;
 }
@@ -67,7 +73,10 @@ function portOf({ workload, container }: Target, objects: readonly WrittenObject
 }
 
 /** A snippet has no edits if the file has it already, or if it doesn't suit the workload. */
-function editsFor(target: Target, objects: readonly WrittenObject[]): Record<Snippet['name'], readonly Edit[]> {
+function editsFor(
+  target: Target,
+  objects: readonly WrittenObject[],
+): Record<Snippet['name'], readonly Edit[]> {
   const { workload, template, container } = target;
   const { kind, namespace, name, value: written } = workload;
   const object = refOf(kind, namespace ?? 'default', name);
@@ -76,30 +85,60 @@ function editsFor(target: Target, objects: readonly WrittenObject[]): Record<Sni
   const set = (field: Field, value: unknown): Edit[] =>
     Object.keys(valueAt(written, field) ?? {}).length === 0 ? [{ object, field, value }] : [];
   const add = (apiVersion: string, added: string, spec: object): Edit[] =>
-    objects.some((each) => each.kind === added && each.name === name && each.namespace === namespace)
+    objects.some(
+      (each) => each.kind === added && each.name === name && each.namespace === namespace,
+    )
       ? []
-      : [{ object, add: { apiVersion, kind: added, metadata: { name, namespace }, spec } as ApiObject }];
+      : [
+          {
+            object,
+            add: { apiVersion, kind: added, metadata: { name, namespace }, spec } as ApiObject,
+          },
+        ];
 
   // Only a web server is sure to answer an HTTP probe.
   const port = portOf(target, objects);
   const check = port === 80 ? { httpGet: { path: '/', port } } : { tcpSocket: { port } };
-  const matchLabels = valueAt(written, ['spec', 'selector', 'matchLabels']) ?? valueAt(written, [...template, 'metadata', 'labels']);
+  const matchLabels =
+    valueAt(written, ['spec', 'selector', 'matchLabels']) ??
+    valueAt(written, [...template, 'metadata', 'labels']);
   const isReplicated = isMap(matchLabels) && /^(Deployment|StatefulSet|ReplicaSet)$/.test(kind);
-  const resources = set([...container, 'resources'], { requests: { cpu: '100m', memory: '128Mi' } });
+  const resources = set([...container, 'resources'], {
+    requests: { cpu: '100m', memory: '128Mi' },
+  });
 
-  const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 };
+  const toleration = {
+    key: 'node.kubernetes.io/unreachable',
+    operator: 'Exists',
+    effect: 'NoExecute',
+    tolerationSeconds: 30,
+  };
   const tolerations = listAt(written, [...pod, 'tolerations']);
   const isTolerated = tolerations.some((each) => valueAt(each, ['key']) === toleration.key);
-  const tolerate = tolerations.length === 0 ? set([...pod, 'tolerations'], [toleration]) : set([...pod, 'tolerations', tolerations.length], toleration);
+  const tolerate =
+    tolerations.length === 0
+      ? set([...pod, 'tolerations'], [toleration])
+      : set([...pod, 'tolerations', tolerations.length], toleration);
 
   // Without `nodeTaintsPolicy`, the empty control plane nodes would cap each worker at one pod.
-  const spread = { maxSkew: 1, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy: 'Honor', labelSelector: { matchLabels } };
+  const spread = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    whenUnsatisfiable: 'DoNotSchedule',
+    nodeTaintsPolicy: 'Honor',
+    labelSelector: { matchLabels },
+  };
   const replicas = Number(valueAt(written, ['spec', 'replicas'])) || 1;
   const autoscaler = add('autoscaling/v2', 'HorizontalPodAutoscaler', {
     scaleTargetRef: { apiVersion: 'apps/v1', kind, name },
     minReplicas: replicas,
     maxReplicas: replicas * 3,
-    metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } }],
+    metrics: [
+      {
+        type: 'Resource',
+        resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } },
+      },
+    ],
   });
 
   return {
@@ -108,11 +147,18 @@ function editsFor(target: Target, objects: readonly WrittenObject[]): Record<Sni
     lifecycle: set([...container, 'lifecycle', 'preStop'], { sleep: { seconds: 5 } }),
     resources,
     tolerations: isTolerated || kind === 'DaemonSet' ? [] : tolerate,
-    topologySpreadConstraints: isReplicated ? set([...pod, 'topologySpreadConstraints'], [spread]) : [],
-    Service: isMap(matchLabels) ? add('v1', 'Service', { selector: matchLabels, ports: [{ port }] }) : [],
-    PodDisruptionBudget: isReplicated ? add('policy/v1', 'PodDisruptionBudget', { maxUnavailable: 1, selector: { matchLabels } }) : [],
+    topologySpreadConstraints: isReplicated
+      ? set([...pod, 'topologySpreadConstraints'], [spread])
+      : [],
+    Service: isMap(matchLabels)
+      ? add('v1', 'Service', { selector: matchLabels, ports: [{ port }] })
+      : [],
+    PodDisruptionBudget: isReplicated
+      ? add('policy/v1', 'PodDisruptionBudget', { maxUnavailable: 1, selector: { matchLabels } })
+      : [],
     // Utilization is a share of the CPU request, so an autoscaler needs one.
-    HorizontalPodAutoscaler: isReplicated && autoscaler.length > 0 ? [...resources, ...autoscaler] : [],
+    HorizontalPodAutoscaler:
+      isReplicated && autoscaler.length > 0 ? [...resources, ...autoscaler] : [],
   };
 }
 
@@ -126,7 +172,12 @@ export function snippetsAt(text: string, line: number): readonly Snippet[] {
 
   const all = editsFor(target, objects);
   return (Object.keys(all) as Snippet['name'][])
-    .map((name) => ({ name, label: labels[name](), workload: target.workload.name, edits: all[name] }))
+    .map((name) => ({
+      name,
+      label: labels[name](),
+      workload: target.workload.name,
+      edits: all[name],
+    }))
     .filter(({ edits }) => edits.length > 0);
 }
 

@@ -17,11 +17,16 @@ function keyAt(colored: HTMLElement, x: number, y: number): PointedKey | undefin
   if (key === undefined) return undefined;
 
   let column = 1;
-  for (let node = key.previousSibling; node !== null; node = node.previousSibling) column += node.textContent?.length ?? 0;
+  for (let node = key.previousSibling; node !== null; node = node.previousSibling)
+    column += node.textContent?.length ?? 0;
 
   const [frame, own] = [colored.getBoundingClientRect(), key.getBoundingClientRect()];
   const isHigh = y < frame.top + frame.height / 2;
-  return { line: index + 1, column, offset: isHigh ? { top: own.bottom - frame.top } : { bottom: frame.bottom - own.top } };
+  return {
+    line: index + 1,
+    column,
+    offset: isHigh ? { top: own.bottom - frame.top } : { bottom: frame.bottom - own.top },
+  };
 }
 
 export function usePointedKey(colored: RefObject<HTMLElement | null>) {
@@ -42,5 +47,14 @@ export function usePointedKey(colored: RefObject<HTMLElement | null>) {
     }, restMs);
   };
 
-  return { pointed, handlers: { onMouseMove, onMouseLeave: clear, onBlur: clear, onInput: clear, onScrollCapture: clear } };
+  return {
+    pointed,
+    handlers: {
+      onMouseMove,
+      onMouseLeave: clear,
+      onBlur: clear,
+      onInput: clear,
+      onScrollCapture: clear,
+    },
+  };
 }

@@ -27,7 +27,18 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     ...(revision === undefined ? {} : { revision }),
   });
   const say = useSay();
-  const own = useAnswer(prefix === '/registry/' ? { query: 'etcd-keys', prefix, limit: 6, isOwn: true, ...(revision === undefined ? {} : { revision }) } : undefined)?.keys ?? [];
+  const own =
+    useAnswer(
+      prefix === '/registry/'
+        ? {
+            query: 'etcd-keys',
+            prefix,
+            limit: 6,
+            isOwn: true,
+            ...(revision === undefined ? {} : { revision }),
+          }
+        : undefined,
+    )?.keys ?? [];
   const last = answer?.revision ?? 0;
   const folders = new Map<string, number>();
   const keys = (answer?.keys ?? []).filter(({ key }) => {
@@ -45,28 +56,28 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
       : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
 
   const rowOf = (each: KeyEntry) => (
-          <li key={each.key}>
-            <button
-              type="button"
-              aria-expanded={open === each.key}
-              onClick={() =>
-                onOpen === undefined
-                  ? setOpen(open === each.key ? undefined : each.key)
-                  : onOpen(each.key)
-              }
-            >
-              {each.key}{' '}
-              <small>
-                {t('inspector.version', { version: each.version, revision: each.modRevision ?? 0 })}
-              </small>
-            </button>
-            {open === each.key && (
-              <pre className={panels.code} tabIndex={0}>
-                {printYaml(each.value)}
-              </pre>
-            )}
-          </li>
-        );
+    <li key={each.key}>
+      <button
+        type="button"
+        aria-expanded={open === each.key}
+        onClick={() =>
+          onOpen === undefined
+            ? setOpen(open === each.key ? undefined : each.key)
+            : onOpen(each.key)
+        }
+      >
+        {each.key}{' '}
+        <small>
+          {t('inspector.version', { version: each.version, revision: each.modRevision ?? 0 })}
+        </small>
+      </button>
+      {open === each.key && (
+        <pre className={panels.code} tabIndex={0}>
+          {printYaml(each.value)}
+        </pre>
+      )}
+    </li>
+  );
 
   return (
     <div data-etcd-keys>
@@ -82,7 +93,15 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
           }
         />
       </label>
-{own.length > 0 && (<><h3 className={css.heading}>{say(texts.own())}</h3><ul className={css.keys} data-own-keys>{own.map(rowOf)}</ul><h3 className={css.heading}>{say(texts.all())}</h3></>)}
+      {own.length > 0 && (
+        <>
+          <h3 className={css.heading}>{say(texts.own())}</h3>
+          <ul className={css.keys} data-own-keys>
+            {own.map(rowOf)}
+          </ul>
+          <h3 className={css.heading}>{say(texts.all())}</h3>
+        </>
+      )}
       <ul className={css.keys}>
         {up !== undefined && (
           <li>

@@ -125,7 +125,9 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
       <p className={css.sentence}>
         {owners.length > 0 ? <Owners owners={owners} /> : words(overview?.sentence ?? sentence)}
       </p>
-      {!(closeUp && selfContained.includes(closeUp.name)) && <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />}
+      {!(closeUp && selfContained.includes(closeUp.name)) && (
+        <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />
+      )}
       <Notes record={record} />
       {hasPictures && (
         <div className={css.picture}>

@@ -15,7 +15,10 @@ import { defineTexts } from '#actions/text.ts';
 
 const texts = defineTexts('failures', {
   here: { en: 'In this cluster', ko: '이 클러스터에서' },
-  practice: { en: 'Or start a prepared scenario in a separate cluster', ko: '또는 별도의 클러스터에서 준비된 시나리오 시작하기' },
+  practice: {
+    en: 'Or start a prepared scenario in a separate cluster',
+    ko: '또는 별도의 클러스터에서 준비된 시나리오 시작하기',
+  },
 });
 
 export function BreakMenu() {
@@ -112,22 +115,24 @@ function BreakList() {
         )}
       </ul>
       {/* Several scenarios have the same fault as a button above, so they stay folded. */}
-<details data-practice><summary>{say(texts.practice())}</summary>
-      <p>{t('break.text')}</p>
-      <ul>
-        {disasters.map((scenario) => (
-          <li key={scenario.id}>
-            <button
-              type="button"
-              onClick={() => page.errors.catch(startDisaster(page, scenario))}
-              data-disaster={scenario.id}
-            >
-              {say(scenario.title)}
-<ArrowUpRight size={18} aria-hidden="true" />
-            </button>
-          </li>
-        ))}
-      </ul></details>
+      <details data-practice>
+        <summary>{say(texts.practice())}</summary>
+        <p>{t('break.text')}</p>
+        <ul>
+          {disasters.map((scenario) => (
+            <li key={scenario.id}>
+              <button
+                type="button"
+                onClick={() => page.errors.catch(startDisaster(page, scenario))}
+                data-disaster={scenario.id}
+              >
+                {say(scenario.title)}
+                <ArrowUpRight size={18} aria-hidden="true" />
+              </button>
+            </li>
+          ))}
+        </ul>
+      </details>
     </div>
   );
 }

@@ -184,9 +184,9 @@ describe('choice', () => {
 });
 
 it.each([
-  { wanted: 5, there: 2, figures: ['5', '− 2', '3'], signs: '+++' },
+  { wanted: 5, there: 2, figures: ['5', '2', '3'], signs: '+++' },
   { wanted: 1, there: 3, figures: ['1', '3', '2'], signs: '−−' },
-  { wanted: 4, there: 4, figures: ['4', '− 4', '0'], signs: '' },
+  { wanted: 4, there: 4, figures: ['4', '4', '0'], signs: '' },
 ])('loop: $wanted desired and $there current', ({ wanted, there, figures, signs }) => {
   const isActing = wanted !== there;
   const view = render({

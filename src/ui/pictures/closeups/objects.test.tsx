@@ -509,7 +509,7 @@ describe('loop', () => {
     expect(outline(model)).toMatchInlineSnapshot(`
       "ReplicaSet controller
       [term=wanted] Desired pods [many] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] [filled] … 12
-      [term=there] Current [many] [filled] [filled] [filled] [filled] [filled] [filled] … − 6
+      [term=there] Current [many] [filled] [filled] [filled] [filled] [filled] [filled] … 6
       [term=gap] To create [many] [filled] + [filled] + [filled] + [filled] + [filled] + [filled] + 6
       It reconciles again after every change.
       [to=left turns=up tone=accent] watches
@@ -542,7 +542,7 @@ describe('loop', () => {
     ).toMatchInlineSnapshot(`
       "Deployment controller
       [term=wanted] ReplicaSets for this version [filled] 1
-      [term=there] Current − 0
+      [term=there] Current 0
       [term=gap] To create [filled] + 1
       It reconciles again after every change.
       [to=left turns=up tone=accent] watches
@@ -569,7 +569,7 @@ describe('loop', () => {
     ).toMatchInlineSnapshot(`
       "StatefulSet controller
       [term=wanted] Desired pods [filled] 1
-      [term=there] Current [filled] − 1
+      [term=there] Current [filled] 1
       [term=gap] The counts match 0
       It reconciles again after every change.
       [to=left turns=up tone=quiet] watches

@@ -66,9 +66,11 @@ function Exchange({ from, to, arrows }: BlockOf<'exchange'>) {
           <li key={at} data-tone={arrow.tone}>
             <BoxView box={arrow} className={css.label} />
             <Line spoke={{ tone: arrow.tone }} head={arrow.isBack ? 'left' : 'right'} />
-            {arrow.line && (<span className={parts.faint}>
-              <Breakable text={words(arrow.line)} />
-            </span>)}
+            {arrow.line && (
+              <span className={parts.faint}>
+                <Breakable text={words(arrow.line)} />
+              </span>
+            )}
           </li>
         ))}
       </ul>
