@@ -164,9 +164,18 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
   return { name: 'relations', blocks: blocks.length > 0 ? blocks : [note(texts.alone())] };
 }
 
+/** The catalog leaves out the kinds that no application needs, such as Leases. */
+function readEntry(snapshot: Snapshot, record: ObjectRecord): Entry | undefined {
+  const { kind, resource, namespace, name } = record;
+  const folder = kind === 'Endpoints' ? 'services/endpoints' : resource;
+  const key = ['/registry', folder, namespace, name].filter(Boolean).join('/');
+  const object = snapshot.versionsOf<Entry['object']>(key).at(-1)?.object;
+  return object && { ...record, ref: refOf(kind, namespace, name), object, isCustom: false };
+}
+
 export function objectOverview({ shown }: Sources, record: ObjectRecord): Overview {
   const app = shown.application();
-  const entry = app.catalog.find(refOf(record.kind, record.namespace, record.name));
+  const entry = app.catalog.find(refOf(record.kind, record.namespace, record.name)) ?? readEntry(shown, record);
   if (entry === undefined) return { facts: [] };
 
   const subject = subjectOf(record);
