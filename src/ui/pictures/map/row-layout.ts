@@ -168,10 +168,12 @@ function placeClosedRow(row: Row, prefix: string, y: number, context: RowContext
   const hasFacts = row.lines.some(
     ({ services }) => content.details?.services[services[0].id]?.length,
   );
+  // A count below its name must not look like the next row's. A narrow map has no room to spare.
+  const countGap = label.isCountBelow && context.side >= 112 ? 7 : 0;
   const { lines, facts, end } = placeLines(
     row,
     { marks, timers, notes: [] },
-    bottom(label) + (hasFacts && row.kind === 'service' ? 0 : belowHeight),
+    bottom(label) + (hasFacts && row.kind === 'service' ? 0 : belowHeight + countGap),
     bottomOfAll([...marks, ...timers], y + podHeight),
     context,
     // A layer's facts go below their Service, which then needs a line of its own.
