@@ -42,7 +42,6 @@ test('Monaco completes a snippet that one Undo takes back, explains and folds', 
   const accept = async (word: string, suggestion: string) => {
     await keyboard.type(word);
     await expect(page.locator('.suggest-widget.visible .focused')).toContainText(suggestion);
-    await page.screenshot({ path: `/tmp/d/e-${word}.png` }); //TMP
     await keyboard.press('Enter');
   };
 
@@ -53,7 +52,6 @@ test('Monaco completes a snippet that one Undo takes back, explains and folds', 
   });
   await line('replicas').getByText('replicas').hover();
   await expect(page.locator('.monaco-hover:visible')).toContainText('Default: 1');
-  await page.screenshot({ path: `/tmp/d/e3.png` }); //TMP
 
   await line('image').click();
   await keyboard.press('End');

@@ -195,7 +195,7 @@ test.describe('on a first visit', () => {
     }
 
     await page.locator('[data-play-pause]').click();
-    await inspector.getByRole('button', { name: 'Delete the pod' }).click();
+    await terrarium.type('kubectl delete pod -n shop -l app=cart --now');
     await expect(inspector).toContainText(/cart-.*It has been deleted/);
   });
 });

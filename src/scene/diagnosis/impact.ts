@@ -61,7 +61,7 @@ const forecastTexts = defineTexts('forecast', {
     ko: '중단되면 사라진 파드가 다시 만들어지지 않아요.',
   },
   kubelet: {
-    en: 'Without it, the containers keep running, but the node becomes NotReady within a minute.',
+    en: 'Without it, containers keep running, but the node is NotReady within a minute.',
     ko: '중단돼도 컨테이너는 계속 실행되지만, 1분 안에 노드가 NotReady가 돼요.',
   },
   'kube-proxy': {

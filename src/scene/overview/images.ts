@@ -127,7 +127,7 @@ export function runtimeOverview(sources: Sources, { machine, name }: ProcessReco
       blocks: [
         { shape: 'nests', title: texts.nests(), nests },
         ...noteMore(sandboxes.length - nests.length),
-        chips(texts.cached(), [...pulls, ...imageBoxes(view.images, pods).values()], maxImages),
+        chips(texts.cached(), [...pulls, ...imageBoxes(view.images, pods).values()], maxImages - 1),
       ],
     },
   };

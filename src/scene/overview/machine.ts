@@ -14,7 +14,7 @@ const texts = defineTexts('overview.machine', {
   memory: { en: 'Memory', ko: '메모리' },
   requested: {
     en: '{{requested}} of {{total}} requested',
-    ko: '{{total}} 중 {{requested}} 요청됨',
+    ko: '요청 {{requested}} / 전체 {{total}}',
   },
   system: { en: 'system', ko: '시스템' },
   systemPods: { en: '{{count}} system', ko: '시스템 {{count}}개' },
@@ -87,7 +87,7 @@ export function nodeOverview(
   const rest = pods.slice(listed.length);
   const counted = rest.every(isSystem) && !listed.some(isSystem) ? texts.systemPods : common.more;
   const boxes = listed.map((pod): Box => ({
-    ...podBox(pod),
+    ...podBox(machine.on ? pod : { ...pod, mark: 'failing' }),
     ...(pod.isStatic && { label: pod.name.replace(`-${node.name}`, '') }),
   }));
 

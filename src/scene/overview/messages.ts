@@ -1,6 +1,7 @@
 // The overviews of a dot and of a connection: who tells whom what, and why.
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MessageEvent, Place, TraceEvent } from '#kernel/world.ts';
+import { separates } from '../history/etcd-group.ts';
 import { shortMachine, shortPod } from '../history/names.ts';
 import type { WireRecord } from '../history/records.ts';
 import type { TraceStore } from '../history/trace-store.ts';
@@ -14,6 +15,7 @@ import {
   common,
   first,
   groupBy,
+  isOff,
   isPast,
   noteMore,
   podBox,
@@ -35,6 +37,9 @@ const texts = defineTexts('overview.message', {
   lost: { en: 'lost on the way', ko: '도중에 유실됨' },
   connected: { en: 'connected', ko: '연결됨' },
   closed: { en: 'not connected', ko: '연결 안 됨' },
+  off: { en: '{{machine}} is powered off', ko: '{{machine}} 전원 꺼짐' },
+  idle: { en: 'no recent messages', ko: '최근 메시지 없음' },
+  cut: { en: 'cut', ko: '끊김' },
   identity: { en: 'Client', ko: '클라이언트' },
   span: { en: 'In the last {{seconds}} s', ko: '최근 {{seconds}}초' },
   count: { en: { one: '1 message', other: '{{count}} messages' }, ko: '메시지 {{count}}개' },
@@ -248,6 +253,18 @@ function roleOf({ present }: Sources, { from, to }: Ends): Sentence | undefined 
   return isFollower(from) && isFollower(to) ? texts.followers() : undefined;
 }
 
+/** Why nothing gets through, although messages may still be sent. */
+function obstacleOf({ present }: Sources, { from, to }: Ends): Sentence | undefined {
+  const off = [from, to].find(({ machine }) => isOff(present, machine));
+  if (off !== undefined) return texts.off({ machine: shortMachine(off.machine) });
+
+  const isCut =
+    from.machine !== to.machine &&
+    present.records('fault').some(({ rule }) => separates(rule, from.machine, to.machine));
+
+  return isCut ? texts.cut() : undefined;
+}
+
 export function connectionOverview(sources: Sources, ends: Ends): Overview {
   const { present, trace } = sources;
   const { from, to } = ends;
@@ -277,6 +294,7 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
     .sort(first(({ read }) => read !== undefined))
     .sort(first(({ read }) => read !== undefined && read.kind in messageStakes));
 
+  const obstacle = obstacleOf(sources, ends);
   const arrows: BlockOf<'exchange'>['arrows'][number][] = kinds
     .slice(0, maxKinds)
     .map(({ event, message, read, isBack, count }) => ({
@@ -284,7 +302,7 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
         ? messageLabels[read.kind]({ name: read.topic ?? '' })
         : (requestLines(message)[0] ?? ''),
       note: `×${count}`,
-      tone: message.lost ? 'bad' : undefined,
+      tone: message.lost || obstacle ? 'bad' : undefined,
       id: `message:${event.id}`,
       isBack,
     }));
@@ -292,10 +310,15 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
     from.process === 'kubectl' && arrows.length === 0 ? lastRequest(sources, present) : undefined;
   if (last !== undefined)
     arrows.push({ label: requestLabel(last), note: ago(present.atMs - last.atMs) });
+  if (arrows.length === 0) arrows.push({ label: texts.idle(), tone: obstacle && 'bad' });
 
   const wire = present.records('wire').find(joins);
   const facts: Fact[] = [
-    { label: common.status(), value: wire ? texts.connected() : texts.closed() },
+    {
+      label: common.status(),
+      value: obstacle ?? (wire ? texts.connected() : texts.closed()),
+      isBad: obstacle !== undefined,
+    },
     {
       label: texts.span({ seconds: Math.ceil(spanMs / 1000) }),
       value: texts.count({ count: sent.length }),

@@ -11,6 +11,7 @@ import { parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
 import { referencesOf, templateFields, valueAt } from '../view/relations.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Block, Box, Diagram, Fact, Fan, Overview, Sources, Spoke } from './model.ts';
+import { requestsText } from './pod.ts';
 import { chips, common, first, imageLabel, limitSpokes, note, noteMore, podBox } from './parts.ts';
 
 const texts = defineTexts('overview.object', {
@@ -41,6 +42,9 @@ const texts = defineTexts('overview.object', {
 const maxRows = 6;
 const maxRevisions = 3;
 
+/** A cloud's host names are too long for a fact. The YAML has them in full. */
+const shorten = (value: string): string => (value.length > 40 ? `${value.slice(0, 12)}…` : value);
+
 /** What `kubectl get` prints, without the name and the empty columns. */
 function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {
   const declaration = findKind(object.apiVersion, object.kind);
@@ -49,7 +53,7 @@ function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {
     const value = String(row[at] ?? '');
     return name === 'Name' || priority > 0 || /^(|<none>|<unset>)$/.test(value)
       ? []
-      : { label: name, value };
+      : { label: name, value: shorten(value) };
   });
 }
 
@@ -175,7 +179,8 @@ function readEntry(snapshot: Snapshot, record: ObjectRecord): Entry | undefined 
 
 export function objectOverview({ shown }: Sources, record: ObjectRecord): Overview {
   const app = shown.application();
-  const entry = app.catalog.find(refOf(record.kind, record.namespace, record.name)) ?? readEntry(shown, record);
+  const entry =
+    app.catalog.find(refOf(record.kind, record.namespace, record.name)) ?? readEntry(shown, record);
   if (entry === undefined) return { facts: [] };
 
   const subject = subjectOf(record);
@@ -187,10 +192,7 @@ export function objectOverview({ shown }: Sources, record: ObjectRecord): Overvi
       diagram: subject && closeUpOf(shown, subject) ? undefined : relationsDiagram(app, entry),
     };
 
-  const requests = containersOf(entry).flatMap(({ resources }) => {
-    const { cpu, memory } = resources?.requests ?? {};
-    return [cpu && `${cpu} CPU`, memory].filter(Boolean).join(', ') || [];
-  });
+  const requests = containersOf(entry).flatMap(({ resources }) => requestsText(resources) || []);
 
   return {
     stake: texts.cascade(),

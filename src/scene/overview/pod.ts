@@ -1,6 +1,6 @@
 // The overview of a pod: its containers, probes, volumes and Services, under its chain of owners.
 import { defineTexts } from '#actions/text.ts';
-import type { Pod } from '#api/generated/core-v1.ts';
+import type { Container, Pod } from '#api/generated/core-v1.ts';
 import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
 import { subjectOf } from '../closeups/subject-of.ts';
 import { selects } from '../diagnosis/impact.ts';
@@ -22,7 +22,7 @@ const texts = defineTexts('overview.pod', {
   fails: { en: '{{kind}} fails', ko: '{{kind}} 실패' },
   untried: { en: '{{kind}} probe', ko: '{{kind}} 프로브' },
   uses: { en: 'uses {{cpu}} CPU, {{memory}}', ko: '사용량 CPU {{cpu}}, {{memory}}' },
-  requests: { en: 'requests {{cpu}} CPU, {{memory}}', ko: '요청량 CPU {{cpu}}, {{memory}}' },
+  requests: { en: 'requests {{requests}}', ko: '요청량 {{requests}}' },
   noRequests: { en: 'requests no CPU or memory', ko: 'CPU, 메모리 요청 없음' },
   init: { en: 'init container', ko: '초기화 컨테이너' },
 });
@@ -65,15 +65,21 @@ const marks = {
   failed: 'refused',
 } as const;
 
+/** `100m CPU, 64Mi`, or '' for a container that requests neither. */
+export function requestsText(resources: Container['resources']): string {
+  const { cpu, memory } = resources?.requests ?? {};
+  return [cpu && `${cpu} CPU`, memory].filter(Boolean).join(', ');
+}
+
 function cardOf({ spec }: Pod, record: PodRecord, container: ContainerInterior): ContainerCard {
   const { name, role, state, usage, mounts } = container;
   const { image = '', resources } =
     [...spec.containers, ...(spec.initContainers ?? [])].find((each) => each.name === name) ?? {};
-  const { cpu = '0', memory = '0Mi' } = resources?.requests ?? {};
+  const requests = requestsText(resources);
 
   const reason = record.containers.find((each) => each.name === name)?.reason;
   const lines = reason ? [reason] : probeLines(container);
-  lines.push(resources?.requests ? texts.requests({ cpu, memory }) : texts.noRequests());
+  lines.push(requests ? texts.requests({ requests }) : texts.noRequests());
 
   const used = state === 'ready' || state === 'running' ? usage.at(-1) : undefined;
   if (used)

@@ -191,6 +191,8 @@ function processActions(page: Page, { machine, name, state }: ProcessRecord): El
   return {
     name: `${name} · ${machine}`,
     main: [
+      page.scene.state.machines.get(machine)?.on === false &&
+        plain(t('menu.powerOn'), () => act.power(page, machine, true)),
       state === 'running' && {
         ...danger(t('menu.freeze'), () => act.freeze(page, machine, name)),
         hint: say(texts.freezeHint()),

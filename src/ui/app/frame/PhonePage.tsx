@@ -83,7 +83,9 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
   const isAtStep = hasStory && front === 'activity';
   const hasCloseUp = isAtStep && picture === 'close-up' && !isSequence;
   const isCourse = front === 'card' && !isInLesson && !isWriting;
-  const isCovered = !hasPicture || hasCloseUp || isCourse || covering.includes(front);
+  // Details has a picture of its own, but a lesson talks about the map.
+  const isOverview = front === 'details' && !isInLesson;
+  const isCovered = !hasPicture || hasCloseUp || isCourse || isOverview || covering.includes(front);
 
   return (
     <>

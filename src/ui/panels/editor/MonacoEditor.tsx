@@ -41,6 +41,8 @@ function create(element: HTMLElement): Editor {
     lineDecorationsWidth: 0,
     // The page has its own button for a fix.
     lightbulb: { enabled: monaco.editor.ShowLightbulbIconMode.Off },
+    // Above the first lines, it would cover Apply.
+    hover: { above: false },
     guides: { indentation: false },
     renderLineHighlightOnlyWhenFocus: true,
     overviewRulerBorder: false,

@@ -65,6 +65,7 @@ export function useTheme(theme: 'light' | 'dark'): void {
       'editorLineNumber.foreground': color('--text-faint'),
       'editor.lineHighlightBackground': color('--surface'),
       'editorHoverWidget.background': color('--raised'),
+      'editorHoverWidget.foreground': color('--text'),
       'editorHoverWidget.border': color('--line-strong'),
       'scrollbarSlider.background': color('--line'),
     },

@@ -93,7 +93,7 @@ async function complete(page: Page, model: Model, position: monaco.Position) {
       command: { id: snippetCommand, title: snippet.name, arguments: [snippet, line] },
     }));
 
-  return { suggestions: [...filled, ...fields] };
+  return { suggestions: [...filled, ...fields], incomplete: position.column === 1 };
 }
 
 /** A default can quote the user's file, which must not become a link or an image. */

@@ -1,5 +1,5 @@
 // Finds the key that the pointer rests on, or that was tapped, in the light editor.
-import { useEffect, useRef, useState, type MouseEvent, type RefObject } from 'react';
+import { useEffect, useRef, useState, type PointerEvent, type RefObject } from 'react';
 import type { PointedKey } from './FieldTip.tsx';
 
 const restMs = 300;
@@ -39,8 +39,7 @@ export function usePointedKey(colored: RefObject<HTMLElement | null>) {
     setPointed(undefined);
   };
 
-  // A tap sends a `mousemove` too.
-  const onMouseMove = ({ clientX, clientY }: MouseEvent) => {
+  const point = ({ clientX, clientY }: PointerEvent) => {
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => {
       if (colored.current !== null) setPointed(keyAt(colored.current, clientX, clientY));
@@ -50,8 +49,10 @@ export function usePointedKey(colored: RefObject<HTMLElement | null>) {
   return {
     pointed,
     handlers: {
-      onMouseMove,
-      onMouseLeave: clear,
+      onPointerMove: point,
+      onPointerUp: point,
+      // A finger leaves as soon as it has tapped.
+      onPointerLeave: ({ pointerType }: PointerEvent) => pointerType === 'mouse' && clear(),
       onBlur: clear,
       onInput: clear,
       onScrollCapture: clear,

@@ -119,6 +119,7 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
   const { facts = [], owners = [], diagram, stake, isPresent }: Partial<Overview> = overview ?? {};
   const closeUp = hasPictures && record && overview && closeUpOf(scene, record, overview);
   const isVisitors = id === 'machine:traffic';
+  const loss = isVisitors ? undefined : (stakeOf(page, record) ?? stake);
 
   return (
     <>
@@ -135,8 +136,8 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
           {closeUp ? <LiveCloseUp subject={closeUp} /> : diagram && <DiagramView {...diagram} />}
         </div>
       )}
-      <div className={css.foot}>
-        <p>{!isVisitors && words(stakeOf(page, record) ?? stake)}</p>
+      <div className={css.foot} data-is-empty={loss === undefined}>
+        <p>{words(loss)}</p>
         {closeUp && <Enlarge subject={closeUp} />}
       </div>
     </>

@@ -3,7 +3,7 @@ import type { CSSProperties } from 'react';
 import type { Box, Spoke, Words } from '#scene/overview/model.ts';
 import { useSay } from '../../i18n/say.ts';
 import { usePage } from '../../store/use-page.ts';
-import { Pressable } from '../closeups/parts.tsx';
+import { Breakable, Pressable } from '../closeups/parts.tsx';
 import { ownerColor } from '../map/looks.ts';
 import css from './diagram.module.css';
 
@@ -40,7 +40,10 @@ export function BoxView({
       data-look={look}
       onPress={id === undefined ? undefined : () => view.select(id)}
     >
-      <b>{words(label)}</b> {note && <span>{words(note)}</span>}
+      <b>
+        <Breakable text={words(label)} />
+      </b>{' '}
+      {note && <span>{words(note)}</span>}
     </Pressable>
   );
 }

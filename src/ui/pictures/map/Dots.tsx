@@ -116,13 +116,18 @@ class DotPainter {
 
   private select(dot: Dot): void {
     const { view, can, session, notices, errors } = this.page;
-    const of = dot.kind === 'message' ? `message:${dot.event}` : { call: dot, failure: dot.failure && describe(dot.failure) };
+    const of =
+      dot.kind === 'message'
+        ? `message:${dot.event}`
+        : { call: dot, failure: dot.failure && describe(dot.failure) };
     if (can.showActivity) return typeof of === 'string' ? view.select(of) : view.selectCall(of);
 
     // An embed has no Details, so it gets only the sentence.
-    errors.catch(session.query({ query: 'overview', of }).then((overview) => {
-      if (overview?.sentence !== undefined) notices.showNews(this.say(overview.sentence));
-    }));
+    errors.catch(
+      session.query({ query: 'overview', of }).then((overview) => {
+        if (overview?.sentence !== undefined) notices.showNews(this.say(overview.sentence));
+      }),
+    );
   }
 
   private add(className: string | undefined, title?: string): HTMLElement {
