@@ -66,6 +66,7 @@ const sceneLayers = [
   'closeups',
   'diagnosis',
   'story',
+  'timeline',
   'map',
   'overview',
 ];

@@ -1,6 +1,6 @@
 // The interface of one kind of action. Each file in kinds/ implements it.
 import type * as v from 'valibot';
-import type { World } from '#kernel/world.ts';
+import type { FaultRule, World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
 import type { Sentence } from './text.ts';
 
@@ -9,6 +9,34 @@ export interface Mark {
   /** `bad` breaks something, `good` repairs something, `info` isn't a fault. */
   readonly level: 'bad' | 'good' | 'info';
   readonly sentence: Sentence;
+}
+
+export type FaultKind =
+  | 'power'
+  | 'frozen'
+  | 'stopped'
+  | 'network'
+  | 'clock'
+  | 'slow-disk'
+  | 'full-disk'
+  | 'big-file'
+  | 'damaged-data'
+  | 'pull-limit'
+  | 'expired-passwords';
+
+/** What a fault breaks. Two faults with the same kind, machine and name replace each other. */
+export interface FaultTarget {
+  readonly kind: FaultKind;
+  /** '' for the network. */
+  readonly machine: string;
+  /** The process, the folder, or the network's rule. */
+  readonly name?: string;
+  readonly rule?: FaultRule;
+}
+
+/** The start or the end of a fault. */
+export interface FaultChange extends FaultTarget {
+  readonly isActive: boolean;
 }
 
 /** The machine whose menu is open. */
@@ -46,6 +74,8 @@ export interface ActionKind<Schema extends v.GenericSchema, Other = never> {
    */
   validate?(world: World, action: v.InferOutput<Schema>): Refusal | undefined;
   apply(world: World, action: v.InferOutput<Schema>): void;
+  /** The faults that it begins and ends, in order. Called before `apply`. */
+  faults?(action: v.InferOutput<Schema>, world: World): readonly FaultChange[];
   /** The action that ends this fault. */
   undo?(action: v.InferOutput<Schema>): v.InferOutput<Schema> | Other;
   /** Called before `apply`. The timeline shows the mark only if `apply` traces an event. */

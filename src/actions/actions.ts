@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import type { World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
-import type { ActionKind, Mark, MenuEntry, MenuTarget } from './action-kind.ts';
+import type { ActionKind, FaultChange, Mark, MenuEntry, MenuTarget } from './action-kind.ts';
 import { requireMachine } from './checks.ts';
 import * as kinds from './kinds.ts';
 
@@ -55,6 +55,11 @@ export function undoActions(world: World, actions: readonly Action[]): readonly 
 /** Call this before `applyAction`: it may read state that the action destroys. */
 export function describeAction(world: World, action: Action): Mark {
   return kindOf(action).describe(action, world);
+}
+
+/** Call this before `applyAction`, too. */
+export function faultsOf(world: World, action: Action): readonly FaultChange[] {
+  return kindOf(action).faults?.(action, world) ?? [];
 }
 
 export function menuEntries(target: MenuTarget): readonly MenuEntry<Action>[] {

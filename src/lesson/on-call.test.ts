@@ -70,7 +70,6 @@ it.each([
         atMs: (id + 1) * 1000,
         lane: 'input',
         level: 'info',
-        because: 0,
         sentence: { key: 'shell.line', params: { line }, text: { en: '' } },
       }) as const,
   );

@@ -6,7 +6,7 @@ import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
-import type { FolderReport } from '#programs/node/kubelet/events.ts';
+import type { FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
 import { Application, isSystemNamespace } from './view/application.ts';
 import { catalogAt, refOf } from './view/catalog.ts';
 import { Observations } from './view/observations.ts';
@@ -47,6 +47,12 @@ import { EventLog } from './view/event-log.ts';
 import { FileLog } from './view/file-log.ts';
 import { RequestLog } from './view/request-log.ts';
 import { Snapshot, type History } from './view/snapshot.ts';
+import type { AnswerReport, TrafficEvent } from '#programs/outside/traffic/events.ts';
+import { serviceOfTarget } from '#wire/address.ts';
+import { FaultLog } from './history/fault-log.ts';
+import { valueAt } from './history/series.ts';
+import { TimelineRecorder } from './timeline/recorder.ts';
+import { Visits } from './view/visits.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;
@@ -73,6 +79,9 @@ export class Scene {
   readonly files = new FileLog();
   readonly lastChange = new LastChange();
   readonly observations = new Observations();
+  readonly faults = new FaultLog();
+  readonly visits = new Visits();
+  readonly timeline: TimelineRecorder;
   private readonly failedRequests = new FailedRequests(this.trace);
   private readonly log = new EventLog();
   private readonly requests = new RequestLog(this.trace);
@@ -112,8 +121,9 @@ export class Scene {
     this.store = new SceneStore();
     this.moments = new Moments(this.trace);
 
-    const { trace, store, keys, observations, requests } = this;
-    this.effects = new EffectLog({ trace, store, keys, observations, requests });
+    const { trace, store, keys, observations, requests, faults, visits } = this;
+    this.timeline = new TimelineRecorder(store, keys);
+    this.effects = new EffectLog({ trace, store, keys, observations, requests, faults, visits });
     this.stories = new Stories(this.effects, trace, (at) => this.snapshot(at.atMs, at.event));
     this.stored = new StoreReducer(this.keys);
     this.context = new ReducerContext(this.store, this.trace, setup.epochMs);
@@ -160,32 +170,82 @@ export class Scene {
     if (ofStore) this.requests.see(event);
     this.observations.see(event);
     this.failedRequests.see(event);
-    if (type === 'traffic.failed') this.seeLostRequest(event);
+    this.timeline.see(event);
+    this.seeVisitors(event, root);
     if (!isRoot) this.effects.see(event, root);
     if (isPermanent(event, root)) this.trace.keep(event);
     if (this.store.oldestMs > this.forgottenMs) this.forget(this.store.oldestMs);
   }
 
-  private seeLostRequest(event: TraceEvent): void {
-    const data = event.data as TracedEvent & { readonly type: 'traffic.failed' };
-    const call = this.failedRequests.causeOf(event);
-    this.observations.countLost(
-      event.atMs,
-      data.name,
-      call,
-      this.effects.seeLostRequest(data, call),
-    );
+  /** Counts the visitors' requests, from events and from reports. */
+  private seeVisitors(event: TraceEvent, root: EventId): void {
+    const data = event.data as TracedEvent | AnswerReport;
+    switch (data.type) {
+      case 'traffic.started':
+        return this.startVisits(event.atMs, data, root);
+      case 'process.exited':
+        if (data.name.startsWith('traffic/'))
+          this.visits.stop(data.name.slice('traffic/'.length), event.atMs);
+        return;
+      case 'traffic.answered':
+        return this.visits.of(data.name)?.counts.addAnswered(data.sentMs);
+      case 'dns.failed':
+        return this.effects.owners.noteFailedLookup(data.client, data.name, event.atMs);
+      case 'workload.overloaded':
+        this.timeline.seeOverload(event.atMs, data.podUid);
+        return this.effects.owners.noteOverload(data.podUid, event.atMs);
+      case 'traffic.failed': {
+        const call = this.failedRequests.causeOf(event);
+        const owner = this.effects.seeLostRequest(data, call);
+        this.visits.of(data.name)?.counts.addFailed(data.sentMs, owner);
+        this.observations.countLost(event.atMs, data.name, call, owner);
+        if (call !== undefined) this.timeline.seeFailedCall(data.sentMs, call);
+        return;
+      }
+      default:
+    }
+  }
+
+  private startVisits(
+    atMs: number,
+    { name: client, target, ratePerSecond }: TrafficEvent & { readonly type: 'traffic.started' },
+    input: EventId,
+  ): void {
+    const service = /^\d/.test(target)
+      ? (this.applicationAt(atMs).serviceNamed(target) ?? { namespace: '', name: target })
+      : serviceOfTarget(target);
+    this.visits.start(client, service, ratePerSecond, atMs);
+
+    // A change of rate restarts the client, so this compares with the rate before that.
+    const { rate = [] } = this.visits.of(client) ?? {};
+    const ref = refOf('Service', service.namespace, service.name);
+    if ((valueAt(rate, atMs) ?? 0) > (valueAt(rate, atMs - 100) ?? 0))
+      this.effects.owners.noteHigherRate(ref, { input, atMs });
   }
 
   /** Handles a report: a wait, a folder, a call that is queued or got no answer, or a component's own. */
   seeReport(report: TraceEvent): void {
     const { type } = report.data;
-    if (type === 'wait.held') return this.effects.seeHold(report, report.data as HoldReport);
-    if (type === 'apiserver.credential')
-      return this.requests.seeCredential(report.data as CredentialReport);
-    if (type === 'dns.failed' || type === 'workload.overloaded')
-      return this.observations.see(report);
-    if (type === 'call.queued') return this.failedRequests.seeReport(report);
+    this.seeVisitors(report, 0);
+    switch (type) {
+      case 'traffic.answered':
+        return;
+      case 'wait.held':
+        return this.effects.seeHold(report, report.data as HoldReport);
+      case 'apiserver.credential':
+        return this.requests.seeCredential(report.data as CredentialReport);
+      case 'kubelet.pre-stop':
+        return this.timeline.seePreStop(report.atMs, report.data as PreStopReport);
+      case 'tls.out-of-date':
+        return this.effects.seeOutOfDate(report);
+      case 'dns.failed':
+      case 'workload.overloaded':
+        return this.observations.see(report);
+      case 'call.queued':
+        return this.failedRequests.seeReport(report);
+      default:
+    }
+
     if (sourceOf(type) === 'net') {
       this.failedRequests.seeReport(report);
       return this.collect(report);
@@ -360,6 +420,7 @@ export class Scene {
       if (change.after === null && (resource === 'pods' || resource === 'nodes'))
         this.waits.subjectDeleted(this.context, subjectOf(change.parts));
       this.moments.changed(event, change);
+      this.timeline.seeChange(event.atMs, change);
       this.effects.seeChange(event, change);
     }
   }
@@ -422,6 +483,8 @@ export class Scene {
       keys: this.keys,
       log: this.log,
       files: this.files,
+      faults: this.faults,
+      visits: this.visits,
       requests: this.requests,
       recordsAt: (time) => this.store.recordsAt(time),
       applicationAt: (time) => this.applicationAt(time),

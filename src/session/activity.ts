@@ -1,7 +1,6 @@
 // What the user did and what came of it: one entry for each input. An entry follows its story until
 // that is over, and then keeps its result.
 import { isAside } from '#actions/aside.ts';
-import type { Command } from '#actions/command.ts';
 import { sameData } from '#scene/history/diff.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { TracedEvent } from '#scene/history/describe-event.ts';
@@ -9,13 +8,16 @@ import type { Moment } from '#scene/history/moments.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
 import narration from '#scene/story/narration.deferred.ts';
 import { mayChange, type Story } from '#scene/story/story.ts';
-import type { Offer } from '#scene/view/offer.ts';
 import type { LiveRun } from './live-run.ts';
 import { openingMs } from './opening.ts';
 import type { Entry } from './protocol.ts';
+import { findCosts, findOutages } from '#scene/timeline/costs.ts';
+import type { Interval } from '#scene/timeline/model.ts';
 
-/** Narrating is slow, so after a replay the older entries get their results a few at a time. */
+/** Narrating is slow, so only the newest entries follow every frame. The others take turns. */
 const maxFollowed = 12;
+const turnsPerFrame = 4;
+const roundEveryMs = 5000;
 /** A later input may resolve a fault or a blocked story, which is followed for this long after each. */
 const resumeWithinMs = 600_000;
 
@@ -28,6 +30,10 @@ export class Activity {
   private readonly followed = new Map<EventId, Story | undefined>();
   /** The commands with a write that etcd didn't confirm, and may still commit after a repair. */
   private readonly unconfirmed = new Set<EventId>();
+  private outages: readonly Interval[] = [];
+  /** The followed entries that haven't had their turn in this round, newest first. */
+  private round: EventId[] = [];
+  private roundMs = -1;
   private seenMoments = 0;
   private latestInputMs = 0;
   /** Whether some entries are still waiting for their turn, even if no time passes. */
@@ -44,15 +50,47 @@ export class Activity {
     for (const moment of this.undecided) this.decide(moment);
     if (asked !== undefined && !this.entries.has(asked)) this.addAsked(asked);
 
-    const before = this.followed.size;
-    const newest = [...this.followed.keys()].sort((a, b) => b - a).slice(0, maxFollowed);
-    for (const root of newest) this.narrate(root);
+    for (const root of this.takeTurns()) this.narrate(root);
     if (asked !== undefined && this.followed.has(asked)) this.narrate(asked);
-    this.hasBacklog = before > maxFollowed && this.followed.size < before;
+    this.updateCosts();
 
     const changes = [...this.changed].flatMap((root) => this.entries.get(root) ?? []);
     this.changed.clear();
-    return changes;
+    return changes.map((entry) => this.withFinalResult(entry));
+  }
+
+  private takeTurns(): readonly EventId[] {
+    const { nowMs } = this.live;
+    const newest = [...this.followed.keys()].sort((a, b) => b - a);
+    const older = newest.splice(maxFollowed);
+    if (this.round.length === 0) {
+      const isDue = nowMs - this.roundMs >= roundEveryMs;
+      this.round = older.filter((root) => isDue || this.followed.get(root) === undefined);
+      if (isDue) this.roundMs = nowMs;
+    }
+
+    const turns = this.round.splice(0, turnsPerFrame);
+    this.hasBacklog = turns.length > 0;
+    return [...newest, ...turns];
+  }
+
+  /** When the visitors lost requests, if that has changed since the last call. */
+  takeOutages(): readonly Interval[] | undefined {
+    const outages = findOutages(this.live.scene.visits, this.live.nowMs);
+    return sameData(outages, this.outages) ? undefined : (this.outages = outages);
+  }
+
+  /** An input can lose requests long after its story is over, so this looks at every entry. */
+  private updateCosts(): void {
+    const { scene, nowMs } = this.live;
+    if (scene.visits.all.length === 0) return;
+
+    const entries = [...this.entries.values()].sort((a, b) => a.root - b.root);
+    const all = findCosts(scene, entries, nowMs);
+    for (const entry of entries) {
+      const costs = all.get(entry.root);
+      if (!sameData(costs, entry.costs)) this.store({ ...entry, costs });
+    }
   }
 
   private readNewInputs(): void {
@@ -112,7 +150,17 @@ export class Activity {
     const root = this.live.scene.effects.get(id)?.root.id ?? id;
     const actions = [...(this.entries.get(root)?.actions ?? []), sentence];
     const [line, file] = [this.lineOf(moment), this.appliedFileOf(moment)];
-    this.store({ root, atMs, actions, line, file, isFault: level === 'bad', steps: [] });
+    const hasNoStory = this.live.scene.effects.get(id) === undefined;
+    this.store({
+      root,
+      atMs,
+      actions,
+      line,
+      file,
+      hasNoStory,
+      isFault: level === 'bad',
+      steps: [],
+    });
     this.followed.set(root, undefined);
   }
 
@@ -135,11 +183,6 @@ export class Activity {
   }
 
   private update(entry: Entry, story: Story): void {
-    const remedy = entry.isFault ? this.unusedRemedy(story) : undefined;
-    const first = this.live.scene.effects.get(entry.root)?.effects[0]?.data;
-    const canUndo = entry.isFault && first?.type === 'fault' && first.undo !== undefined;
-    const isRepaired = canUndo && remedy === undefined;
-
     this.store({
       ...entry,
       steps: story.steps.map(({ sentence, atMs }, index) => ({
@@ -147,21 +190,24 @@ export class Activity {
         step: index + 1,
         afterMs: Math.max(0, atMs - entry.atMs),
       })),
-      result: story.result ?? (isRepaired ? narration().faultEndedResult() : undefined),
+      result: story.result,
       end: story.end && { sentence: story.end.latest ?? story.end.sentence, next: story.end.next },
-      remedy,
+      remedy: entry.isFault ? story.remedy : undefined,
       awaitedRepair: entry.line === '' ? undefined : story.remedy,
     });
   }
 
-  /** If a fault was repaired and then injected again, only its newer entry offers the repair. */
-  private unusedRemedy({ root, remedy }: Story): Offer | undefined {
-    if (remedy === undefined) return undefined;
+  /** The stored entries have their story's own result, and this adds what came after it. */
+  private withFinalResult(entry: Entry): Entry {
+    if (entry.steps.length === 0) return entry;
 
-    const later = this.live.run.inputs.slice(this.live.originOf(root)?.input);
-    const isUnused = (repair: Command) => !later.some((input) => sameData(input.command, repair));
-    const [command, ...then] = [remedy.command, ...(remedy.then ?? [])].filter(isUnused);
-    return command && { ...remedy, command, then };
+    const result = narration().entryResult({
+      story: { result: entry.result, isOver: entry.end !== undefined },
+      fault: entry.isFault ? this.live.scene.faults.changedBy(entry.root) : undefined,
+      hasLostRequests: entry.costs?.some((each) => each.failed > 0 && !each.isMeanwhile) === true,
+    });
+
+    return { ...entry, result };
   }
 
   private store(entry: Entry): void {

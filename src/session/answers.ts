@@ -29,6 +29,7 @@ import type { Offer } from './yaml-completion.ts';
 import type { FieldHelp } from './yaml-help.ts';
 import type { CloseUp } from '#scene/closeups/close-up.ts';
 import type { AddOn } from '#api/add-ons/add-ons.ts';
+import type { TimelineModel } from '#scene/timeline/model.ts';
 
 /** One version of a key in etcd. The value of a deleted key is null. */
 export interface KeyVersion {
@@ -80,6 +81,7 @@ export interface Answers {
   readonly 'complete-yaml': readonly Offer[];
   readonly 'explain-yaml': FieldHelp | undefined;
   readonly apps: Apps;
+  readonly timeline: TimelineModel;
   readonly 'key-moment': KeyMoment | undefined;
   readonly 'close-up': CloseUp | undefined;
   readonly overview: Overview | undefined;

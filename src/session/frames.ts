@@ -134,6 +134,7 @@ export class Frames {
       diff,
       playhead,
       entries: this.listsActivity ? this.activity?.takeChanges(asked) : undefined,
+      outages: this.listsActivity ? this.activity?.takeOutages() : undefined,
       dots: this.takeDots(live, realMs),
       motion: player.slowMotion?.takeUpdate(),
       moments: live.scene.takeMoments(),
@@ -152,6 +153,7 @@ export class Frames {
       frame.motion !== undefined ||
       frame.moments.length > 0 ||
       (frame.entries ?? []).length > 0 ||
+      frame.outages !== undefined ||
       frame.playhead.kind !== this.last.playhead.kind ||
       frame.story !== undefined ||
       frame.watched !== undefined ||

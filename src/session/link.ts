@@ -20,7 +20,7 @@ export interface LinkedRun {
   readonly momentMs?: number;
   readonly language?: 'en' | 'ko';
   /** The picture to show. The default is Machines. */
-  readonly view?: 'apps';
+  readonly view?: 'apps' | 'timeline';
   /** The release that created the link. A handwritten link may omit it. */
   readonly release?: string | undefined;
   /** The open story, and a digest of what the link showed. */
@@ -113,7 +113,7 @@ const linkSchema = v.strictObject({
   // Older links have the position of a camera, which the map no longer has.
   camera: v.optional(v.unknown()),
   language: v.optional(v.picklist(['en', 'ko'])),
-  view: v.optional(v.literal('apps')),
+  view: v.optional(v.picklist(['apps', 'timeline'])),
   release: v.optional(v.pipe(v.string(), v.regex(releasePattern))),
   landmark: v.optional(landmarkSchema),
 });

@@ -1,6 +1,6 @@
 // A recorded run together with its scene. A replay is a new LiveRun with the inputs queued, and a
 // fork is a replay of only the earlier ones.
-import { describeAction, isAction, undoActions } from '#actions/actions.ts';
+import { describeAction, faultsOf, isAction, undoActions } from '#actions/actions.ts';
 import type { EventId, TrafficClass } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { MachineRecord } from '#scene/history/records.ts';
@@ -172,6 +172,7 @@ export class LiveRun extends RecordedRun {
 
     const before = scene.trace.last;
     const mark = isAction(command) ? describeAction(world, command) : undefined;
+    const faults = isAction(command) ? faultsOf(world, command) : [];
     this.lastRoot = undefined;
     // A typed line or a request takes effect when the shell or the gateway reads it; that event is
     // the root.
@@ -188,6 +189,7 @@ export class LiveRun extends RecordedRun {
       scene.moments.input(root, level === 'info' ? 'input' : 'fault', level, sentence);
 
       const [undo] = isAction(command) && level === 'bad' ? undoActions(world, [command]) : [];
+      for (const change of faults) scene.faults.apply(root.id, atMs, change, undo);
       if (level !== 'info')
         scene.effects.beginFault(root, { sentence, isRepair: level === 'good', undo });
     }

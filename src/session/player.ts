@@ -97,7 +97,8 @@ export class Player {
   }
 
   get isPlaying(): boolean {
-    return this.live !== undefined && this.clock.isRunning && !isAtStep(this.head);
+    const isHeld = isAtStep(this.head) || this.head.kind === 'review';
+    return this.live !== undefined && this.clock.isRunning && !isHeld;
   }
 
   /** Whether the run is going at full speed toward a target or a step. */
@@ -138,6 +139,7 @@ export class Player {
   noteCommand(): void {
     const { live } = this;
     if (live === undefined) return;
+    this.endReview();
     this.touch();
     this.lastInterestingMs = live.nowMs;
     this.watch?.update();
@@ -173,6 +175,12 @@ export class Player {
   /** Returns to the present after scrubbing. An open story stays where it is. */
   leavePast(): void {
     if (this.head.kind === 'past') this.move({ to: 'live' });
+    this.endReview();
+  }
+
+  /** Anything that changes the cluster or lets time pass ends the review of a moment. */
+  endReview(): void {
+    if (this.head.kind === 'review') this.move({ to: 'live' });
   }
 
   /**
@@ -187,6 +195,7 @@ export class Player {
     if (this.head.kind === 'past')
       return this.move({ to: 'time', atMs: live.scene.store.nextChangeMs() ?? Infinity });
 
+    this.endReview();
     live.step();
     this.watch?.update();
   }
@@ -211,6 +220,7 @@ export class Player {
       return this.move({ to: 'time', atMs: next?.atMs ?? Infinity });
     }
 
+    this.endReview();
     this.target = { kind: 'moment', count: moments.length, untilMs: live.nowMs + searchLimitMs };
   }
 

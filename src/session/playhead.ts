@@ -9,6 +9,8 @@ export type Playhead =
   | { readonly kind: 'trailing'; readonly atMs: number }
   /** The user has scrubbed back. A command forks the run here. */
   | { readonly kind: 'past'; readonly atMs: number }
+  /** The user has clicked a moment of the timeline. As in a story, a command applies to the present. */
+  | { readonly kind: 'review'; readonly atMs: number }
   /** `step` counts from 1, and 0 is the moment before the first step. */
   | { readonly kind: 'step'; readonly root: EventId; readonly step: number; readonly atMs: number }
   /** `step` hasn't happened yet. The run has been going ahead since `sinceMs`, out of sight. */
@@ -26,7 +28,7 @@ export type Playhead =
 
 export type Move =
   | { readonly to: 'live' | 'rebuilding' | 'next-step' | 'previous-step' }
-  | { readonly to: 'time'; readonly atMs: number }
+  | { readonly to: 'time' | 'review'; readonly atMs: number }
   | { readonly to: 'step'; readonly root: EventId; readonly step: number }
   /** The moment of one of the open step's `details`, or with undefined, the step's own. */
   | { readonly to: 'stage'; readonly stage: number | undefined }
@@ -65,6 +67,9 @@ export function movePlayhead(playhead: Playhead, move: Move, timeline: Timeline)
     case 'time':
       if (!(move.atMs < timeline.nowMs)) return livePlayhead;
       return { kind: 'past', atMs: Math.max(timeline.oldestMs, move.atMs) };
+    case 'review':
+      if (!(move.atMs < timeline.nowMs)) return livePlayhead;
+      return { kind: 'review', atMs: Math.max(timeline.oldestMs, move.atMs) };
     case 'step':
       return openStep(playhead, move.root, move.step, timeline);
     case 'next-step':

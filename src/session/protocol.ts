@@ -23,6 +23,8 @@ import type { Moment } from '#scene/history/moments.ts';
 import type { CloseUp, Subject } from '#scene/closeups/close-up.ts';
 import type { Holder, SpeedLimit } from './clock.ts';
 import type { Playhead } from './playhead.ts';
+import type { Cost } from '#scene/timeline/costs.ts';
+import type { Interval, TimelineQuestion } from '#scene/timeline/model.ts';
 
 /**
  * Identifies a story step in a link. It uses neither event ids nor step numbers, because those
@@ -211,6 +213,8 @@ export type Control =
    * point.
    */
   | { readonly control: 'seek'; readonly toMs: number }
+  /** Shows a past time and holds the cluster there. The next Command applies to the present. */
+  | { readonly control: 'review'; readonly atMs: number }
   /** Like `seek`, but relative to the displayed moment, so consecutive seeks add up. */
   | { readonly control: 'seek-by'; readonly byMs: number }
   /** Returns to the present after a `seek`. An open story stays at its step. */
@@ -322,6 +326,8 @@ export type Query =
     }
   /** The application's picture and its problems. */
   | ({ readonly query: 'apps' } & AppsQuestion)
+  /** The timeline up to the present, whichever moment is displayed. */
+  | ({ readonly query: 'timeline' } & TimelineQuestion)
   /** What the map should open for the input with this event, or for a problem. */
   | { readonly query: 'focus'; readonly of: EventId | Pick<Problem, 'object' | 'places'> }
   /** The model of a close-up at the displayed moment. */
@@ -520,9 +526,13 @@ export interface Entry {
   /** The name of the file, if the line came from Apply. */
   readonly file: string | undefined;
   readonly isFault: boolean;
+  /** Such as starting the visitors. */
+  readonly hasNoStory?: boolean;
   /** Its story's steps so far. Empty if it has no story. */
   readonly steps: readonly LogLine[];
   readonly result?: Story['result'];
+  /** What it cost the visitors, for each Service. */
+  readonly costs?: readonly Cost[] | undefined;
   /** Set once the story is over. */
   readonly end?: Pick<NonNullable<Story['end']>, 'sentence' | 'next'> | undefined;
   /** The repairs of a fault that the user hasn't made yet. */
@@ -573,6 +583,8 @@ export interface Frame {
   readonly playhead: Playhead;
   /** The entries that are new or have changed since the last frame. */
   readonly entries?: readonly Entry[] | undefined;
+  /** When the visitors lost requests, if that has changed since the last frame. */
+  readonly outages?: readonly Interval[] | undefined;
   readonly dots: readonly Dot[];
   /** The effects of the latest change, if they differ from the last frame's. */
   readonly motion?: Motion | undefined;

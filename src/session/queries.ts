@@ -23,6 +23,8 @@ import type { LiveRun } from './live-run.ts';
 import { copyOwnCluster } from './own-copy.ts';
 import type { InFlightMessage, LostWrites, Query } from './protocol.ts';
 import { shellName } from './terminals.ts';
+import timelineCode from '#scene/timeline.deferred.ts';
+import { openingMs } from './opening.ts';
 
 /** A query that is answered immediately. */
 export type Question = Exclude<Query, { readonly query: 'trial' | 'try-repair' }>;
@@ -72,6 +74,10 @@ const answerers: Answerers = {
   'explain-yaml': (_live, { text, line, column }) => deferred().explainYaml(text, line, column),
   apps: ({ scene, nowMs }, question, atMs) =>
     answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question),
+  timeline: ({ scene, run, nowMs }, question) => {
+    const shown = { fromMs: openingMs(run.preset, run.nodes), toMs: nowMs };
+    return timelineCode().buildTimeline(scene, shown, question);
+  },
   'missing-add-ons': ({ scene, nowMs }) => [
     ...new Set(findProblems(scene.applicationAt(nowMs), 0).flatMap(({ install }) => install ?? [])),
   ],

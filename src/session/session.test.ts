@@ -339,9 +339,6 @@ describe('a session', () => {
 
     const last = driver.moments.at(-1);
     expect(last?.sentence.key).toMatch(/node-silent|node-not-ready/);
-
-    const fault = driver.moments.find((moment) => moment.sentence.key === 'input.power-off');
-    expect(last?.because).toBe(fault?.id);
   });
 
   it('names the network policy that drops a packet', () => {

@@ -278,6 +278,7 @@ export class Session {
     const { player } = this;
     switch (control.control) {
       case 'play':
+        player.endReview();
         return player.clock.setPlaying(true);
       case 'pause':
         return player.pause();
@@ -326,6 +327,8 @@ export class Session {
         return player.nextMoment();
       case 'seek':
         return player.jump({ to: 'time', atMs: control.toMs });
+      case 'review':
+        return player.jump({ to: 'review', atMs: control.atMs });
       case 'seek-by':
         return player.jump({ to: 'time', atMs: player.shownMs + control.byMs });
       case 'live':

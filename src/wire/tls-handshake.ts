@@ -149,6 +149,17 @@ export function signCertificate(
 
 // ---------------------------------------------------------------- checking
 
+/** By this machine's clock, a peer's certificate has expired or isn't valid yet. */
+export interface OutOfDateReport {
+  readonly type: 'tls.out-of-date';
+}
+
+/** Call it with what `verifyPeer` returned. The report is the evidence against a wrong clock. */
+export function reportOutOfDate({ trace }: Pick<Host, 'trace'>, problem: string | undefined): void {
+  if (problem?.includes('has expired or is not yet valid'))
+    trace.report<OutOfDateReport>({ type: 'tls.out-of-date' });
+}
+
 export interface PeerExpectation {
   readonly trust: readonly Certificate[];
   readonly wallMs: number;
@@ -412,6 +423,7 @@ export function* clientHandshake(
       usage: 'server auth',
       serverName,
     });
+    reportOutOfDate(host, problem);
     if (problem !== undefined)
       throw refuse(connection, 'bad certificate', `tls: failed to verify certificate: ${problem}`);
   }
@@ -492,6 +504,7 @@ export function* serverHandshake(
       wallMs: host.clock.wallMs(),
       usage: 'client auth',
     });
+    reportOutOfDate(host, problem);
     if (problem !== undefined) problem = `tls: failed to verify certificate: ${problem}`;
   }
 

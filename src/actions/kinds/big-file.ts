@@ -36,6 +36,7 @@ export const bigFile: ActionKind<typeof schema> = {
   apply(world, { machine, exists }) {
     world.spawn(machine, { program: 'sh', args: ['-c', lineFor(exists)], privileged: true });
   },
+  faults: ({ machine, exists }) => [{ kind: 'big-file', machine, isActive: exists }],
   undo: (action) => ({ ...action, exists: false }),
   describe: ({ machine, exists }) => ({
     level: exists ? 'bad' : 'good',

@@ -24,6 +24,7 @@ export const exit: ActionKind<typeof schema> = {
   schema,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process, code }) => world.machine(machine).exit(process, code),
+  faults: ({ machine, process }) => [{ kind: 'stopped', machine, name: process, isActive: true }],
   describe: ({ machine, process, code }) => ({
     level: code === 0 ? 'info' : 'bad',
     sentence: texts.exit({ machine, process, code }),

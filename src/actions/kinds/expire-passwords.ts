@@ -30,6 +30,7 @@ export const expirePasswords: ActionKind<typeof schema> = {
       privileged: true,
     });
   },
+  faults: ({ machine }) => [{ kind: 'expired-passwords', machine, isActive: true }],
   describe: ({ machine }) => ({ level: 'bad', sentence: texts['expire-passwords']({ machine }) }),
   menu: ({ machine }) => [
     {

@@ -32,6 +32,9 @@ const labels = defineTexts('disk', {
 export const fillDisk: ActionKind<typeof schema> = {
   schema,
   apply: (world, { machine, folder = '/', full }) => world.machine(machine).fillDisk(folder, full),
+  faults: ({ machine, folder = '/', full }) => [
+    { kind: 'full-disk', machine, name: folder, isActive: full },
+  ],
   undo: (action) => ({ ...action, full: false }),
   describe: ({ machine, folder = '/', full }) => ({
     level: full ? 'bad' : 'good',

@@ -27,6 +27,7 @@ export const freeze: ActionKind<typeof schema, ActionOf<typeof thaw>> = {
     return requireProcess(world, machine, process);
   },
   apply: (world, { machine, process }) => world.machine(machine).freeze(process),
+  faults: ({ machine, process }) => [{ kind: 'frozen', machine, name: process, isActive: true }],
   undo: (action) => ({ ...action, do: 'thaw' }),
   describe: ({ machine, process }) => ({
     level: 'bad',

@@ -19,6 +19,7 @@ const labels = defineTexts('disk', {
 });
 
 const normalMs = 1;
+const harmlessMs = 10;
 const choices = [
   { label: labels.slow(), ms: 500 },
   { label: labels.fast(), ms: normalMs },
@@ -27,9 +28,10 @@ const choices = [
 export const fsync: ActionKind<typeof schema> = {
   schema,
   apply: (world, { machine, ms }) => world.machine(machine).setFsync(ms),
+  faults: ({ machine, ms }) => [{ kind: 'slow-disk', machine, isActive: ms > harmlessMs }],
   undo: (action) => ({ ...action, ms: normalMs }),
   describe: ({ machine, ms }) => ({
-    level: ms > 10 ? 'bad' : 'good',
+    level: ms > harmlessMs ? 'bad' : 'good',
     sentence: texts['slow-disk']({ machine, ms }),
   }),
   menu: ({ machine }) =>

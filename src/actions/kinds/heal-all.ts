@@ -14,5 +14,12 @@ export const healAll: ActionKind<typeof schema> = {
   apply(world) {
     for (const name of [...world.faults.keys()]) world.removeFault(name);
   },
+  faults: (_, world) =>
+    [...world.faults.keys()].map((name) => ({
+      kind: 'network',
+      machine: '',
+      name,
+      isActive: false,
+    })),
   describe: () => ({ level: 'good', sentence: texts['heal-all']() }),
 };

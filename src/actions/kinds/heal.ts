@@ -15,5 +15,6 @@ export const heal: ActionKind<typeof schema> = {
   validate: (world, { name }) =>
     world.faults.has(name) ? undefined : { key: 'no-fault', params: { name } },
   apply: (world, { name }) => world.removeFault(name),
+  faults: ({ name }) => [{ kind: 'network', machine: '', name, isActive: false }],
   describe: ({ name }) => ({ level: 'good', sentence: withDetails(texts.heal(), { name }) }),
 };

@@ -18,6 +18,7 @@ export const kill: ActionKind<typeof schema> = {
   schema,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process }) => world.machine(machine).kill(process),
+  faults: ({ machine, process }) => [{ kind: 'stopped', machine, name: process, isActive: true }],
   describe: ({ machine, process }) => ({
     level: 'bad',
     sentence: texts.kill({ machine, process }),

@@ -41,6 +41,7 @@ export const limitPulls: ActionKind<typeof schema> = {
       privileged: true,
     });
   },
+  faults: ({ machine, on }) => [{ kind: 'pull-limit', machine, isActive: on }],
   undo: (action) => ({ ...action, on: false }),
   describe: ({ machine, on }) => ({
     level: on ? 'bad' : 'good',

@@ -90,6 +90,7 @@ export const networkFault: ActionKind<typeof schema, ActionOf<typeof heal>> = {
   schema,
   validate: (_world, { name }) => (name === '' ? { key: 'unnamed-fault', params: {} } : undefined),
   apply: (world, { name, rule }) => world.addFault(name, rule),
+  faults: ({ name, rule }) => [{ kind: 'network', machine: '', name, rule, isActive: true }],
   undo: ({ name }) => ({ do: 'heal', name }),
   describe: ({ name, rule }) => ({ level: 'bad', sentence: faultSentence(name, rule) }),
 };

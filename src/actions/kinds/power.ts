@@ -19,6 +19,7 @@ export const power: ActionKind<typeof schema> = {
   },
   apply: (world, { machine, on }) =>
     on ? world.machine(machine).powerOn() : world.machine(machine).powerOff(),
+  faults: ({ machine, on }) => [{ kind: 'power', machine, isActive: !on }],
   undo: (action) => ({ ...action, on: true }),
   describe: ({ machine, on }) => ({
     level: on ? 'good' : 'bad',

@@ -24,6 +24,7 @@ export const reboot: ActionKind<typeof schema> = {
     world.machine(machine).powerOff();
     world.machine(machine).powerOn();
   },
+  faults: ({ machine }) => [true, false].map((isActive) => ({ kind: 'power', machine, isActive })),
   describe: ({ machine }) => ({ level: 'bad', sentence: rebootSentence({ machine }) }),
   menu({ machine, on }) {
     if (!on) return [];

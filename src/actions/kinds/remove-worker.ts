@@ -18,5 +18,6 @@ export const removeWorker: ActionKind<typeof schema> = {
   validate: (world, { machine }) =>
     world.isRemovable(machine) ? undefined : { key: 'not-removable', params: { machine } },
   apply: (world, { machine }) => world.removeMachine(machine),
+  faults: ({ machine }) => [{ kind: 'power', machine, isActive: true }],
   describe: ({ machine }) => ({ level: 'info', sentence: texts['remove-worker']({ machine }) }),
 };

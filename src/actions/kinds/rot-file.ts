@@ -38,6 +38,7 @@ export const rotFile: ActionKind<typeof schema, ActionOf<typeof kill>> = {
     const file = disk.readFile(path) === undefined ? disk.listFiles(path).at(-1) : path;
     disk.rotFile(file ?? path, record);
   },
+  faults: ({ machine }) => [{ kind: 'damaged-data', machine, isActive: true }],
   describe: ({ machine, path }) => ({
     level: 'bad',
     sentence: texts['rot-file']({ machine, path }),

@@ -41,6 +41,7 @@ const choices = [
 export const skew: ActionKind<typeof schema> = {
   schema,
   apply: (world, { machine, ms }) => world.machine(machine).setSkew(ms),
+  faults: ({ machine, ms }) => [{ kind: 'clock', machine, isActive: ms !== 0 }],
   undo: (action) => ({ ...action, ms: 0 }),
   describe({ machine, ms }) {
     if (ms === 0) return { level: 'good', sentence: texts['clock-right']({ machine }) };

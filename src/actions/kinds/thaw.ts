@@ -21,6 +21,7 @@ export const thaw: ActionKind<typeof schema> = {
     return requireProcess(world, machine, process) ?? { key: 'not-frozen', params: { process } };
   },
   apply: (world, { machine, process }) => world.machine(machine).thaw(process),
+  faults: ({ machine, process }) => [{ kind: 'frozen', machine, name: process, isActive: false }],
   describe: ({ machine, process }) => ({
     level: 'good',
     sentence: texts.thaw({ machine, process }),

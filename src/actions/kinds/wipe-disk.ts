@@ -26,6 +26,7 @@ const labels = defineTexts('disk', {
 export const wipeDisk: ActionKind<typeof schema, ActionOf<typeof kill>> = {
   schema,
   apply: (world, { machine, folder }) => world.machine(machine).wipeDisk(folder),
+  faults: ({ machine }) => [{ kind: 'damaged-data', machine, isActive: true }],
   describe: ({ machine, folder = '/' }) => ({
     level: 'bad',
     sentence: texts['wipe-disk']({ machine, folder }),

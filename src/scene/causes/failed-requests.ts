@@ -7,6 +7,7 @@ import type { CallFailure, CallQueued } from '#wire/call-failure.ts';
 import type { HttpFrame, HttpResponse } from '#wire/http.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import { callOf, type Call } from './call.ts';
+import { longestRequestMs } from '../history/request-counts.ts';
 
 /** A call that was made to answer a request, and failed. */
 export interface FailedCall extends Call {
@@ -24,8 +25,6 @@ interface PendingCall {
   readonly opened: TraceEvent;
 }
 
-/** A visitor gives up after this long: one second each for DNS, connecting and the response. */
-const longestRequestMs = 3000;
 /** Enough for a request that passes through several services, each with its DNS lookups. */
 const maxSteps = 200;
 /** A call on an older connection still gets its cause, but without its Service. */

@@ -21,7 +21,10 @@ function leadsTo(app: Application, target: string, ref: Ref): boolean {
   return [...reached].some((workload) => workload.ref === ref);
 }
 
-/** Empty buckets are omitted. With `workload`, so are the requests that don't lead to it. */
+/**
+ * Empty buckets are omitted. With `workload`, so are the requests that don't lead to it.
+ * Without, so are the demo's, once the user's app has visitors.
+ */
 export function visitorBuckets(
   snapshot: Snapshot,
   fromMs: number,
@@ -29,7 +32,9 @@ export function visitorBuckets(
   workload?: Ref,
 ): readonly VisitorBucket[] {
   const buckets = new Map<number, VisitorBucket>();
-  const seconds = ofType(snapshot.events('traffic'), 'traffic.second');
+  const seconds = ofType(snapshot.events('traffic'), 'traffic.second').filter(
+    ({ data }) => workload !== undefined || snapshot.isFeatured(data.name),
+  );
   const targets = [...new Set(seconds.map(({ data }) => data.target))].filter(
     (target) => workload === undefined || leadsTo(snapshot.application(), target, workload),
   );

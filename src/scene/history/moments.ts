@@ -1,4 +1,4 @@
-// Finds the moments for the timeline, each with the input or fault that caused it.
+// Finds the moments that Skip ahead stops at, and the user's inputs.
 import { defineTexts, withDetails } from '#actions/text.ts';
 import { isReady } from '#api/core/pod-state.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
@@ -68,23 +68,17 @@ const momentTexts = defineTexts('moment', {
   },
 });
 
-/** A marker on the timeline. `because`: the fault or input that caused it, or 0. */
+/** A marker on the timeline. */
 export interface Moment {
   readonly id: EventId;
   readonly atMs: number;
   readonly lane: 'input' | 'fault' | 'leadership' | 'quorum' | 'api' | 'node' | 'pod' | 'traffic';
   readonly sentence: Sentence;
-  readonly because: EventId;
   readonly level: 'info' | 'good' | 'bad';
 }
 
 /** Any shorter period without an etcd leader counts as an election, not as a loss of quorum. */
 const quorumGraceMs = 3000;
-/**
- * A consequence without a causal chain, such as a timeout, is attributed to the last fault within
- * this time.
- */
-const attributionWindowMs = 600_000;
 const samePodMs = 60_000;
 /** Packets dropped by one policy on one node within this window share one marker. */
 const sameDropMs = 300_000;
@@ -106,7 +100,6 @@ export class Moments {
   readonly all: Moment[] = [];
   private fresh: Moment[] = [];
   private readonly trace: TraceStore;
-  private lastTrouble: { readonly id: EventId; readonly atMs: number } | undefined;
 
   private readonly members = new Map<string, { place: string; leads: boolean }>();
   private leaderless: { readonly sinceMs: number; told: boolean } | undefined;
@@ -151,7 +144,6 @@ export class Moments {
       atMs: event.atMs,
       lane,
       sentence: text,
-      because: this.becauseOf(event, lane),
       level,
     };
     this.trace.keep(event);
@@ -159,23 +151,8 @@ export class Moments {
     this.fresh.push(moment);
   }
 
-  private becauseOf(event: TraceEvent, lane: Moment['lane']): EventId {
-    const root = this.trace.root(event.id);
-    if (root === event.id) return 0;
-
-    const trouble = this.lastTrouble;
-    const recent =
-      trouble !== undefined && event.atMs - trouble.atMs < attributionWindowMs ? trouble.id : 0;
-    // Attribute changes in leadership, quorum and node health to the recent fault, not to the task
-    // that detected them.
-    if (recent !== 0 && lane !== 'pod') return recent === event.id ? 0 : recent;
-    if (root !== 0) return root;
-    return recent === event.id ? 0 : recent;
-  }
-
-  /** Records an input or fault, to which later moments can be attributed. */
+  /** Records an input or fault. */
   input(event: TraceEvent, lane: 'input' | 'fault', level: Moment['level'], text: Sentence): void {
-    if (lane === 'fault') this.lastTrouble = { id: event.id, atMs: event.atMs };
     this.add(event, lane, level, text);
   }
 

@@ -7,7 +7,7 @@ import { parseRef, refOf, type Ref } from '../view/catalog.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
 import { visitorBuckets } from '../closeups/visitors.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
-import { firstSideOf } from '../history/etcd-group.ts';
+import { firstSideOf, isolates } from '../history/etcd-group.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import { describeLost } from '../diagnosis/lost-requests.ts';
 import type { Problem } from '../diagnosis/problem.ts';
@@ -34,7 +34,7 @@ import { stateOf } from './states/states.ts';
 import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
-import { machinesOf } from './effects/timeouts.ts';
+import { machinesOf } from './attribution/timeouts.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
 import { findBlockers, findLostWorkers } from './find-blockers.ts';
@@ -42,15 +42,16 @@ import {
   answeredResult,
   errorResult,
   faultResult,
+  findPendingRestart,
   interruptedResult,
   lostWorkersResult,
   nodeResult,
-  repairResult,
   replacedResult,
   waitingResult,
   writeResult,
 } from './result.ts';
 import { statusesOf, statusHeading, type StoredObject, type Subjects } from './status.ts';
+import { sumOf } from '../history/request-counts.ts';
 
 const texts = defineTexts('end', {
   failed: {
@@ -106,6 +107,8 @@ const offers = defineTexts('offer.fault', {
   undo: { en: 'Undo the fault', ko: '장애 되돌리기' },
 });
 
+/** These problems belong to whoever owns the failed requests. */
+const symptomsOfTraffic = ['requests-fail', 'overloaded'];
 const maxProblems = 3;
 const maxOutageCauses = 4;
 const trafficBuckets = 60;
@@ -144,27 +147,9 @@ export function titleOf({ root, effects }: StoryContext): Pick<Story, 'title' | 
   return { title, line: data.type === 'shell.line' ? data.line : '' };
 }
 
-function isStillNeeded(undo: Command, now: Snapshot): boolean {
-  if (undo.do === 'power')
-    return now.records('machine').some(({ name, on }) => name === undo.machine && !on);
-  if (undo.do === 'heal') return now.records('fault').some(({ name }) => name === undo.name);
-  if (undo.do === 'thaw')
-    return now
-      .records('process')
-      .some(
-        ({ machine, name, state }) =>
-          machine === undo.machine && name === undo.process && state === 'frozen',
-      );
-  if (undo.do === 'skew')
-    return now
-      .records('machine')
-      .some(({ name, skewMs = 0 }) => name === undo.machine && skewMs !== undo.ms);
-  return true;
-}
-
 /** One button for those of the repairs that are still needed, and are of the first one's kind. */
 function offerRepairs(repairs: readonly Command[], now: Snapshot): Offer | undefined {
-  const needed = [...new Set(repairs)].filter((undo) => isStillNeeded(undo, now));
+  const needed = [...new Set(repairs)].filter((undo) => !now.isNeedlessRepair(undo));
   const commands = needed.filter((each) => each.do === needed[0]?.do);
   const [command, ...then] = commands;
   if (command === undefined) return undefined;
@@ -187,8 +172,11 @@ export function remedyOf(
   blocker?: Blocker,
 ): Offer | undefined {
   const faults = effectsOf(effects, 'fault');
+  const active = faults.filter(
+    ({ data: { logged } }) => logged !== undefined && atMs < logged.toMs,
+  );
   const repairs =
-    faults.length > 0 ? faults.flatMap(({ data }) => data.undo ?? []) : repairsOf(blocker);
+    faults.length > 0 ? active.flatMap(({ data }) => data.undo ?? []) : repairsOf(blocker);
 
   return repairs.length > 0 ? offerRepairs(repairs, at({ atMs })) : undefined;
 }
@@ -300,7 +288,7 @@ function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['object
 /** The machines of the story's faults or repairs that have no fault left. */
 function recoveredStatus({ effects }: StoryContext, now: Snapshot): Sentence | undefined {
   const machines = effectsOf(effects, 'fault').flatMap(({ data: { what }, place }) => {
-    if ('rule' in what) return firstSideOf(what.rule);
+    if ('rule' in what) return isolates(what.rule) ? firstSideOf(what.rule) : [];
     return what.type === 'machine.off' || what.type === 'machine.on' ? place.machine : [];
   });
 
@@ -326,8 +314,13 @@ function headingOf(
   const objects = findObjects(story, end);
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const isWorthSaying = visitors.length > 0 && (machines.length > 0 || failed > 0);
-  const others = splitLost(story, end).others.reduce((sum, { count }) => sum + count, 0);
-  const lostRequests = isWorthSaying ? { own: Math.max(0, failed - others), others } : undefined;
+  const { own, others } = splitLost(story, end);
+  const total = (lost: typeof own) => sumOf(lost, ({ count }) => count);
+  // The entry's cost goes on counting after the story has ended.
+  const isOngoing = effectsOf(effects, 'traffic').at(-1)?.data.state === 'failing';
+  const lostRequests = isWorthSaying
+    ? { own: total(own), others: total(others), isOngoing }
+    : undefined;
 
   // `kubectl run --rm` leaves nothing behind but what it returned.
   if (answer !== undefined && [...objects.values()].every(({ isGone }) => isGone)) return answer;
@@ -495,7 +488,8 @@ function inspectEnd(story: StoryContext, endMs: number): EndState {
     return written.includes(ref) || namespace?.object.metadata.deletionTimestamp === undefined;
   });
 
-  const isOwn = ({ rule }: Problem) => rule !== 'requests-fail' || !isOthersOutage(story, snapshot);
+  const isOwn = ({ rule }: Problem) =>
+    !symptomsOfTraffic.includes(rule) || !isOthersOutage(story, snapshot);
   const ownProblems = isFault ? [] : problemsOf(diagnosed, lasting).filter(isOwn);
   const readProblems = problemsRead(effects, diagnosed);
 
@@ -523,17 +517,15 @@ function impactOf(
   return { visitors, outageCauses: describeLost(own).slice(0, maxOutageCauses) };
 }
 
-/**
- * The requests lost during the story. One without a culprit counts if the story told of an outage,
- * and no other input is known to have caused one.
- */
+/** The requests lost during the story, by whether it owns them. */
 function splitLost({ root, effects }: StoryContext, end: Snapshot) {
   const roots = [root.id, ...effectsOf(effects, 'fault').map(({ event }) => event)];
-  const hasOutage = effectsOf(effects, 'traffic').some(({ data }) => data.state === 'failing');
-  const all = end.application().observed.lostRequests(end.atMs - root.atMs);
+  const all = end
+    .application()
+    .observed.lostRequests(end.atMs - root.atMs)
+    .filter(({ visitors }) => end.isFeatured(visitors));
 
-  const isAlone = all.every(({ culprit }) => !culprit || roots.includes(culprit));
-  const own = all.filter(({ culprit }) => hasOutage && (isAlone || roots.includes(culprit ?? 0)));
+  const own = all.filter(({ culprit = 0 }) => roots.includes(culprit));
   return { own, others: all.filter((each) => !own.includes(each)) };
 }
 
@@ -650,7 +642,7 @@ function requestResult({ effects, command }: StoryContext): Result | undefined {
 }
 
 function resultOf(story: StoryContext, end: EndState): Result | undefined {
-  if (end.isFault) return faultResult(story) ?? repairResult(story) ?? unnoticedResult(story, end);
+  if (end.isFault) return faultResult(story) ?? unnoticedResult(story, end);
 
   // A command such as `systemctl stop kubelet` is a fault too.
   const ofNodes = hasUserWrite(story.effects) ? undefined : nodeResult(story.effects);
@@ -708,6 +700,8 @@ export function interimResult(story: StoryContext, atMs: number): Result | undef
 /** The result of a story that rested, once nothing blocks it. It's final when its pods have settled. */
 function resumedResult(story: StoryContext, nowMs: number): Result | undefined {
   const end = inspectEnd(story, nowMs);
+  const waits = end.isFault && findPendingRestart(story) !== undefined;
+  if (waits) return faultResult(story);
   if (end.isFault) return lostWorkersResult(findLostWorkers(story.effects, end.snapshot));
 
   return objectsResult(story, end, true);
@@ -734,7 +728,11 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
   if (end === undefined) {
     if (story.effects.length === 0) return told;
 
-    const remedy = told.remedy && offerRepairs(commandsOf(told.remedy), story.at({ atMs: nowMs }));
+    const isFault = story.effects[0]?.data.type === 'fault';
+    const remedy = isFault
+      ? remedyOf(story, nowMs)
+      : told.remedy && offerRepairs(commandsOf(told.remedy), story.at({ atMs: nowMs }));
+
     return sameJson(remedy, told.remedy) ? told : { ...told, remedy };
   }
 
@@ -747,8 +745,11 @@ export function bringUpToDate(told: Story, story: StoryContext, nowMs: number): 
   const remedy = told.remedy || blocker ? remedyOf(story, nowMs, blocker) : undefined;
 
   const offered = end.next === undefined ? [] : commandsOf(end.next);
-  const isCurrent = offered.every((command) => isStillNeeded(command, now));
-  const next = remedy ?? (isCurrent ? end.next : offerRepairs(offered, now));
+  const isCurrent = offered.every((command) => !now.isNeedlessRepair(command));
+  // The way out of a problem is no longer needed once the command has succeeded after all.
+  const hasRecovered = told.result?.isProvisional === true && result?.tone !== 'bad';
+  const offer = isCurrent ? end.next : offerRepairs(offered, now);
+  const next = remedy ?? (hasRecovered ? undefined : offer);
 
   const latest = isWaiting ? (currentStatus(story, now, blocker) ?? result?.label) : end.latest;
   const isSame = sameJson(

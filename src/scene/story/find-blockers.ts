@@ -6,7 +6,7 @@ import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseAddress } from '#wire/address.ts';
-import { parseImageName } from '#wire/image-name.ts';
+import { parseImageName, registryMachineOf } from '#wire/image-name.ts';
 import { leaseModel } from '../closeups/lease.ts';
 import { isUsersPod, outageOf } from '../closeups/match/nodes.ts';
 import { elected, type ElectedProgram } from '../closeups/subject.ts';
@@ -19,8 +19,8 @@ import { ofType, type Snapshot } from '../view/snapshot.ts';
 import { stages, type Blocker, type Obstacle, type Stage } from './blocker.ts';
 import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, type Effect } from './effects/effect.ts';
-import { machinesOf } from './effects/timeouts.ts';
-import { isRollingOut, reconciledKinds } from './effects/unhandled.ts';
+import { machinesOf } from './attribution/timeouts.ts';
+import { isRollingOut, reconciledKinds } from './attribution/unhandled.ts';
 
 const down = (outages: readonly Outage[]): Obstacle | undefined =>
   outages.length > 0 ? { state: 'down', outages } : undefined;
@@ -122,7 +122,7 @@ function* tasksOfPod(pod: Pod, object: Ref, now: Snapshot): Iterable<Task> {
 
   const image = parseImageName(last.data.image);
   if ('registry' in image)
-    yield { stage: 'registry', work: 'pull', object, machine: image.registry };
+    yield { stage: 'registry', work: 'pull', object, machine: registryMachineOf(image.registry) };
 }
 
 /** Whether a workload's controller hasn't acted on its spec, on a missing pod, or on its deletion. */

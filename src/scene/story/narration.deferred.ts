@@ -1,6 +1,6 @@
 // The code that turns recorded effects into a story.
 import { explainers } from './explainers/explainers.ts';
 import { Narrator } from './narrator.ts';
-import { faultEndedResult } from './result.ts';
+import { entryResult } from './result.ts';
 
-export default () => ({ explainers, Narrator, faultEndedResult });
+export default () => ({ explainers, Narrator, entryResult });

@@ -23,6 +23,7 @@ import {
   createsWorkload,
   effectsOf,
   hasType,
+  reopensStory,
   type Effect,
   type Recording,
 } from './effects/effect.ts';
@@ -33,7 +34,7 @@ import { blocked } from './explainers/blocked.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
 import { justBeforeMs } from './hops.ts';
 import { patienceMs } from './pending.ts';
-import { faultResult, repairResult, waitingResult } from './result.ts';
+import { faultResult, waitingResult } from './result.ts';
 import { toStep } from './step.ts';
 import { StepList, type ToldStep } from './step-list.ts';
 import { mayChange, type Burst, type Story } from './story.ts';
@@ -54,7 +55,7 @@ export interface NarratorSources extends Pick<StoryContext, 'at'> {
   latestFault?(): EventId;
 }
 
-/** Beyond this limit, effects appear only in the summary. Where a change is blocked is always told. */
+/** Beyond this limit, effects appear only in the summary. Blockers and outages are always told. */
 const maxSteps = 26;
 const maxGroupsOfMechanism = 5;
 /**
@@ -143,8 +144,7 @@ export class Narrator {
     for (let next = effects[this.consumed]; next !== undefined; next = effects[this.consumed]) {
       this.checkUntil(Math.min(next.atMs, nowMs));
 
-      const reopens = next.actor === 'user' || next.isRestart;
-      if (this.isForeign(next) || (next.atMs > this.endMs && !reopens)) {
+      if (this.isForeign(next) || (next.atMs > this.endMs && !reopensStory(next))) {
         this.consumed++;
         continue;
       }
@@ -433,7 +433,8 @@ export class Narrator {
   }
 
   private hasRoomFor({ id, explainer, command }: Siblings): boolean {
-    if (this.told.has(id) || (this.countedSteps >= maxSteps && explainer !== blocked)) return false;
+    const isAlwaysTold = explainer === blocked || explainer.beat === 'traffic';
+    if (this.told.has(id) || (this.countedSteps >= maxSteps && !isAlwaysTold)) return false;
 
     const told = [...this.told.values()];
     if (explainer.isLastResort)
@@ -448,6 +449,8 @@ export class Narrator {
     const anchor = anchorOf(siblings, this.contextOf(siblings.command));
     if (drafts.length > 0) this.told.set(id, siblings);
     for (const [index, draft] of drafts.entries()) {
+      if (this.isRepetition(draft)) continue;
+
       const step = toStep(`${id}#${index}`, explainer.beat, draft, group, {
         at: context.at,
         effects: context.effects,
@@ -462,6 +465,12 @@ export class Narrator {
         this.answers.push({ sentence: draft.answer, command: siblings.command });
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
     }
+  }
+
+  /** A fault that comes and goes, such as a slow disk, has the same effects again and again. */
+  private isRepetition({ sentence }: Draft): boolean {
+    const isFault = this.effects[0]?.data.type === 'fault';
+    return isFault && this.drafts.some((each) => sameJson(each.sentence, sentence));
   }
 
   /** A bug in one explainer must not break the whole story. Tests check `Story.errors`. */
@@ -507,10 +516,7 @@ export class Narrator {
       rows: end?.rows ?? [],
       result: end
         ? end.result
-        : (faultResult(context) ??
-          waitingResult(this.blockers[0]) ??
-          repairResult(context) ??
-          this.interim),
+        : (faultResult(context, waitingResult(this.blockers[0])) ?? this.interim),
       blockers: effectsOf(
         [...this.told.values()].map(({ group }) => group[0]),
         'blocked',

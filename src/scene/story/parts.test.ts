@@ -13,9 +13,9 @@ import type { SceneRecord } from '../history/records.ts';
 import { beatTitle } from './beats.ts';
 import { disasters } from './disasters.ts';
 import type { Effect } from './effects/effect.ts';
-import { Timeouts } from './effects/timeouts.ts';
+import { Timeouts } from './attribution/timeouts.ts';
 import { failureDelayMs, TrafficWatch } from './effects/traffic-watch.ts';
-import { Unstarted } from './effects/unstarted.ts';
+import { Unstarted } from './attribution/unstarted.ts';
 import { offerKubectl } from './explainer.ts';
 import { followersOf, leaderOf } from './leaders.ts';
 import { shortAddress, shortImage, shortList, shortMachine, shortPod } from '../history/names.ts';
@@ -25,6 +25,8 @@ import { isWrite, namesField, type Received, type Request } from '../view/reques
 import { Stories } from './stories.ts';
 import { say } from './testing/words.ts';
 import { rowOf } from './verdict.ts';
+import { FaultLog } from '../history/fault-log.ts';
+import { Writers } from './attribution/writers.ts';
 
 const effect = (data: object, fields: object = {}) =>
   ({ event: 1, atMs: 0, actor: 'user', place: { machine: 'w1' }, data, ...fields }) as Effect;
@@ -303,34 +305,36 @@ describe('a timeout', () => {
 
   /** The faults are inputs 1, 2 and so on. Each is a machine, or `machine/process`. */
   function after(...faults: string[]) {
-    const timeouts = new Timeouts({
-      records: () =>
-        Object.entries(roles).flatMap(([name, role]) => [
-          { table: 'machine', name, role },
-          ...(name === 'e1'
-            ? [
-                {
-                  table: 'process',
-                  name: 'etcd',
-                  machine: name,
-                  state: faults.includes(name) ? 'exited' : 'running',
-                },
-              ]
-            : []),
-        ]) as SceneRecord[],
-    });
+    const [log, writers] = [new FaultLog(), new Writers()];
+    const timeouts = new Timeouts(
+      {
+        records: () =>
+          Object.entries(roles).flatMap(([name, role]) => [
+            { table: 'machine', name, role },
+            ...(name === 'e1'
+              ? [
+                  {
+                    table: 'process',
+                    name: 'etcd',
+                    machine: name,
+                    state: faults.includes(name) ? 'exited' : 'running',
+                  },
+                ]
+              : []),
+          ]) as SceneRecord[],
+      },
+      log,
+      writers,
+    );
 
     for (const [at, fault] of faults.entries()) {
-      const [machine, name] = fault.split(/\/(.*)/);
-      timeouts.disturb(at + 1, {
-        machine,
-        data: name
-          ? { type: 'process.frozen', pid: 1, name }
-          : { type: 'machine.off', name: machine },
-      } as never);
+      const [machine = '', name] = fault.split(/\/(.*)/);
+      const target = name ? ({ kind: 'frozen', name } as const) : ({ kind: 'power' } as const);
+      log.apply(at + 1, 0, { ...target, machine, isActive: true });
+      timeouts.updateQuorum(0);
     }
 
-    return timeouts;
+    return { timeouts, log, writers };
   }
 
   it.each([
@@ -344,7 +348,8 @@ describe('a timeout', () => {
     ['kube-scheduler', ['w1'], 0],
   ])('of %s on m1 after %j belongs to input %i', (program, faults, root) =>
     expect(
-      after(...faults).ofControlPlane({
+      after(...faults).timeouts.ofControlPlane({
+        atMs: 0,
         machine: 'm1',
         process: program,
         data: { type: 'lease.lost' },
@@ -377,7 +382,7 @@ describe('a timeout', () => {
     [
       'an eviction',
       write('update', {}, { actor: 'kubelet', pod: { status: { reason: 'Evicted' } } }),
-      1,
+      6,
     ],
     [
       "a change in a node's health to the earliest fault that blocks it",
@@ -391,15 +396,19 @@ describe('a timeout', () => {
     ],
     ["the user's own change", write('update', node('Unknown'), {}, node('True')), undefined],
   ])('attributes %s', (_, happened, root) => {
-    const timeouts = after('w1', 'lb', 'w1/kubelet', 'w1/app/web');
-    timeouts.disturb(5, { machine: 'w3', data: { type: 'machine.on' } } as never);
-    timeouts.noteWrite(11, write('update', { kind: 'ConfigMap' }, { object: 'ConfigMap/a/b' }));
-    timeouts.noteWrite(12, write('update', { kind: 'Secret' }, { object: 'Secret/a/b' }));
-    timeouts.noteWrite(13, write('delete', { kind: 'Node' }, { object: 'Node//w1' }));
-    timeouts.noteWrite(
-      14,
-      write('update', { kind: 'Node' }, { object: 'Node//w1', actor: 'kubelet' }),
-    );
+    const { timeouts, log, writers } = after('w1', 'lb', 'w1/kubelet', 'w1/app/web');
+    log.apply(0, 0, { kind: 'power', machine: 'w3', isActive: true });
+    log.apply(5, 0, { kind: 'power', machine: 'w3', isActive: false });
+    log.apply(6, 0, { kind: 'big-file', machine: 'w1', isActive: true });
+    log.apply(7, 0, { kind: 'clock', machine: 'w1', isActive: true });
+
+    const data = { key: 'value' };
+    writers.note(11, write('update', { kind: 'ConfigMap', data }, { object: 'ConfigMap/a/b' }));
+    writers.note(12, write('update', { kind: 'Secret', data }, { object: 'Secret/a/b' }));
+    writers.note(13, write('delete', { kind: 'Node', spec: {} }, { object: 'Node//w1' }));
+    writers.note(14, write('update', { kind: 'Node' }, { object: 'Node//w1', actor: 'kubelet' }));
+    // This one changes no data, as a new label wouldn't.
+    writers.note(15, write('update', { kind: 'Secret', data }, { object: 'Secret/a/b' }, { data }));
     expect(timeouts.ofNode(happened)).toBe(root);
   });
 });
@@ -417,19 +426,26 @@ describe('visitor traffic', () => {
     expect(failureDelayMs(write(action, { kind }))).toBe(ms),
   );
 
-  /** One character for each second: `.` succeeds, `x` fails, `F` is a fault, `R` a repair. An input's id is its second. */
+  /**
+   * One character for each second: `.` succeeds, `x` fails because of input 1, `?` fails without an
+   * owner, `F` is a fault, and `R` its repair. An input's id is its second.
+   */
   function watch(seconds: string): string[] {
-    const traffic = new TrafficWatch({ blocking: () => undefined });
+    const faults = new FaultLog();
+    const traffic = new TrafficWatch(faults, { repairOf: () => undefined });
     return [...seconds].flatMap((what, at) => {
+      const hasFailed = what === 'x' || what === '?';
+      const request = { entrance: '', sentMs: 0, call: undefined, error: '' };
+      if (hasFailed) traffic.noteFailure('a', { ...request, owner: Number(what === 'x') });
       if (what === 'F' || what === 'R')
-        traffic.note(at, effect({ type: 'fault', isRepair: what === 'R' }, { atMs: at * 1000 }));
+        faults.apply(at, at * 1000, { kind: 'power', machine: 'w1', isActive: what === 'F' });
 
       const second = {
         type: 'traffic.second',
         name: 'a',
         target: 'web',
         ok: Number(what === '.'),
-        failed: Number(what === 'x'),
+        failed: Number(hasFailed),
       };
 
       return [...traffic.see(at * 1000, second as never)].map(
@@ -441,16 +457,13 @@ describe('visitor traffic', () => {
 
   it.each([
     [`.F${'.'.repeat(12)}`, ['1 unaffected at 11']],
-    [`.F${' '.repeat(19)}x`, []],
-    [`.F${' '.repeat(18)}x`, ['1 failing at 20']],
+    [`.F${' '.repeat(30)}x`, ['1 failing at 32']],
+    ['.F?R....', ['0 failing at 2', '0 recovered at 6 after 1000']],
     [
-      '.FxFxR....',
+      '.Fx xR....',
       ['1 failing at 2', '1 recovered at 8 after 3000', '5 recovered at 8 after 3000'],
     ],
-    [
-      `.RF${'x'.repeat(5)}${'.'.repeat(9)}`,
-      ['2 failing at 3', '2 recovered at 11 after 5000', '0 recovered at 11 after 5000'],
-    ],
+    [`.R${'.'.repeat(12)}`, []],
   ])('with the seconds "%s"', (seconds, expected) => expect(watch(seconds)).toEqual(expected));
 });
 

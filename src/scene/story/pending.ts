@@ -46,6 +46,9 @@ export function patienceMs(object: ApiObject): number {
   if (object.kind === 'Job' && read('status', 'conditions') === undefined)
     return 1000 * (jobSeconds + retrySeconds(Number(read('status', 'failed') ?? 0)));
 
+  // An autoscaler acts every 15 seconds, on metrics that may be as old.
+  if (object.kind === 'HorizontalPodAutoscaler') return 1000 * startSeconds;
+
   const wantsAddress = object.kind === 'Ingress' || read('spec', 'type') === 'LoadBalancer';
   if (wantsAddress && read('status', 'loadBalancer', 'ingress') === undefined)
     return 1000 * startSeconds;

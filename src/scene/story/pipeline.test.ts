@@ -4,15 +4,15 @@ import { verbatim } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Effect, Write } from './effects/effect.ts';
-import { Timeouts } from './effects/timeouts.ts';
-import { TrafficWatch } from './effects/traffic-watch.ts';
+import { Timeouts } from './attribution/timeouts.ts';
 import { defineExplainer, objectsOf, type Explainer } from './explainer.ts';
 import { explainers } from './explainers/explainers.ts';
 import { Narrator } from './narrator.ts';
 import { findBurst } from './outline.ts';
 import { patienceMs } from './pending.ts';
 import { say } from './testing/words.ts';
-import type { FailedCall } from '../causes/failed-requests.ts';
+import { FaultLog } from '../history/fault-log.ts';
+import { Writers } from './attribution/writers.ts';
 
 const place = { machine: 'm1', process: 'operator' };
 const traced = (id: number, machine: string, data: object) =>
@@ -109,10 +109,11 @@ it('gives every explainer its own name', () =>
   expect(new Set(explainers.map(({ name }) => name)).size).toBe(explainers.length));
 
 it('links a silent node to the fault on that node, not to the latest fault', () => {
-  const timeouts = new Timeouts({ records: () => [] });
-  timeouts.disturb(1, traced(1, 'w1', { type: 'machine.off', name: 'w1' }));
-  timeouts.disturb(2, traced(2, 'w2', { type: 'process.frozen', pid: 7, name: 'kubelet' }));
-  timeouts.disturb(3, traced(3, 'w2', { type: 'process.frozen', pid: 8, name: 'nginx/web' }));
+  const faults = new FaultLog();
+  const timeouts = new Timeouts({ records: () => [] }, faults, new Writers());
+  faults.apply(1, 0, { kind: 'power', machine: 'w1', isActive: true });
+  faults.apply(2, 0, { kind: 'frozen', machine: 'w2', name: 'kubelet', isActive: true });
+  faults.apply(3, 0, { kind: 'frozen', machine: 'w2', name: 'nginx/web', isActive: true });
 
   const rootOf = (node: string) =>
     timeouts.ofNode({
@@ -123,71 +124,6 @@ it('links a silent node to the fault on that node, not to the latest fault', () 
       data: { type: 'controller.node-silent', node },
     });
   expect(['w1', 'w2', 'w3'].map(rootOf)).toEqual([1, 2, 0]);
-});
-
-it('mentions an unexplained outage in the story that last removed an endpoint', () => {
-  const watch = new TrafficWatch({ blocking: () => undefined });
-  const second = {
-    type: 'traffic.second',
-    name: 'c',
-    target: 'web',
-    ratePerSecond: 1,
-    ok: 1,
-    failed: 0,
-    meanMs: 1,
-  } as const;
-  const failure = { type: 'traffic.failed', name: 'c', error: 'refused' } as const;
-  const slice = (...ips: string[]) =>
-    objectOf('EndpointSlice', 'web', { endpoints: ips.map((ip) => ({ addresses: [ip] })) });
-  expect([...watch.see(0, second)]).toEqual([]);
-  watch.note(1, write(100, slice(), slice('10.0.0.1')));
-  watch.note(2, write(200, objectOf('Service', 'unrelated')));
-
-  const object = 'EndpointSlice/default/kubernetes';
-  watch.note(0, { ...write(300, slice(), slice('192.168.1.10')), object });
-  watch.noteFailure(failure, undefined);
-
-  const failed = { ...second, failed: 1 };
-  expect([...watch.see(1000, failed), ...watch.see(3000, failed)]).toMatchObject([
-    [1, { state: 'failing', error: 'refused' }],
-  ]);
-  watch.note(3, write(3100, slice('10.0.0.2'), slice()));
-  expect([...watch.see(6000, second)]).toEqual([]);
-  expect([...watch.see(7000, second)]).toMatchObject([
-    [1, { state: 'recovered', outageMs: 3000 }],
-    [3, { state: 'recovered' }],
-  ]);
-});
-
-it('gives each failed call to the input that broke the place where it stopped', () => {
-  const watch = new TrafficWatch({ blocking: (machine) => (machine === 'w3' ? 1 : undefined) });
-  const second = {
-    type: 'traffic.second',
-    name: 'c',
-    target: 'web',
-    ratePerSecond: 1,
-    meanMs: 1,
-  } as const;
-
-  const fail = (atMs: number, call: object) => {
-    watch.noteFailure({ type: 'traffic.failed', name: 'c', error: '' }, call as FailedCall);
-    return [...watch.see(atMs, { ...second, ok: 0, failed: 1 })].map(([root]) => root);
-  };
-
-  expect([...watch.see(0, { ...second, ok: 1, failed: 0 })]).toEqual([]);
-  for (const [root, name] of [
-    [2, 'cart'],
-    [3, 'catalog'],
-  ] as const) {
-    const service = objectOf('Service', name);
-    watch.note(root, { ...write(100, service, service), workload: `Service/shop/${name}` });
-  }
-
-  expect(
-    fail(1000, { service: 'shop/web', failure: { kind: 'unreachable', machine: 'w3' } }),
-  ).toEqual([1]);
-  expect(fail(2000, { service: 'shop/cart', failure: { kind: 'no-endpoints' } })).toEqual([2]);
-  expect(fail(3000, { service: 'shop/other', failure: { kind: 'no-endpoints' } })).toEqual([]);
 });
 
 it('waits for a ready pod until its liveness probe could have failed', () => {

@@ -1,5 +1,4 @@
 // An input's result in about three words, for a list of inputs.
-import { rebootSentence } from '#actions/kinds/reboot.ts';
 import { defineTexts, verbatim } from '#actions/text.ts';
 import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
@@ -7,11 +6,13 @@ import { etcdGroupOf } from '../closeups/members.ts';
 import { shortList, shortMachine } from '../history/names.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Blocker } from './blocker.ts';
-import { effectsOf, versionsOf, type Effect } from './effects/effect.ts';
+import { effectsOf, findCrash, versionsOf, type Effect, type Fault } from './effects/effect.ts';
 import { hasLateWrite } from './effects/unanswered.ts';
 import { justBefore, type StoryContext } from './explainer.ts';
 import { statusesOf, type Subjects } from './status.ts';
-import type { Result } from './story.ts';
+import type { Result, Story } from './story.ts';
+import type { LoggedFault } from '../history/fault-log.ts';
+import { pressureOf } from '../history/reducers/objects.ts';
 
 const texts = defineTexts('title.result', {
   rejected: { en: 'Rejected', ko: '거부됨' },
@@ -32,6 +33,8 @@ const texts = defineTexts('title.result', {
   repaired: { en: 'Repaired', ko: '복구됨' },
   restarted: { en: 'Restarted', ko: '재시작됨' },
   ended: { en: 'Fault ended', ko: '장애 종료' },
+  active: { en: 'Still in effect', ko: '장애 지속 중' },
+  crashed: { en: '{{program}} crashed', ko: '{{program}} 비정상 종료' },
   unnoticed: { en: 'Not noticed yet', ko: '아직 감지 안 됨' },
   quorumKept: { en: 'Quorum kept', ko: '쿼럼 유지' },
   quorumBack: { en: 'Quorum restored', ko: '쿼럼 회복' },
@@ -118,11 +121,18 @@ export function writeResult(
 }
 
 /** The nodes whose readiness the story changed last. */
-export function nodeResult(effects: readonly Effect[], isRepair = false): Result | undefined {
+export function nodeResult(
+  effects: readonly Effect[],
+  only?: 'Ready' | 'NotReady',
+): Result | undefined {
   const nodes = new Map<string, boolean>();
   for (const write of effectsOf(effects, 'write')) {
     const { before, after } = versionsOf(write, 'Node');
-    if (after !== undefined && isReady(before) !== isReady(after) && (!isRepair || isReady(after)))
+    if (
+      after !== undefined &&
+      isReady(before) !== isReady(after) &&
+      only !== (isReady(after) ? 'NotReady' : 'Ready')
+    )
       nodes.set(shortMachine(after.metadata.name), isReady(after));
   }
 
@@ -133,49 +143,129 @@ export function nodeResult(effects: readonly Effect[], isRepair = false): Result
   return { tone: 'good', label: verbatim(`${shortList([...nodes.keys()].sort())} Ready`) };
 }
 
-/** The most important thing that a fault or a repair has changed so far. */
-export function faultResult({ root, effects, at }: StoryContext): Result | undefined {
-  const fault = effectsOf(effects, 'fault').at(-1);
-  if (fault === undefined) return undefined;
+const severities: readonly Result['tone'][] = ['bad', 'waiting', 'costly', 'good', 'neutral'];
 
+/** The worst of these. Of equally bad ones, the first. */
+function worstOf(...results: readonly (Result | undefined)[]): Result | undefined {
+  return results
+    .filter((result) => result !== undefined)
+    .sort((a, b) => severities.indexOf(a.tone) - severities.indexOf(b.tone))[0];
+}
+
+/** What the story did to etcd's quorum and to the leaders. */
+function controlPlaneResult(
+  { root, effects, at }: StoryContext,
+  fault: Effect<'fault'>,
+): Result | undefined {
+  const crash = findCrash(effects);
   const { together: before, needed } = etcdGroupOf(at(justBefore(root)));
-  const { together: after } = etcdGroupOf(at({ atMs: fault.atMs }));
-  const elected = effectsOf(effects, 'etcd.role').filter(({ data }) => data.role === 'leader');
+  const { together: after } = etcdGroupOf(at({ atMs: (crash ?? fault).atMs }));
   // A later repair may complete the quorum, so this counts only up to the story's own member.
   const start = effectsOf(effects, 'process.started').findLast(({ data }) => data.name === 'etcd');
   const { together: latest } = etcdGroupOf(at({ atMs: Math.max(start?.atMs ?? 0, fault.atMs) }));
-  const addsMember = start !== undefined || after.length > before.length;
+  const addsMember = (start !== undefined && crash === undefined) || after.length > before.length;
   const wasLost = (fault.data.isRepair ? before : after).length < needed;
   if (wasLost && addsMember && latest.length >= needed)
     return { tone: 'good', label: needed > 1 ? texts.quorumBack() : texts.restored() };
-  if (fault.data.isRepair || before.length < needed)
-    return nodeResult(effects, fault.data.isRepair);
+  if (fault.data.isRepair || before.length < needed) return undefined;
   if (after.length < needed)
     return { tone: 'bad', label: needed > 1 ? texts.quorumLost() : texts.down() };
 
+  const elected = effectsOf(effects, 'etcd.role').filter(({ data }) => data.role === 'leader');
   const successors = [...elected, ...effectsOf(effects, 'lease.acquired')];
   const machines = shortList(successors.map(({ place }) => shortMachine(place.machine)));
   if (machines !== '') return { tone: 'good', label: texts.tookOver({ machines }) };
-  if (after.length < before.length) return { tone: 'good', label: texts.quorumKept() };
+  return after.length < before.length ? { tone: 'good', label: texts.quorumKept() } : undefined;
+}
 
-  return nodeResult(effects);
+/** The member that crashed on the disk that this story repaired, while it hasn't been restarted. */
+export function findPendingRestart({ effects, at }: StoryContext): LoggedFault | undefined {
+  const repair = effectsOf(effects, 'fault').find(({ data }) => data.isRepair);
+  if (repair?.data.logged?.kind !== 'full-disk') return undefined;
+
+  const { input } = repair.data.logged;
+  const hasStarted = effectsOf(effects, 'process.started').length > 0;
+  return hasStarted
+    ? undefined
+    : at(repair)
+        .faults()
+        .find((each) => each.input === input);
+}
+
+function pressureResult(effects: readonly Effect[]): Result | undefined {
+  const [node] = effectsOf(effects, 'write').flatMap((write) => {
+    const { before, after } = versionsOf(write, 'Node');
+    return before && after && pressureOf(after) && !pressureOf(before) ? after : [];
+  });
+
+  return node && { tone: 'bad', label: verbatim(pressureOf(node) ?? '') };
 }
 
 /** For a repair, a reboot or a component's restart, with nothing more specific to report. */
-export function repairResult({ effects }: StoryContext): Result | undefined {
-  const fault = effectsOf(effects, 'fault').at(-1)?.data;
+function plainResult(
+  effects: readonly Effect[],
+  { isRepair, logged, what }: Fault,
+): Result | undefined {
+  if (what.type === 'machine.added') return undefined;
+  if (isRepair) return { tone: 'neutral', label: logged ? texts.repaired() : texts.unchanged() };
+
+  const isReboot = logged?.kind === 'power' && logged.repair === logged.input;
+  const isRestarted = effectsOf(effects, 'process.started').some(({ isRestart }) => isRestart);
+  return isReboot || isRestarted ? { tone: 'neutral', label: texts.restarted() } : undefined;
+}
+
+/** The worst state that a fault or a repair has led to so far. `waiting` is what its work waits for. */
+export function faultResult(story: StoryContext, waiting?: Result): Result | undefined {
+  const { effects, at } = story;
+  const fault = effectsOf(effects, 'fault').at(-1);
+  if (fault === undefined) return waiting;
+
+  // That a lost master's own Node turns NotReady says nothing about how the others coped.
+  const ofControlPlane = controlPlaneResult(story, fault);
+  const masters = at(fault)
+    .records('machine')
+    .filter(({ role }) => role === 'master');
+  const isExpected = ({ object }: Effect) =>
+    ofControlPlane !== undefined && masters.some(({ name }) => object === `Node//${name}`);
+  const crash = findCrash(effects);
+  // A node may come and go during a fault. Only one that ends by itself can have a good result.
+  const ofFault = fault.data.undo === undefined ? undefined : 'NotReady';
+  const only = fault.data.isRepair ? 'Ready' : ofFault;
+
+  const worst = worstOf(
+    ofControlPlane,
+    nodeResult(
+      effects.filter((each) => !isExpected(each)),
+      only,
+    ),
+    crash && { tone: 'bad', label: texts.crashed({ program: crash.data.name }) },
+    pressureResult(effects),
+    findPendingRestart(story) && { tone: 'waiting', label: waits.etcd() },
+  );
+
+  return worst ?? waiting ?? plainResult(effects, fault.data);
+}
+
+/** What is known about an entry. `fault` is what its input broke, if anything. */
+export interface EntryFacts {
+  readonly story: Pick<Story, 'result' | 'isOver'>;
+  readonly fault: Pick<LoggedFault, 'toMs'> | undefined;
+  readonly hasLostRequests: boolean;
+}
+
+/** An entry's result, with the worst state first. One that lost requests is never good. */
+export function entryResult({ story, fault, hasLostRequests }: EntryFacts): Result | undefined {
+  const { result, isOver } = story;
+  if (result !== undefined)
+    return hasLostRequests && result.tone === 'good' ? { ...result, tone: 'costly' } : result;
+
   if (fault === undefined) return undefined;
-  if (fault.isRepair) return { tone: 'neutral', label: texts.repaired() };
-
-  const isReboot = fault.sentence.key === rebootSentence({ machine: '' }).key;
-  const isRestarted =
-    isReboot || effectsOf(effects, 'process.started').some(({ isRestart }) => isRestart);
-
-  return isRestarted ? { tone: 'neutral', label: texts.restarted() } : undefined;
+  if (fault.toMs < Infinity) return faultEndedResult();
+  return isOver ? { tone: hasLostRequests ? 'bad' : 'neutral', label: texts.active() } : undefined;
 }
 
 /** For a fault that was repaired before it had any other result. */
-export const faultEndedResult = (): Result => ({ tone: 'neutral', label: texts.ended() });
+const faultEndedResult = (): Result => ({ tone: 'neutral', label: texts.ended() });
 
 /** For workers that were lost while no controller could notice. */
 export function lostWorkersResult(nodes: readonly Node[]): Result {

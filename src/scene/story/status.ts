@@ -23,6 +23,10 @@ const texts = defineTexts('end.status', {
   stored: { en: 'Stored: {{stored, and}}.', ko: '{{stored, and, 이}} 저장됐어요.' },
   statuses: { en: '{{statuses}}.', ko: '현재 {{statuses}} 상태예요.' },
   lost: { en: 'Failed requests: {{lost, number}}.', ko: '실패한 요청은 {{lost}}개예요.' },
+  lostByThen: {
+    en: 'Failed requests by then: {{lost, number}}.',
+    ko: '그때까지 실패한 요청은 {{lost}}개예요.',
+  },
   lostToOthers: {
     en: '{{others, number}} more failed for other or unknown reasons.',
     ko: '원인이 다르거나 불분명한 실패가 {{others}}개 더 있어요.',
@@ -43,7 +47,9 @@ export interface Subjects {
   /** The machines that a fault or a repair affected. */
   readonly machines: readonly string[];
   /** The visitors' requests that failed during the story, if it could have affected them. */
-  readonly lostRequests: { readonly own: number; readonly others: number } | undefined;
+  readonly lostRequests:
+    | { readonly own: number; readonly others: number; readonly isOngoing?: boolean }
+    | undefined;
 }
 
 interface Status {
@@ -185,7 +191,10 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
   if (statuses !== '') parts.push(texts.statuses({ statuses }));
   else if (stored.length > 0)
     parts.push(texts.stored({ stored: shortList(stored.map(kindAndName)) }));
-  if (lostRequests !== undefined) parts.push(texts.lost({ lost: lostRequests.own }));
+  if (lostRequests !== undefined)
+    parts.push(
+      (lostRequests.isOngoing ? texts.lostByThen : texts.lost)({ lost: lostRequests.own }),
+    );
   if (lostRequests?.others) parts.push(texts.lostToOthers({ others: lostRequests.others }));
 
   return parts.length > 0 ? joinSentences(parts) : undefined;

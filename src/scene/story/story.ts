@@ -105,7 +105,8 @@ export interface Row {
 
 /** An input's result in about three words. `waiting` means that a later input may still change it. */
 export interface Result {
-  readonly tone: 'good' | 'waiting' | 'bad' | 'neutral';
+  /** `costly` is a good result that lost requests on the way. */
+  readonly tone: 'good' | 'costly' | 'waiting' | 'bad' | 'neutral';
   readonly label: Sentence;
   /** A `bad` result that may change too, because the work was held up and may yet recover. */
   readonly isProvisional?: true;

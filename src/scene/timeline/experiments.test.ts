@@ -1,7 +1,9 @@
-// Tests that each experiment shows its contrast, in the traffic client's own counts.
+// Tests that each experiment shows its contrast, in the traffic client's own counts, and that
+// the timeline and the entries' costs agree with those and with kubectl.
 import { describe, expect, it } from 'vitest';
 import { experiments, type Span } from './testing/experiments.ts';
 import { playExperiment, type Second } from './testing/play-experiment.ts';
+import { checkCounts, checkLanes } from './testing/check-timeline.ts';
 
 const seeds = [1, 2, 3];
 
@@ -57,7 +59,13 @@ const contrasts: Record<string, { before?: object; after?: object }> = {
 describe.each(experiments)('$name', (experiment) => {
   it.each(seeds)(`${experiment.contrast} (seed %i)`, (seed) => {
     const { name, before, after } = experiment;
-    const { seconds } = playExperiment(experiment, seed);
+    let answers = 0;
+    const { live, seconds } = playExperiment(experiment, seed, (running) => {
+      if (seed === seeds.at(-1) && checkLanes(running)) answers++;
+    });
+
+    checkCounts(live, seconds);
+    if (seed === seeds.at(-1)) expect(answers).toBeGreaterThan(4);
 
     expect({ before: lossIn(seconds, before), after: lossIn(seconds, after) }).toEqual(
       contrasts[name],

@@ -654,6 +654,11 @@ export class Observations {
     return atMs - exitMs <= routeLagMs ? 'just-now' : 'earlier';
   }
 
+  /** When something last began to listen on this IP address, and on what it has listened. */
+  listenerAt(ip: string) {
+    return this.listeners.latest(ip);
+  }
+
   private isKnownListener({ host, port }: Address): boolean {
     const { addresses = [] } = this.listeners.latest(host) ?? {};
     return addresses

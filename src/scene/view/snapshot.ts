@@ -13,6 +13,10 @@ import type { SceneRecord } from '../history/records.ts';
 import type { EventLog, EventOf, Topic } from './event-log.ts';
 import type { EtcdRun, FileLog, StoredFile } from './file-log.ts';
 import type { FollowedRequest, RequestLog } from './request-log.ts';
+import { isActiveAt, type FaultLog, type LoggedFault } from '../history/fault-log.ts';
+import type { Visits } from './visits.ts';
+import type { Command } from '#actions/command.ts';
+import { sameData } from '../history/diff.ts';
 
 /** The parts of the scene's stores that close-ups read. */
 export interface History {
@@ -21,6 +25,8 @@ export interface History {
   readonly keys: KeyStore;
   readonly log: EventLog;
   readonly files: FileLog;
+  readonly faults: FaultLog;
+  readonly visits: Visits;
   readonly requests: Pick<RequestLog, 'find' | 'findLogin'>;
   recordsAt(atMs: number): readonly SceneRecord[];
   applicationAt(atMs: number): Application;
@@ -95,6 +101,22 @@ export class Snapshot {
     this.atMs = atMs;
     this.event = event;
     this.last = last || Infinity;
+  }
+
+  /** The faults that are active, oldest first. */
+  faults(): readonly LoggedFault[] {
+    return this.history.faults.all.filter((fault) => isActiveAt(fault, this.atMs));
+  }
+
+  /** Whether a command is the repair of some fault, and no such fault is active. */
+  isNeedlessRepair(command: Command): boolean {
+    const faults = this.history.faults.all.filter(({ remedy }) => sameData(remedy, command));
+    return faults.length > 0 && !faults.some((fault) => isActiveAt(fault, this.atMs));
+  }
+
+  /** Whether the page speaks of this traffic client. The demo's gives way to the user's own. */
+  isFeatured(client: string): boolean {
+    return this.history.visits.isFeatured(client, this.atMs);
   }
 
   records<Table extends SceneRecord['table']>(table: Table) {

@@ -208,3 +208,11 @@ export interface ClusterDnsReport {
   readonly clusterDNS: readonly string[];
   readonly clusterDomain: string;
 }
+
+/** A container's preStop hook has begun or ended. */
+export interface PreStopReport {
+  readonly type: 'kubelet.pre-stop';
+  /** `namespace/name` */
+  readonly pod: string;
+  readonly isRunning: boolean;
+}

@@ -5,7 +5,7 @@ import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import { endWait, startWait } from '#wire/waits.ts';
 import type { ContainerToKill } from './actions.ts';
-import type { KubeletEvent } from './events.ts';
+import type { KubeletEvent, PreStopReport } from './events.ts';
 import { runHook } from './handlers.ts';
 import type { KubeletContext } from './context.ts';
 import type { PodRuntime } from './pod-runtime.ts';
@@ -68,7 +68,7 @@ export class PodTermination {
       message,
     });
 
-    const { clock, tasks } = this.#kubelet.host;
+    const { clock, tasks, trace } = this.#kubelet.host;
     const startedMs = clock.nowMs();
     const leftMs = (): number => startedMs + graceSeconds * 1000 - clock.nowMs();
     const wait = { reason: 'termination', subject: podKey(pod), container: kill.name } as const;
@@ -77,10 +77,13 @@ export class PodTermination {
 
     const hook = container?.lifecycle?.preStop;
     if (hook !== undefined && container !== undefined && graceSeconds > 0) {
+      trace.report<PreStopReport>({ type: 'kubelet.pre-stop', pod: podKey(pod), isRunning: true });
+
       const problem = yield* tasks.timeout(
         leftMs(),
         runHook(this.#kubelet, pod, container, hook, kill.id),
       );
+      trace.report<PreStopReport>({ type: 'kubelet.pre-stop', pod: podKey(pod), isRunning: false });
       if (problem !== undefined)
         this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', kill.name);
     }

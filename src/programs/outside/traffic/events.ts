@@ -7,7 +7,12 @@ export type TrafficEvent =
       readonly target: string;
       readonly ratePerSecond: number;
     }
-  | { readonly type: 'traffic.failed'; readonly name: string; readonly error: string }
+  | {
+      readonly type: 'traffic.failed';
+      readonly name: string;
+      readonly error: string;
+      readonly sentMs: number;
+    }
   /** The totals for one virtual second, emitted at its end. */
   | {
       readonly type: 'traffic.second';
@@ -19,3 +24,10 @@ export type TrafficEvent =
       readonly meanMs: number;
     }
   | { readonly type: 'traffic.edge'; readonly node: string; readonly healthy: boolean };
+
+/** A request that was sent at the virtual time `sentMs` has succeeded. */
+export interface AnswerReport {
+  readonly type: 'traffic.answered';
+  readonly name: string;
+  readonly sentMs: number;
+}

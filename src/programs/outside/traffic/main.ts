@@ -10,7 +10,7 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { DnsAnswer, DnsQuery } from '#wire/dns.ts';
 import { HttpClient } from '#wire/http-client.ts';
-import type { TrafficEvent } from './events.ts';
+import type { AnswerReport, TrafficEvent } from './events.ts';
 
 const healthIntervalMs = 1000;
 const requestTimeoutMs = 1000;
@@ -142,14 +142,16 @@ function* request(
   client: Client,
   tally: () => Tally,
 ): Task<void> {
-  const startedMs = host.clock.nowMs();
+  const { name } = client;
+  const sentMs = host.clock.nowMs();
   const problem = yield* tryOnce(host, edge, client);
   if (problem === undefined) {
     tally().ok++;
-    tally().totalMs += host.clock.nowMs() - startedMs;
+    tally().totalMs += host.clock.nowMs() - sentMs;
+    host.trace.report<AnswerReport>({ type: 'traffic.answered', name, sentMs });
   } else {
     tally().failed++;
-    host.trace.emit<TrafficEvent>({ type: 'traffic.failed', name: client.name, error: problem });
+    host.trace.emit<TrafficEvent>({ type: 'traffic.failed', name, error: problem, sentMs });
   }
 }
 

@@ -15,6 +15,8 @@ import type { Request } from '../../view/request.ts';
 import { FileLog } from '../../view/file-log.ts';
 import { EventLog } from '../../view/event-log.ts';
 import { Snapshot, type History } from '../../view/snapshot.ts';
+import { FaultLog } from '../../history/fault-log.ts';
+import { Visits } from '../../view/visits.ts';
 
 export const namespace = 'shop';
 
@@ -178,6 +180,8 @@ export class LiteralHistory {
       keys,
       log,
       files: new FileLog(),
+      faults: new FaultLog(),
+      visits: new Visits(),
       requests: {
         findLogin: () => undefined,
         find: () => request && { request, atMs: 0, isMain: true, events },

@@ -10,11 +10,15 @@ import { isFromCli, isWrite, requestOf, type Request } from '../../view/request.
 import type { Effect, Traced } from './effect.ts';
 import { actorOf, findCause, plainEffect, senderOf, workloadOf } from './read-effect.ts';
 import type { Sources } from './read-effect.ts';
+import type { FaultLog } from '../../history/fault-log.ts';
+import type { Visits } from '../../view/visits.ts';
 
 export interface Stores extends Sources {
   readonly store: SceneStore;
   readonly requests: RequestLog;
   readonly observations: Observations;
+  readonly faults: FaultLog;
+  readonly visits: Visits;
 }
 
 /** `kubectl describe` and `wait` read many times, and controllers retry forever. */

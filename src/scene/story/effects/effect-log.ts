@@ -9,22 +9,26 @@ import type { HoldReport } from '#wire/waits.ts';
 import type { FailedCall } from '../../causes/failed-requests.ts';
 import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
 import type { ObjectChange } from '../../history/reducers/etcd.ts';
-import { parseRef } from '../../view/catalog.ts';
+import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
 import { demoNamespace } from '../../view/demo.ts';
 import { remember } from '../../view/logs.ts';
 import { isClientSide } from '../commands.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
-import { createsWorkload, hasType } from './effect.ts';
+import { createsWorkload, effectsOf, findCrash, hasType } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
 import { advance, type Attempt } from './attempts.ts';
 import { readResult } from './api-result.ts';
 import { ownerOfPod, plainEffect, senderOf, tracedEffect, writeEffect } from './read-effect.ts';
-import { isComponent, Timeouts } from './timeouts.ts';
+import { isComponent, Timeouts } from '../attribution/timeouts.ts';
 import { TrafficWatch } from './traffic-watch.ts';
 import { asRequestOutcome, findUnanswered } from './unanswered.ts';
-import { Unhandled } from './unhandled.ts';
-import { Unstarted } from './unstarted.ts';
+import { Unhandled } from '../attribution/unhandled.ts';
+import { Unstarted } from '../attribution/unstarted.ts';
 import { Watches } from './watches.ts';
+import { RequestOwners } from '../attribution/request-owners.ts';
+import { noteCommandFault, noteExit, noteStart } from '../attribution/restarts.ts';
+import { Writers } from '../attribution/writers.ts';
+import { isSystemNamespace } from '../../view/application.ts';
 
 interface Input extends Recording {
   readonly requests: ApiRequests;
@@ -38,6 +42,8 @@ interface Input extends Recording {
 
 /** The effects of an input are recorded for this long. */
 export const longestStoryMs = 840_000;
+/** A story mentions an unexplained outage that begins this soon after its input. */
+const meanwhileMs = 20_000;
 /** Faults of the same type within this window share one story. */
 const togetherMs = 1000;
 const limits = {
@@ -54,6 +60,9 @@ const limits = {
 
 /** Components write these for their own use. */
 const bookkeeping = ['endpoints', 'ipaddresses', 'ranges', 'controllerrevisions', 'csinodes'];
+
+/** A later input can break these, even if no input created them. */
+const routingResources = /^(pods|endpointslices)$/;
 
 const createsDemo = ({ data }: Effect): boolean =>
   data.type === 'write' && data.object.metadata.namespace === demoNamespace;
@@ -109,6 +118,16 @@ function changesDesiredState({ data: { action, before, object } }: Effect<'write
   return action !== 'update' || !sameJson({ ...before, ...ignored }, { ...object, ...ignored });
 }
 
+function routedServices({ store }: Stores): readonly Ref[] {
+  const services = [...store.records()]
+    .filter((each) => each.table === 'object')
+    .flatMap(({ namespace, routes = [] }) =>
+      routes.map(({ service }) => refOf('Service', namespace, service)),
+    );
+
+  return [...new Set(services)];
+}
+
 const userEffect = (event: TraceEvent): Effect => ({ ...plainEffect(event), actor: 'user' });
 
 export class EffectLog {
@@ -116,6 +135,8 @@ export class EffectLog {
   latestFaultEvent: EventId = 0;
   private readonly inputs = new Map<EventId, Input>();
   private readonly stores: Stores;
+  readonly owners: RequestOwners;
+  private readonly writers = new Writers();
   private readonly timeouts: Timeouts;
   private readonly traffic: TrafficWatch;
   private readonly unstarted = new Unstarted();
@@ -132,12 +153,21 @@ export class EffectLog {
   private answered: Effect<'answer'> | undefined;
   /** The next output belongs to no command, because it's from a background job. */
   private isJobOutput = false;
+  /** The input whose story mentions each client's outage that no input owns. */
+  private readonly witnesses = new Map<string, EventId>();
   private size = 0;
 
   constructor(stores: Stores) {
+    const { store, faults, observations } = stores;
     this.stores = stores;
-    this.timeouts = new Timeouts(stores.store);
-    this.traffic = new TrafficWatch(this.timeouts);
+    this.timeouts = new Timeouts(store, faults, this.writers);
+    this.owners = new RequestOwners({
+      faults,
+      writers: this.writers,
+      listenerAt: (ip) => observations.listenerAt(ip),
+      routedServices: () => routedServices(stores),
+    });
+    this.traffic = new TrafficWatch(faults, this.owners);
     this.watches = new Watches(stores.trace);
   }
 
@@ -181,26 +211,27 @@ export class EffectLog {
   }
 
   /** Starts recording a fault or a repair. */
-  beginFault(root: TraceEvent, fault: Omit<Fault, 'type' | 'what'>): void {
+  beginFault(root: TraceEvent, fault: Omit<Fault, 'type' | 'what' | 'logged'>): void {
+    const logged = this.stores.faults.changedBy(root.id);
     const last = this.latestFault;
-    if (last?.root.data.type === root.data.type && root.atMs - last.root.atMs < togetherMs)
+    const [earlier] = effectsOf(last?.effects ?? [], 'fault');
+    const isAlike =
+      earlier?.data.logged?.kind === logged?.kind && earlier?.data.isRepair === fault.isRepair;
+    // The menu restarts etcd along with the damage to its files.
+    const isSameAction =
+      earlier?.atMs === root.atMs && earlier.data.logged?.kind === 'damaged-data';
+    if (last && (isAlike || isSameAction) && root.atMs - last.root.atMs < togetherMs)
       this.inputs.set(root.id, last);
     else this.begin(root);
     this.latestFault = this.inputs.get(root.id);
     this.latestFaultEvent = root.id;
-    this.timeouts.disturb(root.id, root);
+    this.timeouts.updateQuorum(root.atMs);
 
-    // A reboot includes its own repair, and one input may remove several network faults.
-    for (let id = root.id + 1; id <= this.stores.trace.last; id++) {
-      const event = this.stores.trace.event(id);
-      if (event?.data.type === 'machine.on' || event?.data.type === 'fault.removed')
-        this.timeouts.disturb(root.id, event);
-    }
-
-    if (fault.isRepair && this.latestFault?.root === root)
+    const helps = logged !== undefined || root.data.type === 'machine.added';
+    if (fault.isRepair && helps && this.latestFault?.root === root)
       this.repairs = [...this.repairs, this.latestFault].slice(-limits.repairs);
 
-    const data = { ...fault, type: 'fault', what: root.data as TracedEvent } as const;
+    const data = { ...fault, logged, type: 'fault', what: root.data as TracedEvent } as const;
     this.add(root.id, { ...plainEffect(root, data), actor: 'user' });
   }
 
@@ -211,9 +242,7 @@ export class EffectLog {
     const data = event.data as TracedEvent;
     switch (data.type) {
       case 'traffic.second':
-        for (const [cause, change] of this.traffic.see(event.atMs, data))
-          this.add(cause, { ...plainEffect(event, change), actor: 'visitors' });
-        return;
+        return this.seeTraffic(event, data);
       case 'etcd.role':
       case 'etcd.alarm':
       case 'lease.acquired':
@@ -235,26 +264,76 @@ export class EffectLog {
       case 'controller.node-silent':
       case 'controller.node-back':
       case 'kubelet.volume-updated':
-        return this.attribute(root, tracedEffect(this.stores, event));
+        return void this.attribute(root, tracedEffect(this.stores, event));
       case 'kubelet.container-killing':
-        return this.seeRestart(event, data.container, root);
+      case 'process.exited':
       case 'process.started':
-        return this.seeRestart(event, data.name, root);
+        return this.seeProcess(event, data, root);
+      case 'machine.clock':
+      case 'machine.off':
+      case 'machine.on':
+      case 'process.frozen':
+      case 'process.thawed':
+        if (this.isCommand(root)) {
+          noteCommandFault(this.stores.faults, event, root);
+          this.timeouts.updateQuorum(event.atMs);
+        }
+
+        return this.seeConsequence(event, data, root);
       default:
         return this.seeConsequence(event, data, root);
     }
   }
 
-  /** Timers restart a frozen or killed component, so the trace doesn't lead back to that fault. */
-  private seeRestart(event: TraceEvent, program: string, traced: EventId): void {
-    const fault = (isComponent(program) && this.timeouts.stopperOf(event.machine, program)) || 0;
-    const isCommand = (root: EventId) => this.inputs.get(root)?.root.data.type === 'shell.line';
-    if (fault !== 0 && event.data.type === 'process.started' && !isCommand(traced))
-      this.timeouts.disturb(fault, event);
-    if (fault === 0 || isCommand(fault) || isCommand(traced))
-      return this.seeConsequence(event, event.data as TracedEvent, traced);
+  /** An outage without an owner is told once, as "Meanwhile", by the story that is going on. */
+  private seeTraffic(event: TraceEvent, data: Traced<'traffic.second'>): void {
+    for (const [owner, change] of this.traffic.see(event.atMs, data)) {
+      if (!this.stores.visits.isFeatured(data.name, event.atMs)) continue;
 
-    this.add(fault, { ...plainEffect(event), isRestart: true });
+      if (owner === 0 && change.state === 'failing') {
+        const latest = this.before(event).at(-1)?.root;
+        const isGoingOn = latest !== undefined && event.atMs - latest.atMs < meanwhileMs;
+        this.witnesses.set(data.name, isGoingOn ? latest.id : 0);
+      }
+
+      const teller = owner || (this.witnesses.get(data.name) ?? 0);
+      this.add(teller, { ...plainEffect(event, change), actor: 'visitors' });
+    }
+  }
+
+  /** Timers restart a frozen or killed component, so the trace doesn't lead back to that fault. */
+  private seeProcess(
+    event: TraceEvent,
+    data: Traced<'process.started' | 'process.exited' | 'kubelet.container-killing'>,
+    traced: EventId,
+  ): void {
+    const { faults } = this.stores;
+    const command = this.isCommand(traced) ? traced : 0;
+
+    let owner: EventId | undefined;
+    if (data.type === 'process.started') owner = noteStart(faults, event, data, command);
+    else if (data.type === 'process.exited') owner = noteExit(faults, event, data, command);
+    else owner = command || faults.stopperOf(event.machine, data.container)?.input;
+
+    const program = 'container' in data ? data.container : data.name;
+    if (program === 'etcd' && faults.all.length > 0) this.timeouts.updateQuorum(event.atMs);
+    if (!owner || this.isCommand(owner) || !isComponent(program))
+      return this.seeConsequence(event, data, traced);
+
+    // A crash loop is told once.
+    if (findCrash(this.inputs.get(owner)?.effects ?? []) === undefined)
+      this.add(owner, { ...plainEffect(event), isRestart: true });
+  }
+
+  private isCommand(root: EventId): boolean {
+    return this.inputs.get(root)?.root.data.type === 'shell.line';
+  }
+
+  /** Handles a machine's report that it has rejected a certificate as out of date. */
+  seeOutOfDate(report: TraceEvent): void {
+    const fault = this.stores.faults.noteOutOfDate(report.machine, report.atMs);
+    const effect = { ...plainEffect(report), event: this.stores.trace.last };
+    if (fault !== undefined) this.append(fault.input, effect);
   }
 
   /** A component's request that fails during an outage is an effect of that outage. */
@@ -298,9 +377,7 @@ export class EffectLog {
       }
       case 'process.started':
       case 'process.exited':
-        if (!isComponent(data.name)) return undefined;
-        if (input.root.data.type === 'shell.line') this.timeouts.disturb(input.root.id, event);
-        return plainEffect(event);
+        return isComponent(data.name) ? plainEffect(event) : undefined;
       case 'machine.off':
       case 'machine.on':
         return this.readReboot(input.root, event, data);
@@ -318,11 +395,11 @@ export class EffectLog {
   /** A command that restarts a machine is a fault, and then its repair. */
   private readReboot(root: TraceEvent, event: TraceEvent, what: TracedEvent): Effect | undefined {
     if (root.data.type !== 'shell.line') return undefined;
-    this.timeouts.disturb(root.id, event);
 
-    const sentence = rebootSentence({ machine: event.machine });
     const isRepair = what.type === 'machine.on';
-    const fault = { type: 'fault', what, sentence, isRepair, undo: undefined } as const;
+    const logged = this.stores.faults.changedBy(root.id);
+    const sentence = rebootSentence({ machine: event.machine });
+    const fault = { type: 'fault', what, sentence, isRepair, logged, undo: undefined } as const;
     return { ...plainEffect(event, fault), actor: 'user' };
   }
 
@@ -440,13 +517,16 @@ export class EffectLog {
     this.add(root, this.readNetwork(input, plainEffect(event, data)));
   }
 
-  /** Handles a visitor's failed request, with the call where it stopped. Returns the input to blame, if the call shows that. */
+  /** Handles a visitor's failed request, with the call where it stopped. Returns its owner, or 0. */
   seeLostRequest(
-    data: Traced<'traffic.failed'>,
+    { name, error, sentMs }: Traced<'traffic.failed'>,
     call: FailedCall | undefined,
-  ): EventId | undefined {
-    this.traffic.noteFailure(data, call);
-    return call && this.traffic.culpritOf(call);
+  ): EventId {
+    const { namespace = '', name: service = '' } = this.stores.visits.of(name) ?? {};
+    const request = { entrance: refOf('Service', namespace, service), sentMs, call };
+    const owner = this.owners.ownerOf(request);
+    this.traffic.noteFailure(name, { ...request, owner, error });
+    return owner;
   }
 
   /** Handles a component's report that it holds a workload back. */
@@ -468,7 +548,7 @@ export class EffectLog {
 
   /** Handles each change to a stored object, except Leases and Events. */
   seeChange(event: TraceEvent, change: ObjectChange): void {
-    if (this.inputs.size === 0) return;
+    if (this.inputs.size === 0 && !routingResources.test(change.parts.resource)) return;
 
     const root = this.stores.trace.root(event.id);
     const requests = this.inputs.get(root)?.requests;
@@ -486,8 +566,23 @@ export class EffectLog {
     if (effect.actor === 'kube-controller-manager' && resource === 'serviceaccounts') return;
     requests?.store(effect);
     this.noteAuthor(root, effect);
-    this.timeouts.noteWrite(root, effect);
-    this.attribute(root, effect);
+
+    const owner = this.attribute(
+      root,
+      this.traffic.mayEndOutage(effect) ? { ...effect, mayEndOutage: true } : effect,
+    );
+    this.writers.note(owner, effect);
+    this.owners.noteWrite(owner, effect);
+    this.notePodChange(owner, effect);
+  }
+
+  private notePodChange(root: EventId, { pod, atMs, data }: Effect<'write'>): void {
+    const input = this.inputs.get(root);
+    if (input === undefined || pod === undefined || atMs > input.activeMs + longestStoryMs) return;
+    if (isSystemNamespace(pod.metadata.namespace ?? '')) return;
+
+    const stopsPod = data.action === 'delete' && pod.status?.phase === 'Running';
+    if (stopsPod || input.podsChangedMs !== undefined) input.podsChangedMs = atMs;
   }
 
   /** Once a command is overridden, what happens to its objects is the later command's result. */
@@ -505,19 +600,20 @@ export class EffectLog {
    * Adds an effect that may have been caused by a timeout. Its own effects then belong to the same
    * input.
    */
-  private attribute(traced: EventId, effect: Effect): void {
+  private attribute(traced: EventId, effect: Effect): EventId {
     const input = this.inputs.get(traced);
     const isReplaced = input?.replacedMs !== undefined;
     const requester = this.unhandled.track(traced, effect, isReplaced);
     const isFromCommand = input?.root.data.type === 'shell.line' && !isReplaced;
-    const root = this.timeouts.ofNode(effect) || (isFromCommand ? traced : (requester ?? traced));
+    const ofTimer = this.timeouts.ofNode(effect) || this.writers.ofAutoscaling(effect);
+    const root = ofTimer || (isFromCommand ? traced : (requester ?? traced));
     if (root !== traced) this.stores.trace.setRoot(effect.event, root);
     this.add(root, effect);
+    return root;
   }
 
   private add(root: EventId, effect: Effect | undefined): void {
     if (effect === undefined) return;
-    this.traffic.note(root, effect);
 
     const creator = this.unstarted.track(root, effect);
     if (creator !== undefined && this.inputs.get(creator) !== this.inputs.get(root))

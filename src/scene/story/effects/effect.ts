@@ -14,6 +14,8 @@ import type { FailedCall } from '../../causes/failed-requests.ts';
 import type { Blocker } from '../blocker.ts';
 import type { Attempt } from './attempts.ts';
 import type { ApiResult } from './api-result.ts';
+import type { OutOfDateReport } from '#wire/tls-handshake.ts';
+import type { LoggedFault } from '../../history/fault-log.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
 
@@ -59,6 +61,8 @@ export interface Fault {
   readonly sentence: Sentence;
   readonly isRepair: boolean;
   readonly undo: Command | undefined;
+  /** What it began or ended. Undefined for the repair of something that wasn't broken. */
+  readonly logged: LoggedFault | undefined;
 }
 
 /**
@@ -140,6 +144,7 @@ export type EffectData =
   | TrafficChange
   | HttpResponse
   | HoldReport
+  | OutOfDateReport
   | TracedEvent;
 export type EffectType = EffectData['type'];
 
@@ -157,8 +162,10 @@ export interface Effect<Type extends EffectType = EffectType> {
   readonly pod?: Pod | undefined;
   /** If a watch told the actor of this, the machine of the API server that sent it. */
   readonly watchServer?: string;
-  /** It's a step in restarting the component that the input froze or killed. */
+  /** It's a step in the crash or restart of a component that the input broke. */
   readonly isRestart?: true;
+  /** It adds an endpoint while visitors' requests fail, and so may end that. */
+  readonly mayEndOutage?: true;
   /** In a repair's recording: the earlier input that this belongs to. */
   readonly earlierInput?: Recording;
   readonly data: EffectData & { readonly type: Type };
@@ -174,6 +181,8 @@ export interface Recording {
   isIncomplete: boolean;
   /** When a later command first changed or deleted an object that this one wrote. */
   replacedMs?: number;
+  /** If it has stopped one of the user's pods: when it last changed any of them. */
+  podsChangedMs?: number;
 }
 
 export const hasType = <Type extends EffectType>(
@@ -219,6 +228,14 @@ export function endpointChange(effect: Effect<'write'>) {
     removed: was.filter((name) => !isReady.has(name)),
   };
 }
+
+/** A component's exit on the disk that the story's fault broke. */
+export const findCrash = (effects: readonly Effect[]): Effect<'process.exited'> | undefined =>
+  effectsOf(effects, 'process.exited').find(({ isRestart }) => isRestart);
+
+/** A timer may cause these long after their story has ended, which then goes on. */
+export const reopensStory = ({ actor, isRestart, data }: Effect): boolean =>
+  actor === 'user' || isRestart === true || data.type === 'tls.out-of-date';
 
 /** Helm stores each revision of a release in a Secret. */
 export const isHelmRecord = ({ data }: Effect<'write'>): boolean =>

@@ -88,6 +88,7 @@ import { rejectedIdentity, whoAmI } from './identity.ts';
 import { hold } from './holds.ts';
 import { watchedChange } from './watch.ts';
 import { hangingCommand, lateWrite, requestOutcome } from './unanswered.ts';
+import { outOfDateCertificate, slowWrite } from './fault-kinds.ts';
 
 export const explainers: readonly Explainer[] = [
   clientWork,
@@ -102,6 +103,7 @@ export const explainers: readonly Explainer[] = [
   selection,
   watchedChange,
   apiWrite,
+  slowWrite,
   notableFields,
   rejection,
   rejectedIdentity,
@@ -183,6 +185,7 @@ export const explainers: readonly Explainer[] = [
   containerOutput,
   traffic,
   fault,
+  outOfDateCertificate,
   componentProcess,
   quorumBack,
   blocked,

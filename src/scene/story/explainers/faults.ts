@@ -11,13 +11,14 @@ import { firstSideOf } from '../../history/etcd-group.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
-import { machinesOf, processOf } from '../effects/timeouts.ts';
+import { machinesOf, processOf } from '../attribution/timeouts.ts';
 import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
 import { etcdGroupOf } from '../../closeups/members.ts';
 import { findBlockedWay } from '../../diagnosis/control-plane.ts';
 import { siblingGapMs } from '../outline.ts';
+import { faultSteps, repairSteps } from './fault-kinds.ts';
 
 const texts = defineTexts('explain.faults', {
   off: {
@@ -103,6 +104,14 @@ const texts = defineTexts('explain.faults', {
     ko: '**리더 선출**에서는 리스를 가진 인스턴스만 동작하고 나머지는 대기해요.',
   },
   stops: { en: '{{program}} stops on {{node}}.', ko: '{{node}}에서 {{program, 이}} 중지돼요.' },
+  crashes: {
+    en: "{{program}} on {{node}} can't use its data folder, so it exits.",
+    ko: '{{node}}의 {{program, 이}} 데이터 폴더를 쓸 수 없어서 종료돼요.',
+  },
+  aboutCrash: {
+    en: 'The kubelet keeps restarting it, after a **back-off** that grows to five minutes.',
+    ko: 'kubelet이 계속 재시작하고, **백오프**는 최대 5분까지 늘어나요.',
+  },
   starts: {
     en: '{{program}} starts again on {{node}}.',
     ko: '{{node}}에서 {{program, 이}} 다시 시작돼요.',
@@ -266,7 +275,7 @@ export const fault = defineExplainer({
   key: (effect, { effects }) => String(firstOfSameMoment(effect, effects).event),
   *explain(group, story) {
     const [first] = group;
-    const { what, isRepair } = first.data;
+    const { what, isRepair, logged } = first.data;
     const [earlier, now] = [story.at(justBefore(first)), story.at({ atMs: lastOf(group).atMs })];
     const named = group.flatMap(({ data, place }) =>
       'rule' in data.what ? machinesOf(data.what.rule) : [place.machine],
@@ -297,7 +306,9 @@ export const fault = defineExplainer({
         : hit.map(machineElementId),
       waitMs: isRepair && !hasSilentNode(earlier) ? repairWaitMs : faultWaitMs,
     };
-    yield* quorumSteps(earlier, now);
+    if (isRepair && what.type !== 'machine.added') yield* repairSteps(logged, now);
+    else if (logged !== undefined) yield* faultSteps(logged, now);
+    if (logged?.kind !== 'damaged-data') yield* quorumSteps(earlier, now);
     yield* heartbeatSteps(now, lost);
 
     const program = elected.find((name) => name === process);
@@ -352,14 +363,20 @@ export const componentProcess = defineExplainer({
   beat: 'recovery',
   // A machine that boots starts all of its components, which its own step tells.
   matches: (_, { effects }) =>
-    !effectsOf(effects, 'fault').some(({ data }) => data.what.type.startsWith('machine.')),
+    !effectsOf(effects, 'fault').some(({ data }) => data.logged?.kind === 'power'),
   key: ({ data }) => `${data.type} ${data.name}`,
-  *explain([{ data, place }]) {
+  *explain([effect], story) {
+    const { data, place, isRestart } = effect;
     const params = { program: data.name, node: shortMachine(place.machine) };
     const step = {
       ...machineView(place.machine),
       highlighted: [componentElementId(place.machine, data.name)],
     };
+    if (data.type === 'process.exited' && isRestart) {
+      yield { ...step, beat: 'fault', sentence: texts.crashes(params), about: texts.aboutCrash() };
+      return yield* quorumSteps(story.at(justBefore(effect)), story.at(effect));
+    }
+
     if (data.type === 'process.exited')
       return yield {
         ...step,

@@ -262,8 +262,8 @@ export const traffic = defineExplainer({
   name: 'traffic',
   on: ['traffic'],
   beat: 'traffic',
-  key: ({ data: { state, call, isAdditional } }) =>
-    call !== undefined && isAdditional === true ? `${state}-${placeOf(call)}` : state,
+  key: ({ data: { state, target, call, isAdditional, isProven } }) =>
+    [state, target, isProven, call && isAdditional && placeOf(call)].filter(Boolean).join('-'),
   *explain([effect], story) {
     const { state, target, error, call, isAdditional = false, isProven } = effect.data;
     if (state !== 'failing') {

@@ -159,7 +159,9 @@ interface ShellLine {
 /** Throws if a line other than the narrated one has failed, because the story would be misleading. */
 export function checkSetup(live: LiveRun, lines: readonly ShellLine[], root: number): void {
   // The laptop's shell runs one line at a time, so the exit codes arrive in the script's order.
-  const exitCodes = live.terminals.outputs.flatMap(({ exitCode }) => exitCode ?? []);
+  const exitCodes = live.terminals.outputs.flatMap(({ exitCode, terminal = 1 }) =>
+    terminal > 1 ? [] : (exitCode ?? []),
+  );
   for (const [at, { event, line, mayFail }] of lines.entries()) {
     const exitCode = exitCodes[at] ?? 0;
     if (exitCode !== 0 && event !== root && !mayFail)

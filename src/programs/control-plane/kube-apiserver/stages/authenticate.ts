@@ -17,6 +17,7 @@ import {
   decodePublicKey,
   loadCertificates,
   publicKeyOf,
+  reportOutOfDate,
   verifyPeer,
 } from '#wire/tls-handshake.ts';
 import type { Certificate } from '#wire/tls.ts';
@@ -61,6 +62,7 @@ export class Authenticator {
         usage: 'client auth',
       });
       if (problem === undefined) return { user: this.certificateUser(certificate) };
+      reportOutOfDate(this.host, problem);
     }
 
     const header = request.headers['authorization'];

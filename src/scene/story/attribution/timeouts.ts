@@ -9,19 +9,9 @@ import { parseAddress } from '#wire/address.ts';
 import type { TracedEvent } from '../../history/describe-event.ts';
 import { etcdAfter, separates } from '../../history/etcd-group.ts';
 import type { SceneStore } from '../../history/scene-store.ts';
-import { hasType, versionsOf, type Effect } from './effect.ts';
-
-/** An input stopped, started or disconnected a process, or a whole machine if `process` is ''. */
-interface Disturbance {
-  readonly root: EventId;
-  readonly machine: string;
-  readonly process: string;
-  /** `other` stops nothing outright, such as a slow disk or a wrong clock. */
-  readonly kind: 'stop' | 'repair' | 'other';
-  /** The name of the network fault, or ''. */
-  readonly fault: string;
-  readonly rule: FaultRule | undefined;
-}
+import { hasType, versionsOf, type Effect } from '../effects/effect.ts';
+import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
+import { latestOf, type Act, type Writers } from './writers.ts';
 
 /** Whoever a timer waits for. */
 interface Party {
@@ -34,9 +24,10 @@ interface Party {
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 const nodeAgents = ['kubelet', 'containerd'];
-const stops = ['machine.off', 'process.frozen', 'process.exited'];
-const repairs = ['machine.on', 'process.thawed', 'process.started', 'fault.removed'];
-const maxDisturbances = 200;
+/** A timer that began during a fault can run out this long after its repair. */
+const longestTimerMs = 90_000;
+/** After a repair, a component may still have to sit out the kubelet's longest back-off. */
+const longestReturnMs = 420_000;
 
 export const isComponent = (process: string): boolean =>
   controlPlane.includes(process) || nodeAgents.includes(process);
@@ -52,25 +43,39 @@ export function processOf(data: TracedEvent): string {
   return data.type === 'process.started' && !isComponent(data.name) ? '' : data.name;
 }
 
-function kindOf(data: TracedEvent): Disturbance['kind'] {
-  if (data.type === 'process.started' && !isComponent(data.name)) return 'other';
-  if (repairs.includes(data.type)) return 'repair';
-  return stops.includes(data.type) || ('rule' in data && data.rule.kind === 'cut')
-    ? 'stop'
-    : 'other';
-}
+/** Whether a fault stops something outright. Others only slow it down, or make it refuse things. */
+const isStop = (fault: LoggedFault): boolean =>
+  fault.kind === 'power' || isProcessFault(fault) || fault.rule?.kind === 'cut';
 
-/** A partition names the machines on both sides, but touches only those that it parts from a peer. */
-function touches({ machine, process, rule }: Disturbance, party: Party): boolean {
+/** Whether a fault can keep a party from being heard. `members` are the machines that run etcd. */
+function touches(fault: LoggedFault, party: Party, members: readonly string[]): boolean {
+  const { kind, machine, name = '', rule } = fault;
+  // A partition names the machines on both sides, but touches only those that it parts from a peer.
+  if (rule !== undefined)
+    return (
+      machinesOf(rule).includes(party.machine) &&
+      party.peers.some((peer) => separates({ ...rule, kind: 'cut' }, party.machine, peer))
+    );
+
   if (machine !== party.machine) return false;
-  if (rule === undefined) return process === '' || party.programs.includes(process);
-  return party.peers.some((peer) => separates({ ...rule, kind: 'cut' }, machine, peer));
+  if (isProcessFault(fault)) return party.programs.includes(name);
+  if (kind === 'slow-disk') return members.includes(machine);
+  return kind === 'power' || fault.struckMs !== undefined;
 }
 
-/** Whether this stop alone is enough. A cut that leaves the party one of its peers isn't. */
-const silences = (stop: Disturbance, party: Party): boolean =>
-  touches(stop, party) &&
-  party.peers.every((peer) => peer === party.machine || touches(stop, { ...party, peers: [peer] }));
+/** Whether this fault alone is enough. A cut that leaves the party one of its peers isn't. */
+const silences = (fault: LoggedFault, party: Party): boolean =>
+  isStop(fault) &&
+  touches(fault, party, []) &&
+  party.peers.every(
+    (peer) => peer === party.machine || touches(fault, { ...party, peers: [peer] }, []),
+  );
+
+const fillsDisk = ({ kind, machine }: LoggedFault, node: string): boolean =>
+  machine === node && (kind === 'big-file' || kind === 'full-disk');
+
+const startOf = ({ input, fromMs }: LoggedFault): Act => ({ input, atMs: fromMs });
+const endOf = ({ repair, toMs }: LoggedFault): Act => ({ input: repair, atMs: toMs });
 
 /** The parts of a Node that periodic checks change: its conditions and the corresponding taints. */
 function healthOf(node: Node | undefined): string {
@@ -87,68 +92,29 @@ function isReadyAgain(effect: Effect<'write'>): boolean {
 }
 
 export class Timeouts {
-  private readonly disturbances: Disturbance[] = [];
-  /** The stops that haven't been repaired. */
-  private blocks: readonly Disturbance[] = [];
   /** The machine of each program's latest leader. */
   private readonly leaders = new Map<string, string>();
   /** etcd's connected members, and the inputs that last took and restored its quorum. */
   private readonly quorum = {
+    members: [] as readonly string[],
     together: [] as readonly string[],
     isLost: false,
+    changedMs: 0,
     stop: 0,
     repair: 0,
   };
-  /** The root of the latest write to each ConfigMap and Secret, and of the user's to each Node. */
-  private readonly writers = new Map<string, EventId>();
   /** The input behind the latest change in each node's health. */
   private readonly healthChanges = new Map<string, EventId>();
-  private readonly store: Pick<SceneStore, 'records'>;
+  private nowMs = 0;
 
-  constructor(store: Pick<SceneStore, 'records'>) {
-    this.store = store;
-  }
-
-  /** Records a fault, or a component start or exit caused by a command. */
-  disturb(root: EventId, event: TraceEvent): void {
-    const data = event.data as TracedEvent;
-    const { rule, fault } = 'rule' in data ? data : { rule: undefined, fault: '' };
-    const machines = rule ? machinesOf(rule) : [event.machine];
-    const [process, kind] = [processOf(data), kindOf(data)];
-    const added = machines.map((machine) => ({ root, machine, process, kind, fault, rule }));
-
-    this.disturbances.push(...added);
-    this.disturbances.splice(0, this.disturbances.length - maxDisturbances);
-    this.updateQuorum();
-
-    const isRepaired = (block: Disturbance) =>
-      block.fault === fault &&
-      machines.includes(block.machine) &&
-      (data.type === 'machine.on' || block.process === process);
-    if (kind === 'repair') this.blocks = this.blocks.filter((block) => !isRepaired(block));
-    if (kind === 'stop') this.blocks = [...this.blocks, ...added].slice(-maxDisturbances);
-  }
-
-  /** The earliest active fault that keeps a machine's pods from answering. */
-  blocking(machine: string): EventId | undefined {
-    return this.blocks.find((block) => block.machine === machine && block.process === '')?.root;
-  }
-
-  /** The input that last froze or stopped a process, if it hasn't run since. */
-  stopperOf(machine: string, process: string): EventId | undefined {
-    return this.blocks.findLast((each) => each.machine === machine && each.process === process)
-      ?.root;
-  }
+  constructor(
+    private readonly store: Pick<SceneStore, 'records'>,
+    private readonly faults: FaultLog,
+    private readonly writers: Writers,
+  ) {}
 
   private machines() {
     return [...this.store.records()].filter((record) => record.table === 'machine');
-  }
-
-  noteWrite(root: EventId, { object = '', actor, data }: Effect<'write'>): void {
-    if (data.object.kind === 'Node' && actor === 'user') this.writers.set(object, root);
-    if (data.object.kind !== 'ConfigMap' && data.object.kind !== 'Secret') return;
-    if (data.isGone) this.writers.delete(object);
-    else this.writers.set(object, root);
   }
 
   /** The input that caused an election, a failover, a health check's verdict or a refusal, or 0. */
@@ -158,9 +124,11 @@ export class Timeouts {
     const leader = this.leaders.get(process) ?? machine;
     if (data.type === 'lease.acquired' || (data.type === 'etcd.role' && data.role === 'leader'))
       this.leaders.set(process, machine);
-    if (this.disturbances.length === 0) return 0;
 
-    this.updateQuorum();
+    const isAboutToCrash = this.faults.stopperOf(machine, process)?.kind === 'stopped';
+    if (this.faults.all.length === 0 || isAboutToCrash) return 0;
+
+    this.updateQuorum(event.atMs);
 
     const { together, isLost } = this.quorum;
     const programs = process === 'etcd' ? [process] : [process, 'kube-apiserver', 'etcd'];
@@ -199,71 +167,98 @@ export class Timeouts {
     }
   }
 
-  /** A timer may run out just after the repair, and still belongs to the fault. */
   private ofSilence(...parties: readonly Party[]): EventId {
-    const [block] = parties.flatMap((party) => this.blocks.filter((each) => silences(each, party)));
-    if (block !== undefined) return block.root;
+    const { active } = this.faults;
+    const [block] = parties.flatMap((party) => active.filter((each) => silences(each, party)));
+    if (block !== undefined) return block.input;
 
-    const { isLost, stop } = this.quorum;
-    return isLost ? stop : Math.max(stop, this.latest('stop', parties));
+    const { isLost, stop, changedMs } = this.quorum;
+    if (isLost) return stop;
+
+    const ofQuorum = this.nowMs - changedMs <= longestTimerMs ? stop : 0;
+    return Math.max(ofQuorum, this.latest('stop', parties));
   }
 
   private ofReturn(...parties: readonly Party[]): EventId {
-    return Math.max(this.quorum.repair, this.latest('repair', parties));
+    const { repair, changedMs } = this.quorum;
+    const ofQuorum = this.nowMs - changedMs <= longestReturnMs ? repair : 0;
+    return Math.max(ofQuorum, this.latest('repair', parties));
   }
 
-  /** The last input that stopped or repaired one of the parties, or else may have, or 0. */
-  private latest(kind: 'stop' | 'repair', parties: readonly Party[]): EventId {
-    const found = this.disturbances.findLast((each) => {
-      const isOwn = parties.some((party) => touches(each, party));
-      if (each.kind !== 'other') return isOwn && each.kind === kind;
+  /** The last input that broke or repaired one of the parties, while that can still matter, or 0. */
+  private latest(change: 'stop' | 'repair', parties: readonly Party[]): EventId {
+    const { members } = this.quorum;
+    const sinceMs = this.nowMs - (change === 'stop' ? longestTimerMs : longestReturnMs);
+    const recent = this.faults.all.filter(({ toMs }) => toMs >= sinceMs);
+    const own = recent.filter((each) => parties.some((party) => touches(each, party, members)));
 
-      // One slow etcd member can delay everyone's writes.
-      return isOwn || this.quorum.together.includes(each.machine);
-    });
+    // Everyone writes through the control plane, so a member that is slow or refuses affects them all.
+    const servers = members.map((machine) => ({ machine, programs: [], peers: members }));
+    const shared = recent.filter(
+      (each) => !isStop(each) && servers.some((server) => touches(each, server, members)),
+    );
 
-    return found?.root ?? 0;
+    const read = change === 'stop' ? startOf : endOf;
+    const active = own.filter(({ toMs }) => toMs === Infinity);
+    return (
+      (latestOf(...active.map(read)) ?? latestOf(...own.map(read)) ?? latestOf(...shared.map(read)))
+        ?.input ?? 0
+    );
   }
 
-  /** A change of quorum belongs to the last input that touched the majority that it ends or forms. */
-  private updateQuorum(): void {
+  /**
+   * Call it after a fault has begun or ended. A change of quorum belongs to the input that
+   * completed it: the last one that touched the majority that it ends or forms.
+   */
+  updateQuorum(nowMs: number): void {
     const { quorum } = this;
-    const { members, together, needed } = etcdAfter(this.store.records(), {});
+    // A member that is restarted on a full disk crashes again at once.
+    const crashing =
+      this.faults.active.find(
+        ({ kind, machine }) => kind === 'full-disk' && this.faults.stopperOf(machine, 'etcd'),
+      )?.machine ?? '';
+    const { members, together, needed } = etcdAfter(this.store.records(), { machine: crashing });
     const isLost = members.length > 0 && together.length < needed;
     // Before the first fault, all members were together.
     const before = quorum.together.length > 0 ? quorum.together : members;
     const majority = isLost ? before : together;
     const parties = majority.map((machine) => ({ machine, programs: ['etcd'], peers: members }));
+    this.nowMs = nowMs;
 
-    const kind = isLost ? 'stop' : 'repair';
-    if (isLost !== quorum.isLost) quorum[kind] = this.latest(kind, parties);
-    Object.assign(quorum, { together, isLost });
+    if (isLost !== quorum.isLost) {
+      const change = isLost ? 'stop' : 'repair';
+      quorum[change] = this.latest(change, parties);
+      quorum.changedMs = nowMs;
+    }
+
+    Object.assign(quorum, { members, together, isLost });
   }
 
   /** The input that caused an effect of a periodic node check. Undefined for any other effect. */
   ofNode(effect: Effect): EventId | undefined {
     const { data, pod, place } = effect;
+    const { faults, writers } = this;
+    this.nowMs = effect.atMs;
+
     switch (data.type) {
       case 'controller.node-silent':
         return this.ofKubelet(data.node, 'stop');
       case 'controller.node-back':
         return this.ofKubelet(data.node, 'repair');
       case 'kubelet.probe':
-        return this.disturbances.findLast(
-          ({ process }) => process === `${data.container}/${pod?.metadata.name}`,
-        )?.root;
+        return this.lastChangeOf(({ name }) => name === `${data.container}/${pod?.metadata.name}`);
       case 'kubelet.volume-updated':
-        return Math.max(0, ...data.sources.map((ref) => this.writers.get(ref) ?? 0));
+        return latestOf(...data.sources.map((ref) => writers.of(ref, 'data', 'binaryData')))?.input;
       default:
     }
 
     if (!hasType(effect, 'write') || effect.actor === 'user') return undefined;
     if (effect.actor === 'pod-garbage-collector')
-      return this.writers.get(`Node//${pod?.spec.nodeName}`);
+      return writers.of(`Node//${pod?.spec.nodeName}`, 'spec')?.input;
     if (effect.actor === 'kubelet' && pod?.status?.reason === 'Evicted')
-      return this.disturbances.findLast(
-        ({ machine, process }) => machine === place.machine && process === '',
-      )?.root;
+      return faults.all.findLast(
+        (each) => fillsDisk(each, place.machine) && each.toMs >= this.nowMs - longestReturnMs,
+      )?.input;
 
     if (effect.actor === 'kubelet' && isReadyAgain(effect))
       return this.ofKubelet(place.machine, 'report');
@@ -285,9 +280,9 @@ export class Timeouts {
 
   /** The input that has stopped or restored a kubelet's reports, or changed what they say. */
   private ofKubelet(node: string, change: 'stop' | 'repair' | 'report'): EventId {
-    if (this.disturbances.length === 0) return 0;
+    if (this.faults.all.length === 0) return 0;
 
-    this.updateQuorum();
+    this.updateQuorum(this.nowMs);
 
     const machines = this.machines();
     const named = (role: string) =>
@@ -312,8 +307,17 @@ export class Timeouts {
 
     if (change === 'stop') return this.ofSilence(...parties);
     if (change === 'repair') return this.ofReturn(...parties);
-    return (
-      this.disturbances.findLast((each) => parties.some((party) => touches(each, party)))?.root ?? 0
-    );
+
+    const { members } = this.quorum;
+    const isOwn = (fault: LoggedFault) =>
+      fillsDisk(fault, node) || parties.some((party) => touches(fault, party, members));
+    return this.lastChangeOf(isOwn) ?? this.latest('repair', parties);
+  }
+
+  /** The input that last began or ended one of these faults. */
+  private lastChangeOf(matches: (fault: LoggedFault) => boolean): EventId | undefined {
+    const sinceMs = this.nowMs - longestReturnMs;
+    const faults = this.faults.all.filter((each) => each.toMs >= sinceMs && matches(each));
+    return latestOf(...faults.flatMap((each) => [startOf(each), endOf(each)]))?.input;
   }
 }

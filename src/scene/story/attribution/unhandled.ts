@@ -6,7 +6,7 @@ import type { TraceEvent } from '#kernel/world.ts';
 import type { Ref } from '../../view/catalog.ts';
 import { parseRef } from '../../view/catalog.ts';
 import { valueAt } from '../../view/relations.ts';
-import { hasType, type Effect } from './effect.ts';
+import { hasType, type Effect } from '../effects/effect.ts';
 
 /** Their controllers react to every change of their spec, and to the deletion of a pod. */
 export const reconciledKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'];

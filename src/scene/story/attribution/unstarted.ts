@@ -3,7 +3,7 @@
 import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { Ref } from '../../view/catalog.ts';
-import { hasType, versionsOf, type Effect } from './effect.ts';
+import { hasType, versionsOf, type Effect } from '../effects/effect.ts';
 
 export class Unstarted {
   private readonly creators = new Map<Ref, EventId>();

@@ -1,0 +1,165 @@
+// The visitors' requests to one Service over a whole run, each counted in the second when it was sent.
+import type { EventId } from '#kernel/host.ts';
+
+/** Virtual milliseconds. `toMs` is excluded. */
+export interface Interval {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+export interface Counts {
+  readonly ok: number;
+  readonly failed: number;
+}
+
+export interface Bucket extends Interval, Counts {}
+
+/** Failures that followed each other closely. It begins and ends on a whole second. */
+export interface FailureRun extends Interval {
+  readonly failed: number;
+}
+
+/** The part of a run of failures that belongs to one input, or with `owner` 0, to none. */
+export interface Loss extends FailureRun {
+  readonly owner: EventId;
+}
+
+type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
+
+/** A visitor gives up after this long: one second each for DNS, connecting and the response. */
+export const longestRequestMs = 3000;
+/** Failures that are further apart than this belong to separate runs. */
+const runGapMs = 5000;
+const secondMs = 1000;
+
+export const overlaps = (a: Interval, b: Interval): boolean =>
+  a.fromMs < b.toMs && b.fromMs < a.toMs;
+
+export const lengthOf = ({ fromMs, toMs }: Interval): number => toMs - fromMs;
+
+export const sumOf = <T>(items: readonly T[], read: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + read(item), 0);
+
+/** Joins the runs that overlap or are at most `gapMs` apart, and sorts them. */
+export function joinRuns(runs: readonly FailureRun[], gapMs = runGapMs): readonly FailureRun[] {
+  const joined: Mutable<FailureRun>[] = [];
+  for (const { fromMs, toMs, failed } of runs.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = joined.at(-1);
+    if (last === undefined || fromMs - last.toMs > gapMs) joined.push({ fromMs, toMs, failed });
+    else Object.assign(last, { toMs: Math.max(last.toMs, toMs), failed: last.failed + failed });
+  }
+
+  return joined;
+}
+
+/** Memory is bounded: old buckets and losses are merged, which changes no sum. */
+export class RequestCounts {
+  private buckets: Mutable<Bucket>[] = [];
+  private owned: Mutable<Loss>[] = [];
+
+  /** `limit` is the number of buckets, and of losses, at which the older half is coarsened. */
+  constructor(private readonly limit = 8192) {}
+
+  get losses(): readonly Loss[] {
+    return this.owned;
+  }
+
+  addAnswered(sentMs: number): void {
+    this.bucketAt(sentMs).ok++;
+  }
+
+  addFailed(sentMs: number, owner: EventId): void {
+    const bucket = this.bucketAt(sentMs);
+    bucket.failed++;
+
+    const { fromMs, toMs } = bucket;
+    const loss = this.owned.findLast((each) => each.owner === owner);
+    if (loss === undefined || fromMs - loss.toMs > runGapMs) {
+      this.owned.push({ owner, fromMs, toMs, failed: 1 });
+      if (this.owned.length > this.limit) this.coarsenLosses();
+      return;
+    }
+
+    loss.fromMs = Math.min(loss.fromMs, fromMs);
+    loss.toMs = Math.max(loss.toMs, toMs);
+    loss.failed++;
+  }
+
+  /**
+   * The requests that were sent in an interval. A bucket that lies partly in it counts in
+   * proportion, rounded so that adjacent intervals add up exactly.
+   */
+  between({ fromMs, toMs }: Interval): Counts {
+    const counts = { ok: 0, failed: 0 };
+    for (let at = this.firstEndingAfter(fromMs); at < this.buckets.length; at++) {
+      const bucket = this.buckets[at] as Bucket;
+      if (bucket.fromMs >= toMs) break;
+
+      const start = Math.max(0, (fromMs - bucket.fromMs) / lengthOf(bucket));
+      const end = Math.min(1, (toMs - bucket.fromMs) / lengthOf(bucket));
+      counts.ok += Math.round(bucket.ok * end) - Math.round(bucket.ok * start);
+      counts.failed += Math.round(bucket.failed * end) - Math.round(bucket.failed * start);
+    }
+
+    return counts;
+  }
+
+  private firstEndingAfter(atMs: number): number {
+    let [low, high] = [0, this.buckets.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.buckets[middle] as Bucket).toMs <= atMs) low = middle + 1;
+      else high = middle;
+    }
+
+    return low;
+  }
+
+  /** A request that times out is counted after later ones, so its bucket may not be the last. */
+  private bucketAt(atMs: number): Mutable<Bucket> {
+    if (this.buckets.length >= this.limit) this.coarsenBuckets();
+
+    const at = this.firstEndingAfter(atMs);
+    const found = this.buckets[at];
+    if (found !== undefined && found.fromMs <= atMs) return found;
+
+    const fromMs = atMs - (atMs % secondMs);
+    const bucket = { fromMs, toMs: fromMs + secondMs, ok: 0, failed: 0 };
+    this.buckets.splice(at, 0, bucket);
+    return bucket;
+  }
+
+  /** Merges seconds without failures first, because nobody looks at those closely. */
+  private coarsenBuckets(): void {
+    const recent = this.buckets.splice(this.limit >> 1);
+    for (let grainMs = 4 * secondMs; this.buckets.length > this.limit >> 2; grainMs *= 2) {
+      const merged: Mutable<Bucket>[] = [];
+      for (const bucket of this.buckets) {
+        const last = merged.at(-1);
+        const isPlain = last?.toMs === bucket.fromMs && last.failed + bucket.failed === 0;
+        if (last === undefined || bucket.toMs - last.fromMs > (isPlain ? grainMs : grainMs / 64)) {
+          merged.push(bucket);
+          continue;
+        }
+
+        last.toMs = bucket.toMs;
+        last.ok += bucket.ok;
+        last.failed += bucket.failed;
+      }
+
+      this.buckets = merged;
+    }
+
+    this.buckets.push(...recent);
+  }
+
+  private coarsenLosses(): void {
+    const old = this.owned.splice(0, this.limit >> 1);
+    const merged = [...new Set(old.map(({ owner }) => owner))].flatMap((owner) => {
+      const own = old.filter((each) => each.owner === owner);
+      return joinRuns(own, Infinity).map((run) => ({ ...run, owner }));
+    });
+
+    this.owned.unshift(...merged);
+  }
+}

@@ -1,0 +1,365 @@
+// Gives each failed request one owner. `causes/` finds the call where it stopped, and this finds the
+// input that put that place into the state in which the call found it.
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
+import { matchesLabelSelector } from '#api/meta/labels.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { KernelEvent } from '#kernel/world.ts';
+import type { FailedCall } from '../../causes/failed-requests.ts';
+import { separates } from '../../history/etcd-group.ts';
+import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
+import { isSystemNamespace } from '../../view/application.ts';
+import { refOf, type Ref } from '../../view/catalog.ts';
+import { remember } from '../../view/logs.ts';
+import { endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
+import { latestOf, type Act, type Writers } from './writers.ts';
+import { longestRequestMs } from '../../history/request-counts.ts';
+
+/** One visitor's request that failed. Times are virtual milliseconds. */
+export interface LostRequest {
+  /** The Service that it was sent to. */
+  readonly entrance: Ref;
+  readonly sentMs: number;
+  readonly call: FailedCall | undefined;
+}
+
+/** A pod, which stays known after its deletion, because a stale rule can still lead to its address. */
+interface Backend {
+  pod: Pod;
+  readonly workload: Ref;
+  /** The write of the template that it was made from. */
+  readonly template: Act | undefined;
+  stoppedBy?: Act;
+  /** When one of its requests last had to wait for the CPU. */
+  busyMs?: number;
+}
+
+/** What inputs have done to a Service's ready endpoints. */
+interface Endpoints {
+  isEmpty: boolean;
+  reducedBy?: Act | undefined;
+  raisedBy?: Act | undefined;
+}
+
+interface PolicyWrite extends Act {
+  /** The policy before the write, and after it. */
+  readonly versions: readonly NetworkPolicy[];
+  readonly ref: Ref | undefined;
+  readonly isNew: boolean;
+}
+
+export interface RequestSources {
+  readonly faults: FaultLog;
+  readonly writers: Writers;
+  /** When a pod's address last began to listen, and on which addresses. */
+  listenerAt(ip: string): { atMs: number; addresses: readonly string[] } | undefined;
+  /** The Services behind the Ingresses. */
+  routedServices(): readonly Ref[];
+}
+
+/** An overload keeps its owner until no request has waited for this long, also across a restart by a probe. */
+const overloadMs = 30_000;
+const maxPolicyWrites = 200;
+const replicaControllers = /^(replicaset|statefulset|daemon-set|replication)-controller$/;
+
+const startOf = (fault: LoggedFault | undefined): Act | undefined =>
+  fault && { input: fault.input, atMs: fault.fromMs };
+
+const serviceOf = ({ service }: FailedCall): Ref => `Service/${service}`;
+
+export class RequestOwners {
+  private readonly byUid = new Map<string, Backend>();
+  private readonly byAddress = new Map<string, Backend>();
+  /** The write that made each ReplicaSet its Deployment's current one, by uid. */
+  private readonly revisions = new Map<string, Act | undefined>();
+  private readonly services = new Map<Ref, Endpoints>();
+  /** The deletions of Services that haven't been created again, by reference and by cluster IP. */
+  private readonly deletions = new Map<string, Act>();
+  private policyWrites: readonly PolicyWrite[] = [];
+  private readonly failedLookups = new Map<string, { name: string; atMs: number }>();
+  /** The last increase of each visited Service's rate. */
+  private readonly rates = new Map<Ref, Act>();
+  private readonly failing = new Map<string, { owner: Act | undefined; atMs: number }>();
+  private readonly overloads = new Map<Ref, { owner: Act | undefined; busyMs: number }>();
+
+  constructor(private readonly sources: RequestSources) {}
+
+  /** The root of the input that a failed request belongs to, or 0 if there is no evidence. */
+  ownerOf(request: LostRequest): EventId {
+    return (startOf(this.faultOnPath(request)) ?? this.ownerAtEnd(request))?.input ?? 0;
+  }
+
+  /** The latest input that has improved the place where this request stopped. */
+  repairOf({ call, entrance }: LostRequest): Act | undefined {
+    const service = call?.service === undefined ? entrance : serviceOf(call);
+    if (call?.failure.kind === 'dropped') return this.policyWritesFor(call).at(-1);
+
+    return latestOf(this.services.get(service)?.raisedBy, this.sources.writers.of(service, 'spec'));
+  }
+
+  /** A machine without power or a broken link between the caller and the place where the call stopped. */
+  private faultOnPath({ call, sentMs }: LostRequest): LoggedFault | undefined {
+    if (call === undefined || !/^(unreachable|no-response|unknown)$/.test(call.failure.kind))
+      return undefined;
+
+    const path = [call.from.machine, call.entry ?? call.machine, call.machine];
+    const isOnPath = ({ kind, machine, rule }: LoggedFault): boolean => {
+      if (rule === undefined) return kind === 'power' && path.includes(machine);
+      if (!['data', 'dns', undefined].includes(rule.family)) return false;
+
+      const link = { ...rule, kind: 'cut' } as const;
+      return path.some((a) => path.some((b) => a !== b && separates(link, a, b)));
+    };
+
+    const found = this.sources.faults.all.filter((each) => each.toMs >= sentMs && isOnPath(each));
+    return found.find(({ rule }) => (rule?.kind ?? 'cut') === 'cut') ?? found.at(-1);
+  }
+
+  private ownerAtEnd(request: LostRequest): Act | undefined {
+    const { call, entrance, sentMs } = request;
+    if (call === undefined) return this.deletions.get(entrance);
+
+    const endpoints = this.services.get(serviceOf(call));
+    switch (call.failure.kind) {
+      case 'dropped':
+        return this.ownerOfDrop(call, call.failure.policies, sentMs);
+      case 'no-endpoints':
+        return endpoints?.reducedBy;
+      case 'no-local-endpoints':
+        return latestOf(endpoints?.reducedBy, this.settingsOf(call, sentMs));
+      case 'source-range':
+        return this.settingsOf(call, sentMs);
+      default:
+    }
+
+    const backend = this.byAddress.get(call.address.host);
+    if (backend === undefined) return this.deletions.get(call.address.host);
+
+    const stop = call.failure.kind === 'http' ? undefined : this.stopOf(backend, sentMs);
+    if (stop !== undefined) return startOf(this.staleProxyOf(call, sentMs)) ?? stop;
+    return this.overloadOf(backend, serviceOf(call), request) ?? this.ownerAtPod(backend, request);
+  }
+
+  /** Policies only allow, so a new one does harm only if it's the first to select the pod. */
+  private ownerOfDrop(call: FailedCall, policies: readonly string[], sentMs: number) {
+    const writes = this.policyWritesFor(call).filter(({ atMs }) => atMs <= call.evidence.atMs);
+    const creations = policies.flatMap(
+      (key) => writes.findLast(({ isNew, ref }) => isNew && ref === `NetworkPolicy/${key}`) ?? [],
+    );
+    const [first] = creations.sort((a, b) => a.atMs - b.atMs);
+
+    return this.keepOwner(
+      call,
+      sentMs,
+      latestOf(
+        first,
+        writes.findLast(({ isNew }) => !isNew),
+      ),
+    );
+  }
+
+  private settingsOf(call: FailedCall, sentMs: number): Act | undefined {
+    return this.keepOwner(call, sentMs, this.sources.writers.of(serviceOf(call), 'spec'));
+  }
+
+  /** A write can't have broken what was failing in the same way just before it, such as its own fix. */
+  private keepOwner(call: FailedCall, atMs: number, suspect: Act | undefined): Act | undefined {
+    const place = `${call.failure.kind} ${call.service} ${call.address.port}`;
+    const known = this.failing.get(place);
+    const owner =
+      known !== undefined && atMs - known.atMs <= longestRequestMs ? known.owner : suspect;
+    return remember(this.failing, place, { owner, atMs }).owner;
+  }
+
+  /** The pod runs, and yet it refused the call or answered with an error. */
+  private ownerAtPod({ pod, template }: Backend, { call, sentMs }: LostRequest): Act | undefined {
+    const { listenerAt, routedServices } = this.sources;
+    const { namespace = '' } = pod.metadata;
+    const ip = call?.address.host ?? '';
+
+    const lookup = this.failedLookups.get(ip);
+    if (lookup !== undefined && lookup.atMs >= sentMs) {
+      const [name = '', itsNamespace = namespace] = lookup.name.split('.');
+      return this.deletions.get(refOf('Service', itsNamespace, name));
+    }
+
+    // An ingress controller answers for a Service without endpoints.
+    if (isSystemNamespace(namespace)) {
+      const routed = routedServices().map((service) => this.services.get(service));
+      const [empty, ...others] = routed.filter((each) => each?.isEmpty);
+      return others.length === 0 ? empty?.reducedBy : undefined;
+    }
+
+    if (call?.failure.kind !== 'closed-port')
+      return /^(http|no-response)$/.test(call?.failure.kind ?? '') ? template : undefined;
+
+    const { addresses = [] } = listenerAt(ip) ?? {};
+    const isOtherPort = (address: string) => !address.endsWith(`:${call.address.port}`);
+    const isMismatch = addresses.length > 0 && addresses.every(isOtherPort);
+    return isMismatch ? latestOf(template, this.settingsOf(call, sentMs)) : template;
+  }
+
+  /** The first input that stopped a pod, if it hadn't recovered by `atMs`. */
+  private stopOf({ pod, stoppedBy }: Backend, atMs: number): Act | undefined {
+    const { faults, listenerAt } = this.sources;
+    const upMs = listenerAt(pod.status?.podIP ?? '')?.atMs ?? 0;
+    const fault = faults.all.find((each) => {
+      const isOwnProcess = isProcessFault(each) && each.name?.endsWith(`/${pod.metadata.name}`);
+      const isHit = each.machine === pod.spec.nodeName && (each.kind === 'power' || isOwnProcess);
+      return isHit && (each.toMs >= atMs || (each.kind !== 'frozen' && each.fromMs >= upMs));
+    });
+
+    return fault && fault.fromMs <= (stoppedBy?.atMs ?? Infinity) ? startOf(fault) : stoppedBy;
+  }
+
+  /** A kube-proxy that can't update its rules keeps sending calls to pods that are gone. */
+  private staleProxyOf({ from, entry }: FailedCall, sentMs: number): LoggedFault | undefined {
+    const router = from.process.startsWith('traffic/') ? entry : from.machine;
+    return this.sources.faults.all.find(
+      ({ machine, name, toMs }) => machine === router && name === 'kube-proxy' && toMs >= sentMs,
+    );
+  }
+
+  /** An overload belongs to the change of rate or capacity that began it, and not to attempts to fix it. */
+  private overloadOf(
+    { busyMs = -Infinity, workload, template }: Backend,
+    service: Ref,
+    { entrance, sentMs }: Omit<LostRequest, 'call'>,
+  ): Act | undefined {
+    if (sentMs - busyMs > overloadMs) return undefined;
+
+    const known = this.overloads.get(workload);
+    const owner =
+      known !== undefined && busyMs - known.busyMs <= overloadMs
+        ? latestOf(known.owner, this.rates.get(entrance))
+        : latestOf(template, this.services.get(service)?.reducedBy, this.rates.get(entrance));
+    remember(this.overloads, workload, { owner, busyMs });
+    return owner;
+  }
+
+  /** The writes of the policies that select the pod whose packet was dropped. */
+  private policyWritesFor({ evidence, address }: FailedCall): readonly PolicyWrite[] {
+    const data = evidence.data as KernelEvent;
+    const isEgress = data.type === 'net.dropped' && data.direction === 'egress';
+    const { metadata } = this.byAddress.get(isEgress ? data.source : address.host)?.pod ?? {};
+    const selectsPod = (policy: NetworkPolicy) =>
+      policy.metadata.namespace === metadata?.namespace &&
+      matchesLabelSelector(policy.spec?.podSelector ?? {}, metadata?.labels);
+
+    return this.policyWrites.filter(({ versions }) => versions.some(selectsPod));
+  }
+
+  // ------------------------------------------------------------ collecting the evidence
+
+  noteHigherRate(service: Ref, act: Act): void {
+    this.rates.set(service, act);
+  }
+
+  noteOverload(podUid: string, atMs: number): void {
+    const backend = this.byUid.get(podUid);
+    if (backend !== undefined) backend.busyMs = atMs;
+  }
+
+  noteFailedLookup(clientIp: string, name: string, atMs: number): void {
+    remember(this.failedLookups, clientIp, { name, atMs });
+  }
+
+  /** Call it for every write, after `Writers` has seen it. */
+  noteWrite(input: EventId, write: Effect<'write'>): void {
+    const act = { input, atMs: write.atMs };
+    switch (write.data.object.kind) {
+      case 'Pod':
+        return this.notePod(act, write);
+      case 'ReplicaSet':
+        return this.noteReplicaSet(write);
+      case 'Service':
+        return this.noteService(act, write);
+      case 'EndpointSlice':
+        return this.noteEndpoints(act, write);
+      case 'NetworkPolicy':
+        return this.notePolicy(act, write);
+      default:
+    }
+  }
+
+  private notePod(act: Act, { pod, workload = '', actor, data }: Effect<'write'>): void {
+    if (pod === undefined) return;
+
+    const { writers } = this.sources;
+    const { uid = '', ownerReferences: [owner] = [] } = pod.metadata;
+    let backend = this.byUid.get(uid);
+    if (backend === undefined) {
+      const template =
+        this.revisions.get(owner?.uid ?? '') ?? writers.of(workload, 'template', 'existence');
+      backend = remember(this.byUid, uid, { pod, workload, template });
+    }
+
+    const ip = pod.status?.podIP;
+    const isNewAddress = ip !== backend.pod.status?.podIP || data.action === 'create';
+    if (ip && isNewAddress && !pod.spec.hostNetwork) remember(this.byAddress, ip, backend);
+    if (backend.stoppedBy !== undefined) return;
+
+    backend.pod = pod;
+    if (!data.isGone && !isTerminating(pod) && !isTerminal(pod)) return;
+
+    // Anything can wake a controller, but only these fields make it stop a pod.
+    const isSurplus = replicaControllers.test(actor);
+    const change = isSurplus ? writers.of(workload, 'template', 'replicas') : undefined;
+    backend.stoppedBy = { input: (change ?? act).input, atMs: act.atMs };
+  }
+
+  private noteReplicaSet({ workload, data: { before, object } }: Effect<'write'>): void {
+    const [was, is] = [before, object].map(
+      (each) => each?.metadata.annotations?.['deployment.kubernetes.io/revision'],
+    );
+    const { uid = '' } = object.metadata;
+    if (was !== is) remember(this.revisions, uid, this.sources.writers.of(workload, 'template'));
+  }
+
+  private noteService(act: Act, write: Effect<'write'>): void {
+    const { before, after } = versionsOf(write, 'Service');
+    for (const key of [write.object ?? '', (after ?? before)?.spec?.clusterIP ?? ''])
+      if (after === undefined) remember(this.deletions, key, act);
+      else this.deletions.delete(key);
+  }
+
+  private noteEndpoints(act: Act, write: Effect<'write'>): void {
+    const { workload: service = '' } = write;
+    const { before, after } = versionsOf(write, 'EndpointSlice');
+    const { added, removed } = endpointChange(write);
+    const endpoints =
+      this.services.get(service) ?? remember(this.services, service, { isEmpty: true });
+    const listed = after?.endpoints ?? [];
+    endpoints.isEmpty = listed.every(({ conditions }) => conditions?.ready === false);
+    if (added.length > 0) endpoints.raisedBy = act;
+
+    const hasNeverServed = endpoints.raisedBy === undefined;
+    if (removed.length === 0 && !hasNeverServed) return;
+
+    const lost = before?.endpoints?.find(({ targetRef }) => targetRef?.name === removed.at(-1));
+    const backend = this.byUid.get((lost ?? listed[0])?.targetRef?.uid ?? '');
+    const cause = backend === undefined ? act : this.whyUnlisted(backend, service, act);
+    endpoints.reducedBy = cause && { input: cause.input, atMs: act.atMs };
+  }
+
+  /** `act` is the input that the trace gives to the removal of this pod's endpoint. */
+  private whyUnlisted(backend: Backend, service: Ref, act: Act): Act | undefined {
+    const { pod, template } = backend;
+    const stop = this.stopOf(backend, act.atMs);
+    if (stop !== undefined) return stop;
+
+    // A selector or a label has changed, or the node controller has given up on the pod's node.
+    if (isReady(pod) || pod.status?.containerStatuses?.every(({ ready }) => ready)) return act;
+    return this.overloadOf(backend, service, { entrance: service, sentMs: act.atMs }) ?? template;
+  }
+
+  private notePolicy(act: Act, write: Effect<'write'>): void {
+    if (this.sources.writers.of(write.object, 'spec')?.atMs !== act.atMs) return;
+
+    const { before, after } = versionsOf(write, 'NetworkPolicy');
+    const versions = [before, after].filter((each) => each !== undefined);
+    const added = { ...act, ref: write.object, versions, isNew: before === undefined };
+    this.policyWrites = [...this.policyWrites, added].slice(-maxPolicyWrites);
+  }
+}

@@ -1,0 +1,84 @@
+// The faults that no action declares: a command or a broken disk stops something, and a timer restarts
+// it. This adds them to the record of faults, and says whose each exit and restart is.
+import type { EventId } from '#kernel/host.ts';
+import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
+import type { FaultLog, LoggedFault } from '../../history/fault-log.ts';
+import type { Traced } from '../effects/effect.ts';
+import { isComponent } from './timeouts.ts';
+
+const isDiskFault = ({ kind }: LoggedFault): boolean =>
+  kind === 'full-disk' || kind === 'damaged-data';
+
+/**
+ * Records an exit. `command` is the command that the trace leads to, or 0. Returns the fault's input
+ * if the process crashed on its disk, whoever's write it was handling.
+ */
+export function noteExit(
+  faults: FaultLog,
+  { machine, atMs }: TraceEvent,
+  { name, code }: Traced<'process.exited'>,
+  command: EventId,
+): EventId | undefined {
+  const isCrash = name === 'etcd' && code !== 0 && code < 128;
+  const disk = faults.active.find(
+    (each) => isCrash && each.machine === machine && isDiskFault(each),
+  );
+  const input =
+    (disk ?? faults.stopperOf(machine, name))?.input ?? (isComponent(name) ? command : 0);
+  if (input !== 0) faults.apply(input, atMs, { kind: 'stopped', machine, name, isActive: true });
+
+  return disk?.input;
+}
+
+/** Records a start. Returns the input that it belongs to, if a fault or a command explains it. */
+export function noteStart(
+  faults: FaultLog,
+  { machine, atMs }: TraceEvent,
+  { name }: Traced<'process.started'>,
+  command: EventId,
+): EventId | undefined {
+  const target = { kind: 'stopped', machine, name } as const;
+  const stop = faults.stopperOf(machine, name);
+  if (stop === undefined) {
+    if (command === 0 || !isComponent(name)) return undefined;
+    // What follows a component's first start, as after `kubeadm join`, is like any other return.
+    faults.apply(0, atMs, { ...target, isActive: true });
+  }
+
+  const disk = faults.all.findLast((each) => each.input === stop?.input && isDiskFault(each));
+  // On a disk that is still full, it's as good as stopped.
+  if (disk?.kind === 'full-disk' && disk.toMs === Infinity) return disk.input;
+
+  const input = disk?.repair || command || (stop?.input ?? 0);
+  faults.apply(input, atMs, { ...target, isActive: false });
+  return input;
+}
+
+/** Records what a command such as `reboot`, `kill -STOP` or `date -s` does to a machine. */
+export function noteCommandFault(faults: FaultLog, event: TraceEvent, command: EventId): void {
+  const { machine, atMs } = event;
+  const data = event.data as KernelEvent;
+  switch (data.type) {
+    case 'machine.off':
+    case 'machine.on': {
+      const change = { kind: 'power', machine, isActive: data.type === 'machine.off' } as const;
+      return faults.apply(command, atMs, change, { do: 'power', machine, on: true });
+    }
+    case 'process.frozen':
+    case 'process.thawed': {
+      const { name, type } = data;
+      const change = {
+        kind: 'frozen',
+        machine,
+        name,
+        isActive: type === 'process.frozen',
+      } as const;
+      return faults.apply(command, atMs, change, { do: 'thaw', machine, process: name });
+    }
+    case 'machine.clock': {
+      const change = { kind: 'clock', machine, isActive: data.skewMs !== 0 } as const;
+      return faults.apply(command, atMs, change, { do: 'skew', machine, ms: 0 });
+    }
+    default:
+  }
+}

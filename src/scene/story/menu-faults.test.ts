@@ -1,0 +1,40 @@
+// Tests that every fault in a machine's menus is recorded and explained, and so is its repair.
+import { expect, it } from 'vitest';
+import { menuEntries } from '#actions/actions.ts';
+import { Workbench } from '../apps/testing/workbench.ts';
+import { findDisagreements } from './testing/disagreements.ts';
+import { say } from './testing/words.ts';
+
+const targets = [
+  { machine: 'm-k8s', on: true, etcd: { process: 'etcd', isRunning: true } },
+  { machine: 'w1-k8s', on: true, etcd: undefined },
+  { machine: 'docker.io', on: true, etcd: undefined },
+];
+
+const faults = targets.flatMap((target) =>
+  menuEntries(target)
+    .filter(({ submenu, isRepair }) => submenu !== undefined && !isRepair)
+    .filter(({ submenu }) => (submenu === 'registry') === (target.machine === 'docker.io'))
+    .map(({ label, actions }) => [`${target.machine}: ${say('en', label)}`, actions] as const),
+);
+
+it.each(faults)('%s', (_, actions) => {
+  const bench = new Workbench();
+  const { live } = bench;
+  const expectExplained = (root: number) => {
+    bench.wait(15);
+
+    const story = live.scene.story(root);
+    expect(live.scene.faults.changedBy(root)).toBeDefined();
+    expect(story?.steps.map(({ sentence }) => sentence.key).join()).toContain('fault-kinds');
+    expect(story && findDisagreements(story, live.scene)).toEqual([]);
+    return story;
+  };
+
+  const [root = 0] = actions.map((action) => live.perform(action).event);
+  const remedy = expectExplained(root)?.remedy;
+  if (remedy === undefined) return;
+
+  expectExplained(live.perform(remedy.command).event);
+  expect(live.scene.story(root)?.remedy).toBeUndefined();
+});

@@ -1,0 +1,130 @@
+// Builds the timeline for a range from what was recorded. It shows states and counts, and claims no causes.
+import { defineTexts, verbatim } from '#actions/text.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { Moments } from '../history/moments.ts';
+import type { Interval } from '../history/request-counts.ts';
+import type { SceneStore } from '../history/scene-store.ts';
+import { parseRef } from '../view/catalog.ts';
+import { demoNamespace } from '../view/demo.ts';
+import { findCosts, findDisruptions, type CostSources } from './costs.ts';
+import { findFlags } from './flags.ts';
+import { planAxis } from './folds.ts';
+import { controlPlaneGroup, outsideGroup, workersGroup } from './machine-groups.ts';
+import type { Flag, Group, TimelineModel, TimelineQuestion } from './model.ts';
+import type { TimelineRecorder } from './recorder.ts';
+import { failureLane, requestLane, runsIn, type RequestAxis } from './request-lanes.ts';
+import { changesIn } from './spans.ts';
+import { readyLane, workloadGroup } from './workload-group.ts';
+
+const texts = defineTexts('timeline', { demo: { en: 'shop (demo)', ko: 'shop (데모)' } });
+
+export interface TimelineSources extends CostSources {
+  readonly timeline: TimelineRecorder;
+  readonly store: SceneStore;
+  readonly moments: Moments;
+}
+
+/** An entry's range shows this much of the time before and after it. */
+const contextMs = 5000;
+const maxWorkloads = 40;
+
+/** From an input to the last thing that it changed or cost. */
+function rangeOfEntry(
+  sources: TimelineSources,
+  flags: readonly Flag[],
+  root: EventId,
+  nowMs: number,
+) {
+  const atMs = sources.moments.all.findLast(({ id }) => id === root)?.atMs;
+  if (atMs === undefined) return undefined;
+
+  const inputs = flags.some((flag) => flag.root === root) ? flags : [{ root, atMs }, ...flags];
+  const costs = findCosts(sources, inputs, nowMs).get(root) ?? [];
+  const lastWrite = sources.effects
+    .get(root)
+    ?.effects.findLast(({ data }) => data.type === 'write');
+  const endMs = Math.max(
+    lastWrite?.atMs ?? atMs,
+    findDisruptions(sources, inputs, nowMs).get(root)?.toMs ?? atMs,
+    ...costs.map(({ toMs }) => toMs),
+  );
+
+  return { fromMs: atMs - contextMs, toMs: endMs + contextMs };
+}
+
+/** In whole seconds, since that is how requests are counted. It ends at the present, or before it. */
+function clamp({ fromMs, toMs }: Interval, run: Interval): Interval {
+  const endMs = Math.min(run.toMs, Math.ceil(toMs / 1000) * 1000);
+  const startMs = Math.min(Math.max(run.fromMs, fromMs), endMs - 1000);
+  return { fromMs: Math.max(0, Math.floor(startMs / 1000) * 1000), toMs: endMs };
+}
+
+/** The demo in one group, so that it's there without competing with the user's app. */
+function demoGroup(
+  { visits, timeline }: TimelineSources,
+  range: Interval,
+  axis: RequestAxis,
+): Group {
+  const featured = visits.featuredAt(range.toMs);
+  const visited = visits.all.filter(({ namespace }) => namespace === demoNamespace);
+  const workloads = [...timeline.workloads.values()].flatMap((track) => {
+    const { namespace, name } = parseRef(track.ref);
+    return namespace === demoNamespace ? { ...readyLane(range, track), name: verbatim(name) } : [];
+  });
+  const requests = visited.filter((each) => !featured.includes(each));
+
+  return {
+    id: 'demo',
+    title: texts.demo(),
+    isNotable: false,
+    summary: failureLane(visited[0], range),
+    lanes: [...requests.map((each) => requestLane(each, axis, [])), ...workloads],
+  };
+}
+
+/** `run` reaches from the moment when the cluster was first shown to the present. */
+export function buildTimeline(
+  sources: TimelineSources,
+  run: Interval,
+  { range: asked = run, lanes, bars = 120 }: TimelineQuestion,
+): TimelineModel {
+  const { timeline: recorder, visits, store, moments } = sources;
+  const nowMs = run.toMs;
+  const flags = findFlags(sources, moments.all).filter(({ atMs }) => atMs >= run.fromMs);
+  const wanted =
+    'entry' in asked ? (rangeOfEntry(sources, flags, asked.entry, nowMs) ?? run) : asked;
+  const range = clamp('sinceMs' in wanted ? { fromMs: wanted.sinceMs, toMs: nowMs } : wanted, run);
+
+  const isChosen = (name: string) => lanes?.includes(name) ?? true;
+  const tracks = [...recorder.workloads.values()].filter(({ ref }) => isChosen(parseRef(ref).name));
+  const own = tracks.filter(({ ref }) => parseRef(ref).namespace !== demoNamespace);
+  const setsDemoAside = lanes === undefined && own.length > 0 && own.length < tracks.length;
+
+  const machines = [...store.records()].filter((record) => record.table === 'machine');
+  const context = { range, faults: sources.faults.all, machines, recorder };
+  const groups = [
+    ...(setsDemoAside ? own : tracks)
+      .slice(-maxWorkloads)
+      .map((each) => workloadGroup(context, each)),
+    isChosen('workers') ? workersGroup(context) : undefined,
+    isChosen('control-plane') ? controlPlaneGroup(context) : undefined,
+    isChosen('outside') ? outsideGroup(context) : undefined,
+  ].filter((group) => group !== undefined);
+
+  const visited = isChosen('requests') ? visits.featuredAt(range.toMs) : [];
+  const changes = [
+    ...flags.map(({ atMs }) => atMs),
+    ...groups.flatMap((group) => changesIn([group.summary, ...group.lanes], range)),
+  ];
+  const busy = [
+    ...changes.map((atMs) => ({ fromMs: atMs, toMs: atMs })),
+    ...visited.flatMap((each) => runsIn(each, range)),
+  ];
+  const axis = planAxis(range, busy, range.toMs >= nowMs);
+
+  const disruptions = [...findDisruptions(sources, flags, nowMs).values()];
+  const requests = visited.map((each) => requestLane(each, { ...axis, bars, nowMs }, disruptions));
+  if (setsDemoAside) groups.push(demoGroup(sources, range, { ...axis, bars, nowMs }));
+
+  return { ...axis, nowMs, flags, requests, groups, isChosen: lanes !== undefined };
+}

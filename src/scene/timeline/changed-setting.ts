@@ -1,0 +1,47 @@
+// Names the setting in which two versions of a spec differ, for a flag or a revision.
+import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { sameJson } from '#api/meta/equality.ts';
+
+const texts = defineTexts('timeline.setting', {
+  adds: { en: 'adds {{field}}', ko: '{{field}} 추가' },
+  removes: { en: 'removes {{field}}', ko: '{{field}} 제거' },
+  changes: { en: 'changes {{field}}', ko: '{{field}} 변경' },
+  restart: { en: 'restart', ko: '재시작' },
+});
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** These only hold other settings, so their names say nothing. */
+const holders =
+  /^(spec|template|jobTemplate|metadata|annotations|containers|lifecycle|affinity|\d+)$/;
+
+/** `nginx:1.29` for `docker.io/library/nginx:1.29`. */
+export const imageName = (image: string): string => image.replace(/^.*\//, '').replace(/@.*/, '');
+
+function describe(field: string, was: unknown, is: unknown): Sentence {
+  if (field.endsWith('/restartedAt')) return texts.restart();
+  if (was === undefined) return texts.adds({ field });
+  if (is === undefined) return texts.removes({ field });
+  if (field === 'image') return verbatim(imageName(String(is)));
+  if (typeof is === 'number') return verbatim(`${field} ${is}`);
+
+  const [oldType, type] = [was, is].map((each) => (each as Fields | null)?.['type']);
+  return typeof type === 'string' && type !== oldType ? verbatim(type) : texts.changes({ field });
+}
+
+/** One short phrase for each setting that differs, such as "adds preStop" or "replicas 3". */
+export function changedSettings(
+  before: unknown,
+  after: unknown,
+  ignored: readonly string[] = [],
+): readonly Sentence[] {
+  const [was, is] = [(before ?? {}) as Fields, (after ?? {}) as Fields];
+
+  return [...new Set([...Object.keys(is), ...Object.keys(was)])]
+    .filter((field) => !ignored.includes(field) && !sameJson(was[field], is[field]))
+    .flatMap((field) =>
+      holders.test(field)
+        ? changedSettings(was[field], is[field], ignored)
+        : describe(field, was[field], is[field]),
+    );
+}

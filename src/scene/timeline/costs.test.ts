@@ -1,0 +1,67 @@
+// Tests which entry gets each failed request, and the results of the entries around it.
+import { expect, it } from 'vitest';
+import { LiveRun } from '#session/live-run.ts';
+import { openCluster } from '#session/open-cluster.ts';
+import { shopRun } from '#session/opening.ts';
+import { Workbench } from '../apps/testing/workbench.ts';
+import { parseAction } from '../story/testing/play.ts';
+import { say } from '../story/testing/words.ts';
+import { entriesOf, timelineOf } from './testing/check-timeline.ts';
+
+const denyAll = `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"deny"},"spec":{"podSelector":{}}}' | kubectl apply -f -`;
+const targetPort = (port: number) =>
+  `kubectl patch service site -p '{"spec":{"ports":[{"port":80,"targetPort":${port}}]}}'`;
+
+function play(actions: readonly string[], bench = new Workbench()) {
+  bench.run('kubectl create deployment site --image=nginx --replicas=3');
+  bench.run('kubectl expose deployment site --port=80');
+  for (const action of ['traffic site.default 5', ...actions]) {
+    bench.wait(8);
+    bench.live.perform(parseAction(action));
+  }
+
+  bench.wait(15);
+  return { live: bench.live, entries: entriesOf(bench.live).slice(3) };
+}
+
+it.each([
+  ['kubectl scale deployment site --replicas=0', 'kubectl scale deployment site --replicas=2'],
+  [denyAll, 'kubectl delete networkpolicy deny'],
+  [targetPort(81), targetPort(80)],
+  ['kubectl set selector service site app=none', 'kubectl set selector service site app=site'],
+  ['cut w1-k8s w2-k8s', 'heal'],
+  ['off w1-k8s', 'on w1-k8s'],
+])('"%s" owns every failure, and its repair none', (...actions) => {
+  const { live, entries } = play(actions);
+  const { failed = 0 } =
+    live.scene.visits.all[0]?.counts.between({ fromMs: 0, toMs: Infinity }) ?? {};
+
+  expect(failed).toBeGreaterThan(0);
+  expect(
+    entries.map(({ costs = [] }) => costs.map((each) => each.isMeanwhile ?? each.failed)),
+  ).toEqual([[failed], []]);
+});
+
+it("speaks of the user's app beside the shop, and says the same after a replay", () => {
+  const { live, entries } = play(['off w2-k8s'], new Workbench(shopRun()));
+  expect(entries[0]?.costs?.map(({ service }) => service)).toEqual(['site']);
+  expect(entries[0]?.steps.map(({ sentence }) => say('en', sentence)).join()).toMatch(
+    /endpoints of site/,
+  );
+  expect(timelineOf(live).requests.map(({ id }) => id)).toEqual(['requests/default/site']);
+
+  const replay = new LiveRun(openCluster, live.run);
+  replay.advance(live.nowMs);
+  expect(entriesOf(replay)).toEqual(entriesOf(live));
+  expect(timelineOf(replay)).toEqual(timelineOf(live));
+});
+
+it('gives a fault its result behind twelve entries that are still open', () => {
+  const bench = new Workbench();
+  bench.live.perform(parseAction('off w1-k8s'));
+  bench.wait(55);
+  for (let n = 0; n < 12; n++)
+    bench.run(`kubectl run p${n} --image=nginx --overrides='{"spec":{"nodeName":"w1-k8s"}}'`);
+
+  expect(entriesOf(bench.live)[0]?.result?.tone).toBe('bad');
+});

@@ -1,0 +1,136 @@
+// What each input cost the visitors: the requests that it lost, or that it stopped something and lost none.
+import type { EventId } from '#kernel/host.ts';
+import type { FaultLog } from '../history/fault-log.ts';
+import { joinRuns, lengthOf, longestRequestMs, sumOf } from '../history/request-counts.ts';
+import type { FailureRun, Interval } from '../history/request-counts.ts';
+import type { EffectLog } from '../story/effects/effect-log.ts';
+import type { Visited, Visits } from '../view/visits.ts';
+
+/** The interval reaches from the first failure to the last, or without one, over the disruption. */
+export interface Cost extends Interval {
+  /** The name of the visited Service. */
+  readonly service: string;
+  readonly failed: number;
+  /** The requests that were sent during `lastedMs`. */
+  readonly sent: number;
+  /** How long requests kept failing, without the pauses between separate runs. */
+  readonly lastedMs: number;
+  /** These failed after the input, but there is no evidence that any input caused that. */
+  readonly isMeanwhile?: true;
+}
+
+export interface CostSources {
+  readonly visits: Visits;
+  readonly faults: FaultLog;
+  readonly effects: Pick<EffectLog, 'get'>;
+}
+
+export interface Input {
+  readonly root: EventId;
+  readonly atMs: number;
+}
+
+/** A fault that nobody repairs has done its worst by then: its node's pods have been replaced. */
+const longestFaultMs = 400_000;
+/** Every node has dropped a stopped pod's address by then. */
+const routesSettleMs = 2000;
+
+const wholeSeconds = (ms: number): number => Math.floor(ms / 1000) * 1000;
+
+/** Faults that were injected together share the first one's entry. */
+export const entryRootOf = ({ effects }: CostSources, event: EventId): EventId =>
+  effects.get(event)?.root.id ?? event;
+
+/**
+ * For each input that stopped pods or broke something: until it was done or repaired, or the next
+ * such input began. `inputs` are oldest first.
+ */
+export function findDisruptions(
+  sources: CostSources,
+  inputs: readonly Input[],
+  nowMs: number,
+): ReadonlyMap<EventId, Interval> {
+  const ends = new Map<EventId, number>();
+  for (const { input, fromMs, toMs } of sources.faults.all) {
+    const root = entryRootOf(sources, input);
+    ends.set(root, Math.max(ends.get(root) ?? 0, Math.min(toMs, fromMs + longestFaultMs)));
+  }
+
+  const disruptions = new Map<EventId, Interval>();
+  // A request that is still on its way may yet fail.
+  let limitMs = nowMs - longestRequestMs;
+  for (const { root, atMs } of inputs.toReversed()) {
+    const endMs = Math.max(ends.get(root) ?? 0, sources.effects.get(root)?.podsChangedMs ?? 0);
+    if (endMs === 0) continue;
+
+    const toMs = wholeSeconds(Math.min(endMs + routesSettleMs, limitMs));
+    if (toMs > atMs) disruptions.set(root, { fromMs: wholeSeconds(atMs), toMs });
+    limitMs = Math.min(limitMs, atMs);
+  }
+
+  return disruptions;
+}
+
+function costOfRuns({ name, counts }: Visited, parts: readonly FailureRun[]): Cost {
+  const runs = joinRuns(parts);
+  const totals = runs.map((run) => counts.between(run));
+  const failed = sumOf(runs, (run) => run.failed);
+
+  return {
+    service: name,
+    fromMs: runs[0]?.fromMs ?? 0,
+    toMs: runs.at(-1)?.toMs ?? 0,
+    failed,
+    sent: Math.max(
+      failed,
+      sumOf(totals, (each) => each.ok + each.failed),
+    ),
+    lastedMs: sumOf(runs, lengthOf),
+  };
+}
+
+/**
+ * The costs of each input that has any, one for each Service. Every failed request since the first
+ * input is in exactly one of them, except the demo's once the user's own app has visitors.
+ */
+export function findCosts(
+  sources: CostSources,
+  inputs: readonly Input[],
+  nowMs: number,
+): ReadonlyMap<EventId, readonly Cost[]> {
+  const { visits } = sources;
+  const costs = new Map<EventId, readonly Cost[]>();
+  const add = (root: EventId, cost: Cost) => costs.set(root, [...(costs.get(root) ?? []), cost]);
+  const roots = new Set(inputs.map(({ root }) => root));
+  const disruptions = findDisruptions(sources, inputs, nowMs);
+
+  for (const visited of visits.all) {
+    const isFeatured = ({ fromMs }: Interval) => visits.featuredAt(fromMs + 1000).includes(visited);
+    const owned = new Map<EventId, readonly FailureRun[]>();
+    const unexplained = new Map<EventId, readonly FailureRun[]>();
+    for (const loss of visited.counts.losses.filter(isFeatured)) {
+      const owner = entryRootOf(sources, loss.owner);
+      const during = inputs.findLast(({ atMs }) => atMs < loss.fromMs + 1000) ?? inputs[0];
+      const [runs, root] = roots.has(owner) ? [owned, owner] : [unexplained, during?.root ?? 0];
+      runs.set(root, [...(runs.get(root) ?? []), loss]);
+    }
+
+    for (const [root, runs] of owned) add(root, costOfRuns(visited, runs));
+    for (const [root, span] of disruptions) {
+      const { ok, failed } = visited.counts.between(span);
+      if (isFeatured(span) && !owned.has(root) && failed === 0 && ok > 0)
+        add(root, { service: visited.name, ...span, failed, sent: ok, lastedMs: lengthOf(span) });
+    }
+
+    for (const [root, runs] of unexplained)
+      add(root, { ...costOfRuns(visited, runs), isMeanwhile: true });
+  }
+
+  return costs;
+}
+
+/** When the app that the page speaks of lost requests. */
+export function findOutages(visits: Visits, nowMs: number): readonly Interval[] {
+  const runs = joinRuns(visits.featuredAt(nowMs).flatMap(({ counts }) => counts.losses));
+  return runs.map(({ fromMs, toMs }) => ({ fromMs, toMs }));
+}

@@ -1,0 +1,93 @@
+// A visited Service's lane: its answered and failed requests, and each run of failures.
+import { defineTexts, verbatim } from '#actions/text.ts';
+import {
+  joinRuns,
+  lengthOf,
+  longestRequestMs,
+  overlaps,
+  sumOf,
+} from '../history/request-counts.ts';
+import type { FailureRun, Interval } from '../history/request-counts.ts';
+import { valueAt } from '../history/series.ts';
+import type { Visited } from '../view/visits.ts';
+import type { RequestLane, StateLane } from './model.ts';
+import { edgesOf, spansOf } from './spans.ts';
+
+const texts = defineTexts('timeline.requests', {
+  rate: {
+    en: { zero: 'stopped', one: '1 a second', other: '{{count}} a second' },
+    ko: '초당 {{count}}개',
+  },
+  failed: { en: '{{failed, number}} failed', ko: '{{failed, number}}개 실패' },
+});
+
+export interface RequestAxis extends Interval {
+  readonly folds: readonly Interval[];
+  /** About how many bars there is room for. */
+  readonly bars: number;
+  readonly nowMs: number;
+}
+
+/** The runs of failures within a range, whoever they belong to. */
+export function runsIn({ counts }: Visited, range: Interval): readonly FailureRun[] {
+  return joinRuns(counts.losses)
+    .filter((run) => overlaps(run, range))
+    .map((run) => {
+      const fromMs = Math.max(run.fromMs, range.fromMs);
+      const toMs = Math.min(run.toMs, Math.ceil(range.toMs / 1000) * 1000);
+      const isWhole = toMs - fromMs === lengthOf(run);
+      return isWhole ? run : { fromMs, toMs, failed: counts.between({ fromMs, toMs }).failed };
+    })
+    .filter(({ failed }) => failed > 0);
+}
+
+/** Bars of equal length in whole seconds, and one for each fold. */
+function divide({ fromMs, toMs, folds, bars }: RequestAxis): readonly Interval[] {
+  const barMs = 1000 * Math.ceil((toMs - fromMs - sumOf(folds, lengthOf)) / bars / 1000);
+  const parts: Interval[] = [];
+  for (let atMs = fromMs; atMs < toMs;) {
+    const fold = folds.find((each) => each.toMs > atMs);
+    const endMs = fold?.fromMs === atMs ? fold.toMs : Math.min(atMs + barMs, fold?.fromMs ?? toMs);
+    parts.push({ fromMs: atMs, toMs: endMs });
+    atMs = endMs;
+  }
+
+  return parts;
+}
+
+/** Those of the `disruptions` during which every request was answered are marked as such. */
+export function requestLane(
+  visited: Visited,
+  axis: RequestAxis,
+  disruptions: readonly Interval[],
+): RequestLane {
+  const { namespace, name, counts, rate } = visited;
+  const runs = runsIn(visited, axis);
+  const clean = disruptions
+    .filter((each) => overlaps(each, axis))
+    .map((each) => ({ ...each, ...counts.between(each) }))
+    .filter(({ ok, failed }) => ok > 0 && failed === 0);
+
+  return {
+    kind: 'requests',
+    id: `requests/${namespace}/${name}`,
+    name: verbatim(name),
+    note: texts.rate({ count: valueAt(rate, axis.toMs) ?? 0 }),
+    buckets: divide(axis)
+      .map((part) => ({ ...part, ...counts.between(part) }))
+      .filter(({ ok, failed }) => ok + failed > 0),
+    isFailing: (runs.at(-1)?.toMs ?? 0) > axis.nowMs - longestRequestMs,
+    runs: [...runs, ...joinRuns(clean, 0)].sort((a, b) => a.fromMs - b.fromMs),
+  };
+}
+
+/** The same in one quiet line, for the demo once the user's own app has visitors. */
+export function failureLane(visited: Visited | undefined, range: Interval): StateLane {
+  const runs = visited === undefined ? [] : runsIn(visited, range);
+  const spans = spansOf(range, edgesOf(runs), (atMs) => {
+    const run = runs.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+    return { tone: 'plain', labels: run ? [texts.failed({ failed: run.failed })] : [] } as const;
+  });
+
+  return { kind: 'states', id: 'demo', spans };
+}

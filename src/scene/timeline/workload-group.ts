@@ -1,0 +1,292 @@
+// A workload's group: a bar for each pod by revision, or with many pods, how many are ready.
+import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
+import { isActiveAt, isProcessFault, type LoggedFault } from '../history/fault-log.ts';
+import { shortMachine } from '../history/names.ts';
+import { overlaps, type Interval } from '../history/request-counts.ts';
+import { valueAt, type Series } from '../history/series.ts';
+import { parseRef } from '../view/catalog.ts';
+import { changedSettings, imageName } from './changed-setting.ts';
+import type { Group, Lane, LevelLane, State, StateLane } from './model.ts';
+import type { PodState, PodTrack, Revision, WorkloadTrack } from './recorder.ts';
+import { changesIn, edgesOf, spansOf, timesOf } from './spans.ts';
+
+const texts = defineTexts('timeline.pods', {
+  title: { en: 'Pods of {{name}}', ko: '{{name}} 파드' },
+  revision: { en: 'Revision {{number}}', ko: '리비전 {{number}}' },
+  on: { en: 'on {{node}}', ko: '{{node}}' },
+  readyOn: { en: 'Ready on {{node}}', ko: '{{node}}에서 Ready' },
+  starting: { en: 'starting', ko: '시작 중' },
+  notReady: { en: 'not ready', ko: '준비 안 됨' },
+  restart: { en: 'restart {{restarts}}', ko: '재시작 {{restarts}}회' },
+  restartNotReady: {
+    en: 'restart {{restarts}}, not ready',
+    ko: '재시작 {{restarts}}회, 준비 안 됨',
+  },
+  restartReady: { en: 'Ready after restart {{restarts}}', ko: '재시작 {{restarts}}회 후 Ready' },
+  killed: {
+    en: 'restart {{restarts}}: {{probe}} probe failed',
+    ko: '재시작 {{restarts}}회: {{probe}} 프로브 실패',
+  },
+  killedShort: { en: '{{probe}} kill', ko: '{{probe}} 실패' },
+  refusing: { en: 'Ready, but not listening', ko: 'Ready지만 포트가 닫혀 있음' },
+  refusingShort: { en: 'not listening', ko: '포트 닫힘' },
+  overloaded: { en: 'overloaded', ko: '과부하' },
+  down: { en: 'down', ko: '멈춤' },
+  backOff: { en: 'back-off', ko: '백오프' },
+  stopped: { en: 'stopped', ko: '멈춤' },
+  stillListed: { en: 'stopped, but still listed as Ready', ko: '멈췄지만 아직 Ready로 표시됨' },
+  stillReady: { en: 'stopped, still Ready', ko: '멈춤, 아직 Ready' },
+  notEvicted: { en: 'stopped, and not evicted yet', ko: '멈춤, 아직 축출되지 않음' },
+  ready: { en: '{{ready}} Ready', ko: '{{ready}}개 Ready' },
+  someReady: { en: '{{ready}} of {{desired}} Ready', ko: '{{desired}}개 중 {{ready}}개 Ready' },
+  readyPods: { en: 'Ready pods', ko: 'Ready 파드' },
+  desired: { en: '{{desired}} desired', ko: '목표 {{desired}}개' },
+  target: { en: 'target {{target}}%', ko: '목표 {{target}}%' },
+  use: { en: '{{percent}}% (target {{target}}%)', ko: '{{percent}}% (목표 {{target}}%)' },
+});
+
+/** Up to this many pods each get a row. More share rows, one after the other. */
+const maxNamedPods = 8;
+const maxRows = 16;
+const maxPods = 150;
+const maxRevisionLanes = 4;
+/** The API server, the scheduler and the controllers give each pod its own. */
+const fieldsOfOnePod = ['nodeName', 'volumes', 'volumeMounts', 'hostname', 'ephemeralContainers'];
+
+const state = (tone: State['tone'], ...labels: readonly Sentence[]): State => ({ tone, labels });
+
+function describeRunning({ mark, status, restarts }: PodState, node: string | undefined): State {
+  const printed = verbatim(status);
+  const restart = texts.restart({ restarts });
+  switch (mark) {
+    case 'pending':
+      return state('starting', printed);
+    case 'creating':
+      return state('starting', texts.starting());
+    case 'running':
+      if (restarts > 0) return state('warn', texts.restartNotReady({ restarts }), restart);
+      return state('starting', texts.notReady());
+    case 'ready':
+      if (restarts > 0) return state('pod', texts.restartReady({ restarts }), restart);
+      return state('pod', ...(node ? [texts.readyOn({ node })] : []), verbatim('Ready'));
+    case 'failing':
+      return state('trouble', printed, ...(status.endsWith('BackOff') ? [texts.backOff()] : []));
+    case 'terminating':
+      return state('plain', verbatim('Terminating'));
+    case 'done':
+      return state('plain', printed);
+  }
+}
+
+/** The pod's process is gone or frozen, whatever its status says. */
+function describeStopped({ mark }: PodState, { kind }: LoggedFault): State | undefined {
+  if (mark === 'ready')
+    return state('off', texts.stillListed(), texts.stillReady(), texts.stopped(), texts.down());
+  if (kind !== 'power') return undefined;
+  if (mark === 'terminating') return state('off', verbatim('Terminating'));
+  return mark === 'running'
+    ? state('off', texts.notEvicted(), texts.stopped(), texts.down())
+    : undefined;
+}
+
+/** What the pod's status doesn't show. */
+function describeUnreported(pod: PodTrack, stored: PodState, atMs: number): State | undefined {
+  const { preStop = [], symptoms = [], fatalProbes = [] } = pod;
+  const { mark, restarts } = stored;
+  if (valueAt(preStop, atMs)) return state('warn', verbatim('preStop'));
+
+  const symptom = mark === 'ready' ? valueAt(symptoms, atMs) : undefined;
+  if (symptom === 'overloaded') return state('trouble', texts.overloaded());
+
+  const probe = fatalProbes.find(({ value }) => value?.restarts === restarts)?.value;
+  if (probe !== undefined && (symptom !== undefined || mark === 'running'))
+    return state('trouble', texts.killed(probe), texts.killedShort(probe), texts.restart(probe));
+
+  return symptom && state('trouble', texts.refusing(), texts.refusingShort());
+}
+
+interface Context {
+  readonly range: Interval;
+  readonly faults: readonly LoggedFault[];
+}
+
+function podSpans({ range, faults }: Context, pod: PodTrack, namesNode: boolean) {
+  const { states, preStop = [], symptoms = [], node, name } = pod;
+  const own = faults.filter(
+    (each) =>
+      each.machine === node &&
+      (each.kind === 'power' || (isProcessFault(each) && each.name?.endsWith(`/${name}`))),
+  );
+
+  return spansOf(range, [...timesOf(states, preStop, symptoms), ...edgesOf(own)], (atMs) => {
+    const stored = valueAt(states, atMs);
+    if (stored === undefined) return undefined;
+
+    const fault = own.find((each) => isActiveAt(each, atMs));
+    const running =
+      describeUnreported(pod, stored, atMs) ??
+      describeRunning(stored, namesNode ? shortMachine(node) : undefined);
+    return { ...((fault && describeStopped(stored, fault)) ?? running), select: pod.id };
+  });
+}
+
+function lifeOf({ states }: PodTrack): Interval {
+  const last = states.at(-1);
+  return { fromMs: states[0]?.atMs ?? 0, toMs: last?.value ? Infinity : (last?.atMs ?? 0) };
+}
+
+/** Puts each pod into the first row whose last pod is gone by then. */
+function packRows(pods: readonly PodTrack[]): readonly (readonly PodTrack[])[] {
+  const rows: PodTrack[][] = [];
+  for (const pod of pods) {
+    const free = rows.find((row) => lifeOf(row.at(-1) ?? pod).toMs <= lifeOf(pod).fromMs);
+    if (free === undefined) rows.push([pod]);
+    else free.push(pod);
+  }
+
+  return rows;
+}
+
+/** What sets a revision apart from the one before it, or else its image. */
+function noteOf({ revisions }: WorkloadTrack, revision: Revision): Sentence {
+  const all = [...revisions.values()];
+  const previous = all[all.indexOf(revision) - 1] ?? revision;
+  const changes = changedSettings(previous.spec, revision.spec, fieldsOfOnePod);
+  const image = verbatim(imageName(revision.spec.containers?.[0]?.image ?? ''));
+  return changes.find(({ key }) => key !== image.key) ?? changes[0] ?? image;
+}
+
+/** `zbj8w` for `hello-766486c5b6-zbj8w`. A StatefulSet's `web-0` stays as it is. */
+const suffixOf = (pod: string): string => /-([a-z0-9]{5})$/.exec(pod)?.[1] ?? pod;
+
+function podLanes(context: Context, track: WorkloadTrack, pods: readonly PodTrack[]) {
+  const revisions = [...new Set(pods.map(({ revision }) => revision))];
+  const isPacked = pods.length > maxNamedPods;
+  const namesPods = revisions.length === 1 && !isPacked;
+
+  return revisions.flatMap((revision) => {
+    const own = pods.filter((pod) => pod.revision === revision);
+    const rows = isPacked ? packRows(own) : own.map((pod) => [pod]);
+    const name = texts.revision({ number: revision.number });
+    const note = noteOf(track, revision);
+
+    return rows.map((row, at): StateLane => {
+      const pod = row[0] as PodTrack;
+      const podName = verbatim(suffixOf(pod.name));
+      const node = pod.node ? texts.on({ node: shortMachine(pod.node) }) : undefined;
+      const head = {
+        name: at === 0 && revisions.length > 1 ? name : undefined,
+        note: at === 0 ? note : undefined,
+        isFirst: at === 0,
+      };
+
+      return {
+        kind: 'states',
+        id: `pod/${pod.name}/${pod.id}`,
+        ...(namesPods ? { name: podName, note: node } : head),
+        title: row.length === 1 ? podName : name,
+        shade: revision.number - 1,
+        spans: row.flatMap((each) => podSpans(context, each, !namesPods)),
+        strays: row
+          .flatMap(({ strayMs }) => strayMs ?? [])
+          .filter((atMs) => atMs >= context.range.fromMs && atMs < context.range.toMs),
+      };
+    });
+  });
+}
+
+function countAt({ desired: wanted }: WorkloadTrack, series: Series<number>, atMs: number) {
+  const [ready = 0, desired] = [valueAt(series, atMs), valueAt(wanted, atMs)];
+  if (desired === undefined && ready === 0) return undefined;
+
+  const isShort = desired !== undefined && ready < desired;
+  const label = isShort ? texts.someReady({ ready, desired }) : texts.ready({ ready });
+  return { value: ready, goal: desired ?? ready, label };
+}
+
+/** A rollout of many pods changes its counts thousands of times, which no screen can show. */
+function thin(times: readonly number[], { fromMs, toMs }: Interval): readonly number[] {
+  const inside = times.filter((atMs) => atMs > fromMs && atMs < toMs).sort((a, b) => a - b);
+  if (inside.length <= 60) return inside;
+
+  return inside.filter(
+    (atMs, at) => Math.floor(atMs / 1000) !== Math.floor((inside[at + 1] ?? 0) / 1000),
+  );
+}
+
+function countLanes({ range }: Context, track: WorkloadTrack): readonly LevelLane[] {
+  const stepsOf = (series: Series<number>) =>
+    spansOf(range, thin(timesOf(series, track.desired), range), (atMs) =>
+      countAt(track, series, atMs),
+    );
+
+  const steps = stepsOf(track.ready);
+  const note = texts.desired({ desired: steps.at(-1)?.goal ?? 0 });
+  const revisions = [...track.revisions.values()]
+    .map((revision): LevelLane => ({
+      kind: 'level',
+      id: `revision/${track.ref}/${revision.number}`,
+      name: texts.revision({ number: revision.number }),
+      note: noteOf(track, revision),
+      shade: revision.number - 1,
+      steps: stepsOf(revision.ready),
+    }))
+    .filter((lane) => lane.steps.some(({ value }) => value > 0));
+
+  return [
+    { kind: 'level', id: `ready/${track.ref}`, name: texts.readyPods(), note, steps },
+    ...(revisions.length > 1 ? revisions.slice(-maxRevisionLanes) : []),
+  ];
+}
+
+function metricLanes({ range }: Context, { ref, metric }: WorkloadTrack): readonly LevelLane[] {
+  const steps = spansOf(range, timesOf(metric), (atMs) => {
+    const reading = valueAt(metric, atMs);
+    return reading && { value: reading.percent, goal: reading.target, label: texts.use(reading) };
+  });
+  const last = valueAt(metric, steps.at(-1)?.fromMs ?? -1);
+  if (last === undefined) return [];
+
+  const name = verbatim(last.resource === 'cpu' ? 'CPU' : last.resource);
+  return [{ kind: 'level', id: `metric/${ref}`, name, note: texts.target(last), steps }];
+}
+
+/** Ready against desired, as one line. */
+export function readyLane(range: Interval, track: WorkloadTrack): StateLane {
+  const spans = spansOf(range, thin(timesOf(track.ready, track.desired), range), (atMs) => {
+    const count = countAt(track, track.ready, atMs);
+    if (count === undefined) return undefined;
+
+    const { value, goal, label } = count;
+    if (value >= goal) return state(value === 0 ? 'plain' : 'pod', label, verbatim(`${value}`));
+    return state(value === 0 ? 'trouble' : 'warn', label, verbatim(`${value}/${goal}`));
+  });
+
+  return { kind: 'states', id: `workload/${track.ref}`, spans };
+}
+
+/** Undefined if the workload didn't exist during the range. */
+export function workloadGroup(context: Context, track: WorkloadTrack): Group | undefined {
+  const { range } = context;
+  const { namespace, name } = parseRef(track.ref);
+  const summary = readyLane(range, track);
+  const pods = [...track.pods].filter((pod) => overlaps(lifeOf(pod), range));
+  if (pods.length === 0 && summary.spans.length === 0) return undefined;
+
+  const areKnown = pods.length <= maxPods && track.forgottenMs <= range.fromMs;
+  const fits = areKnown && pods.length > 0 && packRows(pods).length <= maxRows;
+  const bars = fits ? podLanes(context, track, pods) : [];
+  const lanes: readonly Lane[] = [
+    ...metricLanes(context, track),
+    ...(fits && bars.length <= maxRows ? bars : countLanes(context, track)),
+  ];
+
+  return {
+    id: track.ref,
+    title: texts.title({ name }),
+    workload: { namespace, name },
+    isNotable: changesIn([summary, ...lanes], range).length > 0,
+    summary,
+    lanes,
+  };
+}
