@@ -100,7 +100,7 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded @l
     /calls Service cart · [\d.]+ req\/s/,
   );
 
-  await page.locator('[data-share]').click();
+  await terrarium.share();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
 
   const [download] = await Promise.all([

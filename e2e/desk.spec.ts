@@ -297,7 +297,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
 
   await page.reload();
   await expectAll();
-  await page.locator('[data-share]').click();
+  await terrarium.share();
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');
@@ -306,7 +306,7 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
 
   await test.step('what no link can hold becomes a file, which can be dropped on the page', async () => {
     await terrarium.openFile('large.txt', randomBytes(200_000).toString('hex'));
-    await page.locator('[data-share]').click();
+    await terrarium.share();
 
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -354,7 +354,7 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   await expect(page.getByText(terrarium.t('desk:fetch.standsIn')).first()).toBeVisible();
   await expect(terrarium.output('stdout').last()).toContainText('registry.k8s.io/metrics-server');
 
-  await page.locator('[data-share]').click();
+  await terrarium.share();
   await expect(page.locator('[data-carried]')).toContainText(
     /1 Secret.*fetched.*examples\/a\.yaml, s\.sh/,
   );
@@ -393,6 +393,6 @@ test('a served page brings no frame, a file asks before it replaces, and a large
     { name: 'crds.txt', mimeType: 'text/plain', buffer },
   ]);
   await expect(page.locator('[data-file-name]')).toHaveText('a.yaml');
-  await page.locator('[data-share]').click();
+  await terrarium.share();
   await expect(page.getByRole('dialog')).toContainText('too large for a link');
 });

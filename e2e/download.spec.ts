@@ -5,8 +5,8 @@ import { expect, test } from './page.ts';
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const deferredCode = /deferred-modules-/;
-/** It was 1,333 kB before the live map, which was allowed another 50. */
-const maxGzippedScriptBytes = 1_380_000;
+/** It was 1,333 kB before the live map, which was allowed another 50, and the timeline with Details 40. */
+const maxGzippedScriptBytes = 1_420_000;
 
 test('with a core to spare, the worker gets its run before the first picture', async ({
   terrarium,

@@ -114,7 +114,7 @@ export class Terrarium {
     const button = this.page.locator(`[data-tab="${name}"]`);
     if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
   }
-  async view(picture: 'machines' | 'apps'): Promise<void> {
+  async view(picture: 'machines' | 'apps' | 'timeline'): Promise<void> {
     await this.page.locator(`[data-picture="${picture}"]`).click();
   }
   /** Shows or hides the rows of the system pods. */
@@ -144,6 +144,11 @@ export class Terrarium {
   async menu(...items: readonly (string | RegExp)[]): Promise<void> {
     await this.page.locator('[data-more]').click();
     for (const name of items) await this.page.getByRole('menuitem', { name }).first().click();
+  }
+  /** Opens Share, which a phone has in its menu. */
+  async share(): Promise<void> {
+    if (this.phone) await this.menu(this.t('header.share'));
+    else await this.page.locator('[data-share]').click();
   }
   /** An object in Apps, by `Kind/namespace/name`. */
   object(ref: string): Locator {

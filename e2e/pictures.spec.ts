@@ -12,7 +12,7 @@ test("a story's step is saved in both formats, and reopens from each @long", ({ 
   saveAndReopen(terrarium, ['png', 'svg']));
 
 async function openFigureTab(terrarium: Terrarium): Promise<void> {
-  await terrarium.page.locator('[data-share]').click();
+  await terrarium.share();
   await terrarium.page.getByRole('tab', { name: terrarium.t('panels:share.figure') }).click();
 }
 
@@ -152,7 +152,7 @@ async function saveAndReopen(
 
   const subtitle = page.locator('[data-subtitle]');
   await expect(subtitle).toHaveAttribute('data-at', '2', { timeout: 60_000 });
-  await page.locator('[data-share]').click();
+  await terrarium.share();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
 
   const save = async (format: string) => {

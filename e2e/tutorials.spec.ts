@@ -383,7 +383,7 @@ test("a figure's snippet from Share brings the user's manifest into a post", asy
   await expect(terrarium.terminal).toContainText('env updated');
   await terrarium.goOn();
   await terrarium.object('Deployment/mine/greeter').getByText('greeter', { exact: true }).click();
-  await page.locator('[data-share]').click();
+  await terrarium.share();
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
   await openPost(await page.locator('[data-share-text="figure"]').inputValue());
 

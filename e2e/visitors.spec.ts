@@ -3,7 +3,7 @@ import { expect, test } from './page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('by clicks alone: Apply, a Service, its page, visitors and a failure @everywhere', async ({
+test('by clicks alone: Apply, a Service, its page, visitors, a failure and its cost @everywhere', async ({
   terrarium,
   page,
 }) => {
@@ -36,6 +36,39 @@ test('by clicks alone: Apply, a Service, its page, visitors and a failure @every
     await press('[data-suggestion="fail"]');
     await expect(terrarium.machine('traffic')).toContainText('hello');
     await expect(terrarium.machine('traffic').locator('[data-bad="true"]')).toBeVisible();
+  });
+
+  await test.step('its entry says what that cost, and the timeline agrees', async () => {
+    const cost = page.locator('[data-cost]:not([data-cost="0"])');
+    await expect(cost).toContainText('hello');
+    await press('[data-cost]');
+    await press('[data-play-pause]');
+
+    const runs = page.locator(
+      '[data-view="timeline"] [data-lane="requests/default/hello"] [data-failures]',
+    );
+    const drawn = () =>
+      runs.evaluateAll((all) =>
+        all.reduce((sum, run) => sum + Number(run.getAttribute('data-failures')), 0),
+      );
+    await expect
+      .poll(async () => Number(await cost.getAttribute('data-cost')) - (await drawn()))
+      .toBe(0);
+    await expect(page.locator('[data-outage]').first()).toBeVisible();
+    await terrarium.expectAccessible();
+  });
+
+  await test.step('after a moment is reviewed, the next input discards nothing', async () => {
+    const entries = await page.locator('[data-entry]').count();
+    await page.locator('[data-timeline-cursor]').press('Home');
+    await expect(page.locator('[data-readout]')).toContainText('Ready');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('[data-playhead="review"]')).toBeVisible();
+    await expect(page.locator('[data-dimmed]')).toBeVisible();
+
+    await press('[data-choice="master"]');
+    await expect(page.locator('[data-entry]')).toHaveCount(entries + 1);
+    await expect(page.locator('[data-dimmed]')).toHaveCount(0);
   });
 });
 

@@ -373,7 +373,7 @@ test('8 power off a worker, download the GIF, and open the shared link', async (
   test.slow();
   await visit.apply(undefined, '3/3 Ready');
   await visit.powerOff('worker');
-  await page.locator('[data-share]').click();
+  await terrarium.share();
 
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.getByRole('tab', { name: 'Figure' }).click();

@@ -184,7 +184,7 @@ test.describe('on a first visit', () => {
   }) => {
     await terrarium.open();
     await terrarium.machine('traffic').click();
-    await expect(page.locator('[data-inspector] [data-traffic-chart]')).toBeInViewport();
+    await expect(page.locator('[data-inspector] [data-lane]')).toBeInViewport();
     await terrarium.view('apps');
     await terrarium.panel('terminal');
     await terrarium.type('kubectl create deployment mine --image=nginx');

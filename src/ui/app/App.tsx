@@ -32,6 +32,9 @@ const dialogs = {
       default: module.NewClusterDialog,
     })),
   ),
+  share: lazy(() =>
+    import('../panels/share/ShareDialog.tsx').then((module) => ({ default: module.ShareDialog })),
+  ),
   search: lazy(() =>
     import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog })),
   ),

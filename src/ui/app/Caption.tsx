@@ -24,6 +24,10 @@ const texts = defineTexts('caption', {
     en: 'Every dot is a real message. Click anything to see what it does.',
     ko: '움직이는 점은 모두 실제 메시지예요. 무엇이든 누르면 하는 일을 볼 수 있어요.',
   },
+  timelineHint: {
+    en: 'Point at a moment, click a bar to review it, or drag to zoom in.',
+    ko: '막대를 누르면 그 시점을 다시 보고, 옆으로 끌면 확대해요.',
+  },
   replay: { en: 'Replay', ko: '다시 보기' },
   behind: { en: 'Replay, {{time}} behind', ko: '다시 보기, {{time}} 전' },
   skipping: { en: 'Skipping ahead…', ko: '건너뛰는 중…' },
@@ -141,7 +145,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const say = useSay();
   const motion = useStory((state) => state.motion);
   const wait = useNextWait();
-  const isMap = useApps(({ picture }) => picture === 'machines');
+  const picture = useApps((state) => state.picture);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const latest = motion?.log.at(-1);
   const isFromEarlierStep = useIsFromEarlierStep();
@@ -167,8 +171,12 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   return (
     (hasHint || isListed) &&
     isAtRest &&
-    isMap &&
-    !isInLesson && <p className={css.hint}>{say(texts.hint())}</p>
+    picture !== 'apps' &&
+    !isInLesson && (
+      <p className={css.hint}>
+        {say(picture === 'timeline' ? texts.timelineHint() : texts.hint())}
+      </p>
+    )
   );
 }
 

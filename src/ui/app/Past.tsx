@@ -13,6 +13,7 @@ export function usePastBanner(hasMessage = false) {
   const page = usePage();
   const { t } = useTranslation('page');
   const past = useRun((run) => run.past);
+  const isReview = useRun(({ playhead }) => playhead.kind === 'review');
   const seconds = useRun((run) => Math.floor(run.nowMs / 1000));
   const isAtOldest = useRun((run) => run.oldestMs > 0 && run.nowMs <= run.oldestMs);
   const isHeld = useLesson((state) => holdsTime(state) || state.attempt.verdict !== undefined);
@@ -37,7 +38,7 @@ export function usePastBanner(hasMessage = false) {
   return (
     <p className={css.past} role="status">
       {isAtOldest && `${t('time.oldest')} `}
-      {t('time.past', { time: clock(seconds * 1000).slice(0, -4) })}
+      {t(isReview ? 'time.review' : 'time.past', { time: clock(seconds * 1000).slice(0, -4) })}
     </p>
   );
 }

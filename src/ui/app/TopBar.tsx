@@ -65,7 +65,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           {t('top.lessons')}
         </Button>
       )}
-      {controls === undefined && (hasPicture || !compact) && <ShareButton />}
+      {controls === undefined && !compact && <ShareButton />}
       {!compact && (
         <>
           <OwnCluster />
@@ -84,7 +84,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       )}
       <MenuButton
         label={t('top.more')}
-        items={() => moreItems(page, compact)}
+        items={() => moreItems(page, compact, controls === undefined && hasPicture)}
         className={css.square}
         data-more
       >

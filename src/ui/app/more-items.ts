@@ -120,7 +120,7 @@ function pageItems(page: Page, isPhone: boolean): MenuItems {
   ];
 }
 
-export function moreItems(page: Page, isPhone: boolean): MenuItems {
+export function moreItems(page: Page, isPhone: boolean, canShare = false): MenuItems {
   const { language } = page.settings.state;
   return [
     // It comes first, for someone who can't read the rest.
@@ -128,6 +128,7 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
       label: language === 'ko' ? 'English' : '한국어',
       run: () => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko')),
     },
+    isPhone && canShare && opens(page, 'share', t('header.share')),
     ...grouped(groups.explore(), [...exploringItems(page, isPhone), machinesItem(page, isPhone)]),
     ...grouped(groups.clusters(), clusterItems(page, isPhone)),
     ...grouped(groups.page(), pageItems(page, isPhone)),

@@ -98,7 +98,7 @@ async function contentOf({ show, view }: Options): Promise<ReactNode> {
   if (state === undefined) return <CloseUpView model={models[show] ?? (await findInStory(show))} />;
 
   await play(state);
-  page.apps.showPicture(view === 'apps' ? 'apps' : 'machines');
+  page.apps.showPicture(view === 'apps' || view === 'timeline' ? view : 'machines');
   return <Picture />;
 }
 

@@ -1,8 +1,8 @@
-// The stage: the machines, the application, one close-up, or the open story as a sequence diagram.
+// The stage: the machines, the application, the timeline, one close-up, or the open story as a sequence diagram.
 import { lazy, useState } from 'react';
 import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from '../i18n/translate.ts';
-import { pictures } from '../store/picture/apps-store.ts';
+import { pictures, type PictureName } from '../store/picture/apps-store.ts';
 import { AppsCanvas } from './apps/AppsCanvas.tsx';
 import { fitCloseUp } from './fit-close-up.ts';
 import { flyPods } from './fly-pods.ts';
@@ -14,6 +14,7 @@ import { useAnswer } from '../store/connection/use-answer.ts';
 import css from './picture.module.css';
 import { IconButton } from '../design/Button.tsx';
 import { PageCloseUp } from './PageCloseUp.tsx';
+import { onDemand } from '../design/on-demand.tsx';
 
 const ElementMenu = lazy(() =>
   import('./ElementMenu.tsx').then((module) => ({ default: module.ElementMenu })),
@@ -22,6 +23,17 @@ const Sequence = lazy(() =>
   import('./Sequence.tsx').then((module) => ({ default: module.Sequence })),
 );
 const HeldMoment = lazy(() => import('./HeldMoment.tsx'));
+const TimelinePicture = onDemand(
+  async () => (await import('./timeline/TimelinePicture.tsx')).default,
+);
+
+const Timeline = (props: StageProps) => (
+  <Part name="picture">
+    <TimelinePicture {...props} />
+  </Part>
+);
+
+const drawings = { machines: LiveMap, apps: AppsCanvas, timeline: Timeline };
 
 /**
  * The key moment that a lesson keeps on screen until the learner closes it. It's hidden while a
@@ -48,7 +60,7 @@ export function Picture(props: StageProps) {
   const hasStory = useStory((state) => state.openStory !== undefined);
   const { left, top, right, bottom, spare = 0 } = props.insets ?? nothingCovered;
   const held = useHeldMoment();
-  const Drawing = picture === 'apps' ? AppsCanvas : LiveMap;
+  const Drawing = drawings[picture];
   return (
     <div className={css.stage} data-view={picture}>
       {isSequence || (held ?? closeUp) !== undefined ? (
@@ -86,14 +98,14 @@ export function Picture(props: StageProps) {
   );
 }
 
-/** The two buttons, Machines and Apps. */
-export function PictureSwitch() {
+/** A button for each picture. */
+export function PictureSwitch({ names = pictures }: { readonly names?: readonly PictureName[] }) {
   const page = usePage();
   const { t } = useTranslation('apps');
   const shown = useApps((state) => state.picture);
   return (
     <div className={css.switch} role="group" aria-label={t('switch')}>
-      {pictures.map((name) => (
+      {names.map((name) => (
         <button
           key={name}
           type="button"

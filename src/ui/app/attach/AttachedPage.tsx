@@ -44,7 +44,7 @@ export function AttachedPage() {
           {t(cluster.settings.canWrite ? 'canWrite' : 'readOnly')}
         </span>
         <HealthLine />
-        <PictureSwitch />
+        <PictureSwitch names={['machines', 'apps']} />
         <LanguageButton />
       </header>
       <aside className={css.card}>

@@ -12,7 +12,7 @@ const choices: Readonly<Record<string, readonly string[]>> = {
   controls: [...controlNames, 'none'],
   start: ['view', 'tap', 'now'],
   theme: ['light', 'dark'],
-  view: ['apps', 'machines'],
+  view: ['apps', 'machines', 'timeline'],
 };
 const ranges = {
   nodes: [1, maxPageNodes],

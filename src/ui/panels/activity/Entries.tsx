@@ -1,4 +1,4 @@
-// The list of entries. One is open: the one whose story is being read, or else the newest.
+// The list of entries. One is open: the one whose story is being read, or else the newest. It can be closed, to compare costs.
 import { memo, useState, type ReactNode } from 'react';
 import type { Entry } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
@@ -10,6 +10,7 @@ import { entryOf } from '../../store/activity/activity-store.ts';
 import { leaveStory, retell } from '../../store/activity/story-navigation.ts';
 import { useActivity, usePage, useRun, useStory } from '../../store/use-page.ts';
 import { useIsReplay } from '../player/use-is-replay.ts';
+import { Costs } from './Costs.tsx';
 import { Log, Steps } from './Lines.tsx';
 import { texts } from './texts.ts';
 import { useFollowOpenEntry } from './use-follow-open-entry.ts';
@@ -39,7 +40,7 @@ export function Entries({ children }: { readonly children: ReactNode }) {
   const [count, setCount] = useState(pageSize);
   usePreloadedCloseUps();
 
-  const open = told ?? entryOf(entries, chosen) ?? newest;
+  const open = told ?? (chosen === 'none' ? undefined : (entryOf(entries, chosen) ?? newest));
   const box = useFollowOpenEntry(open?.root);
   const shown = entries.filter((entry, at) => at >= entries.length - count || entry === open);
 
@@ -96,12 +97,16 @@ const EntryRow = memo(function EntryRow({
   // Its steps can only come once time passes, which stepping does too.
   const awaitsPlay = useRun(
     ({ playing, playhead }) =>
-      isOpen && entry.end === undefined && !playing && playhead.kind === 'live',
+      isOpen &&
+      !entry.hasNoStory &&
+      entry.end === undefined &&
+      !playing &&
+      playhead.kind === 'live',
   );
   const canStep = isOpen && (steps.length > 0 || awaitsPlay) && !isGone;
   const choose = () => {
     if (!isTold && page.story.state.openStory !== undefined) leaveStory(page);
-    page.activity.choose(root);
+    page.activity.choose(isOpen && !isTold ? 'none' : root);
   };
 
   return (
@@ -130,6 +135,7 @@ const EntryRow = memo(function EntryRow({
             {say(isTold ? texts.done() : texts.stepThrough())}
           </Button>
         )}
+        {!isTold && <Costs entry={entry} />}
       </div>
       {isTold && <Steps entry={entry} />}
       {isOpen && !isTold && <Log {...{ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }} />}

@@ -15,13 +15,14 @@ import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
 import { isControlPlanePart, processLook, sideOf } from '../../pictures/map/looks.ts';
 import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
+import { VisitorsLane } from '../../pictures/timeline/VisitorsLane.tsx';
 import { parseElementId } from '../../store/frame/view-store.ts';
 import type { Page } from '../../store/page.ts';
 import { hasStandIn, type SceneState } from '../../store/picture/scene-store.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
+import { VisitorsControl } from '../browser/VisitorsControl.tsx';
 import { NetworkSummary } from './NetworkSummary.tsx';
-import { TrafficCharts } from './TrafficCharts.tsx';
 import { Enlarge } from './views.tsx';
 import panels from '../panels.module.css';
 import css from './layout.module.css';
@@ -130,9 +131,10 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
         <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />
       )}
       <Notes record={record} />
+      {isVisitors && page.can.runCommands && <VisitorsControl isCompact />}
       {hasPictures && (
         <div className={css.picture}>
-          {isVisitors && <TrafficCharts />}
+          {isVisitors && <VisitorsLane />}
           {closeUp ? <LiveCloseUp subject={closeUp} /> : diagram && <DiagramView {...diagram} />}
         </div>
       )}

@@ -147,7 +147,9 @@ function Clock() {
 export function Jump() {
   const page = usePage();
   const say = useSay();
-  const isAway = useRun(({ playhead }) => playhead.kind === 'past' || isAtStep(playhead));
+  const isAway = useRun(
+    ({ playhead }) => ['past', 'review'].includes(playhead.kind) || isAtStep(playhead),
+  );
   const isReplay = useIsReplay();
   const untilMs = useNextWait()?.untilMs ?? 0;
   const leftMs = useRun(({ sceneMs }) => Math.max(0, Math.ceil((untilMs - sceneMs) / 1000) * 1000));

@@ -1,4 +1,4 @@
-// The scrubber's line, with a mark for each of the user's inputs.
+// The scrubber's line, with a mark for each of the user's inputs, and red where requests failed.
 import { memo, useMemo } from 'react';
 import { openingMs } from '#session/opening.ts';
 import { useActivity, useRun } from '../../store/use-page.ts';
@@ -12,6 +12,7 @@ const maxGliding = 8;
 
 export const Track = memo(function Track() {
   const entries = useActivity((state) => state.entries);
+  const outages = useActivity((state) => state.outages);
   const endMs = useRun((run) => Math.ceil(run.endMs / 1000) * 1000);
   const oldestMs = useRun((run) => run.oldestMs);
   // Before it opens, a run from a boot snapshot restarts its programs, which would look like an outage.
@@ -39,6 +40,17 @@ export const Track = memo(function Track() {
           data-dropped
         />
       )}
+      {outages.map(({ fromMs, toMs }) => (
+        <span
+          key={fromMs}
+          className={css.outage}
+          style={{
+            left: `${axis.toPart(fromMs) * 100}%`,
+            right: `${100 - axis.toPart(toMs) * 100}%`,
+          }}
+          data-outage
+        />
+      ))}
       {marks.map(({ root, atMs, isFault }) => (
         <span
           key={root}

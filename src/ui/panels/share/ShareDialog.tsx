@@ -42,7 +42,8 @@ const texts = defineTexts('shareDialog', {
   },
 });
 
-export function ShareDialog({ close }: { readonly close: () => void }) {
+/** Without `close`, it's the page's own dialog, which a phone opens from its menu. */
+export function ShareDialog({ close }: { readonly close?: () => void }) {
   const page = usePage();
   const { t } = useTranslation('panels');
   const [shared, setShared] = useState<Shared>();
@@ -51,7 +52,7 @@ export function ShareDialog({ close }: { readonly close: () => void }) {
     <DialogFrame
       title={t('share.title')}
       closeLabel={t('share.close')}
-      close={close}
+      close={close ?? (() => page.view.closeDialog())}
       focusAfter="[data-share]"
       wide
     >

@@ -43,7 +43,7 @@ export async function packMoment(page: Page): Promise<Shared> {
     language: page.settings.state.language,
     ...definedFields({
       landmark,
-      view: page.apps.state.picture === 'apps' ? ('apps' as const) : undefined,
+      view: page.apps.state.picture === 'machines' ? undefined : page.apps.state.picture,
     }),
   });
 

@@ -3,7 +3,8 @@ import { defineTexts } from '#actions/text.ts';
 import type { ClocksModel, Timer } from '#scene/closeups/clocks.ts';
 import { useSay } from '../../i18n/say.ts';
 import { commonTexts, Ring } from './parts.tsx';
-import { Bar, Beat, Row, Span, Timeline, type Marker } from './Timeline.tsx';
+import { Bar, Beat, Span } from '../timeline/parts.tsx';
+import { Row, Timeline, type Marker } from './Timeline.tsx';
 import css from './timers.module.css';
 import parts from './parts.module.css';
 

@@ -5,7 +5,8 @@ import type { LeaseModel } from '#scene/closeups/lease.ts';
 import { useSay } from '../../i18n/say.ts';
 import { HostContext } from './context.ts';
 import { Arrow, commonTexts, Pressable, Ring } from './parts.tsx';
-import { Beat, Row, Span, Timeline } from './Timeline.tsx';
+import { Beat, Span } from '../timeline/parts.tsx';
+import { Row, Timeline } from './Timeline.tsx';
 import parts from './parts.module.css';
 import css from './timers.module.css';
 

@@ -5,7 +5,8 @@ import type { LifeContainer, LifeModel, LifeSpan } from '#scene/closeups/life.ts
 import { bytes } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { commonTexts, PodChip, usePodColor } from './parts.tsx';
-import { Beat, Chart, Row, Span, Timeline, type Marker } from './Timeline.tsx';
+import { Beat, Chart, Span } from '../timeline/parts.tsx';
+import { Row, Timeline, type Marker } from './Timeline.tsx';
 import parts from './parts.module.css';
 import css from './timers.module.css';
 

@@ -5,7 +5,8 @@ import type { Period } from '#scene/closeups/clocks.ts';
 import type { ScalingModel } from '#scene/closeups/scaling.ts';
 import { useSay } from '../../i18n/say.ts';
 import { commonTexts, Ring } from './parts.tsx';
-import { Chart, Row, Timeline } from './Timeline.tsx';
+import { Chart } from '../timeline/parts.tsx';
+import { Row, Timeline } from './Timeline.tsx';
 import parts from './parts.module.css';
 import css from './timers.module.css';
 

@@ -8,6 +8,8 @@ import { HostContext } from './context.ts';
 import { commonTexts, inSeconds, Pressable } from './parts.tsx';
 import css from './summary.module.css';
 import parts from './parts.module.css';
+import { createAxis } from '../timeline/axis.ts';
+import { AxisContext, Bar } from '../timeline/parts.tsx';
 
 const texts = defineTexts('summary', {
   requests: { en: "Visitors' requests", ko: '방문자 요청' },
@@ -124,9 +126,16 @@ function Requests({ visitors, outageCauses = [] }: SummaryModel) {
         </b>
       </p>
       <div className={css.requests} aria-hidden="true">
-        {visitors.map((bucket) => (
-          <i key={bucket.fromMs} data-bad={bucket.failed > 0} />
-        ))}
+        <AxisContext value={createAxis({ fromMs: 0, toMs: visitors.length }, 1)}>
+          {visitors.map((bucket, at) => (
+            <Bar
+              key={at}
+              fromMs={at}
+              toMs={at + 1}
+              failed={bucket.failed / (bucket.ok + bucket.failed)}
+            />
+          ))}
+        </AxisContext>
       </div>
     </div>
   );

@@ -2,12 +2,15 @@
 import type { Entry } from '#session/protocol.ts';
 import { Store } from '../store.ts';
 import type { EventId } from '../types.ts';
+import type { Interval } from '#scene/timeline/model.ts';
 
 export interface ActivityState {
   /** Oldest first. */
   readonly entries: readonly Entry[];
+  /** When the visitors lost requests. */
+  readonly outages: readonly Interval[];
   /** An older entry that the user has opened. Without one, the newest is open. */
-  readonly chosen: EventId | undefined;
+  readonly chosen: EventId | 'none' | undefined;
 }
 
 /** The entry of an input's event. Faults that were injected together share the first one's. */
@@ -17,7 +20,7 @@ export const entryOf = (entries: readonly Entry[], event: EventId | undefined): 
 /** `page.activity`. Components read it with `useActivity`. */
 export class ActivityStore extends Store<ActivityState> {
   constructor() {
-    super({ entries: [], chosen: undefined });
+    super({ entries: [], outages: [], chosen: undefined });
   }
 
   /** Adds new entries, and replaces those that have changed. */
@@ -30,11 +33,15 @@ export class ActivityStore extends Store<ActivityState> {
     this.setState({ entries, chosen: entries.length > before.length ? undefined : chosen });
   }
 
-  choose(chosen: EventId): void {
+  showOutages(outages: readonly Interval[]): void {
+    this.setState({ outages });
+  }
+
+  choose(chosen: EventId | 'none'): void {
     this.setState({ chosen });
   }
 
   clear(): void {
-    this.setState({ entries: [], chosen: undefined });
+    this.setState({ entries: [], outages: [], chosen: undefined });
   }
 }

@@ -10,7 +10,7 @@ import { allTabs, bringForward, type Tab } from './tabs.ts';
  * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`. A dot is `message:<event>` or `call:<event>`.
  */
 export type SelectableId = string;
-export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search';
+export type Dialog = 'break' | 'class' | 'clusters' | 'help' | 'new-cluster' | 'search' | 'share';
 
 export interface ViewState {
   readonly selected: SelectableId | undefined;

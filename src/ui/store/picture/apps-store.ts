@@ -20,9 +20,10 @@ import type { ErrorReporter } from '../errors.ts';
 import type { KeyMomentQuery } from '#scene/key-moment.ts';
 import type { Subject } from '#scene/closeups/close-up.ts';
 import type { EventId } from '../types.ts';
+import type { TimelineQuestion, TimelineRange } from '#scene/timeline/model.ts';
 
-/** The two pictures, as named in `?view=`. */
-export const pictures = ['machines', 'apps'] as const;
+/** The pictures, as named in `?view=`. */
+export const pictures = ['machines', 'apps', 'timeline'] as const;
 export type PictureName = (typeof pictures)[number];
 
 export interface ShownApps extends Omit<Apps, 'health'> {
@@ -37,6 +38,8 @@ export interface AppsState extends ShownApps {
   /** The Apply that added the latest of them. */
   readonly addedBy?: EventId;
   readonly picture: PictureName;
+  /** The timeline's range, and the lanes that a lesson or an embed has chosen. */
+  readonly timeline: TimelineQuestion;
   /** Whether the open story is shown as a sequence diagram instead of the picture. */
   readonly isSequence: boolean;
   /** A story other than the open one, which that diagram shows in full. */
@@ -97,6 +100,7 @@ export class AppsStore extends Store<AppsState> {
   constructor({ address, errors, focus, run, scene, session, story, view }: Dependencies) {
     super({
       picture: pictureNamed(address.view) ?? 'machines',
+      timeline: { lanes: address.lanes },
       isSequence: false,
       sequenceOf: undefined,
       closeUp: undefined,
@@ -126,6 +130,17 @@ export class AppsStore extends Store<AppsState> {
   /** Also closes any close-up and the sequence diagram. */
   showPicture(picture: PictureName): void {
     this.setState({ picture, closeUp: undefined, isSequence: false });
+  }
+
+  /** Shows the timeline at a range, or with undefined, the whole run. */
+  showTimeline(range: TimelineRange | undefined): void {
+    this.askTimeline({ ...this.state.timeline, range });
+    this.showPicture('timeline');
+  }
+
+  /** Sets the timeline's range and lanes, without showing it. */
+  askTimeline(timeline: TimelineQuestion): void {
+    if (!sameData(timeline, this.state.timeline)) this.setState({ timeline });
   }
 
   /** Shows the open story as a sequence diagram, or switches back to the picture. */
@@ -249,6 +264,12 @@ export class AppsStore extends Store<AppsState> {
       (now, before) =>
         now.run !== before.run && this.setState({ addedByApply: [], refusesAddOns: false }),
     );
+    // An entry or a span of the past would hide what the next input does.
+    this.run.subscribe((now, before) => {
+      const { range, lanes } = this.state.timeline;
+      const isNews = now.inputs !== before.inputs || now.run !== before.run;
+      if (isNews && range !== undefined && !('sinceMs' in range)) this.askTimeline({ lanes });
+    });
     // The diagnosis of one cluster must not stand beside the picture of another.
     this.run.subscribe((now, before) => {
       if (now.run !== before.run && !before.isRecorded)

@@ -131,6 +131,7 @@ export class Presentation {
     this.scene.applyFrame(frames.map((frame) => frame.diff));
     this.run.showFrames(frames);
     this.activity.update(frames.flatMap((frame) => frame.entries ?? []));
+    for (const { outages } of frames) if (outages !== undefined) this.activity.showOutages(outages);
 
     const motion = frames.findLast((frame) => frame.motion !== undefined)?.motion;
     if (motion === undefined) return;

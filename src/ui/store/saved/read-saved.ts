@@ -58,7 +58,7 @@ const snapshotSchema = v.object({
   workloads: v.array(v.string()),
   thumbnail: v.array(v.object({ role: v.string(), on: v.boolean(), pods: v.array(v.string()) })),
   copy: v.optional(copySchema),
-  picture: v.optional(v.picklist(['machines', 'apps'])),
+  picture: v.optional(v.picklist(['machines', 'apps', 'timeline'])),
   files: v.optional(texts),
   scene: v.optional(
     v.object({

@@ -28,6 +28,8 @@ export interface Address extends AddressedScene {
   readonly namesLanguage: boolean;
   /** The picture requested by `?view=`, unvalidated. */
   readonly view: string | undefined;
+  /** The timeline's groups requested by `?lanes=`. */
+  readonly lanes: readonly string[] | undefined;
   readonly isProjector: boolean;
   /** Undefined unless the page is embedded. Components should use `page.can` instead. */
   readonly embed: EmbedOptions | undefined;
@@ -64,6 +66,7 @@ export function parseAddress(href: string): Address {
     lessonFiles: /^#lesson-files=(.*)/.exec(hash)?.[1],
     namesLanguage: query.has('lang'),
     view: query.get('view') ?? undefined,
+    lanes: query.get('lanes')?.match(/[^\s,]+/g) ?? undefined,
     isProjector: query.has('projector'),
     embed: parseEmbed(search, hash),
     isPinned: pinnedFolderOf(pathname) !== '',

@@ -1,0 +1,47 @@
+// What an entry cost the visitors. It stays visible when the entry is closed, so that two attempts compare.
+import { defineTexts } from '#actions/text.ts';
+import type { Entry } from '#session/protocol.ts';
+import { useSay } from '../../i18n/say.ts';
+import { duration } from '../../pictures/timeline/texts.ts';
+import { usePage } from '../../store/use-page.ts';
+import css from './activity.module.css';
+
+const texts = defineTexts('cost', {
+  lost: {
+    en: '{{service}} lost {{failed, number}} of {{sent, number, request|requests}}, over {{time}}',
+    ko: '{{service}} 요청 {{sent, number}}개 중 {{failed, number}}개가 {{time}} 동안 실패했어요',
+  },
+  answered: {
+    en: '{{service}} answered all {{sent, number, request|requests}}',
+    ko: '{{service}} 요청 {{sent, number}}개가 모두 성공했어요',
+  },
+  meanwhile: {
+    en: 'Meanwhile, {{service}} lost {{failed, number, request|requests}} for another or unknown reason',
+    ko: '그사이 {{service}} 요청 {{failed, number}}개가 다른 원인이나 알 수 없는 이유로 실패했어요',
+  },
+  timeline: { en: 'Timeline', ko: '타임라인' },
+});
+
+export function Costs({ entry: { root, costs = [] } }: { readonly entry: Entry }) {
+  const page = usePage();
+  const say = useSay();
+
+  return costs.map(({ service, failed, sent, lastedMs, isMeanwhile }) => {
+    const own = failed > 0 ? texts.lost : texts.answered;
+    const text = isMeanwhile ? texts.meanwhile : own;
+
+    return (
+      <button
+        key={`${service} ${isMeanwhile}`}
+        type="button"
+        className={css.cost}
+        onClick={() => page.apps.showTimeline({ entry: root })}
+        data-cost={isMeanwhile ? undefined : failed}
+        data-meanwhile={isMeanwhile && failed}
+      >
+        <span>{say(text({ service, failed, sent, time: say(duration(lastedMs)) }))}</span>
+        <span>{say(texts.timeline())}</span>
+      </button>
+    );
+  });
+}

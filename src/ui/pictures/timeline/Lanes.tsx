@@ -1,0 +1,173 @@
+// Draws one lane of the timeline: its name, and its states, requests or levels along the axis.
+import { use, type CSSProperties } from 'react';
+import { X } from 'lucide-react';
+import { joinRuns, lengthOf, overlaps } from '#scene/history/request-counts.ts';
+import type { Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
+import { useSay, type Say } from '../../i18n/say.ts';
+import { rowsOf, stackLabels, widthOf, type Axis } from './axis.ts';
+import { AxisContext, Bar, Chart, fitLabel, leftOf, placeOn, Span } from './parts.tsx';
+import { duration, texts } from './texts.ts';
+import css from './timeline.module.css';
+
+/** With more runs of failures than this, neighbors share a label. */
+const maxRuns = 6;
+
+interface LaneProps {
+  readonly lane: Lane;
+  /** A CSS color for its pods. */
+  readonly color?: string | undefined;
+}
+
+export function LaneView({ lane, color }: LaneProps) {
+  const say = useSay();
+  const { id, kind, name, note, isFirst } = lane;
+
+  return (
+    <div
+      className={css.lane}
+      style={{ '--pod': color } as CSSProperties}
+      data-lane={id}
+      data-shape={kind}
+      data-first={isFirst}
+    >
+      <p className={css.name}>
+        {name && <b>{say(name)}</b>}
+        {note && <span>{say(note)}</span>}
+      </p>
+      <div className={css.track} aria-hidden="true">
+        {kind === 'states' && <States lane={lane} />}
+        {kind === 'requests' && <Requests lane={lane} />}
+        {kind === 'level' && <Level lane={lane} />}
+      </div>
+    </div>
+  );
+}
+
+/** Where a pod's bar has ended, there is room to name what was too short for a label of its own. */
+function noteAfter({ spans, strays = [], isFirst }: StateLane, axis: Axis, say: Say) {
+  const unlabeled = spans.filter(
+    (span) => fitLabel(axis, span, span.labels.map(say)) === undefined,
+  );
+  const span =
+    unlabeled.findLast(({ tone }) => tone === 'trouble') ??
+    unlabeled.findLast(({ tone }) => tone === 'warn');
+  const sentence = strays.length > 0 ? texts.stray() : span?.labels[0];
+  // The pods of one revision mostly end alike.
+  if (sentence === undefined || isFirst === false) return undefined;
+
+  const text = say(sentence);
+  const atMs = Math.max(spans.at(-1)?.toMs ?? 0, ...strays);
+  const hasRoom = (1 - axis.shareOf(atMs)) * axis.width > widthOf(text) + 1;
+  return hasRoom ? { text, atMs, tone: strays.length > 0 ? 'stray' : span?.tone } : undefined;
+}
+
+function States({ lane }: { readonly lane: StateLane }) {
+  const { spans, strays = [] } = lane;
+  const say = useSay();
+  const axis = use(AxisContext);
+  const note = noteAfter(lane, axis, say);
+
+  return (
+    <>
+      {spans.map(({ fromMs, toMs, tone, labels }) => (
+        <Span key={fromMs} {...{ fromMs, toMs, tone }} labels={labels.map(say)} />
+      ))}
+      {strays.map((atMs) => (
+        <i
+          key={atMs}
+          className={css.stray}
+          style={{ left: `${axis.shareOf(atMs) * 100}%` }}
+          data-stray
+        >
+          <X size={11} strokeWidth={3.5} />
+        </i>
+      ))}
+      {note && (
+        <span className={css.after} style={{ left: leftOf(axis, note.atMs) }} data-tone={note.tone}>
+          {note.text}
+        </span>
+      )}
+    </>
+  );
+}
+
+function Requests({ lane: { buckets, runs, isFailing } }: { readonly lane: RequestLane }) {
+  const say = useSay();
+  const axis = use(AxisContext);
+
+  let failing: RequestLane['runs'] = runs.filter(({ failed }) => failed > 0);
+  for (let gapMs = 10_000; failing.length > maxRuns; gapMs *= 2) failing = joinRuns(failing, gapMs);
+
+  const clean = runs.filter(
+    (run) => run.failed === 0 && !failing.some((each) => overlaps(each, run)),
+  );
+  const labeled = [...failing, ...clean].map((run) => {
+    const params = { failed: run.failed, time: say(duration(lengthOf(run))) };
+    const full = isFailing && run === failing.at(-1) ? texts.failing : texts.failedOver;
+    const all = run.failed > 0 ? [full(params), texts.failedIn(params)] : [texts.noneFailed()];
+    return { ...run, atMs: run.fromMs, texts: all.map(say) };
+  });
+  const labels = stackLabels(axis, labeled, { maxRows: 2 }).filter(
+    ({ failed, row }) => failed > 0 || row === 0,
+  );
+
+  const bars = buckets.filter((bucket) => !axis.folds.some((fold) => overlaps(fold, bucket)));
+  const rateOf = (bucket: (typeof bars)[number]) => (bucket.ok + bucket.failed) / lengthOf(bucket);
+  const topRate = Math.max(...bars.map(rateOf));
+
+  return (
+    <>
+      <div className={css.runs} style={{ height: `${Math.max(1, rowsOf(labels)) * 1.25 + 0.7}em` }}>
+        {labeled.map((run) => (
+          <i
+            key={run.fromMs}
+            style={placeOn(axis, run)}
+            data-bad={run.failed > 0}
+            data-failures={run.failed}
+          />
+        ))}
+        {labels.map(({ fromMs, failed, text, left, row }) => (
+          <b
+            key={fromMs}
+            style={{ left: `${left}em`, bottom: `${row * 1.25 + 0.7}em` }}
+            data-bad={failed > 0}
+          >
+            {text}
+          </b>
+        ))}
+      </div>
+      <div className={css.bars}>
+        {bars.map((bucket) => (
+          <Bar
+            key={bucket.fromMs}
+            {...bucket}
+            failed={bucket.failed / (bucket.ok + bucket.failed)}
+            height={Math.max(0.25, rateOf(bucket) / topRate)}
+          />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function Level({ lane: { steps } }: { readonly lane: LevelLane }) {
+  const axis = use(AxisContext);
+  const top = Math.max(1, ...steps.flatMap(({ value, goal }) => [value, goal]));
+  // A gap between two steps has no value.
+  const periods = steps.flatMap((step, at) =>
+    (steps[at + 1]?.fromMs ?? 0) > step.toMs ? [step, { fromMs: step.toMs, value: 0 }] : [step],
+  );
+
+  return (
+    <>
+      <Chart periods={periods} untilMs={steps.at(-1)?.toMs ?? 0} top={top} />
+      {steps.map((step) => (
+        <i
+          key={step.fromMs}
+          className={css.goal}
+          style={{ ...placeOn(axis, step), bottom: `${(step.goal / top) * 100}%` }}
+        />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,145 @@
+// The third picture: the run's timeline, with its range, its groups and its visitors.
+import { useLayoutEffect, useRef, useState } from 'react';
+import { ChevronDown } from 'lucide-react';
+import type { TimelineModel, TimelineRange } from '#scene/timeline/model.ts';
+import { MenuButton } from '../../design/MenuButton.tsx';
+import { useSize } from '../../design/use-size.ts';
+import { minutesAndSeconds } from '../../i18n/format.ts';
+import { useSay } from '../../i18n/say.ts';
+import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useStoreState } from '../../store/store.ts';
+import { useApps, usePage, useRun } from '../../store/use-page.ts';
+import { nothingCovered, type StageProps } from '../stage.ts';
+import type { CursorActions } from './Cursor.tsx';
+import { GroupChoices, notableGroups } from './open-groups.ts';
+import { nothing, texts } from './texts.ts';
+import { drawnLanes, TimelineChart } from './TimelineChart.tsx';
+import { Visitors } from './Visitors.tsx';
+import css from './timeline.module.css';
+
+const pixelsPerBar = 7;
+/** In pixels: a lane at its full height, and the flags, requests and axis together. */
+const laneHeight = 28;
+const frameHeight = 190;
+const maxListedInputs = 12;
+
+export default function TimelinePicture({
+  insets = nothingCovered,
+  quiet = false,
+  scale = 1,
+}: StageProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(box);
+  const question = useApps((state) => state.timeline);
+  const bars = Math.ceil(width / pixelsPerBar / 20) * 20 || 20;
+  const answer = useAnswer({ query: 'timeline', ...question, bars });
+
+  // The last picture stays until the next one has arrived.
+  const [shown, setShown] = useState({ model: answer, question });
+  if (answer !== undefined && answer !== shown.model) setShown({ model: answer, question });
+
+  // Share makes its preview tall enough for every lane.
+  useLayoutEffect(() => {
+    const groups = quiet ? box.current?.querySelector('[data-scrolls]') : undefined;
+    groups?.setAttribute('data-lacks-height', String(groups.scrollHeight - groups.clientHeight));
+  });
+
+  const { left, top, right, bottom } = insets;
+  return (
+    <div
+      ref={box}
+      id={quiet ? undefined : 'cluster'}
+      className={css.picture}
+      style={{ left, top, right, bottom, zoom: scale }}
+    >
+      {shown.model && (
+        <Chart model={shown.model} range={shown.question.range} {...{ height, quiet }} />
+      )}
+    </div>
+  );
+}
+
+interface ChartProps {
+  readonly model: TimelineModel;
+  readonly range?: TimelineRange | undefined;
+  readonly height: number;
+  readonly quiet: boolean;
+}
+
+/** A group opens by itself only while that moves nothing under the pointer, and never closes by itself. */
+function useOpenGroups({ model, range }: ChartProps, isPointedAt: boolean) {
+  const chosen = useStoreState(usePage().part(GroupChoices), (state) => state.chosen);
+  const notable = notableGroups(model);
+  const [automatic, setAutomatic] = useState({ range, groups: notable });
+  if (automatic.range !== range) setAutomatic({ range, groups: notable });
+  else if (!isPointedAt && notable.some((id) => !automatic.groups.includes(id)))
+    setAutomatic({ range, groups: [...automatic.groups, ...notable] });
+
+  const isOpen = (id: string) => chosen.get(id) ?? automatic.groups.includes(id);
+  return new Set(model.groups.map(({ id }) => id).filter(isOpen));
+}
+
+function Chart(props: ChartProps) {
+  const { model, height, quiet } = props;
+  const page = usePage();
+  const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : undefined));
+  const oldestMs = useRun((run) => run.oldestMs);
+  const [isPointedAt, setIsPointedAt] = useState(false);
+  const open = useOpenGroups(props, isPointedAt);
+
+  const hasControls = !quiet && !model.isChosen && page.can.runCommands;
+
+  const actions: CursorActions = {
+    oldestMs,
+    onSpan: (span) => page.apps.showTimeline(span),
+    onReview(atMs, select) {
+      if (atMs < oldestMs) return;
+
+      page.story.setAutoAdvances(false);
+      page.session.control({ control: 'review', atMs });
+      if (select !== undefined) page.view.select(select);
+    },
+  };
+
+  return (
+    <div
+      className={css.frame}
+      onPointerEnter={() => setIsPointedAt(true)}
+      onPointerLeave={() => setIsPointedAt(false)}
+    >
+      <TimelineChart
+        {...{ model, open, shownMs }}
+        isDense={
+          (drawnLanes(model, open).length + open.size - 1) * laneHeight > height - frameHeight
+        }
+        colorOf={({ namespace, name }) => page.scene.workloadColor(namespace, name)}
+        onToggle={(id) => page.part(GroupChoices).choose(id, !open.has(id))}
+        actions={quiet ? undefined : actions}
+        visitors={hasControls && <Visitors hasAny={model.requests.length > 0} />}
+        corner={!quiet && <RangeMenu {...props} />}
+      />
+    </div>
+  );
+}
+
+function RangeMenu({ model, range }: ChartProps) {
+  const page = usePage();
+  const say = useSay();
+  const { fromMs, toMs, nowMs, flags } = model;
+  const items = () => [
+    { label: say(texts.everything()), run: () => page.apps.showTimeline(undefined) },
+    ...flags.slice(-maxListedInputs).map(({ root, atMs, labels }) => ({
+      label: `${minutesAndSeconds(atMs)} ${say(labels[0] ?? nothing)}`,
+      run: () => page.apps.showTimeline({ entry: root }),
+    })),
+  ];
+
+  return (
+    <MenuButton label={say(texts.range())} items={items} className={css.range} data-timeline-range>
+      {range === undefined
+        ? say(texts.everything())
+        : `${minutesAndSeconds(fromMs)}–${minutesAndSeconds(Math.min(toMs, nowMs))}`}
+      <ChevronDown size={13} aria-hidden="true" />
+    </MenuButton>
+  );
+}

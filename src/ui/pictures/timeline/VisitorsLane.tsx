@@ -1,0 +1,18 @@
+// The visitors' lane of the timeline by itself, for Details.
+import { useAnswer } from '../../store/connection/use-answer.ts';
+import { useRun } from '../../store/use-page.ts';
+import { TimelineChart } from './TimelineChart.tsx';
+
+const noGroups: ReadonlySet<string> = new Set();
+
+export function VisitorsLane() {
+  const model = useAnswer({ query: 'timeline', lanes: ['requests'], bars: 70 });
+  const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : undefined));
+  if (model === undefined || model.requests.length === 0) return null;
+
+  return (
+    <div data-closeup="visitors">
+      <TimelineChart model={model} open={noGroups} shownMs={shownMs} />
+    </div>
+  );
+}
