@@ -309,13 +309,14 @@ export interface Term {
 }
 
 /**
- * The two maps, `sequence` (the story of the last action), and close-ups, whose subject is the
+ * The two maps, the timeline, `sequence` (the story of the last action), and close-ups, whose subject is the
  * first suitable highlighted element. `inside` is the close-up of a pod's lifecycle. `request` and
  * `write` show the learner's latest request. `terminal` replaces the picture with the terminal.
  */
 export const stepPictures = [
   'machines',
   'apps',
+  'timeline',
   'sequence',
   'inside',
   'labels',
@@ -370,6 +371,8 @@ export interface Staging {
   readonly draws: MapDetail | undefined;
   /** If undefined, the previous step's layer is kept. */
   readonly layer: LayerName | undefined;
+  /** The timeline's groups: `requests`, `workers`, `control-plane`, and workloads by name. */
+  readonly lanes?: readonly string[] | undefined;
   /** What the map opens instead of `lit`, in the same notation. */
   readonly opens: readonly string[] | undefined;
   /**

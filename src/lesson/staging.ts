@@ -38,6 +38,7 @@ export const stagingWords = [
   'draws',
   'layer',
   'opens',
+  'lanes',
   'lit',
   'manifest',
   'marks',
@@ -107,6 +108,7 @@ export function readStaging(step: Reader): Staging {
     draws: readOneOf(step.field('draws'), mapDetails),
     layer: readOneOf(step.field('layer'), layerNames),
     opens: step.field('opens').exists ? step.field('opens').alternatives() : undefined,
+    lanes: step.field('lanes').exists ? step.field('lanes').alternatives() : undefined,
     lit,
     manifest: file.exists
       ? { file: file.text(), marks: step.field('marks').alternatives() }
@@ -249,6 +251,7 @@ export function findCloseUp(
   switch (picture) {
     case 'machines':
     case 'apps':
+    case 'timeline':
     case 'sequence':
     case 'manifest':
     case 'terminal':

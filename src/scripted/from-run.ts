@@ -171,6 +171,7 @@ export function writeDraft(
   outline: Outline,
   moments: readonly Moment[],
   lang: string,
+  view?: 'timeline',
 ): string | undefined {
   const lines = [...new Set(moments.map(({ line }) => line))];
   const kept = chooseMoments(lines.map((line) => moments.filter((each) => each.line === line)));
@@ -184,7 +185,7 @@ export function writeDraft(
 
   const names = [...new Set(kept.flatMap(({ show }) => show))];
   const show = names.length > limits.names ? undefined : names.join(' ');
-  return markupOf({ ...outline, steps }, { show, lang });
+  return markupOf({ ...outline, steps }, view === undefined ? { show, lang } : { view, lang });
 }
 
 /** The element in an example's file, with each `{en: …, ko: …}` replaced by its text in one language. */

@@ -262,13 +262,16 @@ function checkAttributes({ attributes, unknownAttribute }: SceneSource): void {
 }
 
 function readView({ attributes }: SceneSource, steps: readonly Step[]): Script['view'] {
-  const view = oneOf(['machines', 'apps'], attributes['view'] ?? 'machines', 'view');
+  const view = oneOf(['machines', 'apps', 'timeline'], attributes['view'] ?? 'machines', 'view');
   const layered = steps.find(({ layer }) => layer !== 'status');
-  if (view === 'apps' && layered !== undefined)
+  if (view !== 'machines' && layered !== undefined)
     fail(
       'layer' in attributes ? 0 : layered.line,
-      mistakes.conflict({ first: 'layer', second: 'view="apps"' }),
+      mistakes.conflict({ first: 'layer', second: `view="${view}"` }),
     );
+
+  if (view !== 'timeline' && 'lanes' in attributes)
+    fail(0, mistakes.conflict({ first: 'lanes', second: `view="${view}"` }));
 
   return view;
 }
@@ -310,5 +313,14 @@ export function parseScript(source: SceneSource, pageLanguage: Language): Script
     setup.push({ do: 'run', machine: 'laptop', line: attributes['command'] });
 
   const [view, colors] = [readView(source, steps), readColors(source)];
-  return { run, manifest, language, view, colors, steps: [...setup.map(setupStep), ...steps] };
+  const lanes = attributes['lanes']?.match(/[^\s,]+/g) ?? undefined;
+  return {
+    run,
+    manifest,
+    language,
+    view,
+    lanes,
+    colors,
+    steps: [...setup.map(setupStep), ...steps],
+  };
 }

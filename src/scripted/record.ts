@@ -25,6 +25,7 @@ import { frameMs, limits, manifestFile, maxMomentMs, readingMs, setupStep } from
 import type { Moment, RecordedFrame, Recording, Script, Step } from './script.ts';
 import { fail, mistakes, type Mistake } from './texts.ts';
 import { workloadsIn } from './situations.ts';
+import { fixedGroups } from '#scene/timeline/model.ts';
 
 const minuteMs = 60_000;
 /** The map is still for this long, in the figure's time, before a step ends or skips ahead. */
@@ -65,6 +66,8 @@ function diffBetween(before: ReadonlyMap<string, SceneRecord>, after: typeof bef
     removed: [...before.values()].filter(({ id }) => !after.has(id)),
   };
 }
+
+const timelineLeadMs = 3000;
 
 /** Ends a recording, which must start over with these hidden steps first. */
 class MissingAddOns extends Error {
@@ -135,9 +138,12 @@ class Recorder {
   }
 
   private checkNames(): void {
-    const { steps, colors, view } = this.script;
+    const { steps, colors, view, lanes = [] } = this.script;
     const names = steps.flatMap(({ show, highlight, notes }) => [...show, ...highlight, ...notes]);
-    const colored = Object.keys(colors).map((name) => ({ name, line: 0 }));
+    const colored = [
+      ...Object.keys(colors),
+      ...lanes.filter((name) => !fixedGroups.includes(name)),
+    ].map((name) => ({ name, line: 0 }));
     const lost =
       names.find(({ name }) => !this.foundNames.has(name)) ??
       colored.find(({ name }) => ![...this.workloads].some((id) => `/${id}`.endsWith(`/${name}`)));
@@ -176,7 +182,30 @@ class Recorder {
     const run = this.cluster.local.query({ query: 'run' }) ?? this.script.run;
     const { frames, warnings, moments, script } = this;
     const colors = chooseColors([...this.workloads], script.colors);
-    return { run, frames, warnings, moments, colors, language: script.language };
+    return {
+      run,
+      frames,
+      warnings,
+      moments,
+      colors,
+      timeline: this.timeline,
+      language: script.language,
+    };
+  }
+
+  private get timeline(): Recording['timeline'] {
+    const { view, lanes } = this.script;
+    if (view !== 'timeline') return undefined;
+
+    // A little of the time before the first step shows what it changes.
+    const fromMs = (this.frames[0]?.sceneMs ?? 0) - timelineLeadMs;
+    const toMs = Math.floor((this.frames.at(-1)?.sceneMs ?? 0) / 1000) * 1000;
+    return this.cluster.local.query({
+      query: 'timeline',
+      range: { fromMs, toMs },
+      lanes,
+      bars: 70,
+    });
   }
 
   // ------------------------------------------------------------ one step
@@ -186,7 +215,7 @@ class Recorder {
     const { action, until, isHidden, captions } = step;
     this.forwardPorts(step);
     this.letRequestsFade(step);
-    cluster.control({ control: 'motion', isSlow: !isHidden });
+    cluster.control({ control: 'motion', isSlow: !isHidden && this.script.view !== 'timeline' });
     cluster.dots = [];
 
     const command = action && this.commandFor(action, step.line);

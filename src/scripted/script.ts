@@ -10,6 +10,7 @@ import type { ElementId } from '#scene/story/story.ts';
 import type { Dot, Motion } from '#session/protocol.ts';
 import type { Apps } from '#scene/answer-apps.ts';
 import type { Mistake } from './texts.ts';
+import type { TimelineModel } from '#scene/timeline/model.ts';
 
 /** The time between two frames. A GIF counts in hundredths of a second. */
 export const frameMs = 80;
@@ -82,7 +83,9 @@ export interface Script {
   readonly run: Run;
   readonly manifest: string | undefined;
   readonly language: 'en' | 'ko';
-  readonly view: 'machines' | 'apps';
+  readonly view: 'machines' | 'apps' | 'timeline';
+  /** The timeline's groups, if the author has chosen them. */
+  readonly lanes?: readonly string[] | undefined;
   /** One of `colorNames`, by the name of a workload. */
   readonly colors: Readonly<Record<string, string>>;
   readonly steps: readonly Step[];
@@ -140,6 +143,8 @@ export interface Recording extends Pick<Script, 'language'> {
   /** With the script's actions as its inputs. */
   readonly run: Run;
   readonly frames: readonly RecordedFrame[];
+  /** Set if the scene draws the timeline instead of the map. It covers all of the frames. */
+  readonly timeline?: TimelineModel | undefined;
   /** What the author may not have meant, such as a command that failed in a step without a goal. */
   readonly warnings: readonly Mistake[];
 }

@@ -1,7 +1,7 @@
 // What makes a scene a scripted one. `embed.js` imports this, so it must stay small.
 
 /** Any of these attributes makes a scene a scripted one, even without steps. */
-export const sceneAttributes = ['show', 'highlight', 'layer', 'notes', 'colors'];
+export const sceneAttributes = ['show', 'highlight', 'layer', 'notes', 'colors', 'lanes'];
 
 /** Everything that a scripted scene takes. */
 export const knownAttributes = [

@@ -108,7 +108,12 @@ function direct(page: Page, lesson: Lesson, picture: StepPicture, step: LessonSt
     page.apps.showCloseUp(shown);
   };
 
-  page.apps.showPicture(onMachines.includes(picture) ? 'machines' : 'apps');
+  if (picture === 'timeline') {
+    const steps = lesson.steps.slice(0, lesson.steps.indexOf(step) + 1);
+    page.apps.askTimeline({ lanes: steps.findLast(({ staging }) => staging.lanes)?.staging.lanes });
+    page.apps.showPicture(picture);
+  } else page.apps.showPicture(onMachines.includes(picture) ? 'machines' : 'apps');
+
   follow();
 
   const { holds } = step.staging;
@@ -140,6 +145,7 @@ function direct(page: Page, lesson: Lesson, picture: StepPicture, step: LessonSt
     page.story.highlight([]);
     page.apps.holdMoment(undefined);
     page.apps.showSequenceOf(undefined);
+    page.apps.askTimeline({});
   };
 }
 

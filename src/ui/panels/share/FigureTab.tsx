@@ -68,13 +68,14 @@ async function draftScene(page: Page, run: Run, momentMs: number, signal: AbortS
   const { language } = page.settings.state;
   const outcomes = (await page.session.query({ query: 'input-outcomes' })) ?? [];
   const outline = outlineRun(run, momentMs, isShop(run) ? shop.run.inputs.length : 0, outcomes);
-  const plain = { markup: markupOf(outline), leftOut: outline.leftOut };
+  const view = page.apps.state.picture === 'timeline' ? 'timeline' : undefined;
+  const plain = { markup: markupOf(outline, { view }), leftOut: outline.leftOut };
   const [scene] = findScenes(plain.markup ?? '');
   if (scene === undefined || signal.aborted) return plain;
 
   try {
     const { moments } = await recordInWorker(parseScript(scene, language), signal, () => undefined);
-    return { ...plain, markup: writeDraft(outline, moments, language) };
+    return { ...plain, markup: writeDraft(outline, moments, language, view) };
   } catch (error) {
     // The preview runs into the same mistake, and shows it with its line.
     if (error instanceof ScriptError) return plain;

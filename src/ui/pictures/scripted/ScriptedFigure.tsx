@@ -1,4 +1,4 @@
-// A scripted scene's picture: the map or Apps, its notes and the caption. The embed plays it, and Share
+// A scripted scene's picture: the map, Apps or the timeline, its notes and the caption. The embed plays it, and Share
 // exports it.
 import { useMemo, useRef, type ReactNode } from 'react';
 import { FastForward } from 'lucide-react';
@@ -18,6 +18,7 @@ import { planMap, type MapShot } from './plan-map.ts';
 import type { Projector } from './projector.ts';
 import { Requests } from './Requests.tsx';
 import type { Shot } from './shot.ts';
+import { TimelineShot } from './TimelineShot.tsx';
 import css from './scripted.module.css';
 
 /** Around the picture, as in the style sheet. */
@@ -58,7 +59,7 @@ export function ScriptedFigure({
   isBlank,
   children,
 }: FigureProps) {
-  const { frames, language } = projector.recording;
+  const { frames, language, timeline } = projector.recording;
   const index = useStoreState(projector, (state) => state.index);
   const isCropped = useStoreState(projector, (state) => state.isCropped);
   const plan = usePlan(projector, width - 2 * padding, isCropped ? index : undefined);
@@ -75,14 +76,18 @@ export function ScriptedFigure({
         data-step={projector.frame.step}
       >
         {heading !== undefined && <h1>{heading}</h1>}
-        <div className={css.picture} style={{ height: plan.height }} inert>
-          <PageContext value={projector.page}>{!isBlank && <Drawing shot={shot} />}</PageContext>
-          {shot.notes.map(({ x, y }, at) => (
-            <b key={at} className={css.number} style={{ left: x, top: y }}>
-              {at + 1}
-            </b>
-          ))}
-        </div>
+        {timeline ? (
+          <TimelineShot model={timeline} shownMs={projector.frame.sceneMs} />
+        ) : (
+          <div className={css.picture} style={{ height: plan.height }} inert>
+            <PageContext value={projector.page}>{!isBlank && <Drawing shot={shot} />}</PageContext>
+            {shot.notes.map(({ x, y }, at) => (
+              <b key={at} className={css.number} style={{ left: x, top: y }}>
+                {at + 1}
+              </b>
+            ))}
+          </div>
+        )}
         <Notes shots={plan.shots} shot={shot} />
         <figcaption>
           {hasCaption && <Captions frames={frames} frame={projector.frame} />}
