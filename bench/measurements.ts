@@ -32,6 +32,7 @@ import {
 } from './way-back.ts';
 import { measureHeadless, measureNodes, measureScheduler } from './size.ts';
 import { measureRecording, measureStories, measureTraffic } from './stories.ts';
+import { measureTimeline } from './timeline.ts';
 
 export interface Measurement {
   readonly name: string;
@@ -215,6 +216,12 @@ export const measurements: readonly Measurement[] = [
       'RolloutLongestTaskMs',
     ].map((each) => `map${each}`),
     measure: measureMap,
+  },
+  {
+    name: 'timeline',
+    what: 'after an hour with 100 pods: opening the timeline against Apps, and a rollout in it against the map',
+    figures: ['timelineOpenMs', 'appsOpenMs', 'timelineFramesPerSecond', 'machinesFramesPerSecond'],
+    measure: measureTimeline,
   },
   {
     name: 'map-layout',
