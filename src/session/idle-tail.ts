@@ -17,9 +17,7 @@ const shortestTailMs = 180_000;
 
 function isFaultOrCountdown(record: SceneRecord): boolean {
   if (record.table === 'wait') return record.isRoutine !== true;
-  if (record.table === 'machine') return (record.skewMs ?? 0) !== 0;
-  if (record.table === 'node') return record.ready !== 'True' || record.pressure !== undefined;
-  return record.table === 'fault';
+  return record.table === 'node' && (record.ready !== 'True' || record.pressure !== undefined);
 }
 
 /** Undefined if the tail is short, or during a fault, a countdown or a command. */
@@ -33,6 +31,7 @@ export function findIdleTail(live: LiveRun): IdleTail | undefined {
   // The scene merges its older changes into whole seconds.
   const fromMs = Math.ceil(Math.max(activeMs + settlingMs, live.chosenMs) / 1000) * 1000;
   if (nowMs - fromMs < shortestTailMs || terminals.isBusy) return undefined;
+  if (scene.faults.active.some(({ remedy }) => remedy !== undefined)) return undefined;
 
   const records = [...scene.store.recordsAt(nowMs)];
   if (records.some(isFaultOrCountdown) || new Infrastructure(records).outages.length > 0)
