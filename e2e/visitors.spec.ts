@@ -1,4 +1,5 @@
 // Tests the way from a first visit's Apply to its app's visitors.
+import { readFileSync } from 'node:fs';
 import { expect, test } from './page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -70,6 +71,29 @@ test('by clicks alone: Apply, a Service, its page, visitors, a failure and its c
     await expect(page.locator('[data-entry]')).toHaveCount(entries + 1);
     await expect(page.locator('[data-dimmed]')).toHaveCount(0);
   });
+});
+
+test('Share saves the timeline as a picture, and drafts a figure of it', async ({
+  terrarium,
+  page,
+}) => {
+  await terrarium.open();
+  await terrarium.up(['w1-k8s']);
+  await terrarium.view('timeline');
+  await page.locator('[data-choice="apply"]').click();
+  await expect(page.locator('[data-result="good"]')).toBeVisible();
+  await terrarium.share();
+
+  const preview = page.frameLocator('[role="dialog"] iframe');
+  await page.getByRole('tab', { name: 'Picture' }).click();
+  await expect(preview.locator('[data-lane^="pod/hello"]')).toHaveCount(3);
+
+  const saved = page.waitForEvent('download');
+  await page.locator('[data-save="svg"]').click();
+  expect(readFileSync(await (await saved).path(), 'utf8')).toContain('Pods of hello');
+
+  await page.getByRole('tab', { name: 'Figure' }).click();
+  await expect(preview.locator('[data-figure] [data-lane^="pod/hello"]')).toHaveCount(3);
 });
 
 test("a call that isn't in the manifests is said to be unknown, and can be added", async ({

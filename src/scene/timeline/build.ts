@@ -26,6 +26,7 @@ export interface TimelineSources extends CostSources {
 
 /** An entry's range shows this much of the time before and after it. */
 const contextMs = 5000;
+const fewWorkloads = 6;
 const maxWorkloads = 40;
 
 /** From an input to the last thing that it changed or cost. */
@@ -102,14 +103,17 @@ export function buildTimeline(
 
   const machines = [...store.records()].filter((record) => record.table === 'machine');
   const context = { range, faults: sources.faults.all, machines, recorder };
-  const groups = [
-    ...(setsDemoAside ? own : tracks)
-      .slice(-maxWorkloads)
-      .map((each) => workloadGroup(context, each)),
+  const workloads = (setsDemoAside ? own : tracks)
+    .slice(-maxWorkloads)
+    .flatMap((each) => workloadGroup(context, each) ?? []);
+  const others = [
     isChosen('workers') ? workersGroup(context) : undefined,
     isChosen('control-plane') ? controlPlaneGroup(context) : undefined,
     isChosen('outside') ? outsideGroup(context) : undefined,
   ].filter((group) => group !== undefined);
+  // A large app would push what happened to the machines out of view.
+  const groups =
+    workloads.length > fewWorkloads ? [...others, ...workloads] : [...workloads, ...others];
 
   const visited = isChosen('requests') ? visits.featuredAt(range.toMs) : [];
   const changes = [

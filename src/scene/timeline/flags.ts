@@ -51,6 +51,7 @@ function labelCommand(line: string, { effects }: Recording): readonly Sentence[]
     const nodes = writes.flatMap(({ data }) =>
       data.object.kind === 'Node' ? data.object.metadata.name : [],
     );
+
     return [joinSentences([verb, verbatim(shortList(nodes.map(shortMachine)))]), verb];
   }
 

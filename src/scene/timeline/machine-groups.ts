@@ -188,6 +188,7 @@ export function workersGroup(sources: MachineSources): Group {
           { ...machine, name },
           { ...node, note: texts.nodeSays(), title },
         ];
+
     return names.length > 1 ? own : own.map((lane) => selecting(`machine:${names[0]}`, lane));
   });
 

@@ -23,11 +23,7 @@ const texts = defineTexts('timeline.pods', {
     ko: '재시작 {{restarts}}회, 준비 안 됨',
   },
   restartReady: { en: 'Ready after restart {{restarts}}', ko: '재시작 {{restarts}}회 후 Ready' },
-  killed: {
-    en: 'restart {{restarts}}: {{probe}} probe failed',
-    ko: '재시작 {{restarts}}회: {{probe}} 프로브 실패',
-  },
-  killedShort: { en: '{{probe}} kill', ko: '{{probe}} 실패' },
+  killed: { en: 'restarted: {{probe}} probe failed', ko: '{{probe}} 프로브 실패로 재시작' },
   refusing: { en: 'Ready, but not listening', ko: 'Ready지만 포트가 닫혀 있음' },
   refusingShort: { en: 'not listening', ko: '포트 닫힘' },
   overloaded: { en: 'overloaded', ko: '과부하' },
@@ -100,7 +96,7 @@ function describeUnreported(pod: PodTrack, stored: PodState, atMs: number): Stat
 
   const probe = fatalProbes.find(({ value }) => value?.restarts === restarts)?.value;
   if (probe !== undefined && (symptom !== undefined || mark === 'running'))
-    return state('trouble', texts.killed(probe), texts.killedShort(probe), texts.restart(probe));
+    return state('trouble', texts.killed(probe), texts.restart(probe));
 
   return symptom && state('trouble', texts.refusing(), texts.refusingShort());
 }
@@ -126,6 +122,7 @@ function podSpans({ range, faults }: Context, pod: PodTrack, namesNode: boolean)
     const running =
       describeUnreported(pod, stored, atMs) ??
       describeRunning(stored, namesNode ? shortMachine(node) : undefined);
+
     return { ...((fault && describeStopped(stored, fault)) ?? running), select: pod.id };
   });
 }
@@ -253,13 +250,16 @@ function metricLanes({ range }: Context, { ref, metric }: WorkloadTrack): readon
 
 /** Ready against desired, as one line. */
 export function readyLane(range: Interval, track: WorkloadTrack): StateLane {
+  const firstReadyMs = track.ready.find(({ value }) => value)?.atMs ?? Infinity;
   const spans = spansOf(range, thin(timesOf(track.ready, track.desired), range), (atMs) => {
     const count = countAt(track, track.ready, atMs);
     if (count === undefined) return undefined;
 
     const { value, goal, label } = count;
     if (value >= goal) return state(value === 0 ? 'plain' : 'pod', label, verbatim(`${value}`));
-    return state(value === 0 ? 'trouble' : 'warn', label, verbatim(`${value}/${goal}`));
+
+    const tone = value === 0 ? 'trouble' : 'warn';
+    return state(atMs < firstReadyMs ? 'starting' : tone, label, verbatim(`${value}/${goal}`));
   });
 
   return { kind: 'states', id: `workload/${track.ref}`, spans };

@@ -46,6 +46,7 @@ export function Timeline({ fromMs, toMs, zeroMs, markers, band, children }: Time
     const text = areMinutes
       ? commonTexts.minutes({ minutes: seconds / 60 })
       : commonTexts.seconds({ seconds });
+
     return { atMs, texts: [say(text)] };
   });
 

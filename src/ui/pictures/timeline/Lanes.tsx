@@ -3,9 +3,9 @@ import { use, type CSSProperties } from 'react';
 import { X } from 'lucide-react';
 import { joinRuns, lengthOf, overlaps } from '#scene/history/request-counts.ts';
 import type { Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
-import { useSay, type Say } from '../../i18n/say.ts';
-import { rowsOf, stackLabels, widthOf, type Axis } from './axis.ts';
-import { AxisContext, Bar, Chart, fitLabel, leftOf, placeOn, Span } from './parts.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { rowsOf, stackLabels, widthOf } from './axis.ts';
+import { AxisContext, Bar, Chart, leftOf, placeOn, Span } from './parts.tsx';
 import { duration, texts } from './texts.ts';
 import css from './timeline.module.css';
 
@@ -43,29 +43,13 @@ export function LaneView({ lane, color }: LaneProps) {
   );
 }
 
-/** Where a pod's bar has ended, there is room to name what was too short for a label of its own. */
-function noteAfter({ spans, strays = [], isFirst }: StateLane, axis: Axis, say: Say) {
-  const unlabeled = spans.filter(
-    (span) => fitLabel(axis, span, span.labels.map(say)) === undefined,
-  );
-  const span =
-    unlabeled.findLast(({ tone }) => tone === 'trouble') ??
-    unlabeled.findLast(({ tone }) => tone === 'warn');
-  const sentence = strays.length > 0 ? texts.stray() : span?.labels[0];
-  // The pods of one revision mostly end alike.
-  if (sentence === undefined || isFirst === false) return undefined;
-
-  const text = say(sentence);
-  const atMs = Math.max(spans.at(-1)?.toMs ?? 0, ...strays);
-  const hasRoom = (1 - axis.shareOf(atMs)) * axis.width > widthOf(text) + 1;
-  return hasRoom ? { text, atMs, tone: strays.length > 0 ? 'stray' : span?.tone } : undefined;
-}
-
 function States({ lane }: { readonly lane: StateLane }) {
   const { spans, strays = [] } = lane;
   const say = useSay();
   const axis = use(AxisContext);
-  const note = noteAfter(lane, axis, say);
+  const note = say(texts.stray());
+  const endMs = Math.max(spans.at(-1)?.toMs ?? 0, ...strays);
+  const hasRoom = (1 - axis.shareOf(endMs)) * axis.width > widthOf(note) + 1;
 
   return (
     <>
@@ -82,9 +66,9 @@ function States({ lane }: { readonly lane: StateLane }) {
           <X size={11} strokeWidth={3.5} />
         </i>
       ))}
-      {note && (
-        <span className={css.after} style={{ left: leftOf(axis, note.atMs) }} data-tone={note.tone}>
-          {note.text}
+      {strays.length > 0 && hasRoom && (
+        <span className={css.strayNote} style={{ left: leftOf(axis, endMs) }}>
+          {note}
         </span>
       )}
     </>
@@ -118,7 +102,7 @@ function Requests({ lane: { buckets, runs, isFailing } }: { readonly lane: Reque
   return (
     <>
       <div className={css.runs} style={{ height: `${Math.max(1, rowsOf(labels)) * 1.25 + 0.7}em` }}>
-        {labeled.map((run) => (
+        {[...failing, ...labels.filter(({ failed }) => failed === 0)].map((run) => (
           <i
             key={run.fromMs}
             style={placeOn(axis, run)}

@@ -10,6 +10,7 @@ import { useWidthInEm } from '../closeups/use-width.ts';
 import { createAxis, rowsOf, stackLabels, ticksOf } from './axis.ts';
 import { Cursor, type CursorActions } from './Cursor.tsx';
 import { LaneView } from './Lanes.tsx';
+import { Legend } from './Legend.tsx';
 import { AxisContext, placeOn } from './parts.tsx';
 import { duration, texts } from './texts.ts';
 import { Table } from './Values.tsx';
@@ -129,10 +130,11 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
   const colors = [...new Set([own === 'owner-1' ? 'owner-0' : own, ...revisionColors])];
   const colorAt = ({ shade = 0 }: Lane) => `var(--${colors[shade % colors.length]})`;
 
+  const label = !isOpen && workload !== undefined ? workload.name : say(title);
   const Icon = isOpen ? ChevronDown : ChevronRight;
   const heading =
     onToggle === undefined ? (
-      <p className={css.heading}>{say(title)}</p>
+      <p className={css.heading}>{label}</p>
     ) : (
       <button
         type="button"
@@ -141,7 +143,7 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
         onClick={() => onToggle(id)}
       >
         <Icon size={12} aria-hidden="true" />
-        {say(title)}
+        {label}
       </button>
     );
 
@@ -149,6 +151,7 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
   return (
     <div className={css.group} data-group={id} data-is-open={isOpen}>
       {heading}
+      {isOpen && <Legend lanes={lanes} />}
       {(isOpen ? lanes : [summary]).map((lane) => (
         <LaneView key={lane.id} lane={lane} color={colorAt(lane)} />
       ))}

@@ -3,8 +3,6 @@ import { useAnswer } from '../../store/connection/use-answer.ts';
 import { useRun } from '../../store/use-page.ts';
 import { TimelineChart } from './TimelineChart.tsx';
 
-const noGroups: ReadonlySet<string> = new Set();
-
 export function VisitorsLane() {
   const model = useAnswer({ query: 'timeline', lanes: ['requests'], bars: 70 });
   const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : undefined));
@@ -12,7 +10,7 @@ export function VisitorsLane() {
 
   return (
     <div data-closeup="visitors">
-      <TimelineChart model={model} open={noGroups} shownMs={shownMs} />
+      <TimelineChart model={model} open={new Set()} shownMs={shownMs} />
     </div>
   );
 }

@@ -1,0 +1,42 @@
+// Names the states of a group whose bars are all too short for their full label.
+import { use } from 'react';
+import { lengthOf } from '#scene/history/request-counts.ts';
+import type { Lane } from '#scene/timeline/model.ts';
+import { useSay } from '../../i18n/say.ts';
+import { AxisContext, fitLabel, Span } from './parts.tsx';
+import { nothing } from './texts.ts';
+import css from './timeline.module.css';
+
+const tones = ['trouble', 'off', 'warn', 'starting'] as const;
+/** In em. Nobody wonders about a sliver. */
+const leastWidth = 0.5;
+
+export function Legend({ lanes }: { readonly lanes: readonly Lane[] }) {
+  const say = useSay();
+  const axis = use(AxisContext);
+  const spans = lanes
+    .flatMap((lane) => (lane.kind === 'states' ? lane.spans : []))
+    .filter(
+      ({ fromMs, toMs }) => (axis.shareOf(toMs) - axis.shareOf(fromMs)) * axis.width > leastWidth,
+    )
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
+
+  const entries = tones.flatMap((tone) => {
+    const longest = spans.find((span) => span.tone === tone);
+    const label = say(longest?.labels[0] ?? nothing);
+    return longest === undefined || fitLabel(axis, longest, [label]) ? [] : { tone, label };
+  });
+
+  return (
+    <p className={css.legend} aria-hidden="true">
+      {entries.map(({ tone, label }) => (
+        <span key={tone}>
+          <i>
+            <Span fromMs={axis.fromMs} toMs={axis.toMs} tone={tone} labels={[]} />
+          </i>
+          {label}
+        </span>
+      ))}
+    </p>
+  );
+}
