@@ -34,6 +34,7 @@ export class Activity {
   /** The followed entries that haven't had their turn in this round, newest first. */
   private round: EventId[] = [];
   private roundMs = -1;
+  private lastFrameMs = 0;
   private seenMoments = 0;
   private latestInputMs = 0;
   /** Whether some entries are still waiting for their turn, even if no time passes. */
@@ -47,6 +48,7 @@ export class Activity {
    */
   takeChanges(asked?: EventId): readonly Entry[] {
     this.readNewInputs();
+    this.followReopened();
     for (const moment of this.undecided) this.decide(moment);
     if (asked !== undefined && !this.entries.has(asked)) this.addAsked(asked);
 
@@ -57,6 +59,15 @@ export class Activity {
     const changes = [...this.changed].flatMap((root) => this.entries.get(root) ?? []);
     this.changed.clear();
     return changes.map((entry) => this.withFinalResult(entry));
+  }
+
+  /** A restart or an autoscaler can add to a story that was over. */
+  private followReopened(): void {
+    const { scene, nowMs } = this.live;
+    for (const root of this.entries.keys())
+      if ((scene.effects.get(root)?.reopenedMs ?? 0) > this.lastFrameMs)
+        this.followed.set(root, undefined);
+    this.lastFrameMs = nowMs;
   }
 
   private takeTurns(): readonly EventId[] {

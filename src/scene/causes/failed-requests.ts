@@ -8,6 +8,7 @@ import type { HttpFrame, HttpResponse } from '#wire/http.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import { callOf, type Call } from './call.ts';
 import { longestRequestMs } from '../history/request-counts.ts';
+import type { TrafficEvent } from '#programs/outside/traffic/events.ts';
 
 /** A call that was made to answer a request, and failed. */
 export interface FailedCall extends Call {
@@ -54,6 +55,8 @@ export class FailedRequests {
   private readonly pending = new Map<string, PendingCall>();
   /** The `net.opened` event of each open connection, oldest first. */
   private readonly connections = new Map<number, TraceEvent>();
+  /** The visitors' recent connections, oldest first. */
+  private readonly dials: { event: EventId; process: string; atMs: number }[] = [];
   private readonly poweredOff = new Set<string>();
 
   constructor(private readonly trace: Pick<TraceStore, 'cause'>) {}
@@ -71,6 +74,11 @@ export class FailedRequests {
         this.poweredOff.delete(data.name);
         break;
       case 'net.opened':
+        if (data.family === 'data' && data.from.process.startsWith('traffic/')) {
+          this.forget(event.atMs);
+          this.dials.push({ event: event.id, process: data.from.process, atMs: event.atMs });
+        }
+
         this.connections.set(data.connection, event);
         if (this.connections.size > maxConnections)
           this.connections.delete(this.connections.keys().next().value as number);
@@ -102,9 +110,19 @@ export class FailedRequests {
   causeOf(failed: TraceEvent): FailedCall | undefined {
     this.forget(failed.atMs);
 
-    const request = this.requestOf(failed.cause);
+    const request = this.requestOf(failed.cause) ?? this.requestByTime(failed);
     if (request === undefined) return undefined;
     return this.calls.get(request) ?? this.innermostPendingCall(request);
+  }
+
+  /**
+   * A connection that its server resets has the server's stop as its cause, and not the request. That
+   * request is then the first one that the client connected for after it began.
+   */
+  private requestByTime({ process, data }: TraceEvent): EventId | undefined {
+    const { sentMs } = data as TrafficEvent & { readonly type: 'traffic.failed' };
+    const dial = this.dials.find((each) => each.process === process && each.atMs >= sentMs);
+    return dial && this.requestOf(dial.event);
   }
 
   /** A server that waits for a call of its own isn't the one that hangs. */
@@ -198,6 +216,8 @@ export class FailedRequests {
   }
 
   private forget(nowMs: number): void {
+    while (nowMs - (this.dials[0]?.atMs ?? nowMs) > longestRequestMs) this.dials.shift();
+
     for (const [request, { evidence }] of this.calls) {
       if (nowMs - evidence.atMs <= longestRequestMs) break;
       this.calls.delete(request);

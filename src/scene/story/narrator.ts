@@ -449,7 +449,7 @@ export class Narrator {
     const anchor = anchorOf(siblings, this.contextOf(siblings.command));
     if (drafts.length > 0) this.told.set(id, siblings);
     for (const [index, draft] of drafts.entries()) {
-      if (this.isRepetition(draft)) continue;
+      if (explainer !== blocked && this.isRepetition(draft)) continue;
 
       const step = toStep(`${id}#${index}`, explainer.beat, draft, group, {
         at: context.at,

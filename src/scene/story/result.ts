@@ -229,7 +229,8 @@ export function faultResult(story: StoryContext, waiting?: Result): Result | und
     ofControlPlane !== undefined && masters.some(({ name }) => object === `Node//${name}`);
   const crash = findCrash(effects);
   // A node may come and go during a fault. Only one that ends by itself can have a good result.
-  const ofFault = fault.data.undo === undefined ? undefined : 'NotReady';
+  const hasEnded = fault.data.undo === undefined || effects.some(({ isRestart }) => isRestart);
+  const ofFault = hasEnded ? undefined : 'NotReady';
   const only = fault.data.isRepair ? 'Ready' : ofFault;
 
   const worst = worstOf(

@@ -136,7 +136,8 @@ export class RequestOwners {
     const backend = this.byAddress.get(call.address.host);
     if (backend === undefined) return this.deletions.get(call.address.host);
 
-    const stop = call.failure.kind === 'http' ? undefined : this.stopOf(backend, sentMs);
+    const stop =
+      call.failure.kind === 'http' ? undefined : this.stopOf(backend, sentMs, call.address.host);
     if (stop !== undefined) return startOf(this.staleProxyOf(call, sentMs)) ?? stop;
     return this.overloadOf(backend, serviceOf(call), request) ?? this.ownerAtPod(backend, request);
   }
@@ -169,6 +170,7 @@ export class RequestOwners {
     const known = this.failing.get(place);
     const owner =
       known !== undefined && atMs - known.atMs <= longestRequestMs ? known.owner : suspect;
+
     return remember(this.failing, place, { owner, atMs }).owner;
   }
 
@@ -200,10 +202,14 @@ export class RequestOwners {
     return isMismatch ? latestOf(template, this.settingsOf(call, sentMs)) : template;
   }
 
-  /** The first input that stopped a pod, if it hadn't recovered by `atMs`. */
-  private stopOf({ pod, stoppedBy }: Backend, atMs: number): Act | undefined {
+  /** The first input that stopped a pod, if it hadn't recovered at that address by `atMs`. */
+  private stopOf(
+    { pod, stoppedBy }: Backend,
+    atMs: number,
+    ip = pod.status?.podIP,
+  ): Act | undefined {
     const { faults, listenerAt } = this.sources;
-    const upMs = listenerAt(pod.status?.podIP ?? '')?.atMs ?? 0;
+    const upMs = listenerAt(ip ?? '')?.atMs ?? 0;
     const fault = faults.all.find((each) => {
       const isOwnProcess = isProcessFault(each) && each.name?.endsWith(`/${pod.metadata.name}`);
       const isHit = each.machine === pod.spec.nodeName && (each.kind === 'power' || isOwnProcess);

@@ -73,6 +73,7 @@ export function noteCommandFault(faults: FaultLog, event: TraceEvent, command: E
         name,
         isActive: type === 'process.frozen',
       } as const;
+
       return faults.apply(command, atMs, change, { do: 'thaw', machine, process: name });
     }
     case 'machine.clock': {

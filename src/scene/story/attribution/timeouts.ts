@@ -311,6 +311,7 @@ export class Timeouts {
     const { members } = this.quorum;
     const isOwn = (fault: LoggedFault) =>
       fillsDisk(fault, node) || parties.some((party) => touches(fault, party, members));
+
     return this.lastChangeOf(isOwn) ?? this.latest('repair', parties);
   }
 

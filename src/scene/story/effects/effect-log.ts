@@ -14,7 +14,7 @@ import { demoNamespace } from '../../view/demo.ts';
 import { remember } from '../../view/logs.ts';
 import { isClientSide } from '../commands.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
-import { createsWorkload, effectsOf, findCrash, hasType } from './effect.ts';
+import { createsWorkload, effectsOf, findCrash, hasType, reopensStory } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
 import { advance, type Attempt } from './attempts.ts';
 import { readResult } from './api-result.ts';
@@ -625,7 +625,8 @@ export class EffectLog {
   /** The narrator keeps such an effect only if its input had been waiting for that repair. */
   private offerToRepairs(root: EventId, owner: EventId, effect: Effect): void {
     const earlierInput = this.inputs.get(owner);
-    if (earlierInput === undefined || hasType(effect, 'traffic')) return;
+    const isDamage = hasType(effect, 'traffic') && effect.data.state !== 'recovered';
+    if (earlierInput === undefined || isDamage) return;
 
     for (const repair of this.repairs) {
       if (owner >= repair.root.id || repair === this.inputs.get(root)) continue;
@@ -644,6 +645,7 @@ export class EffectLog {
     if (effect.atMs > input.activeMs + longestStoryMs) return;
     input.isIncomplete = input.effects.length >= limits.effectsOfInput;
     if (input.isIncomplete) return;
+    if (reopensStory(effect)) input.reopenedMs = effect.atMs;
     input.effects.push(effect);
     this.size++;
   }

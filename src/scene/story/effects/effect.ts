@@ -181,6 +181,8 @@ export interface Recording {
   isIncomplete: boolean;
   /** When a later command first changed or deleted an object that this one wrote. */
   replacedMs?: number;
+  /** The time of its latest effect that would reopen its story. */
+  reopenedMs?: number;
   /** If it has stopped one of the user's pods: when it last changed any of them. */
   podsChangedMs?: number;
 }
@@ -235,7 +237,10 @@ export const findCrash = (effects: readonly Effect[]): Effect<'process.exited'> 
 
 /** A timer may cause these long after their story has ended, which then goes on. */
 export const reopensStory = ({ actor, isRestart, data }: Effect): boolean =>
-  actor === 'user' || isRestart === true || data.type === 'tls.out-of-date';
+  actor === 'user' ||
+  isRestart === true ||
+  data.type === 'tls.out-of-date' ||
+  (actor === 'horizontal-pod-autoscaler' && data.type === 'write' && data.subresource === 'scale');
 
 /** Helm stores each revision of a release in a Secret. */
 export const isHelmRecord = ({ data }: Effect<'write'>): boolean =>

@@ -32,8 +32,9 @@ const recoveryMs = 3000;
 /** More places than this wouldn't make a story any clearer. */
 const maxPlaces = 4;
 
-/** Where a call stopped: at a Service if one handled it, or else at a machine. */
-export const placeOf = ({ service, machine }: FailedCall): string => service ?? machine;
+/** Where a call stopped: at an empty Service, behind one that handled it, or else at a machine. */
+export const placeOf = ({ service, machine, failure }: FailedCall): string =>
+  failure.kind === 'no-endpoints' ? `empty-${service}` : (service ?? machine);
 
 function changesRouting({ data: { object, action } }: Effect<'write'>): boolean {
   const isNewService = object.kind === 'Service' && action === 'create';

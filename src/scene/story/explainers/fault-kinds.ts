@@ -121,6 +121,7 @@ const texts = defineTexts('explain.fault-kinds', {
   },
 });
 
+const restartWaitMs = 15_000;
 const yearMs = 365 * 86_400_000;
 /** The kubelet keeps a pressure condition for five minutes. */
 const pressureWaitMs = 320_000;
@@ -198,8 +199,13 @@ export function* repairSteps(fault: LoggedFault | undefined, now: Snapshot): Ite
   if (kind === 'big-file' && !hasPressure) return;
   yield { ...stepOn(placesOf(fault), say), beat, waitMs: kind === 'big-file' ? pressureWaitMs : 0 };
 
-  if (now.faults().some((each) => each.input === input && each.name === 'etcd'))
-    yield { ...stepOn([machine], texts.backOff), beat };
+  if (!now.faults().some((each) => each.input === input && each.name === 'etcd')) return;
+
+  const backOff = now
+    .records('wait')
+    .find(({ subject }) => subject === `kube-system/etcd-${machine}`);
+  const leftMs = (backOff?.untilMs ?? now.atMs) - now.atMs;
+  yield { ...stepOn([machine], texts.backOff), beat, waitMs: leftMs + restartWaitMs };
 }
 
 export const outOfDateCertificate = defineExplainer({

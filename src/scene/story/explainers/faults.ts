@@ -372,6 +372,7 @@ export const componentProcess = defineExplainer({
       ...machineView(place.machine),
       highlighted: [componentElementId(place.machine, data.name)],
     };
+
     if (data.type === 'process.exited' && isRestart) {
       yield { ...step, beat: 'fault', sentence: texts.crashes(params), about: texts.aboutCrash() };
       return yield* quorumSteps(story.at(justBefore(effect)), story.at(effect));

@@ -162,6 +162,7 @@ export function checkSetup(live: LiveRun, lines: readonly ShellLine[], root: num
   const exitCodes = live.terminals.outputs.flatMap(({ exitCode, terminal = 1 }) =>
     terminal > 1 ? [] : (exitCode ?? []),
   );
+
   for (const [at, { event, line, mayFail }] of lines.entries()) {
     const exitCode = exitCodes[at] ?? 0;
     if (exitCode !== 0 && event !== root && !mayFail)
