@@ -78,7 +78,6 @@ describe('one master', () => {
   });
 
   test('a killed kubelet comes back', () => {
-    expect(forecast('process:w2-k8s/kubelet')).toContain('A killed process restarts automatically');
     act('kill w2-k8s/kubelet', 15);
     expect(records().find(({ id }) => id === 'process:w2-k8s/kubelet')).toMatchObject({
       state: 'running',

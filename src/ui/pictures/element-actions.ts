@@ -39,8 +39,8 @@ const texts = defineTexts('element-action', {
   cut: { en: 'Cut', ko: '끊기' },
   shell: { en: 'Shell', ko: '셸' },
   freezeHint: {
-    en: 'A frozen process does nothing until you unfreeze it.',
-    ko: '일시 정지한 프로세스는 재개할 때까지 아무것도 하지 않아요.',
+    en: 'A frozen process keeps its memory, but does nothing.',
+    ko: '일시 정지한 프로세스는 메모리를 유지한 채 아무것도 하지 않아요.',
   },
   killHint: {
     en: 'A killed process restarts automatically.',
