@@ -20,9 +20,18 @@ export function entriesOf(live: LiveRun): readonly Entry[] {
   return [...entries.values()];
 }
 
+/** A request can time out in the same instant as the client's last total, but after it. */
+function failedSinceLastTotal({ scene: { trace } }: LiveRun): number {
+  let count = 0;
+  for (let id = trace.last; id > 0 && trace.event(id)?.data.type !== 'traffic.second'; id--)
+    if (trace.event(id)?.data.type === 'traffic.failed') count++;
+  return count;
+}
+
 /** `seconds` are the client's own totals, and the run has to end on one of them. */
 export function checkCounts(live: LiveRun, seconds: readonly Second[]): void {
-  const [ok, failed] = [sumOf(seconds, (each) => each.ok), sumOf(seconds, (each) => each.failed)];
+  const ok = sumOf(seconds, (each) => each.ok);
+  const failed = sumOf(seconds, (each) => each.failed) + failedSinceLastTotal(live);
 
   for (const bars of [7, 120]) {
     const { requests, folds } = timelineOf(live, { bars });
@@ -82,7 +91,8 @@ function labelOfPod(ready: string, status: string): RegExp {
   if (status === 'ContainerCreating') return /^starting$/;
   // A deleted pod prints how its container ended until it's gone.
   if (status !== 'Running') return new RegExp(`^(${status}|Terminating)$`);
-  if (ready === '0/1') return /^(notReady|restartNotReady|killed)$/;
+  // The hook also runs when a probe has the container killed.
+  if (ready === '0/1') return /^(notReady|restartNotReady|killed|preStop)$/;
   return /^(Ready|readyOn|restartReady|stillListed|notEvicted|refusing|overloaded|killed)$/;
 }
 
