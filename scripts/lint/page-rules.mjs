@@ -6,6 +6,7 @@ import ts from 'typescript';
 const exceptions = {
   'src/ui/main.tsx': 'the entry of the page',
   'src/ui/figures/main.tsx': 'the entry of a figure',
+  'src/ui/app/tutorial/markdown.worker.ts': 'the entry of the Markdown worker',
   'src/ui/gallery/main.tsx': 'the entry of the gallery',
   'src/ui/app/embed/element.ts': 'the entry of embed.js',
   'src/ui/panels/editor/monaco.ts': 'configures Monaco, which is global',

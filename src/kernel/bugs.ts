@@ -1,13 +1,7 @@
 // JavaScript errors in a program. They are bugs in Terrarium, and must not pass for the behavior of
 // Kubernetes. Unlike a failed assertion, they don't stop the run.
 import type { Trace } from './host.ts';
-
-/** A report (see `Trace.report`) of a JavaScript error that a program didn't expect. */
-export interface BugReport {
-  readonly type: 'process.bug';
-  /** Such as `TypeError: x is not a function`. The wording depends on the engine. */
-  readonly text: string;
-}
+import type { BugReport } from './world.ts';
 
 /** Whether this is an error that our code never throws to reject an input. */
 export function isBug(error: unknown): error is Error {

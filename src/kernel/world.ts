@@ -408,3 +408,10 @@ export interface StderrReport {
   readonly type: 'process.stderr';
   readonly text: string;
 }
+
+/** A report (see `Trace.report`) of a JavaScript error that a program didn't expect. */
+export interface BugReport {
+  readonly type: 'process.bug';
+  /** Such as `TypeError: x is not a function`. The wording depends on the engine. */
+  readonly text: string;
+}

@@ -1,6 +1,5 @@
 // The result of each query. A query's name determines its result type.
 import type { SceneRecord } from '#scene/history/records.ts';
-import type { IdleTail } from './idle-tail.ts';
 import type { Run } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Completion } from '#cluster/completer.ts';
@@ -108,4 +107,10 @@ export interface InputOutcome {
   readonly isChange: boolean;
   /** Undefined unless it's a line that has ended. */
   readonly exitCode: number | undefined;
+}
+
+/** The moment from which a run was idle, and its digest, if the scene still has that moment. */
+export interface IdleTail {
+  readonly fromMs: number;
+  readonly digest?: string | undefined;
 }

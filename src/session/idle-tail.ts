@@ -1,14 +1,9 @@
 // Finds the idle time at the end of a run, which a reload leaves out (decision 14).
 import type { SceneRecord } from '#scene/history/records.ts';
 import { Infrastructure } from '#scene/view/infrastructure.ts';
+import type { IdleTail } from './answers.ts';
 import { computeDigest } from './digest.ts';
 import type { LiveRun } from './live-run.ts';
-
-/** The moment from which a run was idle, and its digest, if the scene still has that moment. */
-export interface IdleTail {
-  readonly fromMs: number;
-  readonly digest?: string | undefined;
-}
 
 /** A story gets its result only after the cluster has been quiet for a while. */
 const settlingMs = 30_000;

@@ -4,7 +4,7 @@ import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { createRandom } from '#kernel/random.ts';
 import type { World } from '#kernel/world.ts';
-import type { IdleTail } from './idle-tail.ts';
+import type { IdleTail } from './answers.ts';
 import { openCluster } from './open-cluster.ts';
 import { newRun, shopRun } from './opening.ts';
 import type { Control } from './protocol.ts';

@@ -2,8 +2,7 @@
 // settings and data that they started with.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { saysNotSimulated } from '#api/limits/not-simulated.ts';
-import type { BugReport } from '#kernel/bugs.ts';
-import type { StderrReport, TraceEvent } from '#kernel/world.ts';
+import type { BugReport, StderrReport, TraceEvent } from '#kernel/world.ts';
 import type { FoundedReport } from '#programs/control-plane/etcd/events.ts';
 import type { UnmountedPathsReport } from '#programs/node/containerd/events.ts';
 import type { ClusterDnsReport } from '#programs/node/kubelet/events.ts';

@@ -1,7 +1,7 @@
 // Shown when the simulation has stopped or can't run. Explains what happened and how to recover.
 import { useTranslation } from '../i18n/translate.ts';
 import { Button } from '../design/Button.tsx';
-import { ShareButton } from '../panels/share/ShareButton.tsx';
+import { ShareBugButton } from '../pictures/problems/ShareBugButton.tsx';
 import { startPreset } from '../store/start/boot.ts';
 import { recover } from '../store/saved/open-cluster.ts';
 import { useRun, usePage } from '../store/use-page.ts';
@@ -44,7 +44,7 @@ export function Problem() {
         <Button className={css.choice} onClick={() => startPreset(page, 'default')}>
           {t('stopped.new')}
         </Button>
-        {crash.why === 'crashed' && run !== undefined && <ShareButton isForBug />}
+        {crash.why === 'crashed' && run !== undefined && <ShareBugButton />}
       </div>
       {crash.why === 'crashed' && (
         <pre className={css.crash}>{`seed ${run?.seed}\n${crash.message}`}</pre>

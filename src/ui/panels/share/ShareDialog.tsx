@@ -171,3 +171,9 @@ function Ways({ run, packed, momentMs }: Shared) {
     />
   );
 }
+
+/** The same dialog, for `page.view.openDialog`. */
+export default function OpenedShareDialog() {
+  const page = usePage();
+  return <ShareDialog close={() => page.view.closeDialog()} />;
+}

@@ -7,7 +7,7 @@ import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { ShareButton } from '../../panels/share/ShareButton.tsx';
+import { ShareBugButton } from './ShareBugButton.tsx';
 import { runLine, takeOffer } from '../../store/commands/actions.ts';
 import { revealInFiles } from '../../store/files/file-actions.ts';
 import type { Page } from '../../store/page.ts';
@@ -151,7 +151,7 @@ function Actions({ problem }: { readonly problem: Problem }) {
         </Part>
       )}
       <div className={css.actions}>
-        {problem.rule === 'terrarium-bug' && <ShareButton isForBug />}
+        {problem.rule === 'terrarium-bug' && <ShareBugButton />}
         {remedy !== undefined && !isInLesson && (
           <Button
             kind="primary"

@@ -1,0 +1,21 @@
+// The button beside a bug in Terrarium. It opens Share, whose link reproduces the bug.
+import { defineTexts } from '#actions/text.ts';
+import { Button } from '../../design/Button.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { usePage } from '../../store/use-page.ts';
+
+const texts = defineTexts('shareBug', {
+  label: { en: 'Get a link to reproduce it', ko: '재현 링크 만들기' },
+});
+
+export function ShareBugButton() {
+  const page = usePage();
+  const say = useSay();
+  if (page.address.embed !== undefined) return null;
+
+  return (
+    <Button onClick={() => page.view.openDialog('share')} data-share-bug>
+      {say(texts.label())}
+    </Button>
+  );
+}
