@@ -15,7 +15,6 @@ const EmbedApp = lazy(() =>
 const ScriptedApp = lazy(() => import('./embed/ScriptedApp.tsx'));
 const BlocksApp = lazy(() => import('./embed/BlocksApp.tsx'));
 const dialogs = {
-  share: lazy(() => import('../panels/share/ShareDialog.tsx')),
   break: lazy(() =>
     import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu })),
   ),

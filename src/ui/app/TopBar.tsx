@@ -7,7 +7,6 @@ import { Button } from '../design/Button.tsx';
 import { Logo } from '../design/Logo.tsx';
 import { PictureSwitch } from '../pictures/Picture.tsx';
 import { ApiProxyButton } from '../panels/api-proxy/ApiProxyButton.tsx';
-import { ShareButton } from '../panels/share/ShareButton.tsx';
 import { goBack, returnLabelKey } from '../store/saved/open-cluster.ts';
 import { isInExam, isWithoutPicture } from '../store/lesson/lesson-state.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
@@ -65,7 +64,11 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           {t('top.lessons')}
         </Button>
       )}
-      {controls === undefined && !compact && <ShareButton />}
+      {controls === undefined && !compact && (
+        <Button kind="quiet" onClick={() => page.view.openDialog('share')} data-share>
+          {t('ui:header.share')}
+        </Button>
+      )}
       {!compact && (
         <>
           <OwnCluster />

@@ -42,8 +42,7 @@ const texts = defineTexts('shareDialog', {
   },
 });
 
-/** Without `close`, it's the page's own dialog, which a phone opens from its menu. */
-export function ShareDialog({ close }: { readonly close?: () => void }) {
+export function ShareDialog() {
   const page = usePage();
   const { t } = useTranslation('panels');
   const [shared, setShared] = useState<Shared>();
@@ -52,7 +51,7 @@ export function ShareDialog({ close }: { readonly close?: () => void }) {
     <DialogFrame
       title={t('share.title')}
       closeLabel={t('share.close')}
-      close={close ?? (() => page.view.closeDialog())}
+      close={() => page.view.closeDialog()}
       focusAfter="[data-share]"
       wide
     >
@@ -170,10 +169,4 @@ function Ways({ run, packed, momentMs }: Shared) {
       ]}
     />
   );
-}
-
-/** The same dialog, for `page.view.openDialog`. */
-export default function OpenedShareDialog() {
-  const page = usePage();
-  return <ShareDialog close={() => page.view.closeDialog()} />;
 }
