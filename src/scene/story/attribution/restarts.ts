@@ -49,6 +49,10 @@ export function noteStart(
   // On a disk that is still full, it's as good as stopped.
   if (disk?.kind === 'full-disk' && disk.toMs === Infinity) return disk.input;
 
+  // No button repairs damaged data. A restore or a rejoin does, and starts the member.
+  if (name === 'etcd' && command !== 0)
+    faults.apply(command, atMs, { kind: 'damaged-data', machine, isActive: false });
+
   const input = disk?.repair || command || (stop?.input ?? 0);
   faults.apply(input, atMs, { ...target, isActive: false });
   return input;

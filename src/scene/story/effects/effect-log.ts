@@ -274,7 +274,8 @@ export class EffectLog {
       case 'machine.on':
       case 'process.frozen':
       case 'process.thawed':
-        if (this.isCommand(root)) {
+        // A new worker can have the name of one that was removed.
+        if (this.isCommand(root) || data.type === 'machine.on') {
           noteCommandFault(this.stores.faults, event, root);
           this.timeouts.updateQuorum(event.atMs);
         }

@@ -112,7 +112,7 @@ const texts = defineTexts('explain.fault-kinds', {
     ko: '{{machines, 이}} 자기 시계가 틀린 탓에 인증서를 유효 기간이 아니라며 거부해요.',
   },
   slowWrite: {
-    en: "etcd's quorum has to wait for a slow disk on {{machines, and}}, for this write and each one that follows.",
+    en: "This write waits for etcd's slow disk on {{machines, and}}. So does each one that follows.",
     ko: '이번 쓰기와 뒤따르는 쓰기마다 etcd 쿼럼이 {{machines, and}}의 느린 디스크를 기다려야 해요.',
   },
   aboutSync: {

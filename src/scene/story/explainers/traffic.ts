@@ -67,7 +67,7 @@ const texts = defineTexts('explain.traffic', {
   },
   serverError: {
     en: 'Requests fail: {{pod}} answers {{status}}, `{{reason}}`.',
-    ko: '요청이 실패해요. {{pod}}의 응답: {{status}}, `{{reason}}`.',
+    ko: '요청이 실패해요. {{pod, 이}} {{status}} 응답을 보내요: `{{reason}}`.',
   },
   fails: {
     en: 'Requests to {{target}} start failing: `{{error}}`.',

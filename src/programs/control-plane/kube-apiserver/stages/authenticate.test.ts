@@ -27,7 +27,8 @@ const files: Record<string, string> = {
 const host = {
   clock: { wallMs: () => nowMs },
   disk: { readText: (path: string) => files[path] },
-} as Host;
+  trace: { report: () => undefined },
+} as unknown as Host;
 const defaults: Partial<Config> = {
   clientCaFile: 'ca.crt',
   tokenAuthFile: 'tokens.csv',
