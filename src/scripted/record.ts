@@ -199,7 +199,7 @@ class Recorder {
 
     // A little of the time before the first step shows what it changes.
     const fromMs = (this.frames[0]?.sceneMs ?? 0) - timelineLeadMs;
-    const toMs = Math.floor((this.frames.at(-1)?.sceneMs ?? 0) / 1000) * 1000;
+    const toMs = this.frames.at(-1)?.sceneMs ?? 0;
     return this.cluster.local.query({
       query: 'timeline',
       range: { fromMs, toMs },

@@ -64,7 +64,8 @@ function describeRunning({ mark, status, restarts }: PodState, node: string | un
       return state('starting', texts.notReady());
     case 'ready':
       if (restarts > 0) return state('pod', texts.restartReady({ restarts }), restart);
-      return state('pod', ...(node ? [texts.readyOn({ node })] : []), verbatim('Ready'));
+      if (node === undefined) return state('pod', verbatim('Ready'));
+      return state('pod', texts.readyOn({ node }), texts.on({ node }), verbatim(node));
     case 'failing':
       return state('trouble', printed, ...(status.endsWith('BackOff') ? [texts.backOff()] : []));
     case 'terminating':

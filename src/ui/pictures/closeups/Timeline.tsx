@@ -82,7 +82,11 @@ export function Timeline({ fromMs, toMs, zeroMs, markers, band, children }: Time
             <time
               key={tick.atMs}
               aria-hidden="true"
-              style={{ left: `${tick.left}em`, width: `${tick.width}em` }}
+              style={{
+                left: leftOf(axis, tick.atMs),
+                marginLeft: `${tick.left - axis.shareOf(tick.atMs) * width}em`,
+                width: `${tick.width}em`,
+              }}
             >
               {tick.text}
             </time>

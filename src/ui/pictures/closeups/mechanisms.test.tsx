@@ -634,25 +634,25 @@ describe('clocks', () => {
 
   it('tells the loss of a node from the last heartbeat to the replacement', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "0:00
-    50 seconds until a check marks w1 NotReady node-monitor-grace-period
-    0:00
-    300 seconds until its pods are evicted tolerationSeconds
-    [left=23% right=16%]
-    Heartbeats
-    [tone=good left=10%] [tone=good left=12%] [tone=none left=12% width=78%] none none
-    Node w1
-    [tone=good left=0% width=22%] Ready Ready [tone=bad left=22% width=68%] NotReady NotReady
-    Service front
-    [tone=plain left=0% width=22%] 3 pods 3 pods [tone=plain left=22% width=65%] 1 pod 1 pod [tone=plain left=87% width=3%] [behind] 2 2 pods
-    web-a and 4 more
-    [tone=pod left=0% width=12%] running [tone=off left=12% width=72%] down, but still listed down, but still listed
-    web-z a new pod
-    [tone=pod left=84% width=16%] on w2 on w2
-    Visitors 11 requests lost
-    [left=10% width=2%] [left=12% width=2%] [height=25%] [left=89% width=1%] [height=12%]
-    [tone=bad] [left=12%] power off [tone=planned] [left=84%] pods evicted [tone=accent] [left=90%] now [left=12%] 0 min [left=36%] 2 min [left=60%] 4 min [left=84%] 6 min"
-  `));
+      "0:00
+      50 seconds until a check marks w1 NotReady node-monitor-grace-period
+      0:00
+      300 seconds until its pods are evicted tolerationSeconds
+      [left=23% width=61%]
+      Heartbeats
+      [tone=good left=10%] [tone=good left=12%] [tone=none left=12% width=78%] none none
+      Node w1
+      [tone=good left=0% width=22%] Ready Ready [tone=bad left=22% width=68%] NotReady NotReady
+      Service front
+      [tone=plain left=0% width=22%] 3 pods 3 pods [tone=plain left=22% width=65%] 1 pod 1 pod [tone=plain left=87% width=3%] [behind] 2 pods 2 pods
+      web-a and 4 more
+      [tone=pod left=0% width=12%] running running [tone=off left=12% width=72%] down, but still listed down, but still listed
+      web-z a new pod
+      [tone=pod left=84% width=16%] on w2 on w2
+      Visitors 11 requests lost
+      [left=10% width=2% height=100%] [left=12% width=2% height=100%] [height=25%] [left=89% width=1% height=100%] [height=12%]
+      [tone=bad] [left=12%] power off [tone=planned] [left=84%] pods evicted [tone=accent] [left=90%] now [left=0%] -1 min [left=12%] 0 min [left=24%] 1 min [left=36%] 2 min [left=48%] 3 min [left=60%] 4 min [left=72%] 5 min [left=84%] 6 min [left=96%] 7 min"
+    `));
   it("doesn't claim that the pods of a silent node are down", () =>
     expect(
       outline({
@@ -671,10 +671,10 @@ describe('clocks', () => {
       [tone=good left=10%] [tone=good left=12%] [tone=none left=12% width=3%] [behind] none none
       Node w1
       web-a
-      [tone=pod left=0% width=12%] running [tone=off left=12% width=3%] [behind] status unknown status unknown
+      [tone=pod left=0% width=12%] running running [tone=off left=12% width=3%] [behind] status unknown status unknown
       Visitors none lost
-      [left=10% width=2%]
-      [tone=bad] [left=12%] heartbeats stop [tone=accent] [left=15%] now [left=12%] 0 min [left=36%] 2 min [left=60%] 4 min [left=84%] 6 min"
+      [left=10% width=2% height=100%]
+      [tone=bad] [left=12%] heartbeats stop [tone=accent] [left=15%] now [left=0%] -1 min [left=12%] 0 min [left=24%] 1 min [left=36%] 2 min [left=48%] 3 min [left=60%] 4 min [left=72%] 5 min [left=84%] 6 min [left=96%] 7 min"
     `));
   it('of a healthy node', () =>
     expect(
@@ -794,7 +794,7 @@ describe('life', () => {
       setup init container
       [tone=pod left=0% width=10%] ran ran
       app 2 restarts
-      [tone=pod left=10% width=40%] ran ran [tone=planned left=50% width=20%] [behind] back-off: 20 s back-off: 20 s [tone=bad left=50%]
+      [tone=pod left=10% width=40%] ran ran [tone=planned left=50% width=20%] back-off: 20 s back-off: 20 s [tone=bad left=50%]
       Alive? liveness probe
       TCP :80: 2 passed, 1 failed [tone=good left=20%] [tone=good left=30%] [tone=bad left=40%]
       Memory simulated

@@ -879,7 +879,7 @@ describe('summary', () => {
       [part=down] [part=across] kubelet Did 1 1.3 s
       Not everything could be recorded, so this list is incomplete.
       Visitors' requests [bad] 3 of 12 failed: no endpoints
-      [bad]
+      [left=0% width=50% height=100%] [left=50% width=50% height=100%] [height=60%]
       [failure]
       web crashes"
     `));
@@ -897,6 +897,7 @@ describe('summary', () => {
       [level=2]
       [part=down] [part=across] kubelet Did 1 1.3 s
       Visitors' requests [good] All 7 succeeded
+      [left=0% width=100% height=100%]
       Good to know
       A is a term.
       B is a term.

@@ -14,7 +14,7 @@ export function TimelineShot({ model, shownMs }: Props) {
       <TimelineChart
         model={model}
         open={new Set(notableGroups(model))}
-        shownMs={shownMs < model.toMs ? shownMs : undefined}
+        shownMs={shownMs < Math.min(model.nowMs, model.toMs - 1000) ? shownMs : undefined}
       />
     </div>
   );

@@ -11,6 +11,8 @@ import css from './timeline.module.css';
 
 /** With more runs of failures than this, neighbors share a label. */
 const maxRuns = 6;
+/** In em. */
+const sliverWidth = 0.2;
 
 interface LaneProps {
   readonly lane: Lane;
@@ -47,13 +49,22 @@ function States({ lane }: { readonly lane: StateLane }) {
   const { spans, strays = [] } = lane;
   const say = useSay();
   const axis = use(AxisContext);
+  // A brief state is drawn wider than it was, so it goes on top, or is left out if it's routine.
+  const drawn = spans
+    .filter(
+      ({ tone, fromMs, toMs }) =>
+        !/plain|starting/.test(tone) ||
+        (axis.shareOf(toMs) - axis.shareOf(fromMs)) * axis.width > sliverWidth,
+    )
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
+
   const note = say(texts.stray());
   const endMs = Math.max(spans.at(-1)?.toMs ?? 0, ...strays);
   const hasRoom = (1 - axis.shareOf(endMs)) * axis.width > widthOf(note) + 1;
 
   return (
     <>
-      {spans.map(({ fromMs, toMs, tone, labels }) => (
+      {drawn.map(({ fromMs, toMs, tone, labels }) => (
         <Span key={fromMs} {...{ fromMs, toMs, tone }} labels={labels.map(say)} />
       ))}
       {strays.map((atMs) => (

@@ -7,7 +7,7 @@ import { AxisContext, fitLabel, Span } from './parts.tsx';
 import { nothing } from './texts.ts';
 import css from './timeline.module.css';
 
-const tones = ['trouble', 'off', 'warn', 'starting'] as const;
+const tones = ['trouble', 'off', 'warn', 'starting', 'plain'] as const;
 /** In em. Nobody wonders about a sliver. */
 const leastWidth = 0.5;
 

@@ -82,7 +82,7 @@ export function TimelineChart(props: ChartProps) {
         ))}
       </div>
       {shownMs !== undefined && shownMs < axis.toMs && (
-        <div className={`${css.plot} ${css.front}`}>
+        <div className={`${css.plot} ${css.shade}`}>
           <i
             className={css.later}
             style={placeOn(axis, { fromMs: shownMs, toMs: axis.toMs })}

@@ -4,6 +4,7 @@ import { ChevronDown } from 'lucide-react';
 import type { TimelineModel, TimelineRange } from '#scene/timeline/model.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { useSize } from '../../design/use-size.ts';
+import { isWide } from '../../design/wide.ts';
 import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
@@ -28,6 +29,7 @@ export default function TimelinePicture({
   quiet = false,
   scale = 1,
 }: StageProps) {
+  const say = useSay();
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
   const question = useApps((state) => state.timeline);
@@ -52,6 +54,7 @@ export default function TimelinePicture({
       className={css.picture}
       style={{ left, top, right, bottom, zoom: scale }}
     >
+      {!shown.model && <p className={css.loading}>{say(texts.loading())}</p>}
       {shown.model && (
         <Chart model={shown.model} range={shown.question.range} {...{ height, quiet }} />
       )}
@@ -85,6 +88,7 @@ function Chart(props: ChartProps) {
   const shownMs = useRun(({ past, nowMs }) => (past ? nowMs : undefined));
   const oldestMs = useRun((run) => run.oldestMs);
   const [isPointedAt, setIsPointedAt] = useState(false);
+  const tapped = useRef<string>(undefined);
   const open = useOpenGroups(props, isPointedAt);
 
   const hasControls = !quiet && !model.isChosen && page.can.runCommands;
@@ -97,7 +101,9 @@ function Chart(props: ChartProps) {
 
       page.story.setAutoAdvances(false);
       page.session.control({ control: 'review', atMs });
-      if (select !== undefined) page.view.select(select);
+      // On a phone, Details covers the picture, so it takes a second tap.
+      if (select !== undefined && (isWide() || tapped.current === select)) page.view.select(select);
+      tapped.current = select;
     },
   };
 

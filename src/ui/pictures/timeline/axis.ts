@@ -14,7 +14,7 @@ export interface Axis extends Interval {
 const foldWidth = 2.4;
 /** On a phone, several folds would otherwise take half of the axis. */
 const maxFoldedShare = 0.25;
-const tickSpacing = 6.5;
+const tickSpacing = 7.5;
 
 export function createAxis(
   { fromMs, toMs }: Interval,

@@ -2,6 +2,7 @@
 import { defineTexts, verbatim, type Sentence } from '#actions/text.ts';
 
 export const texts = defineTexts('timeline.chart', {
+  loading: { en: 'Loading the timeline…', ko: '타임라인 불러오는 중…' },
   requests: { en: 'Requests', ko: '요청' },
   failedOver: {
     en: '{{failed, number}} failed, over {{time}}',
