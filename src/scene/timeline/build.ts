@@ -94,7 +94,7 @@ export function buildTimeline(
   const flags = findFlags(sources, moments.all).filter(({ atMs }) => atMs >= run.fromMs);
   const wanted =
     'entry' in asked ? (rangeOfEntry(sources, flags, asked.entry, nowMs) ?? run) : asked;
-  const range = clamp('sinceMs' in wanted ? { fromMs: wanted.sinceMs, toMs: nowMs } : wanted, run);
+  const range = clamp(wanted, run);
 
   const isChosen = (name: string) => lanes?.includes(name) ?? true;
   const tracks = [...recorder.workloads.values()].filter(({ ref }) => isChosen(parseRef(ref).name));

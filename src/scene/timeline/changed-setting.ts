@@ -23,13 +23,15 @@ function describe(field: string, was: unknown, is: unknown): Sentence {
   if (was === undefined) return texts.adds({ field });
   if (is === undefined) return texts.removes({ field });
   if (field === 'image') return verbatim(imageName(String(is)));
-  if (typeof is === 'number') return verbatim(`${field} ${is}`);
+  if (typeof is === 'number') return verbatim(`${field} ${was} → ${is}`);
 
   const [oldType, type] = [was, is].map((each) => (each as Fields | null)?.['type']);
-  return typeof type === 'string' && type !== oldType ? verbatim(type) : texts.changes({ field });
+  return typeof type === 'string' && type !== oldType
+    ? verbatim(oldType ? `${oldType} → ${type}` : type)
+    : texts.changes({ field });
 }
 
-/** One short phrase for each setting that differs, such as "adds preStop" or "replicas 3". */
+/** One short phrase for each setting that differs, such as "adds preStop" or "replicas 1 → 3". */
 export function changedSettings(
   before: unknown,
   after: unknown,

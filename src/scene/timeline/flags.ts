@@ -95,6 +95,9 @@ export function findFlags(sources: CostSources, moments: readonly Moment[]): rea
     if (flags.length >= maxFlags) break;
     if ((lane !== 'input' && lane !== 'fault') || entryRootOf(sources, root) !== root) continue;
 
+    // A lesson's setup and a copy's files aren't something that the user did.
+    if (/^input\.(spawn|restore-files)$/.test(moment.sentence.key)) continue;
+
     const recording = sources.effects.get(root);
     const data = recording?.root.data as TracedEvent | undefined;
     if (recording === undefined || data?.type !== 'shell.line') {

@@ -8,8 +8,8 @@ export type { Bucket, Interval };
 /** The groups that aren't workloads. */
 export const fixedGroups: readonly string[] = ['requests', 'workers', 'control-plane'];
 
-/** A dragged span, one entry of Activity, or the time from some moment on. */
-export type TimelineRange = Interval | { readonly entry: EventId } | { readonly sinceMs: number };
+/** A dragged span, or one entry of Activity. */
+export type TimelineRange = Interval | { readonly entry: EventId };
 
 export interface TimelineQuestion {
   /** The whole run by default. */

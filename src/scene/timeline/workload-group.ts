@@ -13,6 +13,7 @@ import { changesIn, edgesOf, spansOf, timesOf } from './spans.ts';
 const texts = defineTexts('timeline.pods', {
   title: { en: 'Pods of {{name}}', ko: '{{name}} 파드' },
   revision: { en: 'Revision {{number}}', ko: '리비전 {{number}}' },
+  sameImage: { en: 'same image', ko: '이미지 동일' },
   on: { en: 'on {{node}}', ko: '{{node}}' },
   readyOn: { en: 'Ready on {{node}}', ko: '{{node}}에서 Ready' },
   starting: { en: 'starting', ko: '시작 중' },
@@ -37,7 +38,7 @@ const texts = defineTexts('timeline.pods', {
   someReady: { en: '{{ready}} of {{desired}} Ready', ko: '{{desired}}개 중 {{ready}}개 Ready' },
   readyPods: { en: 'Ready pods', ko: 'Ready 파드' },
   desired: { en: '{{desired}} desired', ko: '목표 {{desired}}개' },
-  target: { en: 'target {{target}}%', ko: '목표 {{target}}%' },
+  target: { en: 'target {{target}}%, peak {{peak}}%', ko: '목표 {{target}}%, 최고 {{peak}}%' },
   use: { en: '{{percent}}% (target {{target}}%)', ko: '{{percent}}% (목표 {{target}}%)' },
 });
 
@@ -145,13 +146,17 @@ function packRows(pods: readonly PodTrack[]): readonly (readonly PodTrack[])[] {
   return rows;
 }
 
-/** What sets a revision apart from the one before it, or else its image. */
+/** What sets a revision apart from the one before it, or the first one's image. */
 function noteOf({ revisions }: WorkloadTrack, revision: Revision): Sentence {
   const all = [...revisions.values()];
   const previous = all[all.indexOf(revision) - 1] ?? revision;
   const changes = changedSettings(previous.spec, revision.spec, fieldsOfOnePod);
   const image = verbatim(imageName(revision.spec.containers?.[0]?.image ?? ''));
-  return changes.find(({ key }) => key !== image.key) ?? changes[0] ?? image;
+  return (
+    changes.find(({ key }) => key !== image.key) ??
+    changes[0] ??
+    (previous === revision ? image : texts.sameImage())
+  );
 }
 
 /** `zbj8w` for `hello-766486c5b6-zbj8w`. A StatefulSet's `web-0` stays as it is. */
@@ -245,8 +250,17 @@ function metricLanes({ range }: Context, { ref, metric }: WorkloadTrack): readon
   const last = valueAt(metric, steps.at(-1)?.fromMs ?? -1);
   if (last === undefined) return [];
 
+  const peak = Math.max(...steps.map(({ value }) => value));
   const name = verbatim(last.resource === 'cpu' ? 'CPU' : last.resource);
-  return [{ kind: 'level', id: `metric/${ref}`, name, note: texts.target(last), steps }];
+  return [
+    {
+      kind: 'level',
+      id: `metric/${ref}`,
+      name,
+      note: texts.target({ target: last.target, peak }),
+      steps,
+    },
+  ];
 }
 
 /** Ready against desired, as one line. */

@@ -18,12 +18,10 @@ import css from './visitors.module.css';
 interface Props {
   /** The Service to offer first, as `name.namespace`. By default, the user's own. */
   readonly service?: string | undefined;
-  /** Only the row of controls, for a host that shows the results itself. */
-  readonly isCompact?: boolean;
 }
 
 /** Renders nothing if there is no Service to visit. */
-export function VisitorsControl({ service, isCompact = false }: Props) {
+export function VisitorsControl({ service }: Props) {
   const page = usePage();
   const say = useSay();
   const { t } = useTranslation();
@@ -85,7 +83,7 @@ export function VisitorsControl({ service, isCompact = false }: Props) {
           {t(running === undefined ? 'traffic.start' : 'traffic.stop')}
         </Button>
       </div>
-      {running !== undefined && !isCompact && (
+      {running !== undefined && (
         <>
           <p>
             <Outcome traffic={running} /> · {say(visitorsWay())}

@@ -131,7 +131,7 @@ export function OverviewTab({ id, record, sentence, overview, hasPictures }: Pro
         <Facts facts={[...stateFacts(scene, id), ...facts]} isPresent={isPresent === true} />
       )}
       <Notes record={record} />
-      {isVisitors && page.can.runCommands && <VisitorsControl isCompact />}
+      {isVisitors && page.can.runCommands && <VisitorsControl />}
       {hasPictures && (
         <div className={css.picture}>
           {isVisitors && <VisitorsLane />}

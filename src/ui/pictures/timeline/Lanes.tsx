@@ -2,7 +2,7 @@
 import { use, type CSSProperties } from 'react';
 import { X } from 'lucide-react';
 import { joinRuns, lengthOf, overlaps } from '#scene/history/request-counts.ts';
-import type { Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
+import type { Bucket, Lane, LevelLane, RequestLane, StateLane } from '#scene/timeline/model.ts';
 import { useSay } from '../../i18n/say.ts';
 import { rowsOf, stackLabels, widthOf } from './axis.ts';
 import { AxisContext, Bar, Chart, leftOf, placeOn, Span } from './parts.tsx';
@@ -106,9 +106,8 @@ function Requests({ lane: { buckets, runs, isFailing } }: { readonly lane: Reque
     ({ failed, row }) => failed > 0 || row === 0,
   );
 
-  const bars = buckets.filter((bucket) => !axis.folds.some((fold) => overlaps(fold, bucket)));
-  const rateOf = (bucket: (typeof bars)[number]) => (bucket.ok + bucket.failed) / lengthOf(bucket);
-  const topRate = Math.max(...bars.map(rateOf));
+  const rateOf = (bucket: Bucket) => (bucket.ok + bucket.failed) / lengthOf(bucket);
+  const topRate = Math.max(...buckets.map(rateOf));
 
   return (
     <>
@@ -132,7 +131,7 @@ function Requests({ lane: { buckets, runs, isFailing } }: { readonly lane: Reque
         ))}
       </div>
       <div className={css.bars}>
-        {bars.map((bucket) => (
+        {buckets.map((bucket) => (
           <Bar
             key={bucket.fromMs}
             {...bucket}

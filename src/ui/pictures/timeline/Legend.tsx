@@ -4,7 +4,7 @@ import { lengthOf } from '#scene/history/request-counts.ts';
 import type { Lane } from '#scene/timeline/model.ts';
 import { useSay } from '../../i18n/say.ts';
 import { AxisContext, fitLabel, Span } from './parts.tsx';
-import { nothing } from './texts.ts';
+import { nothing, texts } from './texts.ts';
 import css from './timeline.module.css';
 
 const tones = ['trouble', 'off', 'warn', 'starting', 'plain'] as const;
@@ -29,6 +29,7 @@ export function Legend({ lanes }: { readonly lanes: readonly Lane[] }) {
 
   return (
     <p className={css.legend} aria-hidden="true">
+      {entries.length > 0 && <span>{say(texts.legend())}</span>}
       {entries.map(({ tone, label }) => (
         <span key={tone}>
           <i>

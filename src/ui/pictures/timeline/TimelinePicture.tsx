@@ -9,7 +9,7 @@ import { minutesAndSeconds } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import { useStoreState } from '../../store/store.ts';
-import { useApps, usePage, useRun } from '../../store/use-page.ts';
+import { useApps, useLesson, usePage, useRun } from '../../store/use-page.ts';
 import { nothingCovered, type StageProps } from '../stage.ts';
 import type { CursorActions } from './Cursor.tsx';
 import { GroupChoices, notableGroups } from './open-groups.ts';
@@ -91,13 +91,15 @@ function Chart(props: ChartProps) {
   const tapped = useRef<string>(undefined);
   const open = useOpenGroups(props, isPointedAt);
 
-  const hasControls = !quiet && !model.isChosen && page.can.runCommands;
+  // A lesson has its own visitors, and may hide the player, which is the way back from a review.
+  const isInLesson = useLesson(({ phase }) => phase !== 'list');
+  const hasControls = !quiet && !isInLesson && !model.isChosen && page.can.runCommands;
 
   const actions: CursorActions = {
     oldestMs,
     onSpan: (span) => page.apps.showTimeline(span),
     onReview(atMs, select) {
-      if (atMs < oldestMs) return;
+      if (atMs < oldestMs || isInLesson) return;
 
       page.story.setAutoAdvances(false);
       page.session.control({ control: 'review', atMs });

@@ -18,7 +18,8 @@ export const texts = defineTexts('timeline.chart', {
     en: '{{ok, number}} answered, {{failed, number}} failed',
     ko: '성공 {{ok, number}}개, 실패 {{failed, number}}개',
   },
-  stray: { en: 'stopped, still routed to', ko: '멈춘 뒤에도 요청이 옴' },
+  stray: { en: 'got requests after it stopped', ko: '멈춘 뒤에도 요청이 옴' },
+  legend: { en: 'Key:', ko: '범례:' },
   range: { en: 'Time range', ko: '시간 범위' },
   everything: { en: 'Everything', ko: '전체' },
   cursor: {

@@ -268,7 +268,7 @@ export class AppsStore extends Store<AppsState> {
     this.run.subscribe((now, before) => {
       const { range, lanes } = this.state.timeline;
       const isNews = now.inputs !== before.inputs || now.run !== before.run;
-      if (isNews && range !== undefined && !('sinceMs' in range)) this.askTimeline({ lanes });
+      if (isNews && range !== undefined) this.askTimeline({ lanes });
     });
     // The diagnosis of one cluster must not stand beside the picture of another.
     this.run.subscribe((now, before) => {
