@@ -49,7 +49,8 @@ it.each([
   ['nginx', 'ngnix', '0/2 Ready'],
   ['nginx', 'busybox', '0/2 Ready'],
   ['nginx', 'nginx, resources: {requests: {cpu: 100}}', '0/2 Ready'],
-  ['Deployment', 'deployment', 'Failed'],
+  ['Deployment', 'Deploymnt', 'Failed'],
+  ['Deployment', 'deployment', 'Rejected'],
   ['name: hello', 'name: Hello', 'Rejected'],
   ['name: hello', 'name: hello, namespace: missing', 'Failed'],
 ])(
