@@ -103,7 +103,12 @@ it('follows a request to the server that hangs, not to the one that waits for it
   bench.wait(3);
 
   const lost = applicationOf(bench).observed.lostRequests(10_000);
-  expect(lost.map(({ stop }) => stop && placeOf(stop))).toEqual(['shop/catalog no-response']);
+  // Each of the two freezes owns the requests that went to its pod.
+  expect(lost.map(({ stop }) => stop && placeOf(stop))).toEqual([
+    'shop/catalog no-response',
+    'shop/catalog no-response',
+  ]);
+  expect(new Set(lost.flatMap(({ culprit }) => culprit || [])).size).toBe(2);
 });
 
 it('follows an error status to the server that it began with', () => {

@@ -36,7 +36,7 @@ it('tells the same story for each spelling of a command', () => {
         .sort()
     );
   });
-  expect(first).toContain('traffic:failing#0');
+  expect(first).toContainEqual(expect.stringMatching(/^traffic:failing-web\.shop.*-true#0$/));
   expect(others).toEqual([first, first]);
 });
 

@@ -32,9 +32,8 @@ const recoveryMs = 3000;
 /** More places than this wouldn't make a story any clearer. */
 const maxPlaces = 4;
 
-/** Where a call stopped: at an empty Service, behind one that handled it, or else at a machine. */
-export const placeOf = ({ service, machine, failure }: FailedCall): string =>
-  failure.kind === 'no-endpoints' ? `empty-${service}` : (service ?? machine);
+/** Where a call stopped: at a Service if one handled it, or else at a machine. */
+export const placeOf = ({ service, machine }: FailedCall): string => service ?? machine;
 
 function changesRouting({ data: { object, action } }: Effect<'write'>): boolean {
   const isNewService = object.kind === 'Service' && action === 'create';
@@ -124,7 +123,11 @@ export class TrafficWatch {
     // A call that names the Service where it stopped explains the most.
     const isTelling = ({ call }: OwnedFailure) =>
       call?.service !== undefined && !hasReachedServer(call);
-    const ordered = [...failures.filter(isTelling), ...failures.filter((each) => !isTelling(each))];
+    // The latest failure at each place shows the state that the second ended in.
+    const latest = new Map(
+      failures.filter(isTelling).map((each) => [`${each.owner} ${each.call?.service}`, each]),
+    );
+    const ordered = [...latest.values(), ...failures.filter((each) => !isTelling(each))];
     for (const failure of ordered) {
       const { owner, call, error } = failure;
       const places = outage.places.get(owner) ?? new Set();
