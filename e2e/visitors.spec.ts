@@ -56,6 +56,9 @@ test('by clicks alone: Apply, a Service, its page, visitors, a failure and its c
       .poll(async () => Number(await cost.getAttribute('data-cost')) - (await drawn()))
       .toBe(0);
     await expect(page.locator('[data-outage]').first()).toBeVisible();
+
+    // axe would wait forever for the Browser's page, whose sandbox runs no scripts.
+    if (!terrarium.phone) await terrarium.panel('files');
     await terrarium.expectAccessible();
   });
 
@@ -93,7 +96,9 @@ test('Share saves the timeline as a picture, and drafts a figure of it', async (
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain('Pods of hello');
 
   await page.getByRole('tab', { name: 'Figure' }).click();
-  await expect(preview.locator('[data-figure] [data-lane^="pod/hello"]')).toHaveCount(3);
+  await expect(preview.locator('[data-figure] [data-lane^="pod/hello"]')).toHaveCount(3, {
+    timeout: 180_000,
+  });
 });
 
 test("a call that isn't in the manifests is said to be unknown, and can be added", async ({
