@@ -3,6 +3,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { readSavedMs } from '../e2e/saved-work.ts';
 import { withPage } from './browser.ts';
+import { watchFrames } from './map.ts';
 import { type } from './undo-in-page.ts';
 
 /** Real time for the spare worlds to catch up, since the reading is played at high speed. */
@@ -65,4 +66,12 @@ export const measureAfterReading = (): Promise<Record<string, number>> =>
       earlyReloadMs: await reload(0),
       reloadAfterReadingMs: await reload(20),
     };
+  });
+
+/** Ten minutes at high speed leave the spare worlds behind, and an input makes them catch up. */
+export const measureSpareFrames = (): Promise<Record<string, number>> =>
+  withPage(async (browser, url) => {
+    const page = await applyAndRead(browser, url, 10);
+    await type(page, 'kubectl scale deployment hello --replicas=6', 'hello scaled');
+    return { catchUpFramesPerSecond: (await watchFrames(page, 10_000)).perSecond };
   });

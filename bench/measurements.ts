@@ -14,7 +14,7 @@ import { measureCloseUps } from './close-ups.ts';
 import { measurePage } from './page.ts';
 import { measureRaft } from './raft.ts';
 import { measureRecovery } from './recovery.ts';
-import { measureAfterReading } from './after-reading.ts';
+import { measureAfterReading, measureSpareFrames } from './after-reading.ts';
 import { measureReload } from './reload.ts';
 import { measureRollout } from './rollout.ts';
 import { measureEmbedStart, measureIdleDownload, measureSlowStart, measureStart } from './start.ts';
@@ -129,6 +129,12 @@ export const measurements: readonly Measurement[] = [
       'reloadAfterReadingMs',
     ],
     measure: measureAfterReading,
+  },
+  {
+    name: 'spare-frames',
+    what: "The map's frames while the spare worlds catch up on ten minutes",
+    figures: ['catchUpFramesPerSecond'],
+    measure: measureSpareFrames,
   },
   {
     name: 'spare-memory',
