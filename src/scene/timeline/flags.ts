@@ -21,12 +21,15 @@ const texts = defineTexts('timeline.flag', {
   reboot: { en: 'Reboot {{names}}', ko: '{{names}} 재부팅' },
   repair: { en: 'Repair {{names}}', ko: '{{names}} 복구' },
   apply: { en: 'Apply', ko: '적용' },
+  add: { en: 'Add {{kind}}', ko: '{{kind}} 추가' },
   visitors: { en: '{{rate}} visitors a second', ko: '방문자 초당 {{rate}}명' },
   rate: { en: '{{rate}}/s', ko: '초당 {{rate}}' },
   noVisitors: { en: 'Visitors stop', ko: '방문자 중지' },
 });
 
 const maxFlags = 60;
+/** These of kubectl's commands say what they do only in their second word. */
+const commandGroups = ['set', 'rollout', 'certificate', 'auth'];
 
 const namesOf = (faults: readonly LoggedFault[]): string =>
   shortList(faults.flatMap(machinesOfFault).map(shortMachine));
@@ -37,7 +40,8 @@ function labelCommand(line: string, { effects }: Recording): readonly Sentence[]
     .trim()
     .replace(/ (-n|--namespace) \S+/, '')
     .split(/\s+/);
-  const subcommand = words.find((word) => !word.startsWith('-')) ?? program;
+  const [group = program, part = ''] = words.filter((word) => !word.startsWith('-'));
+  const subcommand = commandGroups.includes(group) ? `${group} ${part}` : group;
   const word = /^(kubectl|k)$/.test(program) ? subcommand : program;
   const verb = word === 'apply' ? texts.apply() : verbatim(word.slice(0, 20));
 
@@ -55,13 +59,16 @@ function labelCommand(line: string, { effects }: Recording): readonly Sentence[]
     return [joinSentences([verb, verbatim(shortList(nodes.map(shortMachine)))]), verb];
   }
 
+  // What these do to the template says less than their own name.
+  if (group === 'rollout') return [verb, verbatim(part)];
+
   const [setting] = changedSettings(valueAt(before, ['spec']), valueAt(object, ['spec']));
   if (action === 'update' && setting !== undefined)
     return [joinSentences([verb, setting], ': '), setting, verb];
 
   const isOneKind = writes.every(({ data }) => data.object.kind === object.kind);
-  const kind = verbatim(object.kind);
-  if (action === 'create' && isOneKind) return [joinSentences([verb, kind], ': '), kind, verb];
+  const { kind } = object;
+  if (action === 'create' && isOneKind) return [texts.add({ kind }), verbatim(kind), verb];
   return [joinSentences([verb, name], ': '), verb];
 }
 
