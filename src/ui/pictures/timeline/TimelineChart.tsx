@@ -162,9 +162,13 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
 function Flags({ flags }: { readonly flags: readonly Flag[] }) {
   const say = useSay();
   const axis = use(AxisContext);
-  // If some have no room, the latest matter most.
-  const labels = flags.toReversed().map((flag) => ({ ...flag, texts: flag.labels.map(say) }));
-  const placed = stackLabels(axis, labels, { maxRows: 3, padding: 0.8 });
+  const labels = flags.map((flag) => ({ ...flag, texts: flag.labels.map(say) }));
+  const stack = (ordered: typeof labels) =>
+    stackLabels(axis, ordered, { maxRows: 3, padding: 0.8 });
+
+  // A new flag leaves the others in their rows. But if some have no room, the latest matter most.
+  const inOrder = stack(labels);
+  const placed = inOrder.length === labels.length ? inOrder : stack(labels.toReversed());
   const bottomOf = (row: number) => `${row * 1.7 + 0.35}em`;
 
   return (
