@@ -221,7 +221,8 @@ function thin(times: readonly number[], { fromMs, toMs }: Interval): readonly nu
   );
 }
 
-function countLanes({ range }: Context, track: WorkloadTrack): readonly LevelLane[] {
+function countLanes(context: Context, track: WorkloadTrack): readonly LevelLane[] {
+  const { range, maxRows = usualMaxRows } = context;
   const stepsOf = (series: Series<number>) =>
     spansOf(range, thin(timesOf(series, track.desired), range), (atMs) =>
       countAt(track, series, atMs),
@@ -240,9 +241,11 @@ function countLanes({ range }: Context, track: WorkloadTrack): readonly LevelLan
     }))
     .filter((lane) => lane.steps.some(({ value }) => value > 0));
 
+  // A chart is as tall as two pods' rows.
+  const latest = revisions.slice(-Math.min(maxRevisionLanes, Math.floor(maxRows / 2)));
   return [
     { kind: 'level', id: `ready/${track.ref}`, name: texts.readyPods(), note, steps },
-    ...(revisions.length > 1 ? revisions.slice(-maxRevisionLanes) : []),
+    ...(revisions.length > 1 ? latest : []),
   ];
 }
 

@@ -10,6 +10,7 @@ import { useSay } from '../../i18n/say.ts';
 import { useAnswer } from '../../store/connection/use-answer.ts';
 import { useStoreState } from '../../store/store.ts';
 import { useApps, useLesson, usePage, useRun } from '../../store/use-page.ts';
+import { useWidthInEm } from '../closeups/use-width.ts';
 import { askForHeight, nothingCovered, type StageProps } from '../stage.ts';
 import type { CursorActions } from './Cursor.tsx';
 import { GroupChoices, groupsThatFit, notableGroups } from './open-groups.ts';
@@ -18,7 +19,7 @@ import { drawnLanes, TimelineChart } from './TimelineChart.tsx';
 import { Visitors } from './Visitors.tsx';
 import css from './timeline.module.css';
 
-const pixelsPerBar = 7;
+const barsPerEm = 2;
 /** In pixels: a lane and a chart's lane at their full heights, and the flags, requests and axis together. */
 const laneHeight = 28;
 const levelHeight = 52;
@@ -39,12 +40,14 @@ export default function TimelinePicture({
   scale = 1,
 }: StageProps) {
   const say = useSay();
-  const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box);
+  const { ref: box, width } = useWidthInEm<HTMLDivElement>(0);
+  const { height } = useSize(box);
   const question = useApps((state) => state.timeline);
-  const bars = Math.ceil(width / pixelsPerBar / 20) * 20 || 20;
+  const bars = Math.ceil((width * barsPerEm) / 20) * 20;
   const room = useLessonRoom();
-  const answer = useAnswer({ query: 'timeline', ...question, bars, maxRows: room?.pods });
+  const query = { query: 'timeline', ...question, bars, maxRows: room?.pods } as const;
+  // Asking with a guessed width would make the worker build the timeline twice.
+  const answer = useAnswer(width > 0 ? query : undefined);
 
   // The last picture stays until the next one has arrived.
   const [shown, setShown] = useState({ model: answer, question });
@@ -116,6 +119,8 @@ function Chart(props: ChartProps) {
   const [isPointedAt, setIsPointedAt] = useState(false);
   const tapped = useRef<string>(undefined);
   const open = useOpenGroups(props, isPointedAt);
+  // A phone puts the names above the lanes, and so never has height to spare.
+  const isDense = !useIsWide() || fullHeightOf(model, open) > height;
 
   // A lesson has its own visitors, and may hide the player, which is the way back from a review.
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
@@ -143,7 +148,7 @@ function Chart(props: ChartProps) {
     >
       <TimelineChart
         {...{ model, open, shownMs }}
-        isDense={fullHeightOf(model, open) > height}
+        isDense={isDense}
         colorOf={({ namespace, name }) => page.scene.workloadColor(namespace, name)}
         onToggle={(id) => page.part(GroupChoices).choose(id, !open.has(id))}
         actions={quiet ? undefined : actions}
