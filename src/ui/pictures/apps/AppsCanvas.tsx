@@ -65,7 +65,8 @@ const noteWidth = 372;
 /** The picture's buttons get their own strip at the bottom, if there is spare room. */
 const toolsHeight = 44;
 
-const pagerHeight = 40;
+/** Buttons for a finger, and the gap above them. */
+const pagerHeight = 54;
 /** React Flow only renders and pans. The page handles the keyboard and the selection. */
 const passive = {
   nodesFocusable: false,

@@ -4,6 +4,8 @@ import type { Ref } from '#scene/view/catalog.ts';
 import type { AppNode, Card, Space } from '#scene/apps/graph.ts';
 
 const mostCallees = 6;
+/** Callers share one row. */
+const mostCallers = 2;
 
 /** The workloads in request order: those behind an entry point first, then those that they call. */
 export function orderWorkloads(
@@ -37,6 +39,7 @@ export function around(space: Space, focus: Card): Space {
   for (const ref of kept)
     if (ref === focus.ref || !isCard(ref))
       for (const { from, to } of space.wires) if (to === ref) kept.add(from);
+  const callers = [...kept].filter((ref) => ref !== focus.ref && isCard(ref));
   const callees = space.wires.filter(({ from }) => from === focus.ref);
   const services = space.wires
     .filter(({ to, kind }) => to === focus.ref && kind === 'endpoints')
@@ -56,8 +59,9 @@ export function around(space: Space, focus: Card): Space {
       return [node];
 
     const { ref, id, kind, name } = node;
-    // Show only the name if the pill is beside the card or among many callees.
-    const isCramped = callees.length > mostCallees || shared.some(({ to }) => to === ref);
+    // Show only the name if the pill is beside the card or among many others.
+    const isAmongMany = kept.has(ref) ? callers.length > mostCallers : callees.length > mostCallees;
+    const isCramped = isAmongMany || shared.some(({ to }) => to === ref);
     return [
       {
         ref,
