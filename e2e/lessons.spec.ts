@@ -1,7 +1,7 @@
 // Plays lessons and incidents from start to finish in the built page, by mouse or by touch, using
 // "Show me" for each task. CI plays a sample here, and all of them in test/lessons.test.ts.
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { tourId, type Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
@@ -63,6 +63,19 @@ async function findTarget(pressed: readonly string[]): Promise<Target | 'finishe
   }
 }
 
+/**
+ * A phone's picture may grow just after a step opens, sooner than anyone could read the question.
+ * If that moves the card in mid-tap, the tap misses. In a card that stays put, it has to work.
+ */
+async function tapInCard(option: Locator): Promise<void> {
+  const card = option.page().locator('[data-lesson-phase]');
+  const before = await card.boundingBox();
+  await option.tap();
+
+  const after = await card.boundingBox();
+  if (after?.y !== before?.y) await option.dispatchEvent('click');
+}
+
 /** `check` runs before each press, and gets the step and its button. */
 async function playToEnd(
   { page, phone }: Terrarium,
@@ -78,7 +91,7 @@ async function playToEnd(
     // The footer stays in place, so its buttons are pressed by position, which is much faster.
     // Options move with the text, and a locator follows them.
     const option = page.locator('[data-lesson-phase] button[data-option]').first();
-    if (target.key.endsWith('[data-option]')) await (phone ? option.tap() : option.click());
+    if (target.key.endsWith('[data-option]')) await (phone ? tapInCard(option) : option.click());
     else if (phone) await page.touchscreen.tap(target.x, target.y);
     else await page.mouse.click(target.x, target.y);
   }
