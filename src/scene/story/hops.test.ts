@@ -97,6 +97,17 @@ describe('hopsOf', () => {
     expect(logged(waves(40), 'changes')).toHaveLength(10);
   });
 
+  it.each([
+    [600, 'ready'],
+    [590, 'wave'],
+  ])('says once that pods are Ready, with a report at %i ms', (atMs, expected) => {
+    const plain = burst([step('ready', atMs, { id: 'pod-ready:#0' })], 600);
+    const sentence = { ...verbatim('wave'), key: 'wave.ready' };
+    const ready = { ...plain, waves: plain.waves.map((wave) => ({ ...wave, sentence })) };
+
+    expect(logged([ready], 'changes')).toEqual([expected]);
+  });
+
   it('lights up etcd in the flash, and leaves the map 300 ms before any result', () => {
     const hops = hopsOf([scaleUp], 'changes');
     expect(hops[0]?.acting).toEqual(['request', 'etcd']);

@@ -150,7 +150,14 @@ function asWave(wave: Wave, steps: readonly NumberedStep[], stepNumber: number):
   // The step that reports the pods Ready or removed has said the same already.
   const isSaid =
     /^wave\.(ready|gone)$/.test(sentence.key) && logged.some(({ atMs }) => atMs === toMs);
-  const lines = [...logged.map(lineOf), ...(isSaid ? [] : [own])].sort((a, b) => a.atMs - b.atMs);
+  // Otherwise that step names only some of the wave's pods.
+  const isPartOfOwn = ({ id }: StoryStep) =>
+    sentence.key === 'wave.ready' && id.startsWith('pod-ready:');
+  const lines = isSaid
+    ? logged.map(lineOf)
+    : [...logged.filter((step) => !isPartOfOwn(step)).map(lineOf), own];
+
+  lines.sort((a, b) => a.atMs - b.atMs);
   return [
     { beat: 'pods', sentence, arrows, acting, stepMs: fromMs, atMs: toMs, lines, ...waveTiming },
   ];
