@@ -4,6 +4,7 @@ import { refOf } from '../../view/catalog.ts';
 import { ofType } from '../../view/snapshot.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
 import { defineExplainer, objectsOf } from '../explainer.ts';
+import { siblingGapMs } from '../outline.ts';
 
 const texts = defineTexts('explain.node-status', {
   Unknown: {
@@ -59,12 +60,26 @@ function conditionChange(effect: Effect<'write'>): string | undefined {
   return changed.find(({ type }) => type === 'Ready')?.status ?? pressure?.type;
 }
 
+/** Nodes that are given up together share a step, and one that follows later gets its own. */
+function keyOfChange(effect: Effect<'write'>, effects: readonly Effect[]): string {
+  const condition = conditionChange(effect) ?? '';
+  if (condition !== 'Unknown') return condition;
+
+  let first = effect;
+  for (const each of effectsOf(effects, 'write').toReversed()) {
+    const isJustBefore = each.event < first.event && first.atMs - each.atMs < siblingGapMs;
+    if (isJustBefore && conditionChange(each) === condition) first = each;
+  }
+
+  return `${condition} ${first.object}`;
+}
+
 export const nodeStatus = defineExplainer({
   name: 'node-status',
   on: ['write'],
   beat: 'node',
   matches: (effect) => conditionChange(effect) !== undefined,
-  key: (effect) => conditionChange(effect) ?? '',
+  key: (effect, { effects }) => keyOfChange(effect, effects),
   *explain(group, story) {
     const [first] = group;
     const condition = conditionChange(first) ?? '';
