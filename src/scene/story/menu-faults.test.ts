@@ -1,8 +1,10 @@
 // Tests that every fault in a machine's menus is recorded and explained, and so is its repair.
 import { expect, it } from 'vitest';
 import { menuEntries } from '#actions/actions.ts';
+import type { Command } from '#actions/command.ts';
 import { Workbench } from '../apps/testing/workbench.ts';
 import { findDisagreements } from './testing/disagreements.ts';
+import { parseAction } from './testing/play.ts';
 import { say } from './testing/words.ts';
 
 const targets = [
@@ -18,7 +20,12 @@ const faults = targets.flatMap((target) =>
     .map(({ label, actions }) => [`${target.machine}: ${say('en', label)}`, actions] as const),
 );
 
-it.each(faults)('%s', (_, actions) => {
+/** Details has the buttons for these. Nothing in the cluster reacts to them. */
+const silentStops = ['off docker.io', 'freeze w1-k8s/kube-proxy'].map(
+  (action) => [action, [parseAction(action)]] as const,
+);
+
+it.each<readonly [string, readonly Command[]]>([...faults, ...silentStops])('%s', (_, actions) => {
   const bench = new Workbench();
   const { live } = bench;
   const expectExplained = (root: number) => {

@@ -1,10 +1,10 @@
-// The faults that stop no machine and no process: what each one breaks, whether Kubernetes notices,
+// The faults that Kubernetes may never notice: what each one breaks, whether Kubernetes notices,
 // and what its repair brings back.
 import type { FaultKind } from '#actions/action-kind.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { etcdGroupOf } from '../../closeups/members.ts';
 import { isolates } from '../../history/etcd-group.ts';
-import { isProcessFault, type LoggedFault } from '../../history/fault-log.ts';
+import type { LoggedFault } from '../../history/fault-log.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { refOf } from '../../view/catalog.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
@@ -65,6 +65,10 @@ const breaks = defineTexts('explain.fault-kinds.breaks', {
     en: 'Running pods keep running. Kubernetes notices only when a node has to pull an image from {{machines}}.',
     ko: '실행 중인 파드는 그대로예요. 노드가 {{machines}}에서 이미지를 받아야 할 때 비로소 드러나요.',
   },
+  rules: {
+    en: "{{machines}} keeps its old Service rules. Nothing probes kube-proxy, so Kubernetes doesn't notice.",
+    ko: '{{machines}}에는 예전 서비스 규칙이 남아요. kube-proxy에는 프로브가 없어서 쿠버네티스는 알아채지 못해요.',
+  },
   'expired-passwords': {
     en: 'Pull secrets with those passwords stop working. Kubernetes notices only at the next pull that needs one.',
     ko: '그 비밀번호가 든 풀 시크릿은 이제 쓸 수 없어요. 시크릿으로 이미지를 받아야 할 때 비로소 드러나요.',
@@ -96,6 +100,10 @@ const restores = defineTexts('explain.fault-kinds.restores', {
     en: 'A pod that waits for an image from {{machines}} tries again when its back-off ends.',
     ko: '{{machines}}의 이미지를 기다리는 파드는 백오프가 끝나면 다시 시도해요.',
   },
+  rules: {
+    en: "kube-proxy on {{machines}} can update that node's Service rules again.",
+    ko: '{{machines}}의 kube-proxy가 그 노드의 서비스 규칙을 다시 갱신할 수 있어요.',
+  },
 });
 
 const texts = defineTexts('explain.fault-kinds', {
@@ -106,10 +114,6 @@ const texts = defineTexts('explain.fault-kinds', {
   backOff: {
     en: 'etcd on {{machines}} is still down. The kubelet restarts it only when its back-off ends.',
     ko: '{{machines}}의 etcd는 아직 멈춰 있어요. 백오프가 끝나야 kubelet이 재시작해요.',
-  },
-  proxyBack: {
-    en: "kube-proxy on {{machines}} can update that node's Service rules again.",
-    ko: '{{machines}}의 kube-proxy가 그 노드의 서비스 규칙을 다시 갱신할 수 있어요.',
   },
   rejects: {
     en: '{{machines}} rejects a certificate as out of date, because its own clock is wrong.',
@@ -144,8 +148,23 @@ function slowQuorumOf(now: Snapshot): readonly string[] {
 
 type Say = (params: { readonly machines: string }) => Sentence;
 
+type Loss = FaultKind | 'rules';
+
+/**
+ * What a fault takes away. Most programs show their stop and their return by what they write, but a
+ * registry and kube-proxy write nothing.
+ */
+function lossOf({ kind, machine, name }: LoggedFault, now: Snapshot): Loss {
+  if (kind === 'frozen' && name === 'kube-proxy') return 'rules';
+
+  const { role } = now.records('machine').find((each) => each.name === machine) ?? {};
+  return role === 'registry' && (kind === 'power' || kind === 'frozen') ? 'pull-limit' : kind;
+}
+
 /** Undefined for what `faults.ts` explains. */
-function whatBreaks({ kind, machine, rule }: LoggedFault, now: Snapshot): Say | undefined {
+function whatBreaks(fault: LoggedFault, now: Snapshot): Say | undefined {
+  const { machine, rule } = fault;
+  const kind = lossOf(fault, now);
   const recordOf = (name: string) => now.records('machine').find((each) => each.name === name);
   switch (kind) {
     case 'power':
@@ -199,9 +218,7 @@ export function* repairSteps(ended: readonly LoggedFault[], now: Snapshot): Iter
 function* stepsOfEnd(fault: LoggedFault, now: Snapshot): Iterable<Draft> {
   const beat = 'recovery';
   const { kind, machine, input, rule } = fault;
-  // The other components show their return by what they write, and kube-proxy writes nothing.
-  const isProxy = fault.name === 'kube-proxy' && isProcessFault(fault);
-  const say = isProxy ? texts.proxyBack : (restores as Partial<Record<FaultKind, Say>>)[kind];
+  const say = (restores as Partial<Record<Loss, Say>>)[lossOf(fault, now)];
   if (say === undefined || (rule !== undefined && isolates(rule))) return;
 
   const hasPressure = now.records('node').some((each) => each.machine === machine && each.pressure);

@@ -11,7 +11,7 @@ import { firstSideOf } from '../../history/etcd-group.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
-import { machinesOf, processOf } from '../attribution/timeouts.ts';
+import { isComponent, machinesOf, processOf } from '../attribution/timeouts.ts';
 import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
@@ -420,10 +420,11 @@ export const componentProcess = defineExplainer({
       };
 
     const isUnit = data.name === 'kubelet' || data.name === 'containerd';
+    const about = isUnit ? texts.aboutUnit() : texts.aboutStatic();
     yield {
       ...step,
       sentence: texts.starts(params),
-      about: isUnit ? texts.aboutUnit() : texts.aboutStatic(),
+      about: isComponent(data.name) ? about : undefined,
       waitMs: repairWaitMs,
     };
   },
