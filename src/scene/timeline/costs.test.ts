@@ -34,6 +34,7 @@ it.each([
   [servicePort(81), servicePort(80)],
   ['kubectl delete node w1-k8s', 'kubectl label service site a=b'],
   ['kubectl set selector service site app=none', 'kubectl set selector service site app=site'],
+  ['kubectl delete daemonset kube-proxy -n kube-system', 'kubectl label service site a=b'],
   ['cut w1-k8s w2-k8s', 'heal'],
   ['off w1-k8s', 'on w1-k8s'],
 ])('"%s" owns every failure, and "%s" none', (...actions) => {
@@ -56,6 +57,19 @@ it.each(['{do: reboot, machine: w3-k8s}', 'ssh w3-k8s reboot -f', 'ssh w1-k8s re
 
     expect(failed).toBeGreaterThan(0);
     expect(entries.at(-1)?.costs?.map((each) => each.isMeanwhile ?? each.failed)).toEqual([failed]);
+  },
+);
+
+it.each(['freeze w3-k8s/kube-proxy', 'off w3-k8s', 'cut w3-k8s'])(
+  '"%s" owns the outage if it closes the last way in',
+  (action) => {
+    const others = ['m', 'w1', 'w2'].map((name) => `freeze ${name}-k8s/kube-proxy`);
+    const { live, entries } = play([...others, action, 'off docker.io']);
+    const { failed = 0 } =
+      live.scene.visits.all[0]?.counts.between({ fromMs: 0, toMs: Infinity }) ?? {};
+
+    expect(failed).toBeGreaterThan(0);
+    expect(entries.at(-2)?.costs?.map((each) => each.isMeanwhile ?? each.failed)).toEqual([failed]);
   },
 );
 

@@ -31,3 +31,6 @@ export interface AnswerReport {
   readonly name: string;
   readonly sentMs: number;
 }
+
+/** The error of a request that the edge router couldn't send anywhere. */
+export const noHealthyNode = 'no node of the cluster answers its health check';

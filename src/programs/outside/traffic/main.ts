@@ -10,7 +10,7 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { DnsAnswer, DnsQuery } from '#wire/dns.ts';
 import { HttpClient } from '#wire/http-client.ts';
-import type { AnswerReport, TrafficEvent } from './events.ts';
+import { noHealthyNode, type AnswerReport, type TrafficEvent } from './events.ts';
 
 const healthIntervalMs = 1000;
 const requestTimeoutMs = 1000;
@@ -162,7 +162,7 @@ function* tryOnce(
   { cidr, dns, target, onlyConnects }: Client,
 ): Task<string | undefined> {
   const nodes = edge.nodes.filter((node) => edge.healthy.has(node));
-  if (nodes.length === 0) return 'no node of the cluster answers its health check';
+  if (nodes.length === 0) return noHealthyNode;
   host.os.setRoutes('edge', [
     { destination: cidr, via: nodes[edge.turn++ % nodes.length] as string, owner: 'edge' },
   ]);

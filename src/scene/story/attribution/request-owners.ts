@@ -6,6 +6,7 @@ import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import { matchesLabelSelector } from '#api/meta/labels.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent } from '#kernel/world.ts';
+import { noHealthyNode } from '#programs/outside/traffic/events.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
 import { separates } from '../../history/etcd-group.ts';
 import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
@@ -21,6 +22,7 @@ export interface LostRequest {
   /** The Service that it was sent to. */
   readonly entrance: Ref;
   readonly sentMs: number;
+  readonly error: string;
   readonly call: FailedCall | undefined;
 }
 
@@ -65,6 +67,7 @@ const overloadMs = 30_000;
 /** By this long after a change, it has reached every node, and a request that it broke has failed. */
 export const settleMs = 10_000;
 const maxPolicyWrites = 200;
+const proxyWorkload = refOf('DaemonSet', 'kube-system', 'kube-proxy');
 const replicaControllers = /^(replicaset|statefulset|daemon-set|replication)-controller$/;
 
 const startOf = (fault: LoggedFault | undefined): Act | undefined =>
@@ -98,6 +101,8 @@ export class RequestOwners {
   private readonly lowerRates = new Map<Ref, Act>();
   private readonly failing = new Map<string, { owner: Act | undefined; atMs: number }>();
   private readonly overloads = new Map<Ref, { owner: Act | undefined; busyMs: number }>();
+  /** What made the latest node fail the visitors' health check. */
+  private lastEntryClosedBy: Act | undefined;
 
   constructor(private readonly sources: RequestSources) {}
 
@@ -152,7 +157,8 @@ export class RequestOwners {
   }
 
   private ownerAtEnd(request: LostRequest): Act | undefined {
-    const { call, entrance, sentMs } = request;
+    const { call, entrance, sentMs, error } = request;
+    if (error === noHealthyNode) return this.lastEntryClosedBy;
     if (call === undefined) return this.deletions.get(entrance);
 
     const endpoints = this.services.get(serviceOf(call));
@@ -290,7 +296,7 @@ export class RequestOwners {
   private overloadOf(
     { busyMs = -Infinity, workload, template }: Backend,
     service: Ref,
-    { entrance, sentMs }: Omit<LostRequest, 'call'>,
+    { entrance, sentMs }: Pick<LostRequest, 'entrance' | 'sentMs'>,
   ): Act | undefined {
     if (sentMs - busyMs > overloadMs) return undefined;
 
@@ -319,6 +325,20 @@ export class RequestOwners {
 
   noteRate(service: Ref, act: Act, isHigher: boolean): void {
     (isHigher ? this.rates : this.lowerRates).set(service, act);
+  }
+
+  /** Call it when the kube-proxy on `node` stops answering the health check of the machine `client`. */
+  noteUnhealthyNode(node: string, client: string): void {
+    const fault = this.sources.faults.active.find(({ kind, machine, name, rule }) =>
+      rule === undefined
+        ? machine === node && (kind === 'power' || name === 'kube-proxy')
+        : separates(rule, client, node),
+    );
+    const proxy = [...this.byUid.values()].findLast(
+      ({ pod, workload }) => workload === proxyWorkload && pod.spec.nodeName === node,
+    );
+
+    this.lastEntryClosedBy = startOf(fault) ?? proxy?.stoppedBy;
   }
 
   noteOverload(podUid: string, atMs: number): void {

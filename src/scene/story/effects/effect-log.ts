@@ -231,6 +231,11 @@ export class EffectLog {
     switch (data.type) {
       case 'traffic.second':
         return this.seeTraffic(event, data);
+      case 'traffic.edge':
+        for (const record of data.healthy ? [] : this.stores.store.records())
+          if (record.table === 'machine' && record.address === data.node)
+            this.owners.noteUnhealthyNode(record.name, event.machine);
+        return;
       case 'etcd.role':
       case 'etcd.alarm':
       case 'lease.acquired':
@@ -306,7 +311,9 @@ export class EffectLog {
 
     const program = 'container' in data ? data.container : data.name;
     if (program === 'etcd' && faults.all.length > 0) this.timeouts.updateQuorum(event.atMs);
-    if (!owner || this.isCommand(owner) || !isComponent(program))
+
+    const isDrawnAsComponent = isComponent(program) || program === 'kube-proxy';
+    if (!owner || this.isCommand(owner) || !isDrawnAsComponent)
       return this.seeConsequence(event, data, traced);
 
     // A crash loop is told once.
@@ -512,9 +519,9 @@ export class EffectLog {
     call: FailedCall | undefined,
   ): EventId {
     const { namespace = '', name: service = '' } = this.stores.visits.of(name) ?? {};
-    const request = { entrance: refOf('Service', namespace, service), sentMs, call };
+    const request = { entrance: refOf('Service', namespace, service), sentMs, error, call };
     const owner = this.owners.ownerOf(request);
-    this.traffic.noteFailure(name, { ...request, owner, error });
+    this.traffic.noteFailure(name, { ...request, owner });
     return owner;
   }
 

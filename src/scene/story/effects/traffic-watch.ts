@@ -10,7 +10,6 @@ import { settleMs, type LostRequest, type RequestOwners } from '../attribution/r
 
 export interface OwnedFailure extends LostRequest {
   readonly owner: EventId;
-  readonly error: string;
 }
 
 interface Outage {
