@@ -434,16 +434,21 @@ test('Redo, a lesson that is opened again, and Back lead to the same work @long'
   await terrarium.disaster('worker-dies');
   await expect(page).toHaveURL(/\?story=worker-dies$/);
   await page.evaluate(() => (location.hash = '#lesson=declare'));
-  await page.locator('[data-lesson-phase="running"]').waitFor();
+
+  // Its first step folds the terminal, so the terminal can only be opened after that.
+  const lesson = page.locator('[data-lesson-phase="running"]');
+  await lesson.waitFor();
   await expect(page).toHaveURL(/\/#lesson=declare$/);
   await make(terrarium, 'learnt');
   await page.reload();
+  await lesson.waitFor();
   await expectWork(terrarium, 'learnt');
   await page.goBack();
   await expect(page.locator('[data-lesson-phase]')).toHaveCount(0);
   await page.goBack();
   await expectWork(terrarium, 'mine');
   await terrarium.open('#lesson=declare');
+  await lesson.waitFor();
   await expectWork(terrarium, 'learnt');
   await expect(await myClusters(terrarium)).toHaveCount(1);
   await page.locator('[data-group="attempts"] summary').click();
