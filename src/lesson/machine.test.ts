@@ -127,3 +127,39 @@ it('rebuilds earlier steps, remembers help over a reload, and notices an Undo in
   later.undo();
   expect(later.machine.state.hasLeftLessonRun).toBe(true);
 });
+
+it.each([
+  ['has found the dead end', false, 'blocked'],
+  ['is still rehearsing', true, undefined],
+])('shows the solution despite an object in its way, when the tutor %s', (_, isSlow, deadEnd) => {
+  const learner = new Learner(parseLesson(filesOf('least-privilege')).value as Lesson);
+  const { machine } = learner;
+  machine.open({ step: 3, answers: {} });
+  learner.awaitStep();
+  if (isSlow) learner.holdTrials();
+  learner.type('kubectl create role pod-reader --verb=get --resource=pods');
+  expect(machine.state.advice.deadEnd).toBe(deadEnd);
+
+  machine.showMe();
+  learner.releaseTrials();
+  learner.pass(120_000, () => !machine.state.isShowing);
+  expect(machine.state).toMatchObject({ step: { done: true }, attempt: { usedShowMe: true } });
+});
+
+it('keeps work that is not in the way of the solution that it shows', () => {
+  const learner = new Learner(lesson);
+  learner.machine.open();
+  learner.type('kubectl create configmap mine');
+  expect(learner.solveStep()).toBe(true);
+  expect(JSON.stringify(learner.page.run.inputs)).toContain('configmap mine');
+});
+
+it('is stuck if the solution also fails from the start of the step', () => {
+  const learner = new Learner(lesson);
+  learner.machine.open();
+  learner.type('kubectl create configmap first; rm .kube/config');
+  learner.machine.nextStep();
+  learner.type('kubectl get pods');
+  learner.solveStep();
+  expect(learner.machine.state).toMatchObject({ isStuck: true, isShowing: false });
+});

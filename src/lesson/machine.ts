@@ -224,8 +224,11 @@ export class LessonMachine {
     this.dependencies.start(timed);
   }
 
-  private goTo(place: LessonPosition, start: TimedRun): void {
-    this.load(start, place.step, () => this.beginStep(new LessonChecker(this.lesson, place)));
+  private goTo(place: LessonPosition, start: TimedRun, then?: () => void): void {
+    this.load(start, place.step, () => {
+      this.beginStep(new LessonChecker(this.lesson, place));
+      then?.();
+    });
   }
 
   // ------------------------------------------------------------ what happens to the cluster
@@ -452,10 +455,12 @@ export class LessonMachine {
   /** Checks the goals on a copy of the run. A task that passes is finished. */
   check(then?: () => void): void {
     const { current, run, restarts } = this;
+    // "Show me" needs its own verdict, because a check that's under way predates its commands.
+    const isDuplicate = this.attemptState.isChecking && then === undefined;
     if (
       current === undefined ||
       run === undefined ||
-      this.attemptState.isChecking ||
+      isDuplicate ||
       this.attemptState.hasLeftLessonRun
     )
       return then?.();
@@ -544,11 +549,18 @@ export class LessonMachine {
 
   /**
    * Performs the step's solution, each action at its scheduled time. During a rebuild the next step
-   * follows; otherwise the learner takes over.
+   * follows; otherwise the learner takes over. If the learner's changes in this step are in the
+   * solution's way, it's performed from the step's start.
    */
   showMe(): void {
     const { current } = this;
     if (current === undefined || this.attemptState.isShowing) return;
+
+    const { checker, start } = current;
+    const hasActed = (this.run?.inputs.length ?? 0) > start.run.inputs.length;
+    const showFromStart = () => this.goTo(checker.place, start, () => this.showMe());
+    if (hasActed && this.attemptState.advice.deadEnd !== undefined) return showFromStart();
+
     current.wait = undefined;
     this.updateState({ isShowing: true, isSkipping: false, demoEdits: [] });
     this.hasDeviated ||= !current.wasShown && current.tutor?.hasDeviated === true;
@@ -560,6 +572,9 @@ export class LessonMachine {
     const grace: Action = { do: 'wait', ms: graceMs(current.step) };
     const end = (): void => {
       const isStuck = this.attemptState.step?.done === false && !this.attemptState.isChecking;
+      // The tutor may not have finished its rehearsal, and an incident has no tutor.
+      if (isStuck && hasActed) return showFromStart();
+
       this.updateState({
         isShowing: false,
         isStuck,

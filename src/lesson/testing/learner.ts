@@ -19,6 +19,7 @@ export class Learner {
   finished: Attempt | undefined;
   /** The number of trials that the machine has requested. */
   trials = 0;
+  private starts = 0;
   private readonly outcomes = new Map<string, TrialOutcome>();
   /** The trials that wait for `releaseTrials`. Otherwise a trial finishes at once. */
   private held: (() => void)[] | undefined;
@@ -32,6 +33,7 @@ export class Learner {
         view: page,
         emptyRun: (preset, seed) => ({ run: newRun(preset, seed), atMs: openingMs(preset) }),
         start: ({ run, atMs }) => {
+          this.starts++;
           page.start(run, atMs);
           this.machine.restarted(run);
         },
@@ -113,14 +115,17 @@ export class Learner {
     this.pass(stepLimitMs, () => isShown() || machine.state.phase === 'finished');
   }
 
-  /** Answers the step's question, or presses "Show me". Returns whether the step is done. */
+  /**
+   * Answers the step's question, or presses "Show me". Returns whether that solved the step without
+   * restarting it.
+   */
   solveStep(): boolean {
-    const { machine } = this;
+    const { machine, starts } = this;
     const { step, done } = machine.state.step ?? {};
     if (step?.ask !== undefined) machine.answer(step.ask.answer);
     else if (done === false) machine.showMe();
     this.pass(stepLimitMs, () => !machine.state.isShowing);
-    return machine.state.step?.done === true;
+    return machine.state.step?.done === true && this.starts === starts;
   }
 }
 
