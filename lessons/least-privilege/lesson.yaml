@@ -47,7 +47,13 @@ steps:
     lit: [Role/pod-reader]
     checks:
       - {id: role, object: {kind: Role, namespace: default, name: pod-reader}}
-      - {id: small, try: {run: 'kubectl get role pod-reader -o jsonpath={..verbs}{..resources}', is: '["list"]["pods"]'}}
+      - id: small
+        try:
+          run: |
+            verbs=$(kubectl get role pod-reader -o jsonpath='{.rules[*].verbs[*]}')
+            resources=$(kubectl get role pod-reader -o jsonpath='{.rules[*].resources[*]}')
+            [ "$verbs" = list ] || { tell verbs; echo "verbs: $verbs"; exit 1; }
+            [ "$resources" = pods ] || { tell resources; echo "resources: $resources"; exit 1; }
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl create role pod-reader --verb=list --resource=pods}, {wait: 5s}]
@@ -55,10 +61,13 @@ steps:
       - stays-red: small
         do:
           - run: kubectl create role pod-reader --verb=list,delete --resource=pods
+      - stays-red: small
+        do:
+          - run: kubectl create role pod-reader --verb=list --resource=pods,secrets
       - id: get
         do:
           - run: kubectl create role pod-reader --verb=get --resource=pods
-        when: {unmet: small, saw: '"get"'}
+        when: {unmet: small, saw: ' get'}
   - id: bind
     lit: [ServiceAccount/status]
     checks:
