@@ -318,6 +318,22 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-check="blog"]')).toHaveAttribute('data-state', 'red');
   });
 
+  test('a reply that asks for a restart has only that button @long', async ({ terrarium }) => {
+    const { page } = terrarium;
+    await terrarium.open('?lesson=first-pod&step=2');
+    await page.locator('[data-step="crash"]').waitFor();
+    await terrarium.type('kubectl delete pod web');
+
+    const buttons = page.locator('[data-dead-end]:visible button');
+    await expect(buttons).toHaveText([terrarium.t('lesson:restart')]);
+    await expect(buttons).toBeInViewport();
+    await buttons.click();
+    await expect(page.locator('[data-reply]')).toHaveCount(0);
+    await page.locator('[data-step="crash"]').waitFor({ state: 'attached' });
+    await terrarium.type('kubectl get pod web');
+    await expect(terrarium.terminal).toContainText('Running');
+  });
+
   test('a command on a node shows that node’s terminal until the next step @long', async ({
     terrarium,
   }) => {

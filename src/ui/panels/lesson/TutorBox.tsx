@@ -74,17 +74,23 @@ function feedbackOf({ remark, unmetGoal }: Advice, goal: string, outlook: Senten
 }
 
 /** The way out that the box offers. */
-type Recovery = 'go-back' | 'undo' | 'undo-or-fix' | 'reset' | 'none';
+type Recovery = 'go-back' | 'undo' | 'undo-or-fix' | 'reset' | 'restart' | 'none';
 
-function recoveryOf({ deadEnd, undoCount }: Advice, isStuck: boolean): Recovery {
+function recoveryOf(
+  { deadEnd, undoCount }: Advice,
+  isStuck: boolean,
+  reply: ReturnType<typeof replyOf>,
+): Recovery {
+  // Other buttons would contradict a reply that asks for this one.
+  if (reply?.some((each) => each.kind === 'label' && each.key === 'lesson:restart'))
+    return 'restart';
+
   // A goal that had to hold for the whole step can't be fixed afterward.
   if (undoCount > 0 && !isStuck) return deadEnd === 'lost' ? 'undo' : 'undo-or-fix';
   return deadEnd === undefined ? 'none' : 'reset';
 }
 
 export function TutorBox() {
-  const page = usePage();
-  const { t } = useTranslation('lesson');
   const say = useSay();
   const given = useLesson((state) => state.advice);
   const hasLeftLessonRun = useLesson((state) => state.hasLeftLessonRun);
@@ -97,7 +103,7 @@ export function TutorBox() {
   const advice: Advice = isStuck ? { ...given, deadEnd: 'blocked' } : given;
   const { deadEnd, fix } = advice;
   const outlook = outlookOf(advice, goal);
-  const recovery = hasLeftLessonRun ? 'go-back' : recoveryOf(advice, isStuck);
+  const recovery = hasLeftLessonRun ? 'go-back' : recoveryOf(advice, isStuck, reply);
   const { facts, sentences } = hasLeftLessonRun
     ? { facts: [], sentences: [texts.elsewhere()] }
     : feedbackOf(advice, goal, outlook);
@@ -113,10 +119,6 @@ export function TutorBox() {
   // buttons.
   const isFixing = id === fixingId && deadEnd !== 'lost';
   const hasButtons = !(isFixing && recovery === 'undo-or-fix');
-  // On a phone, the card's own button is below the fold.
-  const asksForRestart = reply?.some(
-    (each) => each.kind === 'label' && each.key === 'lesson:restart',
-  );
 
   return (
     <div key={id} className={css.tutor} role="status" ref={box} data-dead-end={deadEnd}>
@@ -145,7 +147,6 @@ export function TutorBox() {
       )}
       <div>
         {hasButtons && <RecoveryButtons recovery={recovery} onFix={() => setFixingId(id)} />}
-        {asksForRestart && <Button onClick={() => restartStep(page)}>{t('restart')}</Button>}
       </div>
     </div>
   );
@@ -160,12 +161,18 @@ function RecoveryButtons({
 }) {
   const page = usePage();
   const say = useSay();
+  const { t } = useTranslation('lesson');
   if (recovery === 'none') return null;
 
-  if (recovery === 'go-back' || recovery === 'reset')
+  const labels = {
+    'go-back': say(texts.goBack()),
+    reset: say(texts.putBack()),
+    restart: t('restart'),
+  };
+  if (recovery !== 'undo' && recovery !== 'undo-or-fix')
     return (
       <Button kind="primary" onClick={() => restartStep(page)} data-put-back>
-        {say(recovery === 'go-back' ? texts.goBack() : texts.putBack())}
+        {labels[recovery]}
       </Button>
     );
 
