@@ -2,6 +2,7 @@
 import type { PolicyRule, RoleBinding } from '#api/generated/rbac-v1.ts';
 import type { Catalog, Entry } from '../view/catalog.ts';
 import { referencesOf, valueAt } from '../view/relations.ts';
+import type { Card } from './graph.ts';
 
 /** The rules of one role, and the binding that grants them. */
 export interface Grant {
@@ -57,4 +58,25 @@ export function grantsOf(catalog: Catalog, entry: Entry): readonly Grant[] {
   );
 
   return grants.length === 0 && entry.kind.endsWith('Role') ? [grantOf(undefined, entry)] : grants;
+}
+
+/**
+ * Whether the Roles on a card allow listing or watching a custom resource. Wildcards don't
+ * count, because they don't show that the workload has anything to do with it.
+ */
+export function mayRead(catalog: Catalog, { chips }: Card, custom: Entry): boolean {
+  const isItsType = (resource: string, group: string) => {
+    const definition = catalog.get('CustomResourceDefinition', '', `${resource}.${group}`);
+    const kind = valueAt(definition?.object, ['spec', 'names', 'kind']);
+    return kind === custom.kind && custom.object.apiVersion.startsWith(`${group}/`);
+  };
+
+  return chips
+    .filter(({ kind }) => kind === 'Role')
+    .flatMap(({ name }) => catalog.get('Role', custom.namespace, name)?.object.rules ?? [])
+    .filter(({ resourceNames = [] }) => resourceNames.length === 0)
+    .filter(({ apiGroups = [], resources = [] }) =>
+      apiGroups.some((group) => resources.some((resource) => isItsType(resource, group))),
+    )
+    .some(({ verbs }) => verbs.includes('list') || verbs.includes('watch'));
 }

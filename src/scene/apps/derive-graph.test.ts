@@ -1,4 +1,4 @@
-// Which calls the Apps picture draws as dropped, on literals.
+// Which connections the Apps picture draws, and which as dropped, on literals.
 import { expect, it } from 'vitest';
 import { withWeb } from '../diagnosis/testing/literal-cluster.ts';
 import { deriveGraph } from './derive-graph.ts';
@@ -19,4 +19,29 @@ it.each([
   cluster.see({ calls: [{ source: `${pod?.object.status?.podIP}:4000`, remote, target: remote }] });
 
   expect(Object.keys(deriveGraph(cluster.application()).dropped)).toEqual(expected);
+});
+
+it.each([
+  [{}, ['Deployment/team/operator > Website/team/cats']],
+  [{ verbs: ['create'] }, []],
+  [{ resources: ['*'] }, []],
+  [{ apiGroups: ['other.example'] }, []],
+  [{ resourceNames: ['dogs'] }, []],
+])('connects an operator to the custom resources that its Role names: %j', (change, expected) => {
+  const rule = { apiGroups: ['example.com'], resources: ['websites'], verbs: ['get', 'list'] };
+  const cluster = withWeb()
+    .put('CustomResourceDefinition', 'websites.example.com', {
+      spec: { names: { kind: 'Website' }, versions: [] },
+    })
+    .put('Website', 'cats', { apiVersion: 'example.com/v1' })
+    .workload('operator', { template: { serviceAccountName: 'operator' } })
+    .put('ServiceAccount', 'operator')
+    .put('Role', 'operator', { rules: [{ ...rule, ...change }] })
+    .put('RoleBinding', 'operator', {
+      roleRef: { kind: 'Role', name: 'operator' },
+      subjects: [{ kind: 'ServiceAccount', name: 'operator' }],
+    });
+
+  const wires = deriveGraph(cluster.application()).spaces.flatMap((space) => space.wires);
+  expect(wires.map(({ id }) => id)).toEqual(expected);
 });

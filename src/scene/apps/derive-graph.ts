@@ -12,6 +12,7 @@ import {
   type Application,
   type Workload,
 } from '../view/application.ts';
+import { mayRead } from './access.ts';
 import { cardOf, describeClaim, drawn, isBuiltIn } from './cards.ts';
 import { parseRef, refOf, type Entry, type Ref } from '../view/catalog.ts';
 import {
@@ -247,6 +248,10 @@ class GraphBuilder {
     for (const owned of this.app.catalog.ownedBy(entry))
       if (owned.isCustom || drawing.nodes.has(owned.ref))
         drawing.wire(entry.ref, owned.ref, 'owns');
+
+    for (const node of drawing.nodes.values())
+      if (node.shape === 'card' && mayRead(this.app.catalog, node, entry))
+        drawing.wire(node.ref, entry.ref, 'reads');
   }
 
   private count(key: string, { sent, failed }: Rate): void {

@@ -129,9 +129,10 @@ export interface Wire {
   readonly to: Ref;
   /**
    * `allowed` is a call that is known only from a NetworkPolicy. `near` is not drawn: it places a
-   * workload under the Service that was probably meant to select it.
+   * workload under the Service that was probably meant to select it. `reads` leads from an
+   * operator to a custom resource that its Role lets it list or watch.
    */
-  readonly kind: 'route' | 'call' | 'allowed' | 'endpoints' | 'owns' | 'broken' | 'near';
+  readonly kind: 'route' | 'call' | 'allowed' | 'endpoints' | 'owns' | 'reads' | 'broken' | 'near';
   readonly label: string;
   /** For a call, whether it's based on a bare word, or on a ConfigMap that others also read. */
   readonly isGuess?: boolean;

@@ -148,7 +148,7 @@ export const Wires = memo(function Wires({ layout, hovered }: WiresProps) {
           const { sent = 0, failed = 0 } = rates[id] ?? {};
           const isDropped = drop !== undefined;
           const [end = { x: 0, y: 0 }, start = end] = [points.at(-1), points[0]];
-          const hasHead = !isDropped && ['call', 'route', 'allowed'].includes(wire.kind);
+          const hasHead = !isDropped && ['call', 'route', 'allowed', 'reads'].includes(wire.kind);
           const down = Math.sign(end.y - start.y);
           return (
             <g
