@@ -11,7 +11,9 @@ setup:
 steps:
   - id: recall
     picture: machines
-    lit: [m-k8s/kube-controller-manager]
+    reveals: loop
+    lit: [m-k8s/kube-controller-manager, Deployment/kube-system/coredns]
+    opens: [m-k8s/kube-controller-manager]
     ask: {options: [once, loop], answer: loop}
   - id: define
     picture: manifest
@@ -49,7 +51,7 @@ steps:
   - id: operator
     lit: [Deployment/operator, Website/cats, Deployment/cats]
     manifest: operator.yaml
-    marks: ['for site']
+    marks: ['kubectl scale']
     checks:
       - {id: two, pods: {selector: app=cats, mark: ready, count: 2}}
       - {id: running, ready: {deployment: operator}, hold: true}
@@ -59,10 +61,13 @@ steps:
         do: [{run: 'kubectl create deployment cats --image=nginx:1.27 --replicas=2'}]
         when: [{object: {kind: Deployment, name: cats}}, {object: {kind: Deployment, name: operator, exists: false}}]
   - id: repair
+    reveals: timeline
+    lanes: [cats]
     lit: [Deployment/operator, Website/cats, Deployment/cats]
     checks:
       - {id: deleted, object: {kind: Deployment, namespace: default, name: cats, exists: false}}
       - {id: back, repaired: {selector: app=cats, count: 2}}
+      - {id: stays, never: {object: {kind: Website, name: cats, exists: false}}}
     hints:
       - {after: 45s, id: h1}
     solution: [{run: kubectl delete deployment cats}, {wait: 40s}]

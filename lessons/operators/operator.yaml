@@ -25,6 +25,9 @@ spec:
                   copies=$(kubectl get website $site -o jsonpath={.spec.copies})
                   kubectl scale deployment $site --replicas=$copies ||
                     kubectl create deployment $site --image=nginx:1.27 --replicas=$copies
+                  uid=$(kubectl get website $site -o jsonpath={.metadata.uid})
+                  owner="{apiVersion: example.com/v1, kind: Website, name: '$site', uid: $uid}"
+                  kubectl patch deployment $site -p "metadata: {ownerReferences: [$owner]}"
                 done
                 sleep 5
               done
