@@ -156,3 +156,9 @@ it.each([
 });
 
 it('has no lines for a body that is not an object', () => expect(printPlain('text')).toEqual([]));
+
+it('shows generateName instead of a name that the server has yet to generate', () => {
+  const body = { metadata: { name: '', generateName: 'web-' }, args: Array(20).fill('x') };
+  const shown = manifestLines(body, [], [], false).filter(({ isKey }) => isKey);
+  expect(shown.map(({ text }) => text)).toEqual(['metadata:', 'generateName: web-']);
+});

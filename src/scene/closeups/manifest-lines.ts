@@ -43,7 +43,7 @@ const hidden = new Set([
 /** kubectl sends fields sorted by name, but people write these first. */
 const first = ['apiVersion', 'kind', 'metadata', 'name', 'image', 'replicas', 'selector'];
 const keyFields =
-  /^(kind|metadata\.name|spec\.replicas|.*containers\[0\]\.image|(string)?[dD]ata)$/;
+  /^(kind|metadata\.(name|generateName)|spec\.replicas|.*containers\[0\]\.image|(string)?[dD]ata)$/;
 /** The defaults that matter to a newcomer, the most important first. */
 const notableDefaults = ['strategy', 'restartPolicy', 'imagePullPolicy', 'tolerations', 'type'];
 /** These change nearly every pod, in any cluster. */
@@ -117,6 +117,7 @@ class Writer {
 
   private field(key: string, value: unknown, path: Path, indent: number): void {
     if (hidden.has(pathText(path)) || (key === 'creationTimestamp' && value === null)) return;
+    if (pathText(path) === 'metadata.name' && value === '') return;
     if (this.isSecret && path.length > 1 && /^(string)?[dD]ata$/.test(String(path[0])))
       return this.add(path, indent, `${key}: ••••••`, undefined);
 
