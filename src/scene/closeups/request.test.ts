@@ -70,3 +70,21 @@ it.each([
     .trace('apiserver.refused', { stage: 'validate', code: 422, message });
   expect(statesOf(history)).toBe(`passed passed ${states} ahead`);
 });
+
+it.each([
+  ['failed calling webhook "a.example": timeout', 'a.example', false],
+  ['admission webhook "a.example" denied the request', undefined, true],
+])(
+  'shows a webhook instead of the object only if the call failed: %s',
+  (message, name, hasLines) => {
+    const history = send().trace('apiserver.mutated', {
+      plugin: 'defaults',
+      before: {},
+      after: { kind: 'Pod' },
+    });
+    const model = modelOf(
+      history.trace('apiserver.refused', { stage: 'admit', code: 500, message }),
+    );
+    expect([model?.failedWebhook, model?.lines.length !== 0]).toEqual([name, hasLines]);
+  },
+);

@@ -41,6 +41,8 @@ export interface RequestModel {
   /** The request's body. It is empty for a read. */
   readonly lines: readonly ManifestLine[];
   readonly refusal: { readonly code: number; readonly message: string } | undefined;
+  /** The webhook that the API server failed to call, if that's why it rejected the request. */
+  readonly failedWebhook: string | undefined;
 }
 
 const gateOfStage = {
@@ -113,14 +115,18 @@ export function requestModel(
   };
 
   const usual = gatesOfVerb[request.verb] ?? gates;
-  // Hide the object if etcd didn't respond, because its content isn't the cause.
-  const hasServerFailed = refusal?.stage === 'store' && refusal.code >= 500;
-  const lines = manifestLines(
-    usual === gates && !hasServerFailed ? request.body : undefined,
-    ofType(events, 'apiserver.mutated').map(({ data }) => data),
-    refusedFields(refusal?.message ?? ''),
-    request.kind === 'Secret',
-  );
+  const failedWebhook = /failed calling webhook "([^"]+)"/.exec(refusal?.message ?? '')?.[1];
+  // Hide the object if etcd or a webhook didn't respond, because its content isn't the cause.
+  const hasServerFailed =
+    failedWebhook !== undefined || (refusal?.stage === 'store' && refusal.code >= 500);
+  const lines = hasServerFailed
+    ? []
+    : manifestLines(
+        usual === gates ? request.body : undefined,
+        ofType(events, 'apiserver.mutated').map(({ data }) => data),
+        refusedFields(refusal?.message ?? ''),
+        request.kind === 'Secret',
+      );
   const user = ofType(events, 'apiserver.authenticated').at(-1)?.data;
   const query = request.query.map((pair) => pair.join('=')).join('&');
   const verdict = ofType(events, 'apiserver.authorized').at(-1)?.data;
@@ -139,6 +145,7 @@ export function requestModel(
     role: verdict?.allowed === true ? /Role "([^"]+)"/.exec(verdict.reason)?.[1] : undefined,
     added: lines.filter(({ addedBy }) => addedBy !== undefined).length,
     lines,
+    failedWebhook,
     refusal: refusal && {
       code: refusal.code,
       message: decodingErrorIn(refusal.message) ?? refusal.message,

@@ -6,7 +6,7 @@ import type { ManifestLine } from '#scene/closeups/manifest-lines.ts';
 import type { RequestModel } from '#scene/closeups/request.ts';
 import type { Gate } from '#scene/closeups/subject.ts';
 import { useSay } from '../../i18n/say.ts';
-import { Breakable, Mark } from './parts.tsx';
+import { Arrow, Breakable, Mark, ObjectName } from './parts.tsx';
 import parts from './parts.module.css';
 import css from './request.module.css';
 
@@ -42,6 +42,9 @@ const texts = defineTexts('request', {
     ko: '이 사용자에게 허용: {{verb}} {{resource}}',
   },
   valid: { en: 'Every field has a valid value', ko: '모든 필드의 값이 올바름' },
+  server: { en: 'API server', ko: 'API 서버' },
+  callFailed: { en: 'call failed', ko: '호출 실패' },
+  webhook: { en: 'Webhook', ko: '웹훅' },
 });
 
 /** Explanations of common defaults, keyed by the line that they add. */
@@ -123,6 +126,7 @@ export function Request({ model }: { readonly model: RequestModel }) {
         </m.p>
       </div>
       {model.lines.length > 0 && <Manifest lines={model.lines} />}
+      {model.failedWebhook !== undefined && <FailedCall webhook={model.failedWebhook} />}
       {isRead && (
         <code className={parts.well}>
           <Breakable text={`GET ${model.url}`} />
@@ -133,6 +137,19 @@ export function Request({ model }: { readonly model: RequestModel }) {
           <Breakable text={refusal.message} />
         </p>
       )}
+    </div>
+  );
+}
+
+function FailedCall({ webhook }: { readonly webhook: string }) {
+  const say = useSay();
+  return (
+    <div className={css.call}>
+      <b className={parts.card}>{say(texts.server())}</b>
+      <Arrow to="right" tone="bad" label={say(texts.callFailed())} />
+      <div className={parts.card} data-state="gone">
+        <ObjectName kind={say(texts.webhook())} name={webhook} />
+      </div>
     </div>
   );
 }
