@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { verbatim } from '#actions/text.ts';
 import type { AnnotatedModel } from './closeups/annotated.ts';
+import type { RequestModel } from './closeups/request.ts';
 import { findKeyMoment } from './key-moment.ts';
 import type { Moment } from './history/moments.ts';
 import type { Story } from './story/story.ts';
@@ -32,4 +33,18 @@ it('holds the step that lists the field, at any depth', () => {
 
 it('holds nothing if the field is only part of another name or a value', () => {
   expect(findHeld('port', ['  targetPort: 80', '  ports:', '  name: port'])).toBeUndefined();
+});
+
+it('holds a rejected request, even if a later command succeeds', () => {
+  const requests = [{ name: 'request', refusal: { code: 403 } }, { name: 'request' }];
+  const scene = {
+    moments: { all: requests.map((_, id) => ({ id, lane: 'input', atMs: 0 }) as Moment) },
+    story: (root: number) => ({ steps: [{ closeUp: requests[root] }] }) as unknown as Story,
+    closeUp: () => undefined,
+    closeUpOf: (_step: unknown, subject: unknown) => subject as RequestModel,
+  };
+  const rootOf = (about?: string) =>
+    findKeyMoment(scene, { closeUp: 'request', about, fromMs: 0 }, 0)?.root;
+
+  expect([rootOf('refused'), rootOf()]).toEqual([0, 1]);
 });

@@ -10,7 +10,7 @@ export interface KeyMomentFilter {
   readonly closeUp: CloseUpName;
   /**
    * The kind of the close-up's object. For `change`, a resource, and for `annotated`, a field. For
-   * `request`, `authenticate` holds the request at that stage.
+   * `request`, `authenticate` holds the request at that stage, and `refused` a rejected request.
    */
   readonly about?: string | undefined;
   /** Draws the close-up as it is now, for a step whose text describes the end result. */
@@ -82,6 +82,7 @@ export function findKeyMoment(
     const subject = isAboutUser ? { ...step.closeUp, gate: 'authenticate' as const } : step.closeUp;
     const model = isLive ? scene.closeUp(subject, nowMs) : scene.closeUpOf(step, subject);
     if (model === undefined) continue;
+    if (query.about === 'refused' && model.name === 'request' && !model.refusal) continue;
 
     const user = isAboutUser && model.name === 'request' ? model.user?.name : undefined;
     const sentence = user === undefined ? step.sentence : authenticated({ user });
