@@ -77,6 +77,7 @@ steps:
     ask: {options: [refused, empty, runs], answer: empty, shown-by: deployment}
   - id: deployment
     picture: apps
+    holds: request/refused
     lit: [Deployment/blog]
     checks:
       - {id: told, printed: FailedCreate}
@@ -95,7 +96,7 @@ steps:
   - id: webhook
     picture: manifest
     manifest: webhook.yaml
-    marks: ['clientConfig:', 'objectSelector:', 'operations:', 'resources:']
+    marks: ['clientConfig:', 'objectSelector:']
     ask: {options: [pass, refused, wait], answer: refused, shown-by: unreachable}
   - id: unreachable
     picture: request
@@ -109,6 +110,7 @@ steps:
         when: {pods: {names: [checked]}}
   - id: now-you
     picture: apps
+    holds: change/deployments
     lit: [Deployment/blog]
     checks:
       - {id: ready, ready: {deployment: blog, count: '>=1'}}
