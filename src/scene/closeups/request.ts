@@ -42,7 +42,7 @@ export interface RequestModel {
   readonly lines: readonly ManifestLine[];
   readonly refusal: { readonly code: number; readonly message: string } | undefined;
   /** The webhook that the API server failed to call, if that's why it rejected the request. */
-  readonly failedWebhook: string | undefined;
+  readonly failedWebhook?: string | undefined;
 }
 
 const gateOfStage = {
