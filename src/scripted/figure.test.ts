@@ -69,6 +69,23 @@ test.each([
   ['- until: {ready: {deployment: web}}', /^Line 1: until: .* last value was 0/],
 ])('%j is a mistake', (steps, message) => expect(mistakeIn(steps)).toMatch(message));
 
+test.each([
+  ['refused-eviction', 'refused', ['evicted', 'ready']],
+  ['preemption', 'preempted', ['pending']],
+])('%s without a caption for %s shows those frames as %s', (name, detail, general) => {
+  const draft = readFileSync(`src/scripted/testdata/${name}.txt`, 'utf8');
+  const timesOf = (...keys: readonly string[]) => {
+    const captions = keys.map((key) => `${key}: Look`).join(', ');
+    const { frames, warnings } = play(
+      draft.replace(/captions:\n( {4}.*\n)*/, `captions: {${captions}}\n`),
+    );
+    expect(warnings).toEqual([]);
+    return frames.map(({ sceneMs }) => sceneMs);
+  };
+
+  expect(timesOf(...general)).toEqual(expect.arrayContaining(timesOf(detail)));
+});
+
 /** The pods in `default` at the end of a recording, as `name mark`. */
 function lastPods({ frames }: Pick<Recording, 'frames'>): readonly string[] {
   const table = new Map<string, SceneRecord>();

@@ -45,7 +45,11 @@ interface Progress {
 
 export class StepMoments {
   current: Seen = { key: 'start', situation: { name: 'start' }, playedMs: 0 };
+  /** The moment of which `current` is a detail, or else the same one. */
+  general = this.current;
   private readonly seen = [this.current];
+  /** Those that have been `current`, in that order. */
+  private readonly played = new Set(this.seen);
 
   /** `before` are the records from just before the step's action. */
   constructor(
@@ -55,35 +59,49 @@ export class StepMoments {
 
   /** Call once for each frame. Returns whether that frame begins a moment. */
   update(records: readonly SceneRecord[], motion: Motion | undefined, progress: Progress): boolean {
-    const previous = this.current;
+    const { current: previous, general } = this;
     const isFirst = previous.playedMs === 0;
     const isStarting = previous.key === 'start' && (isFirst || motion?.hop?.beat === 'fault');
-    if (!isStarting) this.enter(this.situationIn(records, motion, progress));
+    if (!isStarting) {
+      const situation = this.situationIn(records, motion, progress);
+      const detail = findRefusal(progress.output, records) ?? situation.detail;
+      this.general = this.momentOf(situation);
+      this.current = detail === undefined ? this.general : this.momentOf(detail);
+    }
+
+    this.played.add(this.current);
     this.current.playedMs += frameMs;
-    return isFirst || this.current !== previous;
+    return isFirst || this.current !== previous || this.general !== general;
+  }
+
+  /** The keys that a caption can have. */
+  get keys(): readonly string[] {
+    return ['before', ...this.seen.map(({ key }) => key)];
   }
 
   private situationIn(
     records: readonly SceneRecord[],
     motion: Motion | undefined,
-    { hasFailed, output }: Progress,
+    { hasFailed }: Progress,
   ): Situation {
-    const found = findRefusal(output, records) ?? findSituation(this.before, records);
+    const found = findSituation(this.before, records);
     if (hasFailed) return { name: 'failed' };
     if (found !== undefined) return found;
 
-    const isOver = motion?.conclusion !== undefined || this.current.key !== 'start';
+    const isOver = motion?.conclusion !== undefined || this.general.key !== 'start';
     return { name: isOver ? 'result' : 'start' };
   }
 
-  private enter(situation: Situation): void {
+  private momentOf(situation: Situation): Seen {
     const { name, sentence } = situation;
     const namesakes = this.seen.filter((each) => each.situation.name === name);
     const known = namesakes.find((each) => sameData(each.situation.sentence, sentence));
-    const key = namesakes.length === 0 ? name : `${name}-${namesakes.length + 1}`;
+    if (known !== undefined) return known;
 
-    this.current = known ?? { key, situation, playedMs: 0 };
-    if (known === undefined) this.seen.push(this.current);
+    const key = namesakes.length === 0 ? name : `${name}-${namesakes.length + 1}`;
+    const moment = { key, situation, playedMs: 0 };
+    this.seen.push(moment);
+    return moment;
   }
 
   /** Every moment with our own sentence for it, once the step is over. `show` names what it draws. */
@@ -107,7 +125,7 @@ export class StepMoments {
 
     const all = [
       { key: 'before', sentence: describeOpening(this.before, show) },
-      ...this.seen.map((each) => ({ key: each.key, sentence: sentenceOf(each) })),
+      ...[...this.played].map((each) => ({ key: each.key, sentence: sentenceOf(each) })),
     ];
 
     return all.map(({ key, sentence }) => ({ line, key, text: sentence ? say(sentence) : '' }));

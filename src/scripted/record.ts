@@ -317,7 +317,7 @@ class Recorder {
     this.moments.push(...moments);
     this.holdUntil(this.caption.readAtFrame);
 
-    const known = moments.map((each) => each.key);
+    const known = this.stepMoments.keys;
     const key = Object.keys(captions).find((each) => !known.includes(each));
     if (key !== undefined)
       this.warnings.push({ line, sentence: mistakes.noMoment({ key, known: known.join(', ') }) });
@@ -433,7 +433,7 @@ class Recorder {
       );
     if (hasFailures && passedMs < settleMs) return true;
 
-    const { name, isPassing = false } = this.stepMoments.current.situation;
+    const { name, isPassing = false } = this.stepMoments.general.situation;
     const hasStory = this.motion !== undefined;
     return passedMs < maxAwaitMs && (isPassing || (name === 'start' && hasStory));
   }
@@ -653,7 +653,7 @@ class Recorder {
     // A workload may exist only in moments that are cut, as all are in a rehearsal.
     if (isNew) this.noteUnseenNames(step);
 
-    const caption = step.captions?.[moments.current.key];
+    const caption = step.captions?.[moments.current.key] ?? step.captions?.[moments.general.key];
     const isOverlong = moments.current.playedMs > maxMomentMs && cluster.motion?.hop !== undefined;
     const isDull = this.isHopHidden || isOverlong;
 

@@ -138,7 +138,7 @@ const texts = defineTexts('situation', {
 
 /** `start`, `failed` and `result` take their sentences from the step's story. */
 type MomentName =
-  | Exclude<keyof typeof texts, 'recreating' | 'empty' | 'displaced' | 'unreplaced'>
+  | Exclude<keyof typeof texts, 'recreating' | 'empty'>
   | 'start'
   | 'failed'
   | 'result';
@@ -148,6 +148,8 @@ export interface Situation {
   readonly sentence?: Sentence;
   /** Whether the cluster will move on by itself, so that the step should wait. */
   readonly isPassing?: boolean;
+  /** A more specific account of the same frame. A script may have a caption for either one. */
+  readonly detail?: Situation;
 }
 
 type Records = readonly SceneRecord[];
@@ -302,7 +304,11 @@ function ofWorkers(before: Records, now: Records): Situation | undefined {
 }
 
 /** While pods come and go. `old` and `pods` are those of the changed workloads, before and now. */
-function ofTurnover(old: readonly PodRecord[], pods: readonly PodRecord[], now: Records) {
+function ofTurnover(
+  old: readonly PodRecord[],
+  pods: readonly PodRecord[],
+  now: Records,
+): Situation | undefined {
   const plain = (
     name: 'pending' | 'surge' | 'rolling' | 'starting' | 'replacing' | 'stopping',
   ) => ({
@@ -329,15 +335,14 @@ function ofTurnover(old: readonly PodRecord[], pods: readonly PodRecord[], now: 
     owner !== null && left.some((each) => each.owner?.uid === owner.uid);
   if (pending.length > 0)
     return pending.every(isReplacement)
-      ? ({ name: 'pending', sentence: texts.displaced() } as const)
+      ? { ...plain('pending'), detail: { name: 'displaced', sentence: texts.displaced() } }
       : plain('pending');
 
   if (areNewVersion(fresh, old)) {
     const haveStopped = pods.every(
       (pod) => fresh.includes(pod) || ['Succeeded', 'Failed'].includes(pod.phase),
     );
-    if (haveStopped && isStarting)
-      return { name: 'rolling', sentence: texts.recreating() } as const;
+    if (haveStopped && isStarting) return { name: 'rolling', sentence: texts.recreating() };
 
     return plain(left.length === 0 ? 'surge' : 'rolling');
   }
@@ -347,7 +352,7 @@ function ofTurnover(old: readonly PodRecord[], pods: readonly PodRecord[], now: 
   if (!left.every((pod) => isOnClosedNode(pod, now))) return plain('replacing');
 
   const nodes = listOf(left.map(({ node }) => shortMachine(node)));
-  return { name: 'evicted', sentence: texts.evicted(nodes) } as const;
+  return { name: 'evicted', sentence: texts.evicted(nodes), isPassing: true };
 }
 
 /** Once no pod is starting or stopping. */
@@ -386,10 +391,11 @@ function ofWorkloads(before: Records, now: Records): Situation | undefined {
   const uids = new Set(podsOf([...old, ...changed]).map(({ uid }) => uid));
   const pods = now.filter((each) => each.table === 'pod').filter(({ uid }) => uids.has(uid));
   const victims = pods.filter(({ isPreempted }) => isPreempted).map(({ name }) => name);
-  if (victims.length > 0) return { name: 'preempted', sentence: texts.preempted(listOf(victims)) };
-
   const turnover = ofTurnover(podsOf(old), pods, now);
-  if (turnover !== undefined) return { ...turnover, isPassing: turnover.name === 'evicted' };
+  if (turnover !== undefined)
+    return victims.length === 0
+      ? turnover
+      : { ...turnover, detail: { name: 'preempted', sentence: texts.preempted(listOf(victims)) } };
 
   if (pods.length === 0)
     return old.length === 0
@@ -414,7 +420,8 @@ function withUnreplaced(situation: Situation, before: Records, now: Records): Si
     .filter((pod) => !staying.some((each) => each.name === pod));
   if (lost.length === 0) return situation;
 
-  return { ...situation, sentence: joinSentences([sentence, texts.unreplaced(listOf(lost))]) };
+  const longer = joinSentences([sentence, texts.unreplaced(listOf(lost))]);
+  return { detail: { name: 'unreplaced', sentence: longer }, ...situation };
 }
 
 /** A refusal changes no record, so it's read from the output of the drain that is still waiting. */
