@@ -8,7 +8,7 @@ import { forecastLoss } from '#scene/diagnosis/impact.ts';
 import type { SceneRecord } from '#scene/history/records.ts';
 import type { Box, Fact, Overview } from '#scene/overview/model.ts';
 import { reasonFor } from '#scene/reason.ts';
-import { parseRef, refOf } from '#scene/view/catalog.ts';
+import { refOf } from '#scene/view/catalog.ts';
 import { t } from '../../i18n/translate.ts';
 import { useWords } from '../../pictures/diagram/boxes.tsx';
 import { DiagramView } from '../../pictures/diagram/DiagramView.tsx';
@@ -23,6 +23,7 @@ import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { VisitorsControl } from '../browser/VisitorsControl.tsx';
 import { NetworkSummary } from './NetworkSummary.tsx';
+import { ownProblems } from './own-problems.ts';
 import { Enlarge } from './views.tsx';
 import panels from '../panels.module.css';
 import css from './layout.module.css';
@@ -175,18 +176,10 @@ function Facts({
   );
 }
 
-/** A workload suffers from every lost node, but a scheduled pod only from its own. */
-function isOtherNode(record: SceneRecord | undefined, object: string): boolean {
-  const { kind, name } = parseRef(object);
-  return record?.table === 'pod' && kind === 'Node' && record.node !== '' && record.node !== name;
-}
-
 function Notes({ record }: Pick<Props, 'record'>) {
   const ref = useApps(({ spaces }) => problemRefOf(record, spaces));
   const isStandIn = useScene((scene) => record?.table === 'pod' && hasStandIn(scene, record));
-  const problems = useShownProblems()
-    .filter(({ object, affects }) => ref !== undefined && (object === ref || affects.includes(ref)))
-    .filter(({ object }) => !isOtherNode(record, object));
+  const problems = ownProblems(useShownProblems(), record, ref);
 
   return (
     <>
