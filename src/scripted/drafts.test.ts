@@ -203,6 +203,24 @@ test("a draft repeats the page's own inputs, also those that a script has no wor
   );
 });
 
+const manifest = '{apiVersion: v1, kind: Namespace, metadata: {name: a}}';
+const opening = `kubectl apply -f - <<EOF\n${manifest}`;
+const heredoc = `${opening}\nEOF`;
+const loop = 'for name in a b; do\nkubectl create \\\nns $name\ndone';
+const block = `cat > a.yaml <<EOF\n${manifest}\nEOF\nkubectl apply -f a.yaml`;
+
+test.each([
+  ['a pasted here-document', [opening, 'EOF'], [heredoc]],
+  ['a typed loop', loop.split('\n'), [loop]],
+  ['a paste of two', [`kubectl create ns b\n${opening}`, 'EOF'], ['kubectl create ns b', heredoc]],
+  ['a paste that ends with its change', [block], [block]],
+])('%s is shown as whole commands', async (_, lines, commands) => {
+  const { outline, recording } = await draftOf(lines.map(typed), 5, { run: newRun('single') });
+
+  expect(outline.steps.slice(0, -1)).toMatchObject(commands.map((run) => ({ run, captions: {} })));
+  expect(recording.frames.at(-1)?.command?.output).toMatch(/^namespace.* created$/);
+});
+
 test("a draft runs on the page's own software", async () => {
   const run = { ...newRun('single'), runtime: 'cri-o', proxyMode: 'ipvs', equipped: true } as const;
   const { recording } = await draftOf([apply], 5, { run });

@@ -102,7 +102,10 @@ export interface Answers {
 export type Answer<Q extends Query> = Answers[Q['query']];
 
 export interface InputOutcome {
+  /** Of several pasted commands, that of the first that isn't a read. */
   readonly root: EventId;
+  /** The first command that it made a shell run, which earlier inputs may have begun. */
+  readonly line: string;
   /** Whether it neither changed the cluster, nor tried to, nor ran a command in a pod or called one. */
   readonly isRead: boolean;
 }

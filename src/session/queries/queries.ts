@@ -1,5 +1,5 @@
 // Responds to the page's queries with plain data, as of the displayed moment.
-import type { TrafficClass } from '#kernel/host.ts';
+import type { EventId, TrafficClass } from '#kernel/host.ts';
 import type { MessageEvent } from '#kernel/world.ts';
 import { containerOfProcess } from '#scene/history/well-known.ts';
 import deferred from './queries.deferred.ts';
@@ -19,7 +19,7 @@ import type { KeyEntry } from '#scene/history/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
 import { isBuiltIn, ownFirst } from '#scene/view/demo.ts';
-import type { Answer, Answers, LogLine } from '../answers.ts';
+import type { Answer, Answers, InputOutcome, LogLine } from '../answers.ts';
 import { findIdleTail } from '../run/idle-tail.ts';
 import { makeLandmark } from '../links/landmark.ts';
 import type { LiveRun } from '../run/live-run.ts';
@@ -95,21 +95,7 @@ const answerers: Answerers = {
   overview: (live, { of }, atMs) => deferred().answerOverview(live, of, atMs),
   'key-moment': ({ scene, nowMs }, query, atMs) =>
     findKeyMoment(scene, query, Math.min(atMs, nowMs)),
-  'input-outcomes': (live) =>
-    live.run.inputs.map((_, input) => {
-      const root = live.rootOf(input, 0);
-      if (root === undefined) return undefined;
-
-      const { scene } = live;
-      const isChange =
-        scene.stories.isChange(root) || (scene.story(root)?.blockers?.length ?? 0) > 0;
-      const reachesPod =
-        effectsOf(scene.effects.get(root)?.effects ?? [], 'answer').some(
-          ({ data }) => data.request.subresource === 'exec',
-        ) || scene.stories.callsOf(root).length > 0;
-
-      return { root, isRead: !isChange && !reachesPod };
-    }),
+  'input-outcomes': (live) => live.run.inputs.map((_, input) => outcomeOf(live, input)),
   run: (live) => live.run,
   hash: (live) => live.world.hash,
   'idle-tail': findIdleTail,
@@ -376,4 +362,24 @@ function plain(value: unknown, depth = 0): unknown {
   }
 
   return copy;
+}
+
+function isRead({ scene }: LiveRun, root: EventId): boolean {
+  const isChange = scene.stories.isChange(root) || (scene.story(root)?.blockers?.length ?? 0) > 0;
+  const reachesPod =
+    effectsOf(scene.effects.get(root)?.effects ?? [], 'answer').some(
+      ({ data }) => data.request.subresource === 'exec',
+    ) || scene.stories.callsOf(root).length > 0;
+
+  return !isChange && !reachesPod;
+}
+
+function outcomeOf(live: LiveRun, input: number): InputOutcome | undefined {
+  const roots = live.rootsOf(input);
+  const [first] = roots;
+  if (first === undefined) return undefined;
+
+  const change = roots.find((root) => !isRead(live, root));
+  const line = live.scene.story(first)?.line ?? '';
+  return { root: change ?? first, line, isRead: change === undefined };
 }

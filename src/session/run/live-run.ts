@@ -150,7 +150,11 @@ export class LiveRun extends RecordedRun {
   }
 
   rootOf(input: number, line: number): EventId | undefined {
-    return this.rootsByInput.get(input)?.[line];
+    return this.rootsOf(input)[line];
+  }
+
+  rootsOf(input: number): readonly EventId[] {
+    return this.rootsByInput.get(input) ?? [];
   }
 
   private countDeparture({ family, from, to }: MessageEvent): void {

@@ -79,6 +79,44 @@ function isEntry({ atMs, command }: RecordedInput, before?: RecordedInput, outco
   return before?.atMs !== atMs || before.command.do !== command.do;
 }
 
+/** Moves the lines of a command that took several inputs, such as a here-document, to the one that ran it. */
+function joinLines(
+  inputs: readonly DraftEntry[],
+  outcomes: readonly (InputOutcome | undefined)[],
+): readonly DraftEntry[] {
+  const typed = inputs.flatMap(({ command, index }) =>
+    command.do === 'run'
+      ? command.line
+          .split('\n')
+          .map((text) => ({ text, index, shell: `${command.machine}/${command.terminal}` }))
+      : [],
+  );
+
+  for (const { index } of inputs) {
+    const whole = outcomes[index]?.line.split('\n') ?? [];
+    const first = typed.find((each) => each.index === index);
+    if (first === undefined) continue;
+
+    const lines = typed.filter(({ shell }) => shell === first.shell);
+    const at = lines.indexOf(first);
+    const start = whole
+      .map((_, back) => at - back)
+      .find((from) => whole.every((text, offset) => lines[from + offset]?.text === text));
+    for (const line of lines.slice(start ?? at, at)) line.index = index;
+  }
+
+  return inputs.flatMap((input) => {
+    const { command, index } = input;
+    if (command.do !== 'run') return input;
+
+    const lines = typed.filter((each) => each.index === index).map(({ text }) => text);
+    // A new terminal's first input also says whose variables it inherits.
+    if (lines.length === 0 && command.copyOf === undefined) return [];
+
+    return { ...input, command: { ...command, line: lines.join('\n') } };
+  });
+}
+
 /** The same times, with the longest pauses cut until the last time is within a script's limit. */
 function shorten(timesMs: readonly number[], maxPauseMs = 7 * 60_000): readonly number[] {
   if ((timesMs.at(-1) ?? 0) <= limits.sceneMinutes * 60_000) return timesMs;
@@ -142,10 +180,11 @@ export async function outlineRun(watching: Watching, from?: number): Promise<Out
   const { run, momentMs, language, ask } = watching;
   const outcomes = (await ask({ query: 'input-outcomes' })) ?? [];
   const isShop = run.start === 'shop';
-  const inputs = run.inputs
+  const watched = run.inputs
     .map((input, index) => ({ ...input, index }))
     .filter(({ atMs }) => atMs <= momentMs)
     .slice(isShop ? shopRun().inputs.length : 0);
+  const inputs = joinLines(watched, outcomes);
   const entries = inputs.filter((each, at) => isEntry(each, inputs[at - 1], outcomes[each.index]));
   const first = entries.find(({ index }) => index === from) ?? entries.slice(-usualEntries)[0];
   if (first === undefined) return undefined;
