@@ -1,7 +1,7 @@
 // Chooses the overview for whatever the user has selected.
 import { subjectOf } from '../closeups/subject-of.ts';
 import type { MachineRecord, ProcessRecord } from '../history/records.ts';
-import { endsOfWire, jobOf } from '../history/well-known.ts';
+import { containerOfProcess, endsOfWire, jobOf } from '../history/well-known.ts';
 import { apiServerOverview, kubectlOverview } from './api-server.ts';
 import { registryOverview, runtimeOverview } from './images.ts';
 import { kubeletOverview } from './kubelet.ts';
@@ -57,7 +57,7 @@ function ofProcess(sources: Sources, id: string): Overview {
   const closeUp = record && subjectOf(record)?.name;
   const hasPicture = own.diagram !== undefined || (closeUp !== undefined && closeUp !== 'request');
   return {
-    sentence: purposeOf(record?.program ?? name),
+    sentence: purposeOf(record?.program ?? containerOfProcess(name)),
     ...own,
     ...(!hasPicture && processOverview(sources, machine, name)),
   };

@@ -53,6 +53,14 @@ const purposes: Readonly<Record<string, () => Sentence>> = defineTexts('overview
     en: 'It creates the cloud’s HTTP load balancers for Ingresses.',
     ko: '인그레스에 맞는 클라우드 HTTP 로드 밸런서를 만들어요.',
   },
+  'metrics-server': {
+    en: 'It collects CPU and memory usage from the kubelets, for kubectl top and autoscalers.',
+    ko: 'kubectl top과 오토스케일러가 쓸 CPU와 메모리 사용량을 kubelet에서 수집해요.',
+  },
+  pause: {
+    en: 'It holds the network namespace that a pod’s containers share.',
+    ko: '파드의 컨테이너가 함께 쓰는 네트워크 네임스페이스를 유지해요.',
+  },
   sshd: {
     en: 'It lets you log in to this machine with ssh.',
     ko: 'ssh로 이 머신에 로그인할 수 있게 해 줘요.',
