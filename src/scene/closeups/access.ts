@@ -149,7 +149,9 @@ function modelOf(snapshot: Snapshot, who: Requester, chosen?: RoleBinding): Acce
   const binding =
     chosen ??
     bindings.find((each) => asked !== undefined && allows(granted(each), asked)) ??
-    bindings.find(({ metadata }) => !metadata.name.startsWith('system:'));
+    bindings.find(({ metadata }) => !metadata.name.startsWith('system:')) ??
+    // Of the built-in bindings, those for a whole group say nothing about this user.
+    bindings.find((each) => applies(each, { ...who, groups: [] }));
   const groups = (binding?.subjects ?? []).filter(({ kind }) => kind === 'Group');
   const group = groups.find(({ name }) => who.groups.includes(name));
   const isDirect = binding === undefined || applies(binding, { ...who, groups: [] });

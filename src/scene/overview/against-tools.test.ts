@@ -75,6 +75,13 @@ describe('on a worker', () => {
     expect(pod?.containers[0]?.mounts[0]?.id).toBe('object:/configmaps/kube-public/cluster-info');
   });
 
+  it('a controller’s ServiceAccount has its built-in binding', () => {
+    const subject = { name: 'access', ref: 'ServiceAccount/kube-system/job-controller' } as const;
+    expect(bench.live.scene.closeUp(subject, bench.live.nowMs)).toMatchObject({
+      binding: { name: 'system:controller:job-controller' },
+    });
+  });
+
   it('the runtime has what crictl lists, also while it is frozen', () => {
     const counts = [
       crictl('pods').filter((row) => / Ready /.test(row)),
