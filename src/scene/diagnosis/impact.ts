@@ -140,7 +140,10 @@ export function forecastLoss(
   lost: MachineRecord | ProcessRecord | PodRecord,
 ): readonly Sentence[] {
   if (lost.table === 'pod')
-    return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
+    return [
+      ...forecastSuccessor(records, lost),
+      ...forecastServices(records, (pod) => pod.id === lost.id),
+    ];
   if (lost.table === 'process')
     return lost.state === 'running' ? forecastProcess(records, lost) : [];
 
@@ -274,7 +277,15 @@ function forecastServices(
  * Predicts whether a deleted pod will be replaced. Makes no prediction for other owners, such as a
  * Job that may have finished.
  */
-function forecastSuccessor({ owner, isStatic, mark, phase }: PodRecord): readonly Sentence[] {
+function forecastSuccessor(
+  records: readonly SceneRecord[],
+  { owner, isStatic, mark, phase, node }: PodRecord,
+): readonly Sentence[] {
+  // These depend on the pod's own kubelet, which must run it or confirm that it has stopped.
+  const needsKubelet = isStatic || owner?.kind === 'StatefulSet' || owner?.kind === 'DaemonSet';
+  const isOff = records.some((each) => each.table === 'machine' && each.name === node && !each.on);
+  if (needsKubelet && isOff) return [];
+
   if (isStatic) return [forecastTexts['static-pod']()];
   if (isTerminalPhase(phase)) return [];
   if (owner === null) return [forecastTexts['bare-pod']()];

@@ -82,6 +82,15 @@ describe('on a worker', () => {
     });
   });
 
+  it('a frozen kubelet promises no heartbeat', () => {
+    for (const action of ['freeze', 'thaw'] as const) {
+      bench.live.perform({ do: action, machine, process: 'kubelet' });
+      expect(blocks(look(`process:${machine}/kubelet`), 'timer')[0]?.isBad).toBe(
+        action === 'freeze',
+      );
+    }
+  });
+
   it('the runtime has what crictl lists, also while it is frozen', () => {
     const counts = [
       crictl('pods').filter((row) => / Ready /.test(row)),

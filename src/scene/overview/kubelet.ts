@@ -47,7 +47,7 @@ const texts = defineTexts('overview.kubelet', {
   deleted: { en: 'deleted', ko: '삭제됨' },
   static: { en: 'static', ko: '스태틱' },
   next: { en: 'Next heartbeat', ko: '다음 하트비트' },
-  overdue: { en: 'The heartbeat is overdue', ko: '하트비트가 끊겼어요' },
+  overdue: { en: 'The heartbeats have stopped', ko: '하트비트가 끊겼어요' },
   grace: {
     en: 'After {{seconds}} s without one, the node is NotReady.',
     ko: '{{seconds}}초 동안 없으면 노드가 NotReady가 돼요.',
@@ -97,13 +97,18 @@ function actualOf(snapshot: Snapshot, record: PodRecord, count: number, isProbin
   return { label: isProbed ? texts.probed() : texts.running(), look: 'filled' };
 }
 
-function heartbeatOf(snapshot: Snapshot, lease: Lease | undefined, ageMs: number): Block[] {
+function heartbeatOf(
+  snapshot: Snapshot,
+  lease: Lease | undefined,
+  ageMs: number,
+  isRunning: boolean,
+): Block[] {
   const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);
   if (lease?.spec?.leaseDurationSeconds === undefined || monitor === undefined) return [];
 
   // A kubelet renews its Lease four times in each duration, with a little jitter.
   const intervalMs = lease.spec.leaseDurationSeconds * 250;
-  const isBad = ageMs > intervalMs * 1.1;
+  const isBad = !isRunning || ageMs > intervalMs * 1.1;
   const { graceMs } = monitor.data;
   const totalMs = isBad ? graceMs : intervalMs;
   return [
@@ -203,7 +208,7 @@ export function kubeletOverview({ shown }: Sources, { machine, state }: ProcessR
           ? note(texts.empty())
           : { shape: 'fans', headings: [texts.assigned(), texts.actual()], fans },
         ...noteMore(orphans.length + listed.length - fans.length),
-        ...heartbeatOf(shown, beat?.object, ageMs),
+        ...heartbeatOf(shown, beat?.object, ageMs, state === 'running'),
       ],
     },
   };

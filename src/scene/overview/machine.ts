@@ -18,7 +18,7 @@ const texts = defineTexts('overview.machine', {
   },
   system: { en: 'system', ko: '시스템' },
   systemPods: { en: '{{count}} system', ko: '시스템 {{count}}개' },
-  runs: { en: 'It runs', ko: '실행하는 컴포넌트' },
+  runs: { en: 'Components', ko: '컴포넌트' },
   stake: {
     en: 'Without it, its pods stop. By default, they’re evicted after about six minutes.',
     ko: '중단되면 파드가 멈추고, 기본 설정에서는 약 6분 뒤에 축출돼요.',

@@ -58,6 +58,12 @@ function stateFacts(scene: SceneState, id: string): readonly Fact[] {
     return [{ label: texts.state(), value, isBad: !/^(ready|leads|standby)$/.test(look) }];
   }
 
+  // The picture of a load balancer or a registry is what its process last knew.
+  const server = ['load-balancer', 'cloud-load-balancer', 'registry']
+    .map((name) => `process:${machine}/${name}`)
+    .find((each) => scene.processes.get(each)?.state === 'frozen');
+  if (table === 'machine' && server !== undefined) return stateFacts(scene, server);
+
   const isCutOff = sideOf(scene.faults.values(), machine) === 'small';
   if (table !== 'machine' || (on && !isCutOff)) return [];
 
