@@ -148,6 +148,8 @@ export function podNetworkOverview({ shown }: Sources, { machine }: ProcessRecor
   const pods = podsOn(shown, machine).filter(
     ({ ip, phase }) => ip !== '' && ip !== host?.address && phase === 'Running',
   );
+  if (pods.length === 0) return { facts: [] };
+
   const fans = pods
     .slice(0, maxRows)
     .map((pod) => ({ from: { label: pod.ip }, to: [podBox(pod)] }));
