@@ -324,8 +324,8 @@ export function connectionOverview(sources: Sources, ends: Ends): Overview {
       value: texts.count({ count: sent.length }),
     },
   ];
-  // A load balancer's connections carry the identities of all its clients.
-  if (wire?.identity && from.process !== 'load-balancer')
+  // A load balancer's connections carry the identities of all its clients, and each controller has its own.
+  if (wire?.identity && !['load-balancer', 'kube-controller-manager'].includes(from.process))
     facts.push({ label: texts.identity(), value: wire.identity });
 
   const [main] = kinds;
