@@ -43,7 +43,8 @@ const maxRows = 6;
 const maxRevisions = 3;
 
 /** A cloud's host names are too long for a fact. The YAML has them in full. */
-const shorten = (value: string): string => (value.length > 40 ? `${value.slice(0, 12)}…` : value);
+const shorten = (value: string): string =>
+  value.replace(/[^, ]{41,}/g, (word) => `${word.slice(0, 12)}…`);
 
 /** What `kubectl get` prints, without the name and the empty columns. */
 function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {
