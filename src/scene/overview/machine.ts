@@ -86,10 +86,7 @@ export function nodeOverview(
   const listed = preferApps(pods).slice(0, maxPods);
   const rest = pods.slice(listed.length);
   const counted = rest.every(isSystem) && !listed.some(isSystem) ? texts.systemPods : common.more;
-  const boxes = listed.map((pod): Box => ({
-    ...podBox(machine.on ? pod : { ...pod, mark: 'failing' }),
-    ...(pod.isStatic && { label: pod.name.replace(`-${node.name}`, '') }),
-  }));
+  const boxes = listed.map((pod) => podBox(machine.on ? pod : { ...pod, mark: 'failing' }));
 
   const stored = shown.get<Node>('Node', '', node.name);
   const taints = new Set(stored?.spec?.taints?.map(({ key }) => key.replace(/.*\//, '')));

@@ -108,8 +108,8 @@ const podLooks: Record<PodRecord['mark'], Box['look']> = {
   done: undefined,
 };
 
-export const podBox = ({ id, name, mark }: PodRecord): Box => ({
-  label: shortPod(name),
+export const podBox = ({ id, name, mark, isStatic, node }: PodRecord): Box => ({
+  label: isStatic ? name.replace(`-${node}`, '') : shortPod(name),
   look: podLooks[mark],
   pod: id,
   id,

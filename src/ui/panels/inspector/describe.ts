@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { shortMachine, spokenName } from '#scene/history/names.ts';
 import type { MachineRecord, ObjectRecord, SceneRecord } from '#scene/history/records.ts';
-import { jobOf, policyAgent } from '#scene/history/well-known.ts';
+import { containerOfProcess, jobOf, policyAgent } from '#scene/history/well-known.ts';
 import { say } from '../../i18n/say.ts';
 import { t } from '../../i18n/translate.ts';
 import { isNodeRole } from '../../pictures/map/looks.ts';
@@ -55,7 +55,7 @@ export function describe(page: Page, id: string, record: SceneRecord | undefined
   if (table === 'process') {
     const program = record?.table === 'process' ? record.program : process;
     return {
-      name: t(`process.${program}`, { defaultValue: process }),
+      name: t(`process.${program}`, { defaultValue: containerOfProcess(process) }),
       note: say(texts.on({ machine: machine.length > 20 ? shortMachine(machine) : machine })),
       sentence: about(`program.${program}`, t('about:program.other', { machine })),
     };
