@@ -42,9 +42,11 @@ const texts = defineTexts('overview.object', {
 const maxRows = 6;
 const maxRevisions = 3;
 
-/** A cloud's host names are too long for a fact. The YAML has them in full. */
+/** A cloud's host names are too long for a fact. The YAML has them in full. A long list wraps. */
 const shorten = (value: string): string =>
-  value.replace(/[^, ]{41,}/g, (word) => `${word.slice(0, 12)}…`);
+  value.length <= 40
+    ? value
+    : value.replace(/,\b/g, ', ').replace(/\S{41,}/g, (word) => `${word.slice(0, 12)}…`);
 
 /** What `kubectl get` prints, without the name and the empty columns. */
 function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {

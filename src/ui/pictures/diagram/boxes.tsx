@@ -43,7 +43,11 @@ export function BoxView({
       <b>
         <Breakable text={words(label)} />
       </b>{' '}
-      {note && <span>{words(note)}</span>}
+      {note && (
+        <span>
+          <Breakable text={words(note)} />
+        </span>
+      )}
     </Pressable>
   );
 }
