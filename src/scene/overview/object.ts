@@ -12,7 +12,7 @@ import { referencesOf, templateFields, valueAt } from '../view/relations.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Block, Box, Diagram, Fact, Fan, Overview, Sources, Spoke } from './model.ts';
 import { requestsText } from './pod.ts';
-import { chips, common, first, imageLabel, limitSpokes, note, noteMore, podBox } from './parts.ts';
+import { chips, common, first, imageLabel, limitSpokes, noteMore, podBox } from './parts.ts';
 
 const texts = defineTexts('overview.object', {
   image: { en: 'Image', ko: '이미지' },
@@ -28,7 +28,6 @@ const texts = defineTexts('overview.object', {
   owns: { en: 'Owns', ko: '소유한 오브젝트' },
   holds: { en: 'Workloads in it', ko: '이 안의 워크로드' },
   missing: { en: '{{kind}}, not found', ko: '{{kind}}, 없음' },
-  alone: { en: 'No related objects were found.', ko: '관련된 오브젝트를 찾지 못했어요.' },
   cascade: {
     en: 'If you delete it, its pods are deleted too.',
     ko: '삭제하면 파드도 함께 삭제돼요.',
@@ -166,7 +165,7 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
         ),
       );
 
-  return { name: 'relations', blocks: blocks.length > 0 ? blocks : [note(texts.alone())] };
+  return { name: 'relations', blocks };
 }
 
 /** The catalog leaves out the kinds that no application needs, such as Leases. */
