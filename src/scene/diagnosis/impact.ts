@@ -70,7 +70,7 @@ const forecastTexts = defineTexts('forecast', {
   },
   runtime: {
     en: "Without it, the containers keep running, but new ones can't start here.",
-    ko: '중단돼도 컨테이너는 계속 실행되지만, 이 노드에서 새 컨테이너는 시작되지 않아요.',
+    ko: '중단돼도 컨테이너는 계속 실행되지만, 이 머신에서 새 컨테이너는 시작되지 않아요.',
   },
   client: {
     en: "Without it, you can't run kubectl here. The cluster keeps running.",

@@ -19,6 +19,7 @@ const texts = defineTexts('overview.object', {
   requests: { en: 'Requests', ko: '리소스 요청' },
   revision: { en: 'Revision {{revision}}', ko: '리비전 {{revision}}' },
   sets: { en: 'ReplicaSets', ko: '레플리카셋' },
+  kind: { en: '{{kind}}', ko: '{{kind, kind}}' },
   jobs: { en: 'Jobs', ko: '잡' },
   noPods: { en: 'no pods', ko: '파드 없음' },
   unready: { en: 'not ready', ko: '준비 안 됨' },
@@ -112,7 +113,11 @@ function workloadDiagram(snapshot: Snapshot, entry: Entry): Diagram {
   return {
     name: 'workload',
     blocks: [
-      { shape: 'fans', headings: [owned.length > 0 ? heading : entry.kind, common.pods()], fans },
+      {
+        shape: 'fans',
+        headings: [owned.length > 0 ? heading : texts.kind({ kind: entry.kind }), common.pods()],
+        fans,
+      },
       ...noteMore(groups.length - fans.length),
     ],
   };
@@ -136,7 +141,7 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
   };
   const blocks: Block[] =
     targets.length > 0
-      ? [{ shape: 'fans', headings: [entry.kind, texts.uses()], fans: [fan] }]
+      ? [{ shape: 'fans', headings: [texts.kind({ kind: entry.kind }), texts.uses()], fans: [fan] }]
       : [];
 
   const all = [...catalog.all()];
