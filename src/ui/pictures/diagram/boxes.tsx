@@ -43,11 +43,7 @@ export function BoxView({
       <b>
         <Breakable text={words(label)} />
       </b>{' '}
-      {note && (
-        <span>
-          <Breakable text={words(note)} />
-        </span>
-      )}
+      {note && <span>{words(note)}</span>}
     </Pressable>
   );
 }
