@@ -278,3 +278,18 @@ it('an API server shows that etcd has lost its quorum', () => {
   bench.wait(10);
   expect(store()?.look).toBe('bad');
 });
+
+it('a message to a machine without power says so, and an earlier one doesn’t', () => {
+  bench = new Workbench(newRun('ha'));
+  bench.wait(5);
+
+  const latest = () =>
+    blocks(look('wire:m1-k8s/etcd>m3-k8s/etcd'), 'exchange')[0]?.arrows[0]?.id ?? '';
+  const earlier = latest();
+  bench.live.perform({ do: 'power', machine: 'm3-k8s', on: false });
+  bench.wait(3);
+  expect([earlier, latest()].map((id) => fact(look(id), 'Status'))).toEqual([
+    '',
+    'm3 is powered off',
+  ]);
+});

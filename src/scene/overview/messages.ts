@@ -151,7 +151,8 @@ function outcomeOf(trace: TraceStore, event: TraceEvent, message: MessageEvent):
 }
 
 /** Undefined once the trace has dropped the message. */
-export function messageOverview({ trace }: Sources, id: number): Overview | undefined {
+export function messageOverview(sources: Sources, id: number): Overview | undefined {
+  const { trace } = sources;
   const event = trace.event(id);
   const message = messageOf(event);
   if (event === undefined || message === undefined) return undefined;
@@ -162,7 +163,18 @@ export function messageOverview({ trace }: Sources, id: number): Overview | unde
     const other = messageOf(each);
     return other?.connection === message.connection && requestLines(other)[0] === lines[0];
   });
-  const facts = [...outcomeOf(trace, event, message)];
+  // The network doesn't mark a message as lost if it reaches a machine that has no power.
+  const { machine } = message.to;
+  const isUnheard = isOff(sources.snapshotAt(event.atMs), machine);
+  const facts: Fact[] = isUnheard
+    ? [
+        {
+          label: common.status(),
+          value: texts.off({ machine: shortMachine(machine) }),
+          isBad: true,
+        },
+      ]
+    : [...outcomeOf(trace, event, message)];
   if (previous !== undefined)
     facts.push({
       label: texts.previous(),
@@ -189,7 +201,7 @@ export function messageOverview({ trace }: Sources, id: number): Overview | unde
             ? messageLabels[read.kind]({ name: read.topic ?? '' })
             : (lines[0]?.split(' ')[0] ?? ''),
           line: user && common.as({ user }),
-          tone: message.lost ? 'bad' : 'accent',
+          tone: message.lost || isUnheard ? 'bad' : 'accent',
         },
       ],
     },

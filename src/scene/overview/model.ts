@@ -154,6 +154,7 @@ export interface Sources {
   readonly shown: Snapshot;
   readonly present: Snapshot;
   readonly trace: TraceStore;
+  snapshotAt(atMs: number): Snapshot;
   /** What a process holds in memory at the end of the run. Undefined if it isn't running. */
   view<T>(machine: string, process: string, name: string): T | undefined;
   kubeconfig(machine: string): ClientIdentity | undefined;

@@ -16,6 +16,7 @@ export function answerOverview(
     present,
     shown: atMs < nowMs ? scene.snapshot(atMs) : present,
     trace,
+    snapshotAt: (momentMs) => scene.snapshot(momentMs),
     view: <T>(machine: string, process: string, name: string) =>
       world.view(machine, process, name) as T | undefined,
     kubeconfig: (machine) => readClientIdentity(world, machine),
