@@ -70,7 +70,7 @@ const forecastTexts = defineTexts('forecast', {
   },
   runtime: {
     en: "Without it, the containers keep running, but new ones can't start here.",
-    ko: '중단돼도 컨테이너는 계속 실행되지만, 이 노드에서 새 컨테이너는 시작되지 않아요.',
+    ko: '중단돼도 컨테이너는 계속 실행되지만, 이 머신에서 새 컨테이너는 시작되지 않아요.',
   },
   client: {
     en: "Without it, you can't run kubectl here. The cluster keeps running.",
@@ -140,7 +140,10 @@ export function forecastLoss(
   lost: MachineRecord | ProcessRecord | PodRecord,
 ): readonly Sentence[] {
   if (lost.table === 'pod')
-    return [...forecastSuccessor(lost), ...forecastServices(records, (pod) => pod.id === lost.id)];
+    return [
+      ...forecastSuccessor(records, lost),
+      ...forecastServices(records, (pod) => pod.id === lost.id),
+    ];
   if (lost.table === 'process')
     return lost.state === 'running' ? forecastProcess(records, lost) : [];
 
@@ -274,7 +277,15 @@ function forecastServices(
  * Predicts whether a deleted pod will be replaced. Makes no prediction for other owners, such as a
  * Job that may have finished.
  */
-function forecastSuccessor({ owner, isStatic, mark, phase }: PodRecord): readonly Sentence[] {
+function forecastSuccessor(
+  records: readonly SceneRecord[],
+  { owner, isStatic, mark, phase, node }: PodRecord,
+): readonly Sentence[] {
+  // These depend on the pod's own kubelet, which must run it or confirm that it has stopped.
+  const needsKubelet = isStatic || owner?.kind === 'StatefulSet' || owner?.kind === 'DaemonSet';
+  const isOff = records.some((each) => each.table === 'machine' && each.name === node && !each.on);
+  if (needsKubelet && isOff) return [];
+
   if (isStatic) return [forecastTexts['static-pod']()];
   if (isTerminalPhase(phase)) return [];
   if (owner === null) return [forecastTexts['bare-pod']()];

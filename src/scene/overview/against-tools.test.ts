@@ -75,6 +75,22 @@ describe('on a worker', () => {
     expect(pod?.containers[0]?.mounts[0]?.id).toBe('object:/configmaps/kube-public/cluster-info');
   });
 
+  it('a controller’s ServiceAccount has its built-in binding', () => {
+    const subject = { name: 'access', ref: 'ServiceAccount/kube-system/job-controller' } as const;
+    expect(bench.live.scene.closeUp(subject, bench.live.nowMs)).toMatchObject({
+      binding: { name: 'system:controller:job-controller' },
+    });
+  });
+
+  it('a frozen kubelet promises no heartbeat', () => {
+    for (const action of ['freeze', 'thaw'] as const) {
+      bench.live.perform({ do: action, machine, process: 'kubelet' });
+      expect(blocks(look(`process:${machine}/kubelet`), 'timer')[0]?.isBad).toBe(
+        action === 'freeze',
+      );
+    }
+  });
+
   it('the runtime has what crictl lists, also while it is frozen', () => {
     const counts = [
       crictl('pods').filter((row) => / Ready /.test(row)),
@@ -261,4 +277,19 @@ it('an API server shows that etcd has lost its quorum', () => {
     bench.live.perform({ do: 'power', machine, on: false });
   bench.wait(10);
   expect(store()?.look).toBe('bad');
+});
+
+it('a message to a machine without power says so, and an earlier one doesn’t', () => {
+  bench = new Workbench(newRun('ha'));
+  bench.wait(5);
+
+  const latest = () =>
+    blocks(look('wire:m1-k8s/etcd>m3-k8s/etcd'), 'exchange')[0]?.arrows[0]?.id ?? '';
+  const earlier = latest();
+  bench.live.perform({ do: 'power', machine: 'm3-k8s', on: false });
+  bench.wait(3);
+  expect([earlier, latest()].map((id) => fact(look(id), 'Status'))).toEqual([
+    '',
+    'm3 is powered off',
+  ]);
 });

@@ -18,7 +18,7 @@ const texts = defineTexts('overview.machine', {
   },
   system: { en: 'system', ko: '시스템' },
   systemPods: { en: '{{count}} system', ko: '시스템 {{count}}개' },
-  runs: { en: 'It runs', ko: '실행하는 컴포넌트' },
+  runs: { en: 'Components', ko: '컴포넌트' },
   stake: {
     en: 'Without it, its pods stop. By default, they’re evicted after about six minutes.',
     ko: '중단되면 파드가 멈추고, 기본 설정에서는 약 6분 뒤에 축출돼요.',
@@ -86,10 +86,7 @@ export function nodeOverview(
   const listed = preferApps(pods).slice(0, maxPods);
   const rest = pods.slice(listed.length);
   const counted = rest.every(isSystem) && !listed.some(isSystem) ? texts.systemPods : common.more;
-  const boxes = listed.map((pod): Box => ({
-    ...podBox(machine.on ? pod : { ...pod, mark: 'failing' }),
-    ...(pod.isStatic && { label: pod.name.replace(`-${node.name}`, '') }),
-  }));
+  const boxes = listed.map((pod) => podBox(machine.on ? pod : { ...pod, mark: 'failing' }));
 
   const stored = shown.get<Node>('Node', '', node.name);
   const taints = new Set(stored?.spec?.taints?.map(({ key }) => key.replace(/.*\//, '')));

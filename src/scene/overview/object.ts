@@ -12,13 +12,14 @@ import { referencesOf, templateFields, valueAt } from '../view/relations.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Block, Box, Diagram, Fact, Fan, Overview, Sources, Spoke } from './model.ts';
 import { requestsText } from './pod.ts';
-import { chips, common, first, imageLabel, limitSpokes, note, noteMore, podBox } from './parts.ts';
+import { chips, common, first, imageLabel, limitSpokes, noteMore, podBox } from './parts.ts';
 
 const texts = defineTexts('overview.object', {
   image: { en: 'Image', ko: '이미지' },
   requests: { en: 'Requests', ko: '리소스 요청' },
   revision: { en: 'Revision {{revision}}', ko: '리비전 {{revision}}' },
   sets: { en: 'ReplicaSets', ko: '레플리카셋' },
+  kind: { en: '{{kind}}', ko: '{{kind, kind}}' },
   jobs: { en: 'Jobs', ko: '잡' },
   noPods: { en: 'no pods', ko: '파드 없음' },
   unready: { en: 'not ready', ko: '준비 안 됨' },
@@ -28,7 +29,6 @@ const texts = defineTexts('overview.object', {
   owns: { en: 'Owns', ko: '소유한 오브젝트' },
   holds: { en: 'Workloads in it', ko: '이 안의 워크로드' },
   missing: { en: '{{kind}}, not found', ko: '{{kind}}, 없음' },
-  alone: { en: 'No related objects were found.', ko: '관련된 오브젝트를 찾지 못했어요.' },
   cascade: {
     en: 'If you delete it, its pods are deleted too.',
     ko: '삭제하면 파드도 함께 삭제돼요.',
@@ -42,8 +42,11 @@ const texts = defineTexts('overview.object', {
 const maxRows = 6;
 const maxRevisions = 3;
 
-/** A cloud's host names are too long for a fact. The YAML has them in full. */
-const shorten = (value: string): string => (value.length > 40 ? `${value.slice(0, 12)}…` : value);
+/** A cloud's host names are too long for a fact. The YAML has them in full. A long list wraps. */
+const shorten = (value: string): string =>
+  value.length <= 40
+    ? value
+    : value.replace(/,\b/g, ', ').replace(/\S{41,}/g, (word) => `${word.slice(0, 12)}…`);
 
 /** What `kubectl get` prints, without the name and the empty columns. */
 function columnsOf({ object }: Entry, nowMs: number): readonly Fact[] {
@@ -110,7 +113,11 @@ function workloadDiagram(snapshot: Snapshot, entry: Entry): Diagram {
   return {
     name: 'workload',
     blocks: [
-      { shape: 'fans', headings: [owned.length > 0 ? heading : entry.kind, common.pods()], fans },
+      {
+        shape: 'fans',
+        headings: [owned.length > 0 ? heading : texts.kind({ kind: entry.kind }), common.pods()],
+        fans,
+      },
       ...noteMore(groups.length - fans.length),
     ],
   };
@@ -134,7 +141,7 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
   };
   const blocks: Block[] =
     targets.length > 0
-      ? [{ shape: 'fans', headings: [entry.kind, texts.uses()], fans: [fan] }]
+      ? [{ shape: 'fans', headings: [texts.kind({ kind: entry.kind }), texts.uses()], fans: [fan] }]
       : [];
 
   const all = [...catalog.all()];
@@ -163,7 +170,7 @@ function relationsDiagram(app: Application, entry: Entry): Diagram {
         ),
       );
 
-  return { name: 'relations', blocks: blocks.length > 0 ? blocks : [note(texts.alone())] };
+  return { name: 'relations', blocks };
 }
 
 /** The catalog leaves out the kinds that no application needs, such as Leases. */
