@@ -331,14 +331,17 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-check="blog"]')).toHaveAttribute('data-state', 'red');
   });
 
-  test('a reply that asks for a restart has only that button @long', async ({ terrarium }) => {
+  test('a reply that asks for a restart has only that button @everywhere', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('?lesson=first-pod&step=2');
     await page.locator('[data-step="crash"]').waitFor();
     await terrarium.type('kubectl delete pod web');
 
-    const buttons = page.locator('[data-dead-end]:visible button');
+    const buttons = page.locator('[data-lesson-phase] [data-dead-end] button');
     await expect(buttons).toHaveText([terrarium.t('lesson:restart')]);
+    await terrarium.picture();
     await expect(buttons).toBeInViewport();
     await buttons.click();
     await expect(page.locator('[data-reply]')).toHaveCount(0);

@@ -151,3 +151,18 @@ export function plainText(inlines: readonly Inline[] | undefined): string {
 export function scrollTo(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
+
+/**
+ * An effect that scrolls to an element now, and whenever its card is resized. A phone's card shrinks
+ * when the picture grows, and on the way back from the terminal.
+ */
+export function keepInView(element: HTMLElement | null): (() => void) | undefined {
+  scrollTo(element);
+
+  const card = element?.closest('[data-lesson-phase]');
+  if (!card) return undefined;
+
+  const observer = new ResizeObserver(() => scrollTo(element));
+  observer.observe(card);
+  return () => observer.disconnect();
+}

@@ -28,7 +28,7 @@ import {
 } from './lesson-store.ts';
 import { Manifest } from './Manifest.tsx';
 import { Printed } from './Printed.tsx';
-import { Inlines, Prose, scrollTo } from './Prose.tsx';
+import { Inlines, keepInView, Prose, scrollTo } from './Prose.tsx';
 import { Needs } from './TaskParts.tsx';
 import { Terms } from './Terms.tsx';
 import { TutorBox } from './TutorBox.tsx';
@@ -241,9 +241,7 @@ function Outcome({ state: { step, done }, prose, texts, mayExplain }: OutcomePro
   // it down again.
   const box = useRef<HTMLDivElement>(null);
   const lastEntry = useTerminal(() => lastEntryId(page));
-  useEffect(() => {
-    if (done) scrollTo(box.current);
-  }, [done, lastEntry]);
+  useEffect(() => (done ? keepInView(box.current) : undefined), [done, lastEntry]);
 
   return (
     <div className={css.outcome} ref={box}>

@@ -11,7 +11,7 @@ import type { LessonState } from '../../store/lesson/lesson-state.ts';
 import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 import { restartStep, undoMistake } from './lesson-store.ts';
-import { Inlines, plainText, scrollTo } from './Prose.tsx';
+import { Inlines, keepInView, plainText } from './Prose.tsx';
 
 const texts = defineTexts('tutorBox', {
   lost: {
@@ -112,7 +112,7 @@ export function TutorBox() {
 
   // The dead end and its buttons come after the sentence, and may push the box out of view.
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => scrollTo(box.current), [id, deadEnd, recovery, fix?.line]);
+  useEffect(() => keepInView(box.current), [id, deadEnd, recovery, fix?.line]);
   if ((first ?? reply) === undefined) return null;
 
   // A learner who is fixing a mistake by hand still needs its description, but not the recovery
