@@ -232,10 +232,7 @@ export class EffectLog {
       case 'traffic.second':
         return this.seeTraffic(event, data);
       case 'traffic.edge':
-        for (const record of data.healthy ? [] : this.stores.store.records())
-          if (record.table === 'machine' && record.address === data.node)
-            this.owners.noteUnhealthyNode(record.name, event.machine);
-        return;
+        return this.seeHealthCheck(event, data);
       case 'etcd.role':
       case 'etcd.alarm':
       case 'lease.acquired':
@@ -277,6 +274,14 @@ export class EffectLog {
       default:
         return this.seeConsequence(event, data, root);
     }
+  }
+
+  private seeHealthCheck(event: TraceEvent, { node, healthy }: Traced<'traffic.edge'>): void {
+    if (healthy) return;
+
+    for (const record of this.stores.store.records())
+      if (record.table === 'machine' && record.address === node)
+        this.owners.noteUnhealthyNode(record.name, event.machine);
   }
 
   /** An outage without an owner is told once, as "Meanwhile", by the story that is going on. */
