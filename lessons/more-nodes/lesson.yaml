@@ -56,6 +56,7 @@ steps:
       - {after: 45s, id: h1}
     solution: [{run: kubectl scale deployment web --replicas=1}, {wait: 800s}]
   - id: now-you
+    draws: workers
     manifest: web.yaml
     marks: ['replicas:', 'resources:']
     lit: [app=web]
