@@ -213,4 +213,6 @@ export interface PathHop {
   readonly backend?: string;
   /** Why a packet was `lost`. */
   readonly loss?: 'source-range' | 'no-local-endpoints' | 'no-route' | 'powered-off';
+  /** For `no-route`: the route's next hop, if no machine has that address. */
+  readonly via?: string | undefined;
 }

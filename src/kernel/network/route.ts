@@ -188,7 +188,7 @@ export function route(
     namespace: string,
     kind: PathHop['kind'],
     what: string,
-    details?: Pick<PathHop, 'rule' | 'backend' | 'loss'>,
+    details?: Pick<PathHop, 'rule' | 'backend' | 'loss' | 'via'>,
   ) => hops.push({ machine: machine.name, namespace, kind, what, ...details });
 
   if (isLoopback(ip) || start.addresses.includes(ip)) {
@@ -332,7 +332,7 @@ export function route(
     const via = found?.via;
     const next = world.machineByAddress(via ?? ip);
     if (next === undefined || next === machine) {
-      hop(machine, hostNamespace, 'lost', `no route to ${ip}`, { loss: 'no-route' });
+      hop(machine, hostNamespace, 'lost', `no route to ${ip}`, { loss: 'no-route', via });
       return { kind: 'lost', hops, links };
     }
 

@@ -18,6 +18,8 @@ export interface Call {
   readonly address: Address;
   /** The last machine on its path. */
   readonly machine: string;
+  /** The address of the next machine on its route, if that machine doesn't exist. */
+  readonly missingHop?: string | undefined;
   readonly failure: CallFailure | undefined;
 }
 
@@ -35,6 +37,7 @@ function callAlong(event: EventId, from: Place, dialed: string, path: readonly P
     dialedPort: parseAddress(dialed).port,
     address: destinationOf(dialed, path),
     machine: path.at(-1)?.machine ?? from.machine,
+    missingHop: path.at(-1)?.via,
   };
 }
 
