@@ -17,13 +17,15 @@ export interface FailedCall extends Call {
   readonly evidence: TraceEvent;
 }
 
-/** An HTTP request that a server hasn't answered yet. */
+/** An HTTP request or a DNS query that a server hasn't answered yet. */
 interface PendingCall {
   /** The message that carried it. */
   readonly sent: TraceEvent;
   readonly connection: number;
   /** The `net.opened` event of that connection. */
   readonly opened: TraceEvent;
+  /** A DNS query's latest packet. One that is lost arrives at Infinity. */
+  readonly datagram?: { readonly isAnswer: boolean; readonly arriveMs: number };
 }
 
 /** Enough for a request that passes through several services, each with its DNS lookups. */
@@ -44,6 +46,19 @@ function serverErrorOf({ status, headers, body }: HttpResponse): CallFailure {
 /** Whether the network delivered the call, so that it was the server that failed. */
 export const hasReachedServer = ({ failure: { kind } }: FailedCall): boolean =>
   kind === 'no-response' || kind === 'http';
+
+const isAnswered = ({ datagram }: PendingCall, atMs: number): boolean =>
+  datagram?.isAnswer === true && datagram.arriveMs <= atMs;
+
+/** A server isn't to blame for a packet that is still on its way. */
+function failedCallOf({ opened, datagram }: PendingCall, failure: CallFailure, atMs: number) {
+  const call = callOf(opened);
+  if (call === undefined) return undefined;
+
+  const isOnItsWay = datagram !== undefined && datagram.arriveMs > atMs;
+  const unreachable = { kind: 'unreachable', machine: call.machine } as const;
+  return { ...call, failure: isOnItsWay ? unreachable : failure };
+}
 
 /** Pass every event to `see` and every report to `seeReport`, in order. */
 export class FailedRequests {
@@ -89,7 +104,9 @@ export class FailedRequests {
           if (connection === data.connection) this.endCall(key, noResponse, event);
         break;
       case 'net.message':
-        if (data.family !== 'data' || this.clients.size === 0) break;
+        if (this.clients.size === 0) break;
+        if (data.family === 'dns') this.seeDns(event, data);
+        if (data.family !== 'data') break;
         this.note(this.lostCallOf(event.id, data), event, event.id);
         this.seeHttp(event, data);
         break;
@@ -112,7 +129,7 @@ export class FailedRequests {
 
     const request = this.requestOf(failed.cause) ?? this.requestByTime(failed);
     if (request === undefined) return undefined;
-    return this.calls.get(request) ?? this.innermostPendingCall(request);
+    return this.calls.get(request) ?? this.innermostPendingCall(request, failed.atMs);
   }
 
   /**
@@ -126,12 +143,12 @@ export class FailedRequests {
   }
 
   /** A server that waits for a call of its own isn't the one that hangs. */
-  private innermostPendingCall(request: EventId): FailedCall | undefined {
+  private innermostPendingCall(request: EventId, atMs: number): FailedCall | undefined {
     const last = [...this.pending.values()].findLast(
-      ({ sent }) => this.requestOf(sent.id) === request,
+      (each) => !isAnswered(each, atMs) && this.requestOf(each.sent.id) === request,
     );
-    const call = last && callOf(last.opened);
-    return call && { ...call, failure: noResponse, evidence: last.sent };
+    const call = last && failedCallOf(last, noResponse, atMs);
+    return call && { ...call, evidence: last.sent };
   }
 
   /** A call that waits for another's connection is stuck wherever that one is. */
@@ -157,17 +174,29 @@ export class FailedRequests {
     else this.endCall(key, serverErrorOf(frame.response), event);
   }
 
+  private seeDns(event: TraceEvent, { connection, from, lost, arriveMs }: MessageEvent): void {
+    const opened = this.connections.get(connection);
+    if (opened === undefined) return;
+
+    const key = String(connection);
+    const { sent = event } = this.pending.get(key) ?? {};
+    const datagram = {
+      isAnswer: from.process !== opened.process,
+      arriveMs: lost ? Infinity : arriveMs,
+    };
+    this.pending.set(key, { sent, connection, opened, datagram });
+  }
+
   private endCall(key: string, failure: CallFailure, evidence: TraceEvent): void {
     const ended = this.pending.get(key);
     this.pending.delete(key);
-    if (ended === undefined) return;
+    if (ended === undefined || isAnswered(ended, evidence.atMs)) return;
 
     // If something failed since the call began, the server only passes that failure on.
     const inner = this.calls.get(this.requestOf(ended.sent.id) ?? 0);
     if (inner !== undefined && inner.evidence.atMs >= ended.sent.atMs) return;
 
-    const call = callOf(ended.opened);
-    this.note(call && { ...call, failure }, evidence, ended.sent.id);
+    this.note(failedCallOf(ended, failure, evidence.atMs), evidence, ended.sent.id);
   }
 
   /** Records a failed call under the request that `descendant` belongs to. */
