@@ -50,7 +50,8 @@ export class Activity {
     this.readNewInputs();
     this.followReopened();
     for (const moment of this.undecided) this.decide(moment);
-    if (asked !== undefined && !this.entries.has(asked)) this.addAsked(asked);
+    if (asked !== undefined && !this.entries.has(asked)) this.addByRoot(asked);
+    this.addOwnersOfLosses();
 
     for (const root of this.takeTurns()) this.narrate(root);
     if (asked !== undefined && this.followed.has(asked)) this.narrate(asked);
@@ -125,7 +126,7 @@ export class Activity {
 
   /** A line gets an entry once it changes something, fails or is blocked. Any other input gets one at once. */
   private decide(moment: Moment): void {
-    const { effects, stories } = this.live.scene;
+    const { effects, faults, stories } = this.live.scene;
     const recording = effects.get(moment.id);
     const line = this.lineOf(moment);
     const exit = effectsOf(recording?.effects ?? [], 'exit').find(({ data }) => data.isLast);
@@ -136,13 +137,25 @@ export class Activity {
       hasFailed ||
       stories.isBlocked(moment.id, this.live.nowMs) ||
       stories.isChange(moment.id) ||
+      faults.changedBy(moment.id) !== undefined ||
       this.appliedFileOf(moment) !== undefined;
 
     if (isListed || exit !== undefined) this.undecided.delete(moment);
     if (isListed && !isAside(line)) this.add(moment);
   }
 
-  private addAsked(root: EventId): void {
+  /** A command such as `pkill` may turn out to be a change only when requests fail. */
+  private addOwnersOfLosses(): void {
+    const { scene, run } = this.live;
+    const fromMs = openingMs(run.preset, run.nodes);
+
+    for (const { owner } of scene.visits.all.flatMap(({ counts }) => counts.losses)) {
+      const root = scene.effects.get(owner)?.root;
+      if (root && root.atMs >= fromMs && !this.entries.has(root.id)) this.addByRoot(root.id);
+    }
+  }
+
+  private addByRoot(root: EventId): void {
     const { scene } = this.live;
     const story = scene.story(root);
     const recording = scene.effects.get(root);
