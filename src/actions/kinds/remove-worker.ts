@@ -19,5 +19,5 @@ export const removeWorker: ActionKind<typeof schema> = {
     world.isRemovable(machine) ? undefined : { key: 'not-removable', params: { machine } },
   apply: (world, { machine }) => world.removeMachine(machine),
   faults: ({ machine }) => [{ kind: 'power', machine, isActive: true }],
-  describe: ({ machine }) => ({ level: 'info', sentence: texts['remove-worker']({ machine }) }),
+  describe: ({ machine }) => ({ level: 'bad', sentence: texts['remove-worker']({ machine }) }),
 };
