@@ -6,7 +6,7 @@ import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { CredentialReport } from '#programs/control-plane/kube-apiserver/events.ts';
-import type { FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
+import type { EvictionReport, FolderReport, PreStopReport } from '#programs/node/kubelet/events.ts';
 import { Application, isSystemNamespace } from './view/application.ts';
 import { catalogAt, refOf } from './view/catalog.ts';
 import { Observations } from './view/observations.ts';
@@ -173,6 +173,7 @@ export class Scene {
     this.timeline.see(event);
     if (visitorSources.has(source)) this.seeVisitors(event, root);
     if (!isRoot) this.effects.see(event, root);
+    this.effects.silences.see(event);
     if (isPermanent(event, root)) this.trace.keep(event);
     if (this.store.oldestMs > this.forgottenMs) this.forget(this.store.oldestMs);
   }
@@ -236,6 +237,10 @@ export class Scene {
         return this.requests.seeCredential(report.data as CredentialReport);
       case 'kubelet.pre-stop':
         return this.timeline.seePreStop(report.atMs, report.data as PreStopReport);
+      case 'kubelet.evicting':
+        return this.effects.seeEviction(report, report.data as EvictionReport);
+      case 'lb.check-passed':
+        return this.effects.silences.see(report);
       case 'tls.out-of-date':
         return this.effects.seeOutOfDate(report);
       case 'dns.failed':
@@ -324,6 +329,7 @@ export class Scene {
       this.effects.seeResponse(event, message);
     }
 
+    if (message.family === 'dns') this.failedRequests.see(event);
     if (message.family === 'data') {
       this.observations.seeMessage(event.atMs, message);
       this.failedRequests.see(event);
@@ -414,6 +420,8 @@ export class Scene {
     for (const change of this.stored.reduce(this.context, event)) {
       const { resource } = change.parts;
       this.lastChange.seeObject(resource, event.atMs);
+      if (resource === 'leases')
+        this.effects.silences.hearLease(change, event.atMs, this.context.epochMs);
       if (resource === 'leases' || resource === 'masterleases') continue;
       this.interesting++;
       if (resource === 'networkpolicies') this.observations.rulesChanged('policy', event.atMs);
@@ -458,6 +466,7 @@ export class Scene {
       epochMs + atMs,
       new Infrastructure(
         this.store.recordsAt(atMs),
+        this.faults.activeAt(atMs),
         (machine, program) => this.observations.findChange(atMs, machine, program),
         epochMs,
       ),

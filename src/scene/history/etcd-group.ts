@@ -27,15 +27,19 @@ const isOnSide = (
 ): boolean => side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 
 /**
- * Whether the rule cuts the link between machines `a` and `b`. Its `family` and `oneWay` are
+ * Whether the rule applies to the link between machines `a` and `b`. Its `family` and `oneWay` are
  * ignored.
  */
-export function separates({ kind, from, to }: FaultRule, a: string, b: string): boolean {
+export function affectsLink({ from, to }: FaultRule, a: string, b: string): boolean {
   const crosses = (one: string, other: string) =>
     isOnSide(from, to, one) && isOnSide(to, from, other);
 
-  return kind === 'cut' && (crosses(a, b) || crosses(b, a));
+  return crosses(a, b) || crosses(b, a);
 }
+
+/** Whether it cuts that link. */
+export const separates = (rule: FaultRule, a: string, b: string): boolean =>
+  rule.kind === 'cut' && affectsLink(rule, a, b);
 
 /** Whether the rule blocks Raft messages between the members on machines `a` and `b`. */
 export const cutsRaft = (rule: FaultRule, a: string, b: string): boolean =>
@@ -112,3 +116,7 @@ export function isolates({ kind, from, to }: FaultRule): boolean {
 /** The machines that a rule separates from the rest. */
 export const firstSideOf = ({ from, to }: FaultRule): readonly string[] =>
   from.includes('*') ? to : from;
+
+/** The machines that a rule names. */
+export const machinesOf = ({ from, to }: FaultRule): readonly string[] =>
+  [...from, ...to].filter((name) => name !== '*');

@@ -5,7 +5,7 @@ import type { EventId } from '#kernel/host.ts';
 
 /** Times are virtual milliseconds. */
 export interface LoggedFault extends FaultTarget {
-  /** The root of the input that caused it. */
+  /** The root of the input that caused it, or 0 if that isn't known. */
   readonly input: EventId;
   readonly fromMs: number;
   /** Infinity while it's active. */
@@ -38,6 +38,11 @@ export class FaultLog {
   /** Those that are active at the end of the run, oldest first. */
   get active(): readonly LoggedFault[] {
     return this.faults.filter(({ toMs }) => toMs === Infinity);
+  }
+
+  /** Those that were active at a virtual time, oldest first. */
+  activeAt(atMs: number): readonly LoggedFault[] {
+    return this.faults.filter((fault) => isActiveAt(fault, atMs));
   }
 
   /** Begins or ends a fault. Repairing what isn't broken changes nothing, and so leaves no record. */

@@ -7,7 +7,7 @@ import { parseRef, refOf, type Ref } from '../view/catalog.ts';
 import type { SummaryModel, SummaryRow } from '../closeups/summary.ts';
 import { visitorBuckets } from '../closeups/visitors.ts';
 import type { TracedEvent } from '../history/describe-event.ts';
-import { firstSideOf, isolates } from '../history/etcd-group.ts';
+import { firstSideOf, isolates, machinesOf } from '../history/etcd-group.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import { describeLost } from '../diagnosis/lost-requests.ts';
 import type { Problem } from '../diagnosis/problem.ts';
@@ -34,7 +34,6 @@ import { stateOf } from './states/states.ts';
 import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
-import { machinesOf } from './attribution/timeouts.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
 import { findBlockers, findLostWorkers } from './find-blockers.ts';
@@ -269,10 +268,20 @@ function commandFailureOf({ effects, command }: StoryContext, { answer, drafts }
 function findObjects({ effects }: StoryContext, end: Snapshot): Subjects['objects'] {
   const writes = effectsOf(effects, 'write').filter((write) => !isHelmRecord(write));
   const objects = new Map<Ref, StoredObject>();
-  for (const { object: ref = '', data } of writes.filter(({ actor }) => actor === 'user')) {
+  const deleted = new Set(
+    writes.flatMap(({ object, data }) => (data.action === 'delete' || data.isGone ? object : [])),
+  );
+  const own = writes.filter(({ actor }) => actor === 'user');
+
+  for (const { object: ref = '', workload, pod, data } of own) {
     const versions = end.versionsOf<ApiObject>(data.key);
     const object = versions.findLast((each) => each.object !== undefined)?.object ?? data.object;
-    objects.set(ref, { object, isGone: versions.at(-1)?.object === undefined });
+    const isGone = versions.at(-1)?.object === undefined;
+
+    // If another input has replaced a pod, its workload stands for it.
+    const isReplaced =
+      isGone && pod !== undefined && isUsersPod(pod) && workload !== ref && !deleted.has(ref);
+    if (!isReplaced) objects.set(ref, { object, isGone });
   }
 
   for (const { workload: ref = '', pod, data } of writes) {

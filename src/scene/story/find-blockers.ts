@@ -20,8 +20,8 @@ import { ofType, type Snapshot } from '../view/snapshot.ts';
 import { stages, type Blocker, type Obstacle, type Stage } from './blocker.ts';
 import type { Attempt } from './effects/attempts.ts';
 import { effectsOf, endpointChange, type Effect } from './effects/effect.ts';
-import { machinesOf } from './attribution/timeouts.ts';
-import { isRollingOut, reconciledKinds } from './attribution/unhandled.ts';
+import { machinesOf } from '../history/etcd-group.ts';
+import { isRollingOut, reconciledKinds } from './attribution/work.ts';
 
 const texts = defineTexts('outage.rate-limit', {
   limited: { en: '{{machine}} is rate limiting pulls', ko: '{{machine}}의 요청 한도에 걸렸어요' },
@@ -273,8 +273,7 @@ function isIntact(now: Snapshot): boolean {
     .filter(({ name, state }) => lastingPrograms.has(name) || state === 'frozen');
 
   return (
-    now.records('fault').length === 0 &&
-    now.faults().every(({ kind }) => kind !== 'pull-limit') &&
+    now.faults().every(({ kind }) => kind !== 'network' && kind !== 'pull-limit') &&
     processes.every(({ state }) => state === 'running') &&
     elected.every((program) =>
       processes.some(({ name, lease }) => name === program && lease !== ''),

@@ -8,7 +8,7 @@ import { parseRef, type Ref } from '../view/catalog.ts';
 import { CauseTree } from './cause-tree.ts';
 import { Commands, isClientSide, type LineCommand } from './commands.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
-import { findBlockers, findRequestBlocker, isAbout } from './find-blockers.ts';
+import { findBlockers, findRequestBlocker } from './find-blockers.ts';
 import {
   bringUpToDate,
   conclude,
@@ -27,8 +27,8 @@ import {
   type Effect,
   type Recording,
 } from './effects/effect.ts';
-import { commandNameOf, findUnanswered } from './effects/unanswered.ts';
-import { justBefore, lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
+import { findUnanswered } from './effects/unanswered.ts';
+import { lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
 import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
@@ -38,19 +38,18 @@ import { faultResult, waitingResult } from './result.ts';
 import { toStep } from './step.ts';
 import { StepList, type ToldStep } from './step-list.ts';
 import { mayChange, type Burst, type Story } from './story.ts';
+import { StoryEffects, type ResumeSources } from './story-effects.ts';
 import { wavesOf } from './waves.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
 import type { Sentence } from '#actions/text.ts';
 import { Workloads } from './workloads.ts';
 
-export interface NarratorSources extends Pick<StoryContext, 'at'> {
+export interface NarratorSources extends ResumeSources {
   readonly explainers: readonly Explainer[];
   /** The user has created no workload before, so they haven't seen the usual flow. */
   readonly isFirstCreation: boolean;
   causeOf(event: EventId): EventId;
-  /** The inputs that may have been waiting, if this one is a repair. */
-  earlierInputs?(): readonly Recording[];
   /** The run's latest fault or repair. */
   latestFault?(): EventId;
 }
@@ -77,6 +76,7 @@ const concernsUser = ({ pod, object = '' }: Effect): boolean =>
 
 export class Narrator {
   private readonly recording: Recording;
+  private readonly incoming: StoryEffects;
   private readonly sources: NarratorSources;
   /**
    * Set if this is the story of one workload in a file. Holds the write that created the workload.
@@ -106,8 +106,6 @@ export class Narrator {
   /** System pods are a distraction, unless they are all that a command affects. */
   private hidesSystemPods: boolean;
   private isRunning: boolean;
-  /** The earlier inputs whose work this repair lets go on. */
-  private readonly resumed = new Set<Recording>();
   /** What was blocked at the latest check. */
   private blockers: readonly Blocker[] = [];
   private checkedMs = 0;
@@ -129,6 +127,7 @@ export class Narrator {
   constructor(recording: Recording, sources: NarratorSources, part?: Effect) {
     const { root } = recording;
     this.recording = recording;
+    this.incoming = new StoryEffects(recording, sources);
     this.sources = sources;
     this.part = part;
     this.tree = new CauseTree(root, sources.causeOf);
@@ -140,11 +139,11 @@ export class Narrator {
 
   /** The story up to a virtual time. Returns the same object as long as nothing changes. */
   tell(nowMs: number): Story {
-    const { effects } = this.recording;
+    const effects = this.incoming.read();
     for (let next = effects[this.consumed]; next !== undefined; next = effects[this.consumed]) {
       this.checkUntil(Math.min(next.atMs, nowMs));
 
-      if (this.isForeign(next) || (next.atMs > this.endMs && !reopensStory(next))) {
+      if (next.atMs > this.endMs && !reopensStory(next)) {
         this.consumed++;
         continue;
       }
@@ -155,10 +154,7 @@ export class Narrator {
       this.nextBurstMs = settledMs;
       if (nowMs < settledMs) break;
 
-      const burst = effects
-        .slice(this.consumed, end)
-        .flatMap((each) => this.withInferred(each))
-        .filter((each) => !this.isForeign(each));
+      const burst = effects.slice(this.consumed, end).flatMap((each) => this.withInferred(each));
       this.hidesSystemPods ||= burst.some(concernsUser);
       this.tellBurst(burst.filter((each) => this.take(each)));
       this.consumed = end;
@@ -193,10 +189,6 @@ export class Narrator {
     return Math.min(this.plannedEndMs, (this.recording.replacedMs ?? Infinity) - justBeforeMs);
   }
 
-  private isForeign({ earlierInput }: Effect): boolean {
-    return earlierInput !== undefined && !this.resumed.has(earlierInput);
-  }
-
   private inferred(data: Effect['data'], atMs: number, event: EventId = 0): Effect {
     return { event, atMs, actor: 'cluster', place: this.recording.root, data };
   }
@@ -208,42 +200,12 @@ export class Narrator {
     return findRequestBlocker(attempt, this.sources.at({ atMs }));
   }
 
-  /** Adds where the request of a failed command stopped, and what had been waiting for a repair. */
+  /** Adds where the request of a failed command stopped. */
   private withInferred(effect: Effect): readonly Effect[] {
     const { data, atMs, event } = effect;
     const stop = data.type === 'exit' ? this.findRequestBlocker(atMs) : undefined;
     if (data.type === 'exit') this.exitedMs = atMs;
-    if (stop !== undefined) return [this.inferred(stop, atMs, event), effect];
-    if (!hasType(effect, 'fault') || !effect.data.isRepair) return [effect];
-
-    const earlier = this.sources.earlierInputs?.() ?? [];
-    const resumed = earlier.flatMap((input) => [...this.resume(input, effect)]);
-    return [effect, ...resumed.map((each) => this.inferred(each, atMs, event))];
-  }
-
-  /** Follows an earlier input if the repair lets it go on. Yields what of it was waiting. */
-  private *resume(input: Recording, repair: Effect<'fault'>): Iterable<Effect<'resumed'>['data']> {
-    const before = this.sources.at(justBefore(repair));
-    const own = input.effects.filter(
-      (each) => each.atMs < repair.atMs && each.earlierInput === undefined,
-    );
-    const isRepaired = ({ outages }: Blocker) => outages.some((each) => isAbout(each, [repair]));
-
-    const attempt = findUnanswered(input, repair.atMs);
-    const request = attempt && findRequestBlocker(attempt, before);
-    if (attempt !== undefined && request !== undefined && isRepaired(request)) {
-      // A command that has given up is followed too, because its write may still be committed.
-      const isHanging = effectsOf(own, 'exit').every(({ atMs }) => atMs < attempt.atMs);
-      if (isHanging || attempt.isWrite) this.resumed.add(input);
-      if (isHanging) yield { type: 'resumed', blocker: request, command: commandNameOf(own) };
-    }
-
-    for (const blocker of findBlockers(own, before).filter(isRepaired)) {
-      // A leader that is thawed before a standby takes over does the work itself.
-      const endsDelay = repair.data.what.type === 'process.thawed' && blocker.work !== 'detect';
-      if (needsRepair(blocker) || endsDelay) this.resumed.add(input);
-      if (needsRepair(blocker)) yield { type: 'resumed', blocker };
-    }
+    return stop === undefined ? [effect] : [this.inferred(stop, atMs, event), effect];
   }
 
   /** Runs the checks for blocked work that are due before this time, and tells what is new. */
@@ -302,7 +264,7 @@ export class Narrator {
 
   /** The time of the first effect whose burst hasn't ended yet. */
   get untoldSinceMs(): number | undefined {
-    return this.recording.effects[this.consumed]?.atMs;
+    return this.incoming.read()[this.consumed]?.atMs;
   }
 
   /** What an explainer knows when it explains `effect`. Without one, the whole story so far. */

@@ -13,9 +13,9 @@ import type { SceneRecord } from '../history/records.ts';
 import { beatTitle } from './beats.ts';
 import { disasters } from './disasters.ts';
 import type { Effect } from './effects/effect.ts';
-import { Timeouts } from './attribution/timeouts.ts';
+import { Silences } from './attribution/silences.ts';
 import { failureDelayMs, TrafficWatch } from './effects/traffic-watch.ts';
-import { Unstarted } from './attribution/unstarted.ts';
+import { Suspects } from './attribution/suspects.ts';
 import { offerKubectl } from './explainer.ts';
 import { followersOf, leaderOf } from './leaders.ts';
 import { shortAddress, shortImage, shortList, shortMachine, shortPod } from '../history/names.ts';
@@ -255,43 +255,46 @@ it.each([
 });
 
 describe('the creator of an object', () => {
-  const fields = (pod?: object) => ({
-    object: 'a',
-    actor: 'kubelet',
-    pod: pod && { metadata: {}, ...pod },
-  });
-  const terminating = { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } };
+  const change = (action: string, object: { kind: string }, actor = 'kubelet') => {
+    const written = write(action, object, { object: 'a', actor });
+    const isGone = action === 'delete' && !('metadata' in object);
+    return { ...written, data: { ...written.data, isGone } };
+  };
+
+  const pod = (fields: object = {}) => ({ kind: 'Pod', ...fields });
   const claim = (phase: string) => ({ kind: 'PersistentVolumeClaim', status: { phase } });
-  const ready = { status: { conditions: [{ type: 'Ready', status: 'True' }] } };
+  const terminating = pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } });
+  const ready = pod({ status: { conditions: [{ type: 'Ready', status: 'True' }] } });
 
   it.each([
-    ['a pod that is still starting', {}, write('update', {}, fields({})), 7, 7],
-    ['a pod that becomes ready', {}, write('update', {}, fields(ready)), 7, 0],
-    ['a pod that fails', {}, write('update', {}, fields({ status: { phase: 'Failed' } })), 7, 0],
-    ['a pod that has yet to stop', {}, write('delete', {}, fields(terminating)), undefined, 8],
-    ['a deleted pod', {}, write('delete', {}, fields({})), undefined, 0],
+    ['a pod that is still starting', pod(), change('update', pod()), 7, 7],
+    ['a pod that becomes ready', pod(), change('update', ready), 7, 0],
+    ['a pod that fails', pod(), change('update', pod({ status: { phase: 'Failed' } })), 7, 0],
+    ['a pod that has yet to stop', pod(), change('delete', terminating), undefined, 8],
+    ['a deleted pod', pod(), change('delete', pod()), undefined, 0],
+    ['a pod that the user edits', pod(), change('update', pod(), 'user'), undefined, 7],
     [
-      'a pod that the user edits',
-      {},
-      write('update', {}, { ...fields({}), actor: 'user' }),
-      undefined,
+      "a pod's event",
+      pod(),
+      effect({ type: 'kubelet.pulling' }, { object: 'a', actor: 'kubelet' }),
+      7,
       7,
     ],
-    ["a pod's event", {}, effect({ type: 'kubelet.pulling' }, fields({})), 7, 7],
-    ['a Pending claim', undefined, write('update', claim('Pending'), fields()), 7, 7],
-    ['a claim that is bound', undefined, write('update', claim('Bound'), fields()), 7, 0],
-  ])('is told about %s', (_, pod, next, told, remembered) => {
-    const unstarted = new Unstarted();
-    expect(
-      unstarted.track(7, write('create', pod ? {} : claim('Pending'), fields(pod))),
-    ).toBeUndefined();
-    expect([unstarted.track(8, next), unstarted.creatorOf('a') ?? 0]).toEqual([told, remembered]);
+    ['a Pending claim', claim('Pending'), change('update', claim('Pending')), 7, 7],
+    ['a claim that is bound', claim('Pending'), change('update', claim('Bound')), 7, 0],
+  ])('is told about %s', (_, object, next: Effect, told, remembered) => {
+    const writers = new Writers();
+    writers.note(7, change('create', object));
+    expect(writers.audienceOf(next)).toBe(told);
+
+    if (next.data.type === 'write') writers.note(8, next as Effect<'write'>);
+    expect(writers.waitingFor('a') ?? 0).toBe(remembered);
   });
 
   it("isn't remembered for other kinds", () => {
-    const unstarted = new Unstarted();
-    unstarted.track(7, write('create', { kind: 'Service' }, fields()));
-    expect(unstarted.creatorOf('a')).toBeUndefined();
+    const writers = new Writers();
+    writers.note(7, change('create', { kind: 'Service' }));
+    expect(writers.waitingFor('a')).toBeUndefined();
   });
 });
 
@@ -306,35 +309,33 @@ describe('a timeout', () => {
   /** The faults are inputs 1, 2 and so on. Each is a machine, or `machine/process`. */
   function after(...faults: string[]) {
     const [log, writers] = [new FaultLog(), new Writers()];
-    const timeouts = new Timeouts(
-      {
-        records: () =>
-          Object.entries(roles).flatMap(([name, role]) => [
-            { table: 'machine', name, role },
-            ...(name === 'e1'
-              ? [
-                  {
-                    table: 'process',
-                    name: 'etcd',
-                    machine: name,
-                    state: faults.includes(name) ? 'exited' : 'running',
-                  },
-                ]
-              : []),
-          ]) as SceneRecord[],
-      },
-      log,
-      writers,
-    );
+    const store = {
+      records: () =>
+        Object.entries(roles).flatMap(([name, role]) => [
+          { table: 'machine', name, role },
+          ...(name === 'e1'
+            ? [
+                {
+                  table: 'process',
+                  name: 'etcd',
+                  machine: name,
+                  state: faults.includes(name) ? 'exited' : 'running',
+                },
+              ]
+            : []),
+        ]) as SceneRecord[],
+    };
+    const suspects = new Suspects(store, log);
+    const silences = new Silences(store, log, suspects);
 
     for (const [at, fault] of faults.entries()) {
       const [machine = '', name] = fault.split(/\/(.*)/);
       const target = name ? ({ kind: 'frozen', name } as const) : ({ kind: 'power' } as const);
       log.apply(at + 1, 0, { ...target, machine, isActive: true });
-      timeouts.updateQuorum(0);
+      suspects.updateQuorum(0);
     }
 
-    return { timeouts, log, writers };
+    return { silences, log, writers };
   }
 
   it.each([
@@ -348,7 +349,7 @@ describe('a timeout', () => {
     ['kube-scheduler', ['w1'], 0],
   ])('of %s on m1 after %j belongs to input %i', (program, faults, root) =>
     expect(
-      after(...faults).timeouts.ofControlPlane({
+      after(...faults).silences.ofControlPlane({
         atMs: 0,
         machine: 'm1',
         process: program,
@@ -396,7 +397,7 @@ describe('a timeout', () => {
     ],
     ["the user's own change", write('update', node('Unknown'), {}, node('True')), undefined],
   ])('attributes %s', (_, happened, root) => {
-    const { timeouts, log, writers } = after('w1', 'lb', 'w1/kubelet', 'w1/app/web');
+    const { silences, log, writers } = after('w1', 'lb', 'w1/kubelet', 'w1/app/web');
     log.apply(0, 0, { kind: 'power', machine: 'w3', isActive: true });
     log.apply(5, 0, { kind: 'power', machine: 'w3', isActive: false });
     log.apply(6, 0, { kind: 'big-file', machine: 'w1', isActive: true });
@@ -409,7 +410,7 @@ describe('a timeout', () => {
     writers.note(14, write('update', { kind: 'Node' }, { object: 'Node//w1', actor: 'kubelet' }));
     // This one changes no data, as a new label wouldn't.
     writers.note(15, write('update', { kind: 'Secret', data }, { object: 'Secret/a/b' }, { data }));
-    expect(timeouts.ofNode(happened)).toBe(root);
+    expect(silences.ofNode(happened) ?? writers.ownerOf(happened)).toBe(root);
   });
 });
 

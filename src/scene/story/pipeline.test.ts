@@ -4,7 +4,7 @@ import { verbatim } from '#actions/text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Effect, Write } from './effects/effect.ts';
-import { Timeouts } from './attribution/timeouts.ts';
+import { Silences } from './attribution/silences.ts';
 import { defineExplainer, objectsOf, type Explainer } from './explainer.ts';
 import { explainers } from './explainers/explainers.ts';
 import { Narrator } from './narrator.ts';
@@ -12,7 +12,7 @@ import { findBurst } from './outline.ts';
 import { patienceMs } from './pending.ts';
 import { say } from './testing/words.ts';
 import { FaultLog } from '../history/fault-log.ts';
-import { Writers } from './attribution/writers.ts';
+import { Suspects } from './attribution/suspects.ts';
 
 const place = { machine: 'm1', process: 'operator' };
 const traced = (id: number, machine: string, data: object) =>
@@ -110,13 +110,14 @@ it('gives every explainer its own name', () =>
 
 it('links a silent node to the fault on that node, not to the latest fault', () => {
   const faults = new FaultLog();
-  const timeouts = new Timeouts({ records: () => [] }, faults, new Writers());
+  const store = { records: () => [] };
+  const silences = new Silences(store, faults, new Suspects(store, faults));
   faults.apply(1, 0, { kind: 'power', machine: 'w1', isActive: true });
   faults.apply(2, 0, { kind: 'frozen', machine: 'w2', name: 'kubelet', isActive: true });
   faults.apply(3, 0, { kind: 'frozen', machine: 'w2', name: 'nginx/web', isActive: true });
 
   const rootOf = (node: string) =>
-    timeouts.ofNode({
+    silences.ofNode({
       event: 9,
       atMs: 0,
       actor: '',

@@ -15,6 +15,9 @@ const targetPort = (port: number) =>
 const servicePort = (port: number) =>
   `kubectl patch service site --type merge -p '{"spec":{"ports":[{"port":${port},"targetPort":80}]}}'`;
 
+const delay = (machine: string, ms: number) =>
+  `{do: fault, name: slow, rule: {kind: slow, from: [${machine}], to: ['*'], delayMs: ${ms}}}`;
+
 function play(actions: readonly string[], bench = new Workbench()) {
   bench.run('kubectl create deployment site --image=nginx --replicas=3');
   bench.run('kubectl expose deployment site --port=80');
@@ -23,7 +26,7 @@ function play(actions: readonly string[], bench = new Workbench()) {
     bench.live.perform(parseAction(action));
   }
 
-  bench.wait(15);
+  bench.wait(20);
   return { live: bench.live, entries: entriesOf(bench.live).slice(3) };
 }
 
@@ -35,8 +38,16 @@ it.each([
   ['kubectl delete node w1-k8s', 'kubectl label service site a=b'],
   ['kubectl set selector service site app=none', 'kubectl set selector service site app=site'],
   ['kubectl delete daemonset kube-proxy -n kube-system', 'kubectl label service site a=b'],
+  ['ssh w1-k8s sudo pkill -STOP nginx', 'ssh w1-k8s sudo pkill -CONT nginx'],
+  ['ssh w1-k8s sudo kubeadm reset -f', 'kubectl label service site a=b'],
+  ["ssh w1-k8s 'sudo systemctl stop kubelet; sudo pkill nginx'", 'kubectl label service site a=b'],
+  // CoreDNS runs on the master. Either the query is too late, or its answer.
+  [delay('m-k8s', 30_000), 'off docker.io'],
+  [delay('m-k8s', 700), 'off docker.io'],
+  [delay('traffic', 30_000), 'heal'],
   ['cut w1-k8s w2-k8s', 'heal'],
   ['off w1-k8s', 'on w1-k8s'],
+  ['{do: remove-worker, machine: w1-k8s}', 'kubectl label service site a=b'],
 ])('"%s" owns every failure, and "%s" none', (...actions) => {
   const { live, entries } = play(actions);
   const { failed = 0 } =
@@ -72,6 +83,22 @@ it.each(['freeze w3-k8s/kube-proxy', 'off w3-k8s', 'cut w3-k8s'])(
     expect(entries.at(-2)?.costs?.map((each) => each.isMeanwhile ?? each.failed)).toEqual([failed]);
   },
 );
+
+it.each([
+  '{do: big-file, machine: w1-k8s, exists: true}',
+  'kubectl -n kube-system scale deployment coredns --replicas=0',
+])('"%s" owns the failed calls between the shop’s services', (action) => {
+  const bench = new Workbench(shopRun());
+  bench.wait(10);
+  bench.live.perform(parseAction(action));
+  bench.wait(40);
+
+  const { failed = 0 } =
+    bench.live.scene.visits.all[0]?.counts.between({ fromMs: 0, toMs: Infinity }) ?? {};
+  const { costs = [] } = entriesOf(bench.live).at(-1) ?? {};
+  expect(failed).toBeGreaterThan(0);
+  expect(costs.map((each) => each.isMeanwhile ?? each.failed)).toEqual([failed]);
+});
 
 it("speaks of the user's app beside the shop, and says the same after a replay", () => {
   const { live, entries } = play(['off w2-k8s'], new Workbench(shopRun()));

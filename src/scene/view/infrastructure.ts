@@ -1,11 +1,11 @@
 // The machines, programs and connections of a simulated cluster at one moment, and which of them
 // are down. The API doesn't expose this, so a real cluster has an empty Infrastructure.
+import type { FaultKind } from '#actions/action-kind.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { FaultRule } from '#kernel/world.ts';
 import { runtimes } from '#wire/runtimes.ts';
 import type {
-  FaultRecord,
   FolderRecord,
   MachineRecord,
   ProcessRecord,
@@ -13,6 +13,7 @@ import type {
   TrafficRecord,
 } from '../history/records.ts';
 import { separates } from '../history/etcd-group.ts';
+import type { LoggedFault } from '../history/fault-log.ts';
 import { listOf, shortMachine } from '../history/names.ts';
 import type { Offer } from './offer.ts';
 
@@ -81,8 +82,8 @@ export const lastingPrograms: ReadonlySet<string> = new Set([
 /** Clock skew smaller than this is harmless. */
 const harmlessSkewMs = 60_000;
 
-/** The virtual time at which a machine, or a program on it, last started, stopped or froze. */
-export type FindChange = (machine: string, program?: string) => number | undefined;
+/** The virtual time at which a program on a machine last started, stopped or froze. */
+export type FindChange = (machine: string, program: string) => number | undefined;
 
 export class Infrastructure {
   readonly machines: readonly MachineRecord[];
@@ -98,14 +99,20 @@ export class Infrastructure {
   /** The pods whose toleration is running out, as `namespace/name`. */
   readonly podsToEvict: ReadonlySet<string>;
   private readonly processes: readonly ProcessRecord[];
-  private readonly faults: readonly FaultRecord[];
+  private readonly faults: readonly LoggedFault[];
   private readonly findChange: FindChange;
 
-  constructor(records: readonly SceneRecord[] = [], findChange: FindChange = () => 0, epochMs = 0) {
+  /** `faults` are those that are active at this moment. */
+  constructor(
+    records: readonly SceneRecord[] = [],
+    faults: readonly LoggedFault[] = [],
+    findChange: FindChange = () => 0,
+    epochMs = 0,
+  ) {
     this.epochMs = epochMs;
     this.findChange = findChange;
     this.machines = records.filter((record) => record.table === 'machine');
-    this.faults = records.filter((record) => record.table === 'fault');
+    this.faults = faults;
     this.hasStaleRules = records.some(
       (record) => record.table === 'process' && record.state === 'running' && record.hasStaleRules,
     );
@@ -127,7 +134,7 @@ export class Infrastructure {
       .sort((a, b) => ascending(a.id, b.id));
     this.outages = [
       ...this.machines.flatMap((machine) => this.outageOfMachine(machine) ?? []),
-      ...this.faults.map((fault) => this.outageOfWire(fault)),
+      ...faults.flatMap((fault) => this.outageOfWire(fault) ?? []),
       ...this.processes.flatMap((process) => this.outageOfProcess(process) ?? []),
     ];
   }
@@ -157,10 +164,19 @@ export class Infrastructure {
     );
   }
 
-  private outageOfMachine({ name, on, skewMs = 0 }: MachineRecord): Outage | undefined {
+  private findFault(kind: FaultKind, machine: string, name?: string): LoggedFault | undefined {
+    return this.faults.find(
+      (each) => each.kind === kind && each.machine === machine && each.name === name,
+    );
+  }
+
+  private outageOfMachine({ name, skewMs = 0 }: MachineRecord): Outage | undefined {
+    const fault = this.findFault('power', name) ?? this.findFault('clock', name);
+    if (fault === undefined) return undefined;
+
     const machine = shortMachine(name);
-    const where = { machines: [name], sinceMs: this.epochMs + (this.findChange(name) ?? 0) };
-    if (!on)
+    const where = { machines: [name], sinceMs: this.epochMs + fault.fromMs };
+    if (fault.kind === 'power')
       return {
         ...where,
         kind: 'power',
@@ -179,15 +195,17 @@ export class Infrastructure {
     };
   }
 
+  /** A program can also be down without a fault, as when it has lost its Lease or is still booting. */
   private outageOfProcess(process: ProcessRecord): Outage | undefined {
     const { machine, name, state, isRemoved } = process;
     if (state === 'running' || isRemoved === true) return undefined;
-    if (!this.machines.some((each) => each.name === machine && each.on)) return undefined;
+    if (this.findFault('power', machine)) return undefined;
 
     const [program = name] = name.split('/');
     const params = { program, machine: shortMachine(machine) };
     const where = { machines: [machine], program, sinceMs: this.changedMs(process) };
-    if (state !== 'frozen') return { ...where, kind: 'stopped', sentence: texts.stopped(params) };
+    if (!this.findFault('frozen', machine, name))
+      return { ...where, kind: 'stopped', sentence: texts.stopped(params) };
     return {
       ...where,
       kind: 'frozen',
@@ -196,7 +214,9 @@ export class Infrastructure {
     };
   }
 
-  private outageOfWire({ name, rule, sinceMs }: FaultRecord): Outage {
+  private outageOfWire({ name = '', rule, fromMs }: LoggedFault): Outage | undefined {
+    if (rule === undefined) return undefined;
+
     const sizeOf = (side: readonly string[]) => (side.includes('*') ? Infinity : side.length);
     const [small, large] =
       sizeOf(rule.from) <= sizeOf(rule.to) ? [rule.from, rule.to] : [rule.to, rule.from];
@@ -207,7 +227,7 @@ export class Infrastructure {
       kind: rule.kind,
       machines: small,
       rule,
-      sinceMs: this.epochMs + sinceMs,
+      sinceMs: this.epochMs + fromMs,
       sentence: isCutOff
         ? texts.cutOff({ from, count: small.length })
         : texts[rule.kind]({ from, to }),

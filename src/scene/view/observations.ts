@@ -462,11 +462,6 @@ export class Observations {
     if (repairEvents.has(data.type)) this.rulesChanged('faults', atMs);
 
     switch (data.type) {
-      case 'machine.on':
-      case 'machine.off':
-      case 'machine.clock':
-        this.stateChanges.add(`${data.name}/`, atMs, {});
-        return;
       case 'process.frozen':
         this.stateChanges.add(`${event.machine}/${data.name}`, atMs, {});
         return;
@@ -731,8 +726,8 @@ export class Observations {
       this.overloads.add(key, atMs, {});
   }
 
-  /** When a machine, or a program on it, last started, stopped or froze before `atMs`. */
-  findChange(atMs: number, machine: string, program = ''): number | undefined {
+  /** When a program on a machine last started, stopped or froze before `atMs`. */
+  findChange(atMs: number, machine: string, program: string): number | undefined {
     return this.stateChanges.latest(`${machine}/${program}`, atMs)?.atMs;
   }
 

@@ -105,7 +105,7 @@ export class Snapshot {
 
   /** The faults that are active, oldest first. */
   faults(): readonly LoggedFault[] {
-    return this.history.faults.all.filter((fault) => isActiveAt(fault, this.atMs));
+    return this.history.faults.activeAt(this.atMs);
   }
 
   /** The faults that an input has ended by now, oldest first. */

@@ -216,3 +216,9 @@ export interface PreStopReport {
   readonly pod: string;
   readonly isRunning: boolean;
 }
+
+/** The kubelet begins to stop a pod to relieve its node. The pod's status says so only afterward. */
+export interface EvictionReport {
+  readonly type: 'kubelet.evicting';
+  readonly uid: string;
+}

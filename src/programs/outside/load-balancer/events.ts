@@ -8,3 +8,9 @@ export type LoadBalancerEvent =
       readonly reason: string;
     }
   | { readonly type: 'lb.refused'; readonly client: string };
+
+/** A backend that is in use has passed a health check. */
+export interface CheckReport {
+  readonly type: 'lb.check-passed';
+  readonly backend: string;
+}

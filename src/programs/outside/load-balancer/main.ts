@@ -6,7 +6,7 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpFrame } from '#wire/http.ts';
 import { HttpClient } from '#wire/http-client.ts';
-import type { LoadBalancerEvent } from './events.ts';
+import type { CheckReport, LoadBalancerEvent } from './events.ts';
 
 const checkIntervalMs = 2000;
 // haproxy's `option srvtcpka`. Without it, a watch would never notice that its server restarted
@@ -72,6 +72,9 @@ function* check(host: Host, backend: Backend): Task<void> {
       // Like `on-marked-down shutdown-sessions`, so that clients fail over immediately.
       if (!backend.healthy) for (const cut of [...backend.pairs]) cut();
     }
+
+    if (backend.healthy && problem === undefined)
+      host.trace.report<CheckReport>({ type: 'lb.check-passed', backend: backend.address });
 
     yield* host.clock.sleep(Math.max(100, checkIntervalMs - (host.clock.nowMs() - startedMs)));
   }

@@ -141,9 +141,12 @@ export function daemonSetTable(snapshot: Snapshot, namespace: string, name: stri
 
 /** Why a machine is unreachable, if it is. A partition cuts off its first side. */
 export function outageOf(snapshot: Snapshot, machine: string): 'off' | 'cut' | undefined {
-  if (snapshot.records('machine').some(({ name, on }) => name === machine && !on)) return 'off';
+  const faults = snapshot.faults();
+  if (faults.some((each) => each.kind === 'power' && each.machine === machine)) return 'off';
 
-  const isCut = snapshot.records('fault').some(({ rule }) => {
+  const isCut = faults.some(({ rule }) => {
+    if (rule === undefined) return false;
+
     const side = firstSideOf(rule);
     return isolates(rule) && rule.family === undefined && !rule.oneWay && side.includes(machine);
   });

@@ -15,7 +15,7 @@ import type { Request } from '../../view/request.ts';
 import { FileLog } from '../../view/file-log.ts';
 import { EventLog } from '../../view/event-log.ts';
 import { Snapshot, type History } from '../../view/snapshot.ts';
-import { FaultLog } from '../../history/fault-log.ts';
+import { faultsIn } from '../../history/testing/literal-faults.ts';
 import { Visits } from '../../view/visits.ts';
 
 export const namespace = 'shop';
@@ -174,13 +174,14 @@ export class LiteralHistory {
   private history(): History {
     const { keys, log, events, records, request } = this;
     const observations = new Observations();
-    const infrastructure = new Infrastructure(records, () => undefined, 0);
+    const faults = faultsIn(records);
+    const infrastructure = new Infrastructure(records, faults.active, () => undefined, 0);
     return {
       epochMs: 0,
       keys,
       log,
       files: new FileLog(),
-      faults: new FaultLog(),
+      faults,
       visits: new Visits(),
       requests: {
         findLogin: () => undefined,

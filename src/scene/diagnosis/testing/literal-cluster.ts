@@ -12,6 +12,7 @@ import type { MachineRecord, ProcessRecord, SceneRecord } from '../../history/re
 import { newProcess } from '../../history/reducers/kernel.ts';
 import { say } from '../../story/testing/words.ts';
 import { diagnose } from '../diagnose.ts';
+import { faultsIn } from '../../history/testing/literal-faults.ts';
 import { Infrastructure } from '../../view/infrastructure.ts';
 import type { Problem } from '../problem.ts';
 
@@ -386,12 +387,13 @@ export class LiteralCluster {
       listenersOf: (ip) => this.listeners.get(ip),
       factsOf: (uid) => this.facts.get(uid),
     };
+    const faults = faultsIn(this.records.values(), this.changes).active;
     const findChange = (machine: string, program = '') => this.changes.get(`${machine}/${program}`);
     return new Application(
       catalog,
       observed,
       nowMs,
-      new Infrastructure([...this.records.values()], findChange, epochMs),
+      new Infrastructure([...this.records.values()], faults, findChange, epochMs),
     );
   }
 

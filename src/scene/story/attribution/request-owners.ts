@@ -8,7 +8,7 @@ import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent } from '#kernel/world.ts';
 import { noHealthyNode } from '#programs/outside/traffic/events.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
-import { separates } from '../../history/etcd-group.ts';
+import { affectsLink } from '../../history/etcd-group.ts';
 import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
 import { isSystemNamespace } from '../../view/application.ts';
 import { refOf, type Ref } from '../../view/catalog.ts';
@@ -35,6 +35,8 @@ interface Backend {
   /** The write of the template that it was made from. */
   readonly template: Act | undefined;
   stoppedBy?: Act;
+  /** The latest command that ended one of its containers behind the API's back. */
+  killedBy?: Act;
   /** When one of its requests last had to wait for the CPU. */
   busyMs?: number;
 }
@@ -64,11 +66,9 @@ export interface RequestSources {
 
 /** An overload keeps its owner until no request has waited for this long, also across a restart by a probe. */
 const overloadMs = 30_000;
-/** By this long after a change, it has reached every node, and a request that it broke has failed. */
-export const settleMs = 10_000;
 const maxPolicyWrites = 200;
+const dnsService = refOf('Service', 'kube-system', 'kube-dns');
 const proxyWorkload = refOf('DaemonSet', 'kube-system', 'kube-proxy');
-const replicaControllers = /^(replicaset|statefulset|daemon-set|replication)-controller$/;
 
 const startOf = (fault: LoggedFault | undefined): Act | undefined =>
   fault && { input: fault.input, atMs: fault.fromMs };
@@ -101,6 +101,10 @@ export class RequestOwners {
   private readonly lowerRates = new Map<Ref, Act>();
   private readonly failing = new Map<string, { owner: Act | undefined; atMs: number }>();
   private readonly overloads = new Map<Ref, { owner: Act | undefined; busyMs: number }>();
+  /** When a node had its Service rules again, after each loss of power. */
+  private readonly rulesBackMs = new WeakMap<LoggedFault, number>();
+  /** The nodes by their addresses, also after their removal. */
+  private readonly nodeNames = new Map<string, string>();
   /** What made the latest node fail the visitors' health check. */
   private lastEntryClosedBy: Act | undefined;
 
@@ -111,22 +115,27 @@ export class RequestOwners {
     return (startOf(this.faultOnPath(request)) ?? this.ownerAtEnd(request))?.input ?? 0;
   }
 
-  /** The input that ended an outage, by improving the place where its last request stopped at `failedMs`. */
-  repairOf({ call, entrance, sentMs }: LostRequest, failedMs: number): EventId | undefined {
+  /** The input that ended an outage, by changing the place where its last request stopped since `fromMs`. */
+  repairOf(last: LostRequest, fromMs: number): EventId | undefined {
+    const change = this.improvementFor(last);
+    return change && change.atMs >= fromMs ? change.input : undefined;
+  }
+
+  private improvementFor(request: LostRequest): Act | undefined {
+    const { call, entrance, sentMs } = request;
+    if (call?.failure.kind === 'dropped') return this.policyWritesFor(call).at(-1);
+
     const service = call?.service === undefined ? entrance : serviceOf(call);
     const { raisedBy } = this.services.get(service) ?? {};
+    const settings = this.sources.writers.of(service, 'spec');
+    const backend = this.byAddress.get(call?.address.host ?? '');
+    if (backend === undefined)
+      return this.faultOnPath(request) ? undefined : latestOf(raisedBy, settings);
+    if (sentMs - (backend.busyMs ?? -Infinity) <= overloadMs)
+      return latestOf(raisedBy, this.lowerRates.get(entrance));
 
-    // An overloaded pod may need a minute to work off its queue.
-    const { busyMs = -Infinity } = this.byAddress.get(call?.address.host ?? '') ?? {};
-    if (sentMs - busyMs <= overloadMs)
-      return latestOf(raisedBy, this.lowerRates.get(entrance))?.input;
-
-    const change =
-      call?.failure.kind === 'dropped'
-        ? this.policyWritesFor(call).at(-1)
-        : latestOf(raisedBy, this.sources.writers.of(service, 'spec'));
-
-    return change && failedMs - change.atMs < settleMs ? change.input : undefined;
+    // More pods don't help while a broken one still gets its share.
+    return latestOf(backend.stoppedBy, this.faultOnPath(request) ? undefined : settings);
   }
 
   /** A probe waits with the requests, so an overloaded pod's results belong to the overload. */
@@ -148,8 +157,7 @@ export class RequestOwners {
       if (rule === undefined) return kind === 'power' && path.includes(machine);
       if (!['data', 'dns', undefined].includes(rule.family)) return false;
 
-      const link = { ...rule, kind: 'cut' } as const;
-      return path.some((a) => path.some((b) => a !== b && separates(link, a, b)));
+      return path.some((a) => path.some((b) => a !== b && affectsLink(rule, a, b)));
     };
 
     const found = this.sources.faults.all.filter((each) => each.toMs >= sentMs && isOnPath(each));
@@ -190,10 +198,13 @@ export class RequestOwners {
     const deletion = this.deletions.get(`${host}:${port}`) ?? this.deletions.get(`:${port}`);
     if (deletion !== undefined || call.failure.kind !== 'no-route') return deletion;
 
-    // A node loses its rules with its power, and needs a moment to write them again.
+    // A node loses its rules with its power, and has none until its kube-proxy writes them again.
+    const node = this.nodeNames.get(call.missingHop ?? host) ?? call.machine;
     const boot = this.sources.faults.all.findLast(
-      ({ kind, machine, toMs }) =>
-        kind === 'power' && machine === call.machine && sentMs - toMs < settleMs,
+      (each) =>
+        each.kind === 'power' &&
+        each.machine === node &&
+        sentMs <= (this.rulesBackMs.get(each) ?? Infinity),
     );
 
     return startOf(boot);
@@ -243,6 +254,9 @@ export class RequestOwners {
 
     const lookup = this.failedLookups.get(ip);
     if (lookup !== undefined && lookup.atMs >= sentMs) {
+      const dns = this.services.get(dnsService);
+      if (dns?.isEmpty) return dns.reducedBy;
+
       const [name = '', itsNamespace = namespace] = lookup.name.split('.');
       return this.deletions.get(refOf('Service', itsNamespace, name));
     }
@@ -265,7 +279,7 @@ export class RequestOwners {
 
   /** The first input that stopped a pod, if it hadn't recovered at that address by `atMs`. */
   private stopOf(
-    { pod, createdMs, stoppedBy }: Backend,
+    { pod, createdMs, stoppedBy, killedBy }: Backend,
     atMs: number,
     ip = pod.status?.podIP,
   ): Act | undefined {
@@ -281,7 +295,9 @@ export class RequestOwners {
       return isHit && (each.toMs >= atMs || (each.kind !== 'frozen' && each.fromMs >= upMs));
     });
 
-    return fault && fault.fromMs <= (stoppedBy?.atMs ?? Infinity) ? startOf(fault) : stoppedBy;
+    const kill = killedBy && killedBy.atMs >= upMs ? killedBy : undefined;
+    const stops = [startOf(fault), kill, stoppedBy].filter((each) => each !== undefined);
+    return stops.sort((a, b) => a.atMs - b.atMs)[0];
   }
 
   /** A kube-proxy that can't update its rules keeps sending calls to pods that are gone. */
@@ -327,18 +343,42 @@ export class RequestOwners {
     (isHigher ? this.rates : this.lowerRates).set(service, act);
   }
 
-  /** Call it when the kube-proxy on `node` stops answering the health check of the machine `client`. */
-  noteUnhealthyNode(node: string, client: string): void {
+  /** Call it when a node's kube-proxy has written its rules. */
+  noteRules(node: string, atMs: number): void {
+    for (const fault of this.sources.faults.all)
+      if (fault.machine === node && !this.rulesBackMs.has(fault)) this.rulesBackMs.set(fault, atMs);
+  }
+
+  /** Call it when the kube-proxy at `address` stops answering the health check of the machine `client`. */
+  noteUnhealthyNode(address: string, client: string): void {
+    const node = this.nodeNames.get(address) ?? '';
     const fault = this.sources.faults.active.find(({ kind, machine, name, rule }) =>
       rule === undefined
         ? machine === node && (kind === 'power' || name === 'kube-proxy')
-        : separates(rule, client, node),
+        : affectsLink(rule, client, node),
     );
     const proxy = [...this.byUid.values()].findLast(
       ({ pod, workload }) => workload === proxyWorkload && pod.spec.nodeName === node,
     );
 
     this.lastEntryClosedBy = startOf(fault) ?? proxy?.stoppedBy;
+  }
+
+  /** For a pod that stops before any write says so. */
+  noteStop(podUid: string, act: Act): void {
+    const backend = this.byUid.get(podUid);
+    if (backend !== undefined) backend.stoppedBy ??= act;
+  }
+
+  /** `process` is `container/pod`. */
+  noteKill(node: string, process: string, act: Act): void {
+    const backend = [...this.byAddress.values()].findLast(
+      ({ pod: { spec, metadata } }) =>
+        spec.nodeName === node &&
+        spec.containers.some(({ name }) => process === `${name}/${metadata.name}`),
+    );
+
+    if (backend !== undefined) backend.killedBy = act;
   }
 
   noteOverload(podUid: string, atMs: number): void {
@@ -369,7 +409,7 @@ export class RequestOwners {
     }
   }
 
-  private notePod(act: Act, { pod, workload = '', actor, data }: Effect<'write'>): void {
+  private notePod(act: Act, { pod, workload = '', data }: Effect<'write'>): void {
     if (pod === undefined) return;
 
     const { writers } = this.sources;
@@ -382,18 +422,15 @@ export class RequestOwners {
       backend = remember(this.byUid, uid, { pod, workload, createdMs, template });
     }
 
-    const ip = pod.status?.podIP;
+    const { podIP: ip, hostIP } = pod.status ?? {};
+    if (hostIP) this.nodeNames.set(hostIP, pod.spec.nodeName ?? '');
+
     const isNewAddress = ip !== backend.pod.status?.podIP || data.action === 'create';
     if (ip && isNewAddress && !pod.spec.hostNetwork) remember(this.byAddress, ip, backend);
     if (backend.stoppedBy !== undefined) return;
 
     backend.pod = pod;
-    if (!data.isGone && !isTerminating(pod) && !isTerminal(pod)) return;
-
-    // Anything can wake a controller, but only these fields make it stop a pod.
-    const isSurplus = replicaControllers.test(actor);
-    const change = isSurplus ? writers.of(workload, 'template', 'replicas') : undefined;
-    backend.stoppedBy = { input: (change ?? act).input, atMs: act.atMs };
+    if (data.isGone || isTerminating(pod) || isTerminal(pod)) backend.stoppedBy = act;
   }
 
   private noteReplicaSet({ workload, data: { before, object } }: Effect<'write'>): void {

@@ -4,7 +4,12 @@ import type { EventId } from '#kernel/host.ts';
 import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
 import type { FaultLog, LoggedFault } from '../../history/fault-log.ts';
 import type { Traced } from '../effects/effect.ts';
-import { isComponent } from './timeouts.ts';
+
+const controlPlane = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+const nodeAgents = ['kubelet', 'containerd'];
+
+export const isComponent = (process: string): boolean =>
+  controlPlane.includes(process) || nodeAgents.includes(process);
 
 const isDiskFault = ({ kind }: LoggedFault): boolean =>
   kind === 'full-disk' || kind === 'damaged-data';
@@ -23,9 +28,10 @@ export function noteExit(
   const disk = faults.active.find(
     (each) => isCrash && each.machine === machine && isDiskFault(each),
   );
-  const input =
-    (disk ?? faults.stopperOf(machine, name))?.input ?? (isComponent(name) ? command : 0);
-  if (input !== 0) faults.apply(input, atMs, { kind: 'stopped', machine, name, isActive: true });
+  const known = disk ?? faults.stopperOf(machine, name);
+  const input = known?.input ?? (isComponent(name) ? command : 0);
+  if (known !== undefined || input !== 0)
+    faults.apply(input, atMs, { kind: 'stopped', machine, name, isActive: true });
 
   return disk?.input;
 }
@@ -58,8 +64,8 @@ export function noteStart(
   return input;
 }
 
-/** Records what a command such as `reboot`, `kill -STOP` or `date -s` does to a machine. */
-export function noteCommandFault(faults: FaultLog, event: TraceEvent, command: EventId): void {
+/** Records what a command such as `reboot` or `kill -STOP` does to a machine. `command` may be 0. */
+export function noteMachineChange(faults: FaultLog, event: TraceEvent, command: EventId): void {
   const { machine, atMs } = event;
   const data = event.data as KernelEvent;
   switch (data.type) {
@@ -68,6 +74,10 @@ export function noteCommandFault(faults: FaultLog, event: TraceEvent, command: E
       const change = { kind: 'power', machine, isActive: data.type === 'machine.off' } as const;
       return faults.apply(command, atMs, change, { do: 'power', machine, on: true });
     }
+    case 'machine.removed':
+      // It's no fault if the cluster autoscaler gives a machine back.
+      if (command === 0) faults.apply(0, atMs, { kind: 'power', machine, isActive: false });
+      return;
     case 'process.frozen':
     case 'process.thawed': {
       const { name, type } = data;

@@ -5,6 +5,7 @@ import { refOf, type Ref } from '../../view/catalog.ts';
 import { remember } from '../../view/logs.ts';
 import { valueAt } from '../../view/relations.ts';
 import type { Effect } from '../effects/effect.ts';
+import { asksForWork, disturbsParent, isDone, parentOf } from './work.ts';
 
 /** An input's root, and when it acted, in virtual milliseconds. */
 export interface Act {
@@ -24,12 +25,11 @@ const paths = {
   existence: ['metadata', 'name'],
   spec: ['spec'],
   template: ['spec', 'template'],
-  replicas: ['spec', 'replicas'],
   data: ['data'],
   binaryData: ['binaryData'],
 } as const;
-/** `command` is any change that the user made to the desired state. */
-type Field = keyof typeof paths | 'command';
+/** `command` is any change that the user made to the desired state, and `metadata` is any other. */
+type Field = keyof typeof paths | 'command' | 'metadata';
 
 /** Uncordoning a node doesn't stop what its drain began, and neither does a new label. */
 function isCommand({ actor, data: { action, before, object } }: Effect<'write'>): boolean {
@@ -39,8 +39,13 @@ function isCommand({ actor, data: { action, before, object } }: Effect<'write'>)
   return action !== 'update' || !sameJson({ ...before, ...ignored }, { ...object, ...ignored });
 }
 
+const workloadControllers =
+  /^((deployment|replicaset|statefulset|daemon-set|replication)-controller|generic-garbage-collector)$/;
+
 export class Writers {
   private readonly objects = new Map<Ref, Partial<Record<Field, Act>>>();
+  /** The input that last asked for work on each object, until that work is done. */
+  private readonly unfinished = new Map<Ref, EventId>();
   /** The autoscaler of each workload. */
   private readonly autoscalers = new Map<Ref, Ref>();
 
@@ -50,10 +55,46 @@ export class Writers {
     return latestOf(...fields.map((field) => acts?.[field]));
   }
 
-  /** The input behind a write that an autoscaler made on its own timer: the last change of its settings. */
-  ofAutoscaling({ actor, object = '', data }: Effect): EventId | undefined {
-    if (actor !== 'horizontal-pod-autoscaler' || data.type !== 'write') return undefined;
-    return this.of(this.autoscalers.get(object) ?? object, 'spec')?.input;
+  /**
+   * The write that a controller or a kubelet acts on. The trace shows only what woke it, which may
+   * be a timer, a failover or a new label.
+   */
+  ownerOf({ actor, object = '', pod, data }: Effect): EventId | undefined {
+    // A volume without a ConfigMap or a Secret shows the pod's own labels and annotations.
+    if (data.type === 'kubelet.volume-updated' && data.sources.length === 0)
+      return this.of(object, 'metadata')?.input;
+    if (data.type === 'kubelet.volume-updated')
+      return latestOf(...data.sources.map((ref) => this.of(ref, 'data', 'binaryData')))?.input;
+    if (data.type !== 'write') return undefined;
+
+    if (actor === 'horizontal-pod-autoscaler')
+      return this.of(this.autoscalers.get(object) ?? object, 'spec')?.input;
+    if (actor === 'pod-garbage-collector')
+      return this.of(`Node//${pod?.spec.nodeName}`, 'spec')?.input;
+    if (!workloadControllers.test(actor)) return undefined;
+
+    if (asksForWork(data)) return this.unfinished.get(parentOf(data) ?? '');
+    return pod === undefined ? this.unfinished.get(object) : undefined;
+  }
+
+  /**
+   * The input that the trace leads to, unless it's 0 or has only woken the kubelet with a label.
+   * Then the work belongs to whoever waits for it.
+   */
+  confirm(traced: EventId, object: Ref | undefined, actor: string): EventId {
+    const isBystander = actor === 'kubelet' && this.of(object, 'metadata')?.input === traced;
+    return traced === 0 || isBystander ? (this.waitingFor(object) ?? 0) : traced;
+  }
+
+  /** The input that waits for this pod to start or stop, this claim to be bound, or this rollout. */
+  waitingFor(object: Ref | undefined): EventId | undefined {
+    return this.unfinished.get(object ?? '');
+  }
+
+  /** The input that has been waiting for this effect, whoever has made it possible. */
+  audienceOf({ actor, object, data }: Effect): EventId | undefined {
+    const isProgress = actor !== 'user' && !(data.type === 'write' && asksForWork(data));
+    return isProgress ? this.waitingFor(object) : undefined;
   }
 
   /** The earlier command whose change this write overrides. Call it before `note`. */
@@ -61,7 +102,22 @@ export class Writers {
     return isCommand(write) ? this.of(write.object, 'command')?.input : undefined;
   }
 
+  /** Call it for every write, with its owner. */
   note(input: EventId, write: Effect<'write'>): void {
+    const { object: ref = '', data } = write;
+    // If a pod fails before it has started, its replacement is still what its creator asked for.
+    const creator = data.action === 'update' && write.pod ? this.unfinished.get(ref) : undefined;
+    if (isDone(data)) this.unfinished.delete(ref);
+    else if (asksForWork(data)) remember(this.unfinished, ref, input);
+
+    const parent = parentOf(data);
+    if (parent !== undefined && disturbsParent(data))
+      remember(this.unfinished, parent, creator || input);
+
+    this.noteFields(input, write);
+  }
+
+  private noteFields(input: EventId, write: Effect<'write'>): void {
     const { object: ref = '', workload, actor, atMs, data } = write;
     const { before, object, isGone, subresource } = data;
     // What a controller makes of an object follows from that object's own fields.
@@ -70,6 +126,8 @@ export class Writers {
 
     const acts = this.objects.get(ref) ?? remember(this.objects, ref, {});
     if (isCommand(write)) acts.command = { input, atMs };
+    else if (actor === 'user') acts.metadata = { input, atMs };
+
     for (const [field, path] of Object.entries(paths))
       if (isGone || !sameJson(valueAt(before, path), valueAt(object, path)))
         acts[field as Field] = { input, atMs };

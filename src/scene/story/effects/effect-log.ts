@@ -3,6 +3,7 @@
 import { rebootSentence } from '#actions/kinds/reboot.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
+import type { EvictionReport } from '#programs/node/kubelet/events.ts';
 import type { HttpFrame } from '#wire/http.ts';
 import type { HoldReport } from '#wire/waits.ts';
 import type { FailedCall } from '../../causes/failed-requests.ts';
@@ -10,27 +11,34 @@ import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
 import type { ObjectChange } from '../../history/reducers/etcd.ts';
 import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
 import { demoNamespace } from '../../view/demo.ts';
-import { isClientSide } from '../commands.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, effectsOf, findCrash, hasType, reopensStory } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
 import { advance, type Attempt } from './attempts.ts';
 import { readResult } from './api-result.ts';
-import { ownerOfPod, plainEffect, senderOf, tracedEffect, writeEffect } from './read-effect.ts';
-import { isComponent, Timeouts } from '../attribution/timeouts.ts';
+import {
+  findCause,
+  ownerOfPod,
+  plainEffect,
+  senderOf,
+  tracedEffect,
+  writeEffect,
+} from './read-effect.ts';
+import { Silences } from '../attribution/silences.ts';
 import { TrafficWatch } from './traffic-watch.ts';
-import { asRequestOutcome, findUnanswered } from './unanswered.ts';
-import { Unhandled } from '../attribution/unhandled.ts';
-import { Unstarted } from '../attribution/unstarted.ts';
+import { findUnanswered } from './unanswered.ts';
+import { Suspects } from '../attribution/suspects.ts';
 import { Watches } from './watches.ts';
 import { RequestOwners } from '../attribution/request-owners.ts';
-import { noteCommandFault, noteExit, noteStart } from '../attribution/restarts.ts';
+import { isComponent, noteMachineChange, noteExit, noteStart } from '../attribution/restarts.ts';
 import { Writers } from '../attribution/writers.ts';
 import { isSystemNamespace } from '../../view/application.ts';
 
 interface Input extends Recording {
   readonly requests: ApiRequests;
   readonly attempts: Attempt[];
+  readonly laterEffects: Effect[];
+  readonly unblocked: Map<Recording, Effect>;
   networkEffects: number;
   shellEffects: number;
   printedLength: number;
@@ -49,7 +57,6 @@ const limits = {
   effects: 60_000,
   effectsOfInput: 20_000,
   attempts: 200,
-  repairs: 4,
   earlierInputs: 30,
   networkEffects: 60,
   shellEffects: 80,
@@ -90,6 +97,17 @@ const componentSteps = new Set<TracedEvent['type']>([
   'scheduler.decided',
 ]);
 
+/** What the control plane concludes from its own timers. */
+const controlPlaneVerdicts = new Set<TracedEvent['type']>([
+  'etcd.role',
+  'etcd.alarm',
+  'lease.acquired',
+  'lease.lost',
+  'lease.standby',
+  'lb.backend-down',
+  'lb.backend-up',
+]);
+
 /** Whether the event is a step of an application's call: a DNS lookup, or a connection attempt. */
 function isPartOfCall({ process }: TraceEvent, data: TracedEvent): boolean {
   switch (data.type) {
@@ -118,6 +136,18 @@ function routedServices({ store }: Stores): readonly Ref[] {
   return [...new Set(services)];
 }
 
+/** Whether a pod gets a node, or reaches its kubelet. */
+const placesPod = ({ data }: Effect): boolean =>
+  data.type === 'kubelet.pod-seen' || (data.type === 'write' && data.subresource === 'binding');
+
+/**
+ * Whether an exit that follows from a command is that command's doing, as with `pkill`. A container
+ * that it has only started ends for reasons of its own.
+ */
+const endsContainers = ({ requests, effects }: Input): boolean =>
+  !effects.some(({ actor, data }) => actor === 'user' && data.type === 'write') &&
+  (requests.isRunning || effectsOf(effects, 'kubelet.container-started').length === 0);
+
 const userEffect = (event: TraceEvent): Effect => ({ ...plainEffect(event), actor: 'user' });
 
 export class EffectLog {
@@ -127,12 +157,11 @@ export class EffectLog {
   private readonly stores: Stores;
   readonly owners: RequestOwners;
   private readonly writers = new Writers();
-  private readonly timeouts: Timeouts;
+  private readonly suspects: Suspects;
+  readonly silences: Silences;
   private readonly traffic: TrafficWatch;
-  private readonly unstarted = new Unstarted();
-  private readonly unhandled = new Unhandled();
-  /** The latest repairs. Each also records what earlier inputs go on to do. */
-  private repairs: readonly Input[] = [];
+  /** The latest input that has ended a fault or unblocked a pod. Its story may quote earlier ones. */
+  private latestRepair: Input | undefined;
   private readonly watches: Watches;
   private latestFault: Input | undefined;
   /** The root of each terminal's latest command, by `machine/process`. */
@@ -148,7 +177,8 @@ export class EffectLog {
   constructor(stores: Stores) {
     const { store, faults, observations } = stores;
     this.stores = stores;
-    this.timeouts = new Timeouts(store, faults, this.writers);
+    this.suspects = new Suspects(store, faults);
+    this.silences = new Silences(store, faults, this.suspects);
     this.owners = new RequestOwners({
       faults,
       writers: this.writers,
@@ -182,6 +212,8 @@ export class EffectLog {
     this.inputs.set(root.id, {
       root,
       effects: [],
+      laterEffects: [],
+      unblocked: new Map(),
       isIncomplete: false,
       requests: new ApiRequests(root, this.stores),
       attempts: [],
@@ -193,7 +225,7 @@ export class EffectLog {
 
     for (const [id, oldest] of this.inputs) {
       if (this.size <= limits.effects && this.inputs.size <= limits.inputs) break;
-      this.size -= oldest.effects.splice(0).length;
+      this.size -= oldest.effects.splice(0).length + oldest.laterEffects.splice(0).length;
       this.inputs.delete(id);
     }
   }
@@ -213,11 +245,9 @@ export class EffectLog {
     else this.begin(root);
     this.latestFault = this.inputs.get(root.id);
     this.latestFaultEvent = root.id;
-    this.timeouts.updateQuorum(root.atMs);
+    this.suspects.updateQuorum(root.atMs);
 
-    const helps = logged !== undefined || root.data.type === 'machine.added';
-    if (fault.isRepair && helps && this.latestFault?.root === root)
-      this.repairs = [...this.repairs, this.latestFault].slice(-limits.repairs);
+    if (fault.isRepair && logged !== undefined) this.latestRepair = this.latestFault;
 
     const data = { ...fault, logged, type: 'fault', what: root.data as TracedEvent } as const;
     this.add(root.id, { ...plainEffect(root, data), actor: 'user' });
@@ -228,21 +258,17 @@ export class EffectLog {
    */
   see(event: TraceEvent, root: EventId): void {
     const data = event.data as TracedEvent;
+    if (controlPlaneVerdicts.has(data.type) && !event.process.includes('/'))
+      return this.add(this.silences.ofControlPlane(event), plainEffect(event));
+
     switch (data.type) {
       case 'traffic.second':
         return this.seeTraffic(event, data);
       case 'traffic.edge':
-        return this.seeHealthCheck(event, data);
-      case 'etcd.role':
-      case 'etcd.alarm':
-      case 'lease.acquired':
-      case 'lease.lost':
-      case 'lease.standby':
-      case 'lb.backend-down':
-      case 'lb.backend-up':
-        if (event.process.includes('/')) return;
-        this.unhandled.noteLeader(root, event);
-        return this.add(this.timeouts.ofControlPlane(event), plainEffect(event));
+        return data.healthy ? undefined : this.owners.noteUnhealthyNode(data.node, event.machine);
+      case 'kube-proxy.rules':
+        this.owners.noteRules(event.machine, event.atMs);
+        return this.seeConsequence(event, data, root);
       case 'apiserver.refused':
         return this.seeRefusal(event, data, root);
       case 'output.background':
@@ -262,26 +288,15 @@ export class EffectLog {
       case 'machine.clock':
       case 'machine.off':
       case 'machine.on':
+      case 'machine.removed':
       case 'process.frozen':
       case 'process.thawed':
-        // A new worker can have the name of one that was removed.
-        if (this.isCommand(root) || data.type === 'machine.on') {
-          noteCommandFault(this.stores.faults, event, root);
-          this.timeouts.updateQuorum(event.atMs);
-        }
-
+        noteMachineChange(this.stores.faults, event, this.isCommand(root) ? root : 0);
+        this.suspects.updateQuorum(event.atMs);
         return this.seeConsequence(event, data, root);
       default:
         return this.seeConsequence(event, data, root);
     }
-  }
-
-  private seeHealthCheck(event: TraceEvent, { node, healthy }: Traced<'traffic.edge'>): void {
-    if (healthy) return;
-
-    for (const record of this.stores.store.records())
-      if (record.table === 'machine' && record.address === node)
-        this.owners.noteUnhealthyNode(record.name, event.machine);
   }
 
   /** An outage without an owner is told once, as "Meanwhile", by the story that is going on. */
@@ -314,8 +329,12 @@ export class EffectLog {
     else if (data.type === 'process.exited') owner = noteExit(faults, event, data, command);
     else owner = command || faults.stopperOf(event.machine, data.container)?.input;
 
+    const input = this.inputs.get(command);
+    if (data.type === 'process.exited' && input !== undefined && endsContainers(input))
+      this.owners.noteKill(event.machine, data.name, { input: command, atMs: event.atMs });
+
     const program = 'container' in data ? data.container : data.name;
-    if (program === 'etcd' && faults.all.length > 0) this.timeouts.updateQuorum(event.atMs);
+    if (program === 'etcd' && faults.all.length > 0) this.suspects.updateQuorum(event.atMs);
 
     const isDrawnAsComponent = isComponent(program) || program === 'kube-proxy';
     if (!owner || this.isCommand(owner) || !isDrawnAsComponent)
@@ -330,6 +349,11 @@ export class EffectLog {
     return this.inputs.get(root)?.root.data.type === 'shell.line';
   }
 
+  seeEviction({ machine, atMs }: TraceEvent, { uid }: EvictionReport): void {
+    const input = this.silences.ofEviction(machine);
+    if (input !== undefined) this.owners.noteStop(uid, { input, atMs });
+  }
+
   /** Handles a machine's report that it has rejected a certificate as out of date. */
   seeOutOfDate(report: TraceEvent): void {
     const fault = this.stores.faults.noteOutOfDate(report.machine, report.atMs);
@@ -341,16 +365,16 @@ export class EffectLog {
   private seeRefusal(event: TraceEvent, data: Traced<'apiserver.refused'>, root: EventId): void {
     const isOutage = data.code === 401 || (data.code >= 500 && data.stage === 'store');
     const isCommand = this.inputs.get(root)?.requests.isRunning === true;
-    const cause = isOutage && !isCommand ? this.timeouts.ofControlPlane(event) : root;
+    const askedMs = findCause(this.stores.trace, event.id, 'apiserver.received')?.atMs;
+    const cause = isOutage && !isCommand ? this.silences.ofControlPlane(event, askedMs) : root;
 
     this.add(cause, this.inputs.get(cause)?.requests.reject(event, data));
   }
 
   /** Handles an event that counts only if it follows from a recorded input. */
   private seeConsequence(event: TraceEvent, data: TracedEvent, traced: EventId): void {
-    // A pod may finally be started by a retry timer, which has no associated input.
     const root =
-      traced === 0 && 'pod' in data ? (this.unstarted.creatorOf(`Pod/${data.pod}`) ?? 0) : traced;
+      'pod' in data ? this.writers.confirm(traced, `Pod/${data.pod}`, event.process) : traced;
     if (root !== traced) this.stores.trace.setRoot(event.id, root);
 
     const input = this.inputs.get(root);
@@ -532,8 +556,11 @@ export class EffectLog {
 
   /** Handles a component's report that it holds a workload back. */
   seeHold(report: TraceEvent, data: HoldReport): void {
-    const root = this.stores.trace.root(report.cause);
     const { kind, namespace, name } = parseRef(data.workload);
+    // A rollout waits for reasons of its own, but a later input may change why a pod does.
+    const rollout = kind === 'Pod' ? undefined : this.writers.waitingFor(data.workload);
+    const root = rollout || this.stores.trace.root(report.cause);
+
     const owner = kind === 'Pod' ? ownerOfPod(this.stores.keys, `${namespace}/${name}`) : undefined;
     const refs = { object: data.workload, workload: owner ?? data.workload };
     this.append(root, { ...plainEffect(report, data), ...refs });
@@ -594,60 +621,52 @@ export class EffectLog {
     if (input !== undefined && !input.requests.isRunning) input.replacedMs ??= atMs;
   }
 
-  /**
-   * Adds an effect that may have been caused by a timeout. Its own effects then belong to the same
-   * input.
-   */
+  /** Adds an effect of the cluster's own work, and returns its owner. Evidence comes before the trace. */
   private attribute(traced: EventId, effect: Effect): EventId {
-    const input = this.inputs.get(traced);
-    const isReplaced = input?.replacedMs !== undefined;
-    const requester = this.unhandled.track(traced, effect, isReplaced);
-    const isFromCommand = input?.root.data.type === 'shell.line' && !isReplaced;
-    const ofTimer =
-      this.timeouts.ofNode(effect) ||
-      this.writers.ofAutoscaling(effect) ||
-      this.owners.ofProbe(effect);
-    const root = ofTimer || (isFromCommand ? traced : (requester ?? traced));
-    if (root !== traced) this.stores.trace.setRoot(effect.event, root);
-    this.add(root, effect);
-    return root;
+    const known =
+      this.silences.ofNode(effect) || this.writers.ownerOf(effect) || this.owners.ofProbe(effect);
+    const owner = known || this.writers.confirm(traced, effect.object, effect.actor);
+
+    this.stores.trace.setRoot(effect.event, owner);
+    this.add(owner, effect);
+    return owner;
   }
 
+  /** A later input may provide what a pod waits for, such as a node. Its start is then in both stories. */
   private add(root: EventId, effect: Effect | undefined): void {
     if (effect === undefined) return;
 
-    const creator = this.unstarted.track(root, effect);
-    if (creator !== undefined && this.inputs.get(creator) !== this.inputs.get(root))
-      this.append(creator, effect);
+    const waiting = this.inputs.get(this.writers.audienceOf(effect) ?? 0);
+    const input = this.inputs.get(root);
+    if (waiting === undefined || waiting === input) return this.append(root, effect);
+
+    this.append(waiting.root.id, effect);
     this.append(root, effect);
-    this.offerToRepairs(root, creator ?? root, effect);
-  }
+    if (input === undefined || !placesPod(effect) || input.unblocked.has(waiting)) return;
 
-  /** The narrator keeps such an effect only if its input had been waiting for that repair. */
-  private offerToRepairs(root: EventId, owner: EventId, effect: Effect): void {
-    const earlierInput = this.inputs.get(owner);
-    const isDamage = hasType(effect, 'traffic') && effect.data.state !== 'recovered';
-    if (earlierInput === undefined || isDamage) return;
-
-    for (const repair of this.repairs) {
-      if (owner >= repair.root.id || repair === this.inputs.get(root)) continue;
-
-      const isRequest = effect.actor === 'user' && findUnanswered(earlierInput, repair.root.atMs);
-      const offered = isRequest ? asRequestOutcome(effect, earlierInput) : effect;
-      if (offered !== undefined && !isClientSide(offered))
-        this.append(repair.root.id, { ...offered, earlierInput });
-    }
+    input.unblocked.set(waiting, effect);
+    if (root > (this.latestRepair?.root.id ?? 0)) this.latestRepair = input;
   }
 
   private append(root: EventId, effect: Effect): void {
     const input = this.inputs.get(root);
-    if (input === undefined || input.replacedMs !== undefined) return;
-    if (effect.actor === 'user') input.activeMs = effect.atMs;
-    if (effect.atMs > input.activeMs + longestStoryMs) return;
-    input.isIncomplete = input.effects.length >= limits.effectsOfInput;
-    if (input.isIncomplete) return;
-    if (reopensStory(effect)) input.reopenedMs = effect.atMs;
-    input.effects.push(effect);
+    if (input === undefined) return;
+
+    const { effects, laterEffects, replacedMs } = input;
+    if (effect.actor === 'user' && replacedMs === undefined) input.activeMs = effect.atMs;
+
+    const isOpen = replacedMs === undefined && effect.atMs <= input.activeMs + longestStoryMs;
+    const repair = this.latestRepair;
+    const mayBeQuoted =
+      repair && root < repair.root.id && effect.atMs <= repair.activeMs + longestStoryMs;
+    if (!isOpen && !mayBeQuoted) return;
+
+    const list = isOpen ? effects : laterEffects;
+    input.isIncomplete = effects.length >= limits.effectsOfInput;
+    if (list.length >= limits.effectsOfInput) return;
+    if (isOpen && reopensStory(effect)) input.reopenedMs = effect.atMs;
+    if (mayBeQuoted && reopensStory(effect)) repair.reopenedMs = effect.atMs;
+    list.push(effect);
     this.size++;
   }
 }

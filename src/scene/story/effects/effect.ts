@@ -170,7 +170,7 @@ export interface Effect<Type extends EffectType = EffectType> {
   readonly isRestart?: true;
   /** It adds an endpoint while visitors' requests fail, and so may end that. */
   readonly mayEndOutage?: true;
-  /** In a repair's recording: the earlier input that this belongs to. */
+  /** In a repair's story: the earlier input that this belongs to. */
   readonly earlierInput?: Recording;
   readonly data: EffectData & { readonly type: Type };
 }
@@ -179,6 +179,10 @@ export interface Effect<Type extends EffectType = EffectType> {
 export interface Recording {
   readonly root: TraceEvent;
   readonly effects: Effect[];
+  /** Those that came too late for its own story, but in time for that of a repair. */
+  readonly laterEffects?: Effect[];
+  /** The other inputs whose waiting pod it has placed, each with the first such effect. */
+  readonly unblocked?: ReadonlyMap<Recording, Effect>;
   /** The progress of the command's latest API requests. */
   readonly attempts?: readonly Attempt[];
   /** Whether effects were dropped to stay within the memory limit. */

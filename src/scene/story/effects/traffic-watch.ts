@@ -6,7 +6,7 @@ import type { Effect, Traced, TrafficChange } from './effect.ts';
 import { hasReachedServer, type FailedCall } from '../../causes/failed-requests.ts';
 import type { FaultLog } from '../../history/fault-log.ts';
 import { remember } from '../../view/logs.ts';
-import { settleMs, type LostRequest, type RequestOwners } from '../attribution/request-owners.ts';
+import type { LostRequest, RequestOwners } from '../attribution/request-owners.ts';
 
 export interface OwnedFailure extends LostRequest {
   readonly owner: EventId;
@@ -14,6 +14,7 @@ export interface OwnedFailure extends LostRequest {
 
 interface Outage {
   readonly atMs: number;
+  readonly firstSentMs: number;
   lastFailureMs: number;
   /** A request that times out was sent well before it failed. */
   lastSentMs: number;
@@ -28,6 +29,8 @@ interface Outage {
 export type AttributedChange = readonly [root: EventId, change: TrafficChange];
 
 const routingKinds = ['Service', 'NetworkPolicy', 'Ingress', 'HTTPRoute', 'Gateway'];
+/** By this long after a change, it has reached every node, and a request that it broke has failed. */
+const settleMs = 10_000;
 /** An outage is over after more than this without a failure. The health line averages over as long. */
 const recoveryMs = 3000;
 /** If only some requests failed, the pause must be long enough to have held this many failures. */
@@ -123,11 +126,14 @@ export class TrafficWatch {
   }
 
   /** The inputs that ended the owners' faults, or changed the place of the last failure as it ended. */
-  private *repairsOf({ places, last, lastFailureMs }: Outage): Iterable<EventId> {
+  private *repairsOf({ places, last, firstSentMs }: Outage): Iterable<EventId> {
     for (const { input, repair } of this.faults.all)
       if (input !== 0 && repair !== 0 && places.has(input)) yield repair;
 
-    const repair = this.owners.repairOf(last, lastFailureMs);
+    const isRepaired = this.faults.all.some(
+      ({ input, repair }) => input === last.owner && repair !== 0,
+    );
+    const repair = isRepaired ? undefined : this.owners.repairOf(last, firstSentMs);
     if (repair !== undefined) yield repair;
   }
 
@@ -143,6 +149,7 @@ export class TrafficWatch {
     const fresh = { failed: 0, sent: 0, answeredSince: 0 };
     const known = this.outages.get(name) ?? {
       atMs,
+      firstSentMs: Math.min(...failures.map(({ sentMs }) => sentMs)),
       lastSentMs: 0,
       counts: fresh,
       places: new Map(),

@@ -42,7 +42,7 @@ export function senderNameOf({ event, data }: Effect, effects: readonly Effect[]
 /** The command that ends with `exit` may be another one of the line, such as a `sleep`. */
 function hasSentRequest(exit: Effect, { effects, attempts = [] }: Recording): boolean {
   const previous = effectsOf(effects, 'exit').findLast(({ event }) => event < exit.event);
-  return attempts.some(({ atMs }) => atMs > (previous?.atMs ?? -1));
+  return attempts.some(({ atMs }) => atMs > (previous?.atMs ?? -1) && atMs <= exit.atMs);
 }
 
 function outcomeOf(effect: Effect, command: Recording): RequestOutcome['outcome'] | undefined {

@@ -3,12 +3,11 @@
 import type { FaultKind } from '#actions/action-kind.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { etcdGroupOf } from '../../closeups/members.ts';
-import { isolates } from '../../history/etcd-group.ts';
+import { isolates, machinesOf } from '../../history/etcd-group.ts';
 import type { LoggedFault } from '../../history/fault-log.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { refOf } from '../../view/catalog.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
-import { machinesOf } from '../attribution/timeouts.ts';
 import { defineExplainer, type Draft } from '../explainer.ts';
 import { componentElementId, machineElementId } from '../story.ts';
 
@@ -61,7 +60,7 @@ const breaks = defineTexts('explain.fault-kinds.breaks', {
     en: 'A running program keeps working from memory. The damage shows when it next reads those files.',
     ko: '실행 중인 프로그램은 메모리로 계속 동작해요. 손상은 그 파일을 다시 읽을 때 드러나요.',
   },
-  'pull-limit': {
+  pulls: {
     en: 'Running pods keep running. Kubernetes notices only when a node has to pull an image from {{machines}}.',
     ko: '실행 중인 파드는 그대로예요. 노드가 {{machines}}에서 이미지를 받아야 할 때 비로소 드러나요.',
   },
@@ -96,7 +95,7 @@ const restores = defineTexts('explain.fault-kinds.restores', {
     en: '{{machines}} has space again. A kubelet keeps reporting DiskPressure for five more minutes.',
     ko: '{{machines}}에 다시 공간이 생겼어요. kubelet은 5분 더 DiskPressure를 보고해요.',
   },
-  'pull-limit': {
+  pulls: {
     en: 'A pod that waits for an image from {{machines}} tries again when its back-off ends.',
     ko: '{{machines}}의 이미지를 기다리는 파드는 백오프가 끝나면 다시 시도해요.',
   },
@@ -148,7 +147,7 @@ function slowQuorumOf(now: Snapshot): readonly string[] {
 
 type Say = (params: { readonly machines: string }) => Sentence;
 
-type Loss = FaultKind | 'rules';
+type Loss = Exclude<FaultKind, 'pull-limit'> | 'pulls' | 'rules';
 
 /**
  * What a fault takes away. Most programs show their stop and their return by what they write, but a
@@ -158,7 +157,8 @@ function lossOf({ kind, machine, name }: LoggedFault, now: Snapshot): Loss {
   if (kind === 'frozen' && name === 'kube-proxy') return 'rules';
 
   const { role } = now.records('machine').find((each) => each.name === machine) ?? {};
-  return role === 'registry' && (kind === 'power' || kind === 'frozen') ? 'pull-limit' : kind;
+  const stopsRegistry = role === 'registry' && (kind === 'power' || kind === 'frozen');
+  return stopsRegistry || kind === 'pull-limit' ? 'pulls' : kind;
 }
 
 /** Undefined for what `faults.ts` explains. */

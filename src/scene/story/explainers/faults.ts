@@ -7,11 +7,12 @@ import { leaseModel } from '../../closeups/lease.ts';
 import { isUsersPod, podsOn, outageOf, replicaNodesOf } from '../../closeups/match/nodes.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
 import { elected } from '../../closeups/subject.ts';
-import { firstSideOf } from '../../history/etcd-group.ts';
+import { firstSideOf, machinesOf } from '../../history/etcd-group.ts';
+import type { TracedEvent } from '../../history/describe-event.ts';
 import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
-import { isComponent, machinesOf, processOf } from '../attribution/timeouts.ts';
+import { isComponent } from '../attribution/restarts.ts';
 import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
@@ -178,6 +179,12 @@ const agents = ['kubelet', 'containerd', 'kube-apiserver', 'kube-proxy', 'calico
 
 const machineView = (machine: string) =>
   ({ object: refOf('Machine', '', machine), closeUp: 'match' }) as const;
+
+/** The process that an event stops or resumes. A tool started by a fault affects the whole machine. */
+function processOf(data: TracedEvent): string {
+  if (!('pid' in data && 'name' in data)) return '';
+  return data.type === 'process.started' && !isComponent(data.name) ? '' : data.name;
+}
 
 function aboutLoss(process: string): Sentence | undefined {
   const agent = agents.find((name) => name === programOf(process));

@@ -5,6 +5,7 @@ import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { KernelEvent } from '#kernel/world.ts';
 import type { Entry } from '../../view/catalog.ts';
 import { routerOf, type FailedCall } from '../../causes/failed-requests.ts';
+import { affectsLink } from '../../history/etcd-group.ts';
 import { outageOf } from '../../closeups/match/nodes.ts';
 import { findBlockedWay } from '../../diagnosis/control-plane.ts';
 import type { Snapshot } from '../../view/snapshot.ts';
@@ -29,6 +30,10 @@ const texts = defineTexts('explain.traffic', {
   unanswered: {
     en: "Some requests fail: they're sent to {{nodes}}, which doesn't answer.",
     ko: '일부 요청이 실패해요. 요청이 {{nodes}}에 전달되지만 응답이 없어요.',
+  },
+  lateBetween: {
+    en: 'Some requests fail: their packets take too long between {{from}} and {{to}}.',
+    ko: '일부 요청이 실패해요. {{from, 과}} {{to}} 사이에서 패킷이 너무 늦게 도착해요.',
   },
   lostBetween: {
     en: 'Some requests fail: their packets are lost between {{from}} and {{to}}.',
@@ -135,9 +140,14 @@ function describeUnreachable({ call, snapshot, service }: Failure, machine: stri
 
   // The machine that a packet doesn't reach may be healthy, with the fault on the way to it.
   const from = routerOf(call);
+  const rules = snapshot
+    .faults()
+    .flatMap(({ rule }) => (rule && affectsLink(rule, from ?? '', machine) ? rule : []));
+  const isLate = rules.length > 0 && rules.every(({ kind }) => kind === 'slow');
+  const describe = isLate ? texts.lateBetween : texts.lostBetween;
   if (from !== undefined && from !== machine && outageOf(snapshot, machine) === undefined)
     return {
-      sentence: texts.lostBetween({ from: shortMachine(from), to: node }),
+      sentence: describe({ from: shortMachine(from), to: node }),
       closeUp: pathOf(call),
       highlighted: [visitors, machineElementId(from), machineElementId(machine)],
     };

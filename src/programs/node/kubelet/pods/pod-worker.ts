@@ -8,7 +8,7 @@ import type { Task } from '#kernel/task.ts';
 import type { ContainerEvent, ContainerStatus } from '#wire/cri.ts';
 import { decideAdmission, type Refusal, shutdownRefusal } from './admission.ts';
 import { warnOfDns } from '../containers/dns-config.ts';
-import type { KubeletEvent } from '../events.ts';
+import type { EvictionReport, KubeletEvent } from '../events.ts';
 import type { KubeletContext } from '../context.ts';
 import { PodContainers } from '../containers/pod-containers.ts';
 import { PodReport, type ReportedPod } from '../status/pod-report.ts';
@@ -156,6 +156,8 @@ export class PodWorker implements PodOwner, ReportedPod {
    */
   evict(message: string, { isDisruption }: { readonly isDisruption: boolean }): void {
     this.#kubelet.record(this.pod, 'Warning', 'Evicted', message);
+    if (isDisruption)
+      this.#host.trace.report<EvictionReport>({ type: 'kubelet.evicting', uid: this.uid });
     this.fail({ reason: 'Evicted', message }, { graceSeconds: 1, isDisruption });
   }
 

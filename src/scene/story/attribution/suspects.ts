@@ -1,0 +1,126 @@
+// Which fault can have kept someone from being heard during an interval, and which repair ended that.
+import type { EventId } from '#kernel/host.ts';
+import { affectsLink, etcdAfter, machinesOf } from '../../history/etcd-group.ts';
+import { isProcessFault, type FaultLog, type LoggedFault } from '../../history/fault-log.ts';
+import type { SceneStore } from '../../history/scene-store.ts';
+import { latestOf, type Act } from './writers.ts';
+
+/** Whoever a timer waits for. */
+export interface Party {
+  readonly machine: string;
+  /** The processes there that it needs. */
+  readonly programs: readonly string[];
+  /** It has to reach one of these machines. */
+  readonly peers: readonly string[];
+}
+
+/** Whether a fault stops something outright. Others only slow it down, or make it refuse things. */
+const isStop = (fault: LoggedFault): boolean =>
+  fault.kind === 'power' || isProcessFault(fault) || fault.rule?.kind === 'cut';
+
+/** Whether a fault can keep a party from being heard. `members` are the machines that run etcd. */
+function touches(fault: LoggedFault, party: Party, members: readonly string[]): boolean {
+  const { kind, machine, name = '', rule } = fault;
+  // A partition names the machines on both sides, but touches only those that it parts from a peer.
+  if (rule !== undefined)
+    return (
+      machinesOf(rule).includes(party.machine) &&
+      party.peers.some((peer) => affectsLink(rule, party.machine, peer))
+    );
+
+  if (machine !== party.machine) return false;
+  if (isProcessFault(fault)) return party.programs.includes(name);
+  if (kind === 'slow-disk') return members.includes(machine);
+  return kind === 'power' || fault.struckMs !== undefined;
+}
+
+/** Whether this fault alone is enough. A cut that leaves the party one of its peers isn't. */
+const silences = (fault: LoggedFault, party: Party): boolean =>
+  isStop(fault) &&
+  touches(fault, party, []) &&
+  party.peers.every(
+    (peer) => peer === party.machine || touches(fault, { ...party, peers: [peer] }, []),
+  );
+
+const startOf = ({ input, fromMs }: LoggedFault): Act => ({ input, atMs: fromMs });
+const endOf = ({ repair, toMs }: LoggedFault): Act => ({ input: repair, atMs: toMs });
+
+/** `sinceMs` is always the virtual time at which the parties were last heard. 0 means no input. */
+export class Suspects {
+  /** The machines of etcd's largest connected group. */
+  together: readonly string[] = [];
+  private members: readonly string[] = [];
+  /** The latest loss of quorum, which silences everyone. */
+  private loss = { input: 0, fromMs: 0, toMs: -Infinity, repair: 0 };
+
+  constructor(
+    private readonly store: Pick<SceneStore, 'records'>,
+    private readonly faults: FaultLog,
+  ) {}
+
+  get hasQuorum(): boolean {
+    return this.loss.toMs < Infinity;
+  }
+
+  /** The input whose fault has silenced one of the parties. */
+  faultOf(parties: readonly Party[], sinceMs: number): EventId {
+    const { active } = this.faults;
+    const [block] = parties.flatMap((party) => active.filter((each) => silences(each, party)));
+    if (block !== undefined) return block.input;
+    if (!this.hasQuorum) return this.loss.input;
+
+    const ofQuorum = this.loss.toMs >= sinceMs ? this.loss.input : 0;
+    return Math.max(ofQuorum, this.latest(startOf, parties, sinceMs));
+  }
+
+  /** The input that removed the last obstacle from their way. */
+  repairOf(parties: readonly Party[], sinceMs: number): EventId {
+    const ofQuorum = this.loss.toMs >= sinceMs ? this.loss.repair : 0;
+    return Math.max(ofQuorum, this.latest(endOf, parties, sinceMs));
+  }
+
+  private latest(read: typeof startOf, parties: readonly Party[], sinceMs: number): EventId {
+    const { members } = this;
+    const during = this.faults.all.filter(({ toMs }) => toMs >= sinceMs);
+    const own = during.filter((each) => parties.some((party) => touches(each, party, members)));
+    const active = own.filter(({ toMs }) => toMs === Infinity);
+
+    // Everyone writes through the control plane, so a member that is slow or refuses affects them all.
+    const servers = members.map((machine) => ({ machine, programs: [], peers: members }));
+    const shared = during.filter(
+      (each) => !isStop(each) && servers.some((server) => touches(each, server, members)),
+    );
+
+    const [act] = [active, own, shared].flatMap((faults) => latestOf(...faults.map(read)) ?? []);
+    return act?.input ?? 0;
+  }
+
+  /**
+   * Call it after a fault has begun or ended. A change of quorum belongs to the input that
+   * completed it: the last one that touched the majority that it ends or forms.
+   */
+  updateQuorum(nowMs: number): void {
+    // A member that is restarted on a full disk crashes again at once.
+    const crashing =
+      this.faults.active.find(
+        ({ kind, machine }) => kind === 'full-disk' && this.faults.stopperOf(machine, 'etcd'),
+      )?.machine ?? '';
+    const { members, together, needed } = etcdAfter(this.store.records(), { machine: crashing });
+    const isLost = members.length > 0 && together.length < needed;
+    // Before the first fault, all members were together.
+    const before = this.together.length > 0 ? this.together : members;
+    const majority = isLost ? before : together;
+    const parties = majority.map((machine) => ({ machine, programs: ['etcd'], peers: members }));
+
+    if (isLost && this.hasQuorum) {
+      const input = this.latest(startOf, parties, nowMs);
+      this.loss = { input, fromMs: nowMs, toMs: Infinity, repair: 0 };
+    } else if (!isLost && !this.hasQuorum) {
+      const repair = this.latest(endOf, parties, this.loss.fromMs);
+      this.loss = { ...this.loss, toMs: nowMs, repair };
+    }
+
+    this.members = members;
+    this.together = together;
+  }
+}
