@@ -34,6 +34,7 @@ import { stateOf } from './states/states.ts';
 import { errorOf, failureCodeOf, hasEnded, hasFailed, outputOf, wasStopped } from './printed.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isUsersPod } from '../closeups/match/nodes.ts';
+import { keepsDesiredState } from './attribution/work.ts';
 import { needsRepair, type Blocker } from './blocker.ts';
 import { describeObstacle } from './explainers/blocked.ts';
 import { findBlockers, findLostWorkers } from './find-blockers.ts';
@@ -484,9 +485,19 @@ function headlinesOf(problems: readonly Problem[]): readonly Sentence[] {
     .slice(0, maxProblems);
 }
 
-/** A warning from before the command that lies in no field, such as an eviction, isn't its result. */
-function isLeftOver({ root, at }: StoryContext, { level, places, sentence }: Problem): boolean {
-  if (level !== 'warning' || places.some(({ field }) => field.length > 0)) return false;
+/**
+ * A problem from before the command that lies in no field isn't its result, if it's a warning such
+ * as an eviction, or if the command has changed only labels and annotations.
+ */
+function isLeftOver(
+  { root, at, effects }: StoryContext,
+  { level, places, sentence }: Problem,
+): boolean {
+  if (places.some(({ field }) => field.length > 0)) return false;
+
+  const own = effectsOf(effects, 'write').filter(({ actor }) => actor === 'user');
+  const isBystander = own.length > 0 && own.every(({ data }) => keepsDesiredState(data));
+  if (level !== 'warning' && !isBystander) return false;
 
   const earlier = findProblems(at(justBefore(root)).application(), 0);
   return earlier.some((each) => sameJson(each.sentence, sentence));

@@ -100,6 +100,20 @@ it.each([
   expect(costs.map((each) => each.isMeanwhile ?? each.failed)).toEqual([failed]);
 });
 
+it('gives a label neither the cost nor the problem of an outage of DNS', () => {
+  const bench = new Workbench(shopRun());
+  // The visitors' cached address expires while CoreDNS is shutting down.
+  bench.live.advance(82_500);
+  bench.run('kubectl -n kube-system scale deployment coredns --replicas=0');
+  bench.wait(10);
+  bench.run('kubectl -n shop label pods --all a=b');
+  bench.wait(10);
+
+  const [scale, label] = entriesOf(bench.live).slice(-2);
+  expect(scale?.costs?.map(({ isMeanwhile }) => isMeanwhile)).toEqual([undefined]);
+  expect([label?.costs, label?.result?.tone]).toEqual([undefined, 'good']);
+});
+
 it("speaks of the user's app beside the shop, and says the same after a replay", () => {
   const { live, entries } = play(['off w2-k8s'], new Workbench(shopRun()));
   expect(entries[0]?.costs?.map(({ service }) => service)).toEqual(['site']);

@@ -31,6 +31,12 @@ export function isRollingOut(workload: ApiObject | undefined): boolean {
   return count('status.updatedReplicas') + kept < count('status.replicas');
 }
 
+/** Whether the write changes at most the object's metadata and status. */
+export function keepsDesiredState({ action, before, object }: Write): boolean {
+  const ignored = { metadata: null, status: null };
+  return action === 'update' && sameJson({ ...before, ...ignored }, { ...object, ...ignored });
+}
+
 /** Whether the write creates or deletes its object, or changes a workload's spec. */
 export function asksForWork({ action, before, object }: Write): boolean {
   if (action !== 'update') return action !== 'finalize';

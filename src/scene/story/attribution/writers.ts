@@ -5,7 +5,7 @@ import { refOf, type Ref } from '../../view/catalog.ts';
 import { remember } from '../../view/logs.ts';
 import { valueAt } from '../../view/relations.ts';
 import type { Effect } from '../effects/effect.ts';
-import { asksForWork, disturbsParent, isDone, parentOf } from './work.ts';
+import { asksForWork, disturbsParent, isDone, keepsDesiredState, parentOf } from './work.ts';
 
 /** An input's root, and when it acted, in virtual milliseconds. */
 export interface Act {
@@ -32,12 +32,8 @@ const paths = {
 type Field = keyof typeof paths | 'command' | 'metadata';
 
 /** Uncordoning a node doesn't stop what its drain began, and neither does a new label. */
-function isCommand({ actor, data: { action, before, object } }: Effect<'write'>): boolean {
-  if (actor !== 'user' || object.kind === 'Node') return false;
-
-  const ignored = { metadata: null, status: null };
-  return action !== 'update' || !sameJson({ ...before, ...ignored }, { ...object, ...ignored });
-}
+const isCommand = ({ actor, data }: Effect<'write'>): boolean =>
+  actor === 'user' && data.object.kind !== 'Node' && !keepsDesiredState(data);
 
 const workloadControllers =
   /^((deployment|replicaset|statefulset|daemon-set|replication)-controller|generic-garbage-collector)$/;
