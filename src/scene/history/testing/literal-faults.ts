@@ -19,7 +19,10 @@ function targetOf(record: SceneRecord): FaultTarget | undefined {
 }
 
 /** `startsMs` has the virtual time at which each began, by `machine/` or `machine/process`. Default: 0. */
-export function faultsIn(records: Iterable<SceneRecord>, startsMs?: ReadonlyMap<string, number>): FaultLog {
+export function faultsIn(
+  records: Iterable<SceneRecord>,
+  startsMs?: ReadonlyMap<string, number>,
+): FaultLog {
   const log = new FaultLog();
   for (const record of records) {
     const target = targetOf(record);
