@@ -1,16 +1,13 @@
 // What the map opens for a lesson's step, and which layer it shows.
 import type { Records } from '#scene/goals/measure.ts';
-import { controlPlaneId, namespaceId, rowId } from '#scene/map/focus.ts';
+import { controlPlaneId, namespaceId, rowOf } from '#scene/map/focus.ts';
 import type { Focus, LayerName } from '#scene/map/focus.ts';
-import type { ElementId } from '#scene/story/story.ts';
 import { detailAt } from './controls.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
 import { findStored, type Stored } from './staging.ts';
 
 /** More open rows than this don't fit above the terminal. */
 const maxOpenRows = 2;
-
-const rowKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob', 'ReplicaSet'];
 
 const namedBy = ({ staging }: LessonStep): readonly string[] | undefined =>
   staging.opens ?? (staging.lit.length > 0 ? staging.lit : undefined);
@@ -24,15 +21,6 @@ function subjectsAt({ steps }: Lesson, index: number): readonly string[] {
 
 const layerAt = ({ steps }: Lesson, index: number): LayerName =>
   steps.slice(0, index + 1).findLast(({ staging }) => staging.layer)?.staging.layer ?? 'status';
-
-/** The row of the outermost workload that this is or belongs to. */
-export function rowOf(record: Stored, all: readonly Stored[]): ElementId | undefined {
-  const owner = all.find(({ uid }) => uid === record.owner?.uid);
-  const outer = owner && rowOf(owner, all);
-  const kind = record.table === 'pod' ? 'Pod' : record.kind;
-  const hasRow = kind === 'Pod' || rowKinds.includes(kind);
-  return outer ?? (hasRow ? rowId(kind, record.namespace, record.name) : undefined);
-}
 
 function isOfControlPlane(subject: string, view: Records): boolean {
   const [start = ''] = subject.split(/[*/]/);

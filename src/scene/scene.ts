@@ -53,6 +53,7 @@ import { FaultLog } from './history/fault-log.ts';
 import { valueAt } from './history/series.ts';
 import { TimelineRecorder } from './timeline/recorder.ts';
 import { Visits } from './view/visits.ts';
+import { rankRecords } from './view/subject.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;
@@ -215,7 +216,8 @@ export class Scene {
     const service = /^\d/.test(target)
       ? (this.applicationAt(atMs).serviceNamed(target) ?? { namespace: '', name: target })
       : serviceOfTarget(target);
-    this.visits.start(client, service, ratePerSecond, atMs);
+    const isDemo = rankRecords(this.store.records()).isDemo(service);
+    this.visits.start(client, { ...service, isDemo }, ratePerSecond, atMs);
 
     // A change of rate restarts the client, so this compares with the rate before that.
     const { rate = [] } = this.visits.of(client) ?? {};

@@ -6,7 +6,12 @@ import type { SceneRecord } from '#scene/history/records.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { Motion } from '#session/protocol.ts';
 import { frameMs, type Moment } from './script.ts';
-import { describeOpening, findRefusal, findSituation, type Situation } from './situations.ts';
+import {
+  describeOpening,
+  findRefusal,
+  findSituation,
+  type Situation,
+} from '#scene/map/situations.ts';
 
 const texts = defineTexts('figureMoment', {
   attempt: {

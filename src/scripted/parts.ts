@@ -1,6 +1,6 @@
 // Looks up the names in `show`, `highlight` and `notes`: groups, components, machines and workloads.
 import { findMachine } from '#lesson/actions.ts';
-import { rowOf } from '#lesson/step-focus.ts';
+import { rowOf } from '#scene/map/focus.ts';
 import type { MachineRecord, SceneRecord } from '#scene/history/records.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { jobOf } from '#scene/history/well-known.ts';

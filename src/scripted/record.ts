@@ -25,7 +25,7 @@ import type { Moment, RecordedFrame, Recording, Script, Step } from './script.ts
 import { Schedule } from './schedule.ts';
 import { StepVisitors } from './step-visitors.ts';
 import { fail, mistakes, type Mistake } from './texts.ts';
-import { workloadsIn } from './situations.ts';
+import { workloadsIn } from '#scene/map/situations.ts';
 import { fixedGroups } from '#scene/timeline/model.ts';
 
 const minuteMs = 60_000;

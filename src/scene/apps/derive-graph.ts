@@ -26,7 +26,7 @@ import {
   type Wire,
 } from './graph.ts';
 import { currentDrops, findBlockedService } from '../causes/policy-check.ts';
-import { isSetAside } from '../view/demo.ts';
+import { rankApplication } from '../view/subject.ts';
 import { disksOf } from './disks.ts';
 import { findNearMiss } from './near-miss.ts';
 import type { Rate } from '../view/observations.ts';
@@ -340,7 +340,7 @@ class GraphBuilder {
     return {
       name,
       isSystem,
-      isDemo: isSetAside(this.app, { namespace: name }),
+      isDemo: rankApplication(this.app).isSetAside({ namespace: name }),
       nodes: all,
       wires: [...wires.values()]
         .filter(({ from, to }) => nodes.has(from) && nodes.has(to))

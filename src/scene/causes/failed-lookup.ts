@@ -4,7 +4,7 @@ import { findMeant } from '#api/meta/distance.ts';
 import { wantsClusterDns } from '#wire/pod-dns.ts';
 import type { Application } from '../view/application.ts';
 import type { Entry } from '../view/catalog.ts';
-import { isDemo } from '../view/demo.ts';
+import { rankApplication } from '../view/subject.ts';
 import { clusterResolverOf } from './name-lookup.ts';
 import { findBlockedCall, type BlockedCall } from './policy-check.ts';
 
@@ -188,7 +188,7 @@ function checkPodName(pod: Entry<Pod>, { name }: Entry<Service>): FailedLookup |
 function findClosestService(app: Application, label: string, home: string, pod?: Entry<Pod>) {
   const services = app.catalog
     .list('Service')
-    .filter((each) => each.namespace === home || !isDemo(app, each))
+    .filter((each) => each.namespace === home || !rankApplication(app).isDemo(each))
     .sort((a, b) => Number(b.namespace === home) - Number(a.namespace === home));
   const named = (wanted: string | undefined) => services.find(({ name }) => name === wanted);
 

@@ -13,6 +13,7 @@ import { isReadyEndpoint, isSliceOf } from './service.ts';
 import { ofType, type Snapshot, type Version } from '../view/snapshot.ts';
 import type { ClocksFocus } from './subject.ts';
 import { visitorBuckets, type VisitorBucket } from './visitors.ts';
+import { worstLossFirst } from '../view/subject.ts';
 
 /** `sinceMs` is when the node lost power or its connection, if known. */
 export interface ClocksSubject {
@@ -132,22 +133,21 @@ function podsAtRisk(snapshot: Snapshot, node: string, atMs: number) {
 
     return isAtRisk ? [{ pod, versions }] : [];
   });
-  // Prefer the user's own pods, and among them a Service's only pod, or one that visitors reach.
-  const visited = snapshot.records('traffic').map(({ target }) => target);
-  const rank = (pod: Pod) => {
-    if (pod.metadata.namespace === 'kube-system') return 3;
 
-    const service = serviceOf(snapshot, pod)?.metadata.name;
-    if (service === undefined) return 2;
-
-    const replicas = snapshot
-      .at(atMs)
-      .get<ReplicaSet>('ReplicaSet', pod.metadata.namespace ?? '', ownerName(pod))?.spec.replicas;
-    if (replicas === 1) return -1;
-    return visited.some((target) => target.split(/[.:/]/).includes(service)) ? 0 : 1;
-  };
-
-  return atRisk.sort((a, b) => rank(a.pod) - rank(b.pod));
+  const then = snapshot.at(atMs);
+  return atRisk
+    .map((each) => {
+      const { metadata } = each.pod;
+      const owner = then.get<ReplicaSet>(
+        'ReplicaSet',
+        metadata.namespace ?? '',
+        ownerName(each.pod),
+      );
+      const hasService = serviceOf(snapshot, each.pod) !== undefined;
+      const left = hasService && owner?.spec.replicas === 1 ? 0 : 1;
+      return { ...each, hasService, left, rank: then.ranking.rankOf(metadata) };
+    })
+    .sort((a, b) => worstLossFirst(a, b) || Number(b.hasService) - Number(a.hasService));
 }
 
 function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksModel['replacement'] {

@@ -20,7 +20,7 @@ import { describeOutages } from '../view/infrastructure.ts';
 import type { Application } from '../view/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import { parseRef, type Ref } from '../view/catalog.ts';
-import { isSetAside } from '../view/demo.ts';
+import { rankApplication } from '../view/subject.ts';
 import { describe, type Finding, type Problem, type Rule } from './problem.ts';
 import { autoscalerAtLimit } from './rules/workloads/autoscaler-at-limit.ts';
 import { autoscalerWithoutMetrics } from './rules/workloads/autoscaler-without-metrics.ts';
@@ -387,7 +387,8 @@ export function examine(app: Application, youngMs = settlingMs, applied = rules)
   };
 
   const settled = found.filter((each) => !isYoung(each));
-  const isOfDemo = ({ object }: Problem) => Number(isSetAside(app, parseRef(object)));
+  const isOfDemo = ({ object }: Problem) =>
+    Number(rankApplication(app).isSetAside(parseRef(object)));
   const problems = foldWaiting(app, mergeSteps(mergeCauses(settled)))
     .map((each) => toProblem(app, each))
     .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || isOfDemo(a) - isOfDemo(b));

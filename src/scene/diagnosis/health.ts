@@ -5,7 +5,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { isAlive, isLasting, isOwn, isReady, type Application } from '../view/application.ts';
 import { healthOf, progressOf } from '../apps/cards.ts';
 import { parseRef, type Entry } from '../view/catalog.ts';
-import { isDemo, isSetAside } from '../view/demo.ts';
+import { rankApplication } from '../view/subject.ts';
 import { describeOutages, type Outage } from '../view/infrastructure.ts';
 import { nameSome } from './consequences.ts';
 import { findOpenProbe } from './probes.ts';
@@ -134,7 +134,7 @@ function findUnsettledCluster(app: Application): Sentence | undefined {
  * come first.
  */
 function findUnsettledWorkload(app: Application): Sentence | undefined {
-  const workloads = app.workloads.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+  const workloads = app.workloads.toSorted(rankApplication(app).compare);
   for (const workload of workloads) {
     const { name } = workload;
     const { health, ready, wanted } = healthOf(app, workload);
@@ -166,7 +166,7 @@ const isOfCluster = ({ object }: Problem): boolean => object.includes('//');
 /** Once the user has workloads of their own, only a fault of the cluster brings the demo back in. */
 function scopeOf(app: Application, first: Problem | undefined): Scope {
   const includesDemo = first !== undefined && isOfCluster(first);
-  return (entry) => includesDemo || !isSetAside(app, entry);
+  return (entry) => includesDemo || !rankApplication(app).isSetAside(entry);
 }
 
 /** Counts the reader's pods that are ready and whose containers run on a machine with power. */
@@ -206,7 +206,7 @@ function describeTraffic(
   // Another app's successes don't soften what is said about these.
   const theirs = measureAnswers(app, (target) => subjects.some((each) => each.target === target));
   const wording = theirs === 'none' ? theirs : answered;
-  if (subjects.every(({ service }) => service && isDemo(app, service)))
+  if (subjects.every(({ service }) => service && rankApplication(app).isDemo(service)))
     return { answered, sentence: demoTexts[wording]() };
 
   const services = new Set(subjects.map(({ service, target }) => service ?? { name: target }));
@@ -258,10 +258,10 @@ function describeRest(
 
 /** During a fault of the cluster, how the demo shop is doing matters only if the user's own app is well. */
 function describeOwnTrouble(app: Application, first: Problem, problems: readonly Problem[]) {
-  const isBesideDemo = app.workloads.some((each) => isSetAside(app, each));
+  const isBesideDemo = rankApplication(app).demo === 'set-aside';
   if (!isBesideDemo || !isOfCluster(first)) return undefined;
 
-  const own = app.workloads.filter((each) => isOwn(each) && !isDemo(app, each));
+  const own = app.workloads.filter((each) => isOwn(each) && !rankApplication(app).isDemo(each));
   const stopped = own.filter(
     (workload) =>
       isLasting(workload) &&

@@ -13,7 +13,7 @@ import type {
 import type { Sentence } from '../history/sentences.ts';
 import { etcdAfter, separates } from '../history/etcd-group.ts';
 import { jobOf } from '../history/well-known.ts';
-import { ownFirst } from '../view/demo.ts';
+import { rankRecords, worstLossFirst } from '../view/subject.ts';
 
 const forecastTexts = defineTexts('forecast', {
   majority: {
@@ -238,8 +238,8 @@ function forecastApi(records: readonly SceneRecord[], machine: string): Sentence
 }
 
 /**
- * One sentence for each Service that loses an endpoint. The user's Services come before system
- * Services.
+ * One sentence for each Service that loses an endpoint. The user's come before the demo's and the
+ * system's, and among each of these, the worst loss is first.
  */
 function forecastServices(
   records: readonly SceneRecord[],
@@ -253,24 +253,21 @@ function forecastServices(
       record.table === 'pod' && record.mark === 'ready' && !off.has(record.node),
   );
 
-  return records
-    .filter(
-      (record): record is ObjectRecord => record.table === 'object' && record.kind === 'Service',
-    )
-    .sort(ownFirst)
-    .flatMap((service) => {
+  const { rankOf, locate } = rankRecords(records);
+  const losses = records
+    .filter((record) => record.table === 'object')
+    .filter(({ kind }) => kind === 'Service')
+    .map((service) => {
       const endpoints = ready.filter((pod) => selects(service, pod));
-      const [all, left] = [endpoints.length, endpoints.filter((pod) => !isLost(pod)).length];
-      return left === all
-        ? []
-        : [
-            (left === 0 ? forecastTexts['no-endpoint'] : forecastTexts.endpoints)({
-              name: service.name,
-              left,
-              all,
-            }),
-          ];
-    });
+      const left = endpoints.filter((pod) => !isLost(pod)).length;
+      return { service, rank: rankOf(service), all: endpoints.length, left };
+    })
+    .filter(({ all, left }) => left < all);
+
+  return losses.sort(worstLossFirst).map(({ service, left, all }) => {
+    const text = left === 0 ? forecastTexts['no-endpoint'] : forecastTexts.endpoints;
+    return locate(text({ name: service.name, left, all }), [service]);
+  });
 }
 
 /**

@@ -144,6 +144,8 @@ export interface PodRecord {
   readonly isStatic: boolean;
   /** The scheduler is removing it to make room for another. */
   readonly isPreempted?: true;
+  /** One of its containers reads a terminal, as after `kubectl run -it`. */
+  readonly isInteractive?: true;
   readonly createdMs: number;
 }
 
@@ -168,6 +170,8 @@ export interface ObjectRecord {
   readonly summary: string;
   /** Only set for workloads that maintain a desired number of pods. */
   readonly wantedPods?: number | undefined;
+  /** For a workload, the image of its pods' first container. */
+  readonly image?: string | undefined;
   /** The current revision of a Deployment or StatefulSet, or the one that a ReplicaSet holds. */
   readonly revision?: string | undefined;
   /** For an EndpointSlice, the names of its ready pods. */

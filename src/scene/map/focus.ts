@@ -2,6 +2,7 @@
 import { objectElementId, type ElementId } from '../story/story.ts';
 import { refOf } from '../view/catalog.ts';
 import type * as layers from './layers.ts';
+import type { ObjectRecord, PodRecord } from '../history/records.ts';
 
 export type LayerName = keyof typeof layers;
 
@@ -61,3 +62,16 @@ export const shows = ({ only }: Pick<Focus, 'only'>, part: Part): boolean =>
 /** Whether the map draws this component, if it draws the part that holds it. */
 export const showsComponent = ({ narrowed }: Pick<Focus, 'narrowed'>, program: string): boolean =>
   narrowed?.components.includes(program) ?? true;
+
+const rowKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob', 'ReplicaSet'];
+
+type Stored = PodRecord | ObjectRecord;
+
+/** The row of the outermost workload that this is or belongs to. */
+export function rowOf(record: Stored, all: readonly Stored[]): ElementId | undefined {
+  const owner = all.find(({ uid }) => uid === record.owner?.uid);
+  const outer = owner && rowOf(owner, all);
+  const kind = record.table === 'pod' ? 'Pod' : record.kind;
+  const hasRow = kind === 'Pod' || rowKinds.includes(kind);
+  return outer ?? (hasRow ? rowId(kind, record.namespace, record.name) : undefined);
+}

@@ -4,7 +4,6 @@ import type { RuntimeView } from '#programs/node/containerd/events.ts';
 import { parseImageName } from '#wire/image-name.ts';
 import { shortMachine, shortPod } from '../history/names.ts';
 import type { MachineRecord, PodRecord, ProcessRecord } from '../history/records.ts';
-import { ownFirst } from '../view/demo.ts';
 import type { Block, Box, Fan, Overview, Sources } from './model.ts';
 import {
   chips,
@@ -133,7 +132,7 @@ export function runtimeOverview(sources: Sources, { machine, name }: ProcessReco
     .filter(({ state }) => state === 'SANDBOX_READY')
     .map(({ id, ip, metadata }) => ({ id, ip, ...metadata }))
     .reverse()
-    .sort(ownFirst);
+    .sort(sources.present.ranking.compare);
   const nests = preferApps(sandboxes)
     .slice(0, maxSandboxes)
     .map((sandbox): Fan => {
@@ -182,7 +181,7 @@ export function registryOverview({ shown }: Sources, { name, address }: MachineR
     );
   const holders = groupBy(copies, ({ image }) => image);
 
-  const boxes = imageBoxes(holders.keys(), shown.records('pod').sort(ownFirst));
+  const boxes = imageBoxes(holders.keys(), shown.records('pod').sort(shown.ranking.compare));
   const fans = [...boxes].slice(0, maxImages).map(([image, box]): Fan => {
     const machines = holders.get(image)?.map(({ machine }) => machine) ?? [];
     const list = machines.join(', ');

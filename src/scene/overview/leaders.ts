@@ -4,7 +4,6 @@ import { choiceModel, type ChoiceModel } from '../closeups/choice.ts';
 import { computeGaps, type Gap } from '../history/gaps.ts';
 import { shortMachine } from '../history/names.ts';
 import type { PodRecord } from '../history/records.ts';
-import { ownFirst } from '../view/demo.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Block, Fan, Overview, Sources, Spoke } from './model.ts';
 import { chips, common, first, noteMore, podBox, podsOn, preferApps } from './parts.ts';
@@ -57,7 +56,7 @@ function findChoice(snapshot: Snapshot): { pod: PodRecord; choice: ChoiceModel }
   const pods = snapshot
     .records('pod')
     .reverse()
-    .sort((a, b) => ownFirst(a, b) || b.createdMs - a.createdMs);
+    .sort((a, b) => snapshot.ranking.compare(a, b) || b.createdMs - a.createdMs);
 
   for (const pod of preferApps(pods).slice(0, maxCandidates)) {
     const choice = choiceModel(snapshot, { name: 'choice', pod: `${pod.namespace}/${pod.name}` });
@@ -71,7 +70,7 @@ function findChoice(snapshot: Snapshot): { pod: PodRecord; choice: ChoiceModel }
 function placementsOf(snapshot: Snapshot): Block {
   const pods = snapshot.records('pod').filter(({ node, isStatic }) => node !== '' && !isStatic);
   const fans = preferApps(pods)
-    .toSorted(ownFirst)
+    .toSorted(snapshot.ranking.compare)
     .slice(0, maxRows)
     .map((pod) => ({
       from: podBox(pod),
@@ -118,7 +117,7 @@ export function controllersOverview({ shown }: Sources): Overview {
   // A Deployment's ReplicaSets follow it, since one loop hands its work to the next.
   const gaps = all
     .filter(({ object }) => object.owner?.kind !== 'Deployment')
-    .sort((a, b) => ownFirst(a.object, b.object) || changedMs(b) - changedMs(a))
+    .sort((a, b) => shown.ranking.compare(a.object, b.object) || changedMs(b) - changedMs(a))
     .map((gap) => [gap, ...ownedBy(gap)])
     .sort(first((family) => family.some(isOpen)))
     .flat();

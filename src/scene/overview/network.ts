@@ -4,7 +4,6 @@ import type { ServiceName } from '#programs/addons/coredns/events.ts';
 import { shortAddress, shortMachine } from '../history/names.ts';
 import type { MachineRecord, ProcessRecord } from '../history/records.ts';
 import { cloudBalancer } from '../history/well-known.ts';
-import { ownFirst } from '../view/demo.ts';
 import type { Fan, Overview, Sources, Spoke } from './model.ts';
 import {
   common,
@@ -120,7 +119,7 @@ export function dnsOverview(sources: Sources, { machine, name: process }: Proces
   if (names === undefined) return { facts: [] };
 
   const fans = names
-    .toSorted(ownFirst)
+    .toSorted(sources.present.ranking.compare)
     .slice(0, maxRows)
     .map(({ namespace, name, target }): Fan => ({
       from: { label: `${name}.${namespace}`, id: `object:/services/${namespace}/${name}` },

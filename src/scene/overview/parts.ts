@@ -6,7 +6,7 @@ import type { PodRecord } from '../history/records.ts';
 import type { TraceStore } from '../history/trace-store.ts';
 import { isSystemNamespace } from '../view/application.ts';
 import { append } from '../view/catalog.ts';
-import { isBuiltIn, ownFirst } from '../view/demo.ts';
+import { isBuiltIn } from '../view/subject.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Block, Box, Sources, Spoke, Words } from './model.ts';
 
@@ -40,7 +40,7 @@ export function noteOnApp(
   const [workload] = snapshot
     .records('object')
     .filter((each) => each.wantedPods !== undefined && each.owner === null && !isBuiltIn(each))
-    .sort(ownFirst);
+    .sort(snapshot.ranking.compare);
 
   return workload === undefined ? [] : [note(text({ name: workload.name }))];
 }
@@ -93,7 +93,7 @@ export const podsOn = (snapshot: Snapshot, node: string): readonly PodRecord[] =
   snapshot
     .records('pod')
     .filter((pod) => pod.node === node)
-    .sort(ownFirst);
+    .sort(snapshot.ranking.compare);
 
 export const isOff = (snapshot: Snapshot, machine: string): boolean =>
   snapshot.records('machine').some(({ name, on }) => name === machine && !on);

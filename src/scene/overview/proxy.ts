@@ -6,7 +6,6 @@ import type { NatService } from '#kernel/host.ts';
 import { parseAddress, serviceOfRule } from '#wire/address.ts';
 import { isReadyEndpoint, isSliceOf, rulesOf } from '../closeups/service.ts';
 import type { ProcessRecord } from '../history/records.ts';
-import { ownFirst } from '../view/demo.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Fact, Fan, Overview, Sources, Spoke } from './model.ts';
 import {
@@ -145,7 +144,7 @@ function fanOf(snapshot: Snapshot, service: ReturnType<typeof compare>): Fan {
 function withoutRules(snapshot: Snapshot, keys: readonly string[]): Overview {
   const fans = keys
     .map((key) => compare(snapshot, key, ''))
-    .sort(ownFirst)
+    .sort(snapshot.ranking.compare)
     .slice(0, maxRows - 1)
     .map((service): Fan => ({
       from: fanOf(snapshot, service).from,
@@ -180,7 +179,7 @@ export function proxyOverview(sources: Sources, { machine, name }: ProcessRecord
     .map((key) =>
       compare(shown, key, machine, own ? own.get(key) : rulesOf(shown, key).get(machine)),
     )
-    .sort((a, b) => ownFirst(a, b) || b.backends.length - a.backends.length)
+    .sort((a, b) => shown.ranking.compare(a, b) || b.backends.length - a.backends.length)
     .sort(first(({ isStale }) => isStale));
 
   const fans: Fan[] = [];
@@ -201,9 +200,9 @@ export function proxyOverview(sources: Sources, { machine, name }: ProcessRecord
   const [app] = shown
     .records('object')
     .filter(({ kind }) => kind === 'Deployment')
-    .sort(ownFirst);
+    .sort(shown.ranking.compare);
   const all = shown.records('object').filter(({ kind }) => kind === 'Service');
-  if (app !== undefined && all.every((each) => ownFirst(app, each) < 0))
+  if (app !== undefined && all.every((each) => shown.ranking.compare(app, each) < 0))
     notes.push(texts.noService({ name: app.name }));
 
   const changesMs = keys.flatMap(

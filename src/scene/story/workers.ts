@@ -1,7 +1,6 @@
 // Chooses the worker that "Power off a worker" takes down.
-import { serviceOfTarget } from '#wire/address.ts';
 import type { PodRecord, SceneRecord } from '../history/records.ts';
-import { demoNamespace } from '../view/demo.ts';
+import { rankRecords, ranks } from '../view/subject.ts';
 
 /** The user's pods that have no replica on another node. */
 export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {
@@ -13,26 +12,11 @@ export function lonePods(pods: Iterable<PodRecord>): readonly PodRecord[] {
 
 /** The live pods behind the user's own Services that have visitors. */
 function visitedPods(records: readonly SceneRecord[]): readonly PodRecord[] {
-  const pods = records
+  const { rankOf } = rankRecords(records);
+  return records
     .filter((each) => each.table === 'pod')
-    .filter(({ mark }) => mark !== 'terminating' && mark !== 'done');
-
-  const services = records
-    .flatMap((each) =>
-      each.table === 'traffic' && each.ratePerSecond > 0 ? serviceOfTarget(each.target) : [],
-    )
-    .filter(({ namespace }) => namespace !== demoNamespace);
-
-  return services.flatMap(({ name, namespace }) => {
-    const service = records.find(({ id }) => id === `object:/services/${namespace}/${name}`);
-    if (service?.table !== 'object' || service.selector === null) return [];
-
-    const wanted = Object.entries(service.selector);
-    return pods.filter(
-      (pod) =>
-        pod.namespace === namespace && wanted.every(([key, value]) => pod.labels[key] === value),
-    );
-  });
+    .filter(({ mark }) => mark !== 'terminating' && mark !== 'done')
+    .filter((pod) => rankOf(pod) === ranks.visited);
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Moments } from '../history/moments.ts';
 import type { Interval } from '../history/request-counts.ts';
 import type { SceneStore } from '../history/scene-store.ts';
 import { parseRef } from '../view/catalog.ts';
-import { demoNamespace } from '../view/demo.ts';
+import { rankRecords, type Ranking } from '../view/subject.ts';
 import { findCosts, findDisruptions, type CostSources } from './costs.ts';
 import { findFlags } from './flags.ts';
 import { planAxis } from './folds.ts';
@@ -65,12 +65,13 @@ function demoGroup(
   { visits, timeline }: TimelineSources,
   range: Interval,
   axis: RequestAxis,
+  { isDemo }: Ranking,
 ): Group {
   const featured = visits.featuredAt(range.toMs);
-  const visited = visits.all.filter(({ namespace }) => namespace === demoNamespace);
+  const visited = visits.all.filter(isDemo);
   const workloads = [...timeline.workloads.values()].flatMap((track) => {
     const { namespace, name } = parseRef(track.ref);
-    return namespace === demoNamespace ? { ...readyLane(range, track), name: verbatim(name) } : [];
+    return isDemo({ namespace }) ? { ...readyLane(range, track), name: verbatim(name) } : [];
   });
   const requests = visited.filter((each) => !featured.includes(each));
 
@@ -98,7 +99,8 @@ export function buildTimeline(
 
   const isChosen = (name: string) => lanes?.includes(name) ?? true;
   const tracks = [...recorder.workloads.values()].filter(({ ref }) => isChosen(parseRef(ref).name));
-  const own = tracks.filter(({ ref }) => parseRef(ref).namespace !== demoNamespace);
+  const ranking = rankRecords(store.records());
+  const own = tracks.filter(({ ref }) => !ranking.isDemo(parseRef(ref)));
   const setsDemoAside = lanes === undefined && own.length > 0 && own.length < tracks.length;
 
   const machines = [...store.records()].filter((record) => record.table === 'machine');
@@ -128,7 +130,7 @@ export function buildTimeline(
 
   const disruptions = [...findDisruptions(sources, flags, nowMs).values()];
   const requests = visited.map((each) => requestLane(each, { ...axis, bars, nowMs }, disruptions));
-  if (setsDemoAside) groups.push(demoGroup(sources, range, { ...axis, bars, nowMs }));
+  if (setsDemoAside) groups.push(demoGroup(sources, range, { ...axis, bars, nowMs }, ranking));
 
   return { ...axis, nowMs, flags, requests, groups, isChosen: lanes !== undefined };
 }

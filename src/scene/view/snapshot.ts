@@ -17,6 +17,7 @@ import { isActiveAt, type FaultLog, type LoggedFault } from '../history/fault-lo
 import type { Visits } from './visits.ts';
 import type { Command } from '#actions/command.ts';
 import { sameData } from '../history/diff.ts';
+import { rankRecords, type Ranking } from './subject.ts';
 
 /** The parts of the scene's stores that close-ups read. */
 export interface History {
@@ -94,6 +95,7 @@ export class Snapshot {
   private readonly history: History;
   private readonly last: EventId;
   private app: Application | undefined;
+  private ranked: Ranking | undefined;
   private allRecords: readonly SceneRecord[] | undefined;
 
   constructor(history: History, atMs: number, event?: TraceEvent, last = event?.id) {
@@ -126,9 +128,17 @@ export class Snapshot {
     return this.history.visits.isFeatured(client, this.atMs);
   }
 
+  /** What the user cares about at this moment. */
+  get ranking(): Ranking {
+    return (this.ranked ??= rankRecords(this.everyRecord()));
+  }
+
+  everyRecord(): readonly SceneRecord[] {
+    return (this.allRecords ??= this.history.recordsAt(this.atMs));
+  }
+
   records<Table extends SceneRecord['table']>(table: Table) {
-    this.allRecords ??= this.history.recordsAt(this.atMs);
-    return this.allRecords.filter(
+    return this.everyRecord().filter(
       (record): record is Extract<SceneRecord, { readonly table: Table }> => record.table === table,
     );
   }

@@ -1,12 +1,12 @@
 // The Services that have had visitors, each with its own counts. Two are never added together.
 import { RequestCounts } from '../history/request-counts.ts';
 import { record, type Series } from '../history/series.ts';
-import { demoNamespace } from './demo.ts';
 
 export interface Visited {
   /** '' if the target is an address that belongs to no Service. `name` is then that address. */
   readonly namespace: string;
   readonly name: string;
+  readonly isDemo: boolean;
   readonly sinceMs: number;
   /** Requests per second, of all of its clients. */
   readonly rate: Series<number>;
@@ -24,13 +24,13 @@ export class Visits {
 
   start(
     client: string,
-    { namespace, name }: Pick<Visited, 'namespace' | 'name'>,
+    { namespace, name, isDemo }: Pick<Visited, 'namespace' | 'name' | 'isDemo'>,
     ratePerSecond: number,
     atMs: number,
   ): void {
     let visited = this.all.find((each) => each.namespace === namespace && each.name === name);
     if (visited === undefined) {
-      visited = { namespace, name, sinceMs: atMs, rate: [], counts: new RequestCounts() };
+      visited = { namespace, name, isDemo, sinceMs: atMs, rate: [], counts: new RequestCounts() };
       this.all.push(visited);
     }
 
@@ -46,7 +46,7 @@ export class Visits {
   /** What the page speaks of at a virtual time: the user's own apps once one has visitors, and the demo until then. */
   featuredAt(atMs: number): readonly Visited[] {
     const visited = this.all.filter(({ sinceMs }) => sinceMs <= atMs);
-    const own = visited.filter(({ namespace }) => namespace !== demoNamespace);
+    const own = visited.filter(({ isDemo }) => !isDemo);
     return own.length > 0 ? own : visited;
   }
 

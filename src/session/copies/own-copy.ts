@@ -5,7 +5,7 @@ import type { PersistentVolume, Pod } from '#api/generated/core-v1.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import type { SavedFile } from '#kernel/world.ts';
 import { sameData } from '#scene/history/diff.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
+import { demoNamespace } from '#scene/view/subject.ts';
 import { isWorthCopying, portable, type Copied } from './copied-object.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { ClusterCopy } from './load-copy.ts';

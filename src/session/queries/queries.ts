@@ -18,7 +18,7 @@ import { parseKey, type Stored } from '#scene/history/reducers/stored-object.ts'
 import type { KeyEntry } from '#scene/history/key-store.ts';
 import { findKeyMoment } from '#scene/key-moment.ts';
 import { effectsOf } from '#scene/story/effects/effect.ts';
-import { isBuiltIn, ownFirst } from '#scene/view/demo.ts';
+import { isBuiltIn, type Ranking } from '#scene/view/subject.ts';
 import type { Answer, Answers, InputOutcome, LogLine } from '../answers.ts';
 import { findIdleTail } from '../run/idle-tail.ts';
 import { makeLandmark } from '../links/landmark.ts';
@@ -248,14 +248,14 @@ const ownResources = [
   'pods',
 ];
 
-function ownKeys(entries: Iterable<KeyEntry>): readonly KeyEntry[] {
+function ownKeys(entries: Iterable<KeyEntry>, { compare }: Ranking): readonly KeyEntry[] {
   return [...entries]
     .flatMap((entry) => {
       const parts = parseKey(entry.key, null);
       return parts ? { ...parts, entry, order: ownResources.indexOf(parts.resource) } : [];
     })
     .filter((each) => each.order >= 0 && !isBuiltIn(each))
-    .sort((a, b) => ownFirst(a, b) || a.order - b.order)
+    .sort((a, b) => compare(a, b) || a.order - b.order)
     .map(({ entry }) => entry);
 }
 
@@ -272,7 +272,7 @@ function listKeys(
     ...(query.revision === undefined ? {} : { revision: query.revision }),
   });
 
-  for (const entry of query.isOwn ? ownKeys(entries) : entries) {
+  for (const entry of query.isOwn ? ownKeys(entries, live.scene.snapshot(atMs).ranking) : entries) {
     if (found.length >= query.limit) {
       more = true;
       break;

@@ -53,7 +53,11 @@ export function podsOn(snapshot: Snapshot, node: string): readonly Pod[] {
   return snapshot
     .list<Pod>('Pod', '')
     .filter((pod) => pod.spec.nodeName === node && !isTerminal(pod))
-    .sort((a, b) => Number(isUsersPod(b)) - Number(isUsersPod(a)));
+    .sort(
+      (a, b) =>
+        Number(isUsersPod(b)) - Number(isUsersPod(a)) ||
+        snapshot.ranking.compare(a.metadata, b.metadata),
+    );
 }
 
 /**

@@ -14,8 +14,14 @@ import {
   tcpPortsOf,
   wantedPodsOf,
 } from './summary.ts';
+import type { CronJobSpec, JobSpec } from '#api/generated/batch-v1.ts';
 
 const noLabels: Readonly<Record<string, string>> = {};
+
+function imageOf(object: Stored): string | undefined {
+  const { spec } = object as { readonly spec?: Partial<CronJobSpec & JobSpec> };
+  return (spec?.jobTemplate?.spec ?? spec)?.template?.spec?.containers?.[0]?.image;
+}
 
 /**
  * The record of a stored object. `epochMs` is the date at virtual time 0, in milliseconds since
@@ -43,6 +49,7 @@ export function objectRecord(
     selector: selectorOf(object),
     summary: summaryOf(object),
     wantedPods: wantedPodsOf(object),
+    image: imageOf(object),
     revision: revisionOf(object),
     readyPods: readyPodsOf(object),
     tcpPorts: tcpPortsOf(object),

@@ -9,6 +9,7 @@ import { parseTime } from '#api/meta/time.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import type { PodRecord } from '../records.ts';
 import { ownerOf } from './stored-object.ts';
+import { definedFields } from '#api/meta/defined-fields.ts';
 
 export interface Requests {
   readonly cpuMilli: number;
@@ -119,6 +120,7 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
   const isPreempted =
     meta.deletionTimestamp !== undefined &&
     pod.status?.conditions?.some(({ reason }) => reason === 'PreemptionByScheduler');
+  const isInteractive = pod.spec?.containers?.some(({ stdin }) => stdin);
 
   return {
     table: 'pod',
@@ -136,7 +138,10 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
     owner: isStatic ? null : ownerOf(meta),
     labels: meta.labels ?? noLabels,
     isStatic,
-    ...(isPreempted && { isPreempted }),
+    ...definedFields({
+      isPreempted: isPreempted || undefined,
+      isInteractive: isInteractive || undefined,
+    }),
     createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,
   };
 }

@@ -10,7 +10,7 @@ import type { FailedCall } from '../../causes/failed-requests.ts';
 import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
 import type { ObjectChange } from '../../history/reducers/etcd.ts';
 import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
-import { demoNamespace } from '../../view/demo.ts';
+import { demoNamespace } from '../../view/subject.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, effectsOf, findCrash, hasType, reopensStory } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';

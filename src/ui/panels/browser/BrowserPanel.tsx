@@ -26,6 +26,7 @@ import { useScene, useTerminal, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
 import { defineText, defineTexts } from '#actions/text.ts';
 import { say } from '../../i18n/say.ts';
+import { rankScene } from '../../store/picture/scene-store.ts';
 
 const noForms = defineText('browser.no-forms', {
   en: 'Buttons and forms don’t work here. To send data, use curl -d in the terminal.',
@@ -44,7 +45,9 @@ const texts = defineTexts('browser', {
 export function BrowserPanel() {
   const page = usePage();
   const { t } = useTranslation('desk');
-  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page));
+  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page)).toSorted(
+    rankScene(page.scene.state).compare,
+  );
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.

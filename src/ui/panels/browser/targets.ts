@@ -1,10 +1,8 @@
 // The Services that visitors can be sent to.
 import type { ObjectRecord, TrafficRecord } from '#scene/history/records.ts';
-import { isSystemNamespace } from '#scene/view/application.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
 import { serviceOfTarget } from '#wire/address.ts';
 import { servesHttp } from '../../store/commands/sites.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
+import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 
 /**
  * A Service's traffic targets, one per HTTP port, such as `web.default`. The port is included unless
@@ -37,17 +35,13 @@ export const clientOf = (traffic: Iterable<TrafficRecord>, target: string) =>
   [...traffic].find((each) => each.ratePerSecond > 0 && normalize(each.target) === target);
 
 /** The user's own come first, and within each group, those that have visitors. */
-export function listTargets({ objects, traffic }: SceneState): readonly string[] {
+export function listTargets(scene: SceneState): readonly string[] {
+  const { objects, traffic } = scene;
   const visited = [...traffic.values()].flatMap(({ target, ratePerSecond }) =>
     ratePerSecond > 0 ? normalize(target) : [],
   );
   const all = new Set([...visited, ...[...objects.values()].flatMap(targetsOf).sort()]);
 
-  const rankOf = (target: string): number => {
-    const { namespace } = serviceOfTarget(target);
-    if (isSystemNamespace(namespace) && !visited.includes(target)) return 2;
-    return namespace === demoNamespace ? 1 : 0;
-  };
-
-  return [...all].sort((a, b) => rankOf(a) - rankOf(b));
+  const { compare } = rankScene(scene);
+  return [...all].sort((a, b) => compare(serviceOfTarget(a), serviceOfTarget(b)));
 }

@@ -1,9 +1,9 @@
 // Shows the work of the workload controllers: each object's desired and current pod counts, and the
 // difference.
 import { computeGaps, type Gap } from '#scene/history/gaps.ts';
-import { ownFirst } from '#scene/view/demo.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { useScene, usePage } from '../../store/use-page.ts';
+import { rankScene } from '../../store/picture/scene-store.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
@@ -12,9 +12,10 @@ const maxRows = 40;
 export function Gaps() {
   const page = usePage();
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
-  const { objects, pods } = useScene((scene) => scene);
+  const scene = useScene((state) => state);
+  const { objects, pods } = scene;
   const gaps = computeGaps([...objects.values()], pods.values()).toSorted((a, b) =>
-    ownFirst(a.object, b.object),
+    rankScene(scene).compare(a.object, b.object),
   );
 
   const work = ({ wanted, present, unready, isRolling }: Gap): string => {

@@ -10,14 +10,14 @@ import type { SceneRecord } from '#scene/history/records.ts';
 import { controlPlaneId, isRowId, type Focus } from '#scene/map/focus.ts';
 import { fixedGroups, type TimelineModel } from '#scene/timeline/model.ts';
 import { parseRef } from '#scene/view/catalog.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
+import { demoNamespace } from '#scene/view/subject.ts';
 import type { Answer, InputOutcome } from '#session/answers.ts';
 import { shopRun } from '#session/run/opening.ts';
 import type { Query } from '#session/protocol.ts';
 import { withAddOnNames } from '#scripted/add-on-names.ts';
 import { findScenes, inertYaml } from '#scripted/markup.ts';
 import { limits, type Moment, type Script } from '#scripted/script.ts';
-import { workloadsIn } from '#scripted/situations.ts';
+import { workloadsIn } from '#scene/map/situations.ts';
 
 /** By default, a draft shows at most this many of the latest entries. */
 const usualEntries = 10;

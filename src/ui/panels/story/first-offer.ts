@@ -4,7 +4,7 @@ import { defineText } from '#actions/text.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import { lonePods } from '#scene/story/workers.ts';
 import type { Offer } from '#scene/view/offer.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
+import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 
 export const visitorsWay = defineText('visitors.way', {
   en: 'Visitors are routed to a ClusterIP via any healthy node.',
@@ -45,7 +45,7 @@ const powerOffOther = defineText('offer.power-off-other', {
  * offers the one that it can't. `revived` is the machine that the user has just powered on.
  */
 export function harderFailure(scene: SceneState, revived: string): Offer | undefined {
-  const shop = [...scene.pods.values()].filter(({ namespace }) => namespace === 'shop');
+  const shop = [...scene.pods.values()].filter(rankScene(scene).isDemo);
   const isWhole = shop.every(({ mark, node }) => mark === 'ready' && scene.machines.get(node)?.on);
   const [lone] = lonePods(shop);
   const wasSpare = scene.machines.get(revived)?.role === 'worker' && revived !== lone?.node;

@@ -5,12 +5,11 @@ import { shallow, useShallow } from 'zustand/shallow';
 import { cloudBalancer } from '#scene/history/well-known.ts';
 import { controlPlaneId, namespaceId, type Focus } from '#scene/map/focus.ts';
 import { objectElementId, podElementId, type ElementId } from '#scene/story/story.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
+import { demoNamespace } from '#scene/view/subject.ts';
 import { say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
-import { isShop } from '../../store/start/first-visit.ts';
 import { partsTaught } from '../../store/lesson/lesson-state.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
+import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { isSystem } from '../../store/picture/system-pods.ts';
 import { useApps, useFocus, useLesson, usePage, useRun } from '../../store/use-page.ts';
@@ -119,6 +118,12 @@ function useRecent(named: readonly string[]): readonly string[] {
   return recent;
 }
 
+/** The nodes of the user's pods, and then those of the demo's. */
+function hostsByRank(rows: readonly Row[], scene: SceneState): readonly string[] {
+  const ranked = rows.filter((row) => !isSystem(row)).sort(rankScene(scene).compare);
+  return [...new Set(ranked.flatMap(({ pods }) => pods.map(({ node }) => node)))];
+}
+
 export const hasVisitors = ({ traffic }: SceneState): boolean =>
   [...traffic.values()].some(({ ratePerSecond }) => ratePerSecond > 0);
 
@@ -140,7 +145,7 @@ export function useMapContent(isQuiet: boolean): MapContent {
     useShallow(({ waits }) => [...waits.values()].map(({ subject }) => subject)),
   );
   const sends = useScene(hasVisitors);
-  const isDemo = useRun(({ run }) => isShop(run));
+  const isDemo = useScene((state) => rankScene(state).demo !== 'absent');
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
 
   const podsOf = (ids: readonly ElementId[]) => podsAmong(scene.state, ids);
@@ -173,7 +178,13 @@ export function useMapContent(isQuiet: boolean): MapContent {
       rows,
       focus,
       details,
-      involvedMachines: [...recent.slice(0, 1), ...failing, ...recent, ...needed],
+      involvedMachines: [
+        ...recent.slice(0, 1),
+        ...failing,
+        ...recent,
+        ...needed,
+        ...(mayShare ? hostsByRank(rows, scene.state) : []),
+      ],
       involvedPods: new Set(systemPods),
       timedPods: new Set(podsOf(timed.map(podElementId)).map(({ id }) => id)),
       outside,

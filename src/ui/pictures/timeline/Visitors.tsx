@@ -2,7 +2,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useShallow } from 'zustand/shallow';
 import { parseRef, refOf, type Ref } from '#scene/view/catalog.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
 import { Button } from '../../design/Button.tsx';
 import type { MenuItems } from '../../design/Menu.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
@@ -17,17 +16,16 @@ import {
 import { isSystem } from '../../store/picture/system-pods.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { texts } from './texts.ts';
+import { rankScene } from '../../store/picture/scene-store.ts';
 import css from './timeline.module.css';
 
 /** The Services that can be visited, the user's first. */
 const useServices = (): readonly Ref[] =>
   useScene(
-    useShallow(({ objects }) =>
-      [...objects.values()]
+    useShallow((scene) =>
+      [...scene.objects.values()]
         .filter((each) => each.tcpPorts?.length && each.selector !== null && !isSystem(each))
-        .sort(
-          (a, b) => Number(a.namespace === demoNamespace) - Number(b.namespace === demoNamespace),
-        )
+        .sort(rankScene(scene).compare)
         .map(({ namespace, name }) => refOf('Service', namespace, name)),
     ),
   );

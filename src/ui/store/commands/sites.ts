@@ -6,7 +6,6 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { fnv32a } from '#api/meta/hash.ts';
 import { shellWord } from '#api/meta/shell-word.ts';
 import { isSystemNamespace } from '#scene/view/application.ts';
-import { demoNamespace } from '#scene/view/demo.ts';
 
 export interface Site {
   /** As a user would type it: `shop.example.com`, `192.168.1.101:30080/api`. */
@@ -102,9 +101,7 @@ function forwardedSites({
 export const isControllerName = (service: string): boolean =>
   /^(ingress-nginx(-controller)?|traefik)$/.test(service);
 
-const isDemo = ({ namespace }: Site): boolean => namespace === demoNamespace;
-
-/** The user's own sites come before the demo's. `node` is the address of a machine that serves node ports. */
+/** `node` is the address of a machine that serves node ports. */
 export function sitesOf(objects: readonly ApiObject[], node: string | undefined): readonly Site[] {
   const all = <T extends { readonly kind?: string }>(kind: string) =>
     objects.filter((object): object is ApiObject & T => object.kind === kind);
@@ -149,7 +146,7 @@ export function sitesOf(objects: readonly ApiObject[], node: string | undefined)
     ...new Map(
       [...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site]),
     ).values(),
-  ].sort((a, b) => Number(isDemo(a)) - Number(isDemo(b)));
+  ];
 }
 
 /** A path up to its first pattern. */

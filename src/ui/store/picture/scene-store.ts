@@ -21,6 +21,8 @@ import { containerOfProcess } from '#scene/history/well-known.ts';
 import { podElementId, type ElementId } from '#scene/story/story.ts';
 import { Store } from '../store.ts';
 import { isSystem } from './system-pods.ts';
+import { memoizeByIdentity } from '#api/meta/memoize.ts';
+import { rankRecords } from '#scene/view/subject.ts';
 
 export interface SceneState {
   readonly machines: ReadonlyMap<string, MachineRecord>;
@@ -97,6 +99,11 @@ export function recordOf({ machines, processes, pods, wires, objects }: SceneSta
     objects.get(id)
   );
 }
+
+/** What the user cares about in the drawn scene. It's a new object for each frame, so select from it. */
+export const rankScene = memoizeByIdentity(({ objects, pods, traffic }: SceneState) =>
+  rankRecords([...objects.values(), ...pods.values(), ...traffic.values()]),
+);
 
 /** Whether the id is that of a dot, or of a pod or an object that doesn't exist now. */
 export const isGone = (scene: SceneState, id = ''): boolean =>

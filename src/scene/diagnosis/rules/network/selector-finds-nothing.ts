@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import { parseRef } from '../../../view/catalog.ts';
-import { isDemo } from '../../../view/demo.ts';
+import { rankApplication } from '../../../view/subject.ts';
 import { findNearMiss } from '../../../apps/near-miss.ts';
 import { setField, describe, formatLabels, kubectl, type Rule } from '../../problem.ts';
 import { isRequested } from '../../routes.ts';
@@ -67,7 +67,7 @@ export const selectorFindsNothing: Rule = {
 
       const meant = findNearMiss(app, service);
       const elsewhere = app.workloads.find(
-        (each) => !isDemo(app, each) && matchesMap(selector, each.labels),
+        (each) => !rankApplication(app).isDemo(each) && matchesMap(selector, each.labels),
       )?.namespace;
       const sought = { name: service.name, selector: formatLabels(selector) };
       let sentence = texts.usual(sought);

@@ -3,7 +3,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { findMeant } from '#api/meta/distance.ts';
 import { isOwn } from '../../../view/application.ts';
-import { isDemo } from '../../../view/demo.ts';
+import { rankApplication } from '../../../view/subject.ts';
 import { kubectl, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.unknown-host', {
@@ -49,7 +49,9 @@ export const unknownHost: Rule = {
           (isAddress || app.catalog.get('Namespace', '', namespace) !== undefined);
         const elsewhere = app.catalog
           .list('Service')
-          .find((each) => isInCluster && each.name === name && !isDemo(app, each))?.namespace;
+          .find(
+            (each) => isInCluster && each.name === name && !rankApplication(app).isDemo(each),
+          )?.namespace;
         const hasNearMatch = (meant ?? elsewhere) !== undefined;
         if (!isAddress && !hasNearMatch) continue;
 

@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import { declaredVolumeOf } from '#wire/database-images.ts';
 import { findDatabaseStorage, isWithin, losesData } from '../../../apps/database-storage.ts';
-import { isSetAside } from '../../../view/demo.ts';
+import { rankApplication } from '../../../view/subject.ts';
 import { setField, type Rule } from '../../problem.ts';
 
 const texts = defineTexts('problem.data-not-persisted', {
@@ -59,7 +59,7 @@ export const dataNotPersisted: Rule = {
         yield {
           ...base,
           level: 'note',
-          isRisk: !isSetAside(app, workload),
+          isRisk: !rankApplication(app).isSetAside(workload),
           field: storage.field,
           sentence: volume?.emptyDir
             ? texts.emptyDir({ name, directory, volume: volume.name })

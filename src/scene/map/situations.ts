@@ -2,11 +2,10 @@
 // and output, so its sentence is true for as long as it's returned.
 import { joinSentences } from '#actions/formats.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
-import { rowOf } from '#lesson/step-focus.ts';
-import { shortMachine } from '#scene/history/names.ts';
-import type { PodRecord, SceneRecord } from '#scene/history/records.ts';
-import { rowId } from '#scene/map/focus.ts';
-import { isOwn } from '#scene/view/application.ts';
+import { shortMachine } from '../history/names.ts';
+import type { PodRecord, SceneRecord } from '../history/records.ts';
+import { rowId, rowOf } from './focus.ts';
+import { isOwn } from '../view/application.ts';
 
 /** The keys are the names that a script's `captions` use. */
 const texts = defineTexts('situation', {
