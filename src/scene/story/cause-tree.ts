@@ -6,8 +6,8 @@ import type { Ref } from '../view/catalog.ts';
 import type { SummaryRow } from '../closeups/summary.ts';
 import { hasType, type Effect } from './effects/effect.ts';
 import { nameOf, type SummaryEntry } from './explainer.ts';
-import { shortList } from '../history/names.ts';
 import type { Siblings } from './outline.ts';
+import { listByRank, type Mention } from '../view/subject.ts';
 
 const texts = defineTexts('did', {
   create: { en: 'Created {{names, and}}', ko: '{{names, and}} 생성' },
@@ -19,7 +19,7 @@ interface Branch {
   readonly actor: string;
   readonly text: SummaryEntry['text'];
   readonly atMs: number;
-  readonly names: Set<string>;
+  readonly names: Map<string, Mention>;
   readonly objects: Set<Ref>;
   readonly children: Branch[];
   lastMs: number;
@@ -78,7 +78,8 @@ export class CauseTree {
       if (entry === undefined) continue;
 
       const branch = this.branchFor(effect, entry);
-      branch.names.add(entry.name ?? nameOf(effect.object));
+      const { name = nameOf(effect.object) } = entry;
+      branch.names.set(name, { name, rank: effect.rank });
       if (effect.object !== undefined) branch.objects.add(effect.object);
       // Failing traffic is reported when it begins, so its last report isn't its end.
       if (!hasType(effect, 'traffic')) branch.lastMs = Math.max(branch.lastMs, effect.atMs);
@@ -97,7 +98,7 @@ export class CauseTree {
       text,
       atMs: effect.atMs,
       lastMs: effect.atMs,
-      names: new Set(),
+      names: new Map(),
       objects: new Set(),
       children: [],
       step: undefined,
@@ -124,7 +125,7 @@ export class CauseTree {
       {
         depth,
         actor,
-        sentence: text({ names: shortList([...names]) }),
+        sentence: text({ names: listByRank([...names.values()]) }),
         objects: [...objects],
         afterMs: atMs - this.root.atMs,
         untilMs: lastMs - this.root.atMs,

@@ -8,10 +8,11 @@ import { matchModel } from '../closeups/match/match.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import type { Beat } from './beats.ts';
 import { effectsOf, type Effect, type EffectType } from './effects/effect.ts';
-import { shortList, spokenName } from '../history/names.ts';
+import { shortPod, spokenName } from '../history/names.ts';
 import type { View } from './views.ts';
 import type { Arrow, ElementId } from './story.ts';
 import type { Offer } from '../view/offer.ts';
+import { listByRank, type Named } from '../view/subject.ts';
 
 /** A point in the run. Without `event`, it is the end of that instant. */
 export interface Instant {
@@ -73,7 +74,7 @@ export interface Draft {
   readonly next?: Offer | undefined;
 }
 
-/** Sibling effects, oldest first. */
+/** Sibling effects: first the one that the user cares about most, and then the others, oldest first. */
 export type Group<Type extends EffectType = EffectType> = readonly [
   Effect<Type>,
   ...Effect<Type>[],
@@ -116,8 +117,11 @@ export interface SummaryEntry {
 export const defineExplainer = <const Type extends EffectType>(explainer: Explainer<Type>) =>
   explainer as unknown as Explainer;
 
-export const lastOf = <Type extends EffectType>(group: Group<Type>): Effect<Type> =>
-  group.at(-1) ?? group[0];
+/** The latest of the siblings. */
+export function lastOf<Type extends EffectType>(group: Group<Type>): Effect<Type> {
+  const [first, last = first] = [group[0], group.at(-1)];
+  return first.event > last.event ? first : last;
+}
 
 /** The moment just before an effect. */
 export const justBefore = ({ atMs }: Instant): Instant => ({ atMs: atMs - 0.001 });
@@ -129,8 +133,26 @@ export function nameOf(ref: Ref = ''): string {
 
 /** The distinct objects of the given effects, as sentence parameters. */
 export function objectsOf(effects: readonly Effect[]) {
-  const refs = [...new Set(effects.map(({ object }) => object))];
-  return { names: shortList(refs.map(nameOf)), count: refs.length };
+  const distinct = [...new Map(effects.map((effect) => [effect.object, effect])).values()];
+  const mentions = distinct.map(({ object, rank }) => ({ name: nameOf(object), rank }));
+  return { names: listByRank(mentions), count: distinct.length };
+}
+
+/** The workloads or Services that the given effects belong to, as a sentence parameter. */
+export const workloadsOf = (effects: readonly Effect[]): string =>
+  listByRank(effects.map(({ workload, rank }) => ({ name: nameOf(workload), rank })));
+
+/** A sentence that lists these pods or workloads, the user's first. */
+export function sentenceAbout(
+  objects: readonly Named[],
+  { ranking }: Snapshot,
+  text: (names: string) => Sentence,
+): Sentence {
+  const mentions = objects.map((each) => ({
+    name: shortPod(each.name ?? ''),
+    rank: ranking.rankOf(each),
+  }));
+  return ranking.locate(text(listByRank(mentions)), objects);
 }
 
 /** `namespace/name` of the effect's object. */

@@ -31,7 +31,14 @@ import { findUnanswered } from './effects/unanswered.ts';
 import { lastOf, type Draft, type Explainer, type StoryContext } from './explainer.ts';
 import { anyChange } from './explainers/any-change.ts';
 import { blocked } from './explainers/blocked.ts';
-import { anchorOf, findBurst, groupSiblings, pauseMs, type Siblings } from './outline.ts';
+import {
+  anchorOf,
+  demoSuffix,
+  findBurst,
+  groupSiblings,
+  pauseMs,
+  type Siblings,
+} from './outline.ts';
 import { justBeforeMs } from './hops.ts';
 import { patienceMs } from './pending.ts';
 import { faultResult, waitingResult } from './result.ts';
@@ -44,6 +51,7 @@ import { isUsersPod } from '../closeups/match/nodes.ts';
 import { failureDelayMs } from './effects/traffic-watch.ts';
 import type { Sentence } from '#actions/text.ts';
 import { Workloads } from './workloads.ts';
+import { inDemoShop } from '../view/subject.ts';
 
 export interface NarratorSources extends ResumeSources {
   readonly explainers: readonly Explainer[];
@@ -372,7 +380,7 @@ export class Narrator {
 
   private addBurst(effects: readonly Effect[], told: readonly ToldStep[]): void {
     const steps = this.list.addBurst(told, this.decideFolding(told));
-    const waves = wavesOf(effects);
+    const waves = wavesOf(effects, this.locate);
     if (steps.length === 0 && waves.length === 0) return;
 
     this.bursts.push({
@@ -396,7 +404,8 @@ export class Narrator {
 
   private hasRoomFor({ id, explainer, command }: Siblings): boolean {
     const isAlwaysTold = explainer === blocked || explainer.beat === 'traffic';
-    if (this.told.has(id) || (this.countedSteps >= maxSteps && !isAlwaysTold)) return false;
+    const isTold = this.told.has(id) || this.told.has(id.replace(demoSuffix, ''));
+    if (isTold || (this.countedSteps >= maxSteps && !isAlwaysTold)) return false;
 
     const told = [...this.told.values()];
     if (explainer.isLastResort)
@@ -422,7 +431,8 @@ export class Narrator {
         pods: this.pods,
       });
       const firstEvent = Math.min(step.event, anchor.event);
-      yield { ...step, firstEvent, isRoutine: draft.isRoutine === true };
+      const sentence = this.locate(step.sentence, group);
+      yield { ...step, sentence, firstEvent, isRoutine: draft.isRoutine === true };
 
       this.drafts.push(draft);
       if (explainer !== blocked) this.countedSteps++;
@@ -431,6 +441,16 @@ export class Narrator {
       this.timersEndMs = Math.max(this.timersEndMs, step.atMs + (draft.waitMs ?? 0));
     }
   }
+
+  /** The map may have folded the demo away, so a sentence about it says so, unless the input names it. */
+  private readonly locate = (sentence: Sentence, about: readonly Effect[]): Sentence => {
+    if (!about.every(({ isSetAside }) => isSetAside)) return sentence;
+
+    const named = this.effects.find(
+      ({ actor, object }) => actor === 'user' && object !== undefined,
+    );
+    return named?.isSetAside ? sentence : inDemoShop(sentence);
+  };
 
   /** A fault that comes and goes, such as a slow disk, has the same effects again and again. */
   private isRepetition({ sentence }: Draft): boolean {

@@ -2,6 +2,7 @@
 import { isClientSide, type Commands, type LineCommand } from './commands.ts';
 import type { Effect } from './effects/effect.ts';
 import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
+import { ranks } from '../view/subject.ts';
 
 /** A burst ends at a pause this long, so the player never runs ahead across a timer. */
 export const pauseMs = 250;
@@ -71,12 +72,28 @@ export function groupSiblings(
   }
 
   return inTellingOrder(
-    all,
+    all.map(withSubjectFirst),
     burst[0]?.actor === 'user',
     explainers,
     commands,
     contextOf(commands.latest),
   );
+}
+
+/** The id of a group that is only about the demo ends with this, so that the user's app still gets its step. */
+export const demoSuffix = '+demo';
+
+/** An explainer draws the first of its siblings. */
+function withSubjectFirst(siblings: Siblings): Siblings {
+  const { id, group } = siblings;
+  const rankOf = ({ rank = ranks.own }: Effect) => rank;
+  const subject = group.reduce((best, each) => (rankOf(each) < rankOf(best) ? each : best));
+
+  return {
+    ...siblings,
+    id: subject.isSetAside ? id + demoSuffix : id,
+    group: [subject, ...group.filter((each) => each !== subject)],
+  };
 }
 
 /** The effect that gives a group its place in the story. */
@@ -86,7 +103,7 @@ export function anchorOf({ explainer, group }: Siblings, story: StoryContext): E
 }
 
 /** The parts of a burst, in the order in which they're told. */
-const ranks = { sent: 0, reactions: 1, afterword: 2 };
+const parts = { sent: 0, reactions: 1, afterword: 2 };
 
 /** Whether the user's command sent this before anything had reacted. */
 function isSent({ explainer, group: [first], command }: Siblings, story: StoryContext): boolean {
@@ -114,9 +131,9 @@ function inTellingOrder(
 ): readonly Siblings[] {
   const rankOf = (siblings: Siblings): number => {
     const { explainer } = siblings;
-    if (explainer.isLastResort) return ranks.afterword + explainers.indexOf(explainer);
-    if (explainer.isAside && explainer.isToldAtEnd) return ranks.afterword + explainers.length;
-    return startsWithUser && isSent(siblings, story) ? ranks.sent : ranks.reactions;
+    if (explainer.isLastResort) return parts.afterword + explainers.indexOf(explainer);
+    if (explainer.isAside && explainer.isToldAtEnd) return parts.afterword + explainers.length;
+    return startsWithUser && isSent(siblings, story) ? parts.sent : parts.reactions;
   };
 
   return groups.toSorted(

@@ -140,14 +140,18 @@ function statusOf(object: ApiObject, end: Snapshot): Status | undefined {
   }
 }
 
-/** Objects that aren't settled come first. */
+/** Objects that aren't settled come first, and the demo's last. */
 export function statusesOf(objects: Subjects['objects'], end: Snapshot) {
+  const isSetAside = (ref: Ref) => Number(end.ranking.isSetAside(parseRef(ref)));
+
   return [...objects]
     .flatMap(([ref, { object, isGone }]) => {
       const status = isGone ? finalStatusOf(object) : statusOf(object, end);
       return status === undefined ? [] : { ...status, ref };
     })
-    .sort((a, b) => Number(a.isSettled) - Number(b.isSettled));
+    .sort(
+      (a, b) => Number(a.isSettled) - Number(b.isSettled) || isSetAside(a.ref) - isSetAside(b.ref),
+    );
 }
 
 /** Every workload is named. Objects of one kind with the same status share an entry. */

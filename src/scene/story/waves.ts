@@ -86,8 +86,11 @@ const statesByImportance: readonly State[] = [
 const stateOf = (pod: Pod | undefined): State =>
   pod === undefined ? 'gone' : podRecord(pod, '', 0).mark;
 
+/** Adds the place of these pods to a sentence about them, if it needs that. */
+type Locate = (sentence: Sentence, about: readonly Effect[]) => Sentence;
+
 /** What one burst did to pods, as far as the map shows it. */
-export function wavesOf(burst: readonly Effect[]): readonly Wave[] {
+export function wavesOf(burst: readonly Effect[], locate: Locate): readonly Wave[] {
   const groups: [PodChange, ...PodChange[]][] = [];
   for (const write of effectsOf(burst, 'write')) {
     const { before, after } = versionsOf(write, 'Pod');
@@ -99,16 +102,16 @@ export function wavesOf(burst: readonly Effect[]): readonly Wave[] {
     else groups.push([change]);
   }
 
-  return groups.map(toWave);
+  return groups.map((changes) => toWave(changes, locate));
 }
 
-function toWave(changes: readonly [PodChange, ...PodChange[]]): Wave {
+function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): Wave {
   const [first] = changes;
   const lastOfEachPod = [...new Map(changes.map((change) => [change.object, change])).values()];
   const reached = (state: State) => lastOfEachPod.filter((change) => change.state === state);
   const [main = first, ...others] = statesByImportance.flatMap(reached);
 
-  const sentence = describe(main.state, reached);
+  const sentence = locate(describe(main.state, reached), reached(main.state));
   const { arrows, highlighted } = toStep('wave', 'rollout', { sentence, closeUp: undefined }, [
     main,
     ...others,

@@ -10,7 +10,7 @@ import type { FailedCall } from '../../causes/failed-requests.ts';
 import { kindOf, type TracedEvent } from '../../history/describe-event.ts';
 import type { ObjectChange } from '../../history/reducers/etcd.ts';
 import { parseRef, refOf, type Ref } from '../../view/catalog.ts';
-import { demoNamespace } from '../../view/subject.ts';
+import { Ranking, rankRecords, ranks } from '../../view/subject.ts';
 import { ApiRequests, type Stores } from './api-requests.ts';
 import { createsWorkload, effectsOf, findCrash, hasType, reopensStory } from './effect.ts';
 import type { Effect, Fault, Printed, Recording, Traced } from './effect.ts';
@@ -33,12 +33,14 @@ import { RequestOwners } from '../attribution/request-owners.ts';
 import { isComponent, noteMachineChange, noteExit, noteStart } from '../attribution/restarts.ts';
 import { Writers } from '../attribution/writers.ts';
 import { isSystemNamespace } from '../../view/application.ts';
+import { serviceOfTarget } from '#wire/address.ts';
 
 interface Input extends Recording {
   readonly requests: ApiRequests;
   readonly attempts: Attempt[];
   readonly laterEffects: Effect[];
   readonly unblocked: Map<Recording, Effect>;
+  readonly ranking: Ranking;
   networkEffects: number;
   shellEffects: number;
   printedLength: number;
@@ -69,8 +71,12 @@ const bookkeeping = ['endpoints', 'ipaddresses', 'ranges', 'controllerrevisions'
 /** A later input can break these, even if no input created them. */
 const routingResources = /^(pods|endpointslices)$/;
 
-const createsDemo = ({ data }: Effect): boolean =>
-  data.type === 'write' && data.object.metadata.namespace === demoNamespace;
+function withRank(effect: Effect, { rankOf, isSetAside }: Ranking): Effect {
+  const { data, object = '', workload = object } = effect;
+  const subject = data.type === 'traffic' ? serviceOfTarget(data.target) : parseRef(workload);
+  const rank = rankOf(subject);
+  return rank === ranks.own ? effect : { ...effect, rank, isSetAside: isSetAside(subject) };
+}
 
 /** What components report about their work. These are recorded unconditionally. */
 const componentSteps = new Set<TracedEvent['type']>([
@@ -172,6 +178,8 @@ export class EffectLog {
   private isJobOutput = false;
   /** The input whose story mentions each client's outage that no input owns. */
   private readonly witnesses = new Map<string, EventId>();
+  /** As of the latest input. */
+  private ranking = new Ranking();
   private size = 0;
 
   constructor(stores: Stores) {
@@ -209,8 +217,10 @@ export class EffectLog {
   begin(root: TraceEvent): void {
     if (root.data.type === 'shell.line')
       this.commands.set(`${root.machine}/${root.process}`, root.id);
+    this.ranking = rankRecords(this.stores.store.records());
     this.inputs.set(root.id, {
       root,
+      ranking: this.ranking,
       effects: [],
       laterEffects: [],
       unblocked: new Map(),
@@ -568,10 +578,10 @@ export class EffectLog {
 
   /** Whether the user had created a workload of their own before this input. */
   hasEarlierCreation(root: EventId): boolean {
-    return [...this.inputs].some(
-      ([id, { effects }]) =>
-        id < root && effects.some((each) => createsWorkload(each) && !createsDemo(each)),
-    );
+    const { isDemo } = this.inputs.get(root)?.ranking ?? this.ranking;
+    const createsOwn = (each: Effect) =>
+      createsWorkload(each) && !isDemo(parseRef(each.object ?? ''));
+    return [...this.inputs].some(([id, { effects }]) => id < root && effects.some(createsOwn));
   }
 
   /** Handles each change to a stored object, except Leases and Events. */
@@ -633,9 +643,10 @@ export class EffectLog {
   }
 
   /** A later input may provide what a pod waits for, such as a node. Its start is then in both stories. */
-  private add(root: EventId, effect: Effect | undefined): void {
-    if (effect === undefined) return;
+  private add(root: EventId, seen: Effect | undefined): void {
+    if (seen === undefined) return;
 
+    const effect = withRank(seen, this.ranking);
     const waiting = this.inputs.get(this.writers.audienceOf(effect) ?? 0);
     const input = this.inputs.get(root);
     if (waiting === undefined || waiting === input) return this.append(root, effect);

@@ -16,6 +16,7 @@ import type { Attempt } from './attempts.ts';
 import type { ApiResult } from './api-result.ts';
 import type { OutOfDateReport } from '#wire/tls-handshake.ts';
 import type { LoggedFault } from '../../history/fault-log.ts';
+import type { Rank } from '../../view/subject.ts';
 
 export type Traced<Type extends TracedEvent['type']> = TracedEvent & { readonly type: Type };
 
@@ -164,6 +165,10 @@ export interface Effect<Type extends EffectType = EffectType> {
   readonly workload?: Ref | undefined;
   /** If `object` is a pod, that pod as it was stored at the time. */
   readonly pod?: Pod | undefined;
+  /** How much the user cares about its workload, or about the visitors' Service. The default is `own`. */
+  readonly rank?: Rank;
+  /** It's in the demo shop, and the user has an app of their own. */
+  readonly isSetAside?: boolean;
   /** If a watch told the actor of this, the machine of the API server that sent it. */
   readonly watchServer?: string;
   /** It's a step in the crash or restart of a component that the input broke. */

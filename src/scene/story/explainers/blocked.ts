@@ -17,6 +17,8 @@ import { defineExplainer, nameOf, type Draft, type StoryContext } from '../expla
 import { isAbout } from '../find-blockers.ts';
 import { apiServerElementId, arrow, elementIdOf } from '../step.ts';
 import { componentElementId, machineElementId, type Arrow, type ElementId } from '../story.ts';
+import { listByRank } from '../../view/subject.ts';
+import { parseRef, type Ref } from '../../view/catalog.ts';
 
 /** The keys are the values of `Blocker.work`. */
 const undone = defineTexts('explain.blocked', {
@@ -168,11 +170,17 @@ const beats: Readonly<Record<Stage, Beat>> = {
 const programOf = ({ stage }: Blocker) =>
   stage === 'scheduler' ? 'kube-scheduler' : 'kube-controller-manager';
 
-function paramsOf({ objects, machines }: Blocker) {
-  const names = objects.map((ref) => (/^(Pod|Node)\//.test(ref) ? nameOf(ref) : kindAndName(ref)));
+function listObjects(refs: readonly Ref[], { ranking }: Snapshot): string {
+  const spoken = (ref: Ref) => (/^(Pod|Node)\//.test(ref) ? nameOf(ref) : kindAndName(ref));
+  return listByRank(
+    refs.map((ref) => ({ name: spoken(ref), rank: ranking.rankOf(parseRef(ref)) })),
+  );
+}
+
+function paramsOf({ objects, machines }: Blocker, now: Snapshot) {
   return {
-    names: shortList(names),
-    count: names.length,
+    names: listObjects(objects, now),
+    count: objects.length,
     machines: shortList(machines.map(shortMachine).sort()),
   };
 }
@@ -189,9 +197,7 @@ function describeNode({ work, objects, machines }: Blocker, now: Snapshot): Sent
     now.records('process').flatMap(({ state, pod }) => (state === 'running' ? pod : [])),
   );
   const running = objects.filter((ref) => live.has(`pod:${catalog.find(ref)?.uid}`));
-  return running.length > 0
-    ? texts.stillRuns({ names: shortList(running.map(nameOf)) })
-    : undefined;
+  return running.length > 0 ? texts.stillRuns({ names: listObjects(running, now) }) : undefined;
 }
 
 function describeState(blocker: Blocker, now: Snapshot): Sentence | undefined {
@@ -309,7 +315,10 @@ export const blocked = defineExplainer({
     if (!isRepeat)
       yield {
         ...step,
-        sentence: undone[data.work](paramsOf(data)),
+        sentence: now.ranking.locate(
+          undone[data.work](paramsOf(data, now)),
+          data.objects.map(parseRef),
+        ),
         about: data.work === 'commit' ? texts.aboutTimeout() : undefined,
         closeUp: pod === undefined ? undefined : 'life',
         ...(pod !== undefined && { object: pod }),
@@ -350,8 +359,8 @@ export const resumed = defineExplainer({
     const objects = [...new Set(group.flatMap(({ data }) => data.blocker.objects))];
     const isUnnoticed = first.data.blocker.work === 'detect';
     const text = isUnnoticed ? texts.unnoticed : texts.resumed;
-    const backoffsMs = story
-      .at(first)
+    const now = story.at(first);
+    const backoffsMs = now
       .records('wait')
       .filter(
         ({ reason, subject }) => reason === 'pull-backoff' && objects.includes(`Pod/${subject}`),
@@ -359,7 +368,10 @@ export const resumed = defineExplainer({
       .map(({ untilMs }) => untilMs - first.atMs);
 
     yield {
-      sentence: text(paramsOf({ ...first.data.blocker, objects })),
+      sentence: now.ranking.locate(
+        text(paramsOf({ ...first.data.blocker, objects }, now)),
+        objects.map(parseRef),
+      ),
       closeUp: undefined,
       highlighted: objects.slice(0, 12).map(elementIdOf),
       waitMs: resumeMs + Math.max(isUnnoticed ? noticeMs : 0, ...backoffsMs),

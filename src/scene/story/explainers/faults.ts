@@ -13,7 +13,7 @@ import { forecastOutside } from '../../diagnosis/impact.ts';
 import { effectsOf, type Effect } from '../effects/effect.ts';
 import { programOf } from '../effects/read-effect.ts';
 import { isComponent } from '../attribution/restarts.ts';
-import { justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
+import { sentenceAbout, justBefore, defineExplainer, lastOf, type Draft } from '../explainer.ts';
 import { shortList, shortMachine } from '../../history/names.ts';
 import { machineElementId, componentElementId } from '../story.ts';
 import { etcdGroupOf } from '../../closeups/members.ts';
@@ -208,11 +208,13 @@ function aboutFault(
   const alone = lost
     .flatMap((node) => podsOn(now, node))
     .filter((pod) => isUsersPod(pod) && replicaNodesOf(now, pod).length === 0);
-  const names = app.workloads
-    .filter(({ pods }) => pods.some(({ object }) => alone.includes(object)))
-    .map(({ name }) => name);
-  if (names.length > 0)
-    return texts.aboutSingle({ workloads: shortList(names), count: names.length });
+  const single = app.workloads.filter(({ pods }) =>
+    pods.some(({ object }) => alone.includes(object)),
+  );
+  if (single.length > 0)
+    return sentenceAbout(single, now, (workloads) =>
+      texts.aboutSingle({ workloads, count: single.length }),
+    );
 
   const machine = now.records('machine').find(({ name }) => name === lost.join());
   return machine && forecastOutside(machine);

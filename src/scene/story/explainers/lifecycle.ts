@@ -4,8 +4,8 @@ import { parseRef } from '../../view/catalog.ts';
 import { isUsersPod, podsOn } from '../../closeups/match/nodes.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
-import { defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
-import { shortList, shortMachine, shortPod } from '../../history/names.ts';
+import { sentenceAbout, defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
+import { shortList, shortMachine } from '../../history/names.ts';
 import { isBuiltIn } from './removal.ts';
 
 const texts = defineTexts('explain.lifecycle', {
@@ -104,10 +104,12 @@ export const podCollection = defineExplainer({
     if (first.actor !== 'user')
       return yield { ...step, sentence: texts.sweeps({ node, ...objectsOf(group) }) };
 
-    const pods = podsOn(story.at(first), name).filter(isUsersPod);
-    const names = shortList(pods.map(({ metadata }) => shortPod(metadata.name)));
-    if (pods.length > 0)
-      yield { ...step, sentence: texts.stranded({ node, names }), waitMs: sweepMs };
+    const now = story.at(first);
+    const pods = podsOn(now, name)
+      .filter(isUsersPod)
+      .map(({ metadata }) => metadata);
+    const sentence = sentenceAbout(pods, now, (names) => texts.stranded({ node, names }));
+    if (pods.length > 0) yield { ...step, sentence, waitMs: sweepMs };
   },
 });
 

@@ -6,6 +6,7 @@ import { loopModel } from '../../closeups/loop.ts';
 import { daemonSetTable } from '../../closeups/match/nodes.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
+  workloadsOf,
   defineExplainer,
   isInFocus,
   nameOf,
@@ -13,7 +14,6 @@ import {
   type Group,
   type StoryContext,
 } from '../explainer.ts';
-import { shortList } from '../../history/names.ts';
 import { pauseMs } from '../outline.ts';
 import { kindTerms } from './kinds.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -144,7 +144,7 @@ export const replicaCount = defineExplainer({
     let sentence = plainly(group);
 
     if (decision?.says === 'too-few' && workloads.length > 1)
-      sentence = texts.several({ actor, workloads: shortList(workloads) });
+      sentence = texts.several({ actor, workloads: workloadsOf(group) });
     else if (decision?.says === 'too-few' && actor !== 'job-controller') {
       const { wanted: desired, count } = decision;
 

@@ -10,6 +10,7 @@ import { serviceModel } from '../../closeups/service.ts';
 import { serviceTable } from '../../closeups/match/selectors.ts';
 import { effectsOf, endpointChange, versionsOf, type Effect } from '../effects/effect.ts';
 import {
+  workloadsOf,
   defineExplainer,
   deletedByUser,
   keyOf,
@@ -17,10 +18,11 @@ import {
   nameOf,
   type StoryContext,
 } from '../explainer.ts';
-import { shortAddress, shortList, shortPod } from '../../history/names.ts';
+import { shortAddress, shortPod } from '../../history/names.ts';
 import { aboutExposure, exposureOf } from '../states/network.ts';
 import { stateStep } from '../states/states.ts';
 import { kindTerms } from './kinds.ts';
+import { listByRank } from '../../view/subject.ts';
 
 const texts = defineTexts('explain.services', {
   ClusterIP: {
@@ -161,7 +163,9 @@ const endpoints = (change: 'added' | 'removed') =>
       const followed = group.find((each) => podsOf(each).includes(nameOf(pod)));
       if (change === 'added' && isStillStarting(lastOf(group), story)) return;
 
-      const emptied = group.find(isEmptied);
+      const emptied = group.find(
+        (each) => isEmptied(each) && (!each.isSetAside || group[0].isSetAside),
+      );
       const shown = followed ?? emptied ?? group[0];
       const { workload: ref = '' } = shown;
       // The controller may react to the pods before the same command deletes their Service.
@@ -169,8 +173,10 @@ const endpoints = (change: 'added' | 'removed') =>
 
       const services = [...new Set([shown, ...group].map(({ workload }) => nameOf(workload)))];
       const params = {
-        pods: shortList(group.flatMap(podsOf)),
-        services: shortList(services),
+        pods: listByRank(
+          group.flatMap((each) => podsOf(each).map((name) => ({ name, rank: each.rank }))),
+        ),
+        services: workloadsOf([shown, ...group]),
         count: services.length,
       };
       const { namespace, name } = parseRef(ref);

@@ -11,8 +11,14 @@ import {
   stayMsOf,
 } from '../../closeups/match/nodes.ts';
 import { effectsOf, isAction, versionsOf, type Effect } from '../effects/effect.ts';
-import { defineExplainer, objectsOf, offerKubectl, type StoryContext } from '../explainer.ts';
-import { shortList, shortMachine, shortPod } from '../../history/names.ts';
+import {
+  sentenceAbout,
+  defineExplainer,
+  objectsOf,
+  offerKubectl,
+  type StoryContext,
+} from '../explainer.ts';
+import { shortMachine } from '../../history/names.ts';
 import { withLostData } from './evictions.ts';
 import { kindTerms } from './kinds.ts';
 import { elementIdOf } from '../step.ts';
@@ -183,12 +189,12 @@ export const taints = defineExplainer({
     if (delays.length === 0) return;
 
     const soonestMs = Math.min(...delays);
-    const names = shortList(
-      leaving
-        .filter((pod) => stayMsOf(now, pod) === soonestMs)
-        .map(({ metadata }) => shortPod(metadata.name)),
+    const soonest = leaving.flatMap((pod) =>
+      stayMsOf(now, pod) === soonestMs ? pod.metadata : [],
     );
-    const sentence = texts.countdown({ ...params, names, seconds: soonestMs / 1000 });
+    const sentence = sentenceAbout(soonest, story.at(effect), (names) =>
+      texts.countdown({ ...params, names, seconds: soonestMs / 1000 }),
+    );
     yield { ...step, sentence, about: texts.aboutCountdown(), waitMs: Math.max(...delays) + 5000 };
   },
   summarize: (effect) => ({ text: taintChange(effect).added ? texts.didTaint : texts.didUntaint }),
@@ -214,14 +220,13 @@ export const canceledEviction = defineExplainer({
       .flatMap(({ reason, subject }) => (reason === 'toleration' ? subject : []));
     const pods = podsOn(now, name)
       .filter(isUsersPod)
-      .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
-      .filter((key) => due.includes(key));
+      .map(({ metadata }) => metadata)
+      .filter((pod) => due.includes(`${pod.namespace}/${pod.name}`));
     if (pods.length === 0) return;
 
-    const sentence = texts.canceled({
-      nodes: shortMachine(name),
-      names: shortList(pods.map(shortPod)),
-    });
+    const sentence = sentenceAbout(pods, now, (names) =>
+      texts.canceled({ nodes: shortMachine(name), names }),
+    );
     yield { at: effect, sentence, about: texts.aboutCountdown(), closeUp: 'change' };
   },
 });
