@@ -25,6 +25,7 @@ import type { Holder, SpeedLimit } from './playback/clock.ts';
 import type { Playhead } from './playback/playhead.ts';
 import type { Cost } from '#scene/timeline/costs.ts';
 import type { Interval, TimelineQuestion } from '#scene/timeline/model.ts';
+import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
 
 /**
  * Identifies a story step in a link. It uses neither event ids nor step numbers, because those
@@ -183,8 +184,8 @@ export type Control =
     }
   /** Takes the clock for a while, or gives it back as the user left it. See `clock.ts`. */
   | { readonly control: 'hold' | 'release'; readonly holder: Holder }
-  /** Says that the page lists the user's inputs, so that frames carry `entries`. */
-  | { readonly control: 'activity' }
+  /** Says that the page lists the user's inputs, so that frames carry `entries`, and the `outcome` of the `chosen` or newest one. */
+  | { readonly control: 'activity'; readonly chosen?: EventId | undefined }
   /** Replaces the watch. Undefined ends it, and so does `start`. */
   | { readonly control: 'watch'; readonly watch: Watch | undefined }
   | { readonly control: 'step' }
@@ -541,6 +542,15 @@ export interface Entry {
   readonly awaitedRepair?: Offer | undefined;
 }
 
+/** What Activity and the Close-up tab say about the moment that the map shows. */
+export interface Outcome {
+  /** The open entry, and where things stand for it. */
+  readonly root?: EventId | undefined;
+  readonly sentence?: Sentence | undefined;
+  /** The mechanism of the latest fault from a button or a menu, with that fault's entry. */
+  readonly closeUp?: (MechanismCloseUps & { readonly root: EventId }) | undefined;
+}
+
 /** What the latest change has done, as far as the map has shown it. */
 export interface Motion extends Pick<Story, 'root' | 'line' | 'remedy'> {
   /** Undefined until the story has a step. */
@@ -583,6 +593,8 @@ export interface Frame {
   readonly playhead: Playhead;
   /** The entries that are new or have changed since the last frame. */
   readonly entries?: readonly Entry[] | undefined;
+  /** Set if it has changed since the last frame. */
+  readonly outcome?: Outcome | undefined;
   /** When the visitors lost requests, if that has changed since the last frame. */
   readonly outages?: readonly Interval[] | undefined;
   readonly dots: readonly Dot[];

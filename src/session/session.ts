@@ -289,7 +289,7 @@ export class Session {
       case 'release':
         return player.clock.release(control.holder);
       case 'activity':
-        return this.frames.listActivity();
+        return this.frames.listActivity(control.chosen);
       case 'watch':
         player.watch = control.watch && player.live && new GoalWatch(control.watch, player.live);
         return;

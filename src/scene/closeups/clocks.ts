@@ -47,6 +47,8 @@ export interface ClocksModel {
   readonly isOff: boolean;
   /** When the node stopped reporting. Undefined while it still reports. */
   readonly lostMs: number | undefined;
+  /** When it reported again, which resets the timers that haven't ended. */
+  readonly backMs?: number | undefined;
   readonly fromMs: number;
   readonly nowMs: number;
   readonly toMs: number;
@@ -84,6 +86,7 @@ const unreachable = 'node.kubernetes.io/unreachable';
  * reporting.
  */
 const silentMs = 12_000;
+const inFlightMs = 100;
 const shownBeforeMs = 60_000;
 const bucketMs = 10_000;
 
@@ -185,6 +188,10 @@ export function clocksModel(
   const originMs = lostMs ?? nowMs;
   const fromMs = originMs - shownBeforeMs;
 
+  // A heartbeat that was already on its way doesn't count.
+  const backMs = beats.find((atMs) => atMs > originMs + inFlightMs);
+  const isAway = backMs === undefined;
+
   const isReady = ({ object }: Version<Node>) => hasReadyCondition(object);
   const isTainted = ({ object }: Version<Node>) =>
     object?.spec?.taints?.some(({ key, effect }) => key === unreachable && effect === 'NoExecute');
@@ -194,17 +201,20 @@ export function clocksModel(
 
   const [shown, ...others] = podsAtRisk(snapshot, node, originMs);
   const givenUpMs = shown?.versions.find(
-    ({ atMs, object }) => atMs > originMs && object?.metadata.deletionTimestamp !== undefined,
+    ({ atMs, object }) =>
+      atMs > originMs &&
+      atMs < (backMs ?? Infinity) &&
+      object?.metadata.deletionTimestamp !== undefined,
   )?.atMs;
   const toleration = shown && {
     durationMs: (tolerationSecondsOf(shown.pod) ?? 0) * 1000,
-    startedMs: taintedMs,
+    startedMs: isAway || givenUpMs !== undefined ? taintedMs : undefined,
     endedMs: givenUpMs,
   };
   const { graceMs } = monitor.data;
   const lastMs = (taintedMs ?? originMs + graceMs) + (toleration?.durationMs ?? 0);
   const { members, together, needed } = etcdGroupOf(snapshot);
-  const hasQuorum = members.length === 0 || together.length >= needed;
+  const isCounting = isAway && (members.length === 0 || together.length >= needed);
   const wait = snapshot
     .records('wait')
     .find(({ reason, subject }) => reason === 'node-heartbeat' && subject === node);
@@ -213,16 +223,19 @@ export function clocksModel(
     name: 'clocks',
     focus,
     node: shortMachine(node),
-    isOff: snapshot.records('machine').some(({ name, on }) => name === node && !on),
+    isOff: (isAway ? snapshot : snapshot.at(originMs))
+      .records('machine')
+      .some(({ name, on }) => name === node && !on),
     lostMs,
+    backMs,
     fromMs,
     nowMs,
     toMs: Math.max(lastMs + (lastMs - fromMs) / 8, nowMs),
     // Without a quorum, nothing can mark the node NotReady, so there is nothing to count down to.
     grace: {
       durationMs: graceMs,
-      startedMs: hasQuorum || notReadyMs !== undefined ? lastBeatMs : undefined,
-      dueMs: hasQuorum ? wait?.untilMs : undefined,
+      startedMs: isCounting || notReadyMs !== undefined ? lastBeatMs : undefined,
+      dueMs: isCounting ? wait?.untilMs : undefined,
       endedMs: notReadyMs,
     },
     toleration,

@@ -1,5 +1,7 @@
 // The results of the visitors' requests over the last few seconds.
 import type { Application } from '../view/application.ts';
+import type { TrafficRecord } from '../history/records.ts';
+import { sumOf } from '../history/request-counts.ts';
 
 /** How many of the visitors' requests get a response. `unmeasured`: no requests are being sent. */
 export type Answered = 'all' | 'some' | 'none' | 'unmeasured';
@@ -8,8 +10,20 @@ export type Answered = 'all' | 'some' | 'none' | 'unmeasured';
  * The health line, the map and the stories all measure visitor traffic over this many seconds. One
  * second is too short: at five requests per second, one dead pod out of three often isn't hit.
  */
-export const answerWindowSeconds = 4;
+const answerWindowSeconds = 4;
 const usualWindowMs = answerWindowSeconds * 1000;
+
+/**
+ * The current failure rate, wherever one is shown: the percentage of a client's recent requests that
+ * failed. It's 0 or 100 only if that is exact, and undefined before the first result.
+ */
+export function failedPercent(traffic: TrafficRecord): number | undefined {
+  const seconds = traffic.seconds.slice(-answerWindowSeconds);
+  const ok = sumOf(seconds, (second) => second.ok);
+  const failed = sumOf(seconds, (second) => second.failed);
+  if (ok === 0) return failed === 0 ? undefined : 100;
+  return Math.min(99, Math.ceil((100 * failed) / (ok + failed)));
+}
 
 /** The visitors' results for each second of the last `windowMs`, grouped by target. */
 export function recentResults({ infrastructure, nowMs }: Application, windowMs: number) {

@@ -6,9 +6,10 @@ import { shortMachine } from '../history/names.ts';
 import type { PodRecord, SceneRecord } from '../history/records.ts';
 import { rowId, rowOf } from './focus.ts';
 import { isOwn } from '../view/application.ts';
+import { etcdAfter } from '../history/etcd-group.ts';
 
 /** The keys are the names that a script's `captions` use. */
-const texts = defineTexts('situation', {
+export const texts = defineTexts('situation', {
   stored: {
     en: 'etcd has stored the desired state. Creating its pods is up to the controllers.',
     ko: '의도한 상태가 etcd에 저장됐어요. 파드는 컨트롤러가 만들어요.',
@@ -173,14 +174,17 @@ const workingIn = (records: Records) =>
     .filter(({ state, machine }) => state === 'running' && !isUnreachable(machine, records));
 
 function etcdIn(records: Records) {
-  const members = records.filter((each) => each.table === 'process' && each.program === 'etcd');
-  const up = workingIn(records).filter(({ raft }) => raft !== null);
+  const { members, together } = etcdAfter(records, {});
+  const up = records
+    .filter((each) => each.table === 'process')
+    .filter(({ name, machine }) => name === 'etcd' && together.includes(machine));
   const leader = up.find(({ raft }) => raft?.role === 'leader')?.machine ?? '';
   const all = up[0]?.raft?.voters ?? members.length;
   return { all, up: up.length, leader: shortMachine(leader) };
 }
 
-function ofControlPlane(before: Records, now: Records): Situation | undefined {
+/** What has changed about etcd and the leaders. */
+export function ofControlPlane(before: Records, now: Records): Situation | undefined {
   const [was, etcd] = [etcdIn(before), etcdIn(now)];
   const hasQuorum = 2 * etcd.up > etcd.all;
 

@@ -10,6 +10,7 @@ import type { Visited, Visits } from '../view/visits.ts';
 export interface Cost extends Interval {
   /** The name of the visited Service. */
   readonly service: string;
+  readonly isDemo: boolean;
   readonly failed: number;
   /** The requests that were sent during `lastedMs`. */
   readonly sent: number;
@@ -71,13 +72,14 @@ export function findDisruptions(
   return disruptions;
 }
 
-function costOfRuns({ name, counts }: Visited, parts: readonly FailureRun[]): Cost {
+function costOfRuns({ name, isDemo, counts }: Visited, parts: readonly FailureRun[]): Cost {
   const runs = joinRuns(parts);
   const totals = runs.map((run) => counts.between(run));
   const failed = sumOf(runs, (run) => run.failed);
 
   return {
     service: name,
+    isDemo,
     fromMs: runs[0]?.fromMs ?? 0,
     toMs: runs.at(-1)?.toMs ?? 0,
     failed,
@@ -119,7 +121,14 @@ export function findCosts(
     for (const [root, span] of disruptions) {
       const { ok, failed } = visited.counts.between(span);
       if (isFeatured(span) && !owned.has(root) && failed === 0 && ok > 0)
-        add(root, { service: visited.name, ...span, failed, sent: ok, lastedMs: lengthOf(span) });
+        add(root, {
+          service: visited.name,
+          isDemo: visited.isDemo,
+          ...span,
+          failed,
+          sent: ok,
+          lastedMs: lengthOf(span),
+        });
     }
 
     for (const [root, runs] of unexplained)

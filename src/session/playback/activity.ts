@@ -62,6 +62,11 @@ export class Activity {
     return changes.map((entry) => this.withFinalResult(entry));
   }
 
+  /** Oldest first. */
+  get all(): readonly Entry[] {
+    return [...this.entries.values()].sort((a, b) => a.root - b.root);
+  }
+
   /** A restart or an autoscaler can add to a story that was over. */
   private followReopened(): void {
     const { scene, nowMs } = this.live;
@@ -97,7 +102,7 @@ export class Activity {
     const { scene, nowMs } = this.live;
     if (scene.visits.all.length === 0) return;
 
-    const entries = [...this.entries.values()].sort((a, b) => a.root - b.root);
+    const entries = this.all;
     const all = findCosts(scene, entries, nowMs);
     for (const entry of entries) {
       const costs = all.get(entry.root);

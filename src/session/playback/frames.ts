@@ -10,6 +10,8 @@ import type { StoryStep } from '#scene/story/story.ts';
 import { Activity } from './activity.ts';
 import { isInStory, livePlayhead } from './playhead.ts';
 import { StoryUpdates } from './story-updates.ts';
+import type { EventId } from '#kernel/host.ts';
+import { Outcomes } from './outcomes.ts';
 
 /** Real milliseconds between frames, unless a frame is urgent. */
 const frameMs = 15;
@@ -30,6 +32,8 @@ const maxDotSpeed = 10;
 export class Frames {
   stories = new StoryUpdates();
   private activity: Activity | undefined;
+  private outcomes: Outcomes | undefined;
+  private chosenEntry: EventId | undefined;
   private listsActivity = false;
   private readonly send: (message: FromSession) => void;
   private readonly realMs: () => number;
@@ -67,11 +71,14 @@ export class Frames {
     this.canceledWaits = new CanceledWaits(live);
     this.stories = new StoryUpdates();
     this.activity = new Activity(live);
+    this.outcomes = new Outcomes(scene);
     this.lastShownMs = live.nowMs;
   }
 
   /** See the `activity` control. */
-  listActivity(): void {
+  listActivity(chosen: EventId | undefined): void {
+    this.chosenEntry = chosen;
+    this.player.isDirty = true;
     this.listsActivity = true;
   }
 
@@ -134,6 +141,7 @@ export class Frames {
       diff,
       playhead,
       entries: this.listsActivity ? this.activity?.takeChanges(asked) : undefined,
+      outcome: this.takeOutcome(live, diff, realMs),
       outages: this.listsActivity ? this.activity?.takeOutages() : undefined,
       dots: this.takeDots(live, realMs),
       motion: player.slowMotion?.takeUpdate(),
@@ -145,6 +153,21 @@ export class Frames {
     };
   }
 
+  /** An open step takes the outcome's place, and nobody can read one while skipping. */
+  private takeOutcome(live: LiveRun, diff: SceneDiff, realMs: number): Frame['outcome'] {
+    const { playhead, sceneMs = live.nowMs, isPlaying, isSkipping } = this.player;
+    const entries = this.activity?.all ?? [];
+    if (entries.length === 0 || isInStory(playhead) || isSkipping) return undefined;
+
+    return this.outcomes?.take({
+      entries,
+      chosen: this.chosenEntry,
+      atMs: sceneMs,
+      diff,
+      realMs: isPlaying ? realMs : undefined,
+    });
+  }
+
   /** The page renders every frame that it gets, so an idle cluster shouldn't send any. */
   private hasNews(frame: Frame): boolean {
     return (
@@ -153,6 +176,7 @@ export class Frames {
       frame.motion !== undefined ||
       frame.moments.length > 0 ||
       (frame.entries ?? []).length > 0 ||
+      frame.outcome !== undefined ||
       frame.outages !== undefined ||
       frame.playhead.kind !== this.last.playhead.kind ||
       frame.story !== undefined ||

@@ -103,6 +103,8 @@ class Playback {
       if (hop.durationMs === 0) continue;
 
       this.current = { hop, number: this.startedCount, elapsedMs: 0 };
+      // Its caption states a measurement, which the map mustn't contradict until an arrow has arrived.
+      if (hop.beat === 'traffic') this.show(hop.atMs);
       return;
     }
   }

@@ -28,8 +28,7 @@ const texts = defineTexts('caption', {
     en: 'Point at a moment, click a bar to review it, or drag to zoom in.',
     ko: '막대를 누르면 그 시점을 다시 보고, 옆으로 끌면 확대해요.',
   },
-  replay: { en: 'Replay', ko: '다시 보기' },
-  behind: { en: 'Replay, {{time}} behind', ko: '다시 보기, {{time}} 전' },
+  slowMotion: { en: 'Slow motion', ko: '느린 화면' },
   skipping: { en: 'Skipping ahead…', ko: '건너뛰는 중…' },
   paused: { en: 'Paused', ko: '일시 정지' },
   pausedAgo: { en: 'Paused, {{time}} ago', ko: '일시 정지, {{time}} 전' },
@@ -65,7 +64,7 @@ export function Caption({ tellsStep = false, isCompact = false, notices, childre
       data-compact={isCompact}
       data-has-buttons={children !== undefined}
     >
-      {isReplay && !isQuiet && <ReplayBadge isShort={isCompact} />}
+      {isReplay && !isQuiet && <SlowMotionBadge />}
       {!isCompact && <PausedBadge />}
       <SkippingBadge />
       <div className={css.words}>
@@ -104,13 +103,12 @@ function StepSentence() {
   return step && <CaptionSentence text={say(step.sentence)} />;
 }
 
-function ReplayBadge({ isShort }: { readonly isShort: boolean }) {
+function SlowMotionBadge() {
   const say = useSay();
-  const behindMs = useRun(({ nowMs, sceneMs }) => Math.round((nowMs - sceneMs) / 1000) * 1000);
 
   return (
     <span className={css.replay} data-replay>
-      {say(isShort || behindMs === 0 ? texts.replay() : texts.behind({ time: timeLeft(behindMs) }))}
+      {say(texts.slowMotion())}
     </span>
   );
 }
@@ -150,7 +148,7 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const latest = motion?.log.at(-1);
   const isFromEarlierStep = useIsFromEarlierStep();
   const recovery = useRecovery();
-  const { can } = usePage();
+  const { can, scene } = usePage();
   const isReplay = useIsReplay();
   const isSkipping = useRun((run) => run.isSkipping);
   const isTold = useIsToldByCard();
@@ -158,7 +156,8 @@ function Words({ hasHint }: { readonly hasHint: boolean }) {
   const current = motion?.hop?.sentence ?? (isReplay ? latest?.sentence : undefined);
   if (current !== undefined) return <CaptionSentence text={say(current)} />;
   if (isTold) return null;
-  if (wait !== undefined) return <p className={css.sentence}>{say(describeWait(wait))}</p>;
+  if (wait !== undefined)
+    return <p className={css.sentence}>{say(describeWait(wait, scene.state))}</p>;
 
   // Activity has the result, unless this page has none or a lesson hides it.
   const isListed = can.showActivity && !isInLesson;

@@ -17,6 +17,7 @@ import { AddressBar } from './address-bar.ts';
 import { examMark } from '../store/lesson/lesson-state.ts';
 import type { Page } from '../store/page.ts';
 import { rememberTabs } from './remember-tabs.ts';
+import { followActivity } from '../store/activity/follow-activity.ts';
 
 /**
  * Resolves once the first run has been requested, so that no user action can come first. `texts`
@@ -36,6 +37,7 @@ export function startPage(page: Page, texts: Promise<void>): Promise<void> {
     page.errors.catch(bar.arrive(() => openEntry(page, state))),
   );
   rememberTabs(page, isReload());
+  followActivity(page);
   pauseWhenUnattended(page);
   followSlowMotion(page);
   page.apiProxy.join();

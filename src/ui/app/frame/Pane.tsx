@@ -53,7 +53,8 @@ export function Pane({ tabs, isFolded = false, isEnlarged, children, closeButton
           </ErrorBoundary>
         )}
         {front === 'details' ? <CloseDetails /> : closeButton}
-        {front !== 'details' && isEnlarged !== undefined && (
+        {front === 'closeup' && <DismissCloseUp />}
+        {front !== 'details' && (front !== 'closeup' || isEnlarged) && isEnlarged !== undefined && (
           <IconButton
             label={say(isEnlarged ? texts.restore() : texts.enlarge())}
             onClick={() => view.enlarge(isEnlarged ? undefined : front)}
@@ -78,6 +79,22 @@ export function CloseDetails({ className }: { readonly className?: string | unde
       onClick={() => view.select(undefined)}
       data-close-details
     >
+      <X size={16} />
+    </IconButton>
+  );
+}
+
+function DismissCloseUp() {
+  const { view } = usePage();
+  const say = useSay();
+  const dismiss = () => {
+    // This button is about to go away.
+    document.querySelector<HTMLElement>('[data-tab="closeup"]')?.focus();
+    view.dismissCloseUp();
+  };
+
+  return (
+    <IconButton label={say(texts.dismissCloseUp())} onClick={dismiss} data-dismiss-closeup>
       <X size={16} />
     </IconButton>
   );

@@ -19,6 +19,9 @@ const panels = {
     async () => (await import('../../panels/browser/BrowserPanel.tsx')).BrowserPanel,
   ),
   etcd: onDemand(async () => (await import('../../panels/etcd/EtcdPanel.tsx')).EtcdPanel),
+  closeup: onDemand(
+    async () => (await import('../../panels/closeup/CloseUpPanel.tsx')).CloseUpPanel,
+  ),
   details: onDemand(
     async () => (await import('../../panels/inspector/InspectorPanel.tsx')).InspectorPanel,
   ),

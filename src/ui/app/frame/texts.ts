@@ -9,6 +9,7 @@ export const tabNames = defineTexts('tab', {
   problems: { en: 'Problems', ko: '문제' },
   browser: { en: 'Browser', ko: '브라우저' },
   etcd: { en: 'etcd', ko: 'etcd' },
+  closeup: { en: 'Close-up', ko: '클로즈업' },
   details: { en: 'Details', ko: '상세' },
 });
 
@@ -18,6 +19,7 @@ export const texts = defineTexts('frame', {
   enlarge: { en: 'Enlarge over the picture', ko: '그림 위로 크게 보기' },
   restore: { en: 'Show the picture again', ko: '그림 다시 보기' },
   closeDetails: { en: 'Close Details', ko: '상세 닫기' },
+  dismissCloseUp: { en: 'Keep the close-up behind', ko: '클로즈업 뒤로 보내기' },
   collapse: { en: 'Hide the left column', ko: '왼쪽 영역 숨기기' },
   expand: { en: 'Show the left column', ko: '왼쪽 영역 보이기' },
   worker: { en: 'Power off a worker', ko: '워커 끄기' },

@@ -4,8 +4,9 @@ import { isInExam, isWithoutPicture } from '../../store/lesson/lesson-state.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { isStepping } from '../../store/activity/story-store.ts';
 import { allTabs, type Tab } from '../../store/frame/tabs.ts';
-import { useLesson, useStory, useView } from '../../store/use-page.ts';
+import { useActivity, useLesson, useStory, useView } from '../../store/use-page.ts';
 import { useCardName } from './Card.tsx';
+import { useIsWide } from '../../design/wide.ts';
 
 export function useTabs(): readonly Tab[] {
   const controls = useLessonControls();
@@ -20,8 +21,12 @@ export function useTabs(): readonly Tab[] {
   const isIntroduced = (tool: 'files' | 'browser' | 'etcd') =>
     controls?.has(tool) !== false || tool === latest || tool === enlarged;
 
+  const hasCard = useCardName() !== undefined;
+  const isWide = useIsWide();
+  const hasFault = useActivity(({ outcome }) => outcome.closeUp !== undefined);
+
   const exists: Record<Tab, boolean> = {
-    card: useCardName() !== undefined,
+    card: hasCard,
     // While a lesson narrates, a list of results would give its answers away.
     activity: hasPicture && (!isTaking || hasStory),
     files: isIntroduced('files'),
@@ -29,6 +34,7 @@ export function useTabs(): readonly Tab[] {
     problems: hasPicture && (!isTaking || hasProblems),
     browser: hasPicture && isIntroduced('browser'),
     etcd: hasPicture && isIntroduced('etcd'),
+    closeup: useView((view) => view.hasCloseUp) && hasFault && isWide && !hasCard,
     details: useView(({ selected }) => selected !== undefined) && !isExam,
   };
 

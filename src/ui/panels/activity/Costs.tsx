@@ -8,17 +8,18 @@ import css from './activity.module.css';
 
 const texts = defineTexts('cost', {
   lost: {
-    en: '{{service}} lost {{failed, number}} of {{sent, number, request|requests}}, over {{time}}',
-    ko: '{{service}} 요청 {{sent, number}}개 중 {{failed, number}}개가 {{time}} 동안 실패했어요',
+    en: '{{service}} lost {{failed, number}} of {{sent, number, request|requests}} in {{time}}',
+    ko: '{{service}}: {{time}} 동안 총 {{sent, number}}건 중 {{failed, number}}건 실패',
   },
   answered: {
     en: '{{service}} answered all {{sent, number, request|requests}}',
-    ko: '{{service}} 요청 {{sent, number}}개가 모두 성공했어요',
+    ko: '{{service}}: 요청 {{sent, number}}건 모두 성공',
   },
   meanwhile: {
-    en: 'Meanwhile, {{service}} lost {{failed, number, request|requests}} for another or unknown reason',
+    en: 'Meanwhile: {{service}} lost {{failed, number, request|requests}} for another or unknown reason',
     ko: '그사이 {{service}} 요청 {{failed, number}}개가 다른 원인이나 알 수 없는 이유로 실패했어요',
   },
+  demo: { en: 'The demo shop', ko: '데모 쇼핑몰' },
   timeline: { en: 'Timeline', ko: '타임라인' },
 });
 
@@ -26,13 +27,14 @@ export function Costs({ entry: { root, costs = [] } }: { readonly entry: Entry }
   const page = usePage();
   const say = useSay();
 
-  return costs.map(({ service, failed, sent, lastedMs, isMeanwhile }) => {
+  return costs.map(({ service: name, isDemo, failed, sent, lastedMs, isMeanwhile }) => {
+    const service = isDemo ? say(texts.demo()) : name;
     const own = failed > 0 ? texts.lost : texts.answered;
     const text = isMeanwhile ? texts.meanwhile : own;
 
     return (
       <button
-        key={`${service} ${isMeanwhile}`}
+        key={`${name} ${isMeanwhile}`}
         type="button"
         className={css.cost}
         onClick={() => page.apps.showTimeline({ entry: root })}

@@ -17,6 +17,7 @@ import { useFollowOpenEntry } from './use-follow-open-entry.ts';
 import css from './activity.module.css';
 import type { Sentence } from '#actions/text.ts';
 import { shortMachine } from '#scene/history/names.ts';
+import { Outcome } from './Outcome.tsx';
 
 /** Older entries are drawn on request, so that a long visit stays as quick as a short one. */
 const pageSize = 40;
@@ -103,7 +104,8 @@ const EntryRow = memo(function EntryRow({
       !playing &&
       playhead.kind === 'live',
   );
-  const canStep = isOpen && (steps.length > 0 || awaitsPlay) && !isGone;
+  const canStep =
+    isOpen && (steps.length > 0 || awaitsPlay || entry.remedy !== undefined) && !isGone;
   const choose = () => {
     if (!isTold && page.story.state.openStory !== undefined) leaveStory(page);
     page.activity.choose(isOpen && !isTold ? 'none' : root);
@@ -135,10 +137,11 @@ const EntryRow = memo(function EntryRow({
             {say(isTold ? texts.done() : texts.stepThrough())}
           </Button>
         )}
-        {!isTold && <Costs entry={entry} />}
+        {!isOpen && <Costs entry={entry} />}
+        {isOpen && !isTold && <Outcome {...{ entry, isAheadOfMap, awaitsPlay }} />}
       </div>
       {isTold && <Steps entry={entry} />}
-      {isOpen && !isTold && <Log {...{ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }} />}
+      {isOpen && !isTold && <Log {...{ entry, isMoving, isGone }} />}
     </li>
   );
 });

@@ -9,6 +9,7 @@ import { usePage, useRun, useStory } from '../../store/use-page.ts';
 import { OpenStep } from '../story/StoryPanel.tsx';
 import { Links } from './Links.tsx';
 import { texts } from './texts.ts';
+import { useIsWide } from '../../design/wide.ts';
 import css from './activity.module.css';
 
 interface LineProps {
@@ -35,27 +36,21 @@ function Line({ root, line: { sentence, step, afterMs }, isCurrent = false }: Li
 interface LogProps {
   readonly entry: Entry;
   readonly isMoving: boolean;
-  readonly isAheadOfMap: boolean;
   readonly isGone: boolean;
-  /** Whether the cluster is paused before the story's end. */
-  readonly awaitsPlay: boolean;
 }
 
-export function Log({ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }: LogProps) {
+export function Log({ entry, isMoving, isGone }: LogProps) {
   const say = useSay();
   const motion = useStory((state) => (isMoving ? state.motion : undefined));
   const isPast = useRun((run) => run.past);
-  const all = motion?.log ?? entry.steps;
+  // On a phone, the caption is right above the log, and has the line that is playing.
+  const inCaption = useIsWide() ? undefined : motion?.hop?.sentence;
+  const all = (motion?.log ?? entry.steps).filter(({ sentence }) => sentence !== inCaption);
   const count = useRun(
     ({ nowMs }) => all.findLastIndex(({ afterMs }) => !isPast || entry.atMs + afterMs <= nowMs) + 1,
   );
   if (isGone) return <p className={css.end}>{say(texts.gone())}</p>;
 
-  const isCaughtUp = !isAheadOfMap && !isPast;
-  const conclusion = entry.end && say(entry.end.sentence);
-  // A failure's conclusion ends by quoting the error, which a line may have done already.
-  const gist = conclusion?.match(/: (`[^`]+`)$/)?.[1] ?? conclusion ?? '';
-  const isRepeated = all.some(({ sentence }) => say(sentence).includes(gist));
   return (
     <ol className={css.lines} data-log={entry.root}>
       {all.slice(0, count).map((line, index) => (
@@ -66,15 +61,6 @@ export function Log({ entry, isMoving, isAheadOfMap, isGone, awaitsPlay }: LogPr
           isCurrent={line.sentence === motion?.hop?.sentence}
         />
       ))}
-      {all.length === 0 && (awaitsPlay || entry.file !== undefined) && conclusion === undefined && (
-        <li className={css.waiting}>{say(awaitsPlay ? texts.paused() : texts.running())}</li>
-      )}
-      {isCaughtUp && conclusion !== undefined && !isRepeated && (
-        <li className={css.end} data-conclusion>
-          <Marked text={conclusion} />
-        </li>
-      )}
-      {!isPast && <Links entry={entry} isCaughtUp={isCaughtUp} />}
     </ol>
   );
 }
@@ -98,7 +84,11 @@ export function Steps({ entry }: { readonly entry: Entry }) {
       {earlier.map(lineOf)}
       <OpenStep told={told} />
       {later.map(lineOf)}
-      {told.isAtEnd && <Links entry={entry} isCaughtUp />}
+      {told.isAtEnd && (
+        <li className={css.next} data-entry-links>
+          <Links entry={entry} isCaughtUp />
+        </li>
+      )}
     </ol>
   );
 }

@@ -1,27 +1,23 @@
-// The links at the end of the open entry: where to look, and what to try next.
+// The links of the open entry: where to look, and what to try next.
 import { useEffect, useState } from 'react';
 import type { Entry } from '#session/protocol.ts';
 import { useSay } from '../../i18n/say.ts';
 import { AddedAddOns } from '../../pictures/problems/AddOnOffer.tsx';
 import { takeOffer } from '../../store/commands/actions.ts';
 import { pathOf } from '../../store/files/files-store.ts';
-import { isShop } from '../../store/start/first-visit.ts';
 import { showPanel } from '../../store/frame/show-panel.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
-import {
-  useActivity,
-  useApps,
-  useLesson,
-  usePage,
-  useRun,
-  useScene,
-} from '../../store/use-page.ts';
+import { useActivity, useApps, useLesson, usePage, useScene } from '../../store/use-page.ts';
 import { useMarks } from '../editor/marks-store.ts';
-import { harderFailure, visitorsWay } from '../story/first-offer.ts';
+import { harderFailure, isOnlyMasterOff, unvisitedService } from '../story/first-offer.ts';
 import { useFirstStep } from '../story/use-first-step.ts';
 import { texts } from './texts.ts';
 import css from './activity.module.css';
 import { findOnMap, type MapOffer } from '../../store/picture/show-on-map.ts';
+import type { Sentence } from '#actions/text.ts';
+import { parseRef } from '#scene/view/catalog.ts';
+import { sendVisitors } from '../../store/commands/requests.ts';
+import { powerOffNext } from '../story/power-off-next.ts';
 
 interface LinksProps {
   readonly entry: Entry;
@@ -40,20 +36,18 @@ export function Links({ entry, isCaughtUp }: LinksProps) {
   const isWaiting = isCaughtUp && entry.awaitedRepair !== undefined;
 
   return (
-    <li className={css.links} data-entry-links>
-      {entry.file !== undefined && entry.result?.tone !== 'good' && (
-        <GoToLine file={entry.file} isTold={entry.end?.sentence.key === 'end.error'} />
-      )}
+    <div className={css.links}>
+      {entry.file !== undefined && entry.result?.tone !== 'good' && <GoToLine file={entry.file} />}
       {isOver && entry.line !== '' && entry.result?.tone === 'bad' && <Evidence />}
       <ShowOnMap entry={entry} />
-      {startsVisitors(entry) && <VisitorsWay />}
+      {entry.remedy !== undefined && <AfterFault entry={entry} />}
       {(isOver || isWaiting || startsVisitors(entry)) && <Suggestion entry={entry} />}
       {hasAdded && <AddedAddOns />}
-    </li>
+    </div>
   );
 }
 
-const startsVisitors = ({ actions }: Entry): boolean => actions[0]?.key === 'input.traffic';
+export const startsVisitors = ({ actions }: Entry): boolean => actions[0]?.key === 'input.traffic';
 
 /** Whether the entry is one of the steps from the first Apply to visitors. */
 function isOnFirstPath(entry: Entry): boolean {
@@ -62,8 +56,31 @@ function isOnFirstPath(entry: Entry): boolean {
   return startsVisitors(entry) || /^kubectl expose deployment.hello /.test(line);
 }
 
-function VisitorsWay() {
-  return <p className={css.remark}>{useSay()(visitorsWay())}</p>;
+/** While a fault lasts: the next failure to try, or visitors that would show what this one costs. */
+function AfterFault({ entry: { remedy } }: { readonly entry: Entry }) {
+  const page = usePage();
+  const say = useSay();
+  const machine = remedy?.command.do === 'power' ? remedy.command.machine : '';
+  const isFirstMaster = useScene((scene) => isOnlyMasterOff(scene, machine));
+  const service = useScene(unvisitedService);
+  const first = useFirstStep();
+  const canWrite = useApps(({ health }) => health?.changes === 'work');
+
+  const offer = (name: string, label: Sentence, take: () => void) => (
+    <button type="button" onClick={take} data-suggestion={name}>
+      {say(label)}
+    </button>
+  );
+
+  if (isFirstMaster)
+    return offer('master', texts.secondMaster(), () =>
+      page.errors.catch(powerOffNext(page, 'master')),
+    );
+  if (service !== undefined)
+    return offer('visit', texts.sendVisitors(parseRef(service)), () =>
+      page.errors.catch(sendVisitors(page, service)),
+    );
+  return first?.name === 'expose' && canWrite && offer(first.name, first.label, first.take);
 }
 
 function ShowOnMap({ entry }: { readonly entry: Entry }) {
@@ -81,8 +98,7 @@ function ShowOnMap({ entry }: { readonly entry: Entry }) {
   );
 }
 
-/** Says what is wrong, unless that `isTold` already. A story's pods can be Ready despite a problem. */
-function GoToLine({ file, isTold }: { readonly file: string; readonly isTold: boolean }) {
+function GoToLine({ file }: { readonly file: string }) {
   const page = usePage();
   const say = useSay();
   const [note] = useMarks(pathOf(file)).notes;
@@ -95,7 +111,6 @@ function GoToLine({ file, isTold }: { readonly file: string; readonly isTold: bo
 
   return (
     <button type="button" onClick={go} data-go-to-line>
-      {note.column === undefined && !isTold && <span>{note.message}. </span>}
       {say(texts.goToLine({ line: note.line }))}
     </button>
   );
@@ -124,7 +139,7 @@ function Suggestion({ entry }: { readonly entry: Entry }) {
   const page = usePage();
   const say = useSay();
   const [action] = actions;
-  const isRevival = useRun(({ run }) => isShop(run)) && action?.key === 'input.power-on';
+  const isRevival = action?.key === 'input.power-on';
   // That offer is a new object each time, so it can't be a selector's result.
   const scene = useScene((state) => (isRevival ? state : undefined));
   const harder = scene && harderFailure(scene, String(action?.params['machine']));

@@ -34,6 +34,8 @@ export const texts = defineTexts('activity', {
     ko: '이 기록의 자세한 내용은 더 이상 남아 있지 않아요.',
   },
   goToLine: { en: 'Go to line {{line}}', ko: '{{line}}번째 줄 보기' },
+  secondMaster: { en: 'Power off another', ko: '한 대 더 끄기' },
+  sendVisitors: { en: 'Send visitors to {{name}}', ko: '{{name}}에 방문자 보내기' },
   output: { en: 'Full output', ko: '전체 출력' },
   problems: { en: 'See Problems', ko: '문제 보기' },
   linkTitle: { en: 'Opening a shared moment', ko: '공유받은 장면을 여는 중이에요' },

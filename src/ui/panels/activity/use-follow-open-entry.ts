@@ -3,6 +3,9 @@ import { useLayoutEffect, useRef } from 'react';
 import type { EventId } from '../../store/types.ts';
 import { useStory } from '../../store/use-page.ts';
 
+/** In pixels. */
+const minLogHeight = 44;
+
 /** A close-up that is too tall takes its room from the spacing. */
 function fit(step: HTMLElement, height: number): void {
   step.dataset['fit'] = 'normal';
@@ -19,6 +22,11 @@ function reveal(box: HTMLElement): void {
   const headHeight = entry.firstElementChild?.clientHeight ?? 0;
   if (step !== null) fit(step, box.clientHeight - headHeight);
 
+  // Where its heading leaves no room for two lines, the whole entry scrolls, from its outcome down.
+  const isCramped = step === null && headHeight + minLogHeight > box.clientHeight;
+  entry.dataset['isCramped'] = String(isCramped);
+  if (isCramped) return scrollTo(box, entry.offsetTop);
+
   const target = step ?? entry;
   const leastTop = target.offsetTop + target.offsetHeight - box.clientHeight;
   const topOfLine = (line: HTMLElement) => line.offsetTop - headHeight;
@@ -29,16 +37,18 @@ function reveal(box: HTMLElement): void {
   const entries = [...box.querySelectorAll<HTMLElement>('[data-entry]')];
 
   const at = step === null ? -1 : lines.indexOf(step);
+  // A fault's entry begins at the top, so that its buttons don't move while its log grows.
+  const earlier = entry.querySelector('[data-is-fault="true"]')
+    ? []
+    : [0, ...entries.slice(0, entries.indexOf(entry)).map((each) => each.offsetTop)];
   const stops =
     step === null
-      ? [
-          0,
-          ...entries.slice(0, entries.indexOf(entry) + 1).map((each) => each.offsetTop),
-          ...lines.map(topOfLine),
-        ]
+      ? [...earlier, entry.offsetTop, ...lines.map(topOfLine)]
       : lines.slice(Math.max(0, at - 1), at + 1).map(topOfLine);
-  const top = stops.find((stop) => stop >= leastTop) ?? stops.at(-1) ?? 0;
+  scrollTo(box, stops.find((stop) => stop >= leastTop) ?? stops.at(-1) ?? 0);
+}
 
+function scrollTo(box: HTMLElement, top: number): void {
   // The list may be too short to scroll that far. A rounded height mustn't add a scrollbar.
   box.style.setProperty('--least-height', `${top + box.clientHeight - (top === 0 ? 1 : 0)}px`);
   box.scrollTop = top;

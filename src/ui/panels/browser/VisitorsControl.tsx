@@ -3,16 +3,15 @@ import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { TrafficRecord } from '#scene/history/records.ts';
 import { serviceOfTarget } from '#wire/address.ts';
-import { useSay } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { UnknownCalls } from '../../pictures/apps/UnknownCalls.tsx';
 import { traffic as setTraffic } from '../../store/commands/actions.ts';
 import { usualRate, visitorRates } from '../../store/commands/requests.ts';
 import panels from '../panels.module.css';
-import { visitorsWay } from '../story/first-offer.ts';
 import { clientOf, listTargets } from './targets.ts';
 import { useScene, usePage } from '../../store/use-page.ts';
+import { failedPercent } from '#scene/diagnosis/visitors.ts';
 import css from './visitors.module.css';
 
 interface Props {
@@ -23,7 +22,6 @@ interface Props {
 /** Renders nothing if there is no Service to visit. */
 export function VisitorsControl({ service }: Props) {
   const page = usePage();
-  const say = useSay();
   const { t } = useTranslation();
   const targets = useScene(useShallow(listTargets));
   const traffic = useScene((scene) => scene.traffic);
@@ -82,37 +80,26 @@ export function VisitorsControl({ service }: Props) {
         <Button onClick={() => send(running === undefined ? rate : 0)} data-traffic-toggle>
           {t(running === undefined ? 'traffic.start' : 'traffic.stop')}
         </Button>
+        {running !== undefined && <Outcome traffic={running} />}
       </div>
-      {running !== undefined && (
-        <>
-          <p>
-            <Outcome traffic={running} /> · {say(visitorsWay())}
-          </p>
-          <UnknownCalls namespace={serviceOfTarget(target).namespace} />
-        </>
-      )}
+      {running !== undefined && <UnknownCalls namespace={serviceOfTarget(target).namespace} />}
     </div>
   );
 }
 
-/** Results are aggregated over this many seconds. */
-const recent = 5;
-
-function outcomeOf(ok: number, failed: number) {
-  if (failed === 0) return ok === 0 ? 'waiting' : 'answered';
-  return ok === 0 ? 'allFail' : 'someFail';
+function outcomeOf(percent: number | undefined) {
+  if (percent === undefined) return 'waiting';
+  if (percent === 0) return 'answered';
+  return percent === 100 ? 'allFail' : 'someFail';
 }
 
-function Outcome({ traffic: { seconds } }: { readonly traffic: TrafficRecord }) {
+function Outcome({ traffic }: { readonly traffic: TrafficRecord }) {
   const { t } = useTranslation();
-  const lately = seconds.slice(-recent);
-  const ok = lately.reduce((sum, second) => sum + second.ok, 0);
-  const failed = lately.reduce((sum, second) => sum + second.failed, 0);
-  const outcome = outcomeOf(ok, failed);
-  const ms = Math.round((lately.findLast((second) => second.ok > 0)?.meanMs ?? 0) * 10) / 10;
+  const percent = failedPercent(traffic);
+  const outcome = outcomeOf(percent);
+  const ms =
+    Math.round((traffic.seconds.findLast((second) => second.ok > 0)?.meanMs ?? 0) * 10) / 10;
   return (
-    <b data-traffic-outcome={outcome}>
-      {t(`traffic.${outcome}`, { ms, failed, all: ok + failed })}
-    </b>
+    <b data-traffic-outcome={outcome}>{t(`traffic.${outcome}`, { ms, percent: percent ?? 0 })}</b>
   );
 }

@@ -52,6 +52,7 @@ export async function applyAll(page: Page, files: Readonly<Record<string, string
 /** Runs `line` on the laptop, and then installs the add-ons that its objects need. */
 async function applyWith(page: Page, line: string, file: HomeFile): Promise<void> {
   page.terminal.choose('laptop');
+  page.files.unapplied.delete(pathOf(file.name));
   showResult(page);
 
   const accepted = await runLine(page, line, 'laptop', { file });

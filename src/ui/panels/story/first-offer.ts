@@ -5,6 +5,9 @@ import { shortMachine } from '#scene/history/names.ts';
 import { lonePods } from '#scene/story/workers.ts';
 import type { Offer } from '#scene/view/offer.ts';
 import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
+import { refOf, type Ref } from '#scene/view/catalog.ts';
+import { ranks } from '#scene/view/subject.ts';
+import { targetsOf } from '../browser/targets.ts';
 
 export const visitorsWay = defineText('visitors.way', {
   en: 'Visitors are routed to a ClusterIP via any healthy node.',
@@ -58,4 +61,23 @@ export function harderFailure(scene: SceneState, revived: string): Offer | undef
     }),
     command: { do: 'power', machine: lone.node, on: false },
   };
+}
+
+/** Whether this master is the only one that is off, among several. */
+export function isOnlyMasterOff({ machines }: SceneState, machine: string): boolean {
+  const masters = [...machines.values()].filter(({ role }) => role === 'master');
+  const off = masters.filter(({ on }) => !on);
+  return masters.length > 1 && off.length === 1 && off[0]?.name === machine;
+}
+
+/** A Service of the user's that could have visitors, as long as none of theirs has any. */
+export function unvisitedService(scene: SceneState): Ref | undefined {
+  const { compare, rankOf } = rankScene(scene);
+  const [first] = [...scene.objects.values()]
+    .filter((each) => each.selector !== null && targetsOf(each).length > 0)
+    .sort(compare);
+
+  return first && rankOf(first) === ranks.own
+    ? refOf('Service', first.namespace, first.name)
+    : undefined;
 }

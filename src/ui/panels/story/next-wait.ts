@@ -2,7 +2,8 @@
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { WaitRecord } from '#scene/history/records.ts';
 import { shortMachine, shortPod } from '#scene/history/names.ts';
-import { useWait } from '../../pictures/map/Countdown.tsx';
+import { subjectOf, useWait } from '../../pictures/map/Countdown.tsx';
+import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 
 const texts = defineTexts('wait', {
   election: {
@@ -42,5 +43,8 @@ export const useNextWait = (): WaitRecord | undefined =>
       reason === 'lease' || (reason !== 'election' && !subject.startsWith('kube-system/')),
   );
 
-export const describeWait = ({ reason, subject }: WaitRecord): Sentence =>
-  texts[reason]({ name: subject.includes('/') ? shortPod(subject) : shortMachine(subject) });
+export function describeWait(wait: WaitRecord, scene: SceneState): Sentence {
+  const { reason, subject } = wait;
+  const name = subject.includes('/') ? shortPod(subject) : shortMachine(subject);
+  return rankScene(scene).locate(texts[reason]({ name }), [subjectOf(wait)]);
+}

@@ -28,11 +28,7 @@ export function describeLinks(
     return [
       from === ref ? leaving : t(`link.from.${kind}`, { name: nameOf(from) }),
       label,
-      sent > 0 &&
-        t(failed > 0 ? 'link.failing' : 'link.rate', {
-          rate: +sent.toFixed(1),
-          percent: Math.ceil((100 * failed) / sent),
-        }),
+      sent > 0 && t(failed > 0 ? 'link.failing' : 'link.rate', { rate: +sent.toFixed(1) }),
       dropped[id] !== undefined && t('link.dropped', { policies: dropped[id].policies.join(', ') }),
     ]
       .filter(Boolean)

@@ -9,6 +9,7 @@ import { useMarked } from './marks.ts';
 import { tile } from './shapes.ts';
 import { chipWord, pillWords, podEnding, podWord } from './words.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
+import { failedPercent } from '#scene/diagnosis/visitors.ts';
 import css from './apps.module.css';
 
 /**
@@ -24,12 +25,15 @@ export function useSpokenLinks(ref: Ref): string {
 
 export function PillView({ pill }: { readonly pill: Pill }) {
   const { t } = useTranslation('apps');
-  const rate = useApps(({ rates }) => rates[pill.ref]);
+  const percent = useScene(({ traffic }) => {
+    const client = pill.role === 'visitors' ? traffic.get(`traffic:${pill.name}`) : undefined;
+    return client && failedPercent(client);
+  });
   const marked = useMarked(pill);
-  const { title, detail } = pillWords(t, pill, rate);
+  const { title, detail } = pillWords(t, pill, percent);
   const isByRole =
     pill.role === 'missing' || (pill.role === 'entrance' && pill.kind !== 'HTTPRoute');
-  const failure = rate !== undefined && rate.failed > 0 ? 'broken' : undefined;
+  const failure = percent ? 'broken' : undefined;
   const endpoints =
     pill.endpoints === undefined ? '' : `, ${t('endpoints', { count: pill.endpoints })}`;
 

@@ -49,7 +49,7 @@ export function pillSize(type: Typesetting, pill: Pill): Size {
   const { title, detail } = pillWords(type.t, pill);
   const details =
     pill.role === 'visitors'
-      ? [0, 9, 10].map((failed) => visitorWord(type.t, pill, { sent: 10, failed }))
+      ? [0, 90, 100].map((percent) => visitorWord(type.t, pill, percent))
       : [detail];
   const width =
     type.measure(title, 'title') +

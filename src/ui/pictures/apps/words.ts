@@ -9,7 +9,6 @@ import type {
   PodMark,
   PodSet,
 } from '#scene/apps/graph.ts';
-import type { Rate } from '#scene/view/observations.ts';
 import { shortMachine } from '#scene/history/names.ts';
 import type { Translate } from '../../i18n/translate.ts';
 
@@ -157,22 +156,19 @@ export function fenceWords(t: Say, { from, to, policies }: PolicyBoundary): read
   return [both(name), both(count), t('fence.policies', { count: policies.length })];
 }
 
-export function visitorWord(t: Say, { detail: rate }: Pill, last: Rate | undefined): string {
-  if (last === undefined) return t('visitors.rate', { rate });
-  if (last.failed === 0) return t('visitors.answered', { rate });
-  return t(last.failed >= last.sent ? 'visitors.none' : 'visitors.some', {
-    rate,
-    percent: Math.ceil((100 * last.failed) / last.sent),
-  });
+export function visitorWord(t: Say, { detail: rate }: Pill, percent: number | undefined): string {
+  if (percent === undefined) return t('visitors.rate', { rate });
+  if (percent === 0) return t('visitors.answered', { rate });
+  return t(percent === 100 ? 'visitors.none' : 'visitors.some', { rate, percent });
 }
 
 export function pillWords(
   t: Say,
   pill: Pill,
-  last?: Rate,
+  failedPercent?: number,
 ): { readonly title: string; readonly detail: string } {
   if (pill.role === 'visitors')
-    return { title: t('visitors.title'), detail: visitorWord(t, pill, last) };
+    return { title: t('visitors.title'), detail: visitorWord(t, pill, failedPercent) };
   if (pill.role === 'missing')
     return {
       title: pill.title,

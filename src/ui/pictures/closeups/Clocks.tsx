@@ -5,6 +5,8 @@ import { useSay } from '../../i18n/say.ts';
 import { commonTexts, Ring } from './parts.tsx';
 import { Bar, Beat, Span } from '../timeline/parts.tsx';
 import { Row, Timeline, type Marker } from './Timeline.tsx';
+import { use } from 'react';
+import { HostContext } from './context.ts';
 import css from './timers.module.css';
 import parts from './parts.module.css';
 
@@ -17,6 +19,7 @@ const texts = defineTexts('clocks', {
   comesBack: { en: 'until its pods are evicted', ko: '파드가 축출될 때까지' },
   powerOff: { en: 'power off', ko: '전원 꺼짐' },
   silent: { en: 'heartbeats stop', ko: '하트비트 중단' },
+  back: { en: 'back', ko: '복구' },
   givenUp: { en: 'pods evicted', ko: '파드 축출' },
   heartbeats: { en: 'Heartbeats', ko: '하트비트' },
   silence: { en: 'none', ko: '없음' },
@@ -73,8 +76,10 @@ function periodOf({ startedMs, endedMs, durationMs }: Timer) {
 
 export function Clocks({ model }: { readonly model: ClocksModel }) {
   const say = useSay();
+  const { isCompact } = use(HostContext);
   const {
     node,
+    backMs,
     isOff,
     lostMs,
     fromMs,
@@ -94,7 +99,9 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
       label: say(isOff ? texts.powerOff() : texts.silent()),
       tone: 'bad',
     });
-  if (nowMs - (lostMs ?? 0) > 1000)
+  if (backMs !== undefined)
+    markers.push({ atMs: backMs, label: say(texts.back()), tone: 'accent' });
+  else if (nowMs - (lostMs ?? 0) > 1000)
     markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
 
   const wait = toleration && periodOf(toleration);
@@ -124,14 +131,22 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
         )}
       </div>
       <Timeline fromMs={fromMs} toMs={toMs} zeroMs={lostMs ?? nowMs} markers={markers} band={wait}>
-        <Row label={say(texts.heartbeats())}>
-          {model.heartbeats.map((atMs) => (
-            <Beat key={atMs} atMs={atMs} tone="good" />
-          ))}
-          {lostMs !== undefined && lastBeatMs <= lostMs && (
-            <Span fromMs={lostMs} toMs={nowMs} tone="none" labels={[say(texts.silence())]} isLast />
-          )}
-        </Row>
+        {!isCompact && (
+          <Row label={say(texts.heartbeats())}>
+            {model.heartbeats.map((atMs) => (
+              <Beat key={atMs} atMs={atMs} tone="good" />
+            ))}
+            {lostMs !== undefined && lastBeatMs <= lostMs && (
+              <Span
+                fromMs={lostMs}
+                toMs={nowMs}
+                tone="none"
+                labels={[say(texts.silence())]}
+                isLast
+              />
+            )}
+          </Row>
+        )}
         <Row label={say(texts.node({ node }))} isFocus={focus === 'node'}>
           {model.readiness.map(({ fromMs: since, value }, at, all) => (
             <Span
@@ -144,7 +159,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
             />
           ))}
         </Row>
-        {service && (
+        {service && !isCompact && (
           <Row label={say(texts.service(service))} isFocus={focus === 'service'}>
             {service.ready.map(({ fromMs: since, value }, at, all) => (
               <Span
@@ -172,10 +187,10 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
             {lostMs !== undefined && (
               <Span
                 fromMs={lostMs}
-                toMs={toleration?.endedMs ?? nowMs}
+                toMs={toleration?.endedMs ?? backMs ?? nowMs}
                 tone="off"
                 labels={fate.map(say)}
-                isLast
+                isLast={backMs === undefined}
               />
             )}
           </Row>
@@ -198,7 +213,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
             />
           </Row>
         )}
-        {visitors.length > 0 && (
+        {visitors.length > 0 && !isCompact && (
           <Row
             isFocus={focus === 'visitors'}
             label={

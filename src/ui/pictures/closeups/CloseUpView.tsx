@@ -79,7 +79,7 @@ interface CloseUpProps {
 export default function CloseUpView({ model, host = noHost }: CloseUpProps) {
   const View = views[model.name] as ComponentType<{ readonly model: CloseUp }>;
   return (
-    <div className={css.closeUp} data-closeup={model.name}>
+    <div className={css.closeUp} data-closeup={model.name} data-is-compact={host.isCompact}>
       <HostContext value={host}>
         <LazyMotion features={domAnimation}>
           <MotionConfig reducedMotion="user" transition={transition}>

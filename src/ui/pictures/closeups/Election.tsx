@@ -38,6 +38,7 @@ const texts = defineTexts('election', {
   preVotes: { en: 'Pre-votes for {{name}}', ko: '{{name}}의 사전 투표' },
   votes: { en: 'Votes for {{name}}', ko: '{{name, 이}} 받은 표' },
   together: { en: 'With the leader', ko: '리더와 연결됨' },
+  up: { en: 'Members up', ko: '동작 중인 멤버' },
   noLeader: { en: 'No leader', ko: '리더 없음' },
   majority: { en: '{{count}} of {{total}} is a majority', ko: '{{total}} 중 {{count}}: 과반수' },
   minority: {
@@ -140,6 +141,25 @@ function tallyOf(model: ElectionModel) {
     verdict: texts.running({ count: running, total, needed }),
   };
 }
+
+/** Until someone votes, what matters is how many members are up and can reach each other. */
+function membersUp(model: ElectionModel): ReturnType<typeof tallyOf> {
+  const { needed } = model;
+  const voters = model.members.filter(({ role }) => role !== 'learner');
+  const running = voters.filter(({ state }) => state === 'running');
+  const [counted = []] = running
+    .map((one) =>
+      running.filter((other) => other === one || !isCut(model, one.machine, other.machine)),
+    )
+    .sort((a, b) => b.length - a.length);
+
+  const counts = { count: counted.length, total: voters.length, needed };
+  const verdict = (counted.length >= needed ? texts.majority : texts.minority)(counts);
+  return { counted, total: voters.length, verdict, title: texts.up() };
+}
+
+const hasVotes = ({ ballot }: ElectionModel): boolean =>
+  Object.values(ballot?.answers ?? {}).includes('yes');
 
 const placed = ({ x, y }: Point): CSSProperties => ({ left: `${x}em`, top: `${y}em` });
 const pathOf = ({ from, to }: Segment): string => `M${from.x} ${from.y}L${to.x} ${to.y}`;
@@ -257,13 +277,15 @@ function Member({
   readonly place: Circle['places'][number];
 }) {
   const say = useSay();
-  const { pressMachine } = use(HostContext);
+  const { pressMachine, isCompact } = use(HostContext);
   const { machine, name, state, role, term, leftMs = 0, electionTimeoutMs } = member;
   const isCampaigning = state === 'running' && role.endsWith('candidate');
+  const [caption] = captionOf({ ...member, role: isCampaigning ? 'candidate' : role });
+  const note = state === 'running' ? say(texts.term({ term })) : state === 'off' && <PowerSign />;
   const face = (
     <>
       <b className={name.length > 4 ? undefined : parts.title}>{name}</b>
-      {state === 'running' ? say(texts.term({ term })) : state === 'off' && <PowerSign />}
+      {isCompact && caption && state !== 'off' ? <span>{say(caption)}</span> : note}
     </>
   );
 
@@ -323,12 +345,16 @@ function LogEnd({
   return <span className={parts.faint}>{say(text)}</span>;
 }
 
-export function Election({ model }: { readonly model: ElectionModel }) {
+export function Election({ model: whole }: { readonly model: ElectionModel }) {
   const say = useSay();
+  const { isCompact } = use(HostContext);
+  const countsMembers = isCompact && !hasVotes(whole);
+  const model = countsMembers ? { ...whole, ballot: undefined } : whole;
+
   const { ref, width } = useWidthInEm<HTMLDivElement>(34);
   const { members, needed } = model;
-  const circle = layOutMembers(members.length, width);
-  const { counted, total, title, verdict } = tallyOf(model);
+  const circle = layOutMembers(members.length, width, isCompact);
+  const { counted, total, title, verdict } = countsMembers ? membersUp(model) : tallyOf(model);
   const newest = Math.max(...members.map(({ lastIndex = 0 }) => lastIndex));
   const size = { height: `${circle.height}em`, '--ring-size': `${2 * circle.radius}em` };
   return (

@@ -48,7 +48,7 @@ function stateText({ state, believesItLeads, machine }: Candidate, holder: strin
 
 export function Lease({ model }: { readonly model: LeaseModel }) {
   const say = useSay();
-  const { pressMachine } = use(HostContext);
+  const { pressMachine, isCompact } = use(HostContext);
   const { program, candidates, holder, durationMs, ageMs, renewals, windowMs } = model;
   const leftMs = Math.max(0, durationMs - ageMs);
   const holderName = candidates.find(({ machine }) => machine === holder)?.name ?? holder;
@@ -58,7 +58,7 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
 
   return (
     <div className={css.timers}>
-      <p className={parts.faint}>{say(texts.program({ program }))}</p>
+      {!isCompact && <p className={parts.faint}>{say(texts.program({ program }))}</p>}
       <ul className={css.candidates}>
         {candidates.map((candidate) => {
           const { machine, name, state, believesItLeads } = candidate;
@@ -99,24 +99,26 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
           </span>
         </p>
       </div>
-      <Timeline
-        fromMs={-windowMs}
-        toMs={1000}
-        zeroMs={0}
-        markers={[{ atMs: 0, label: say(commonTexts.now()), tone: 'accent' }]}
-      >
-        {renewing.map(({ machine, name }) => (
-          <Row key={machine} label={say(texts.renewals({ name }))} height={1.8}>
-            {renewals.map(
-              (each, at) =>
-                each.machine === machine && <Beat key={at} atMs={-each.agoMs} tone="good" />,
-            )}
-            {machine === holder && ageMs > overdueMs && (
-              <Span fromMs={-ageMs} toMs={0} tone="bad" labels={[say(texts.unrenewed())]} />
-            )}
-          </Row>
-        ))}
-      </Timeline>
+      {!isCompact && (
+        <Timeline
+          fromMs={-windowMs}
+          toMs={1000}
+          zeroMs={0}
+          markers={[{ atMs: 0, label: say(commonTexts.now()), tone: 'accent' }]}
+        >
+          {renewing.map(({ machine, name }) => (
+            <Row key={machine} label={say(texts.renewals({ name }))} height={1.8}>
+              {renewals.map(
+                (each, at) =>
+                  each.machine === machine && <Beat key={at} atMs={-each.agoMs} tone="good" />,
+              )}
+              {machine === holder && ageMs > overdueMs && (
+                <Span fromMs={-ageMs} toMs={0} tone="bad" labels={[say(texts.unrenewed())]} />
+              )}
+            </Row>
+          ))}
+        </Timeline>
+      )}
     </div>
   );
 }

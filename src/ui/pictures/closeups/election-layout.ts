@@ -16,11 +16,13 @@ export interface Circle {
 
 /** The space for a two-line caption. */
 const captionHeight = 3.2;
+const compactHeight = 16;
 
-/** Members keep their order and position, regardless of their roles. */
-export function layOutMembers(count: number, width: number): Circle {
-  const radius = count <= 3 ? 3.4 : 2.5;
-  const margin = radius + captionHeight;
+/** Members keep their order and position, regardless of their roles. Compact ones have no captions. */
+export function layOutMembers(count: number, width: number, isCompact = false): Circle {
+  const [few, many] = isCompact ? [2.9, 2.4] : [3.4, 2.5];
+  const radius = count <= 3 ? few : many;
+  const margin = radius + (isCompact ? 0 : captionHeight);
   if (count <= 2) {
     const xs = count === 1 ? [width / 2] : [width * 0.2, width * 0.8];
     const places = xs.map((x) => ({ x, y: radius + 1, isAbove: false }));
@@ -29,7 +31,8 @@ export function layOutMembers(count: number, width: number): Circle {
 
   const triangleHeight = width < 29 ? 23.5 : 27;
   const ringHeight = count <= 5 ? 27 : 30;
-  const height = count === 3 ? triangleHeight : ringHeight;
+  const fullHeight = count === 3 ? triangleHeight : ringHeight;
+  const height = isCompact ? compactHeight : fullHeight;
   const points = Array.from({ length: count }, (_, at) => {
     // The last member is at the top, and the first follows it counterclockwise.
     const angle = (2 * Math.PI * (at + 1)) / count;
@@ -37,7 +40,7 @@ export function layOutMembers(count: number, width: number): Circle {
   });
   const widest = Math.max(...points.map(({ x }) => x));
   const lowest = Math.max(...points.map(({ y }) => y));
-  const reach = Math.min(width / 2 - radius - 1.4, 12);
+  const reach = Math.min(width / 2 - radius - (isCompact ? 0 : 1.4), 12);
   return {
     width,
     height,

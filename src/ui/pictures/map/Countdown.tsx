@@ -3,26 +3,43 @@ import type { WaitRecord } from '#scene/history/records.ts';
 import { timeLeft } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
 import { useLanguage } from '../../i18n/set-up.ts';
-import type { SceneState } from '../../store/picture/scene-store.ts';
+import { rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 import { useRun, useScene } from '../../store/use-page.ts';
 import { etcdFactsAt } from './machine-look.ts';
 import { countdowns } from './texts.ts';
+import { chipProcess } from './looks.ts';
 import css from './map.module.css';
 
 const endsWithWrite = new Set<WaitRecord['reason']>(['lease', 'node-heartbeat', 'toleration']);
 
-/** Without a quorum, a timer may still be running, but the write that it promises can't happen. */
-const canEnd = (scene: SceneState, { reason, machine }: WaitRecord): boolean =>
-  !endsWithWrite.has(reason) || !etcdFactsAt(scene, machine).cannotCommit;
+/** Without a quorum or its API server, a timer may still be running, but its write can't happen. */
+function canEnd(scene: SceneState, { reason, machine }: WaitRecord): boolean {
+  if (!endsWithWrite.has(reason)) return true;
 
-/** The matching timer that ends first. */
+  const server = chipProcess(scene.processesByMachine.get(machine), 'kube-apiserver');
+  return (server?.state ?? 'running') === 'running' && !etcdFactsAt(scene, machine).cannotCommit;
+}
+
+/** The pod, the Lease or the node that a timer is about. */
+export function subjectOf({ subject }: WaitRecord) {
+  const [name, namespace] = subject.split('/').reverse();
+  return { name, namespace };
+}
+
+/** The pods of one node get their timers a few milliseconds apart. */
+const togetherMs = 1000;
+
+/** The matching timer that ends first. Of those that end together, the one that matters most. */
 export function useWait(matches: (wait: WaitRecord) => boolean): WaitRecord | undefined {
-  return useScene((scene) =>
-    [...scene.waits.values()]
+  return useScene((scene) => {
+    const waits = [...scene.waits.values()]
       .filter((wait) => matches(wait) && canEnd(scene, wait))
-      .sort((a, b) => a.untilMs - b.untilMs)
-      .at(0),
-  );
+      .sort((a, b) => a.untilMs - b.untilMs);
+
+    return waits
+      .filter(({ untilMs }) => untilMs < (waits[0]?.untilMs ?? 0) + togetherMs)
+      .sort((a, b) => rankScene(scene).compare(subjectOf(a), subjectOf(b)))[0];
+  });
 }
 
 /** The time until the wait ends on the map's clock, in steps of `stepMs`. */

@@ -1,17 +1,8 @@
 // What the map's Visitors line says. It's about one Service, because two apps' requests are never
 // added together.
-import { answerWindowSeconds } from '#scene/diagnosis/visitors.ts';
+import { failedPercent } from '#scene/diagnosis/visitors.ts';
 import type { TrafficRecord } from '#scene/history/records.ts';
 import { parseAddress, serviceOfTarget } from '#wire/address.ts';
-
-/** The share of recent requests that failed, in percent. It's 0 or 100 only if that is exact. */
-function failedPercent(traffic: TrafficRecord): number | undefined {
-  const seconds = traffic.seconds.slice(-answerWindowSeconds);
-  const ok = seconds.reduce((sum, second) => sum + second.ok, 0);
-  const failed = seconds.reduce((sum, second) => sum + second.failed, 0);
-  if (ok === 0) return failed === 0 ? undefined : 100;
-  return Math.min(99, Math.ceil((100 * failed) / (ok + failed)));
-}
 
 /**
  * The user's own visitors who fare worst, or else those of the namespace `demo`. `name` is set for

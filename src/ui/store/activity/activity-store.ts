@@ -1,5 +1,5 @@
 // The user's inputs and their results, as the session reports them.
-import type { Entry } from '#session/protocol.ts';
+import type { Entry, Outcome } from '#session/protocol.ts';
 import { Store } from '../store.ts';
 import type { EventId } from '../types.ts';
 import type { Interval } from '#scene/timeline/model.ts';
@@ -11,6 +11,7 @@ export interface ActivityState {
   readonly outages: readonly Interval[];
   /** An older entry that the user has opened. Without one, the newest is open. */
   readonly chosen: EventId | 'none' | undefined;
+  readonly outcome: Outcome;
 }
 
 /** The entry of an input's event. Faults that were injected together share the first one's. */
@@ -20,7 +21,7 @@ export const entryOf = (entries: readonly Entry[], event: EventId | undefined): 
 /** `page.activity`. Components read it with `useActivity`. */
 export class ActivityStore extends Store<ActivityState> {
   constructor() {
-    super({ entries: [], outages: [], chosen: undefined });
+    super({ entries: [], outages: [], chosen: undefined, outcome: {} });
   }
 
   /** Adds new entries, and replaces those that have changed. */
@@ -37,11 +38,15 @@ export class ActivityStore extends Store<ActivityState> {
     this.setState({ outages });
   }
 
+  showOutcome(outcome: Outcome): void {
+    this.setState({ outcome });
+  }
+
   choose(chosen: EventId | 'none'): void {
     this.setState({ chosen });
   }
 
   clear(): void {
-    this.setState({ entries: [], outages: [], chosen: undefined });
+    this.setState({ entries: [], outages: [], chosen: undefined, outcome: {} });
   }
 }

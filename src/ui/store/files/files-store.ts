@@ -61,6 +61,8 @@ interface Dependencies {
 
 /** `page.files`: the files and tabs of the Files panel. Components read it with `useFiles`. */
 export class FilesStore extends Store<FilesState> {
+  /** The paths of the files that the user has typed in since their last Apply. */
+  readonly unapplied = new Set<string>();
   private readonly drafts: DraftStore;
   private readonly errors: ErrorReporter;
   private readonly saver: ClusterSaver;
@@ -154,6 +156,7 @@ export class FilesStore extends Store<FilesState> {
   edit(path: string, text: string): void {
     const { saved, samples, opened } = this.state;
     if (!opened.includes(path)) this.open(path);
+    this.unapplied.add(path);
     if (text === (saved[path] ?? samples[path])) this.drafts.discard(path);
     else this.drafts.write(path, text);
   }

@@ -10,6 +10,7 @@ export const allTabs = [
   'problems',
   'browser',
   'etcd',
+  'closeup',
   'details',
 ] as const;
 
@@ -20,11 +21,16 @@ export const lowerTabs: readonly Tab[] = ['activity', 'terminal', 'problems'];
 
 /** The tabs that share a lesson's column. Its terminal and Files are with the picture. */
 export const columnTabs: readonly Tab[] = allTabs.filter(
-  (tab) => tab !== 'terminal' && tab !== 'files',
+  (tab) => tab !== 'terminal' && tab !== 'files' && tab !== 'closeup',
 );
 
 export const bringForward = (recent: readonly Tab[], tab: Tab): readonly Tab[] =>
   recent[0] === tab ? recent : [tab, ...recent.filter((other) => other !== tab)];
+
+export const sendBack = (recent: readonly Tab[], tab: Tab): readonly Tab[] => [
+  ...recent.filter((other) => other !== tab),
+  tab,
+];
 
 /** The tab that a pane with these tabs shows. */
 export const frontOf = (recent: readonly Tab[], tabs: readonly Tab[]): Tab =>

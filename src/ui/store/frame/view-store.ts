@@ -3,7 +3,7 @@ import type { SelectedCall } from '#scene/overview/model.ts';
 import type { Place } from '../types.ts';
 import { Store } from '../store.ts';
 import type { Address } from '../start/address.ts';
-import { allTabs, bringForward, type Tab } from './tabs.ts';
+import { allTabs, bringForward, sendBack, type Tab } from './tabs.ts';
 
 /**
  * Anything on the graph that can be selected. `id` is a record's id, e.g. `machine:w1-k8s`,
@@ -29,6 +29,8 @@ export interface ViewState {
   readonly recent: readonly Tab[];
   /** The tab whose pane lies over the picture. */
   readonly enlarged: Tab | undefined;
+  /** Whether the latest fault has the Close-up tab. */
+  readonly hasCloseUp: boolean;
   /** Whether the user has hidden the left column. */
   readonly isCollapsed: boolean;
   /** Whether the window is too low for the open lesson to have its terminal below its picture. */
@@ -67,6 +69,8 @@ interface Dependencies {
 
 /** `page.view`: what is selected and open. Components read it with `useView`. */
 export class ViewStore extends Store<ViewState> {
+  private isCloseUpDismissed = false;
+
   constructor({ address }: Dependencies) {
     super({
       selected: undefined,
@@ -77,6 +81,7 @@ export class ViewStore extends Store<ViewState> {
       recent: allTabs,
       enlarged: undefined,
       isCollapsed: false,
+      hasCloseUp: false,
       isCramped: false,
       isProjector: address.isProjector,
       isRecording: false,
@@ -130,6 +135,22 @@ export class ViewStore extends Store<ViewState> {
   /** Brings a tab to the front of its pane. */
   showTab(tab: Tab): void {
     this.setState(({ recent }) => ({ recent: bringForward(recent, tab), isCollapsed: false }));
+  }
+
+  /** Adds the Close-up tab. It comes forward if it may, unless the user has dismissed it on this visit. */
+  openCloseUp(mayComeForward: boolean): void {
+    this.setState({ hasCloseUp: true });
+    if (mayComeForward && !this.isCloseUpDismissed) this.showTab('closeup');
+  }
+
+  closeCloseUp(): void {
+    this.setState(({ recent }) => ({ hasCloseUp: false, recent: sendBack(recent, 'closeup') }));
+  }
+
+  /** Keeps the Close-up tab behind the others for the rest of the visit. */
+  dismissCloseUp(): void {
+    this.isCloseUpDismissed = true;
+    this.setState(({ recent }) => ({ recent: sendBack(recent, 'closeup') }));
   }
 
   /** Lays a tab's pane over the picture. Pass undefined to show the picture again. */

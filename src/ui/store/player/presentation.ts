@@ -133,6 +133,9 @@ export class Presentation {
     this.activity.update(frames.flatMap((frame) => frame.entries ?? []));
     for (const { outages } of frames) if (outages !== undefined) this.activity.showOutages(outages);
 
+    const outcome = frames.findLast((frame) => frame.outcome !== undefined)?.outcome;
+    if (outcome !== undefined) this.activity.showOutcome(outcome);
+
     const motion = frames.findLast((frame) => frame.motion !== undefined)?.motion;
     if (motion === undefined) return;
 

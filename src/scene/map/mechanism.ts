@@ -1,0 +1,119 @@
+// Which of the three mechanisms that the Close-up tab can show a fault sets off.
+import { clocksModel, type ClocksModel } from '../closeups/clocks.ts';
+import { electionModel, type ElectionModel } from '../closeups/election.ts';
+import { leaseModel, type LeaseModel } from '../closeups/lease.ts';
+import { etcdGroupOf } from '../closeups/members.ts';
+import { elected, type ElectedProgram } from '../closeups/subject.ts';
+import { findBlockedWay } from '../diagnosis/control-plane.ts';
+import { isolates } from '../history/etcd-group.ts';
+import type { LoggedFault } from '../history/fault-log.ts';
+import { findCrash, type Effect } from '../story/effects/effect.ts';
+import { justBeforeMs } from '../story/hops.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+
+export interface Mechanism {
+  /** When the fault began, in virtual milliseconds. */
+  readonly sinceMs: number;
+  /** Whether etcd has lost a member. */
+  readonly hitsEtcd: boolean;
+  /** The component that has lost its active instance, while etcd can still store its Lease. */
+  readonly lease: ElectedProgram | undefined;
+  /** The workers that have gone silent. The one with the pod that matters most is first. */
+  readonly workers: readonly string[];
+}
+
+/** The pictures of a mechanism at one moment. `next` follows once the user has seen `first`. */
+export interface MechanismCloseUps {
+  readonly first: ElectionModel | LeaseModel | ClocksModel;
+  readonly next?: LeaseModel | undefined;
+}
+
+/** Whether a worker's kubelet is down or cut off. A broken load balancer isn't the worker's fault. */
+function isSilent(snapshot: Snapshot, worker: string): boolean {
+  const { infrastructure } = snapshot.application();
+  const isOwnCut = infrastructure.outages.some(
+    ({ rule, machines }) => rule !== undefined && isolates(rule) && machines.includes(worker),
+  );
+
+  return (
+    infrastructure.outagesOf(worker, 'kubelet').length > 0 ||
+    (isOwnCut && findBlockedWay(infrastructure, worker).length > 0)
+  );
+}
+
+function findSilenced(before: Snapshot, after: Snapshot): readonly string[] {
+  const silenced = after
+    .records('machine')
+    .filter(
+      ({ role, name }) => role === 'worker' && isSilent(after, name) && !isSilent(before, name),
+    )
+    .map(({ name }) => name);
+  const hosts = after
+    .records('pod')
+    .sort(after.ranking.compare)
+    .map(({ node }) => node);
+
+  return [...new Set([...hosts.filter((node) => silenced.includes(node)), ...silenced])];
+}
+
+/** `lostMembers` are machines whose API server no longer has its etcd member, and so can't renew a Lease. */
+function findLostLease(before: Snapshot, after: Snapshot, lostMembers: readonly string[]) {
+  const holderIn = (snapshot: Snapshot, program: ElectedProgram) =>
+    snapshot
+      .records('process')
+      .find(({ name, state, lease }) => name === program && state === 'running' && lease !== '')
+      ?.machine;
+
+  return elected.find((program) => {
+    const holder = holderIn(before, program);
+    return (
+      holder !== undefined && (holderIn(after, program) !== holder || lostMembers.includes(holder))
+    );
+  });
+}
+
+/** `faults` were injected together, and `effects` are theirs. `run` can be any moment of the run. */
+export function findMechanism(
+  faults: readonly LoggedFault[],
+  effects: readonly Effect[],
+  run: Snapshot,
+): Mechanism {
+  const startsMs = faults.map(({ fromMs }) => fromMs);
+  const sinceMs = Math.min(...startsMs);
+  const before = run.at(sinceMs - justBeforeMs);
+  // A full or damaged disk does its harm when its program crashes.
+  const after = run.at(Math.max(...startsMs, findCrash(effects)?.atMs ?? 0));
+
+  const { together, needed } = etcdGroupOf(after);
+  const lostMembers = etcdGroupOf(before).together.filter((each) => !together.includes(each));
+  // A member that was killed is back before any Lease expires.
+  const isBrief = faults.every(({ kind, remedy }) => kind === 'stopped' && remedy === undefined);
+  const hasQuorum = together.length >= needed;
+
+  return {
+    sinceMs,
+    hitsEtcd: lostMembers.length > 0,
+    lease: hasQuorum ? findLostLease(before, after, isBrief ? [] : lostMembers) : undefined,
+    workers: findSilenced(before, after),
+  };
+}
+
+/** Undefined if the fault sets off none of the three. */
+export function closeUpsOf(mechanism: Mechanism, now: Snapshot): MechanismCloseUps | undefined {
+  const {
+    sinceMs,
+    hitsEtcd,
+    lease: program,
+    workers: [node],
+  } = mechanism;
+  const lease = program && leaseModel(now, { name: 'lease', program });
+
+  const election = hitsEtcd ? electionModel(now) : undefined;
+  if (election !== undefined) {
+    const isDecided = etcdGroupOf(now).together.includes(election.leader ?? '');
+    return { first: election, next: isDecided ? lease : undefined };
+  }
+
+  const first = node === undefined ? lease : clocksModel(now, { name: 'clocks', node, sinceMs });
+  return first && { first };
+}

@@ -1,0 +1,231 @@
+// An entry's outcome: where things stand at the shown moment, and how the user's app is doing. It
+// chooses among what the situations, the story and the diagnosis already say.
+import { joinSentences } from '#actions/formats.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import { elected } from '../closeups/subject.ts';
+import { leadershipOf } from '../diagnosis/cluster-rules/no-leader.ts';
+import { readControlPlane } from '../diagnosis/control-plane.ts';
+import { findProblems } from '../diagnosis/find-problems.ts';
+import { shortList, shortMachine } from '../history/names.ts';
+import type { SceneRecord } from '../history/records.ts';
+import type { Story } from '../story/story.ts';
+import { problemsOf } from '../story/verdict.ts';
+import { parseRef } from '../view/catalog.ts';
+import type { Snapshot } from '../view/snapshot.ts';
+import { describeApp, describeLoss, podsAt } from './app-state.ts';
+import type { Mechanism } from './mechanism.ts';
+import { findSituation, ofControlPlane, texts as situations } from './situations.ts';
+
+const texts = defineTexts('outcome', {
+  noEtcd: {
+    en: "etcd is down, so the cluster can't store changes.",
+    ko: 'etcd가 중단돼서 변경 사항을 저장하지 못해요.',
+  },
+  frozen: { en: 'Nothing is scheduled or replaced.', ko: '스케줄링과 파드 교체가 멈춰요.' },
+  quorumKept: {
+    en: 'etcd accepts writes, because {{up}} of {{all}} members are a quorum.',
+    ko: 'etcd는 멤버 {{all}}개 중 {{up}}개로 쿼럼이 돼서 쓰기를 받아요.',
+  },
+  changing: {
+    en: 'A standby {{program, part}} waits for the Lease to expire.',
+    ko: '대기 중인 {{program, part, 은}} 리스가 만료되기를 기다려요.',
+  },
+  none: { en: 'No {{program, part}} is active.', ko: '활성 상태인 {{program, part, 이}} 없어요.' },
+  grace: {
+    en: 'Kubernetes waits before it gives up on a node.',
+    ko: '쿠버네티스는 노드를 포기하기 전에 잠시 기다려요.',
+  },
+  unwatched: {
+    en: "No controller is active, so Kubernetes can't react to that.",
+    ko: '활성 컨트롤러가 없어서 쿠버네티스가 대응하지 못해요.',
+  },
+  evicted: {
+    en: 'Kubernetes has given up on {{names, and}}, and evicted the pods there.',
+    ko: '쿠버네티스가 {{names, and, 을}} 포기하고 그곳의 파드를 축출했어요.',
+  },
+  returning: {
+    en: 'The cluster lists {{names, and}} as NotReady until the kubelet reports again.',
+    ko: 'kubelet이 다시 보고할 때까지 {{names, and, 은}} NotReady로 나와요.',
+  },
+  backInTime: {
+    en: {
+      one: '{{names}} is back, and keeps its pods.',
+      other: '{{names, and}} are back, and keep their pods.',
+    },
+    ko: '{{names, and, 이}} 복구됐고, 파드도 그대로 남아요.',
+  },
+  back: {
+    en: {
+      one: "{{names}} is back, and can take new pods. Pods that run elsewhere don't move back.",
+      other:
+        "{{names, and}} are back, and can take new pods. Pods that run elsewhere don't move back.",
+    },
+    ko: '{{names, and, 이}} 복구돼 새 파드를 받을 수 있어요. 다른 노드의 파드가 되돌아오지는 않아요.',
+  },
+  over: { en: 'This fault is over.', ko: '이 장애는 끝났어요.' },
+});
+
+/** Comparing two moments takes quadratic time, so a larger cluster gets its story's latest step. */
+const maxComparedPods = 200;
+/** The chapters of a fault's story that say where the cluster itself stands. */
+const standingBeats = ['fault', 'recovery', 'election', 'failover', 'node', 'restart', 'eviction'];
+
+export interface OutcomeSources {
+  readonly story: Story;
+  /** Just before the input, and the shown moment. */
+  readonly before: Snapshot;
+  readonly now: Snapshot;
+}
+
+/** A fault or its repair. `isActive` says whether the fault is in effect at the shown moment. */
+export interface FaultState {
+  readonly mechanism: Mechanism;
+  readonly isActive: boolean;
+  readonly isRepair: boolean;
+}
+
+type Parts = readonly (Sentence | undefined)[];
+
+function join(parts: Parts): Sentence | undefined {
+  const [first, ...others] = parts.filter((each) => each !== undefined);
+  return first && joinSentences([first, ...others]);
+}
+
+const stepsSoFar = ({ story, now }: OutcomeSources) =>
+  story.steps.filter(({ atMs }) => atMs <= now.atMs);
+
+function describeControlPlane(sources: OutcomeSources, fault: FaultState): Parts {
+  const { before, now } = sources;
+  const app = now.application();
+  const { state, size: all, together } = readControlPlane(app.infrastructure).etcd;
+  const counts = { all, up: together.length };
+  if (state === 'no-majority')
+    return [counts.up === 0 ? texts.noEtcd() : situations.minority(counts), texts.frozen()];
+  if (state === 'electing' && all > 1) return [situations.election(counts)];
+
+  const situation = ofControlPlane(before.everyRecord(), now.everyRecord());
+  const ofQuorum = situation?.name === 'elected' ? situation.sentence : texts.quorumKept(counts);
+  const ofEtcd = fault.mechanism.hitsEtcd && all > 1 ? ofQuorum : undefined;
+
+  for (const program of elected) {
+    const leadership = leadershipOf(app, program);
+    if (leadership !== 'led') return [ofEtcd, texts[leadership]({ program })];
+  }
+
+  if (situation?.name === 'failover') return [ofEtcd, situation.sentence];
+  return [ofEtcd ?? describeOther(sources, fault)];
+}
+
+function describeWorkers({ now }: OutcomeSources, { mechanism, isActive }: FaultState): Parts {
+  const { workers, sinceMs } = mechanism;
+  const names = { names: shortList(workers.map(shortMachine).sort()), count: workers.length };
+  const nodes = now.records('node').filter(({ machine }) => workers.includes(machine));
+  const isReady = nodes.some(({ ready }) => ready === 'True');
+
+  const staying = podsAt(now, workers);
+  const hadPods = podsAt(now.at(sinceMs), workers);
+  const keepsPods =
+    hadPods.length > 0 && hadPods.every(({ uid }) => staying.some((pod) => pod.uid === uid));
+  if (!isActive) {
+    const back = keepsPods ? texts.backInTime : texts.back;
+    return [(isReady ? back : texts.returning)(names), describeApp(now)];
+  }
+
+  const app = now.application();
+  const loss = describeLoss(now, workers) ?? describeApp(now);
+  if (leadershipOf(app, 'kube-controller-manager') === 'none') return [loss, texts.unwatched()];
+  if (isReady) return [loss, situations.silent(names), texts.grace()];
+
+  // When most nodes are lost, the node controller taints no more of them.
+  const { podsToEvict } = app.infrastructure;
+  if (staying.some(({ namespace, name }) => podsToEvict.has(`${namespace}/${name}`)))
+    return [loss, situations.tolerating(names)];
+
+  const isEvicted = hadPods.length > 0 && staying.length === 0 && hasEvicted(now, workers);
+  return [(isEvicted ? texts.evicted : situations.lost)(names), loss];
+}
+
+/** The user may have deleted the pods before Kubernetes would have. */
+const hasEvicted = (now: Snapshot, workers: readonly string[]): boolean =>
+  now
+    .application()
+    .catalog.list('Pod')
+    .filter(({ object }) => workers.includes(object.spec.nodeName ?? ''))
+    .some(({ object }) =>
+      object.status?.conditions?.some(({ reason }) => reason === 'DeletionByTaintManager'),
+    );
+
+/** The first step only repeats the entry's title, so it gives way to its explanation. */
+function describeOther(
+  sources: OutcomeSources,
+  { isActive, isRepair }: FaultState,
+): Sentence | undefined {
+  if (!isActive && !isRepair) return texts.over();
+
+  const [first, ...later] = stepsSoFar(sources).filter(({ beat }) => standingBeats.includes(beat));
+  return later.at(-1)?.sentence ?? first?.about ?? first?.sentence;
+}
+
+/** A fault lasts beyond its story, so its outcome keeps following the cluster. */
+export function faultOutcome(sources: OutcomeSources, fault: FaultState): Sentence | undefined {
+  const { hitsEtcd, lease, workers } = fault.mechanism;
+  const { now } = sources;
+  if (hitsEtcd || lease !== undefined) {
+    const loss = fault.isActive ? describeLoss(now, workers) : undefined;
+    return join([...describeControlPlane(sources, fault), loss ?? describeApp(now)]);
+  }
+
+  if (workers.length > 0) return join(describeWorkers(sources, fault));
+  return join([describeOther(sources, fault), describeApp(now)]);
+}
+
+/** What has changed about the workloads that the command wrote, and not about another input's. */
+function situationOf({ story, before, now }: OutcomeSources): Sentence | undefined {
+  if (now.records('pod').length > maxComparedPods) return undefined;
+
+  const { subjects = [] } = story;
+  const isWritten = ({ ref }: { readonly ref: string }) => subjects.includes(ref);
+  const workloads = [before, now]
+    .flatMap((each) => each.application().workloads)
+    .filter((each) => isWritten(each) || each.pods.some(isWritten));
+  if (workloads.length === 0) return undefined;
+
+  const isAboutNodes = subjects.some((ref) => parseRef(ref).kind === 'Node');
+  const isKept = (record: SceneRecord) =>
+    record.table === 'object' || record.table === 'pod'
+      ? record.owner !== null || workloads.some(({ uid }) => uid === record.uid)
+      : isAboutNodes && record.table === 'node';
+
+  const situation = findSituation(
+    before.everyRecord().filter(isKept),
+    now.everyRecord().filter(isKept),
+  );
+  return (situation?.detail ?? situation)?.sentence;
+}
+
+/** A command's outcome is its situation while its story runs, and afterward its conclusion. */
+export function commandOutcome(sources: OutcomeSources): Sentence | undefined {
+  const { story, now } = sources;
+  const steps = stepsSoFar(sources);
+  const { end, subjects = [], rows = [], result } = story;
+  const isOver = end !== undefined && now.atMs >= (end.atMs ?? 0);
+
+  // The rest of a file may have been stored, but the user has to act on what wasn't.
+  const rejection = steps.find(
+    ({ id, highlighted }) => id.startsWith('rejection:') && highlighted.includes('machine:laptop'),
+  );
+  if (rejection !== undefined && (!isOver || rows.some(({ state }) => state === 'refused')))
+    return rejection.sentence;
+
+  if (isOver) {
+    const problem = steps.find(({ beat }) => beat === 'problem');
+    return end.latest ?? join([end.sentence, problem?.sentence]);
+  }
+
+  const latest = steps.at(-1)?.sentence;
+  if (result?.tone === 'waiting') return latest;
+
+  const problems = result?.tone === 'bad' ? findProblems(now.application(), 0) : [];
+  const [problem] = problemsOf({ app: now.application(), problems }, subjects);
+  return join([situationOf(sources), problem?.sentence]) ?? latest;
+}

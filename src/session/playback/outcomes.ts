@@ -1,0 +1,128 @@
+// Describes the moment that the map shows: the open entry's outcome, and the latest fault's close-up.
+// Both travel with the frame, so that they change together with the map.
+import type { Sentence } from '#actions/text.ts';
+import type { EventId } from '#kernel/host.ts';
+import { sameData } from '#scene/history/diff.ts';
+import { isActiveAt, type LoggedFault } from '#scene/history/fault-log.ts';
+import type { SceneDiff } from '#scene/history/records.ts';
+import type { Mechanism } from '#scene/map/mechanism.ts';
+import outcomeCode from '#scene/outcome.deferred.ts';
+import type { Scene } from '#scene/scene.ts';
+import { findCrash } from '#scene/story/effects/effect.ts';
+import { justBeforeMs } from '#scene/story/hops.ts';
+import { entryRootOf } from '#scene/timeline/costs.ts';
+import type { Snapshot } from '#scene/view/snapshot.ts';
+import type { Entry, Outcome } from '../protocol.ts';
+
+/** In virtual milliseconds. The clocks and the Lease count seconds, and an election's timers tenths. */
+const tickMs = { usual: 1000, election: 100 };
+/** An outcome reads every object, so a large cluster gets one less often. In real milliseconds. */
+const pauseMsPerRecord = 0.25;
+
+export interface ShownMoment {
+  /** Oldest first. */
+  readonly entries: readonly Entry[];
+  /** An entry that the user has opened. Without one, the newest is open. */
+  readonly chosen: EventId | undefined;
+  readonly atMs: number;
+  readonly diff: SceneDiff;
+  /** The real time while the cluster plays. Without it, no later frame may come, so this one can't wait. */
+  readonly realMs: number | undefined;
+}
+
+export class Outcomes {
+  private sent: Outcome = {};
+  private last = { key: '', realMs: -Infinity };
+  private before: Snapshot | undefined;
+  private readonly mechanisms = new Map<string, Mechanism>();
+
+  constructor(private readonly scene: Scene) {}
+
+  /** Undefined if it's the same as at the last call. */
+  take({ entries, chosen, atMs, diff, realMs }: ShownMoment): Outcome | undefined {
+    const begun = entries.filter((entry) => entry.atMs <= atMs);
+    const open = begun.find(({ root }) => root === chosen) ?? begun.at(-1);
+    const fault = begun.findLast(({ isFault, line }) => isFault && line === '');
+
+    const { first, next } = this.sent.closeUp ?? {};
+    const isElection = first?.name === 'election' && next === undefined;
+    const tick = Math.floor(atMs / (isElection ? tickMs.election : tickMs.usual));
+    const key = [tick, open?.steps.length, open?.end === undefined].join();
+    const hasChanged = [...diff.added, ...diff.updated, ...diff.removed].some(
+      ({ table }) => table === 'pod' || table === 'node' || (isElection && table === 'process'),
+    );
+    if (hasChanged) this.last.key = '';
+
+    const pauseMs = this.scene.store.recordCount * pauseMsPerRecord;
+    const canWait =
+      realMs !== undefined && (key === this.last.key || realMs < this.last.realMs + pauseMs);
+    if (canWait && open?.root === this.sent.root) return undefined;
+    this.last = { key, realMs: realMs ?? -Infinity };
+
+    const now = this.scene.snapshot(atMs);
+    const outcome = {
+      root: open?.root,
+      sentence: open && this.describe(open, now),
+      closeUp: fault && this.closeUpOf(fault, now),
+    };
+
+    return sameData(outcome, this.sent) ? undefined : (this.sent = outcome);
+  }
+
+  /** Undefined if the entry has no story, or if its history is gone. */
+  describe({ root, atMs }: Pick<Entry, 'root' | 'atMs'>, now: Snapshot): Sentence | undefined {
+    const { scene } = this;
+    const story = scene.story(root);
+    if (story === undefined || atMs < scene.store.oldestMs) return undefined;
+
+    if (this.before?.atMs !== atMs - justBeforeMs) this.before = now.at(atMs - justBeforeMs);
+
+    const sources = { story, before: this.before, now };
+    const caused = this.faultsOf(root, 'input');
+    const faults = caused.length > 0 ? caused : this.faultsOf(root, 'repair');
+    if (faults.every(({ fromMs }) => fromMs > now.atMs))
+      return outcomeCode().commandOutcome(sources);
+
+    // One repair may end faults from different times. It's told as that of the latest.
+    const latest = this.faultsOf(entryRootOf(scene, faults.at(-1)?.input ?? 0), 'input');
+    const mechanism = this.mechanismOf(latest, now);
+    const isActive = faults.some((each) => isActiveAt(each, now.atMs));
+    const isStillSilent = (worker: string) =>
+      latest.some((each) => each.machine === worker && isActiveAt(each, now.atMs));
+    const silent = mechanism.workers.filter(isStillSilent);
+    const back = mechanism.workers.filter((worker) => !isStillSilent(worker));
+
+    return outcomeCode().faultOutcome(sources, {
+      mechanism: { ...mechanism, workers: isActive && silent.length > 0 ? silent : back },
+      isActive,
+      isRepair: caused.length === 0,
+    });
+  }
+
+  private closeUpOf({ root, atMs }: Entry, now: Snapshot): Outcome['closeUp'] {
+    const faults = this.faultsOf(root, 'input');
+    if (faults.length === 0 || atMs < this.scene.store.oldestMs) return undefined;
+
+    const closeUps = outcomeCode().closeUpsOf(this.mechanismOf(faults, now), now);
+    return closeUps && { root, ...closeUps };
+  }
+
+  /** The faults that an entry began or ended. */
+  private faultsOf(root: EventId, role: 'input' | 'repair'): readonly LoggedFault[] {
+    return this.scene.faults.all.filter((fault) => entryRootOf(this.scene, fault[role]) === root);
+  }
+
+  private mechanismOf(faults: readonly LoggedFault[], now: Snapshot): Mechanism {
+    const { effects = [] } = this.scene.effects.get(faults[0]?.input ?? 0) ?? {};
+    // A program that keeps crashing is a new fault each time, but not a new mechanism.
+    const injected = faults.filter(
+      ({ input }, at) => faults.findIndex((each) => each.input === input) === at,
+    );
+    const key = [...injected.map(({ input }) => input), findCrash(effects)?.event].join();
+
+    const mechanism =
+      this.mechanisms.get(key) ?? outcomeCode().findMechanism(injected, effects, now);
+    this.mechanisms.set(key, mechanism);
+    return mechanism;
+  }
+}

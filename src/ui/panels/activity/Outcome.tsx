@@ -1,0 +1,55 @@
+// What the open entry keeps in view above its log: where things stand, its cost, and what to do next.
+import type { Entry } from '#session/protocol.ts';
+import { Marked } from '../../design/Marked.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { useActivity, useRun } from '../../store/use-page.ts';
+import { visitorsWay } from '../story/first-offer.ts';
+import { Costs } from './Costs.tsx';
+import { Links, startsVisitors } from './Links.tsx';
+import { texts } from './texts.ts';
+import css from './activity.module.css';
+
+interface OutcomeProps {
+  readonly entry: Entry;
+  readonly isAheadOfMap: boolean;
+  /** Whether the cluster is paused before the story's end. */
+  readonly awaitsPlay: boolean;
+}
+
+/** For an entry about which the session has nothing to say, or not yet. */
+function placeholderOf(entry: Entry, awaitsPlay: boolean) {
+  if (startsVisitors(entry)) return visitorsWay();
+  if (entry.end !== undefined || entry.hasNoStory) return undefined;
+  return awaitsPlay ? texts.paused() : texts.running();
+}
+
+export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
+  const say = useSay();
+  const told = useActivity(({ outcome }) =>
+    outcome.root === entry.root ? outcome.sentence : undefined,
+  );
+  const isPast = useRun((run) => run.past);
+  const sentence = told ?? placeholderOf(entry, awaitsPlay);
+  const isFinal = entry.end !== undefined && !isAheadOfMap && !isPast;
+
+  return (
+    <>
+      {sentence && (
+        <p
+          className={css.outcome}
+          data-outcome
+          data-conclusion={isFinal || undefined}
+          data-is-fault={entry.isFault}
+        >
+          <Marked text={say(sentence)} />
+        </p>
+      )}
+      {!isPast && (
+        <div className={css.next}>
+          <Costs entry={entry} />
+          <Links entry={entry} isCaughtUp={!isAheadOfMap} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+// The Close-up tab: the mechanism of the latest fault, at the moment that the map shows.
+import { use, useEffect, useState } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
+import { useSay } from '../../i18n/say.ts';
+import CloseUpView from '../../pictures/closeups/CloseUpView.tsx';
+import { TabShownContext } from '../../store/connection/use-answer.ts';
+import { useActivity } from '../../store/use-page.ts';
+import css from './closeup.module.css';
+
+const titles = defineTexts('closeup-tab', {
+  election: { en: 'etcd needs a majority of its members', ko: 'etcd는 멤버의 과반수가 필요해요' },
+  lease: {
+    en: 'Only the {{program, part}} that holds the Lease is active',
+    ko: '리스를 가진 {{program, part}}만 동작해요',
+  },
+  clocks: {
+    en: 'How long Kubernetes waits for {{node}}',
+    ko: '쿠버네티스가 {{node, 을}} 기다리는 시간',
+  },
+});
+
+/** An election is over in milliseconds, so its result stays for this long, in real time. */
+const resultMs = 3000;
+const host = { isCompact: true };
+
+function titleOf(model: MechanismCloseUps['first']): Sentence {
+  if (model.name === 'lease') return titles.lease({ program: model.program });
+  return model.name === 'clocks' ? titles.clocks({ node: model.node }) : titles.election();
+}
+
+export function CloseUpPanel() {
+  const isShown = use(TabShownContext);
+  const closeUp = useActivity(({ outcome }) => (isShown ? outcome.closeUp : undefined));
+  return closeUp && <Mechanism key={closeUp.root} {...closeUp} />;
+}
+
+function Mechanism({ first, next }: MechanismCloseUps) {
+  const say = useSay();
+  const [hasWaited, setWaited] = useState(false);
+  const hasNext = next !== undefined;
+  useEffect(() => {
+    const timer = hasNext ? setTimeout(() => setWaited(true), resultMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [hasNext]);
+
+  const model = hasWaited && hasNext ? next : first;
+  const title = say(titleOf(model));
+  return (
+    <section className={css.panel} aria-label={title} tabIndex={0}>
+      <h2>{title}</h2>
+      <CloseUpView model={model} host={host} />
+    </section>
+  );
+}
