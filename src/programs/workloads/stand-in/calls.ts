@@ -28,6 +28,8 @@ export interface CallsResult {
   readonly reached: string;
   /** One line for each call that failed. */
   readonly failures: readonly string[];
+  /** For each Service that was called, as `name.namespace`: its line of `failures`, or '' if it answered. */
+  readonly results: ReadonlyMap<string, string>;
 }
 
 export class Calls {
@@ -65,7 +67,8 @@ export class Calls {
     const { trace, network } = this.#host;
     const reached = new Set(reachedBefore.match(/\S+/g));
     const self = `@${network.address}`;
-    if (reached.has(self)) return { reached: reachedBefore, failures: [] };
+    const results = new Map<string, string>();
+    if (reached.has(self)) return { reached: reachedBefore, failures: [], results };
 
     const { own, targets } = this.#currentPlan();
     for (const each of [self, ...own]) reached.add(each);
@@ -98,13 +101,17 @@ export class Calls {
         problem = error.message;
       }
 
-      if (problem === undefined) continue;
-      failures.push(`the call to ${target.host}:${target.port} failed: ${problem}`);
+      const failure =
+        problem === undefined ? '' : `the call to ${target.host}:${target.port} failed: ${problem}`;
+      results.set(target.service, failure);
+      if (failure === '') continue;
+
+      failures.push(failure);
       firstFailure ??= trace.cause;
     }
 
     if (firstFailure !== undefined) trace.follow(firstFailure);
-    return { reached: header, failures };
+    return { reached: header, failures, results };
   }
 
   #currentPlan() {

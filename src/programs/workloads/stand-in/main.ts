@@ -22,6 +22,7 @@ import { createNamedSecrets, playOperator } from '../operator/operator.ts';
 import { isUnreachable } from '../traced-call.ts';
 import { Calls, reachedHeader } from './calls.ts';
 import { awaitStop, Processor, sleep, useResources } from './life.ts';
+import { isShopFront, shopPage } from './shop-page.ts';
 
 const sigtermExitCode = 143;
 const grpcHealth = '/grpc.health.v1.Health/Check';
@@ -257,13 +258,16 @@ function* answerVisitor(
   if (fails > 0 && host.random.next() < fails)
     return text(500, `${host.hostname}\nthis request fails, as the annotations say\n`);
 
-  const { reached, failures } = yield* calls.make(headers[reachedHeader]);
+  const { reached, failures, results } = yield* calls.make(headers[reachedHeader]);
   for (const failure of failures) host.output.error(`stand-in: ${failure}\n`);
   let response = text(200, `${host.hostname}\na stand-in for ${image}\n`);
   if (failures.length > 0 && behavior['on-failed-call'] !== 'ignore')
     response = text(500, `${host.hostname}\n${failures.join('\n')}\n`);
   else if (headers['accept']?.startsWith('application/json'))
     response = json({ hostname: host.hostname, image, method, path, standIn: true });
+  if (isShopFront(image) && headers['accept']?.startsWith('text/html'))
+    response = { ...response, headers: { 'content-type': 'text/html' }, body: shopPage(results) };
+
   return headers[reachedHeader] === undefined
     ? response
     : { ...response, headers: { ...response.headers, [reachedHeader]: reached } };

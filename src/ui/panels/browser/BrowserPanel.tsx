@@ -22,11 +22,12 @@ import { VisitorsControl } from './VisitorsControl.tsx';
 import { useFirstStep } from '../story/use-first-step.ts';
 import { isWide } from '../../design/wide.ts';
 import { Marked } from '../../design/Marked.tsx';
-import { useScene, useTerminal, usePage } from '../../store/use-page.ts';
+import { useRun, useScene, useTerminal, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
 import { defineText, defineTexts } from '#actions/text.ts';
 import { say } from '../../i18n/say.ts';
 import { rankScene } from '../../store/picture/scene-store.ts';
+import { timeLeft } from '../../i18n/format.ts';
 
 const noForms = defineText('browser.no-forms', {
   en: 'Buttons and forms don’t work here. To send data, use curl -d in the terminal.',
@@ -35,6 +36,7 @@ const noForms = defineText('browser.no-forms', {
 
 const texts = defineTexts('browser', {
   sites: { en: 'All sites', ko: '사이트 목록' },
+  age: { en: '{{time}} ago', ko: '{{time}} 전' },
   answeredBy: { en: 'Pod `{{pod}}` answered.', ko: '`{{pod}}` 파드가 응답했어요.' },
   forwarded: {
     en: 'Opened with `kubectl port-forward`.',
@@ -45,9 +47,7 @@ const texts = defineTexts('browser', {
 export function BrowserPanel() {
   const page = usePage();
   const { t } = useTranslation('desk');
-  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page)).toSorted(
-    rankScene(page.scene.state).compare,
-  );
+  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page), rankScene(page.scene.state));
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.
@@ -92,6 +92,7 @@ export function BrowserPanel() {
           autoComplete="off"
           spellCheck={false}
         />
+        {!isList && !isLoading && <Age root={visit.root} />}
         <IconButton type="submit" label={t('browser.open')} disabled={isEmpty || isLoading}>
           <RotateCw size={15} />
         </IconButton>
@@ -119,6 +120,22 @@ export function BrowserPanel() {
         {!isWide() && <SuggestedFailure />}
       </div>
     </form>
+  );
+}
+
+/** A page doesn't reload by itself, so it may look healthy long after its app has failed. */
+function Age({ root }: Pick<Visit, 'root'>) {
+  const ageMs = useRun(({ moments, nowMs }) => {
+    const sentMs = moments.findLast(({ id }) => id === root)?.atMs ?? Infinity;
+    return Math.floor((nowMs - sentMs) / 1000) * 1000;
+  });
+
+  return (
+    ageMs >= 0 && (
+      <span className={css.age} data-page-age>
+        {say(texts.age({ time: timeLeft(ageMs) }))}
+      </span>
+    )
   );
 }
 
@@ -167,14 +184,16 @@ function MakeService() {
   );
 }
 
-/** Which pod the page came from, and how the laptop reached it. */
-function Source({ visit: { root, status, forward } }: { readonly visit: Visit }) {
+/** The status of an error page, which pod the page came from, and how the laptop reached it. */
+function Source({ visit: { root, status, forward, body } }: { readonly visit: Visit }) {
   const isAnswered = root !== undefined && status !== undefined;
   const pod = useAnswer(isAnswered ? { query: 'answering-pod', root } : undefined);
-  if (pod === undefined && forward === undefined) return null;
+  const isError = status?.startsWith('2') === false && body !== '';
+  if (pod === undefined && forward === undefined && !isError) return null;
 
   return (
     <p className={css.source} title={forward} data-answered-by={pod}>
+      {isError && <b data-page-status>{status}</b>}
       {pod !== undefined && <Marked text={say(texts.answeredBy({ pod }))} />}{' '}
       {forward !== undefined && <Marked text={say(texts.forwarded())} />}
     </p>
@@ -210,7 +229,7 @@ function Page({
     );
   return (
     <>
-      {(!status.startsWith('2') || body === '') && <p className={css.status}>{status}</p>}
+      {body === '' && <p className={css.status}>{status}</p>}
       {isHtml ? (
         <>
           <iframe title={t('browser.page')} sandbox="" srcDoc={sanitizeHtml(body)} />

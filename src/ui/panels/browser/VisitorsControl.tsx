@@ -99,6 +99,7 @@ function Outcome({ traffic }: { readonly traffic: TrafficRecord }) {
   const outcome = outcomeOf(percent);
   const ms =
     Math.round((traffic.seconds.findLast((second) => second.ok > 0)?.meanMs ?? 0) * 10) / 10;
+
   return (
     <b data-traffic-outcome={outcome}>{t(`traffic.${outcome}`, { ms, percent: percent ?? 0 })}</b>
   );

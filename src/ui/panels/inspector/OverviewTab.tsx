@@ -18,7 +18,7 @@ import { ProblemNote } from '../../pictures/problems/ProblemNote.tsx';
 import { VisitorsLane } from '../../pictures/timeline/VisitorsLane.tsx';
 import { parseElementId } from '../../store/frame/view-store.ts';
 import type { Page } from '../../store/page.ts';
-import { hasStandIn, type SceneState } from '../../store/picture/scene-store.ts';
+import { hasStandIn, rankScene, type SceneState } from '../../store/picture/scene-store.ts';
 import { useShownProblems } from '../../store/picture/shown-problems.ts';
 import { useApps, usePage, useScene } from '../../store/use-page.ts';
 import { VisitorsControl } from '../browser/VisitorsControl.tsx';
@@ -184,7 +184,10 @@ function Facts({
 
 function Notes({ record }: Pick<Props, 'record'>) {
   const ref = useApps(({ spaces }) => problemRefOf(record, spaces));
-  const isStandIn = useScene((scene) => record?.table === 'pod' && hasStandIn(scene, record));
+  const isStandIn = useScene(
+    (scene) =>
+      record?.table === 'pod' && hasStandIn(scene, record) && !rankScene(scene).isDemo(record),
+  );
   const problems = ownProblems(useShownProblems(), record, ref);
 
   return (

@@ -27,6 +27,8 @@ const lineFor = async (page: Page, address: string): Promise<string> =>
     '-isSkL',
     '-m',
     '10',
+    '-H',
+    'Accept: text/html',
   ]);
 
 export async function openSite(page: Page, address: string): Promise<void> {

@@ -1,6 +1,7 @@
 // Tests how the Browser panel reaches what the cluster serves.
 import { expect, test } from 'vitest';
 import { curlLine, sitesOf } from './sites.ts';
+import { Ranking } from '#scene/view/subject.ts';
 
 const object = (kind: string, name: string, spec: object, balancer?: object) => ({
   apiVersion: 'v1',
@@ -36,6 +37,7 @@ test("a ClusterIP is forwarded if it serves HTTP, and the user's comes before th
       object('Service', 'hello', { selector, ports: [{ port: 80 }] }),
     ],
     '10.0.0.1',
+    new Ranking([{ namespace: 'shop', name: 'web', image: 'example.com/shop/web:1.4' }]),
   );
 
   expect(sites.map((site) => site.object)).toEqual(['Service hello', 'Service web']);

@@ -6,6 +6,7 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { fnv32a } from '#api/meta/hash.ts';
 import { shellWord } from '#api/meta/shell-word.ts';
 import { isSystemNamespace } from '#scene/view/application.ts';
+import { Ranking } from '#scene/view/subject.ts';
 
 export interface Site {
   /** As a user would type it: `shop.example.com`, `192.168.1.101:30080/api`. */
@@ -102,7 +103,11 @@ export const isControllerName = (service: string): boolean =>
   /^(ingress-nginx(-controller)?|traefik)$/.test(service);
 
 /** `node` is the address of a machine that serves node ports. */
-export function sitesOf(objects: readonly ApiObject[], node: string | undefined): readonly Site[] {
+export function sitesOf(
+  objects: readonly ApiObject[],
+  node: string | undefined,
+  { compare } = new Ranking(),
+): readonly Site[] {
   const all = <T extends { readonly kind?: string }>(kind: string) =>
     objects.filter((object): object is ApiObject & T => object.kind === kind);
   const services = all<Service>('Service');
@@ -146,7 +151,7 @@ export function sitesOf(objects: readonly ApiObject[], node: string | undefined)
     ...new Map(
       [...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site]),
     ).values(),
-  ];
+  ].sort(compare);
 }
 
 /** A path up to its first pattern. */
