@@ -28,6 +28,8 @@ export interface Arrow {
   readonly text: Sentence;
   /** What the message is for, where there is room for more than `text`. */
   readonly purpose?: Sentence | undefined;
+  /** For a call from outside the cluster, the node through which it enters. */
+  readonly entry?: string | undefined;
   /** The message never arrives, because the connection is cut or the receiver is down. */
   readonly lost: boolean;
   /** It's drawn as stopping at its receiver, instead of somewhere on the way. */

@@ -42,8 +42,8 @@ interface LaneHead {
   readonly title?: Sentence;
   /** It begins a revision or a machine, and so has a little space above it. */
   readonly isFirst?: boolean;
-  /** How many revisions of its workload came before. Each has another color. */
-  readonly shade?: number;
+  /** The number of the revision that it shows. */
+  readonly revision?: number;
 }
 
 export interface StateLane extends LaneHead {

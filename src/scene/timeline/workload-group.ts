@@ -192,7 +192,7 @@ function podLanes(context: Context, track: WorkloadTrack, pods: readonly PodTrac
         id: `pod/${pod.name}/${pod.id}`,
         ...(namesPods ? { name: podName, note: node } : head),
         title: row.length === 1 ? podName : name,
-        shade: revision.number - 1,
+        revision: revision.number,
         spans: row.flatMap((each) => podSpans(context, each, !namesPods)),
         strays: row
           .flatMap(({ strayMs }) => strayMs ?? [])
@@ -236,7 +236,7 @@ function countLanes(context: Context, track: WorkloadTrack): readonly LevelLane[
       id: `revision/${track.ref}/${revision.number}`,
       name: texts.revision({ number: revision.number }),
       note: noteOf(track, revision),
-      shade: revision.number - 1,
+      revision: revision.number,
       steps: stepsOf(revision.ready),
     }))
     .filter((lane) => lane.steps.some(({ value }) => value > 0));

@@ -220,6 +220,13 @@ function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draf
   const elementIdAt = (stop: Stop | undefined, machine = call.machine) =>
     stop?.pod ? podElementId(stop.pod.key) : machineElementId(machine);
   const [from, to] = [elementIdAt(stops[0]), elementIdAt(stops.at(-1), call.path.at(-1)?.machine)];
+  const port = `:${parseAddress(call.remote).port}`;
+  const nodes = story
+    .at(effect)
+    .records('node')
+    .map(({ machine }) => machine);
+  const entry = call.path.find(({ machine }) => nodes.includes(machine))?.machine;
+
   for (const [hop, { kind, sentence, about, isFailure, hasResponse }] of hops.entries()) {
     const isAnswered = kind === 'arrival' && (about === undefined || hasResponse);
     const standIn = isAnswered
@@ -234,14 +241,7 @@ function* hopsOf(call: Call, effect: Effect, story: StoryContext): Iterable<Draf
       closeUp: { name: 'path', call, hop },
       highlighted: [from],
       arrows: travels
-        ? [
-            arrow(
-              from,
-              to,
-              `:${parseAddress(call.remote).port}`,
-              isFailure && call.status === undefined,
-            ),
-          ]
+        ? [{ ...arrow(from, to, port, isFailure && call.status === undefined), entry }]
         : [],
     };
   }

@@ -9,7 +9,7 @@ import { jobOf } from '#scene/history/well-known.ts';
 import { Pictogram } from '../../design/pictograms.tsx';
 import { useSay, type Say } from '../../i18n/say.ts';
 import { useTranslation } from '../../i18n/translate.ts';
-import { usePage, useScene, useView } from '../../store/use-page.ts';
+import { usePage, useScene, useStory, useView } from '../../store/use-page.ts';
 import { CountdownRing, useWait } from './Countdown.tsx';
 import { useIsOnWay } from './light.ts';
 import { chipProcess, isControlPlanePart, processLook } from './looks.ts';
@@ -243,11 +243,15 @@ function OutsideMachine({ name, width }: { readonly name: string; readonly width
   const machine = useScene((scene) => scene.machines.get(name));
   const isChosen = useView((view) => view.selected === id);
   const light = useElementLight(id, id);
+  // The laptop is labeled with the program that the story is about.
+  const client = useStory(
+    ({ openStory }) => /^(curl|wget|helm|ssh) /.exec(openStory?.story.line ?? '')?.[1],
+  );
   if (machine === undefined) return null;
 
   const job = jobOf(machine);
   const titles: Partial<Record<typeof job, string>> = {
-    client: 'kubectl',
+    client: client ?? 'kubectl',
     registry: name,
     'load-balancer': say(width >= 120 ? notes.balancer() : notes.shortBalancer()),
   };

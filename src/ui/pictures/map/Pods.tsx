@@ -65,7 +65,10 @@ export const Pod = memo(function Pod(props: PodProps) {
       data-lost={isLost}
       data-light={light}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
-      data-travels={w >= 12}
+      // A pod that slid aside for a new one would pass under it.
+      data-travels={
+        w >= 12 && (form === 'card' || pod.mark === 'pending' || pod.mark === 'creating')
+      }
       style={{ width: w, height: h, transform: `translate(${x}px, ${y}px)`, ...colored(color) }}
       title={isOld ? `${label} (${say(notes.old())})` : label}
       aria-label={[label, ...facts].join('. ')}
@@ -89,7 +92,8 @@ function Face({
   const Sign = { ready: Check, done: Check, failing: X }[pod.mark as string];
   const hasSign = Sign !== undefined && !isLost && status === undefined && hasRoomForSign;
   const sign = hasSign && <Sign size={Math.min(12, h - 5)} strokeWidth={3} aria-hidden="true" />;
-  if (form === 'plain') return sign;
+  // In a square, a check mark would look like a checkbox, and a cross like a button that deletes it.
+  if (form === 'plain') return hasSign && pod.mark === 'failing' && <b aria-hidden="true">!</b>;
   if (form === 'waiting') return <b>{name}</b>;
 
   const countdown = timer && (

@@ -141,9 +141,9 @@ interface LineProps {
 }
 
 function ServiceLine({ line, top, color }: LineProps & { readonly top: number }) {
-  const { y, lead, spans, stubs, joinsY, isEmpty, endpoints, services } = line;
+  const { y, lead, endX, stubs, joinsY, isEmpty, endpoints, services } = line;
   const { side } = useLayout().fit;
-  const along = pathOf(lead) + spans.map(([from, to]) => `M${from} ${y}H${to}`).join('');
+  const along = `${pathOf(lead)}M${side} ${y}H${endX}`;
 
   return (
     <g
@@ -226,6 +226,7 @@ function RowLabel({
     );
 
   const isOpen = frame !== undefined;
+  const fullName = object ? `${object.kind} ${namespace}/${name}` : namespace;
   const Chevron = isOpen ? ChevronDown : ChevronRight;
   const toggle = (event: React.MouseEvent) => {
     if (!canOpen(row)) return;
@@ -243,11 +244,12 @@ function RowLabel({
           ? { ...style, width: Math.max(label.w, titleWidth(row, frame.w, isQuiet) - 4) }
           : style
       }
-      title={object && `${object.kind} ${namespace}/${name}`}
+      title={canOpen(row) && !isOpen ? say(headings.openRow({ name: fullName })) : fullName}
       aria-expanded={canOpen(row) ? isOpen : undefined}
       data-thing={object?.id ?? ''}
       data-workload={kind === 'workload' ? `${namespace}/${name}` : undefined}
       data-open={isOpen || undefined}
+      data-is-quiet={isQuiet}
       data-count-below={label.isCountBelow && !isOpen}
       data-light={light}
       data-chosen={isChosen}

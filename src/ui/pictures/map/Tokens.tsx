@@ -1,5 +1,5 @@
-// The messages of a story's step or of slow motion's hop. In slow motion, a labeled token travels
-// along their edges. In a story, it rests on them.
+// The messages of a story's step or of slow motion's hop. In slow motion, a bead travels along
+// their edges. The label rests where it covers no name.
 import { useLayoutEffect, useRef } from 'react';
 import type { Arrow } from '#scene/story/story.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
@@ -11,32 +11,33 @@ import { keyframesAlong, lengthOf, partOf, pathOf, textWidth } from './geometry.
 import type { Line, Point } from './geometry.ts';
 import { useLayout } from './map-context.ts';
 import type { MapLayout } from './plan.ts';
-import { columnOf, labelSpot, machineOfElement, routeBetween, routeOfCall } from './routes.ts';
+import { labelSpot, machineOfElement, routeBetween, routeOfCall } from './routes.ts';
 import css from './map.module.css';
 
 /** The part of its last edge that a lost message travels. */
 export const lostShare = 0.6;
-/** On a shorter route, a traveling label would only cover its two ends. */
-const minCarriedLength = 150;
+
 const labelHeight = 20;
 /** From the center of a cross to the component that it marks, in pixels. */
 const crossGap = 8;
 
-/** A story's arrow to a pod doesn't name its Service or entry node, so it takes the direct way. */
+/** A story's arrow to a pod doesn't name its Service, so it takes the direct way. */
 function callRoute(
   layout: MapLayout,
   { podsByElementId }: SceneState,
-  { from, to }: Arrow,
+  { from, to, entry }: Arrow,
   scrollY: number,
 ) {
   const [caller, callee] = [podsByElementId.get(from), podsByElementId.get(to)];
   const callerMachine = caller?.node ?? machineOfElement(from) ?? '';
   const machine = callee?.node ?? machineOfElement(to) ?? '';
-  // From outside, the way depends on the entry node. The story's close-up draws that.
-  if (columnOf(layout, callerMachine) === undefined) return undefined;
 
-  const unknown = { entry: undefined, service: undefined, failure: undefined };
-  return routeOfCall(layout, { ...unknown, caller, callerMachine, callee, machine }, scrollY);
+  const unknown = { service: undefined, failure: undefined };
+  return routeOfCall(
+    layout,
+    { ...unknown, entry, caller, callerMachine, callee, machine },
+    scrollY,
+  );
 }
 
 function routeOf(
@@ -141,17 +142,13 @@ function Token({ line, label, isLost, travelMs }: TokenProps) {
       {label}
     </b>
   );
-  const isCarried = travelMs !== undefined && lengthOf(line) >= minCarriedLength;
-  const spot =
-    label !== undefined &&
-    !isCarried &&
-    labelSpot(layout, line, textWidth(label) + 18, labelHeight);
+  const spot = label !== undefined && labelSpot(layout, line, textWidth(label) + 18, labelHeight);
 
   return (
     <>
       {travelMs !== undefined && (
         <span ref={traveler} className={css.traveler} data-travels>
-          {(isCarried && pill) || <i className={css.bead} />}
+          <i className={css.bead} />
         </span>
       )}
       {spot && (

@@ -118,14 +118,14 @@ function placeNamed(
   row: Row,
   pods: readonly PodRecord[],
   area: Area,
-  maxLines = 1,
+  perLine: number,
 ): readonly PodMark[] {
-  // With lines to spare, every pod gets room for its sign.
-  const withSigns = Math.floor((area.w + gap) / (signedWidth + gap));
-  const most = pods.length <= withSigns * maxLines ? withSigns : Infinity;
-  const perLine = Math.min(pods.length, most, namedPerLine(row, pods, area.w));
-  const longest = Math.max(...pods.map((pod) => namesOf(pod).width));
-  const w = Math.min(clamp(longest + 34, 72, 200), (area.w + gap) / perLine - gap);
+  const longest = Math.max(...row.pods.map((pod) => namesOf(pod).width));
+  const hasStatus = perLine > 1 && failingOf(row.pods).length > 0;
+  const w = Math.min(
+    clamp(longest + 34, hasStatus ? minCardWidth : 72, 200),
+    (area.w + gap) / perLine - gap,
+  );
 
   return pods.map((pod, at) => {
     const x = area.x + (at % perLine) * (w + gap);
@@ -139,60 +139,96 @@ const below = (area: Area, marks: readonly Rect[]): Area =>
 
 const failingOf = (pods: readonly PodRecord[]) => pods.filter(({ mark }) => mark === 'failing');
 
-/** If the names need more lines than this, the failing pods keep theirs, and the rest are squares. */
+/** If the names need more lines than this, the pods are squares. */
 function placeSmall(row: Row, pods: readonly PodRecord[], area: Area, maxLines: number) {
-  if (pods.length === 0) return [];
-
-  const perLine = namedPerLine(row, pods, area.w);
-  if (pods.length <= perLine * maxLines) return placeNamed(row, pods, area, maxLines);
-
-  const kept = failingOf(pods).slice(0, perLine * (maxLines - 1));
-  const named = kept.length > 0 ? placeNamed(row, kept, area) : [];
-  const rest = pods.filter((pod) => !kept.includes(pod));
-  return [...named, ...placeSquares(rest, () => row, { ...below(area, named), h: podHeight })];
+  const perLine = Math.min(pods.length, namedPerLine(row, pods, area.w));
+  return pods.length <= perLine * maxLines
+    ? placeNamed(row, pods, area, perLine)
+    : placeSquares(pods, () => row, { ...area, h: podHeight });
 }
 
-/** One line on which the first failing pod says its status. Undefined if it has no room for that. */
-function placeFailing(row: Row, pods: readonly PodRecord[], area: Area) {
-  const [pod] = failingOf(pods);
-  if (pod === undefined) return undefined;
+/** How a closed row draws its pods, in all of its columns. */
+export interface RowShape {
+  /** The named pods on one line. With 0, the pods are squares. */
+  readonly perLine: number;
 
-  const rest = pods.filter((each) => each !== pod);
-  const room = area.w - (rest.length === 0 ? 0 : gap + Math.min(rest.length * 14, 28));
-  const name = fittingName(pod, row, 0);
-  // A workload's pod is told apart by its row, but one without an owner only by its name.
-  if (row.kind !== 'workload' && rest.length > 0) return undefined;
+  /** The height that the row keeps for its pods, however few there are now. */
+  readonly height: number;
+}
 
-  const shortest = row.kind === 'workload' ? '' : name;
-  const face = [
-    { name, status: pod.status },
-    { name: shortest, status: pod.status },
-    { name: shortest, status: pod.status.replace(/^(Err(?=[A-Z])|CreateContainer)|BackOff$/, '') },
-    { name, status: undefined },
-  ]
-    .map((each) => ({
-      ...each,
-      w: measure(each.name, true) + measure(each.status ?? '✕') + (each.name === '' ? 12 : 16),
-    }))
-    .find(({ w }) => w <= room);
-  if (face === undefined) return undefined;
-
-  const mark = { ...markOf(pod, row, 'named', { ...area, h: podHeight }), ...face };
-  const w = area.w - mark.w - gap;
-  if (pod === pods[0])
-    return [mark, ...placeSmall(row, rest, { ...area, x: right(mark) + gap, w }, 1)];
-
-  const older = placeSmall(row, rest, { ...area, w }, 1);
-  return [...older, { ...mark, x: right(older.at(-1) as PodMark) + gap }];
+/** The lines that a workload needs for its desired pods and a rollout's extra ones, if they're spread evenly. */
+function linesToReserve({ desired = 0, object }: Row, columns: number, perLine: number): number {
+  // A phone has no room to keep a line empty.
+  const surge = object?.kind === 'Deployment' && perLine > 1 ? 1 : 0;
+  const lines = Math.ceil((Math.ceil(desired / columns) + surge) / perLine);
+  return lines === 2 && object?.kind !== 'DaemonSet' ? 2 : 1;
 }
 
 /**
- * A workload has one line, whatever its pods do, so that the rows below it keep still. Pods without
- * an owner need their names, and so do those of a lesson or a figure that shows little else.
+ * A workload's lines follow from its spec, so that the rows below it keep still, whatever its pods do.
+ * The last row has none below it. Pods without an owner need their names, and so do those of a lesson
+ * or a figure that shows little else. `counts` are the row's pods in each column of this `width`.
  */
-function maxLinesOf({ kind }: Row, { focus }: MapContent): number {
-  if (kind !== 'workload') return 4;
-  return focus.only === undefined ? 1 : 2;
+export function shapeOf(
+  row: Row,
+  counts: readonly number[],
+  width: number,
+  isLast: boolean,
+  { focus }: MapContent,
+): RowShape {
+  const room = namedPerLine(row, row.pods, width);
+  const isWhole = focus.only === undefined;
+  const reserved = isWhole ? linesToReserve(row, counts.length, room) : 1;
+  const ofWorkload = isWhole && !isLast ? reserved : 2;
+  const maxLines = row.kind === 'workload' ? ofWorkload : 4;
+
+  // With lines to spare, every pod gets room for its sign.
+  const most = Math.max(1, ...counts);
+  const withSigns = Math.min(room, Math.floor((width + gap) / (signedWidth + gap)));
+  const fitting = [withSigns, room].find((perLine) => most <= perLine * maxLines) ?? 0;
+  return { perLine: Math.min(most, fitting), height: reserved * (podHeight + lineGap) - lineGap };
+}
+
+const shortStatusOf = ({ status }: PodRecord) =>
+  status.replace(/^(Err(?=[A-Z])|CreateContainer)|BackOff$/, '');
+
+/** A failing pod says its status, in the fullest form that fits for all of the row's failing pods. */
+function withStatus(mark: PodMark, room: number): PodMark {
+  const {
+    row,
+    pods: [own],
+  } = mark;
+
+  const facesOf = (pod: PodRecord) => {
+    const name = fittingName(pod, row, 0);
+    // A workload's pod is told apart by its row, but one without an owner only by its name.
+    const shortest = row.kind === 'workload' ? '' : name;
+    return [
+      { name, status: pod.status },
+      { name: shortest, status: pod.status },
+      { name: shortest, status: shortStatusOf(pod) },
+    ].map((face) => ({
+      ...face,
+      w: measure(face.name, true) + measure(face.status) + (face.name === '' ? 12 : 16),
+    }));
+  };
+
+  const all = failingOf(row.pods).map(facesOf);
+  const face = facesOf(own)
+    .map((each, at) => ({ ...each, w: Math.max(mark.w, ...all.map((faces) => faces[at]?.w ?? 0)) }))
+    .find(({ w }) => w <= room);
+
+  return { ...mark, ...face };
+}
+
+function placeInShape(row: Row, pods: readonly PodRecord[], area: Area, { perLine }: RowShape) {
+  const room = (area.w + gap) / perLine - gap;
+  if (perLine === 0 || room < minNamedWidth - 10)
+    return placeSquares(pods, () => row, { ...area, h: podHeight });
+
+  return placeNamed(row, pods, area, perLine).map((mark) =>
+    mark.pods[0].mark === 'failing' ? withStatus(mark, perLine === 1 ? room : mark.w) : mark,
+  );
 }
 
 /**
@@ -203,20 +239,23 @@ export function placeClosedCell(
   row: Row,
   pods: readonly PodRecord[],
   area: Area,
+  shape: RowShape,
   content: MapContent,
   isOff: boolean,
 ): Cell {
-  const maxLines = maxLinesOf(row, content);
-  const placeIn = (room: Area, lines: number) =>
-    placeFailing(row, pods, room) ?? placeSmall(row, pods, room, lines);
-  const marks = placeIn(area, maxLines);
+  const marks = placeInShape(row, pods, area, shape);
   const timed = pods.filter(({ id }) => content.timedPods.has(id));
   if (timed.length === 0) return { marks, timers: [] };
 
   const cells = Object.values(timerWidths)
     .filter((w) => area.w - w - gap >= 14)
     .map((w) => {
-      const shorter = placeIn({ ...area, w: area.w - w - gap }, 1);
+      const oneLine = { ...shape, perLine: shape.perLine && pods.length };
+      const room = Math.min(
+        area.w - w - gap,
+        pods.length * ((area.w + gap) / (shape.perLine || 1)) - gap,
+      );
+      const shorter = placeInShape(row, pods, { ...area, w: room }, oneLine);
       const x = right(shorter.at(-1) as PodMark) + gap;
       return { marks: shorter, timers: [{ x, y: area.y, w, h: podHeight, pods: timed }] };
     });
@@ -224,6 +263,7 @@ export function placeClosedCell(
   const saysAsMuch = ({ form, name, status, w }: PodMark, at: number) => {
     const before = marks[at];
     if (form !== before?.form || status !== before.status) return false;
+    if (status !== undefined) return name === before.name;
     return form !== 'named' || name === before.name || (name !== '' && w >= minNamedWidth);
   };
 
@@ -233,7 +273,9 @@ export function placeClosedCell(
     (cell) => cell.marks.every(saysAsMuch) && isTimed(cell.marks.at(-1) as PodMark),
   );
   if (beside !== undefined) return beside;
-  if (maxLines === 1) return (isOff ? cells[0] : undefined) ?? { marks, timers: [] };
+
+  const mayGrow = row.kind !== 'workload' || content.focus.only !== undefined;
+  if (!mayGrow) return (isOff ? cells[0] : undefined) ?? { marks, timers: [] };
 
   const own = marks.findLast(isTimed) as PodMark;
   const end = area.x + area.w;

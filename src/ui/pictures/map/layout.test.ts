@@ -506,23 +506,32 @@ describe('who gets the space', () => {
     expect(findDefects(layout)).toEqual([]);
   });
 
-  it('shows the status of a failing pod in a full cell, and the name of a pod with a countdown', () => {
-    const pods = Array.from({ length: 12 }, (_, at) =>
-      pod(`db-${at}`, at === 0 ? 'w2-k8s' : 'w1-k8s', {
-        ...ownedBy('StatefulSet', 'db'),
-        mark: at === 7 ? 'failing' : 'ready',
-        status: at === 7 ? 'OOMKilled' : 'Running',
-      }),
+  /** The marks of a row whose pods are on these workers. The first has a countdown. */
+  function marksOn(workers: readonly number[], look: Partial<PodRecord>) {
+    const pods = workers.map((worker, at) =>
+      pod(`db-${at}`, `w${worker}-k8s`, { ...ownedBy('StatefulSet', 'db'), ...look }),
     );
     const rows = rowsOf(pods, [object('StatefulSet', 'db')]);
     const content = plainContent(machinesOf('ha'), rows, { timedPods: new Set(['pod:db-0']) });
-    const marks = layOut(content, size).rows.flatMap((row) => row.marks);
-    const named = marks.filter(({ form }) => form === 'named');
-    expect(named.map(({ name, status }) => [name, status])).toEqual([
-      ['7', 'OOMKilled'],
-      ['db-0', undefined],
-    ]);
-  });
+    return layOut(content, size).rows.flatMap((row) => row.marks);
+  }
+
+  it.each([
+    [[1, 2, 3], 'named', 'ImagePullBackOff'],
+    [[2, 1, 1, 3], 'named', 'ImagePull'],
+    [[2, 1, 1, 1], 'named', 'ImagePull'],
+    [[2, 1, 1, 1, 1, 1, 1, 1], 'plain', undefined],
+  ])(
+    'draws the failing pods on the workers %j alike, and wraps before it shrinks',
+    (workers, form, status) => {
+      const marks = marksOn(workers, { mark: 'failing', status: 'ImagePullBackOff' });
+      expect(marks).toHaveLength(workers.length);
+      for (const mark of marks) expect([mark.form, mark.status]).toEqual([form, status]);
+    },
+  );
+
+  it('keeps the name of a pod with a countdown', () =>
+    expect(marksOn([2, 1], { mark: 'ready' }).map(({ name }) => name)).toContain('db-0'));
 });
 
 describe('routes', () => {

@@ -108,8 +108,8 @@ export interface PlacedLine extends ServiceLine {
   readonly title: string;
   /** The way from the handle to the start of the line. */
   readonly lead: Line;
-  /** The visible parts, as pairs of x coordinates. The line passes behind a machine that is off. */
-  readonly spans: readonly (readonly [number, number])[];
+  /** It runs from the labels to its last pod, also across a machine that is off. */
+  readonly endX: number;
   /** The marks that hold its ready endpoints, each with the way to it from the line. */
   readonly stubs: readonly { readonly mark: PodMark; readonly line: Line }[];
   /** The y of the same Service's line in the row above, if there is one. */

@@ -11,6 +11,7 @@ import {
   placeWaiting,
   widthToWait,
   podHeight,
+  shapeOf,
 } from './cell-layout.ts';
 import type { Area } from './cell-layout.ts';
 import type { MapContent } from './content.ts';
@@ -71,23 +72,6 @@ function noteOf(
 
 // ------------------------------------------------------------ Services
 
-/** Splits the range around the machines that are off. */
-function visibleSpans(from: number, stubs: readonly number[], context: RowContext) {
-  const { columns, poweredOff, side } = context;
-  const to = Math.max(side + 4, ...stubs);
-  const spans: [number, number][] = [];
-  let start = from;
-  for (const column of columns) {
-    if (column.kind !== 'node' || !poweredOff.has(column.machines[0]) || column.x >= to) continue;
-
-    // Its pods stay in the Service until the control plane notices, and so do their stubs.
-    spans.push([start, Math.max(column.x, ...stubs.filter((x) => x < right(column)))]);
-    start = right(column);
-  }
-
-  return start < to ? [...spans, [start, to] as const] : spans;
-}
-
 /** From the line up to the pod. It goes around whatever is below the pod. */
 function stubOf(mark: PodMark, y: number, others: readonly Rect[]): Line {
   const x = midX(mark);
@@ -136,7 +120,7 @@ function placeLines(
       handle,
       stubs,
       lead: rounded(lead, 4),
-      spans: visibleSpans(side, xs, context),
+      endX: Math.max(side + 4, ...xs),
       joinsY: undefined,
     });
 
@@ -154,12 +138,40 @@ function placeLines(
 
 // ------------------------------------------------------------ rows
 
-function placeClosedRow(row: Row, prefix: string, y: number, context: RowContext): PlacedRow {
+function placeClosedRow(
+  row: Row,
+  prefix: string,
+  y: number,
+  isLast: boolean,
+  context: RowContext,
+): PlacedRow {
   const { columns, content, poweredOff } = context;
   const podsIn = byColumn(row.pods, context);
+  const own = columns.filter(({ kind }) => kind !== 'shared');
+  const shapeIn = (some: readonly Column[]) => {
+    const width = Math.min(...some.map((column) => areaOf(column, y).w));
+    return shapeOf(
+      row,
+      some.map((column) => podsIn(column).length),
+      width,
+      isLast,
+      content,
+    );
+  };
+
+  const shape = shapeIn(own);
   const cells = columns.map((column) => {
+    // The shared column may hold hundreds of pods, which shouldn't cost the others their names.
+    const { perLine } = own.includes(column) || shape.perLine === 0 ? shape : shapeIn([column]);
     const isOff = poweredOff.has(column.machines[0]);
-    return placeClosedCell(row, podsIn(column), areaOf(column, y), content, isOff);
+    return placeClosedCell(
+      row,
+      podsIn(column),
+      areaOf(column, y),
+      { ...shape, perLine },
+      content,
+      isOff,
+    );
   });
   const { label, handle, marks: waiting } = placeClosedLabel(row, prefix, y, context);
 
@@ -174,7 +186,7 @@ function placeClosedRow(row: Row, prefix: string, y: number, context: RowContext
     row,
     { marks, timers, notes: [] },
     bottom(label) + (hasFacts && row.kind === 'service' ? 0 : belowHeight + countGap),
-    bottomOfAll([...marks, ...timers], y + podHeight),
+    bottomOfAll([...marks, ...timers], y + shape.height),
     context,
     // A layer's facts go below their Service, which then needs a line of its own.
     hasFacts ? undefined : handle,
@@ -403,6 +415,8 @@ export function placeRows(sections: readonly Section[], top: number, context: Ro
   const placed: PlacedRow[] = [];
   const nextY = () => bottom(placed.at(-1) ?? { y: top, h: 0 });
 
+  const last = sections.flatMap(({ heading, rows }) => [heading ?? [], rows].flat()).at(-1);
+
   for (const section of sections) {
     const { heading, rows, prefix } = section;
     if (heading !== undefined) placed.push(placeHeading(section, heading, nextY(), context));
@@ -412,7 +426,7 @@ export function placeRows(sections: readonly Section[], top: number, context: Ro
       const next =
         isOpen || (hasLayer && details.rows[row.elementId] !== undefined)
           ? placeRowWithCards(row, prefix, nextY(), isOpen, context)
-          : placeClosedRow(row, prefix, nextY(), context);
+          : placeClosedRow(row, prefix, nextY(), row === last, context);
       placed.push(joinLines(next, placed.at(-1)));
     }
   }

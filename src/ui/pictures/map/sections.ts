@@ -49,6 +49,10 @@ function isFolded(namespace: string, rows: readonly Row[], content: MapContent, 
   return canFold && fit.areExtrasFolded;
 }
 
+/** After a node's boot, its pods are Unknown for a moment. That isn't worth unfolding a row for. */
+const isRebooting = ({ pods, hasProblem }: Row): boolean =>
+  hasProblem !== true && pods.some(({ status }) => status === 'Unknown');
+
 function sectionOf(
   namespace: string,
   all: readonly Row[],
@@ -64,7 +68,7 @@ function sectionOf(
     namespace !== content.demo && !focus.folded.includes(namespaceId(namespace));
   const standsOut = (row: Row) =>
     focus.subject.includes(row.elementId) ||
-    (showsFailures && isFailing(row)) ||
+    (showsFailures && isFailing(row) && !isRebooting(row)) ||
     (!hasSquares && row.pods.some(({ id }) => involvedPods.has(id)));
 
   const rows = folds ? all.filter(standsOut) : all;

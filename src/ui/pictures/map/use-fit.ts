@@ -16,12 +16,17 @@ function viewOf({ focus: { subject, folded }, details }: MapContent): string {
   return [subject, folded, described, details?.layer ?? 'status'].join(' ');
 }
 
-/** Each pod without an owner is a workload of its own. A lesson's step makes room for every pod. */
+/** Beyond this, a row's pods are squares, which need no more room. */
+const maxNamedPods = 12;
+
+/** Each pod without an owner is a workload of its own, and more replicas may reserve a line. A lesson's step makes room for every pod. */
 function countWorkloads({ rows }: MapContent, isComposed: boolean): number {
   return rows
     .filter((row) => !isSystem(row) && row.kind !== 'unknown')
-    .map(({ kind, pods, lines }) =>
-      isComposed || kind === 'unowned' ? pods.length + lines.length : 0,
+    .map(({ kind, pods, lines, desired = 0 }) =>
+      isComposed || kind === 'unowned'
+        ? pods.length + lines.length
+        : Math.min(desired, maxNamedPods),
     )
     .reduce((sum, more) => sum + 1 + more, 0);
 }

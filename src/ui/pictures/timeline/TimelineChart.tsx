@@ -16,9 +16,6 @@ import { duration, texts } from './texts.ts';
 import { Table } from './Values.tsx';
 import css from './timeline.module.css';
 
-/** The workloads' colors that can't be taken for a warning. */
-const revisionColors = ['owner-2', 'owner-4', 'owner-0', 'owner-5'];
-
 interface ChartProps {
   readonly model: TimelineModel;
   /** The ids of the groups that are open. */
@@ -127,8 +124,9 @@ function GroupView({ group, open, colorOf, onToggle }: ChartProps & { readonly g
   const { id, title, workload, lanes, summary } = group;
   const isOpen = open.has(id);
   const own = (workload && colorOf?.(workload)) ?? 'owner-0';
-  const colors = [...new Set([own === 'owner-1' ? 'owner-0' : own, ...revisionColors])];
-  const colorAt = ({ shade = 0 }: Lane) => `var(--${colors[shade % colors.length]})`;
+  // As on the map, a workload has one color, and its earlier revisions are gray.
+  const newest = Math.max(...lanes.map(({ revision = 0 }) => revision));
+  const colorAt = ({ revision = newest }: Lane) => `var(--${revision === newest ? own : 'cold'})`;
 
   const label = !isOpen && workload !== undefined ? workload.name : say(title);
   const Icon = isOpen ? ChevronDown : ChevronRight;
