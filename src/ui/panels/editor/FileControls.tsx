@@ -11,9 +11,10 @@ import { saveChanged } from '../../store/files/file-actions.ts';
 import { nameOf } from '../../store/files/files-store.ts';
 import type { Page } from '../../store/page.ts';
 import { showPanel } from '../../store/frame/show-panel.ts';
-import { usePage } from '../../store/use-page.ts';
+import { useFiles, useLesson, usePage, useView } from '../../store/use-page.ts';
 import { sendFile } from './apply.ts';
 import { useOpenFile, type OpenFile } from './open-file.ts';
+import { ExamplesMenu } from './ExamplesMenu.tsx';
 import css from './editor.module.css';
 
 const texts = defineTexts('file', {
@@ -151,6 +152,10 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
   const page = usePage();
   const { t: panels } = useTranslation('panels');
   const { path, isEdited } = useOpenFile().file;
+  const isFreePlay = useLesson(({ phase }) => phase === 'list') && page.can.showActivity;
+  const hasMoreTabs = useView(({ hasCloseUp, selected }) => hasCloseUp || selected !== undefined);
+  const isListed = useFiles((files) => files.isListed);
+
   return (
     <div className={css.buttons}>
       {isEdited && (
@@ -162,6 +167,9 @@ export function FileButtons({ isQuiet = false }: { readonly isQuiet?: boolean })
         >
           {say(texts.save())}
         </Button>
+      )}
+      {!isEdited && !isListed && isFreePlay && !hasMoreTabs && (
+        <ExamplesMenu kind="quiet" className={css.examples} />
       )}
       <ApplyButton kind={isQuiet ? 'plain' : 'primary'}>{panels('editor.apply')}</ApplyButton>
     </div>

@@ -3,11 +3,10 @@ import { useState } from 'react';
 import { isHomeName } from '#actions/home.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
-import { MenuButton } from '../../design/MenuButton.tsx';
 import { nameOf, pathOf } from '../../store/files/files-store.ts';
-import { exampleNames, openExample } from './examples.ts';
-import { experimentsMenu } from './experiments.ts';
 import { usePage } from '../../store/use-page.ts';
+import { FileText, FolderOpen } from 'lucide-react';
+import { ExamplesMenu } from './ExamplesMenu.tsx';
 import css from './editor.module.css';
 
 interface Props {
@@ -18,29 +17,37 @@ interface Props {
 export function FileList({ paths, pick }: Props) {
   const page = usePage();
   const { t } = useTranslation('desk');
-  const { t: panels } = useTranslation('panels');
   const [name, setName] = useState('');
   const folderOf = (path: string): string => nameOf(path).replace(/[^/]*$/, '');
   const folders = [...new Set(paths.map(folderOf))].toSorted();
   return (
     <div className={css.list} data-file-list>
       <div className={css.ways}>
+        <ExamplesMenu />
         <Button onClick={() => pick('files')}>{t('files.openFiles')}</Button>
         <Button onClick={() => pick('folder')}>{t('files.openFolder')}</Button>
-        <MenuButton
-          label={panels('editor.examples')}
-          items={() => [
-            experimentsMenu(page),
-            ...exampleNames.map((example) => ({
-              label: panels(`editor.example.${example}`),
-              run: () => openExample(page, example),
-            })),
-          ]}
-        >
-          {panels('editor.examples')}
-        </MenuButton>
       </div>
-      <p>{t('files.drop')}</p>
+      {folders.map((folder) => (
+        <section key={folder}>
+          <h3 translate="no">
+            <FolderOpen size={14} aria-hidden="true" />
+            {`~/${folder}`}
+          </h3>
+          {paths
+            .filter((path) => folderOf(path) === folder)
+            .map((path) => (
+              <button
+                key={path}
+                type="button"
+                title={nameOf(path)}
+                onClick={() => page.files.open(path)}
+              >
+                <FileText size={14} aria-hidden="true" />
+                <span translate="no">{nameOf(path).slice(folder.length)}</span>
+              </button>
+            ))}
+        </section>
+      ))}
       <form
         className={css.ways}
         onSubmit={(event) => {
@@ -60,23 +67,7 @@ export function FileList({ paths, pick }: Props) {
           {t('files.create')}
         </Button>
       </form>
-      {folders.map((folder) => (
-        <section key={folder}>
-          <h3>~/{folder}</h3>
-          {paths
-            .filter((path) => folderOf(path) === folder)
-            .map((path) => (
-              <button
-                key={path}
-                type="button"
-                title={nameOf(path)}
-                onClick={() => page.files.open(path)}
-              >
-                {nameOf(path).slice(folder.length)}
-              </button>
-            ))}
-        </section>
-      ))}
+      <p>{t('files.drop')}</p>
     </div>
   );
 }

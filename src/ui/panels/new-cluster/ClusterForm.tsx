@@ -14,6 +14,7 @@ import {
   runOf,
   usualWorkers,
 } from './cluster-choices.ts';
+import css from './new-cluster.module.css';
 
 const presets = presetNames.filter((name) => name !== 'conformance');
 const usualSizes = [usualWorkers, 20, 100, 250, maxPageNodes];
@@ -36,13 +37,24 @@ export function ClusterForm() {
 
   return (
     <>
+      <div className={css.presets} role="radiogroup" aria-label={t('newCluster.preset')}>
+        {presets.map((preset) => {
+          const [title, detail] = t(`preset.${preset}`).split(': ');
+          return (
+            <label key={preset} data-preset={preset}>
+              <input
+                type="radio"
+                name="preset"
+                checked={preset === choices.preset}
+                onChange={() => setChoices({ ...choices, preset })}
+              />
+              <b>{title}</b>
+              {detail !== undefined && <span>{detail}</span>}
+            </label>
+          );
+        })}
+      </div>
       <Fields>
-        <Choice
-          label={t('newCluster.preset')}
-          value={choices.preset}
-          options={presets.map((name) => [name, t(`preset.${name}`)])}
-          onChange={(preset) => setChoices({ ...choices, preset })}
-        />
         {isResizable(choices.preset) && (
           <Choice
             label={t('size.title')}
@@ -51,23 +63,23 @@ export function ClusterForm() {
             onChange={(workers) => setChoices({ ...choices, workers })}
           />
         )}
+        {hasSoftwareChoice(choices.preset) && (
+          <>
+            <Choice
+              label={t('software.proxyMode')}
+              value={choices.proxyMode}
+              options={proxyModes.map((mode) => [mode, t(`software.${mode}`)])}
+              onChange={(proxyMode) => setChoices({ ...choices, proxyMode })}
+            />
+            <Choice
+              label={t('software.runtime')}
+              value={choices.runtime}
+              options={runtimeNames.map((name) => [name, t(`software.${name}`)])}
+              onChange={(runtime) => setChoices({ ...choices, runtime })}
+            />
+          </>
+        )}
       </Fields>
-      {hasSoftwareChoice(choices.preset) && (
-        <Fields>
-          <Choice
-            label={t('software.proxyMode')}
-            value={choices.proxyMode}
-            options={proxyModes.map((mode) => [mode, t(`software.${mode}`)])}
-            onChange={(proxyMode) => setChoices({ ...choices, proxyMode })}
-          />
-          <Choice
-            label={t('software.runtime')}
-            value={choices.runtime}
-            options={runtimeNames.map((name) => [name, t(`software.${name}`)])}
-            onChange={(runtime) => setChoices({ ...choices, runtime })}
-          />
-        </Fields>
-      )}
       <div>
         <Button kind="primary" onClick={start} data-start-cluster>
           {t('start', { ns: 'providers' })}

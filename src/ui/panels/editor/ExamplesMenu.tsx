@@ -1,0 +1,47 @@
+// The button that lists the example manifests, which load when it's first used.
+import { useState, type ComponentProps } from 'react';
+import type { Button } from '../../design/Button.tsx';
+import type { MenuItems } from '../../design/Menu.tsx';
+import { MenuButton } from '../../design/MenuButton.tsx';
+import { t, useTranslation } from '../../i18n/translate.ts';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
+
+async function loadItems(page: Page): Promise<MenuItems> {
+  const [{ exampleNames, openExample }, { experimentsMenu }] = await Promise.all([
+    import('./examples.ts'),
+    import('./experiments.ts'),
+  ]);
+
+  return [
+    experimentsMenu(page),
+    ...exampleNames.map((name) => ({
+      label: t(`panels:editor.example.${name}`),
+      run: () => openExample(page, name),
+    })),
+  ];
+}
+
+export function ExamplesMenu(look: Pick<ComponentProps<typeof Button>, 'kind' | 'className'>) {
+  const page = usePage();
+  const label = useTranslation('panels').t('editor.examples');
+  const [items, setItems] = useState<MenuItems>();
+  const load = () => {
+    // An open step may have folded the editor away.
+    page.view.showTab('files');
+    page.errors.catch(loadItems(page).then(setItems));
+  };
+
+  return (
+    <MenuButton
+      {...look}
+      label={label}
+      items={() => items ?? []}
+      isLoading={items === undefined}
+      onClickCapture={load}
+      data-examples
+    >
+      {label}
+    </MenuButton>
+  );
+}
