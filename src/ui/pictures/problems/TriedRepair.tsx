@@ -1,5 +1,5 @@
 // Tries a problem's usual repair on a copy of the cluster, and offers it as a diff if it helps.
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Problem } from '#scene/diagnosis/problem.ts';
 import type { RepairOutcome } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
@@ -64,12 +64,24 @@ export default function TriedRepair({ problem: { rule, object } }: { readonly pr
     [page, rule, object],
   );
 
+  const [taken, setTaken] = useState<string>();
+  const box = useRef<HTMLDivElement>(null);
+  // The pane may show only a few lines, and the next thing to do is at the end.
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'end' });
+  }, [tried, taken]);
+
+  const take = (change: Tried['changes'][number]) => {
+    openUnsaved(page, change);
+    setTaken(change.name);
+  };
+
   const { outcome, changes = [] } = tried ?? {};
   let words = texts.trying();
   if (outcome?.verdict === 'fails') words = texts.fails({ left: say(outcome.left) });
   else if (outcome !== undefined) words = texts[outcome.verdict]();
   return (
-    <div data-repair={outcome?.verdict ?? 'trying'}>
+    <div ref={box} className={css.repair} data-repair={outcome?.verdict ?? 'trying'}>
       <p className={css.label} role="status">
         {say(words)}
       </p>
@@ -83,9 +95,14 @@ export default function TriedRepair({ problem: { rule, object } }: { readonly pr
             ))}
           </pre>
           <div className={css.actions}>
-            <Button kind="primary" onClick={() => openUnsaved(page, change)} data-take-repair>
+            <Button
+              kind={taken === change.name ? 'plain' : 'primary'}
+              onClick={() => take(change)}
+              data-take-repair
+            >
               {say(texts.take({ name: change.name }))}
             </Button>
+            {taken === change.name && <b role="status">{say(texts.applyNow())}</b>}
           </div>
         </div>
       ))}

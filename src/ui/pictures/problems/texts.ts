@@ -36,6 +36,10 @@ export const texts = defineTexts('problems', {
     ko: '수정안을 시험하기 전에 문제가 사라졌어요.',
   },
   take: { en: 'Put it in {{name}}', ko: '{{name}}에 반영하기' },
+  applyNow: {
+    en: 'It’s in the file. Now press Apply.',
+    ko: '파일에 반영했어요. 이제 적용을 누르세요.',
+  },
   lacks: { en: 'This cluster is missing add-ons', ko: '이 클러스터에 없는 애드온' },
   install: { en: 'Add {{names, and}}', ko: '{{names, and}} 추가' },
   added: { en: 'Added for you', ko: '대신 추가했어요' },
