@@ -13,6 +13,7 @@ import type { View } from './views.ts';
 import type { Arrow, ElementId } from './story.ts';
 import type { Offer } from '../view/offer.ts';
 import { listByRank, type Named } from '../view/subject.ts';
+import { kindAndName } from '../closeups/match/objects.ts';
 
 /** A point in the run. Without `event`, it is the end of that instant. */
 export interface Instant {
@@ -74,7 +75,7 @@ export interface Draft {
   readonly next?: Offer | undefined;
 }
 
-/** Sibling effects: first the one that the user cares about most, and then the others, oldest first. */
+/** Sibling effects: those that the user cares about most come first, and among equals, the oldest. */
 export type Group<Type extends EffectType = EffectType> = readonly [
   Effect<Type>,
   ...Effect<Type>[],
@@ -119,9 +120,12 @@ export const defineExplainer = <const Type extends EffectType>(explainer: Explai
 
 /** The latest of the siblings. */
 export function lastOf<Type extends EffectType>(group: Group<Type>): Effect<Type> {
-  const [first, last = first] = [group[0], group.at(-1)];
-  return first.event > last.event ? first : last;
+  return group.reduce((last, each) => (each.event < last.event ? last : each));
 }
+
+/** The same for some of them, which may be none. */
+export const latestOf = <Type extends EffectType>([first, ...others]: readonly Effect<Type>[]) =>
+  first && lastOf([first, ...others]);
 
 /** The moment just before an effect. */
 export const justBefore = ({ atMs }: Instant): Instant => ({ atMs: atMs - 0.001 });
@@ -138,6 +142,10 @@ export function objectsOf(effects: readonly Effect[]) {
   return { names: listByRank(mentions), count: distinct.length };
 }
 
+/** The same, each with its kind. */
+export const kindsAndNamesOf = (effects: readonly Effect[]): string =>
+  listByRank(effects.map(({ object = '', rank }) => ({ name: kindAndName(object), rank })));
+
 /** The workloads or Services that the given effects belong to, as a sentence parameter. */
 export const workloadsOf = (effects: readonly Effect[]): string =>
   listByRank(effects.map(({ workload, rank }) => ({ name: nameOf(workload), rank })));
@@ -152,6 +160,7 @@ export function sentenceAbout(
     name: shortPod(each.name ?? ''),
     rank: ranking.rankOf(each),
   }));
+
   return ranking.locate(text(listByRank(mentions)), objects);
 }
 

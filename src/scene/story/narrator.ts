@@ -449,6 +449,7 @@ export class Narrator {
     const named = this.effects.find(
       ({ actor, object }) => actor === 'user' && object !== undefined,
     );
+
     return named?.isSetAside ? sentence : inDemoShop(sentence);
   };
 

@@ -2,7 +2,7 @@
 import { isClientSide, type Commands, type LineCommand } from './commands.ts';
 import type { Effect } from './effects/effect.ts';
 import { isFollowed, lastOf, type Explainer, type Group, type StoryContext } from './explainer.ts';
-import { ranks } from '../view/subject.ts';
+import { usersFirst } from '../view/subject.ts';
 
 /** A burst ends at a pause this long, so the player never runs ahead across a timer. */
 export const pauseMs = 250;
@@ -60,7 +60,7 @@ export function groupSiblings(
     for (const explainer of matching.length > 0 ? matching : [fallback].filter(accepts)) {
       const id = `${explainer.name}:${explainer.key?.(effect, story) ?? ''}${suffix}`;
       const known = latest.get(id);
-      if (known !== undefined && effect.atMs - lastOf(known).atMs < siblingGapMs) {
+      if (known !== undefined && effect.atMs - (known.at(-1) ?? effect).atMs < siblingGapMs) {
         known.push(effect);
         continue;
       }
@@ -86,20 +86,20 @@ export const demoSuffix = '+demo';
 /** An explainer draws the first of its siblings. */
 function withSubjectFirst(siblings: Siblings): Siblings {
   const { id, group } = siblings;
-  const rankOf = ({ rank = ranks.own }: Effect) => rank;
-  const subject = group.reduce((best, each) => (rankOf(each) < rankOf(best) ? each : best));
+  const [subject = group[0], ...others] = group.toSorted(usersFirst);
 
   return {
     ...siblings,
     id: subject.isSetAside ? id + demoSuffix : id,
-    group: [subject, ...group.filter((each) => each !== subject)],
+    group: [subject, ...others],
   };
 }
 
 /** The effect that gives a group its place in the story. */
 export function anchorOf({ explainer, group }: Siblings, story: StoryContext): Effect {
   const followed = group.find((each) => each.actor !== 'user' && isFollowed(each, story));
-  return explainer.isToldAtEnd ? lastOf(group) : (followed ?? group[0]);
+  const oldest = group.reduce((best, each) => (each.event < best.event ? each : best));
+  return explainer.isToldAtEnd ? lastOf(group) : (followed ?? oldest);
 }
 
 /** The parts of a burst, in the order in which they're told. */

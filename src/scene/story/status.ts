@@ -16,6 +16,7 @@ import { append, parseRef, type Ref } from '../view/catalog.ts';
 import type { Snapshot } from '../view/snapshot.ts';
 import { nameOf } from './explainer.ts';
 import { stateOf } from './states/states.ts';
+import { listByRank } from '../view/subject.ts';
 
 const texts = defineTexts('end.status', {
   off: { en: 'Powered off: {{off, and}}.', ko: '{{off, and}} 전원이 꺼져 있어요.' },
@@ -188,13 +189,16 @@ export function statusHeading(subjects: Subjects, end: Snapshot): Sentence | und
   const state = objects.size === 1 && statuses === '' ? stateOf(stored[0] ?? '', end) : undefined;
   if (state !== undefined) return state.sentence;
 
+  const list = (refs: readonly Ref[]) =>
+    listByRank(
+      refs.map((ref) => ({ name: kindAndName(ref), rank: end.ranking.rankOf(parseRef(ref)) })),
+    );
   const parts: Sentence[] = [];
   if (off.length > 0)
     parts.push(texts.off({ off: shortList(off.map(({ name }) => shortMachine(name))) }));
-  if (gone.length > 0) parts.push(texts.gone({ gone: shortList(gone.map(kindAndName)) }));
+  if (gone.length > 0) parts.push(texts.gone({ gone: list(gone) }));
   if (statuses !== '') parts.push(texts.statuses({ statuses }));
-  else if (stored.length > 0)
-    parts.push(texts.stored({ stored: shortList(stored.map(kindAndName)) }));
+  else if (stored.length > 0) parts.push(texts.stored({ stored: list(stored) }));
   if (lostRequests !== undefined)
     parts.push(
       (lostRequests.isOngoing ? texts.lostByThen : texts.lost)({ lost: lostRequests.own }),

@@ -98,7 +98,8 @@ export function wavesOf(burst: readonly Effect[], locate: Locate): readonly Wave
     if (change.state === stateOf(before)) continue;
 
     const group = groups.at(-1);
-    if (group !== undefined && change.atMs - lastOf(group).atMs < atOnceMs) group.push(change);
+    if (group !== undefined && change.atMs - (group.at(-1) ?? change).atMs < atOnceMs)
+      group.push(change);
     else groups.push([change]);
   }
 

@@ -96,6 +96,7 @@ export function rankRecords(all: Iterable<SceneRecord>): Ranking {
   const behind = services.flatMap((service) => {
     const { selector } =
       objects.find(({ id }) => id === `object:/services/${keyOf(service)}`) ?? {};
+
     return pods.filter(
       (pod) => pod.namespace === service.namespace && selector && matchesMap(selector, pod.labels),
     );
@@ -146,13 +147,18 @@ export interface Mention {
   readonly rank?: Rank | undefined;
 }
 
+/** A comparator for what a story names and draws. The demo's and the system's keep their order. */
+export function usersFirst(a: Pick<Mention, 'rank'>, b: Pick<Mention, 'rank'>): number {
+  const placeOf = ({ rank = ranks.own }: typeof a) => Math.min(rank, ranks.own + 1);
+  return placeOf(a) - placeOf(b);
+}
+
 /** Like `shortList`. It names the user's objects if there are any, and then only counts the others. */
 export function listByRank(mentions: readonly Mention[]): string {
-  const rankOf = ({ rank = ranks.own }: Mention) => rank;
   const namesOf = (some: readonly Mention[]) => [...new Set(some.map(({ name }) => name))];
-  const sorted = mentions.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const sorted = mentions.toSorted(usersFirst);
 
-  const own = namesOf(sorted.filter((each) => rankOf(each) <= ranks.own));
+  const own = namesOf(sorted.filter(({ rank = ranks.own }) => rank <= ranks.own));
   const others = namesOf(sorted).slice(own.length);
   if (own.length === 0 || others.length === 0) return shortList([...own, ...others]);
 

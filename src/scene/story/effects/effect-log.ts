@@ -581,6 +581,7 @@ export class EffectLog {
     const { isDemo } = this.inputs.get(root)?.ranking ?? this.ranking;
     const createsOwn = (each: Effect) =>
       createsWorkload(each) && !isDemo(parseRef(each.object ?? ''));
+
     return [...this.inputs].some(([id, { effects }]) => id < root && effects.some(createsOwn));
   }
 

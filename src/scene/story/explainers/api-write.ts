@@ -12,6 +12,7 @@ import type { View } from '../views.ts';
 import { writeModel } from '../../closeups/write.ts';
 import { effectsOf, isHelmRecord, versionsOf, type Effect } from '../effects/effect.ts';
 import {
+  kindsAndNamesOf,
   defineExplainer,
   deletionOf,
   type Draft,
@@ -379,7 +380,7 @@ function changedLines(write: Effect<'write'>, story: StoryContext): readonly Dif
 
 function describe(group: Group<'write'>, story: StoryContext): Pick<Draft, 'sentence' | 'about'> {
   const { action, object, isGone } = group[0].data;
-  const names = shortList(group.map((each) => kindAndName(each.object ?? '')));
+  const names = kindsAndNamesOf(group);
   const about = aboutObject(object);
   if (action === 'create') return { sentence: texts.create({ names }), about };
   if (

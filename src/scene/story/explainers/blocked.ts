@@ -17,7 +17,7 @@ import { defineExplainer, nameOf, type Draft, type StoryContext } from '../expla
 import { isAbout } from '../find-blockers.ts';
 import { apiServerElementId, arrow, elementIdOf } from '../step.ts';
 import { componentElementId, machineElementId, type Arrow, type ElementId } from '../story.ts';
-import { listByRank } from '../../view/subject.ts';
+import { listByRank, usersFirst } from '../../view/subject.ts';
 import { parseRef, type Ref } from '../../view/catalog.ts';
 
 /** The keys are the values of `Blocker.work`. */
@@ -170,16 +170,14 @@ const beats: Readonly<Record<Stage, Beat>> = {
 const programOf = ({ stage }: Blocker) =>
   stage === 'scheduler' ? 'kube-scheduler' : 'kube-controller-manager';
 
-function listObjects(refs: readonly Ref[], { ranking }: Snapshot): string {
+function mentionsOf(refs: readonly Ref[], { ranking }: Snapshot) {
   const spoken = (ref: Ref) => (/^(Pod|Node)\//.test(ref) ? nameOf(ref) : kindAndName(ref));
-  return listByRank(
-    refs.map((ref) => ({ name: spoken(ref), rank: ranking.rankOf(parseRef(ref)) })),
-  );
+  return refs.map((ref) => ({ ref, name: spoken(ref), rank: ranking.rankOf(parseRef(ref)) }));
 }
 
 function paramsOf({ objects, machines }: Blocker, now: Snapshot) {
   return {
-    names: listObjects(objects, now),
+    names: listByRank(mentionsOf(objects, now)),
     count: objects.length,
     machines: shortList(machines.map(shortMachine).sort()),
   };
@@ -197,7 +195,9 @@ function describeNode({ work, objects, machines }: Blocker, now: Snapshot): Sent
     now.records('process').flatMap(({ state, pod }) => (state === 'running' ? pod : [])),
   );
   const running = objects.filter((ref) => live.has(`pod:${catalog.find(ref)?.uid}`));
-  return running.length > 0 ? texts.stillRuns({ names: listObjects(running, now) }) : undefined;
+  return running.length > 0
+    ? texts.stillRuns({ names: listByRank(mentionsOf(running, now)) })
+    : undefined;
 }
 
 function describeState(blocker: Blocker, now: Snapshot): Sentence | undefined {
@@ -306,7 +306,8 @@ export const blocked = defineExplainer({
         program ? componentElementId(name, program) : machineElementId(name),
       ),
     );
-    const pod = data.work === 'stop' ? data.objects[0] : undefined;
+    const [subject] = mentionsOf(data.objects, now).sort(usersFirst);
+    const pod = data.work === 'stop' ? subject?.ref : undefined;
     const step = { beat: beats[data.stage], arrows: arrowsOf(effect, now) };
     const earlier = effectsOf(story.effects, 'blocked').findLast((each) => each !== effect);
     // A request that stays where it is, for a new reason, needs only that reason.

@@ -4,8 +4,14 @@ import { parseRef } from '../../view/catalog.ts';
 import { isUsersPod, podsOn } from '../../closeups/match/nodes.ts';
 import { kindAndName } from '../../closeups/match/objects.ts';
 import { effectsOf, isAction, type Effect } from '../effects/effect.ts';
-import { sentenceAbout, defineExplainer, deletionOf, objectsOf, type Group } from '../explainer.ts';
-import { shortList, shortMachine } from '../../history/names.ts';
+import {
+  kindsAndNamesOf,
+  sentenceAbout,
+  defineExplainer,
+  deletionOf,
+  objectsOf,
+} from '../explainer.ts';
+import { shortMachine } from '../../history/names.ts';
 import { isBuiltIn } from './removal.ts';
 
 const texts = defineTexts('explain.lifecycle', {
@@ -63,7 +69,6 @@ const texts = defineTexts('explain.lifecycle', {
   },
 });
 
-const namesOf = (group: Group) => shortList(group.map(({ object = '' }) => kindAndName(object)));
 const namespaceOf = ({ object = '' }: Effect) => parseRef(object).namespace;
 
 export const garbageCollection = defineExplainer({
@@ -122,7 +127,7 @@ export const namespaceDeletion = defineExplainer({
   *explain(group) {
     const own = group.filter((each) => !isBuiltIn(each));
     const [first = group[0], ...rest] = [...own, ...group.filter(isBuiltIn)];
-    const names = namesOf([first, ...rest]);
+    const names = kindsAndNamesOf([first, ...rest]);
     const sentence = texts.empties({ namespace: namespaceOf(first), names });
     yield { sentence, about: texts.aboutEmpty(), object: first.object, closeUp: 'change' };
   },
@@ -141,7 +146,10 @@ export const finalizers = defineExplainer({
     const finalizer = data.object.metadata.finalizers?.[0];
     const step = { about: texts.aboutFinalizer(), ...deletionOf(group[0], story) };
     if (data.isGone)
-      yield { ...step, sentence: texts.finalizes({ names: namesOf(group), count: group.length }) };
+      yield {
+        ...step,
+        sentence: texts.finalizes({ names: kindsAndNamesOf(group), count: group.length }),
+      };
     else if (finalizer)
       yield { ...step, sentence: texts.blocked({ name: kindAndName(object), finalizer }) };
   },
@@ -164,7 +172,10 @@ export const namespaceDefaults = defineExplainer({
     if (isInFile || !isMainCommand || written.length > 1) return;
 
     const objects = group.map(({ object = '' }) => ({ ref: object, uses: [] }));
-    const sentence = texts.furnishes({ names: namesOf(group), namespace: namespaceOf(group[0]) });
+    const sentence = texts.furnishes({
+      names: kindsAndNamesOf(group),
+      namespace: namespaceOf(group[0]),
+    });
     yield { sentence, about: texts.aboutDefaults(), closeUp: { name: 'match', objects } };
   },
 });

@@ -5,6 +5,7 @@ import type { Pod, Container } from '#api/generated/core-v1.ts';
 import { describeProbe } from '../../apps/pod-interior.ts';
 import { effectsOf, versionsOf, type Effect } from '../effects/effect.ts';
 import {
+  latestOf,
   defineExplainer,
   isFollowed,
   isInFocus,
@@ -321,7 +322,7 @@ export const podReady = defineExplainer({
     // What the step says about the probe has to hold for every pod that it names.
     const told = siblings.filter((each) => sameJson(readinessProbeOf(each), probe));
     yield {
-      at: told.at(-1),
+      at: latestOf(told),
       sentence: texts.ready(objectsOf(told)),
       about: probe ? texts.aboutProbe({ probe: describeProbe(probe) }) : texts.aboutNoProbe(),
       isRoutine: probe === undefined,

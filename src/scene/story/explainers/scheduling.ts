@@ -3,6 +3,7 @@ import { defineTexts, type Sentence } from '#actions/text.ts';
 import { choiceModel, type ChoiceModel, type FeasibleNode } from '../../closeups/choice.ts';
 import { effectsOf, hasType, isAction, versionsOf, type Effect } from '../effects/effect.ts';
 import {
+  latestOf,
   defineExplainer,
   isFollowed,
   isInFocus,
@@ -255,7 +256,7 @@ export const scheduling = defineExplainer({
     }
 
     const others = decisions.filter((each) => each !== followed);
-    const [first, last] = [others[0], others.at(-1)];
+    const [first, last] = [others[0], latestOf(others)];
     if (first === undefined || last === undefined) return;
 
     // A pod that the story follows gets steps of its own for its kubelet.
@@ -271,7 +272,7 @@ export const scheduling = defineExplainer({
     const bindings = effectsOf(group, 'write').filter(({ object }) => object !== followed?.object);
     const isDone = bindings.length >= others.length;
     yield fold({
-      at: isDone ? bindings.at(-1) : last,
+      at: isDone ? latestOf(bindings) : last,
       sentence: (isDone ? texts.several : texts.unbound)({ ...objectsOf(others), nodes }),
       about: (model && aboutFilters(model)) ?? texts.aboutBinding(),
       object: first.object,
