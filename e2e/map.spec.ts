@@ -238,7 +238,7 @@ test('a typed command ends the replay before it prints, and the log stays @long'
   // A pause holds the replay, which would otherwise end by itself.
   await page.locator('[data-replay]').waitFor();
   await terrarium.press('page:time.pause');
-  await expect(page.locator('[data-replay]')).toContainText('Replay');
+  await expect(page.locator('[data-replay]')).toContainText('Slow motion');
   await expect(page.locator('[data-skip-motion]')).toHaveText('Go live');
   await expect(page.locator('[data-caption] p').first()).toHaveText(/\w+ \w+ .*\.$/);
 

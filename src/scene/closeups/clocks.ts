@@ -14,6 +14,7 @@ import { ofType, type Snapshot, type Version } from '../view/snapshot.ts';
 import type { ClocksFocus } from './subject.ts';
 import { visitorBuckets, type VisitorBucket } from './visitors.ts';
 import { worstLossFirst } from '../view/subject.ts';
+import { podTile, type PodTile } from './pod-tile.ts';
 
 /** `sinceMs` is when the node lost power or its connection, if known. */
 export interface ClocksSubject {
@@ -66,6 +67,8 @@ export interface ClocksModel {
     | undefined;
   /** One of the node's pods, and the number of its other pods that are affected in the same way. */
   readonly pod: { readonly name: string; readonly others: number } | undefined;
+  /** Gives the pod and its replacement the color of their workload. */
+  readonly tile?: PodTile | undefined;
   /** The replacement pod that its controller created. */
   readonly replacement:
     | {
@@ -105,6 +108,12 @@ const tolerationSecondsOf = (pod: Pod): number | undefined =>
   pod.spec?.tolerations?.find(({ key }) => key === unreachable)?.tolerationSeconds;
 
 const ownerName = ({ metadata }: Pod): string => metadata.ownerReferences?.[0]?.name ?? '';
+
+/** A pod of the same owner that still exists, since the lost one may be gone. */
+const siblingOf = (snapshot: Snapshot, pod: Pod): Pod =>
+  snapshot
+    .list<Pod>('Pod', pod.metadata.namespace ?? '')
+    .find((each) => ownerName(pod) !== '' && ownerName(each) === ownerName(pod)) ?? pod;
 
 function serviceOf(snapshot: Snapshot, { metadata }: Pod): Service | undefined {
   return snapshot
@@ -173,6 +182,12 @@ function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksMod
   return undefined;
 }
 
+/** Whether the node is off, or was when its outage began. */
+const hasLostPower = (snapshot: Snapshot, node: string, sinceMs = snapshot.atMs): boolean =>
+  [snapshot, snapshot.at(sinceMs)].some((moment) =>
+    moment.records('machine').some(({ name, on }) => name === node && !on),
+  );
+
 export function clocksModel(
   snapshot: Snapshot,
   { node, sinceMs, focus }: ClocksSubject,
@@ -218,14 +233,13 @@ export function clocksModel(
   const wait = snapshot
     .records('wait')
     .find(({ reason, subject }) => reason === 'node-heartbeat' && subject === node);
+
   const service = shown && serviceOf(snapshot, shown.pod);
   return {
     name: 'clocks',
     focus,
     node: shortMachine(node),
-    isOff: (isAway ? snapshot : snapshot.at(originMs))
-      .records('machine')
-      .some(({ name, on }) => name === node && !on),
+    isOff: hasLostPower(snapshot, node, sinceMs),
     lostMs,
     backMs,
     fromMs,
@@ -253,6 +267,7 @@ export function clocksModel(
       others: others.filter(({ pod }) => pod.metadata.namespace === shown.pod.metadata.namespace)
         .length,
     },
+    tile: shown && podTile(snapshot, siblingOf(snapshot, shown.pod)),
     replacement:
       shown === undefined || givenUpMs === undefined
         ? undefined

@@ -32,7 +32,7 @@ export interface ElectionModel {
 }
 
 /** A won election stays in the picture for this long, since it is over in milliseconds. */
-const wonMs = 1500;
+const usualWonMs = 1500;
 
 function leftMsOf(snapshot: Snapshot, member: Member): number | undefined {
   const { state, role, machine, sinceMs, electionTimeoutMs } = member;
@@ -46,7 +46,11 @@ function leftMsOf(snapshot: Snapshot, member: Member): number | undefined {
 }
 
 /** The member that is campaigning or has just won. */
-function candidateOf(snapshot: Snapshot, members: readonly Member[]): Member | undefined {
+function candidateOf(
+  snapshot: Snapshot,
+  members: readonly Member[],
+  wonMs: number,
+): Member | undefined {
   const isWriting = snapshot.event?.data.type === 'etcd.committed';
   return members
     .filter(({ state, role, sinceMs }) => {
@@ -56,8 +60,12 @@ function candidateOf(snapshot: Snapshot, members: readonly Member[]): Member | u
     .sort((a, b) => b.term - a.term || b.sinceMs - a.sinceMs)[0];
 }
 
-function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | undefined {
-  const candidate = candidateOf(snapshot, members);
+function ballotOf(
+  snapshot: Snapshot,
+  members: readonly Member[],
+  wonMs: number,
+): Ballot | undefined {
+  const candidate = candidateOf(snapshot, members, wonMs);
   if (candidate === undefined || members.length < 2) return undefined;
 
   const messages = ofType(snapshot.events('votes'), 'net.message').flatMap(({ id, data }) =>
@@ -97,7 +105,10 @@ function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | unde
   };
 }
 
-export function electionModel(snapshot: Snapshot): ElectionModel | undefined {
+export const electionModel = (snapshot: Snapshot) => electionWithin(snapshot, usualWonMs);
+
+/** Includes the votes of an election that was won in the last `wonMs`. */
+export function electionWithin(snapshot: Snapshot, wonMs: number): ElectionModel | undefined {
   const members = membersOf(snapshot);
   if (members.length === 0) return undefined;
 
@@ -113,6 +124,6 @@ export function electionModel(snapshot: Snapshot): ElectionModel | undefined {
         .filter((b) => isCut(snapshot, a, b))
         .map((b) => [a, b] as const),
     ),
-    ballot: ballotOf(snapshot, members),
+    ballot: ballotOf(snapshot, members, wonMs),
   };
 }

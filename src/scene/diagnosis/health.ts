@@ -186,7 +186,8 @@ function describeTraffic(
   app: Application,
   isInScope: Scope,
 ): { answered: Answered; sentence?: Sentence } {
-  const visited = app.infrastructure.traffic
+  const { isDemo } = rankApplication(app);
+  const all = app.infrastructure.traffic
     .map(({ target }) => ({
       target,
       service: app.serviceNamed(target),
@@ -196,6 +197,9 @@ function describeTraffic(
       ({ service, answered }) =>
         answered !== 'unmeasured' && (service === undefined || isInScope(service)),
     );
+  const own = all.filter(({ service }) => service === undefined || !isDemo(service));
+  const visited = own.length > 0 ? own : all;
+
   const answered = measureAnswers(app, (target) => visited.some((each) => each.target === target));
   if (answered === 'unmeasured') return { answered };
 
@@ -206,7 +210,7 @@ function describeTraffic(
   // Another app's successes don't soften what is said about these.
   const theirs = measureAnswers(app, (target) => subjects.some((each) => each.target === target));
   const wording = theirs === 'none' ? theirs : answered;
-  if (subjects.every(({ service }) => service && rankApplication(app).isDemo(service)))
+  if (subjects.every(({ service }) => service && isDemo(service)))
     return { answered, sentence: demoTexts[wording]() };
 
   const services = new Set(subjects.map(({ service, target }) => service ?? { name: target }));

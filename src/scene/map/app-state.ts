@@ -33,6 +33,10 @@ const texts = defineTexts('app-state', {
     en: 'The only {{names}} pod went down with {{nodes, and}}.',
     ko: '하나뿐인 {{names}} 파드가 {{nodes, and, 과}} 함께 멈췄어요.',
   },
+  onlyStranded: {
+    en: 'The only {{names}} pod is on {{nodes, and}}.',
+    ko: '하나뿐인 {{names}} 파드가 {{nodes, and}}에 있어요.',
+  },
   stranded: {
     en: {
       one: '{{names}} has {{hit}} of its {{all, pod|pods}} on {{nodes, and}}.',
@@ -94,7 +98,8 @@ export function describeLoss(now: Snapshot, workers: readonly string[]): Sentenc
     all: nodes.length + sumOf(told, ({ left }) => left),
   };
 
-  if (!nodes.every((node) => isOff(now, node))) return texts.stranded(params);
+  if (!nodes.every((node) => isOff(now, node)))
+    return params.all === 1 ? texts.onlyStranded(params) : texts.stranded(params);
   return params.all === 1 ? texts.onlyDown(params) : texts.down(params);
 }
 

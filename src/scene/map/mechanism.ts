@@ -1,6 +1,6 @@
 // Which of the three mechanisms that the Close-up tab can show a fault sets off.
 import { clocksModel, type ClocksModel } from '../closeups/clocks.ts';
-import { electionModel, type ElectionModel } from '../closeups/election.ts';
+import { electionWithin, type ElectionModel } from '../closeups/election.ts';
 import { leaseModel, type LeaseModel } from '../closeups/lease.ts';
 import { etcdGroupOf } from '../closeups/members.ts';
 import { elected, type ElectedProgram } from '../closeups/subject.ts';
@@ -28,6 +28,9 @@ export interface MechanismCloseUps {
   readonly next?: LeaseModel | undefined;
 }
 
+/** The map catches up right after an election, which would otherwise take its votes away unseen. */
+const votesShownMs = 12_000;
+
 /** Whether a worker's kubelet is down or cut off. A broken load balancer isn't the worker's fault. */
 function isSilent(snapshot: Snapshot, worker: string): boolean {
   const { infrastructure } = snapshot.application();
@@ -41,12 +44,18 @@ function isSilent(snapshot: Snapshot, worker: string): boolean {
   );
 }
 
-function findSilenced(before: Snapshot, after: Snapshot): readonly string[] {
+function findSilenced(
+  faults: readonly LoggedFault[],
+  before: Snapshot,
+  after: Snapshot,
+): readonly string[] {
+  // A worker that was silent already still loses its pods with its power.
+  const isNews = (worker: string) =>
+    !isSilent(before, worker) ||
+    faults.some(({ kind, machine }) => kind === 'power' && machine === worker);
   const silenced = after
     .records('machine')
-    .filter(
-      ({ role, name }) => role === 'worker' && isSilent(after, name) && !isSilent(before, name),
-    )
+    .filter(({ role, name }) => role === 'worker' && isSilent(after, name) && isNews(name))
     .map(({ name }) => name);
   const hosts = after
     .records('pod')
@@ -64,7 +73,7 @@ function findLostLease(before: Snapshot, after: Snapshot, lostMembers: readonly 
       .find(({ name, state, lease }) => name === program && state === 'running' && lease !== '')
       ?.machine;
 
-  return elected.find((program) => {
+  return elected.findLast((program) => {
     const holder = holderIn(before, program);
     return (
       holder !== undefined && (holderIn(after, program) !== holder || lostMembers.includes(holder))
@@ -94,7 +103,7 @@ export function findMechanism(
     sinceMs,
     hitsEtcd: lostMembers.length > 0,
     lease: hasQuorum ? findLostLease(before, after, isBrief ? [] : lostMembers) : undefined,
-    workers: findSilenced(before, after),
+    workers: findSilenced(faults, before, after),
   };
 }
 
@@ -108,7 +117,10 @@ export function closeUpsOf(mechanism: Mechanism, now: Snapshot): MechanismCloseU
   } = mechanism;
   const lease = program && leaseModel(now, { name: 'lease', program });
 
-  const election = hitsEtcd ? electionModel(now) : undefined;
+  const election = hitsEtcd
+    ? electionWithin(now, Math.min(votesShownMs, now.atMs - sinceMs))
+    : undefined;
+
   if (election !== undefined) {
     const isDecided = etcdGroupOf(now).together.includes(election.leader ?? '');
     return { first: election, next: isDecided ? lease : undefined };

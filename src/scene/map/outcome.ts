@@ -4,22 +4,32 @@ import { joinSentences } from '#actions/formats.ts';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import { elected } from '../closeups/subject.ts';
 import { leadershipOf } from '../diagnosis/cluster-rules/no-leader.ts';
-import { readControlPlane } from '../diagnosis/control-plane.ts';
+import { readControlPlane, storesWrites } from '../diagnosis/control-plane.ts';
 import { findProblems } from '../diagnosis/find-problems.ts';
 import { shortList, shortMachine } from '../history/names.ts';
 import type { SceneRecord } from '../history/records.ts';
 import type { Story } from '../story/story.ts';
 import { problemsOf } from '../story/verdict.ts';
 import { parseRef } from '../view/catalog.ts';
-import type { Snapshot } from '../view/snapshot.ts';
+import { ofType, type Snapshot } from '../view/snapshot.ts';
 import { describeApp, describeLoss, podsAt } from './app-state.ts';
 import type { Mechanism } from './mechanism.ts';
-import { findSituation, ofControlPlane, texts as situations } from './situations.ts';
+import {
+  findSituation,
+  ofControlPlane,
+  texts as situations,
+  type Situation,
+} from './situations.ts';
+import { isOwn } from '../view/application.ts';
 
 const texts = defineTexts('outcome', {
   noEtcd: {
     en: "etcd is down, so the cluster can't store changes.",
     ko: 'etcd가 중단돼서 변경 사항을 저장하지 못해요.',
+  },
+  noServer: {
+    en: 'No API server can store a change.',
+    ko: '변경 사항을 저장할 수 있는 API 서버가 없어요.',
   },
   frozen: { en: 'Nothing is scheduled or replaced.', ko: '스케줄링과 파드 교체가 멈춰요.' },
   quorumKept: {
@@ -27,13 +37,13 @@ const texts = defineTexts('outcome', {
     ko: 'etcd는 멤버 {{all}}개 중 {{up}}개로 쿼럼이 돼서 쓰기를 받아요.',
   },
   changing: {
-    en: 'A standby {{program, part}} waits for the Lease to expire.',
-    ko: '대기 중인 {{program, part, 은}} 리스가 만료되기를 기다려요.',
+    en: 'A {{program, part}} waits to take over the Lease.',
+    ko: '{{program, part, 이}} 리스를 넘겨받으려고 기다려요.',
   },
   none: { en: 'No {{program, part}} is active.', ko: '활성 상태인 {{program, part, 이}} 없어요.' },
   grace: {
-    en: 'Kubernetes waits before it gives up on a node.',
-    ko: '쿠버네티스는 노드를 포기하기 전에 잠시 기다려요.',
+    en: "Kubernetes hasn't noticed yet: it waits {{seconds}} s for a heartbeat from {{names, and}}.",
+    ko: '쿠버네티스는 아직 몰라요. {{names, and}}의 하트비트를 {{seconds}}초 동안 기다려요.',
   },
   unwatched: {
     en: "No controller is active, so Kubernetes can't react to that.",
@@ -42,6 +52,10 @@ const texts = defineTexts('outcome', {
   evicted: {
     en: 'Kubernetes has given up on {{names, and}}, and evicted the pods there.',
     ko: '쿠버네티스가 {{names, and, 을}} 포기하고 그곳의 파드를 축출했어요.',
+  },
+  replaced: {
+    en: 'Kubernetes has given up on {{names, and}}, and replaced those pods on other nodes.',
+    ko: '쿠버네티스가 {{names, and, 을}} 포기하고, 그 파드들을 다른 노드에 새로 만들었어요.',
   },
   returning: {
     en: 'The cluster lists {{names, and}} as NotReady until the kubelet reports again.',
@@ -107,12 +121,12 @@ function describeControlPlane(sources: OutcomeSources, fault: FaultState): Parts
   const ofQuorum = situation?.name === 'elected' ? situation.sentence : texts.quorumKept(counts);
   const ofEtcd = fault.mechanism.hitsEtcd && all > 1 ? ofQuorum : undefined;
 
-  for (const program of elected) {
+  for (const program of elected.toReversed()) {
     const leadership = leadershipOf(app, program);
     if (leadership !== 'led') return [ofEtcd, texts[leadership]({ program })];
   }
 
-  if (situation?.name === 'failover') return [ofEtcd, situation.sentence];
+  if (situation?.name === 'failover' && all > 1) return [ofEtcd, situation.sentence];
   return [ofEtcd ?? describeOther(sources, fault)];
 }
 
@@ -126,6 +140,7 @@ function describeWorkers({ now }: OutcomeSources, { mechanism, isActive }: Fault
   const hadPods = podsAt(now.at(sinceMs), workers);
   const keepsPods =
     hadPods.length > 0 && hadPods.every(({ uid }) => staying.some((pod) => pod.uid === uid));
+
   if (!isActive) {
     const back = keepsPods ? texts.backInTime : texts.back;
     return [(isReady ? back : texts.returning)(names), describeApp(now)];
@@ -134,7 +149,15 @@ function describeWorkers({ now }: OutcomeSources, { mechanism, isActive }: Fault
   const app = now.application();
   const loss = describeLoss(now, workers) ?? describeApp(now);
   if (leadershipOf(app, 'kube-controller-manager') === 'none') return [loss, texts.unwatched()];
-  if (isReady) return [loss, situations.silent(names), texts.grace()];
+
+  const monitor = ofType(now.events('node-monitor'), 'controller.node-monitor').at(-1);
+  if (isReady)
+    return [
+      loss,
+      monitor
+        ? texts.grace({ ...names, seconds: monitor.data.graceMs / 1000 })
+        : situations.silent(names),
+    ];
 
   // When most nodes are lost, the node controller taints no more of them.
   const { podsToEvict } = app.infrastructure;
@@ -142,7 +165,16 @@ function describeWorkers({ now }: OutcomeSources, { mechanism, isActive }: Fault
     return [loss, situations.tolerating(names)];
 
   const isEvicted = hadPods.length > 0 && staying.length === 0 && hasEvicted(now, workers);
-  return [(isEvicted ? texts.evicted : situations.lost)(names), loss];
+  if (!isEvicted) return [loss, situations.lost(names)];
+
+  const fresh = now
+    .records('pod')
+    .filter(({ createdMs, node }) => createdMs > sinceMs && node !== '');
+  const isReplaced = hadPods.every(
+    ({ owner }) => owner && fresh.some((pod) => pod.owner?.uid === owner.uid),
+  );
+
+  return [(isReplaced ? texts.replaced : texts.evicted)(names), loss];
 }
 
 /** The user may have deleted the pods before Kubernetes would have. */
@@ -176,18 +208,23 @@ export function faultOutcome(sources: OutcomeSources, fault: FaultState): Senten
   }
 
   if (workers.length > 0) return join(describeWorkers(sources, fault));
+  if (fault.isActive && !storesWrites(now.application().infrastructure))
+    return join([texts.noServer(), texts.frozen(), describeApp(now)]);
+
   return join([describeOther(sources, fault), describeApp(now)]);
 }
 
 /** What has changed about the workloads that the command wrote, and not about another input's. */
-function situationOf({ story, before, now }: OutcomeSources): Sentence | undefined {
+function situationOf({ story, before, now }: OutcomeSources): Situation | undefined {
   if (now.records('pod').length > maxComparedPods) return undefined;
 
   const { subjects = [] } = story;
   const isWritten = ({ ref }: { readonly ref: string }) => subjects.includes(ref);
-  const workloads = [before, now]
+  const written = [before, now]
     .flatMap((each) => each.application().workloads)
     .filter((each) => isWritten(each) || each.pods.some(isWritten));
+  const own = written.filter((each) => isOwn(each) && !now.ranking.isSetAside(each));
+  const workloads = own.length > 0 ? own : written;
   if (workloads.length === 0) return undefined;
 
   const isAboutNodes = subjects.some((ref) => parseRef(ref).kind === 'Node');
@@ -200,7 +237,8 @@ function situationOf({ story, before, now }: OutcomeSources): Sentence | undefin
     before.everyRecord().filter(isKept),
     now.everyRecord().filter(isKept),
   );
-  return (situation?.detail ?? situation)?.sentence;
+
+  return situation?.detail ?? situation;
 }
 
 /** A command's outcome is its situation while its story runs, and afterward its conclusion. */
@@ -223,9 +261,13 @@ export function commandOutcome(sources: OutcomeSources): Sentence | undefined {
   }
 
   const latest = steps.at(-1)?.sentence;
-  if (result?.tone === 'waiting') return latest;
+  const blocked = steps.filter(({ id }) => id.startsWith('blocked:')).slice(-2);
+  // A blocker has one step for what waits, and one for why.
+  if (result?.tone === 'waiting') return join(blocked.map(({ sentence }) => sentence)) ?? latest;
 
-  const problems = result?.tone === 'bad' ? findProblems(now.application(), 0) : [];
+  const situation = situationOf(sources);
+  const isStuck = result?.tone === 'bad' && situation?.name !== 'rolling';
+  const problems = isStuck ? findProblems(now.application(), 0) : [];
   const [problem] = problemsOf({ app: now.application(), problems }, subjects);
-  return join([situationOf(sources), problem?.sentence]) ?? latest;
+  return join([situation?.sentence, problem?.sentence]) ?? latest;
 }

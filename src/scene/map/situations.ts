@@ -387,7 +387,12 @@ function ofWorkloads(before: Records, now: Records): Situation | undefined {
   const [old, changed] = [were.filter(isNotIn(are)), are.filter(isNotIn(were))];
   if (old.length + changed.length === 0) return undefined;
 
-  const failing = changed.filter((each) => each.pods.some(({ mark }) => mark === 'failing'));
+  // The pods that a fix is replacing aren't its failures.
+  const isReplaced = (pod: PodRecord, { pods }: Workload) =>
+    !areNewVersion([pod], podsOf(old)) && pods.some((each) => areNewVersion([each], podsOf(old)));
+  const failing = changed.filter((each) =>
+    each.pods.some((pod) => pod.mark === 'failing' && !isReplaced(pod, each)),
+  );
   if (failing.length > 0) return { name: 'failing', sentence: texts.failing(namesOf(failing)) };
 
   // The pods of a deleted workload outlive it.

@@ -5,7 +5,7 @@ import type { EventId } from '#kernel/host.ts';
 import { sameData } from '#scene/history/diff.ts';
 import { isActiveAt, type LoggedFault } from '#scene/history/fault-log.ts';
 import type { SceneDiff } from '#scene/history/records.ts';
-import type { Mechanism } from '#scene/map/mechanism.ts';
+import type { Mechanism, MechanismCloseUps } from '#scene/map/mechanism.ts';
 import outcomeCode from '#scene/outcome.deferred.ts';
 import type { Scene } from '#scene/scene.ts';
 import { findCrash } from '#scene/story/effects/effect.ts';
@@ -16,8 +16,14 @@ import type { Entry, Outcome } from '../protocol.ts';
 
 /** In virtual milliseconds. The clocks and the Lease count seconds, and an election's timers tenths. */
 const tickMs = { usual: 1000, election: 100 };
+/** An election that an input sets off is over by then. */
+const electionMs = 10_000;
 /** An outcome reads every object, so a large cluster gets one less often. In real milliseconds. */
 const pauseMsPerRecord = 0.25;
+
+/** The clocks tick together with the map's countdown, which counts whole seconds from its own end. */
+const phaseMsOf = (model: MechanismCloseUps['first'] | undefined): number =>
+  model?.name === 'clocks' ? (model.toleration?.startedMs ?? model.grace.dueMs ?? 0) : 0;
 
 export interface ShownMoment {
   /** Oldest first. */
@@ -45,8 +51,11 @@ export class Outcomes {
     const fault = begun.findLast(({ isFault, line }) => isFault && line === '');
 
     const { first, next } = this.sent.closeUp ?? {};
-    const isElection = first?.name === 'election' && next === undefined;
-    const tick = Math.floor(atMs / (isElection ? tickMs.election : tickMs.usual));
+    const isElection =
+      first?.name === 'election' && next === undefined && atMs - (open?.atMs ?? 0) < electionMs;
+    const tick = Math.floor(
+      (atMs - phaseMsOf(first)) / (isElection ? tickMs.election : tickMs.usual),
+    );
     const key = [tick, open?.steps.length, open?.end === undefined].join();
     const hasChanged = [...diff.added, ...diff.updated, ...diff.removed].some(
       ({ table }) => table === 'pod' || table === 'node' || (isElection && table === 'process'),
@@ -95,7 +104,8 @@ export class Outcomes {
     return outcomeCode().faultOutcome(sources, {
       mechanism: { ...mechanism, workers: isActive && silent.length > 0 ? silent : back },
       isActive,
-      isRepair: caused.length === 0,
+      // A reboot is its own repair.
+      isRepair: this.faultsOf(root, 'repair').length > 0,
     });
   }
 

@@ -25,11 +25,18 @@ export function usePreloadedCloseUps(): void {
 }
 
 /** Gives pods the same colors as on the map. */
-export function PageCloseUp({ model }: { readonly model: CloseUp }) {
+export function PageCloseUp({
+  model,
+  isCompact,
+}: {
+  readonly model: CloseUp;
+  readonly isCompact?: boolean;
+}) {
   const page = usePage();
   const host = useMemo(
     (): CloseUpHost => ({
       Overview,
+      isCompact,
       pressStep(step) {
         const root = page.story.state.openStory?.story.root;
         if (root !== undefined) tell(page, root, step);
@@ -39,7 +46,7 @@ export function PageCloseUp({ model }: { readonly model: CloseUp }) {
         return pod === undefined ? 'cold' : ownerColor(page, pod);
       },
     }),
-    [page],
+    [page, isCompact],
   );
 
   return (

@@ -106,6 +106,7 @@ const EntryRow = memo(function EntryRow({
   );
   const canStep =
     isOpen && (steps.length > 0 || awaitsPlay || entry.remedy !== undefined) && !isGone;
+
   const choose = () => {
     if (!isTold && page.story.state.openStory !== undefined) leaveStory(page);
     page.activity.choose(isOpen && !isTold ? 'none' : root);
@@ -114,7 +115,13 @@ const EntryRow = memo(function EntryRow({
   return (
     <li className={css.entry} data-entry={root} data-expanded={isOpen} data-later={isLater}>
       <div className={css.head} data-is-crowded={isOpen && entry.remedy !== undefined}>
-        <button type="button" className={css.title} aria-expanded={isOpen} onClick={choose}>
+        <button
+          type="button"
+          className={css.title}
+          aria-expanded={isOpen}
+          data-has-outcome={isOpen && !isTold}
+          onClick={choose}
+        >
           <time>{minutesAndSeconds(atMs)}</time>
           <span>
             <Title entry={entry} />

@@ -3,7 +3,7 @@ import { use, useEffect, useState } from 'react';
 import { defineTexts, type Sentence } from '#actions/text.ts';
 import type { MechanismCloseUps } from '#scene/map/mechanism.ts';
 import { useSay } from '../../i18n/say.ts';
-import CloseUpView from '../../pictures/closeups/CloseUpView.tsx';
+import { PageCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { TabShownContext } from '../../store/connection/use-answer.ts';
 import { useActivity } from '../../store/use-page.ts';
 import css from './closeup.module.css';
@@ -22,7 +22,6 @@ const titles = defineTexts('closeup-tab', {
 
 /** An election is over in milliseconds, so its result stays for this long, in real time. */
 const resultMs = 3000;
-const host = { isCompact: true };
 
 function titleOf(model: MechanismCloseUps['first']): Sentence {
   if (model.name === 'lease') return titles.lease({ program: model.program });
@@ -49,7 +48,7 @@ function Mechanism({ first, next }: MechanismCloseUps) {
   return (
     <section className={css.panel} aria-label={title} tabIndex={0}>
       <h2>{title}</h2>
-      <CloseUpView model={model} host={host} />
+      <PageCloseUp model={model} isCompact />
     </section>
   );
 }

@@ -145,7 +145,7 @@ function Scores({ node, plugins, highest }: ScoresProps) {
           (score, at) =>
             score > 0 && (
               <b key={at} data-shade={shadeOf(plugins[at])} style={{ flexGrow: score }}>
-                {score}
+                {score < sum(node.scores) && score}
               </b>
             ),
         )}
@@ -176,7 +176,7 @@ export function Choice({ model }: { readonly model: ChoiceModel }) {
         <PodChip pod={pod} />
         {say(requestText(request))}
       </div>
-      <div className={css.head}>
+      <div className={css.head} data-is-scored={isScored}>
         <span className={parts.faint}>{say(texts.node())}</span>
         <span className={parts.title}>{say(texts.fits())}</span>
         <span className={parts.title} data-later={!isScored}>

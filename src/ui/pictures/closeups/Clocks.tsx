@@ -2,7 +2,7 @@
 import { defineTexts } from '#actions/text.ts';
 import type { ClocksModel, Timer } from '#scene/closeups/clocks.ts';
 import { useSay } from '../../i18n/say.ts';
-import { commonTexts, Ring } from './parts.tsx';
+import { commonTexts, Ring, usePodColor } from './parts.tsx';
 import { Bar, Beat, Span } from '../timeline/parts.tsx';
 import { Row, Timeline, type Marker } from './Timeline.tsx';
 import { use } from 'react';
@@ -112,7 +112,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
   const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
   const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];
   return (
-    <div className={css.timers}>
+    <div className={css.timers} style={usePodColor(model.tile)}>
       <div className={css.dials}>
         <Dial
           timer={model.grace}

@@ -79,7 +79,11 @@ interface CloseUpProps {
 export default function CloseUpView({ model, host = noHost }: CloseUpProps) {
   const View = views[model.name] as ComponentType<{ readonly model: CloseUp }>;
   return (
-    <div className={css.closeUp} data-closeup={model.name} data-is-compact={host.isCompact}>
+    <div
+      className={css.closeUp}
+      data-closeup={model.name}
+      data-is-compact={host.isCompact || undefined}
+    >
       <HostContext value={host}>
         <LazyMotion features={domAnimation}>
           <MotionConfig reducedMotion="user" transition={transition}>

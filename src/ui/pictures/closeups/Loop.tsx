@@ -157,6 +157,7 @@ export function Loop({ model }: { readonly model: LoopModel }) {
           className={css.owner}
           style={{ gridRow: at + 2 }}
           data-is-above={at < watched}
+          data-is-written={isActing && at + 2 >= writtenRow}
         >
           {at > 0 && (
             <p className={css.owns}>

@@ -5,7 +5,7 @@ import type { PodTile } from '#scene/closeups/pod-tile.ts';
 
 export interface CloseUpHost {
   /** The election, the Lease and the clocks then leave out details, to fit in about 40 by 16 em. */
-  readonly isCompact?: boolean;
+  readonly isCompact?: boolean | undefined;
   /** Draws a component's picture from Details, which needs a running cluster. */
   readonly Overview?: ComponentType<{ readonly of: string }>;
   /** The name of a color in design/tokens.css. The page gives pods the colors of the map. */

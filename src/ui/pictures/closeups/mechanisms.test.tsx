@@ -292,21 +292,21 @@ describe('choice', () => {
 
   it('filters and scores the nodes', () =>
     expect(outline(model)).toMatchInlineSnapshot(`
-    "[state=ready] web Running
-    requests 500m CPU and 64Mi of memory
-    Node Filtering Scoring
-    w3 w4 +6
-    (failed) [width=89%] [width=85%] [left=85% width=15%] [left=89%] [bad] at most 0.1 CPUs free
-    [node=w1] w1
-    (done) [fits] [width=89%] [width=67%] [left=67% width=22%] [left=89%] 0.5 of 2 CPUs free
-    [width=0%] [shade=3] 25 25
-    [node=w2 chosen] w2 chosen
-    (done)
-    [width=0%] [shade=3] 70 [shade=-1] 30 100
-    [shade=3] has the image
-    [shade=-1] MyPlugin
-    8 more do not fit. 5 more fit, and none scores higher. Two more scores are the same on all nodes."
-  `));
+      "[state=ready] web Running
+      requests 500m CPU and 64Mi of memory
+      [is-scored] Node Filtering Scoring
+      w3 w4 +6
+      (failed) [width=89%] [width=85%] [left=85% width=15%] [left=89%] [bad] at most 0.1 CPUs free
+      [node=w1] w1
+      (done) [fits] [width=89%] [width=67%] [left=67% width=22%] [left=89%] 0.5 of 2 CPUs free
+      [width=0%] [shade=3] 25
+      [node=w2 chosen] w2 chosen
+      (done)
+      [width=0%] [shade=3] 70 [shade=-1] 30 100
+      [shade=3] has the image
+      [shade=-1] MyPlugin
+      8 more do not fit. 5 more fit, and none scores higher. Two more scores are the same on all nodes."
+    `));
   it('says why no node fits', () => {
     const room = {
       resource: 'memoryBytes',

@@ -550,6 +550,7 @@ describe('loop', () => {
       Stored by the API server
       a-Deployment Deployment
       [accent] replicas: 12
+      [is-written]
       owns
       a-ReplicaSet ReplicaSet
       replicas: 12"

@@ -1,0 +1,125 @@
+// Tests what the open entry and the Close-up tab say, as failures unfold beside the demo shop.
+import { expect, it } from 'vitest';
+import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { forecastLoss } from '#scene/diagnosis/impact.ts';
+import { fillIn, parseAction } from '#scene/story/testing/play.ts';
+import { say } from '#scene/story/testing/words.ts';
+import { newRun, shopRun } from '../run/opening.ts';
+import { Activity } from './activity.ts';
+import { Outcomes } from './outcomes.ts';
+import type { Run } from '#actions/run.ts';
+
+function open(run: Run = { ...shopRun(), inputs: [] }) {
+  const bench = new Workbench(run);
+  const { live } = bench;
+  const activity = new Activity(live);
+
+  const shownAt = (atMs: number) => {
+    activity.takeChanges();
+
+    const diff = { added: [], updated: [], removed: [] };
+    const moment = { entries: activity.all, chosen: undefined, atMs, diff, realMs: undefined };
+    const { sentence, closeUp } = new Outcomes(live.scene).take(moment) ?? {};
+    return { text: sentence && say('en', sentence), ...closeUp };
+  };
+
+  /** Performs the action, if there is one, and returns what is shown this much later. */
+  const after = (seconds: number, action?: string) => {
+    if (action !== undefined) live.perform(parseAction(fillIn(live, action)));
+    bench.wait(seconds);
+    return shownAt(live.nowMs);
+  };
+
+  return { bench, activity, after, shownAt };
+}
+
+it("follows a lost worker through the user's app, and describes an earlier moment as it was", () => {
+  const { bench, after, shownAt } = open();
+  after(10, 'kubectl apply -f - < hello.yaml');
+
+  const lost = after(5, 'off w2-k8s');
+  const lostMs = bench.live.nowMs;
+  expect(lost.text).toMatch(/^hello lost 1 of its 3 pods with w2.*hasn't noticed/);
+  expect(lost.first).toMatchObject({
+    name: 'clocks',
+    pod: { name: expect.stringMatching(/^hello-/) },
+  });
+  expect(after(60).text).toContain('until their toleration runs out');
+  expect(after(300).text).toMatch(/replaced those pods.*hello has 3 of 3/);
+
+  const back = after(10, 'on w2-k8s');
+  expect(back.text).toMatch(/^w2 is back.*don't move back/);
+  expect(back.first).toMatchObject({ name: 'clocks', replacement: { isReady: true } });
+  expect(shownAt(lostMs).text).toBe(lost.text);
+});
+
+it('stops the clocks when a worker is back in time, and names its worst loss first', () => {
+  const { bench, after } = open();
+  const now = bench.live.scene.snapshot(bench.live.nowMs);
+  const [worst] = now
+    .records('machine')
+    .flatMap((each) => (each.name === 'w1-k8s' ? forecastLoss(now.everyRecord(), each) : []));
+  expect(worst && say('en', worst)).toBe('Without it, Service cart has no endpoints.');
+  expect(after(70, 'off w1-k8s').text).toMatch(/^The only cart pod went down with w1/);
+
+  const back = after(15, 'on w1-k8s');
+  expect(back.text).toContain('keeps its pods');
+  expect(back.first).toMatchObject({ toleration: { startedMs: undefined } });
+});
+
+it('goes from the election to the Lease, but only while there is a quorum', () => {
+  const { after } = open();
+  expect(after(0.2, 'off {etcd}')).toMatchObject({ first: { name: 'election' }, next: undefined });
+  expect(after(5)).toMatchObject({
+    first: { ballot: { isPreVote: false } },
+    next: { name: 'lease' },
+  });
+
+  const lost = after(5, 'off {etcd}');
+  expect(lost.text).toMatch(/1 of 3 members. Without a quorum.*6 of 6 pods/);
+  expect(after(10, 'on {off}')).toMatchObject({ first: { name: 'election' }, next: undefined });
+});
+
+it.each([
+  ['freeze {kube-scheduler}/kube-scheduler', 'lease'],
+  ['freeze {-kube-scheduler}/kube-scheduler', undefined],
+  ['freeze w2-k8s/kubelet', 'clocks'],
+  ['cut w2-k8s', 'clocks'],
+  ['cut {-etcd}', 'election'],
+  ['off load-balancer', undefined],
+  ['off docker.io', undefined],
+])('%s has the close-up %s', (action, name) => {
+  const { first, text } = open().after(2, action);
+  expect(first?.name).toBe(name);
+  expect(text).toBeDefined();
+});
+
+it('gives the reason for a rejection, although the rest of the file was stored', () => {
+  const { bench, after } = open();
+  bench.attemptApply(`---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: blog}, spec: {replica: 4}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: blog}, spec: {selector: {app: blog}, ports: [{port: 80}]}}`);
+
+  for (const seconds of [1, 60])
+    expect(after(seconds).text).toContain('unknown field "spec.replica"');
+});
+
+it("doesn't take the user's own namespace shop for the demo", () => {
+  const { bench, activity, after } = open(newRun('default'));
+  bench.run('kubectl create namespace shop');
+  for (const namespace of ['shop', 'default']) {
+    bench.run(`kubectl -n ${namespace} create deployment web --image=nginx --replicas=3`);
+    after(10, `kubectl -n ${namespace} expose deployment web --port=80`);
+    bench.live.perform({
+      do: 'traffic',
+      name: namespace,
+      target: `web.${namespace}`,
+      ratePerSecond: 5,
+    });
+  }
+
+  after(5);
+  after(10, 'off w2-k8s');
+  expect(activity.all.at(-1)?.costs).toMatchObject([{ isDemo: false }, { isDemo: false }]);
+});
