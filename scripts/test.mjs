@@ -2,20 +2,35 @@
 // stop later suites, and is reprinted in the summary.
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
+import { delimiter, resolve } from 'node:path';
 
-const vitest = 'npx vitest run --reporter=default --reporter=json --outputFile="$REPORT"';
-const playwright = 'PLAYWRIGHT_JSON_OUTPUT_FILE="$REPORT" npx playwright test --reporter list,json';
+// No shell is involved, because cmd.exe quotes words and sets variables differently.
+const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json'];
+const playwright = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json'];
 const suites = {
-  unit: `${vitest} --project unit`,
-  smoke: `${playwright} --project desktop-en --grep @smoke`,
-  cluster: `SAMPLE_TESTS=1 ${vitest} --project child-processes --project cluster`,
-  browser: `${playwright} --grep-invert "desktop-en.*@smoke"`,
+  unit: (report) => run([...vitest, `--outputFile=${report}`, '--project=unit']),
+  smoke: (report) =>
+    run([...playwright, '--project=desktop-en', '--grep=@smoke'], {
+      PLAYWRIGHT_JSON_OUTPUT_FILE: report,
+    }),
+  cluster: (report) =>
+    run([...vitest, `--outputFile=${report}`, '--project=child-processes', '--project=cluster'], {
+      SAMPLE_TESTS: '1',
+    }),
+  browser: (report) =>
+    run([...playwright, '--grep-invert=desktop-en.*@smoke'], {
+      PLAYWRIGHT_JSON_OUTPUT_FILE: report,
+    }),
 };
 
-function run(command, variables) {
+function run(args, variables) {
   const env = { ...process.env, ...variables };
-  if (spawnSync(command, { shell: true, stdio: 'inherit', env }).status !== 0) process.exitCode = 1;
+  if (spawnSync(process.execPath, args, { stdio: 'inherit', env }).status !== 0)
+    process.exitCode = 1;
 }
+
+// As under `npm run`, a test can start the tools of node_modules by name.
+process.env.PATH = [resolve('node_modules/.bin'), process.env.PATH].join(delimiter);
 
 const names = process.argv.slice(2);
 if (names.length === 0 || !names.every((name) => Object.hasOwn(suites, name))) {
@@ -27,7 +42,7 @@ if (names.length === 0 || !names.every((name) => Object.hasOwn(suites, name))) {
 for (const name of names) {
   const report = `.cache/reports/${name}.json`;
   rmSync(report, { force: true });
-  run(suites[name], { REPORT: report });
+  suites[name](report);
 }
 
-run(`node scripts/testing/summary.mjs ${names.join(' ')}`);
+run(['scripts/testing/summary.mjs', ...names]);

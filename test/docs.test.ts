@@ -4,7 +4,9 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 
 const below = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) =>
+    join(folder, name).replaceAll('\\', '/'),
+  );
 const paths = [...readdirSync('.'), ...['docs', 'e2e', 'scripts', 'src', 'test'].flatMap(below)];
 const documents = paths.filter((path) => path.endsWith('.md'));
 

@@ -1,6 +1,6 @@
 // Groups the modules needed for first paint into a few chunks: page-only ones, and those shared
 // with figures. A figure must never load the page-only chunks.
-import type { Rolldown } from 'vite';
+import { normalizePath, type Rolldown } from 'vite';
 
 type ModuleInfoOf = (id: string) => Rolldown.ModuleInfo | null;
 
@@ -16,7 +16,7 @@ function isReached(
 ): boolean {
   const seen = new Set([id]);
   for (const each of seen) {
-    if (each.endsWith(`/${entry}`)) return true;
+    if (normalizePath(each).endsWith(`/${entry}`)) return true;
 
     const info = infoOf(each);
     for (const importer of info === null ? [] : importersOf(info)) seen.add(importer);

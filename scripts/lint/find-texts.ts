@@ -1,7 +1,8 @@
 // Finds the typed texts in the sources (src/actions/text.ts), without running them.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import type { Text } from '#actions/text.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 export interface DeclaredText extends Text {
   readonly key: string;
@@ -45,7 +46,7 @@ export function textsIn(file: string, source: string): DeclaredText[] {
 }
 
 export function findTexts(): DeclaredText[] {
-  return readdirSync('src', { recursive: true, encoding: 'utf8' })
+  return filesBelow('src')
     .map((name) => `src/${name}`)
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && file !== 'src/actions/text.ts')
     .flatMap((file) => textsIn(file, readFileSync(file, 'utf8')));

@@ -3,12 +3,22 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
+import { join } from 'node:path';
 
+const windowsFolders = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap(
+  (name) => process.env[name] ?? [],
+);
 const usual = [
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+  '/Applications/Chromium.app/Contents/MacOS/Chromium',
+  '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
+  '/usr/bin/microsoft-edge',
+  ...['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'].flatMap(
+    (path) => windowsFolders.map((folder) => join(folder, path)),
+  ),
 ];
 
 /** Chromium renders its own toolbar as web pages, at about 1.5 s of CPU for each test's window. */
@@ -50,6 +60,13 @@ export function findChromium(): string | undefined {
 export default function installChromium(): void {
   if (findChromium() !== undefined || existsSync(chromium.executablePath())) return;
 
+  console.log(
+    'The browser tests found no Chrome, Edge or Chromium, so they will install Chromium now.',
+  );
+  console.log(
+    'To use another browser instead, press Ctrl+C, and set CHROMIUM_PATH to its program.',
+  );
+
   const apt = `${process.getuid?.() === 0 ? '' : 'sudo -n '}apt-get -o DPkg::Lock::Timeout=300`;
   if (existsSync('/usr/bin/apt-get'))
     spawnSync(`${apt} update; ${apt} install -y --no-install-recommends chromium fonts-noto-cjk`, {
@@ -57,5 +74,9 @@ export default function installChromium(): void {
       stdio: 'inherit',
     });
   if (findChromium() === undefined)
-    execFileSync('npx', ['playwright', 'install', '--with-deps', 'chromium'], { stdio: 'inherit' });
+    execFileSync(
+      process.execPath,
+      ['node_modules/@playwright/test/cli.js', 'install', '--with-deps', 'chromium'],
+      { stdio: 'inherit' },
+    );
 }

@@ -1,7 +1,7 @@
 // Generates mutants with Stryker, samples them, and applies one to its source.
-import { readdirSync } from 'node:fs';
 import { Instrumenter, type InstrumentResult } from '@stryker-mutator/instrumenter';
 import { createRandom } from '#kernel/random.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 /** Lines and columns are zero-based. */
 export type Mutant = InstrumentResult['mutants'][number];
@@ -52,9 +52,7 @@ export const areas: ReadonlyMap<string, readonly string[]> = new Map([
 
 export const sourcesOf = (folders: readonly string[]): string[] =>
   folders
-    .flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`),
-    )
+    .flatMap((folder) => filesBelow(folder).map((name) => `${folder}/${name}`))
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !file.includes('/testing/'))
     .sort();
 

@@ -1,5 +1,4 @@
 // Tests that every kind of action is listed, and that its menu entries work.
-import { readdirSync } from 'node:fs';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '#kernel/create-world.ts';
@@ -15,6 +14,7 @@ import {
   type Action,
 } from './actions.ts';
 import * as kinds from './kinds.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 const machine = 'm1';
 const sleeper: Program = {
@@ -53,7 +53,7 @@ function perform(world: World, action: Action): void {
 
 it('kinds.ts lists every file of kinds/', () => {
   expect(Object.keys(kinds)).toHaveLength(
-    readdirSync('src/actions/kinds').filter((file) => !file.endsWith('.test.ts')).length,
+    filesBelow('src/actions/kinds').filter((file) => !file.endsWith('.test.ts')).length,
   );
 });
 

@@ -1,15 +1,16 @@
 // Tests Helm on the laptop of a running cluster: a release's lifecycle, hooks, repositories, and a
 // release stored by the real Helm.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { laptopOf } from '../testing/laptop.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 const { world, sh, ask, pass, apply, until } = laptopOf(
   createCluster('default', { seed: 1, nodes: 1 }).world,
 );
 const testdata = 'src/programs/tools/helm/testdata';
-for (const path of readdirSync(testdata, { recursive: true, encoding: 'utf8' }))
+for (const path of filesBelow(testdata))
   if (statSync(`${testdata}/${path}`).isFile())
     world
       .machine('laptop')

@@ -1,7 +1,7 @@
 // Reads, compares and rewrites transcripts: kubectl commands, each followed by its output.
 // README.md describes the format.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { filesBelow } from '#test/testing/files.ts';
 
 export interface Step {
   /** The command's 1-based line number in its file. */
@@ -25,10 +25,10 @@ export interface Printed {
 export function transcriptsOf(
   name: 'v1.34' | 'v1.36' | 'daily' | 'controllers' | 'from-source',
 ): string[] {
-  const folder = join('test/transcripts', name);
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const folder = `test/transcripts/${name}`;
+  return filesBelow(folder)
     .filter((file) => file.endsWith('.transcript'))
-    .map((file) => join(folder, file))
+    .map((file) => `${folder}/${file}`)
     .sort();
 }
 

@@ -1,11 +1,12 @@
 // Reads this repository's lessons from disk, for the build, the gate and `npm run lessons`.
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { ingress } from '#api/add-ons/ingress.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
 import type { Curriculum, Lesson, TaskHead, Term, Track } from '../lesson.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 /**
  * A lesson gets a manifest from these folders if its lesson.yaml refers to the file and its own
@@ -16,9 +17,9 @@ const sharedFolders = ['lessons/_shared', 'src/ui/panels/editor/examples'];
 const addOns = { 'ingress-nginx.yaml': ingress, 'metrics-server.yaml': metrics };
 
 const foldersIn = (parent: string) =>
-  readdirSync(parent)
-    .filter((name) => !name.startsWith('_'))
-    .map((name) => [name, join(parent, name)] as const);
+  readdirSync(parent, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !/^[_.]/.test(entry.name))
+    .map(({ name }) => [name, `${parent}/${name}`] as const);
 
 /** The folder of every lesson and incident, by id. */
 export const folders: ReadonlyMap<string, string> = new Map(
@@ -32,9 +33,7 @@ export function filesOf(id: string): Record<string, string> {
   const folder = folderOf(id);
   if (folder === undefined) throw new Error(`there is no lesson "${id}"`);
 
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    statSync(join(folder, name)).isFile(),
-  );
+  const names = filesBelow(folder);
   const files = Object.fromEntries(
     names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
   );

@@ -1,8 +1,9 @@
 // Chromium keeps one list of everything that any `:has()` rule can style. Whenever a node is added
 // below an element that some `:has()` tests, it restyles the descendants that are on that list.
 // One rule like `.a:has(.b) > :first-child` therefore restyles the whole page for every dot and key.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesBelow } from '#test/testing/files.ts';
 
 /** Reduces `:has(…)` to `:has`, and drops everything else that can hold a space or a comma. */
 function withoutArguments(selectors: string): string {
@@ -33,7 +34,7 @@ it.each([
   expect(findBroadSelectors(sheet)).toHaveLength(count);
 });
 
-const sheets = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
+const sheets = filesBelow('src/ui')
   .filter((name) => name.endsWith('.css'))
   .map((name) => readFileSync(`src/ui/${name}`, 'utf8'));
 

@@ -1,7 +1,8 @@
 // Checks that both languages have every text, and use the same plural forms.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { formatText } from '#actions/formats.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 function keysOf(texts: object, prefix = ''): string[] {
   return Object.entries(texts).flatMap(([key, value]) =>
@@ -12,7 +13,7 @@ function keysOf(texts: object, prefix = ''): string[] {
 const read = (language: string, file: string) =>
   keysOf(JSON.parse(readFileSync(`${import.meta.dirname}/${language}/${file}`, 'utf8')));
 
-it.each(readdirSync(`${import.meta.dirname}/en`))('%s has the same keys in Korean', (file) => {
+it.each(filesBelow(`${import.meta.dirname}/en`))('%s has the same keys in Korean', (file) => {
   const [en, ko] = [read('en', file), read('ko', file)];
   // A single Korean text may cover every count.
   const withoutCount = (keys: string[]) =>

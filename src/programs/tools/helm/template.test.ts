@@ -1,15 +1,7 @@
 // Compares Helm's output without a cluster to the real Helm 4.2's for the same files and arguments.
 // To re-record: `REAL_HELM=/path/to/helm npx vitest run src/programs/tools/helm --update`.
 import { spawnSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -17,14 +9,13 @@ import { createWorld } from '#kernel/create-world.ts';
 import { run } from '#test/testing/commands.ts';
 import { helm } from './main.ts';
 import { ownCharts } from './repository/own-charts.ts';
+import { filesBelow } from '#test/testing/files.ts';
 
 type Files = Readonly<Record<string, string>>;
 
 const testdata = join(import.meta.dirname, 'testdata');
 const charts: Files = Object.fromEntries([
-  ...readdirSync(testdata, { recursive: true, encoding: 'utf8' })
-    .filter((path) => statSync(join(testdata, path)).isFile())
-    .map((path) => [path.replaceAll('\\', '/'), readFileSync(join(testdata, path), 'utf8')]),
+  ...filesBelow(testdata).map((path) => [path, readFileSync(join(testdata, path), 'utf8')]),
   ...ownCharts().flatMap(({ metadata, files }) =>
     [...files].map(([path, text]) => [`${metadata.name}-${metadata.version}/${path}`, text]),
   ),
