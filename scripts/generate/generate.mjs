@@ -1,15 +1,83 @@
-// Writes every generated source. The API's types come first, because the other steps import them.
+// Writes the generated sources. With `--if-changed`, it skips each step whose inputs are the same as
+// at its last run with that flag.
+import { build } from 'esbuild';
 import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { promisify } from 'node:util';
 
-async function run(...args) {
-  const { stdout } = await promisify(execFile)(process.execPath, args);
-  process.stdout.write(stdout);
+/** `reads` are the folders that a step reads besides its imports, and `writes` is one of its outputs. */
+const api = { script: 'generate-api.mjs', reads: ['src/api/vendor'], writes: 'src/api/generated' };
+const others = [
+  {
+    script: 'build-lessons.ts',
+    reads: ['lessons', 'src/ui/panels/editor/examples', 'src/ui/i18n'],
+    writes: 'src/lesson/generated',
+  },
+  { script: 'record-opening.ts', reads: [], writes: 'src/ui/generated' },
+  { script: 'record-figures.ts', reads: [], writes: 'src/ui/generated/figures.json' },
+];
+
+const stamps = '.cache/generate';
+const skipsUnchanged = process.argv.includes('--if-changed');
+
+function hashOf(paths, hash = createHash('sha1')) {
+  for (const path of paths.filter((each) => existsSync(each))) {
+    if (statSync(path).isFile()) hash.update(path).update(readFileSync(path));
+    else
+      hashOf(
+        readdirSync(path).map((name) => `${path}/${name}`),
+        hash,
+      );
+  }
+
+  return hash;
 }
 
-await run('scripts/generate/generate-api.mjs');
-await Promise.all(
-  ['build-lessons', 'record-opening', 'record-figures'].map((name) =>
-    run('scripts/run.mjs', `scripts/generate/${name}.ts`),
-  ),
-);
+function isCurrent(stamp) {
+  if (!existsSync(stamp)) return false;
+
+  const [digest, ...inputs] = readFileSync(stamp, 'utf8').split('\n');
+  return hashOf(inputs).digest('hex') === digest;
+}
+
+/** The hash of everything that a script depends on, and then those paths, one on each line. */
+async function describeInputs(entry, reads) {
+  const options = { bundle: true, format: 'esm', platform: 'node', packages: 'external' };
+  const { metafile } = await build({
+    ...options,
+    entryPoints: [entry],
+    write: false,
+    metafile: true,
+  });
+  const inputs = ['package-lock.json', ...reads, ...Object.keys(metafile.inputs)];
+  return [hashOf(inputs).digest('hex'), ...inputs].join('\n');
+}
+
+async function generate({ script, reads, writes }) {
+  const entry = `scripts/generate/${script}`;
+  const stamp = `${stamps}/${script}.txt`;
+  if (skipsUnchanged && existsSync(writes) && isCurrent(stamp)) return;
+
+  // The inputs are read first, so that an edit during the step counts as a change.
+  rmSync(stamp, { force: true });
+
+  const inputs = skipsUnchanged ? await describeInputs(entry, reads) : undefined;
+  const args = script.endsWith('.ts') ? ['scripts/run.mjs', entry] : [entry];
+  const { stdout } = await promisify(execFile)(process.execPath, args);
+  process.stdout.write(stdout);
+  if (inputs !== undefined) writeFileSync(stamp, inputs);
+}
+
+mkdirSync(stamps, { recursive: true });
+// The other steps import the API's types.
+await generate(api);
+await Promise.all(others.map(generate));
