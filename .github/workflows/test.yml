@@ -18,6 +18,8 @@ jobs:
       matrix:
         # The oldest version that package.json allows, and the current LTS.
         node: ['20', 'lts/*']
+        # Together, these are what .ci/run runs.
+        suite: [test, 'test:cluster', 'test:browser']
     steps:
       - uses: actions/checkout@v4
         # The browser plays the lessons that differ from the parent commit.
@@ -28,9 +30,27 @@ jobs:
       - uses: azure/setup-kubectl@v4
         id: kubectl
         with: { version: v1.36.2 }
-      - run: .ci/run
+      - run: npm ci
+      - run: npm run ${{ matrix.suite }}
         env:
           KUBECTL: ${{ steps.kubectl.outputs.kubectl-path }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: 'test-results-${{ strategy.job-index }}', path: test-results }
+
+  # The README's two commands, on the systems that most people clone to.
+  laptop:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: '20', cache: npm }
+      - run: npm ci
+      # This is the build of `npm start`. The smoke test then starts its server.
+      - run: node scripts/build-if-changed.mjs
+      - run: npm test

@@ -11,6 +11,8 @@ export interface Commit {
 
 /** It's odd, because neighboring lessons alternate between two screens. */
 const stride = 23;
+/** A commit that rewords the whole course would otherwise take hours. `test:long` plays them all. */
+const maxChanged = 4;
 
 function git(...args: string[]): string {
   const { status, stdout } = spawnSync('git', args, { encoding: 'utf8' });
@@ -26,9 +28,10 @@ export const readCommit = (): Commit => ({
 export const startOf = ({ hash }: Commit, every: number): number =>
   Number.parseInt(hash.slice(0, 6) || '0', 16) % every;
 
-/** The lessons that the commit changed, and every `every`th, from a start that its hash picks. */
+/** The first few lessons that the commit changed, and every `every`th, from a start that its hash picks. */
 export function sampleLessons(ids: readonly string[], commit: Commit, every = stride): string[] {
   const start = startOf(commit, every);
   const isChanged = (id: string) => commit.changed.some((path) => path.includes(`/${id}/`));
-  return ids.filter((id, place) => place % every === start || isChanged(id));
+  const changed = ids.filter(isChanged).slice(0, maxChanged);
+  return ids.filter((id, place) => place % every === start || changed.includes(id));
 }

@@ -9,6 +9,8 @@ export const sampledFiles = [
   'lesson/tutor/tested-advice',
   'lesson/tutor/causes',
   'ui/figures/figures.test',
+  // Each experiment has three seeds, so that is one seed of each.
+  'scene/timeline/experiments.test',
 ];
 
 export interface LongRun {

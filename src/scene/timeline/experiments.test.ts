@@ -61,11 +61,11 @@ describe.each(experiments)('$name', (experiment) => {
     const { name, before, after } = experiment;
     let answers = 0;
     const { live, seconds } = playExperiment(experiment, seed, (running) => {
-      if (seed === seeds.at(-1) && checkLanes(running)) answers++;
+      if (checkLanes(running)) answers++;
     });
 
     checkCounts(live, seconds);
-    if (seed === seeds.at(-1)) expect(answers).toBeGreaterThan(4);
+    expect(answers).toBeGreaterThan(4);
 
     expect({ before: lossIn(seconds, before), after: lossIn(seconds, after) }).toEqual(
       contrasts[name],
