@@ -22,7 +22,7 @@ const others = [
     reads: ['lessons', 'src/ui/panels/editor/examples', 'src/ui/i18n'],
     writes: 'src/lesson/generated',
   },
-  { script: 'record-opening.ts', reads: [], writes: 'src/ui/generated' },
+  { script: 'record-opening.ts', reads: [], writes: 'src/ui/generated/openings' },
   { script: 'record-figures.ts', reads: [], writes: 'src/ui/generated/figures.json' },
 ];
 

@@ -1,6 +1,6 @@
 // Tests Helm on the laptop of a running cluster: a release's lifecycle, hooks, repositories, and a
 // release stored by the real Helm.
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { laptopOf } from '../testing/laptop.ts';
@@ -11,13 +11,12 @@ const { world, sh, ask, pass, apply, until } = laptopOf(
 );
 const testdata = 'src/programs/tools/helm/testdata';
 for (const path of filesBelow(testdata))
-  if (statSync(`${testdata}/${path}`).isFile())
-    world
-      .machine('laptop')
-      .writeFile(
-        `/charts/${path.replaceAll('\\', '/')}`,
-        readFileSync(`${testdata}/${path}`, 'utf8'),
-      );
+  world
+    .machine('laptop')
+    .writeFile(
+      `/charts/${path.replaceAll('\\', '/')}`,
+      readFileSync(`${testdata}/${path}`, 'utf8'),
+    );
 pass(30);
 
 const states = (name: string): string =>

@@ -13,35 +13,49 @@ const targets = [
   { machine: 'docker.io', on: true, etcd: undefined },
 ];
 
+/** A submenu's fault explains itself. One at the top level shows in how the cluster reacts. */
+const ofItsKind = /fault-kinds/;
+const ofAnyKind = /,explain\./;
+
 const faults = targets.flatMap((target) =>
   menuEntries(target)
-    .filter(({ submenu, isRepair }) => submenu !== undefined && !isRepair)
+    .filter(({ isRepair }) => !isRepair)
     .filter(({ submenu }) => (submenu === 'registry') === (target.machine === 'docker.io'))
-    .map(({ label, actions }) => [`${target.machine}: ${say('en', label)}`, actions] as const),
+    .map(
+      ({ label, actions, submenu }) =>
+        [
+          `${target.machine}: ${say('en', label)}`,
+          actions,
+          submenu ? ofItsKind : ofAnyKind,
+        ] as const,
+    ),
 );
 
 /** Details has the buttons for these. Nothing in the cluster reacts to them. */
 const silentStops = ['off docker.io', 'freeze w1-k8s/kube-proxy'].map(
-  (action) => [action, [parseAction(action)]] as const,
+  (action) => [action, [parseAction(action)], ofItsKind] as const,
 );
 
-it.each<readonly [string, readonly Command[]]>([...faults, ...silentStops])('%s', (_, actions) => {
-  const bench = new Workbench();
-  const { live } = bench;
-  const expectExplained = (root: number) => {
-    bench.wait(15);
+it.each<readonly [string, readonly Command[], RegExp]>([...faults, ...silentStops])(
+  '%s',
+  (_, actions, explanation) => {
+    const bench = new Workbench();
+    const { live } = bench;
+    const expectExplained = (root: number) => {
+      bench.wait(15);
 
-    const story = live.scene.story(root);
-    expect(live.scene.faults.changedBy(root)).toBeDefined();
-    expect(story?.steps.map(({ sentence }) => sentence.key).join()).toContain('fault-kinds');
-    expect(story && findDisagreements(story, live.scene)).toEqual([]);
-    return story;
-  };
+      const story = live.scene.story(root);
+      expect(live.scene.faults.changedBy(root)).toBeDefined();
+      expect(story?.steps.map(({ sentence }) => sentence.key).join()).toMatch(explanation);
+      expect(story && findDisagreements(story, live.scene)).toEqual([]);
+      return story;
+    };
 
-  const [root = 0] = actions.map((action) => live.perform(action).event);
-  const remedy = expectExplained(root)?.remedy;
-  if (remedy === undefined) return;
+    const [root = 0] = actions.map((action) => live.perform(action).event);
+    const remedy = expectExplained(root)?.remedy;
+    if (remedy === undefined) return;
 
-  expectExplained(live.perform(remedy.command).event);
-  expect(live.scene.story(root)?.remedy).toBeUndefined();
-});
+    expectExplained(live.perform(remedy.command).event);
+    expect(live.scene.story(root)?.remedy).toBeUndefined();
+  },
+);
