@@ -33,9 +33,11 @@ async function play(page: Page): Promise<void> {
   await page.locator('[data-conclusion]').waitFor();
   await page.waitForTimeout(1000);
 
-  await page.locator('[data-power="w1-k8s"]').click();
-  await page.mouse.move(0, 0);
-  await page.waitForTimeout(6000);
+  for (const shownMs of [7000, 5000]) {
+    await page.locator('[data-choice="master"]').click();
+    await page.mouse.move(0, 0);
+    await page.waitForTimeout(shownMs);
+  }
 }
 
 async function record(page: Page): Promise<readonly Shot[]> {

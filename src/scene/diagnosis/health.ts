@@ -327,7 +327,9 @@ export function evaluateHealth(
     const state = isBlocked || isStopped || answered === 'none' ? 'down' : 'degraded';
     const rest =
       describeOwnTrouble(app, first, problems) ?? describeRest(app, first, traffic, count);
-    const headline = coverOutages(first, problems);
+    const headline = rankApplication(app).locate(coverOutages(first, problems), [
+      parseRef(first.object),
+    ]);
     return { ...facts, state, line: rest ? [headline, rest] : [headline] };
   }
 

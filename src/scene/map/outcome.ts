@@ -42,8 +42,8 @@ const texts = defineTexts('outcome', {
   },
   none: { en: 'No {{program, part}} is active.', ko: '활성 상태인 {{program, part, 이}} 없어요.' },
   grace: {
-    en: "Kubernetes hasn't noticed yet: it waits {{seconds}} s for a heartbeat from {{names, and}}.",
-    ko: '쿠버네티스는 아직 몰라요. {{names, and}}의 하트비트를 {{seconds}}초 동안 기다려요.',
+    en: "Kubernetes hasn't noticed yet: it waits about {{seconds}} s for a heartbeat from {{names, and}}.",
+    ko: '쿠버네티스는 아직 몰라요. {{names, and}}의 하트비트를 {{seconds}}초쯤 기다려요.',
   },
   unwatched: {
     en: "No controller is active, so Kubernetes can't react to that.",

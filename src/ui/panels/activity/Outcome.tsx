@@ -7,6 +7,7 @@ import { visitorsWay } from '../story/first-offer.ts';
 import { Costs } from './Costs.tsx';
 import { Links, startsVisitors } from './Links.tsx';
 import { texts } from './texts.ts';
+import { longestRequestMs } from '#scene/history/request-counts.ts';
 import css from './activity.module.css';
 
 interface OutcomeProps {
@@ -29,6 +30,11 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
     outcome.root === entry.root ? outcome.sentence : undefined,
   );
   const isPast = useRun((run) => run.past);
+  // A cost counts up to the present. It waits until slow motion has shown its first request's result.
+  const isCostAhead = useRun(
+    ({ sceneMs }) =>
+      isAheadOfMap && entry.costs?.every(({ fromMs }) => sceneMs < fromMs + longestRequestMs),
+  );
   const sentence = told ?? placeholderOf(entry, awaitsPlay);
   const isFinal = entry.end !== undefined && !isAheadOfMap && !isPast;
 
@@ -46,7 +52,7 @@ export function Outcome({ entry, isAheadOfMap, awaitsPlay }: OutcomeProps) {
       )}
       {!isPast && (
         <div className={css.next}>
-          <Costs entry={entry} />
+          {!isCostAhead && <Costs entry={entry} />}
           <Links entry={entry} isCaughtUp={!isAheadOfMap} />
         </div>
       )}

@@ -211,7 +211,7 @@ function LayerButton({
       >
         {rect.w >= 124 && <span>{say(headings.show())}</span>}
         {title}
-        {rect.w >= 90 && <ChevronDown size={13} aria-hidden="true" />}
+        {(rect.w >= 90 || details === undefined) && <ChevronDown size={13} aria-hidden="true" />}
       </button>
       {opener && (
         // The menu is drawn elsewhere, but React would pass its keys to the map.
