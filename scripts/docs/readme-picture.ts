@@ -1,4 +1,4 @@
-// Records the README's animation from the built page: Apply, a rollout, and then a worker fails.
+// Records the README's animation from the built page: Apply, a rollout, and then two masters fail.
 // `node scripts/run.mjs scripts/docs/readme-picture.ts`, on a machine that isn't busy.
 import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';

@@ -34,15 +34,15 @@ const texts = defineTexts('app-state', {
     ko: '하나뿐인 {{names}} 파드가 {{nodes, and, 과}} 함께 멈췄어요.',
   },
   onlyStranded: {
-    en: 'The only {{names}} pod is on {{nodes, and}}.',
-    ko: '하나뿐인 {{names}} 파드가 {{nodes, and}}에 있어요.',
+    en: 'The only {{names}} pod still runs on {{nodes, and}}.',
+    ko: '하나뿐인 {{names}} 파드는 {{nodes, and}}에서 계속 실행돼요.',
   },
   stranded: {
     en: {
-      one: '{{names}} has {{hit}} of its {{all, pod|pods}} on {{nodes, and}}.',
-      other: '{{names, and}} have {{hit}} of their {{all}} pods on {{nodes, and}}.',
+      one: '{{names}} still runs {{hit}} of its {{all, pod|pods}} on {{nodes, and}}.',
+      other: '{{names, and}} still run {{hit}} of their {{all}} pods on {{nodes, and}}.',
     },
-    ko: '{{names, and}}의 파드 {{all}}개 중 {{hit}}개가 {{nodes, and}}에 있어요.',
+    ko: '{{names, and}}의 파드 {{all}}개 중 {{hit}}개는 {{nodes, and}}에서 계속 실행돼요.',
   },
 });
 
@@ -98,7 +98,7 @@ export function describeLoss(now: Snapshot, workers: readonly string[]): Sentenc
     all: nodes.length + sumOf(told, ({ left }) => left),
   };
 
-  if (!nodes.every((node) => isOff(now, node)))
+  if (!nodes.some((node) => isOff(now, node)))
     return params.all === 1 ? texts.onlyStranded(params) : texts.stranded(params);
   return params.all === 1 ? texts.onlyDown(params) : texts.down(params);
 }

@@ -31,19 +31,23 @@ const texts = defineTexts('outcome', {
     en: 'No API server can store a change.',
     ko: '변경 사항을 저장할 수 있는 API 서버가 없어요.',
   },
+  outside: {
+    en: "Kubernetes doesn't manage this machine, and can't repair it.",
+    ko: '쿠버네티스가 관리하는 머신이 아니라서 복구해 주지 못해요.',
+  },
   frozen: { en: 'Nothing is scheduled or replaced.', ko: '스케줄링과 파드 교체가 멈춰요.' },
   quorumKept: {
     en: 'etcd accepts writes, because {{up}} of {{all}} members are a quorum.',
     ko: 'etcd는 멤버 {{all}}개 중 {{up}}개로 쿼럼이 돼서 쓰기를 받아요.',
   },
   changing: {
-    en: 'A {{program, part}} waits to take over the Lease.',
-    ko: '{{program, part, 이}} 리스를 넘겨받으려고 기다려요.',
+    en: 'A {{program, part}} waits for the Lease, which makes it the active one.',
+    ko: '{{program, part, 이}} 리스를 얻어 활성화되기를 기다려요.',
   },
   none: { en: 'No {{program, part}} is active.', ko: '활성 상태인 {{program, part, 이}} 없어요.' },
   grace: {
-    en: "Kubernetes hasn't noticed yet: it waits about {{seconds}} s for a heartbeat from {{names, and}}.",
-    ko: '쿠버네티스는 아직 몰라요. {{names, and}}의 하트비트를 {{seconds}}초쯤 기다려요.',
+    en: "Kubernetes hasn't noticed yet: it counts {{names, and}} as Ready until heartbeats have been missing for {{seconds}} s.",
+    ko: '쿠버네티스는 아직 몰라요. 하트비트가 {{seconds}}초 넘게 끊길 때까지 {{names, and, 을}} Ready로 봐요.',
   },
   unwatched: {
     en: "No controller is active, so Kubernetes can't react to that.",
@@ -211,7 +215,16 @@ export function faultOutcome(sources: OutcomeSources, fault: FaultState): Senten
   if (fault.isActive && !storesWrites(now.application().infrastructure))
     return join([texts.noServer(), texts.frozen(), describeApp(now)]);
 
-  return join([describeOther(sources, fault), describeApp(now)]);
+  const repair = sources.story.remedy?.command;
+  const isOutside =
+    fault.isActive &&
+    repair?.do === 'power' &&
+    now.records('node').every(({ machine }) => machine !== repair.machine);
+  return join([
+    describeOther(sources, fault),
+    isOutside ? texts.outside() : undefined,
+    describeApp(now),
+  ]);
 }
 
 /** What has changed about the workloads that the command wrote, and not about another input's. */

@@ -8,7 +8,7 @@ import css from './activity.module.css';
 
 const texts = defineTexts('cost', {
   lost: {
-    en: '{{service}} lost {{failed, number}} of {{sent, number, request|requests}} in {{time}}',
+    en: '{{service}} lost {{failed, number}} of {{sent, number}} in total, over {{time}}',
     ko: '{{service}}: {{time}} 동안 총 {{sent, number}}건 중 {{failed, number}}건 실패',
   },
   answered: {

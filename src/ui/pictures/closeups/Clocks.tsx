@@ -16,6 +16,11 @@ const texts = defineTexts('clocks', {
     en: 'until a check marks {{node}} NotReady',
     ko: '이후 첫 점검에서 {{node, 이}} NotReady가 돼요',
   },
+  isMarked: {
+    en: 'passed, so {{node}} was marked NotReady',
+    ko: '지나서 {{node, 이}} NotReady로 표시됐어요',
+  },
+  areEvicted: { en: 'passed, so its pods were evicted', ko: '지나서 파드가 축출됐어요' },
   comesBack: { en: 'until its pods are evicted', ko: '파드가 축출될 때까지' },
   powerOff: { en: 'power off', ko: '전원 꺼짐' },
   silent: { en: 'heartbeats stop', ko: '하트비트 중단' },
@@ -117,14 +122,18 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
         <Dial
           timer={model.grace}
           nowMs={nowMs}
-          question={say(texts.isGone({ node }))}
+          question={say(
+            (model.grace.endedMs === undefined ? texts.isGone : texts.isMarked)({ node }),
+          )}
           setting="node-monitor-grace-period"
         />
         {toleration && (
           <Dial
             timer={toleration}
             nowMs={nowMs}
-            question={say(texts.comesBack())}
+            question={say(
+              toleration.endedMs === undefined ? texts.comesBack() : texts.areEvicted(),
+            )}
             setting="tolerationSeconds"
             isFocus={focus === 'toleration'}
           />
@@ -188,7 +197,7 @@ export function Clocks({ model }: { readonly model: ClocksModel }) {
               <Span
                 fromMs={lostMs}
                 toMs={toleration?.endedMs ?? backMs ?? nowMs}
-                tone="off"
+                tone={isOff ? 'off' : 'plain'}
                 labels={fate.map(say)}
                 isLast={backMs === undefined}
               />

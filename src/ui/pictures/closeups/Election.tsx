@@ -178,6 +178,8 @@ function besideMark(segment: Segment, { width }: Circle): Point {
 
 function Messages({ model, circle }: { readonly model: ElectionModel; readonly circle: Circle }) {
   const say = useSay();
+  // A compact picture's arrows are too short to be partly covered.
+  const questionAside = use(HostContext).isCompact ? 3.2 : 1.7;
   const machines = model.members.map(({ machine }) => machine);
   const segmentOf = (from: string, to: string, aside = 0) => {
     const [a, b] = [from, to].map((machine) => circle.places[machines.indexOf(machine)]);
@@ -240,7 +242,7 @@ function Messages({ model, circle }: { readonly model: ElectionModel; readonly c
       {labelled.map(({ from, to, text, isPaired, isLost }) => {
         const isAnswer = isPaired && to === model.ballot?.candidate;
         const share = isPaired ? 0.55 : 0.5;
-        const aside = isAnswer ? 1.9 : 1.7;
+        const aside = isAnswer ? 1.9 : questionAside;
         const point = isLost
           ? besideMark(segmentOf(from, to), circle)
           : along(segmentOf(from, to, isPaired ? aside : 0), share);

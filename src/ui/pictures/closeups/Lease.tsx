@@ -19,6 +19,7 @@ const texts = defineTexts('lease', {
   standby: { en: 'standby', ko: '대기' },
   gaveUp: { en: 'former leader', ko: '이전 리더' },
   unrenewed: { en: 'no renewal', ko: '갱신 없음' },
+  stalled: { en: "can't renew", ko: '갱신 못 함' },
   mistaken: { en: 'stale leader', ko: '만료된 리더' },
   renews: { en: 'renews', ko: '갱신' },
   reads: { en: 'checks', ko: '확인' },
@@ -40,10 +41,14 @@ const overdueMs = 4000;
 
 type Candidate = LeaseModel['candidates'][number];
 
-function stateText({ state, believesItLeads, machine }: Candidate, holder: string): Sentence {
+function stateText(
+  { state, believesItLeads, machine }: Candidate,
+  { holder, ageMs }: LeaseModel,
+): Sentence {
   if (state !== 'running') return commonTexts[state]();
   if (!believesItLeads) return machine === holder ? texts.gaveUp() : texts.standby();
-  return machine === holder ? texts.leads() : texts.mistaken();
+  if (machine !== holder) return texts.mistaken();
+  return ageMs > overdueMs ? texts.stalled() : texts.leads();
 }
 
 export function Lease({ model }: { readonly model: LeaseModel }) {
@@ -62,7 +67,8 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
       <ul className={css.candidates}>
         {candidates.map((candidate) => {
           const { machine, name, state, believesItLeads } = candidate;
-          const leads = state === 'running' && believesItLeads;
+          const isStalled = machine === holder && ageMs > overdueMs;
+          const leads = state === 'running' && believesItLeads && !isStalled;
           const label =
             candidates.length > 3 ? undefined : say(leads ? texts.renews() : texts.reads());
 
@@ -75,7 +81,7 @@ export function Lease({ model }: { readonly model: LeaseModel }) {
                 onPress={pressMachine && (() => pressMachine(machine))}
               >
                 <span className={parts.title}>{name}</span>
-                <span>{say(stateText(candidate, holder))}</span>
+                <span>{say(stateText(candidate, model))}</span>
               </Pressable>
               {state === 'running' && (leads || machine !== holder) && (
                 <Arrow to="down" tone={leads ? 'accent' : 'quiet'} label={label} />

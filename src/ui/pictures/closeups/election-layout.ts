@@ -20,7 +20,7 @@ const compactHeight = 16;
 
 /** Members keep their order and position, regardless of their roles. Compact ones have no captions. */
 export function layOutMembers(count: number, width: number, isCompact = false): Circle {
-  const [few, many] = isCompact ? [2.9, 2.4] : [3.4, 2.5];
+  const [few, many] = isCompact ? [3.2, 2.5] : [3.4, 2.5];
   const radius = count <= 3 ? few : many;
   const margin = radius + (isCompact ? 0 : captionHeight);
   if (count <= 2) {
