@@ -10,9 +10,14 @@ import { playActions } from './testing/play.ts';
 
 const folder = join(import.meta.dirname, 'testdata');
 const company = [
-  '30s kubectl apply -f - < demo-shop.yaml',
-  '35s kubectl create namespace tools && kubectl -n tools create deployment wiki --image=nginx --replicas=6 && kubectl -n tools expose deployment wiki --port=80',
+  '50s kubectl apply -f - < demo-shop.yaml',
+  '55s kubectl create namespace tools && kubectl -n tools create deployment wiki --image=nginx --replicas=6 && kubectl -n tools expose deployment wiki --port=80',
 ];
+
+/** The script's own lines wait this long for those. */
+const delaySeconds = 30;
+const delayed = (line: string) =>
+  line.replace(/^[\d.]+/, (at) => String(Number(at) + delaySeconds));
 
 const scripts = readdirSync(folder)
   .filter((name) => name.endsWith('.txt'))
@@ -28,7 +33,7 @@ const ofExperiments = experiments.map(({ title, fault, followUp, seconds }) => (
     ...fault.actions.map((action) => `60s ${action}`),
     followUp ? `${60 + seconds}s ${followUps[followUp].replace('POD', '-l app=web')}` : '',
   ],
-  repairMs: (80 + seconds) * 1000,
+  repairMs: (delaySeconds + 80 + seconds) * 1000,
 }));
 
 const always = /^(worker-returns|drain-cordoned)\.txt/;
@@ -42,8 +47,11 @@ const sample = [scripts, ofExperiments].flatMap<{
 });
 
 it.each(sample)('$name', ({ lines: [cluster, ...actions], repairMs }) => {
-  const { live, root } = playActions([cluster, ...company, ...actions].join('\n'));
+  const { live, root } = playActions([cluster, ...company, ...actions.map(delayed)].join('\n'));
   const { scene } = live;
+  for (const namespace of ['shop', 'tools'])
+    expect(scene.snapshot(60_000).list('Pod', namespace)).toHaveLength(6);
+
   if (repairMs === undefined) {
     live.advance(live.nowMs + 420_000, () => scene.story(root)?.isOver !== false);
   } else {
