@@ -8,7 +8,8 @@ setup:
   cluster: default
   seed: 1
   do:
-    - run: kubectl run web --image=nginx:1.27
+    # The crash comes from this node. Inside its container, nginx can only be made to exit cleanly.
+    - run: kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"w1-k8s"}}'
     - {wait: 10s}
   until: {pods: {names: [web], mark: ready}}
 steps:
@@ -24,7 +25,7 @@ steps:
     lit: [Pod/web]
     checks:
       - {id: back, pods: {names: [web], mark: ready, restarts: '>=1'}}
-    solution: [{run: kubectl exec web -- kill 1}, {wait: 40s}]
+    solution: [{run: ssh w1-k8s pkill -9 nginx}, {wait: 40s}]
     wrong:
       - id: deleted
         do: [{run: kubectl delete pod web}]

@@ -11,7 +11,8 @@ setup:
   # suggest that traffic flows through the control plane.
   do:
     - run: kubectl rollout restart deployment coredns -n kube-system
-    - run: kubectl run hello --image=nginx:1.27
+    # The crash comes from this node. Inside its container, nginx can only be made to exit cleanly.
+    - run: kubectl run hello --image=nginx:1.27 --overrides='{"spec":{"nodeName":"w1-k8s"}}'
     - wait: 30s
   until: {pods: {names: [hello], mark: ready}}
 steps:
@@ -22,10 +23,10 @@ steps:
     ask: {options: [you, node, nobody], answer: node, shown-by: kubelet}
   - id: kubelet
     draws: agents
-    lit: [w*/kubelet, w*/containerd, Pod/hello]
+    opens: [Pod/hello]
     checks:
       - {id: back, pods: {names: [hello], mark: ready, restarts: '>=1'}}
-    solution: [{run: kubectl exec hello -- kill 1}, {wait: 40s}]
+    solution: [{run: ssh w1-k8s pkill -9 nginx}, {wait: 40s}]
     wrong:
       - id: deleted
         do: [{run: kubectl delete pod hello}]
