@@ -10,6 +10,7 @@ import {
   readCurricula,
   readGlossary,
   readOrder,
+  readRealClusterPage,
   taskFolders,
 } from '#lesson/testing/folders.ts';
 
@@ -49,6 +50,8 @@ write('lessons', {
   curricula: readCurricula(),
   terms: readGlossary(),
 });
+for (const language of ['en', 'ko'])
+  write(`real-cluster-${language}`, readRealClusterPage(language));
 // The page picks a variant before parsing, so it gets a task's files unparsed.
 write('tasks', Object.fromEntries(tasks.map(({ id }) => [id, filesOf(id)])));
 console.log(

@@ -16,7 +16,7 @@ export interface Attempt {
   readonly seed?: number;
   /** The learner pressed "Show me". */
   readonly usedShowMe?: boolean;
-  /** The learner used a hint or the solution in a step meant to be done unaided. */
+  /** The learner got a hint or the answer in a step meant to be done unaided. */
   readonly wasHelped?: boolean;
   /** The learner turned the picture on during an outage. */
   readonly sawPicture?: boolean;

@@ -1,5 +1,6 @@
 // The actions that "Show me" performs. A solution has to replay unattended, so it edits with `sed`
 // and here-documents. A demo does the same work the way a person would.
+import { structuredPatch } from 'diff';
 import type { Command } from '#actions/command.ts';
 import { commandOf } from './actions.ts';
 import type { LessonView } from './lesson-checker.ts';
@@ -18,6 +19,12 @@ export interface DemoEdit {
   readonly before: string;
   readonly after: string;
 }
+
+/** The changed lines and their neighbors, each after a `+`, a `-` or a space. */
+export const diffOf = (before: string, after: string): readonly string[] =>
+  structuredPatch('', '', before, after, '', '', { context: 1 }).hunks.flatMap(
+    ({ lines }) => lines,
+  );
 
 /** A manifest in a here-document becomes a file, named after its first object. */
 function withManifestAsFile(action: Action): readonly DemoAction[] {
@@ -46,7 +53,7 @@ export function demoOf({
  * Replaces the first occurrence of each string. A `...` in it matches the shortest possible run of
  * text.
  */
-function replaceIn(original: string, replacements: Replacements): string {
+export function replaceIn(original: string, replacements: Replacements): string {
   return replacements.reduce((text, [pattern, replacement]) => {
     const [start, end] = findRange(text, pattern) ?? [];
     return start === undefined ? text : text.slice(0, start) + replacement + text.slice(end);

@@ -1,7 +1,6 @@
 // Tests the glossary, and how lessons refer to it.
 import { expect, it } from 'vitest';
-import { findEntries } from '#ui/app/search.ts';
-import { keywordsOf, matchesTopic, termsTaught, termsUsed } from './glossary.ts';
+import { termsTaught, termsUsed } from './glossary.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { filesOf, readGlossary, readOrder } from './testing/folders.ts';
@@ -22,36 +21,7 @@ it.each(course)('$id lists glossary terms that its text uses in both languages',
   }
 });
 
-it.each([
-  ['RBAC', 'least-privilege'],
-  ['quorum', 'majority'],
-  ['정족수', 'majority'],
-  ['pdb', 'upgrade'],
-  ['dynamic provisioning', 'persistent-volumes'],
-])('searching for %s finds %s', (text, id) => {
-  const entries = course.map((lesson) => ({
-    title: lesson.id,
-    about: '',
-    labels: keywordsOf(lesson, glossary),
-    run: () => undefined,
-  }));
-  expect(findEntries(entries, text)[0]?.entry.title).toBe(id);
-});
-
 it('does not mistake everyday words for terms', () => {
   expect(termsUsed('Log in and watch the pods.', 'en', glossary)).toMatchObject([{ en: 'pod' }]);
   expect(termsUsed('리스너를 넓게 잡으면', 'ko', glossary)).toEqual([]);
-});
-
-it.each([
-  ['Helm', 'helm'],
-  ['secrets', 'configuration'],
-  ['시크릿', 'configuration'],
-  ['rbac ', 'least-privilege'],
-  ['DNS', 'dns'],
-  ['backup etcd', 'snapshot'],
-])('the course page narrows %j to a few lessons, with %s', (query, id) => {
-  const found = course.filter((lesson) => matchesTopic(lesson, glossary, query));
-  expect(found.map((lesson) => lesson.id)).toContain(id);
-  expect(found.length).toBeLessThan(4);
 });

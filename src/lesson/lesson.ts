@@ -112,6 +112,8 @@ export interface LessonStep {
    * the explanation.
    */
   readonly pause: boolean;
+  /** False for a question or an exercise that makes no sense without the steps before it. */
+  readonly isReviewable: boolean;
   readonly hints: readonly Hint[];
   readonly solution: readonly Action[];
   /** What "Show me" performs instead of the solution; empty if it's the same. */
@@ -356,6 +358,10 @@ export type MapDetail = (typeof mapDetails)[number];
 
 /** The first lesson of the course. It leads to every track. */
 export const tourId = 'tour';
+
+/** The pages of notes that belong to no lesson. */
+export const glossaryId = 'glossary';
+export const realClusterId = 'real-cluster';
 
 /** The id of a lesson's last step, which states a goal but no command. */
 export const nowYou = 'now-you';

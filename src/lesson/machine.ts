@@ -26,12 +26,13 @@ import {
   speedOfWait,
 } from './help.ts';
 import {
+  isRight,
   LessonChecker,
   type LessonView,
   type LessonPosition,
   type StepState,
 } from './lesson-checker.ts';
-import type { Action, DemoAction, Lesson, LessonStep } from './lesson.ts';
+import { nowYou, type Action, type DemoAction, type Lesson, type LessonStep } from './lesson.ts';
 import { actionsBetween, mayChange, OutageLog } from './on-call.ts';
 import { trialOf, verdictOf } from './trial.ts';
 import { noAdvice, type Advice } from './tutor/remark.ts';
@@ -54,6 +55,8 @@ export interface Dependencies {
   skipsAtFullSpeed(): boolean;
   onChange(change: Partial<AttemptState>): void;
   onStep(step: LessonStep): void;
+  /** The learner has committed to an answer, or solved the last exercise. Help makes that a miss. */
+  onJudged(step: LessonStep, isPassed: boolean): void;
   onSave(saved: SavedStep): void;
   onFinish(attempt: Attempt): void;
 }
@@ -143,6 +146,13 @@ export class LessonMachine {
     this.needsRebuild = false;
     this.hasDeviated = false;
     this.updateState({ rebuildsTo: place.step > 0 ? place.step : undefined });
+
+    // Nothing before a step that starts a new cluster has to be replayed.
+    const fresh = this.lesson.steps.findLastIndex(
+      ({ cluster }, at) => cluster !== undefined && at <= place.step,
+    );
+    if (fresh > 0) return this.goTo({ ...place, step: fresh }, this.setupAt(fresh));
+
     this.load(this.setupAt(0), 0, () => {
       this.firstChecker = new LessonChecker(this.lesson, { ...place, step: 0 });
       this.dependencies.control({ control: 'speed', speed: prepareSpeed });
@@ -300,7 +310,10 @@ export class LessonMachine {
       this.check();
   }
 
-  private succeed({ checker, outage }: CurrentStep, isResumed: boolean): void {
+  private succeed({ checker, step, outage }: CurrentStep, isResumed: boolean): void {
+    if (step.id === nowYou)
+      this.dependencies.onJudged(step, this.attemptState.attempt.wasHelped !== true);
+
     const isOutage = this.lesson.incident !== undefined && this.attemptState.stepIndex === 0;
     // After a reload the outage may have been solved already.
     if (isOutage && (!isResumed || this.attemptState.attempt.milestones === undefined))
@@ -432,14 +445,31 @@ export class LessonMachine {
   }
 
   answer(values: readonly string[]): void {
-    this.current?.checker.answer(values);
+    if (this.current === undefined) return;
+
+    // An order can be corrected after its verdict, but only the first attempt counts.
+    const { checker, step } = this.current;
+    const isFirst = this.attemptState.step?.answered === undefined;
+    checker.answer(values);
+    if (isFirst && step.ask?.shownBy === '') this.judge(step, values);
     this.update();
+  }
+
+  private judge(step: LessonStep, values: readonly string[]): void {
+    const isPassed = isRight(step.ask, values);
+    // Finding the cause is part of an incident. In a lesson, a wrong answer costs nothing.
+    if (!isPassed && this.lesson.incident !== undefined) this.updateAttempt({ wasHelped: true });
+    this.dependencies.onJudged(step, isPassed);
   }
 
   nextStep(): void {
     if (this.current === undefined) return;
 
-    const { checker, tutor, wasShown } = this.current;
+    // A prediction can be changed until the learner moves on.
+    const { checker, step, tutor, wasShown } = this.current;
+    const answered = this.attemptState.rebuildsTo === undefined && this.attemptState.step?.answered;
+    if (answered && step.ask?.shownBy !== '') this.judge(step, answered);
+
     this.hasDeviated ||= !wasShown && tutor?.hasDeviated === true;
     checker.advance();
     this.needsRebuild = false;

@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { ingress } from '#api/add-ons/ingress.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
-import type { Curriculum, Lesson, TaskHead, Term, Track } from '../lesson.ts';
 import { filesBelow } from '#test/testing/files.ts';
+import type { Curriculum, Lesson, LessonProse, TaskHead, Term, Track } from '../lesson.ts';
+import { parseProse } from '../parse-prose.ts';
 
 /**
  * A lesson gets a manifest from these folders if its lesson.yaml refers to the file and its own
@@ -76,4 +77,13 @@ export function readCurricula(): readonly Curriculum[] {
 
 export function readGlossary(): readonly Term[] {
   return parse(readFileSync('lessons/_glossary.yaml', 'utf8')) as readonly Term[];
+}
+
+/** The page of notes about kind and minikube. Throws if it has a mistake. */
+export function readRealClusterPage(language: string): LessonProse {
+  const file = `lessons/_real-cluster/${language}.md`;
+  const { value, problems } = parseProse(readFileSync(file, 'utf8'), file, language);
+  if (value === undefined || problems.length > 0)
+    throw new Error(`${file}: ${problems[0]?.message}`);
+  return value;
 }

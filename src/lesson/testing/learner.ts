@@ -17,6 +17,7 @@ export class Learner {
   realMs = 0;
   saved: SavedStep | undefined;
   finished: Attempt | undefined;
+  readonly judged: [stepId: string, isPassed: boolean][] = [];
   /** The number of trials that the machine has requested. */
   trials = 0;
   private starts = 0;
@@ -59,6 +60,7 @@ export class Learner {
         skipsAtFullSpeed: () => true,
         onChange: () => {},
         onStep: () => {},
+        onJudged: ({ id }, isPassed) => this.judged.push([id, isPassed]),
         onSave: (saved) => (this.saved = saved),
         onFinish: (attempt) => (this.finished = attempt),
       },

@@ -8,7 +8,15 @@ import { PhonePage } from './frame/PhonePage.tsx';
 import { useIsWide } from '../design/wide.ts';
 import { useRun, useView, usePage } from '../store/use-page.ts';
 import { Part, Failure } from '../design/Part.tsx';
+import { onDemand } from '../design/on-demand.tsx';
+import { CourseLoading } from '../panels/learn/CourseLoading.tsx';
+import { useIsAtLearn } from '../store/lesson/lesson-controls.ts';
+import css from './page.module.css';
 
+const LearnPage = onDemand(
+  async () => (await import('./LearnPage.tsx')).LearnPage,
+  <CourseLoading />,
+);
 const EmbedApp = lazy(() =>
   import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })),
 );
@@ -50,13 +58,19 @@ export function App() {
   const state = useRun((run) => (run.isRecorded ? 'recorded' : run.phase));
   const speed = useRun((run) => run.speed);
   const dialog = useView((view) => view.dialog);
+  const isAtLearn = useIsAtLearn();
   useEffect(() => (page.can.captureKeys ? listenToKeys(page) : undefined), [page]);
 
   const layout = isWide ? desktop : phone;
   const { embed } = page.address;
   return (
     <>
-      <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
+      {isAtLearn && (
+        <Part name="lesson" close={() => page.view.setCard('play')}>
+          <LearnPage />
+        </Part>
+      )}
+      <div className={css.workspace} inert={isAtLearn} data-run={state} data-speed={speed}>
         <ErrorBoundary
           fallbackRender={({ error, resetErrorBoundary: retry }) => (
             <Failure name="page" error={error} retry={retry} />
@@ -76,7 +90,7 @@ export function App() {
         </Part>
       )}
       {/* The desktop has a place of its own for them. */}
-      {(!isWide || embed !== undefined) && <Notices />}
+      {(!isWide || isAtLearn || embed !== undefined) && <Notices />}
       <Transcript />
     </>
   );

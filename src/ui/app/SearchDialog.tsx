@@ -1,12 +1,15 @@
-// Ctrl-K: finds an object by its name or label, a machine, a file, a lesson, or an action. Loaded
-// lazily.
+// Ctrl-K: finds an object by its name or label, a machine, a file, a lesson or an action, and
+// searches the course's notes. Loaded lazily.
 import { useEffect, useState } from 'react';
 import { Command } from 'cmdk';
-import { keywordsOf } from '#lesson/glossary.ts';
 import { t, useTranslation } from '../i18n/translate.ts';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import type { MenuItems } from '../design/Menu.tsx';
-import { continueLesson } from '../panels/lesson/lesson-store.ts';
+import { useNotebook } from '../panels/learn/notebook.ts';
+import { findResults, ResultText } from '../panels/learn/SearchResults.tsx';
+import { isInExam } from '../store/lesson/lesson-state.ts';
+import { isHiddenByTeacher } from '../store/start/address.ts';
+import { continueLesson, openNotes } from '../panels/lesson/lesson-store.ts';
 import { undo } from '../store/player/controls.ts';
 import { nameOf } from '../store/files/files-store.ts';
 import { proseOf } from '../store/lesson/lesson-library.ts';
@@ -75,11 +78,7 @@ async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
     showPanel(page, 'files');
   };
 
-  // A teacher's link may hide the course.
-  const lessons =
-    document.documentElement.dataset['hide']?.includes('course') === true
-      ? []
-      : Object.values(library.lessons);
+  const lessons = isHiddenByTeacher('course') ? [] : Object.values(library.lessons);
 
   return [
     ...Object.keys(page.files.texts()).map((path) => ({
@@ -90,7 +89,6 @@ async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
     ...lessons.map((lesson) => ({
       title: proseOf(lesson, page.settings.state.language).title,
       about: t('search.lesson', { ns: 'desk' }),
-      labels: keywordsOf(lesson, library.terms),
       run: () => page.errors.catch(continueLesson(page, lesson.id)),
     })),
   ];
@@ -111,7 +109,11 @@ export function SearchDialog() {
     [page],
   );
 
-  const choose = ({ run }: Entry) => {
+  const notebook = useNotebook();
+  const hasNotes = notebook && !isHiddenByTeacher('course') && !isInExam(page.lesson.state);
+  const results = hasNotes ? findResults(notebook, text) : [];
+
+  const choose = (run: () => void) => {
     page.view.closeDialog();
     // Let the dialog restore focus first, so that the entry can then move it.
     setTimeout(run, 50);
@@ -140,11 +142,20 @@ export function SearchDialog() {
           {findEntries(entries, text).map(({ entry, label }) => {
             const key = String(entries.indexOf(entry));
             return (
-              <Command.Item key={key} value={key} onSelect={() => choose(entry)}>
+              <Command.Item key={key} value={key} onSelect={() => choose(entry.run)}>
                 <b>{entry.title}</b> <code>{label}</code> <span>{entry.about}</span>
               </Command.Item>
             );
           })}
+          {results.map((result) => (
+            <Command.Item
+              key={result.key}
+              value={result.key}
+              onSelect={() => choose(() => openNotes(page, result.place))}
+            >
+              <ResultText result={result} />
+            </Command.Item>
+          ))}
         </Command.List>
       </Command>
     </DialogFrame>

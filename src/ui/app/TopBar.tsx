@@ -12,19 +12,11 @@ import { isInExam, isWithoutPicture } from '../store/lesson/lesson-state.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { say } from '../i18n/say.ts';
 import { texts } from './frame/texts.ts';
-import { useLessonControls } from '../store/lesson/lesson-controls.ts';
+import { useIsAtLearn, useLessonControls } from '../store/lesson/lesson-controls.ts';
 import { showPicture } from '../store/frame/show-panel.ts';
 import { HealthLine } from './HealthLine.tsx';
 import { leaveAndStartOver, moreItems } from './more-items.ts';
-import {
-  useLesson,
-  usePage,
-  useScene,
-  useRun,
-  useSaved,
-  useSettings,
-  useView,
-} from '../store/use-page.ts';
+import { useLesson, usePage, useScene, useRun, useSaved, useSettings } from '../store/use-page.ts';
 import css from './page.module.css';
 
 export function TopBar({ compact = false }: { readonly compact?: boolean }) {
@@ -35,8 +27,9 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
   // question's cluster.
   const mayLeave = !useLesson(isInExam);
   const controls = useLessonControls();
-  const isAtShelf = useLesson(({ phase, shelf }) => phase === 'list' && shelf !== 'write');
-  const isAtCourse = useView(({ card }) => card === 'lessons') && isAtShelf;
+  // Learn has a bar of its own.
+  if (useIsAtLearn()) return <div className={css.top} />;
+
   // On a phone, most tabs hide the picture.
   const uncoverPicture = compact ? () => showPicture(page) : undefined;
   return (
@@ -52,7 +45,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       {!compact && <Place />}
       {!compact && <HealthLine />}
       <span className={css.space} />
-      {hasPicture && controls?.has('pictures') !== false && !isAtCourse && (
+      {hasPicture && controls?.has('pictures') !== false && (
         <PictureSwitch onChoose={uncoverPicture} />
       )}
       {mayLeave && (
@@ -63,7 +56,6 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
               import('../panels/lesson/lesson-store.ts').then(({ openCourse }) => openCourse(page)),
             )
           }
-          aria-pressed={isAtCourse}
           data-lessons
         >
           {t('top.lessons')}

@@ -97,7 +97,7 @@ function clusterItems(page: Page, isPhone: boolean): MenuItems {
   ];
 }
 
-function pageItems(page: Page, isPhone: boolean): MenuItems {
+export function pageItems(page: Page, isPhone: boolean): MenuItems {
   const { isProjector, isCollapsed } = page.view.state;
   const otherTheme = page.settings.state.theme === 'dark' ? 'light' : 'dark';
 

@@ -5,7 +5,7 @@ export interface Entry {
   readonly title: string;
   /** Its kind: `Deployment default`, `Lesson`. */
   readonly about: string;
-  /** An object's labels, such as `app=web`, or a lesson's keywords. */
+  /** An object's labels, such as `app=web`. */
   readonly labels?: readonly string[];
   readonly run: () => void;
 }

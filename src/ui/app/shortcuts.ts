@@ -23,7 +23,8 @@ export function listenToKeys(page: Page): () => void {
       return page.view.openSearch();
     }
 
-    if (isTyping(event.target)) return;
+    // Behind Learn, a key would change a cluster that the user can't see.
+    if (isTyping(event.target) || document.querySelector('[data-learn]') !== null) return;
     if ((event.ctrlKey || event.metaKey) && event.code === 'KeyZ') {
       event.preventDefault();
       (event.shiftKey ? redo : undo)(page);

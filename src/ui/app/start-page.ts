@@ -14,6 +14,7 @@ import { openCluster } from '../store/saved/open-cluster.ts';
 import { loadSchemas } from '../store/saved/database.ts';
 import { followLessonLink } from '../panels/lesson/follow-links.ts';
 import { AddressBar } from './address-bar.ts';
+import { followNotes } from './notes-address.ts';
 import { examMark } from '../store/lesson/lesson-state.ts';
 import type { Page } from '../store/page.ts';
 import { rememberTabs } from './remember-tabs.ts';
@@ -24,12 +25,15 @@ import { followActivity } from '../store/activity/follow-activity.ts';
  * resolves when the translations have loaded.
  */
 export function startPage(page: Page, texts: Promise<void>): Promise<void> {
+  followNotes(page);
+
   const bar = page.part(AddressBar);
   const continues = continuesAfterReload(page);
   const started = openFirstCluster(page, texts, continues);
   const followLink = async () => {
     await Promise.allSettled([started, texts]);
-    if (!continues) await followLessonLink(page, page.address.hash);
+    if (!continues && page.address.notes === undefined)
+      await followLessonLink(page, page.address.hash);
   };
 
   page.errors.catch(bar.arrive(followLink));
@@ -167,7 +171,8 @@ async function returnToWork(
 
 async function returnToLesson(page: Page): Promise<boolean> {
   const { current } = page.lesson.state.progress;
-  if (current === '' || page.saver.isPracticeSuspect) return false;
+  if (current === '' || page.address.notes !== undefined || page.saver.isPracticeSuspect)
+    return false;
   if (current === examMark)
     return (await import('../panels/lesson/exam-store.ts')).continueExam(page);
   return (await import('../panels/lesson/lesson-store.ts')).continueAfterReload(page);

@@ -1,9 +1,12 @@
 // Loads a component when it's first shown. React's `lazy` suspends once even if the code has arrived,
 // and then keeps its fallback for 300 ms, which is too long for something that answers a click.
-import { useEffect, useState, type ComponentType } from 'react';
+import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 
-/** The component draws nothing while it loads. Put it in a `Part`, which shows a failure to load. */
-export function onDemand<Props extends object>(load: () => Promise<ComponentType<Props>>) {
+/** The component draws `loading` meanwhile. Put it in a `Part`, which shows a failure to load. */
+export function onDemand<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  loading?: ReactNode,
+) {
   let loaded: { readonly View: ComponentType<Props> } | undefined;
   const loadOnce = async () => (loaded ??= { View: await load() });
 
@@ -15,7 +18,7 @@ export function onDemand<Props extends object>(load: () => Promise<ComponentType
     }, []);
 
     if (failure !== undefined) throw failure.error;
-    return shown && <shown.View {...props} />;
+    return shown === undefined ? loading : <shown.View {...props} />;
   }
 
   /** If this fails, the component reports the error once it's shown. */

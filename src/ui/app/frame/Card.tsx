@@ -4,7 +4,7 @@ import { X } from 'lucide-react';
 import { IconButton } from '../../design/Button.tsx';
 import { Part } from '../../design/Part.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { CourseLoading } from '../../panels/lesson/CourseLoading.tsx';
+import { CourseLoading } from '../../panels/learn/CourseLoading.tsx';
 import { isInExam } from '../../store/lesson/lesson-state.ts';
 import { useLesson, usePage, useRun, useView } from '../../store/use-page.ts';
 import { Problem } from '../Problem.tsx';

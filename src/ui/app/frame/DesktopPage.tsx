@@ -6,7 +6,7 @@ import { Part } from '../../design/Part.tsx';
 import { Player } from '../../panels/player/Player.tsx';
 import { Picture } from '../../pictures/Picture.tsx';
 import { nothingCovered } from '../../pictures/stage.ts';
-import { useNeedsTerminal } from '../../store/lesson/lesson-controls.ts';
+import { useIsAtLearn, useNeedsTerminal } from '../../store/lesson/lesson-controls.ts';
 import { isWithoutPicture } from '../../store/lesson/lesson-state.ts';
 import { isStepping } from '../../store/activity/story-store.ts';
 import { columnTabs, frontOf, lowerTabs, type Tab } from '../../store/frame/tabs.ts';
@@ -215,7 +215,10 @@ const Stage = memo(function Stage() {
 /** A component of its own, so that opening a story doesn't render the picture again. */
 const PlayerPlace = () => useHasPlayer() && <Player />;
 
-/** An embedded lesson uses this layout too, and `App` shows an embed's notices. */
+/** An embedded lesson uses this layout too, and `App` shows its notices, as it does Learn's. */
 function DeskNotices({ isInCaption = false }: { readonly isInCaption?: boolean }) {
-  return usePage().address.embed === undefined && <Notices isInCaption={isInCaption} />;
+  const isAtLearn = useIsAtLearn();
+  return (
+    usePage().address.embed === undefined && !isAtLearn && <Notices isInCaption={isInCaption} />
+  );
 }

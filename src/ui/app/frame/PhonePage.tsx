@@ -75,8 +75,6 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
   const hasPicture = !useLesson(isWithoutPicture);
   const isInLesson = useLesson(({ phase }) => phase !== 'list');
   const hasFailures = useLessonControls()?.has('break') === true;
-  // Writing a lesson records the teacher's actions, so the cluster stays in view.
-  const isWriting = useLesson(({ shelf }) => shelf === 'write');
   const hasStory = useStory(isStepping);
   const picture = useStory(({ picture = 'close-up', openStory }) =>
     openStory?.closeUp === undefined ? 'map' : picture,
@@ -85,10 +83,9 @@ function Phone({ tabs }: { readonly tabs: readonly Tab[] }) {
 
   const isAtStep = hasStory && front === 'activity';
   const hasCloseUp = isAtStep && picture === 'close-up' && !isSequence;
-  const isCourse = front === 'card' && !isInLesson && !isWriting;
   // Details has a picture of its own, but a lesson talks about the map.
   const isOverview = front === 'details' && !isInLesson;
-  const isCovered = !hasPicture || hasCloseUp || isCourse || isOverview || covering.includes(front);
+  const isCovered = !hasPicture || hasCloseUp || isOverview || covering.includes(front);
 
   return (
     <>

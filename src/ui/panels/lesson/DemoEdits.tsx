@@ -1,7 +1,6 @@
 // The edits that "Show me" made in this step, each as a diff.
-import { structuredPatch } from 'diff';
 import { defineText } from '#actions/text.ts';
-import type { DemoEdit } from '#lesson/demo.ts';
+import { diffOf } from '#lesson/demo.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { useLesson } from '../../store/use-page.ts';
@@ -12,11 +11,6 @@ const edited = defineText('demo.edited', {
   ko: '`{{name}}`에서 고친 내용',
 });
 
-const linesOf = ({ before, after }: DemoEdit): readonly string[] =>
-  structuredPatch('', '', before, after, '', '', { context: 1 }).hunks.flatMap(
-    ({ lines }) => lines,
-  );
-
 export function DemoEdits() {
   const say = useSay();
   const edits = useLesson((state) => state.demoEdits);
@@ -26,7 +20,7 @@ export function DemoEdits() {
         <Marked text={say(edited({ name: edit.name }))} />
       </figcaption>
       <pre tabIndex={0}>
-        {linesOf(edit).map((line, at) => (
+        {diffOf(edit.before, edit.after).map((line, at) => (
           <span key={at} data-sign={line[0]}>
             {line}
           </span>

@@ -1,11 +1,11 @@
-// The course card, which shows either the catalog or the current lesson. It fills the available
+// The course card, which shows the current lesson or the tools for writing one. It fills the available
 // height, and its buttons are always visible.
 import { useEffect } from 'react';
 import { EndCard } from './EndCard.tsx';
 import { ExamCard } from './ExamCard.tsx';
 import css from './lesson.module.css';
 import { proseOf } from '../../store/lesson/lesson-library.ts';
-import { Shelf } from './Shelf.tsx';
+import { WriteCard } from './WriteCard.tsx';
 import { StepCard } from './StepCard.tsx';
 import { TaskCard } from './TaskCard.tsx';
 import { TaskEnd } from './TaskEnd.tsx';
@@ -25,7 +25,7 @@ export function LessonPanel() {
   const isTaken = phase !== 'list' && lesson !== undefined && prose !== undefined;
   return (
     <section className={css.panel} data-lesson-phase={phase} data-lesson-taken={lesson?.id}>
-      {isTaken ? <Taken lesson={lesson} prose={prose} /> : <Shelf />}
+      {isTaken ? <Taken key={lesson.id} lesson={lesson} prose={prose} /> : <WriteCard />}
     </section>
   );
 }

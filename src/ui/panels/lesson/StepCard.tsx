@@ -29,6 +29,7 @@ import {
 import { Manifest } from './Manifest.tsx';
 import { Printed } from './Printed.tsx';
 import { Inlines, keepInView, Prose, scrollTo } from './Prose.tsx';
+import { EarlierResult, SkippedLessons } from './StepContext.tsx';
 import { Needs } from './TaskParts.tsx';
 import { Terms } from './Terms.tsx';
 import { TutorBox } from './TutorBox.tsx';
@@ -49,7 +50,7 @@ export function StepCard({ lesson, prose }: CardProps) {
   const shownStep = useShownStep();
   const step = isRebuilding ? undefined : shownStep;
   const index = useLesson((state) => state.rebuildsTo ?? state.stepIndex);
-  const isForeign = useLesson((state) => state.isForeign);
+  const drill = useLesson((state) => state.drill);
 
   // Until the new step is done, Next is disabled or replaced, now or a moment later, which would drop
   // keyboard focus. Move focus to the step's heading.
@@ -71,19 +72,18 @@ export function StepCard({ lesson, prose }: CardProps) {
         data-is-done={step?.done}
         heading={
           <>
-            <Bars count={lesson.steps.length} at={index} />
+            {drill?.source === 'review' ? (
+              <Bars count={drill.steps.length} at={drill.at} />
+            ) : (
+              <Bars count={lesson.steps.length} at={index} />
+            )}
             <h2 ref={heading} tabIndex={-1}>
               {prose.title}
             </h2>
           </>
         }
       >
-        {index === 0 && isForeign && <small className={css.soft}>{t('link.foreign')}</small>}
-        {index === 0 && (
-          <div className={lesson.incident === undefined ? undefined : css.alert}>
-            <Prose blocks={prose.intro} />
-          </div>
-        )}
+        <Introduction lesson={lesson} prose={prose} index={index} />
         {step === undefined ? (
           <p role="status" className={css.soft}>
             {t('preparing')}
@@ -91,6 +91,9 @@ export function StepCard({ lesson, prose }: CardProps) {
         ) : (
           <>
             <Step lesson={lesson} prose={prose} state={step} isFirst={index === 0} />
+            {lesson.incident === undefined && drill === undefined && (
+              <SkippedLessons lesson={lesson} />
+            )}
             <EarlierSteps lesson={lesson} prose={prose} count={index} />
           </>
         )}
@@ -107,6 +110,23 @@ export function StepCard({ lesson, prose }: CardProps) {
         </p>
       </CardBody>
       {step !== undefined && <Footer />}
+    </>
+  );
+}
+
+/** What comes before a step's own text. */
+function Introduction({ lesson, prose, index }: CardProps & { readonly index: number }) {
+  const { t } = useTranslation('lesson');
+  const isForeign = useLesson((state) => state.isForeign);
+  const isSingle = useLesson((state) => state.drill !== undefined);
+  if (index > 0) return isSingle && <EarlierResult lesson={lesson} prose={prose} index={index} />;
+
+  return (
+    <>
+      {isForeign && <small className={css.soft}>{t('link.foreign')}</small>}
+      <div className={lesson.incident === undefined ? undefined : css.alert}>
+        <Prose blocks={prose.intro} />
+      </div>
     </>
   );
 }
@@ -288,7 +308,11 @@ function Footer() {
   const page = usePage();
   const { t } = useTranslation('lesson');
   const step = useLesson((state) => state.step);
-  const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
+  const isLast = useLesson(({ drill, stepIndex, lesson }) =>
+    drill === undefined
+      ? stepIndex + 1 === lesson?.steps.length
+      : drill.at + 1 === drill.steps.length,
+  );
   const hints = useLesson((state) => state.hintsShown);
   const canShow = useLesson((state) => !state.isShowing && !state.hasLeftLessonRun);
   // Hide the footer until the question is answered, to leave space for its options.

@@ -1,6 +1,6 @@
 // Explains the terms that a screen uses, for readers who skipped the lesson that taught them, or
 // took it a week ago.
-import { termsTaught, termsUsed } from '#lesson/glossary.ts';
+import { nameOfTerm, termsTaught, termsUsed } from '#lesson/glossary.ts';
 import type { Block, Inline, Lesson } from '#lesson/lesson.ts';
 import { useTranslation } from '../../i18n/translate.ts';
 import css from './lesson.module.css';
@@ -41,7 +41,7 @@ export function Terms({
   );
 }
 
-/** The recap at the end of a lesson. Translated terms also show their English names. */
+/** The recap at the end of a lesson. */
 export function KeyTerms({ lesson }: { readonly lesson: Lesson }) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
@@ -54,7 +54,7 @@ export function KeyTerms({ lesson }: { readonly lesson: Lesson }) {
       <dl>
         {terms.map((term) => (
           <div key={term.en}>
-            <dt>{term[language] === term.en ? term.en : `${term[language]}(${term.en})`}</dt>
+            <dt>{nameOfTerm(term, language)}</dt>
             <dd>{term.means[language]}</dd>
           </div>
         ))}

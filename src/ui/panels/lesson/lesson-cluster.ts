@@ -66,10 +66,10 @@ export function startCluster(
   timed: TimedRun,
   isStarted: boolean,
 ): void {
-  const { isForeign, attempt } = page.lesson.state;
+  const { isForeign, drill, attempt } = page.lesson.state;
   const options = { untilMs: timed.atMs, landmark: timed.landmark };
-  // A lesson opened from a link doesn't save progress, so it gets an ordinary cluster.
-  if (isForeign) return startRun(page, timed.run, options, 'practice');
+  // A shared lesson or a single step has no saved place, so it gets an ordinary cluster.
+  if (isForeign || drill !== undefined) return startRun(page, timed.run, options, 'practice');
   if (!isStarted || page.saver.state.purpose !== 'lesson') {
     const saved = { lesson: lesson.id, address: addressOf(lesson, attempt) };
     return startRun(page, timed.run, { ...options, attempt: saved }, 'lesson');

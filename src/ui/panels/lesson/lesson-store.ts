@@ -6,11 +6,13 @@ import type { LessonPosition } from '#lesson/lesson-checker.ts';
 import type { Action, Lesson, LessonStep } from '#lesson/lesson.ts';
 import { LessonMachine, type Dependencies } from '#lesson/machine.ts';
 import { verifiedSeeds } from '#lesson/on-call.ts';
+import { reviewKey, reviewableSteps, withoutPredictions } from '#lesson/review.ts';
 import { newRun, openingMs } from '#session/run/opening.ts';
 import { pathOf } from '../../store/files/files-store.ts';
 import { database } from '../../store/saved/database.ts';
 import type { SavedAttempt } from '../../store/saved/saved-cluster.ts';
 import { findLesson, nextLessonId, randomSeed } from '../../store/lesson/lesson-library.ts';
+import type { Drill, NotesPlace } from '../../store/lesson/lesson-state.ts';
 import { leaveStory } from '../../store/activity/story-navigation.ts';
 import { addressOf, lastEntryId, lessonView, startCluster } from './lesson-cluster.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
@@ -108,7 +110,28 @@ export function openLesson(
 /** Starts a lesson from a link or from the editor. `step` is zero-based. */
 export function openForeignLesson(page: Page, lesson: Lesson, step = 0): void {
   const place = { step: Math.min(step, lesson.steps.length - 1), answers: {} };
-  enter(page, lesson, {}, true).open(place);
+  enter(page, lesson, {}, { isForeign: true }).open(place);
+}
+
+/** Opens the drill's current step. After the last one, it returns to where the drill began. */
+export function openDrill(page: Page, drill: Drill): void {
+  const { steps, at, source } = drill;
+  const [first] = steps;
+  const current = steps[at];
+
+  if (current !== undefined) {
+    const { lesson, step } = current;
+    const place = { step: lesson.steps.indexOf(step), answers: {} };
+    enter(page, withoutPredictions(lesson), {}, { drill }).open(place);
+  } else if (source === 'notes' && first !== undefined)
+    openNotes(page, { id: first.lesson.id, section: first.step.id });
+  else openCourse(page);
+}
+
+/** Shows a page of notes. A lesson that is open keeps its place. */
+export function openNotes(page: Page, place: NotesPlace): void {
+  page.lesson.showNotes(place);
+  leaveLesson(page);
 }
 
 /** Shows the end of an incident or a task for a finished run. */
@@ -150,7 +173,7 @@ export async function resumeLesson(
   const opened =
     saved.record === undefined ? 'missing' : await page.saver.open(saved.record, 'lesson');
   if (opened === 'overtaken') return;
-  enter(page, lesson, saved.attempt, false, typeof opened !== 'string').resume(
+  enter(page, lesson, saved.attempt, { hasRecord: typeof opened !== 'string' }).resume(
     isWhole ? saved : { place, stepId, attempt: saved.attempt },
   );
 
@@ -213,6 +236,12 @@ export function returnToWorkspace(page: Page): void {
   open.isAbandoned = false;
 }
 
+/** Whether closing Learn shows the user's own cluster, rather than a finished lesson's or a story's. */
+export function returnsToOwnCluster(page: Page): boolean {
+  const { purpose, returnTo } = page.saver.state;
+  return purpose === 'own' || (page.part(OpenLesson).isAbandoned && returnTo !== undefined);
+}
+
 /** Learn opens on the course, unless the user is recording a lesson or was last at the exams. */
 export function openCourse(page: Page): void {
   const isBusy = page.view.state.isRecording || page.lesson.state.shelf === 'exam';
@@ -220,12 +249,18 @@ export function openCourse(page: Page): void {
   leaveLesson(page);
 }
 
+interface EntryOptions {
+  readonly isForeign?: boolean;
+  /** The attempt's saved cluster is already open. */
+  readonly hasRecord?: boolean;
+  readonly drill?: Drill;
+}
+
 function enter(
   page: Page,
   lesson: Lesson,
   attempt: Attempt,
-  isForeign = false,
-  hasRecord = false,
+  options: EntryOptions = {},
 ): LessonMachine {
   const open = page.part(OpenLesson);
   open.stop();
@@ -234,13 +269,9 @@ function enter(
   page.story.setTellsAtOnce(false);
   page.story.offerStory(undefined);
   if (page.story.state.openStory !== undefined) leaveStory(page);
-  page.lesson.showLesson(lesson, isForeign);
+  page.lesson.showLesson(lesson, options.isForeign === true, options.drill);
 
-  const machine = new LessonMachine(
-    lesson,
-    attempt,
-    dependenciesFor(page, lesson, isForeign, hasRecord),
-  );
+  const machine = new LessonMachine(lesson, attempt, dependenciesFor(page, lesson, options));
   open.machine = machine;
   open.stops = follow(page, machine);
   // The previous lesson's files would appear to belong to this one.
@@ -257,10 +288,10 @@ function enter(
 function dependenciesFor(
   page: Page,
   lesson: Lesson,
-  isForeign: boolean,
-  hasRecord: boolean,
+  { isForeign = false, hasRecord = false, drill }: EntryOptions,
 ): Dependencies {
   let isStarted = hasRecord;
+  let isReviewed = false;
   let hasLeftLaptop = false;
   let record: string | undefined;
   return {
@@ -295,12 +326,24 @@ function dependenciesFor(
     skipsAtFullSpeed: () => prefersReducedMotion(),
     onChange: (change) => page.lesson.showAttempt(change),
     onStep(step) {
+      // Slow motion would go on replaying the steps that only prepared this one.
+      if (drill !== undefined) page.session.control({ control: 'catch-up', isFinal: true });
       if (hasLeftLaptop) page.terminal.choose('laptop');
       hasLeftLaptop = false;
       showWhatIsNeeded(page, lesson, step);
     },
+    onJudged(step, isPassed) {
+      const single = reviewableSteps(lesson).find((each) => each.step === step);
+      // Outside a review, only a missed question counts. The exercise counts at the lesson's end.
+      const isMissed = !isPassed && step.ask !== undefined;
+      const isReview = drill?.source === 'review';
+      if (single === undefined || isForeign || isReviewed || !(isReview || isMissed)) return;
+
+      isReviewed = isReview;
+      page.lesson.saveReview(reviewKey(single), isPassed);
+    },
     onSave(saved) {
-      if (isForeign) return;
+      if (isForeign || drill !== undefined) return;
       if (page.saver.state.purpose === 'lesson') record = page.saver.sourceRecord;
       page.saver.saveStep(saved);
       page.lesson.savePlace(lesson.id, { ...saved, record });
@@ -393,7 +436,6 @@ const machineOf = (page: Page): LessonMachine | undefined => page.part(OpenLesso
 export const answer = (page: Page, values: readonly string[]): void =>
   machineOf(page)?.answer(values);
 export const check = (page: Page): void => machineOf(page)?.check();
-export const nextStep = (page: Page): void => machineOf(page)?.nextStep();
 export const perform = (page: Page, action: Action): void => machineOf(page)?.perform(action);
 export const restartStep = (page: Page): void => machineOf(page)?.restartStep();
 export const showHint = (page: Page): void => machineOf(page)?.showHint();
@@ -401,3 +443,9 @@ export const showMe = (page: Page): void => machineOf(page)?.showMe();
 export const skipWait = (page: Page): void => machineOf(page)?.skipWait();
 export const undoMistake = (page: Page): void => machineOf(page)?.undoMistake();
 export const turnPictureOn = (page: Page): void => machineOf(page)?.showPicture();
+
+export function nextStep(page: Page): void {
+  const { drill } = page.lesson.state;
+  if (drill === undefined) machineOf(page)?.nextStep();
+  else openDrill(page, { ...drill, at: drill.at + 1 });
+}

@@ -11,6 +11,11 @@ test.each([
     { left: { good: step }, days: [] },
     true,
   ],
+  [
+    '{"done":["a",7,"b"],"due":{"a/q":3,"b":"x"},"passes":{"a/q":1,"b":null}}',
+    { done: ['a', 'b'], due: { 'a/q': 3 }, passes: { 'a/q': 1 } },
+    true,
+  ],
   ['{"done":', { done: [], current: '' }, true],
   ['{"done":["a","b"]}', { done: ['a', 'b'] }, false],
 ])(

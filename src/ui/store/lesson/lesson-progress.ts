@@ -4,14 +4,14 @@ import * as v from 'valibot';
 import type { SavedStep } from '#lesson/attempt.ts';
 import type { Exam, ExamPlan } from '#lesson/exam.ts';
 import type { GoalMemory } from '#scene/goals/tracker.ts';
-import type { Marks } from '#lesson/marks.ts';
+import type { Marks, Schedule } from '#lesson/marks.ts';
 import type { Milestone } from '#lesson/on-call.ts';
 import type { Verdict } from '#lesson/trial.ts';
 import type { Run } from '#actions/run.ts';
 import type { Drafts } from '../files/drafts.ts';
 import type { WebStorage } from '../saved/web-storage.ts';
 
-export interface Progress extends Marks {
+export interface Progress extends Marks, Schedule {
   /** The days whose incident was solved without "Show me". */
   readonly days: readonly number[];
   readonly left: Readonly<Record<string, SavedStep>>;
@@ -122,12 +122,16 @@ export function readProgress(storage: WebStorage): Progress {
         return good === undefined ? [] : [[id, good]];
       }),
     );
+  const listOf = <T>(schema: v.GenericSchema<unknown, T>, value: unknown): T[] =>
+    (read(v.array(v.unknown()), value) ?? []).flatMap((each) => read(schema, each) ?? []);
+
   const fields = fieldsOf(stored);
   const progress = {
-    done: read(texts, fields['done']) ?? [],
-    alone: read(texts, fields['alone']) ?? [],
+    done: listOf(v.string(), fields['done']),
+    alone: listOf(v.string(), fields['alone']),
     due: byLesson(amount, fields['due']),
-    days: read(v.array(amount), fields['days']) ?? [],
+    passes: byLesson(amount, fields['passes']),
+    days: listOf(amount, fields['days']),
     left: byLesson<SavedStep>(stepSchema, fields['left']),
     current: read(v.string(), fields['current']) ?? '',
     last: read(v.string(), fields['last']) ?? '',
@@ -135,7 +139,7 @@ export function readProgress(storage: WebStorage): Progress {
     drafts: byLesson(v.record(v.string(), v.string()), fields['drafts']),
     exam: read<Exam>(examSchema, fields['exam']),
     scores: byLesson(amount, fields['scores']),
-    assigned: read(v.array(v.object({ id: v.string(), seed: amount })), fields['assigned']) ?? [],
+    assigned: listOf(v.object({ id: v.string(), seed: amount }), fields['assigned']),
   };
   if (isDamaged) storage.setAside(progressKey);
   return progress;

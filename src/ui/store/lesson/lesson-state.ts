@@ -4,8 +4,9 @@ import { betweenSteps, type Attempt, type AttemptState, type SavedStep } from '#
 import { detailAt, partsOfDetail } from '#lesson/controls.ts';
 import type { Exam, Question } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
-import { mark, resultOf } from '#lesson/marks.ts';
+import { markFinished, reschedule } from '#lesson/marks.ts';
 import { dayMs } from '#lesson/on-call.ts';
+import type { SingleStep } from '#lesson/review.ts';
 import { t } from '../../i18n/translate.ts';
 import { importLibrary, type Library } from './lesson-library.ts';
 import { progressKey, readProgress, type Progress } from './lesson-progress.ts';
@@ -16,9 +17,27 @@ import type { WebStorage } from '../saved/web-storage.ts';
 /** The tabs of the course catalog. */
 export const shelves = ['course', 'tasks', 'onCall', 'exam', 'write'] as const;
 
+/** A page of notes, and the place in it that a search or a link leads to. */
+export interface NotesPlace {
+  /** A lesson's id, `glossaryId` or `realClusterId`. It may come from the URL. */
+  readonly id: string;
+  readonly section?: string;
+  readonly highlight?: RegExp | undefined;
+}
+
+/** Steps that are played by themselves, without changing their lessons' saved places. */
+export interface Drill {
+  readonly source: 'review' | 'notes';
+  readonly steps: readonly SingleStep[];
+  readonly at: number;
+}
+
 export interface LessonState extends Omit<AttemptState, 'phase'> {
   readonly library: Library | undefined;
   readonly shelf: (typeof shelves)[number];
+  /** What Learn shows in place of the shelf. */
+  readonly notes: NotesPlace | undefined;
+  readonly drill: Drill | undefined;
   readonly lesson: Lesson | undefined;
   /**
    * Whether the lesson came from a link or the editor. If so, it doesn't affect the saved progress.
@@ -38,6 +57,7 @@ export interface LessonState extends Omit<AttemptState, 'phase'> {
 const noLesson = {
   ...betweenSteps,
   lesson: undefined,
+  drill: undefined,
   phase: 'list',
   attempt: {},
   rebuildsTo: undefined,
@@ -108,6 +128,7 @@ export class LessonStore extends Store<LessonState> {
       ...noLesson,
       library: undefined,
       shelf: 'course',
+      notes: undefined,
       isForeign: false,
       stepStartedMs: 0,
       printedBefore: 0,
@@ -125,7 +146,11 @@ export class LessonStore extends Store<LessonState> {
   }
 
   chooseShelf(shelf: LessonState['shelf']): void {
-    this.setState({ shelf });
+    this.setState({ shelf, notes: undefined });
+  }
+
+  showNotes(notes: NotesPlace): void {
+    this.setState({ shelf: 'course', notes });
   }
 
   /** Clears the open lesson, so that the card shows the course catalog. */
@@ -139,8 +164,8 @@ export class LessonStore extends Store<LessonState> {
   }
 
   /** Shows a lesson whose cluster is being prepared. */
-  showLesson(lesson: Lesson, isForeign: boolean): void {
-    this.setState({ ...noLesson, lesson, isForeign, phase: 'preparing' });
+  showLesson(lesson: Lesson, isForeign: boolean, drill?: Drill): void {
+    this.setState({ ...noLesson, lesson, isForeign, drill, notes: undefined, phase: 'preparing' });
   }
 
   /** A step begins after the terminal entry with the id `printedBefore`. */
@@ -187,12 +212,17 @@ export class LessonStore extends Store<LessonState> {
     const solvedDays =
       attempt.day === undefined || attempt.usedShowMe === true ? [] : [attempt.day];
     this.setProgress({
-      ...mark(progress, id, resultOf(lesson, attempt), today()),
+      ...markFinished(progress, lesson, attempt, today()),
       current: '',
       left: without(progress.left, id),
       rounds: { ...progress.rounds, [id]: (progress.rounds[id] ?? 0) + 1 },
       days: [...new Set([...progress.days, ...solvedDays])],
     });
+  }
+
+  /** Decides when a step returns. `key` is its `reviewKey`. */
+  saveReview(key: string, isPassed: boolean): void {
+    this.setProgress(reschedule(this.state.progress, key, isPassed, today()));
   }
 
   /** Discards a lesson's unsaved text. */

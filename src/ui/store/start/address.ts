@@ -25,6 +25,8 @@ export interface Address extends AddressedScene {
   readonly namesCluster: boolean;
   /** A teacher's own lesson, packed into the fragment. */
   readonly lessonFiles: string | undefined;
+  /** The page of notes requested by `?notes=`, unvalidated. */
+  readonly notes: string | undefined;
   readonly namesLanguage: boolean;
   /** The picture requested by `?view=`, unvalidated. */
   readonly view: string | undefined;
@@ -64,6 +66,7 @@ export function parseAddress(href: string): Address {
       /^#(run|lesson|task|lesson-files|replay)=/.test(hash) ||
       clusterParameters.some((name) => query.has(name)),
     lessonFiles: /^#lesson-files=(.*)/.exec(hash)?.[1],
+    notes: query.get('notes') ?? undefined,
     namesLanguage: query.has('lang'),
     view: query.get('view') ?? undefined,
     lanes: query.get('lanes')?.match(/[^\s,]+/g) ?? undefined,
@@ -91,3 +94,6 @@ export function withCluster(href: string, named: string): string {
 
 /** The parts that a teacher's link can hide with `?hide=a,b`. `design/base.css` hides them. */
 export const hideable = ['solutions', 'hints', 'course', 'disasters'] as const;
+
+export const isHiddenByTeacher = (part: (typeof hideable)[number]): boolean =>
+  document.documentElement.dataset['hide']?.includes(part) === true;

@@ -15,49 +15,82 @@ import { useTranslation } from '../../i18n/translate.ts';
 import { Button } from '../../design/Button.tsx';
 import { randomSeed, type Library } from '../../store/lesson/lesson-library.ts';
 import { isExamRunning } from '../../store/lesson/lesson-state.ts';
-import { continueExam, gradeQuestion, reviewQuestion, startExam } from './exam-store.ts';
-import { TimeLeft } from './ExamCard.tsx';
+import { continueExam, gradeQuestion, reviewQuestion, startExam } from '../lesson/exam-store.ts';
+import { TimeLeft } from '../lesson/ExamCard.tsx';
 import { defineText } from '#actions/text.ts';
 import { useSay } from '../../i18n/say.ts';
-import css from './lesson.module.css';
-import shelf from './shelf.module.css';
+import css from './learn.module.css';
+import { Banner } from './Banner.tsx';
+import { texts } from './texts.ts';
 import { Row } from './ShelfEntry.tsx';
 import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
-import task from './task.module.css';
+import task from '../lesson/task.module.css';
 
 export function ExamShelf({ library }: { readonly library: Library }) {
   const page = usePage();
   const { t } = useTranslation('practice');
   const { exam } = useLesson((state) => state.progress);
-  const isRunning = isExamRunning(exam);
-  return (
-    <>
-      {isRunning && (
-        <section className={shelf.today}>
-          <TimeLeft endsAtMs={exam.endsAtMs} />
-          <Button
-            kind="primary"
-            onClick={() => page.errors.catch(continueExam(page))}
-            data-continue-exam
-          >
-            {t('exam.goOn')}
-          </Button>
-        </section>
-      )}
-      {!isRunning && <LastResult library={library} />}
-      {!isRunning && (
-        <>
-          <p className={css.soft}>{t('exam.about')}</p>
-          <ul className={css.shelf}>
-            {allExams(library.curricula).map((each) => (
-              <ExamEntry key={examName(each)} plan={each} />
-            ))}
-          </ul>
-        </>
-      )}
-      <small className={task.note}>{t('exam.disclaimer')}</small>
-    </>
+  const say = useSay();
+
+  if (isExamRunning(exam))
+    return (
+      <Banner
+        about={<TimeLeft endsAtMs={exam.endsAtMs} />}
+        title={t(`exam.${exam.size}`, { name: exam.curriculum.toUpperCase() })}
+      >
+        <Button
+          kind="primary"
+          onClick={() => page.errors.catch(continueExam(page))}
+          data-continue-exam
+        >
+          {t('exam.goOn')}
+        </Button>
+      </Banner>
+    );
+
+  const exams = (
+    <section key="exams" className={css.contents}>
+      <header>
+        <div>
+          <h2>{say(texts.exams())}</h2>
+          <p>{t('exam.about')}</p>
+        </div>
+      </header>
+      <ul className={css.rows}>
+        {allExams(library.curricula).map((each) => (
+          <ExamEntry key={examName(each)} plan={each} />
+        ))}
+      </ul>
+      <small>{t('exam.disclaimer')}</small>
+    </section>
   );
+  const result = (
+    <section key="result" className={css.contents}>
+      <LastResult library={library} />
+    </section>
+  );
+
+  return <div className={css.panes}>{exam === undefined ? [exams, result] : [result, exams]}</div>;
+}
+
+/** The domains of each exam, which the first result replaces. */
+function Weights({ library }: { readonly library: Library }) {
+  const say = useSay();
+  const language = useSettings((settings) => settings.language);
+
+  return library.curricula.map(({ id, domains }) => (
+    <table key={id} className={css.weights}>
+      <caption>{say(texts.weights({ name: id.toUpperCase() }))}</caption>
+      <tbody>
+        {domains.map((domain) => (
+          <tr key={domain.id}>
+            <td>{domain.title[language]}</td>
+            <td>{`${domain.weight}%`}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  ));
 }
 
 /** Without a seed, each click generates a different exam. */
@@ -70,11 +103,12 @@ export function ExamEntry({
 }) {
   const page = usePage();
   const { t } = useTranslation('practice');
+  const say = useSay();
   const isRunning = useLesson((state) => isExamRunning(state.progress.exam));
   return (
     <Row
       id={examName(plan)}
-      mark={examSizes[plan.size].tasks}
+      action={say(isRunning ? texts.continue() : texts.start())}
       title={t(`exam.${plan.size}`, { name: plan.curriculum.toUpperCase() })}
       facts={[t('exam.size', examSizes[plan.size]), score !== undefined && `${score} %`]}
       open={() =>
@@ -94,13 +128,9 @@ function LastResult({ library }: { readonly library: Library }) {
   useEffect(() => {
     if (waiting >= 0) page.errors.catch(gradeQuestion(page, waiting));
   }, [page, waiting]);
-  if (exam === undefined) return null;
+  if (exam === undefined) return <Weights library={library} />;
   if (waiting < 0) return <Result exam={exam} library={library} />;
-  return (
-    <p className={shelf.today} role="status">
-      {t('exam.grading', { at: waiting + 1, all: exam.questions.length })}
-    </p>
-  );
+  return <p role="status">{t('exam.grading', { at: waiting + 1, all: exam.questions.length })}</p>;
 }
 
 const pointsText = defineText('exam.points', {
@@ -149,7 +179,7 @@ function Result({ exam, library }: { readonly exam: Exam; readonly library: Libr
           })}
         </dl>
       </section>
-      <ul className={css.shelf}>
+      <ul className={css.rows}>
         {exam.questions.map(({ id, verdict, given = [] }, at) => (
           <Row
             key={id}

@@ -1,0 +1,241 @@
+// Turns a lesson into a page to read: its summary, then each step's text, commands and result.
+import { isHidden } from './actions.ts';
+import { demoOf, diffOf, replaceIn } from './demo.ts';
+import {
+  gap,
+  nowYou,
+  type Block,
+  type DemoAction,
+  type Inline,
+  type Lesson,
+  type LessonProse,
+  type LessonStep,
+  type StepProse,
+} from './lesson.ts';
+import { excerpt } from './staging.ts';
+import { escapeRegExp } from './tutor/words.ts';
+
+export type NoteBlock =
+  | Exclude<Block, { readonly kind: 'scene' }>
+  | { readonly kind: 'order'; readonly items: readonly (readonly Inline[])[] }
+  /** Part of a file, or a diff. `name` is '' for what a command has opened in an editor. */
+  | { readonly kind: 'file'; readonly name: string; readonly lines: readonly FileLine[] };
+
+interface FileLine {
+  readonly text: string;
+  readonly isMarked: boolean;
+}
+
+export interface NoteSection {
+  /** The step's id, `summary` or `end`. */
+  readonly id: string;
+  readonly blocks: readonly NoteBlock[];
+  /** What would spoil the lesson for someone who hasn't reached this step. */
+  readonly answer: readonly NoteBlock[];
+}
+
+export interface Notes {
+  readonly id: string;
+  readonly title: string;
+  /** The glossary terms that it teaches, by their English names. */
+  readonly covers: readonly string[];
+  /** The first one is the summary. */
+  readonly sections: readonly NoteSection[];
+}
+
+const paragraph = (inlines: readonly Inline[] | undefined): readonly Block[] =>
+  inlines === undefined ? [] : [{ kind: 'paragraph', inlines }];
+
+const code = (text: string): NoteBlock => ({ kind: 'code', text: text.trim() });
+
+const diff = (name: string, lines: readonly string[]): NoteBlock => ({
+  kind: 'file',
+  name,
+  lines: lines.map((text) => ({ text, isMarked: text.startsWith('+') })),
+});
+
+const wholeFile = (name: string, text = ''): NoteBlock => ({
+  kind: 'file',
+  name,
+  lines: excerpt(text, []),
+});
+
+/** Fills the gaps of a command from the step's solution. */
+function complete(line: string, step: LessonStep | undefined): string {
+  const pattern = new RegExp(`^${line.split(gap).map(escapeRegExp).join('.+')}$`);
+  const solved = step?.solution.flatMap((action) => {
+    if (action.do === 'apply') return `kubectl apply -f ${action.file}`;
+    return action.do === 'run' ? action.line : [];
+  });
+
+  return solved?.find((each) => pattern.test(each)) ?? line;
+}
+
+/** Gives each command a block of its own, and drops the embedded clusters. */
+function toNoteBlocks(blocks: readonly Block[], step?: LessonStep): readonly NoteBlock[] {
+  return blocks.flatMap((block) => {
+    if (block.kind === 'scene') return [];
+    if (block.kind !== 'paragraph') return [block];
+
+    const parts: NoteBlock[] = [];
+    let words: Inline[] | undefined;
+    for (const inline of block.inlines) {
+      if ('line' in inline) {
+        parts.push(code(complete(inline.line, step)));
+        words = undefined;
+      } else if (words !== undefined) words.push(inline);
+      else if (inline.kind !== 'text' || /\p{L}/u.test(inline.text)) {
+        words = [inline];
+        parts.push({ kind: 'paragraph', inlines: words });
+      }
+    }
+
+    return parts;
+  });
+}
+
+/** What a person would type or edit for this action. */
+function describeTyping(action: DemoAction, { files }: Lesson): readonly NoteBlock[] {
+  switch (action.do) {
+    case 'run':
+      return [
+        code(action.machine === 'laptop' ? action.line : `# ${action.machine}\n${action.line}`),
+      ];
+    case 'paste':
+      return [code(action.line)];
+    case 'apply': {
+      if (!isHidden(action.file)) return [code(`kubectl apply -f ${action.file}`)];
+
+      const name = action.file.slice(1);
+      return [wholeFile(name, files[action.file]), code(`kubectl apply -f ${name}`)];
+    }
+    case 'write-file':
+      return [wholeFile(action.file, action.text)];
+    case 'edit-file': {
+      const before = files[action.from] ?? '';
+      return [diff(action.file, diffOf(before, replaceIn(before, action.replace)))];
+    }
+    case 'edit-open':
+      return [
+        diff(
+          '',
+          action.replace.flatMap(([before, after]) =>
+            diffOf(`${before.trimEnd()}\n`, `${after.trimEnd()}\n`),
+          ),
+        ),
+      ];
+    default:
+      return [];
+  }
+}
+
+/** The menu entry that performs this action, and where to find it. */
+function describeClick(action: DemoAction): readonly NoteBlock[] {
+  const entry = (name: string, target: string): readonly NoteBlock[] => [
+    {
+      kind: 'paragraph',
+      inlines: [
+        { kind: 'label', key: `ui:menu.${name}` },
+        { kind: 'text', text: `: ${target}` },
+      ],
+    },
+  ];
+
+  // A machine that is given by its role has no name to print.
+  if (!('machine' in action) || action.machine.startsWith('@')) return [];
+  if (action.do === 'power') return entry(action.on ? 'powerOn' : 'powerOff', action.machine);
+  return 'process' in action ? entry(action.do, `${action.process} (${action.machine})`) : [];
+}
+
+/** The step's solution, unless the text has all of its commands already. */
+function solutionOf(
+  lesson: Lesson,
+  step: LessonStep,
+  text: readonly NoteBlock[],
+): readonly NoteBlock[] {
+  const printed = text.flatMap((block) => (block.kind === 'code' ? block.text : [])).join(' && ');
+  const solution = demoOf(step).flatMap((action) => [
+    ...describeTyping(action, lesson),
+    // Any other step's text says what to click.
+    ...(step.id === nowYou ? describeClick(action) : []),
+  ]);
+
+  return solution.every((block) => block.kind === 'code' && printed.includes(block.text))
+    ? []
+    : solution;
+}
+
+function answerOf({ ask }: LessonStep, { texts }: StepProse): readonly NoteBlock[] {
+  if (ask === undefined) return [];
+
+  const items = ask.answer.map((option) => texts[option] ?? []);
+  return [
+    { kind: ask.kind === 'order' ? 'order' : 'list', items },
+    ...toNoteBlocks(paragraph(texts['why'])),
+  ];
+}
+
+function sectionOf(lesson: Lesson, step: LessonStep, prose: StepProse): NoteSection {
+  const {
+    id,
+    staging: { manifest },
+  } = step;
+  const blocks = [...toNoteBlocks(prose.blocks, step)];
+  if (manifest !== undefined)
+    blocks.push({
+      kind: 'file',
+      name: manifest.file,
+      lines: excerpt(lesson.files[manifest.file] ?? '', manifest.marks),
+    });
+
+  const answer = [...answerOf(step, prose), ...solutionOf(lesson, step, blocks)];
+  const seen = toNoteBlocks(paragraph(prose.texts['seen']));
+  const isSpoiler =
+    answer.length > 0 || id === nowYou || lesson.steps.some(({ ask }) => ask?.shownBy === id);
+
+  return isSpoiler
+    ? { id, blocks, answer: [...answer, ...seen] }
+    : { id, blocks: [...blocks, ...seen], answer };
+}
+
+const plainSection = (id: string, blocks: readonly Block[]): NoteSection => ({
+  id,
+  blocks: toNoteBlocks(blocks),
+  answer: [],
+});
+
+export function notesOf(lesson: Lesson, prose: LessonProse): Notes {
+  const steps = lesson.steps
+    .filter(({ id }) => id !== 'recall')
+    .map((step, at) => {
+      const { blocks = [], texts = {} } = prose.steps[step.id] ?? {};
+      // The first step often continues the introduction.
+      return sectionOf(lesson, step, {
+        blocks: at === 0 ? [...prose.intro, ...blocks] : blocks,
+        texts,
+      });
+    });
+
+  return {
+    id: lesson.id,
+    title: prose.title,
+    covers: lesson.covers,
+    sections: [
+      plainSection('summary', prose.end.blocks),
+      ...steps,
+      plainSection('end', paragraph(prose.end.texts['try'])),
+    ],
+  };
+}
+
+/** A page that has text, but no lesson to play. */
+export function notesOfPage(id: string, { title, intro, steps }: LessonProse): Notes {
+  const sections = Object.entries(steps).map(([name, { blocks }]) => plainSection(name, blocks));
+  return { id, title, covers: [], sections: [plainSection('summary', intro), ...sections] };
+}
+
+/** Whether a learner who is at the step with the index `reached` has seen a section's answer. */
+export function hasSeenAnswer({ steps }: Lesson, sectionId: string, reached: number): boolean {
+  const shownBy = steps.find(({ id }) => id === sectionId)?.ask?.shownBy || sectionId;
+  return steps.findIndex(({ id }) => id === shownBy) < reached;
+}

@@ -1,0 +1,81 @@
+// Renders the text of notes. Unlike a lesson's card, it has nothing that acts on a cluster.
+import type { Inline } from '#lesson/lesson.ts';
+import type { NoteBlock } from '#lesson/notes.ts';
+import { useLesson } from '../../store/use-page.ts';
+import { plainText } from '../lesson/Prose.tsx';
+import { Highlighted } from './Highlighted.tsx';
+import css from './notes.module.css';
+
+const tags = {
+  text: 'span',
+  strong: 'strong',
+  emphasis: 'strong',
+  label: 'strong',
+  code: 'code',
+  run: 'code',
+  fill: 'code',
+} as const;
+
+function Text({ text }: { readonly text: string }) {
+  return <Highlighted text={text} highlight={useLesson(({ notes }) => notes?.highlight)} />;
+}
+
+function Words({ inlines }: { readonly inlines: readonly Inline[] }) {
+  return inlines.map((inline, at) => {
+    const Tag = tags[inline.kind];
+    return (
+      <Tag key={at} translate={Tag === 'code' ? 'no' : undefined}>
+        <Text text={plainText([inline])} />
+      </Tag>
+    );
+  });
+}
+
+function BlockOf({ block }: { readonly block: NoteBlock }) {
+  if (block.kind === 'paragraph')
+    return (
+      <p>
+        <Words inlines={block.inlines} />
+      </p>
+    );
+  if (block.kind === 'code')
+    return (
+      <pre translate="no">
+        <Text text={block.text} />
+      </pre>
+    );
+  if (block.kind === 'file')
+    return (
+      <figure translate="no">
+        {block.name !== '' && <figcaption>{block.name}</figcaption>}
+        <pre>
+          {block.lines.map(({ text, isMarked }, at) => (
+            <span key={at} data-is-marked={isMarked}>
+              <Text text={`${text}\n`} />
+            </span>
+          ))}
+        </pre>
+      </figure>
+    );
+
+  const List = block.kind === 'order' ? 'ol' : 'ul';
+  return (
+    <List>
+      {block.items.map((item, at) => (
+        <li key={at}>
+          <Words inlines={item} />
+        </li>
+      ))}
+    </List>
+  );
+}
+
+export function NoteBlocks({ blocks }: { readonly blocks: readonly NoteBlock[] }) {
+  return (
+    <div className={css.blocks}>
+      {blocks.map((block, at) => (
+        <BlockOf key={at} block={block} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+// The tasks that a teacher has assigned, followed by all tasks by chapter.
+import { allExams, examName } from '#lesson/exam.ts';
+import { useTranslation } from '../../i18n/translate.ts';
+import { tasksOf, type Library } from '../../store/lesson/lesson-library.ts';
+import { scoreKey } from '../../store/lesson/lesson-progress.ts';
+import { isHiddenByTeacher } from '../../store/start/address.ts';
+import { useLesson, useSettings } from '../../store/use-page.ts';
+import { Chapters, chaptersOf, type ChapterView, type ShelfProps } from './Chapters.tsx';
+import { ExamEntry } from './ExamShelf.tsx';
+import css from './learn.module.css';
+import { PracticeBanner } from './Review.tsx';
+import { PracticeEntry, PracticeList } from './ShelfEntry.tsx';
+
+export function TaskShelf({ library, ...choice }: ShelfProps) {
+  const { t } = useTranslation('practice');
+  const language = useSettings((settings) => settings.language);
+  const { last, assigned } = useLesson((state) => state.progress);
+
+  const assignment: ChapterView = {
+    id: 'assigned',
+    title: t('assigned'),
+    about: t('about'),
+    entries: assigned.map(({ id }) => id),
+    content: <Assignment library={library} />,
+  };
+  const byChapter = chaptersOf(library, language).map(({ chapter, ...head }) => {
+    const tasks = tasksOf(library, chapter);
+    const entries = tasks.map(({ id }) => id);
+    const minutes = tasks.reduce((sum, task) => sum + task.minutes, 0);
+    return {
+      ...head,
+      about: t('about'),
+      entries,
+      minutes,
+      content: <PracticeList ids={entries} />,
+    };
+  });
+  const chapters = [assignment, ...(isHiddenByTeacher('course') ? [] : byChapter)];
+
+  return (
+    <>
+      <div className={css.banners}>
+        <PracticeBanner library={library} />
+      </div>
+      <Chapters
+        chapters={chapters.filter(({ entries }) => entries.length > 0)}
+        current={assigned[0]?.id ?? last}
+        {...choice}
+      />
+    </>
+  );
+}
+
+function Assignment({ library }: { readonly library: Library }) {
+  const { assigned, scores } = useLesson((state) => state.progress);
+
+  return (
+    <ul className={css.rows} data-assigned>
+      {assigned.map(({ id, seed }) => {
+        const exam = allExams(library.curricula).find((each) => examName(each) === id);
+        if (exam === undefined) return <PracticeEntry key={id} id={id} seed={seed} />;
+
+        const plan = { ...exam, seed };
+        return <ExamEntry key={id} plan={plan} score={scores[scoreKey(plan)]} />;
+      })}
+    </ul>
+  );
+}
