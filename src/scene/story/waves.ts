@@ -118,10 +118,12 @@ function toWave(changes: readonly [PodChange, ...PodChange[]], locate: Locate): 
     ...others,
   ]);
 
+  // The kubelet only reports a failure. Lit, it would look like the cause.
+  const isFailure = main.state === 'failing';
   return {
     sentence,
-    arrows: arrows.filter(({ isWatch }) => isWatch !== true),
-    highlighted,
+    arrows: isFailure ? [] : arrows.filter(({ isWatch }) => isWatch !== true),
+    highlighted: highlighted.filter((id) => !(isFailure && id.endsWith('/kubelet'))),
     fromMs: first.atMs,
     toMs: lastOf(changes).atMs,
   };
