@@ -33,7 +33,7 @@ steps:
     picture: machines
     lit: [Deployment/web]
     checks:
-      - {id: stuck, pods: {selector: app=web, status: ImagePullBackOff, count: '>=1'}}
+      - {id: stuck, pods: {selector: app=web, image: 'nginx:1.99', status: ImagePullBackOff, count: '>=1'}}
       - {id: served, pods: {selector: app=web, mark: ready, image: 'nginx:1.28', count: 3}, for: 10s, while: stuck}
     hints:
       - {after: 45s, id: h1}
@@ -43,6 +43,19 @@ steps:
         do:
           - run: kubectl set image deployment web web=nginx:1.99
         when: {printed: 'unable to find container'}
+      # Any other revision would also be the one that the next step rolls back to.
+      - id: other-image
+        do:
+          - run: kubectl set image deployment web nginx=1.99
+        when:
+          - {printed: {text: image updated, by: set image}}
+          - {not: {ran: '=nginx:1.99'}}
+      - id: replaced
+        do:
+          - run: kubectl set image deployment web nginx=nginx:1.27
+          - {wait: 30s}
+          - run: kubectl set image deployment web nginx=nginx:1.99
+        when: {pods: {selector: app=web, image: 'nginx:1.28', count: <3}}
   - id: undo
     reveals: timeline
     lit: [Deployment/web]

@@ -16,7 +16,7 @@ export const missingImages: readonly MissingImage[] = [
   ...slips('nginx:latest', 'nginx:lates', 'nginx:lastest', 'nginx:latests', 'nginx:latst'),
   ...slips('nginx:alpine', 'nginx:alpin'),
   ...slips('busybox', 'busybx', 'buysbox', 'busyboxx', 'busybocks'),
-  ...slips('httpd', 'htpd', 'apache'),
+  ...slips('httpd', 'htpd', 'http', 'apache'),
   ...slips('redis', 'reddis'),
   ...slips('redis:alpine', 'redis:alpin'),
   ...slips('postgres', 'postgresql', 'postgress'),
@@ -47,6 +47,9 @@ const popularImage =
 const madeUpTag =
   /^v?\d{3}(\.|$)|exist|no[-_]?such|not[-_]?(found|real|a[-_])|bogus|made-?up|invalid|broken|nope|wrong|fake|missing|typo|\bbad/i;
 
+/** A tag that was typed without its image, as in `set image deployment web nginx=1.28`. */
+const onlyVersion = /^library\/(v?\d+(\.\d+)*(-alpine)?|latest)$/;
+
 /** Whether the row covers a whole repository. */
 export const isWholeRepository = ({ name }: MissingImage): boolean => !/[:@][^/]*$/.test(name);
 
@@ -68,6 +71,9 @@ export function findMissingImage(image: string, table = missingImages): MissingI
       return false;
     return isWholeRepository(each) || listed.canonical === asked.canonical;
   });
+  if (asked.registry === 'docker.io' && onlyVersion.test(asked.repository))
+    return row ?? { name: image.replace(/[:@].*/, '') };
+
   const isPopular = asked.registry === 'docker.io' && popularImage.test(asked.repository);
   if (row === undefined && isPopular && madeUpTag.test(asked.tag ?? '')) return { name: image };
   if (
